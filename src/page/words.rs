@@ -124,10 +124,10 @@ pub const HELP_ABOUT: Phrase = phrase!(
     "拖动进程，或者选中进程、消息对它动手，看看哪些性质还成立。"
 );
 pub const KEY_SPACE: Phrase = phrase!("Space", "空格");
-pub const SIGN_UP: Phrase = phrase!("up", "运行");
+pub const SIGN_UP: Phrase = phrase!("up", "正常");
 pub const SIGN_PAUSED: Phrase = phrase!("paused", "暂停");
 pub const SIGN_CRASHED: Phrase = phrase!("crashed", "崩溃");
-pub const SIGN_STOPPED: Phrase = phrase!("stopped for good", "永远停止");
+pub const SIGN_STOPPED: Phrase = phrase!("crashed for good", "永久停止");
 
 /// Where a run stands. At the latest step their number would say nothing: more may come.
 pub fn step_of(language: Language, at: u32, steps: u32) -> String {

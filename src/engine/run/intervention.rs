@@ -473,7 +473,7 @@ pub fn describe<P: Words>(
         }
         Action::Split(group) => {
             let who = list(language, group);
-            say!(language, "{who} cut off from all others", "{who}与其他进程隔离")
+            say!(language, "{who} cut off from all others", "{who} 与其他进程隔离")
         }
         Action::HealAll => say!(language, "all links are healed", "所有链路恢复"),
         Action::SetLink(link, quality) => {

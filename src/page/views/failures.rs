@@ -18,8 +18,8 @@ const ABOUT: Phrase = phrase!(
     "让每个协议的一个进程以各种方式失效，从最难对付的到最容易的，各运行多次。点一个符号，就能看到这样的运行；点一个协议，就能并排看到它的全部运行。"
 );
 const SHORT: Phrase = phrase!(
-    "Six protocols and eight ways to fail in one table, with a run behind every sign.",
-    "一张表看六种协议和八种故障，每个符号背后都有一次运行。"
+    "Seven protocols and eight ways to fail in one table, with a run behind every sign.",
+    "一张表看七种协议和八种故障，每个符号背后都有一次运行。"
 );
 const NEEDED: Phrase = phrase!("needed", "至少需要");
 const SOURCE: Phrase = phrase!(

@@ -113,7 +113,7 @@ fn stuck() -> Vec<BuiltIn> {
             phrase!("Keep them from deciding.", "别让它们做出决定。"),
             phrase!(
                 "Nobody crashes and no message is lost. You only choose who stands still for now. Beside each choice is the value that they decide then.",
-                "没有崩溃，消息也不会丢失。你只决定谁暂时停住；每个选项旁边，是这样下去会选定的值。",
+                "没有崩溃，消息也不会丢失。你只决定谁暂时停住；每个选项旁边，是这样下去会决定的值。",
             ),
             scenario(&[("n", "3"), ("jitter", "0")], "", 0),
             Status::Pending,

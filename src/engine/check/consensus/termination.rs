@@ -138,7 +138,7 @@ impl Termination {
             true => say!(
                 language,
                 "{waits}. Nothing more happens unless you act.",
-                "{waits}。运行到此为止，除非你再动手。",
+                "{waits}。运行已结束。你可以继续干预。",
             ),
             false => say!(language, "{waits}.", "{waits}。"),
         }

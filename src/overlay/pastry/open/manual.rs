@@ -145,12 +145,12 @@ impl ManualLookup {
             Some(owner) if owner != at => say!(
                 language,
                 "delivered at node #{at}, though node #{owner} is closer",
-                "送达节点 #{at}，而节点 #{owner} 更接近"
+                "到达节点 #{at}，而节点 #{owner} 更接近"
             ),
             _ => say!(
                 language,
                 "delivered at node #{at}, the closest live node: you made {made} hops, Pastry makes {usual}",
-                "送达节点 #{at}，即最接近的在线节点：你用了 {made} 跳，Pastry 用 {usual} 跳"
+                "到达节点 #{at}，即离键最近的在线节点：你用了 {made} 跳，Pastry 用 {usual} 跳"
             ),
         }
     }

@@ -85,12 +85,12 @@ fn outcome(route: &Route, is_up: bool, language: Language) -> String {
         Some(End::Delivered) if route.right && end == owner && !is_up => say!(
             language,
             "delivered at node #{end}, which was the closest live node then",
-            "送达节点 #{end}，即当时最接近的在线节点"
+            "到达节点 #{end}，即当时离键最近的在线节点"
         ),
         Some(End::Delivered) if route.right && end == owner => say!(
             language,
             "delivered at node #{end}, the closest live node",
-            "送达节点 #{end}，即最接近的在线节点"
+            "到达节点 #{end}，即离键最近的在线节点"
         ),
         Some(End::Delivered) if route.right => {
             say!(
@@ -102,7 +102,7 @@ fn outcome(route: &Route, is_up: bool, language: Language) -> String {
         Some(End::Delivered) => say!(
             language,
             "delivered at node #{end}, though node #{owner} is closer",
-            "送达节点 #{end}，而节点 #{owner} 更接近"
+            "到达节点 #{end}，而节点 #{owner} 更接近"
         ),
         _ => say!(
             language,
