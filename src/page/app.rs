@@ -358,9 +358,13 @@ impl Room<'_> {
     }
 
     fn game(&self) -> Html {
+        // Another game takes over neither the score nor the computer as its player.
+        let key = format!("{}/{}", beat(self.state), self.view.processes.len());
         html! {
             <>
-                if is_game(self.view) { <Undecided view={self.view.clone()} playing={self.state.playing} /> }
+                if is_game(self.view) {
+                    <Undecided {key} view={self.view.clone()} playing={self.state.playing} />
+                }
                 if let Some(curve) = self.view.curve.clone() { <Curve {curve} now={self.view.now} /> }
             </>
         }
