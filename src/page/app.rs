@@ -165,7 +165,7 @@ fn heading(state: &State) -> Heading {
         (None, Some(_)) if let Some(finding) = state.finding() => {
             Heading::of_finding(finding, state.language)
         }
-        (None, Some(view)) => Heading::of_outcome(view, state.language),
+        (None, Some(view)) => Heading::of_outcome(view, state.lit.as_ref(), state.language),
         (None, None) => Heading::default(),
     };
     match &state.reading {

@@ -48,7 +48,8 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
     await press(/^Delay p\d's message to p\d$/);
     await press("Now play");
     await until(async () => (await title(page)) === "You broke agreement.", "the end of the story");
-    assert.match(await page.locator(".about").innerText(), /p\d decided \d.*p\d decided \d/s);
+    assert.match(await page.locator(".lane-why").innerText(), /p\d decided \d.*p\d decided \d/s);
+    await page.locator(".about", { hasText: /^p\d has not received .* you are holding it back/ }).waitFor();
     await page.locator('.tool.primary[aria-label="Play"]').waitFor();
     const inSight = (processes) =>
       processes.filter((process) => {

@@ -6,7 +6,7 @@ use crate::components::Tool;
 use crate::context::use_page;
 use crate::outcome::Outcome;
 use crate::session::Handle;
-use crate::state::{Action, Reading, Sheet, Theme};
+use crate::state::{Action, Lit, Reading, Sheet, Theme};
 use crate::{browser, icons, words};
 use common::say;
 use common::wire::{BrokenRule, Finding, View};
@@ -34,11 +34,15 @@ impl Heading {
     }
 
     /// Of a run that is all there is on the page: what became of it, once there is something to say.
-    pub fn of_outcome(view: &View, language: Language) -> Self {
+    pub fn of_outcome(view: &View, lit: Option<&Lit>, language: Language) -> Self {
         let (title, about) = Outcome::of(view)
             .say(view, language)
             .unwrap_or_else(|| (view.title.clone(), view.about.clone()));
-        Self::of_run(&title, &about, &view.broken_rules)
+        // A reason that is open below the picture is not said above it as well.
+        let lit = lit.filter(|lit| lit.told);
+        let open = lit.and_then(|lit| view.lanes.iter().find(|lane| lane.name == lit.lane));
+        let rest = open.and_then(|lane| about.strip_prefix(&lane.why)).unwrap_or(&about);
+        Self::of_run(&title, rest.trim_start(), &view.broken_rules)
     }
 
     /// Of a run that a search found: what breaks in it, why, and what it takes.
