@@ -117,7 +117,7 @@ pub fn App() -> Html {
             { question(&state) }
             <Header theme={state.theme} {heading} {is_calm}>
                 if let Some(view) = state.view.clone().filter(|view| is_free && !is_game(view)) {
-                    <Prompts {view} is_found={state.finding().is_some()} />
+                    <Prompts {view} is_found={state.finding().is_some()} playing={state.playing} />
                 }
             </Header>
             <Update />

@@ -14,6 +14,7 @@ use yew::prelude::*;
 
 const LESSON: Phrase = phrase!("Start the lesson", "开始课程");
 const FLIP_A_BIT: Phrase = phrase!("Flip a bit in p1's memory", "让 p1 内存中的一位翻转");
+const DELAY: Phrase = phrase!("Delay a message", "扣住一条消息");
 const PLAY: Phrase = phrase!("Now play", "现在播放");
 const UNDO: Phrase = phrase!("Undo", "撤销");
 const BACK: Phrase = phrase!("Back to my run", "回到我的运行");
@@ -208,6 +209,7 @@ pub struct PromptsProps {
     pub view: Shared<View>,
     /// Whether a search found this run.
     pub is_found: bool,
+    pub playing: bool,
 }
 
 /// A few buttons, of which the first stands out.
@@ -215,7 +217,11 @@ pub struct PromptsProps {
 pub fn Prompts(props: &PromptsProps) -> Html {
     let page = &use_page();
     let button = |prompt: Prompt| {
-        let said = prompt.say(&props.view, page.language);
+        let said = match prompt {
+            // Which one it is changes faster than it can be read.
+            Prompt::Hold(_) if props.playing => DELAY.say(page.language).to_owned(),
+            _ => prompt.say(&props.view, page.language),
+        };
         let page = page.clone();
         let onclick = Callback::from(move |_: MouseEvent| prompt.follow(&page));
         html! { <button type="button" class="prompt" {onclick}>{ said }</button> }
