@@ -145,6 +145,16 @@ impl Handle {
         }
     }
 
+    /// Plays a run from its beginning up to the step that its link ends with. Any other link is only opened.
+    pub fn demonstrate(&self, link: &str) {
+        let parts = link.rsplit_once("&at=").and_then(|(run, end)| Some((run, end.parse().ok()?)));
+        let Some((run, end)) = parts else { return self.open(link, false) };
+        self.open(run, false);
+        let session = self.clone();
+        // It is answered once the run is there.
+        self.ask_for(Command::Look, move |_| session.play_to(end));
+    }
+
     /// Opens a link that stands alone, or one of the worksheet that is open.
     pub fn open_one(&self, link: &str, eager: bool) {
         self.leave_run(eager && !browser::still());

@@ -555,7 +555,7 @@ impl Parts<'_> {
         let (pace, language) = (**self.pace, self.language());
         let session = self.page.session.clone();
         let solution = task.solution.clone();
-        let show = Callback::from(move |_: MouseEvent| session.open(&solution, false));
+        let show = Callback::from(move |_: MouseEvent| session.demonstrate(&solution));
         let judged = |(place, aim): (usize, &Goal)| {
             let judgement = self.judged.get(place).copied().unwrap_or_default();
             goal(language, markup(&aim.text), judgement)
