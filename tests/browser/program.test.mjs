@@ -146,3 +146,14 @@ def never_forgotten(processes):
   const handed = await student.locator(".question .link-field").inputValue();
   assert.match(command("mark", file("answers.txt", `${handed}\n`), "--task", task), /solved/);
 });
+
+test("where a link has no program the comments are in the reader's language, and the link is the same", async (t) => {
+  const { open } = await chromium(t);
+  const links = [];
+  for (const [language, comment] of [["en", /# [a-z]/i], ["zh-CN", /\p{Script=Han}/u]]) {
+    const page = await open("#v1/own", { language });
+    await until(async () => comment.test(await text(page)), "the comments");
+    links.push(await page.evaluate(() => globalThis.bivalent.link()));
+  }
+  assert.equal(links[0], links[1]);
+});

@@ -302,7 +302,7 @@ impl Words for Own {
         let mistakes = described.program.as_ref().err().into_iter().flatten();
         let ran = acted.filter(|p| p.0 < all.processes()).and_then(|p| all.slot(p).process.ran);
         Some(ProgramView {
-            source: described.source.clone(),
+            source: shown(&described.source, language),
             mistakes: mistakes.map(|mistake| mistake_view(mistake, language)).collect(),
             ran,
         })
@@ -322,6 +322,16 @@ impl Words for Own {
                 )
             }
         }
+    }
+}
+
+/// A program as its reader sees it. The one that opens where a link has none is the same run in every language, so only
+/// here are its comments translated.
+fn shown(source: &str, language: Language) -> String {
+    let first = &language::EXAMPLES[0];
+    match source == first.source(Language::English) {
+        true => first.source(language),
+        false => source.to_owned(),
     }
 }
 
