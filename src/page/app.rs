@@ -236,6 +236,8 @@ fn Places(props: &PlacesProps) -> Html {
     // Lines of a program are longer than those of a text.
     let is_written = state.reading.is_none() && view.program.is_some();
     let usual = if is_written { 58 } else { 70 };
+    // Beside a text the diagram shares its place with tabs.
+    let above = if has_panels { 64 } else { 60 };
     let is_beside = lesson.is_some() || inspector || tabs;
     let class = classes!(
         "places",
@@ -248,8 +250,8 @@ fn Places(props: &PlacesProps) -> Html {
                 <div ref={pictures.clone()} class="pictures">
                     { room.place(Place::Stage, words::STAGE, stage) }
                     if let Some(below) = below {
-                        <Divider name="pictures" label={STAGE_AND_DIAGRAM.say(language)} upright={false}
-                            usual={64} low={25} high={85} room={pictures} />
+                        <Divider key={above} name="pictures" label={STAGE_AND_DIAGRAM.say(language)} upright={false}
+                            usual={above} low={25} high={85} room={pictures} />
                         { room.place(Place::Diagram, words::DIAGRAM, below) }
                     }
                 </div>
