@@ -13,14 +13,15 @@ for (const viewport of SIZES) {
   const { width, height } = viewport;
   test(`a lesson's text has two fifths of a screen of ${width} x ${height}, and the run is beside it`, async (t) => {
     const { open } = await chromium(t);
-    for (const [lesson, picture] of [
+    for (const [lesson, picture, language = "zh-CN"] of [
       ["adversary&beat=4", ".stage-room"],
+      ["adversary&beat=16", "main:has(.slow-one) .stage-room", "en"],
       ["clocks&beat=4", ".stage-room"],
       ["liars&beat=2", ".stage-room"],
       ["registers&beat=4", ".lab-room"],
       ["keys&beat=6", "canvas.over"],
     ]) {
-      const options = { viewport, touch: true, reducedMotion: "reduce", language: "zh-CN" };
+      const options = { viewport, touch: true, reducedMotion: "reduce", language };
       const page = await open(`?lesson=${lesson}`, options);
       await page.locator(".lesson-beat h2").waitFor();
       await page.locator(picture).first().waitFor();
@@ -37,6 +38,8 @@ for (const viewport of SIZES) {
       const { y, bottom } = await box(picture);
       assert.ok(Math.min(bottom, height) - Math.max(y, 0) >= 90, `${lesson}: the picture is in sight`);
       if (await page.locator(".scrubber").count()) {
+        const [next, timeline] = [await box(".lesson-next"), await box(".timeline")];
+        assert.ok(next.bottom <= timeline.y, `${lesson}: nothing covers the way on`);
         const { x, right } = await box(".scrubber");
         assert.ok(x >= 0 && right <= width && right - x >= 60, `${lesson}: the timeline is in sight`);
       }
