@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { opened } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
 /** The least part of the screen's height that a text has. */
@@ -67,3 +68,40 @@ test("what is still to be done stays in sight, and what is seldom pressed shows 
   await page.getByRole("button", { name: "More" }).tap();
   await tabs.waitFor({ state: "hidden" });
 });
+
+/** Whether there are so many processes, large enough for their names, and nothing lies over any. */
+const areInSight = (page, count) =>
+  page.locator(".process .body").evaluateAll((bodies, count) => {
+    const isSeen = (body) => {
+      const { x, bottom, width } = body.getBoundingClientRect();
+      return width >= 26 && document.elementFromPoint(x + width / 2, bottom - 2)?.closest(".stage-drawing");
+    };
+    return bodies.length === count && bodies.every(isSeen);
+  }, count);
+
+for (const viewport of SIZES.slice(0, 2)) {
+  const options = { viewport, touch: true, reducedMotion: "reduce" };
+
+  test(`a prepared run with more processes says once what was left out, and can be read (${viewport.width} px)`, async (t) => {
+    const { open } = await chromium(t);
+    const page = await opened(open, "#v1/paxos", options);
+    await page.getByRole("button", { name: "Gallery" }).tap();
+    await page.locator(".scenario", { hasText: "A forgotten promise" }).tap();
+    await page.locator("h1", { hasText: "A forgotten promise" }).waitFor();
+    await page.getByRole("button", { name: "Set up" }).tap();
+    await page.locator("#parameter-n").fill("5");
+    await page.keyboard.press("Enter");
+    await page.locator("dialog .sheet-head button").tap();
+    await until(() => areInSight(page, 5), "five processes in sight");
+    assert.match(await page.locator(".caption .warning").innerText(), /no longer fit/);
+  });
+
+  test(`a long reason covers no process (${viewport.width} px)`, async (t) => {
+    const { open } = await chromium(t);
+    const link = "#v1/paxos?do=split.0-4;31:crash.3;recover.3.nothing;split.1-2;join;split.1-2&at=52";
+    const page = await opened(open, link, options);
+    await page.getByRole("button", { name: "agreement" }).tap();
+    await page.locator(".lane-why", { hasText: "lost its disk" }).waitFor();
+    await until(() => areInSight(page, 5), "five processes in sight");
+  });
+}

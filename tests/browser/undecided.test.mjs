@@ -43,3 +43,14 @@ test("beside termination stands what would be decided if a process were slow", a
   await page.getByRole("button", { name: /Slow from now on: p1/ }).click();
   await page.locator('[data-process="1"].status-paused').waitFor();
 });
+
+test("the game of another part of the lesson has neither the score nor the player of the one before", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=adversary&beat=4", { reducedMotion: "reduce" });
+  await page.getByRole("button", { name: "Let the computer play" }).click();
+  await until(async () => /best: /.test(await told(page)), "a score");
+  await page.locator(".lesson-step").last().click();
+  await until(async () => (await futures(page)).length === 6, "the choices among five");
+  await page.getByText("0 fair rounds", { exact: true }).waitFor();
+  await page.getByRole("button", { name: "Let the computer play" }).waitFor();
+});
