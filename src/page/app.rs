@@ -104,8 +104,9 @@ pub fn App() -> Html {
     // Beside panels, a lesson or a question the run is one thing of several; without them it is all there is.
     let is_narrow = use_narrow();
     let is_free = state.reading.is_none() && state.overlay.is_none() && state.asked.is_none();
-    let is_calm =
-        is_free && (is_narrow || state.panels.is_empty() || state.alone == Some(Place::Stage));
+    let has_program = state.view.as_ref().is_some_and(|view| view.program.is_some());
+    let is_bare = state.panels.is_empty() && !has_program;
+    let is_calm = is_free && (is_narrow || is_bare || state.alone == Some(Place::Stage));
     let heading = heading(&state);
     if !state.is_open() && state.toast.is_none() && state.failure.is_none() {
         return Html::from_html_unchecked(browser::first_picture().trim().to_owned().into());

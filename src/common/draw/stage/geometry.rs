@@ -78,7 +78,7 @@ impl Frame {
         let (beside, above, below) = match (roomy, worded) {
             // Above is what a process sends to itself; below are also the buttons of the stage.
             (true, _) if width < narrow => (140.0, 48.0, 46.0),
-            (true, _) if height < LEAST_FOR_WORDS => (150.0, 48.0, 58.0),
+            (true, _) if height < LEAST_FOR_WORDS => (150.0, 56.0, 56.0),
             (true, _) => (150.0, 58.0, 76.0),
             (false, true) => (46.0, 48.0, 68.0),
             (false, false) if is_low => (46.0, 34.0, 26.0),
