@@ -7,6 +7,14 @@ use common::{phrase, say};
 /// The lane that judges nothing, and says what everything else rests on.
 pub const PREMISES: &str = "assumptions";
 
+/// The word for a verdict on a lane. In Chinese an assumption is not impossible: it fails.
+pub fn verdict_word(lane: &str, verdict: Status) -> Phrase {
+    match verdict {
+        Status::Impossible if lane == PREMISES => phrase!("impossible", "不成立"),
+        _ => verdict.title(),
+    }
+}
+
 /// How far something wrong has come, the furthest first: the lane that says so, and what to call it.
 const STAGES: [(&str, Phrase); 3] = [
     ("no-failure", phrase!("It became a failure.", "它变成了失效（failure）。")),
