@@ -162,12 +162,12 @@ fn open(link: &str) -> std::result::Result<Opened, String> {
 }
 
 /// What somebody signed with that stands in another row, or in none.
-pub fn of_somebody_else(line: Option<usize>, signed: &str, language: Language) -> String {
+pub fn of_somebody_else(line: Option<&str>, signed: &str, language: Language) -> String {
     match line {
         Some(line) => say!(
             language,
             "Somebody else's solution: signed {signed}, who stands in line {line}.",
-            "这是别人的解答：署名 {signed}，此人在第 {line} 行。"
+            "这是别人的解答：署名 {signed}，此人所在的行是 {line}。"
         ),
         None => say!(
             language,

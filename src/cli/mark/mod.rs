@@ -4,10 +4,13 @@
 //! |---|---|
 //! | `table` | the files: links, or tables of learning platforms |
 //! | `judge` | one link |
+//! | `copies` | whose a solution is, and which are the same |
 
+mod copies;
 mod judge;
 mod table;
 
+use self::copies::{Roster, Signer, compare};
 use self::judge::{Judged, Result};
 use self::table::{Entry, Table};
 use super::{Format, Outcome, Report, text};
@@ -59,12 +62,29 @@ struct Mark {
     acts: u32,
     means: BTreeMap<String, u32>,
     answer: String,
-    /// The other lines with the same solution.
+    /// The other lines of its file with the same solution.
     same_as: Vec<usize>,
+    /// A number that it shares with all solutions that are the same, in whichever file.
+    group: Option<usize>,
     why: Option<String>,
     link: String,
     #[serde(skip)]
     way: String,
+    /// Where it stands, and where the same solution does, for people.
+    #[serde(skip)]
+    place: String,
+    #[serde(skip)]
+    same: String,
+}
+
+/// A row of one of the files.
+struct Row<'a> {
+    file: &'a str,
+    /// Its line, after its file if there are several.
+    place: String,
+    entry: &'a Entry,
+    /// True if its table says whose it is.
+    is_named: bool,
 }
 
 /// A task, and how it went.
@@ -78,7 +98,7 @@ struct Task {
 
 /// All solutions of some files.
 pub fn mark(arguments: &Arguments, language: Language) -> Outcome {
-    let (mut marks, mut empty) = (Vec::new(), Vec::new());
+    let (mut tables, mut empty) = (Vec::new(), Vec::new());
     let mut tasks = set(arguments.task.as_deref(), language)?;
     let is_set = !tasks.is_empty();
     for file in &arguments.files {
@@ -99,12 +119,13 @@ pub fn mark(arguments: &Arguments, language: Language) -> Outcome {
                 "{name}：其中没有解答的链接；链接以 #v1/ 或页面地址开头"
             ));
         }
-        marks.extend(of_table(&name, &table, &mut tasks, is_set, language));
+        tables.push((name, table));
     }
     // One student who hands in nothing does not keep the others from their marks.
     if empty.len() == arguments.files.len() {
         return Err(empty.join("\n").into());
     }
+    let marks = of_rows(&rows(&tables), &mut tasks, is_set, language);
     let tasks: Vec<Task> = (1..)
         .zip(&tasks)
         .map(|(number, (_, text))| {
@@ -163,21 +184,32 @@ fn set(
     })
 }
 
-/// Judges the solutions of a table, in its order. Tasks that are new are added unless they were set.
-fn of_table(
-    file: &str,
-    table: &Table,
+/// The rows of all files, each of which has a name.
+fn rows(tables: &[(String, Table)]) -> Vec<Row<'_>> {
+    let all = tables.iter().flat_map(|(file, table)| {
+        table.entries.iter().map(move |entry| {
+            let line = entry.line;
+            let place = if tables.len() > 1 { format!("{file}:{line}") } else { line.to_string() };
+            Row { file, place, entry, is_named: table.has_names }
+        })
+    });
+    all.collect()
+}
+
+/// Judges the solutions in these rows, in their order. Tasks that are new are added unless they were set.
+fn of_rows(
+    rows: &[Row],
     tasks: &mut Vec<(String, String)>,
     is_set: bool,
     language: Language,
 ) -> Vec<Mark> {
-    let all: Vec<(&Entry, String)> = table
-        .entries
+    let all: Vec<(usize, String)> = rows
         .iter()
-        .flat_map(|entry| {
-            let links: Vec<String> = entry.links.iter().flat_map(|link| single(link)).collect();
+        .enumerate()
+        .flat_map(|(nth, row)| {
+            let links: Vec<String> = row.entry.links.iter().flat_map(|link| single(link)).collect();
             let links = if links.is_empty() { vec![String::new()] } else { links };
-            links.into_iter().map(move |link| (entry, link))
+            links.into_iter().map(move |link| (nth, link))
         })
         .collect();
     let bar = ProgressBar::new(all.len() as u64);
@@ -194,9 +226,12 @@ fn of_table(
         .collect();
     bar.finish_and_clear();
     let mut marks: Vec<Mark> = Vec::new();
-    for ((entry, link), judged) in all.into_iter().zip(judged) {
+    let roster = Roster::of(rows.iter().map(|row| row.entry));
+    for ((nth, link), judged) in all.into_iter().zip(judged) {
+        let Row { file, ref place, entry, is_named } = rows[nth];
         let mut mark = Mark {
             file: file.to_owned(),
+            place: place.clone(),
             line: entry.line,
             name: entry.name.clone(),
             task: None,
@@ -206,6 +241,8 @@ fn of_table(
             means: judged.means.into_iter().collect(),
             answer: judged.answer,
             same_as: Vec::new(),
+            group: None,
+            same: String::new(),
             why: judged.why,
             way: judged.way,
             signed: judged.signed,
@@ -228,11 +265,16 @@ fn of_table(
                 ));
             }
         }
-        if table.has_names
-            && let Some(line) = owner(table, entry, &mark.signed)
-        {
-            mark.result = if line.is_some() { Result::Unread } else { mark.result };
-            mark.why = Some(judge::of_somebody_else(line, &mark.signed, language));
+        match is_named.then(|| roster.signer(nth, &mark.signed)) {
+            None | Some(Signer::Own) => {}
+            Some(Signer::Other(other)) => {
+                let place = Some(rows[other].place.as_str());
+                mark.result = Result::Unread;
+                mark.why = Some(judge::of_somebody_else(place, &mark.signed, language));
+            }
+            Some(Signer::Unknown) => {
+                mark.why = Some(judge::of_somebody_else(None, &mark.signed, language));
+            }
         }
         marks.push(mark);
     }
@@ -247,47 +289,6 @@ fn single(link: &str) -> Vec<String> {
     match Worksheet::of_link(link) {
         Ok(Some(sheet)) => sheet.tasks,
         _ => vec![link.to_owned()],
-    }
-}
-
-/// The words of a text, without regard to their order and their separators.
-fn words(text: &str) -> Vec<String> {
-    let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
-    words.map(str::to_lowercase).collect()
-}
-
-/// If what somebody signed with does not stand in their own row: the line of the row in which it does, if any.
-fn owner(table: &Table, entry: &Entry, signed: &str) -> Option<Option<usize>> {
-    let signed = words(signed);
-    let stands_in = |entry: &Entry| {
-        let all = words(&entry.about.join(" "));
-        signed.iter().all(|word| all.contains(word))
-    };
-    if signed.is_empty() || stands_in(entry) {
-        return None;
-    }
-    Some(table.entries.iter().find(|other| stands_in(other)).map(|other| other.line))
-}
-
-/// Says which solutions are the same, and which links were handed in more than once.
-fn compare(marks: &mut [Mark], language: Language) {
-    let mut ways: BTreeMap<(Option<usize>, String), Vec<usize>> = BTreeMap::new();
-    let mut links: BTreeMap<String, usize> = BTreeMap::new();
-    for mark in marks.iter().filter(|mark| !mark.way.is_empty()) {
-        ways.entry((mark.task, mark.way.clone())).or_default().push(mark.line);
-    }
-    for mark in marks {
-        let line = mark.line;
-        let same = ways.get(&(mark.task, mark.way.clone()));
-        mark.same_as = same.into_iter().flatten().copied().filter(|other| *other != line).collect();
-        let first = *links.entry(mark.link.clone()).or_insert(line);
-        if first != line && !mark.signed.is_empty() && mark.why.is_none() {
-            mark.why = Some(say!(
-                language,
-                "The very link of line {first}, signature included.",
-                "与第 {first} 行的链接完全相同，署名也一样。"
-            ));
-        }
     }
 }
 
@@ -308,14 +309,14 @@ fn cells(mark: &Mark, language: Language) -> [String; 9] {
     let means = mark.means.iter().map(|(kind, count)| format!("{kind} {count}"));
     let means = list(language, means);
     [
-        mark.line.to_string(),
+        mark.place.clone(),
         if mark.name.is_empty() { mark.signed.clone() } else { mark.name.clone() },
         mark.task.map(|task| task.to_string()).unwrap_or_default(),
         mark.result.title().say(language).to_owned(),
         number(mark.steps),
         number(mark.acts),
         if means.is_empty() { mark.answer.clone() } else { means },
-        mark.same_as.iter().map(usize::to_string).collect::<Vec<_>>().join(" "),
+        mark.same.clone(),
         mark.why.clone().unwrap_or_default(),
     ]
 }
@@ -382,7 +383,7 @@ mod tests {
         };
         let good = solve(&task, &way, "s1");
         let own_rule = format!("{start}&do=1:delay.0-2.300&at=9").replace("all-but-one", "own");
-        let rows = [
+        let handed = [
             (good.clone(), Result::Solved),
             (solve(&task, &way, "s2"), Result::Solved),
             (solve(&task, start, "s3"), Result::NotSolved),
@@ -401,32 +402,28 @@ mod tests {
             ..Entry::default()
         };
         let table =
-            Table { entries: rows.iter().enumerate().map(entry).collect(), has_names: true };
+            Table { entries: handed.iter().enumerate().map(entry).collect(), has_names: true };
         let mut tasks = set(Some(&task), Language::English).expect("it sets a task");
-        let marks = of_table("class.csv", &table, &mut tasks, true, Language::English);
+        let class = [("class.csv".to_owned(), table)];
+        let marks = of_rows(&rows(&class), &mut tasks, true, Language::English);
         let results: Vec<Result> = marks.iter().map(|mark| mark.result).collect();
-        assert_eq!(results, rows.map(|(_, result)| result), "{marks:#?}");
+        assert_eq!(results, handed.each_ref().map(|(_, result)| *result), "{marks:#?}");
         assert_eq!((&marks[0].same_as[..], marks[0].acts), (&[3, 9][..], 1));
         let mut why: Vec<&String> = marks.iter().filter_map(|mark| mark.why.as_ref()).collect();
         assert_eq!(why.len(), 8, "{why:#?}");
         why.sort_unstable();
         why.dedup();
         assert_eq!(why.len(), 8, "a sentence says two things: {why:#?}");
-    }
 
-    #[test]
-    fn a_signature_may_be_written_in_another_order() {
-        let entry = |line: usize, about: &[&str]| Entry {
-            line,
-            about: about.iter().map(ToString::to_string).collect(),
-            ..Entry::default()
+        let alone = |entry: &Entry| {
+            let entries = vec![Entry { line: 2, ..entry.clone() }];
+            (format!("{}.csv", entry.about[0]), Table { entries, has_names: true })
         };
-        let entries = vec![entry(2, &["Lee", "Ann", "s1"]), entry(3, &["Kim", "Bo", "s2"])];
-        let table = Table { entries, has_names: true };
-        for (signed, expected) in
-            [("Ann Lee", None), ("S1", None), ("", None), ("s2", Some(Some(3))), ("s9", Some(None))]
-        {
-            assert_eq!(owner(&table, &table.entries[0], signed), expected, "{signed}");
-        }
+        let files: Vec<_> = class[0].1.entries.iter().map(alone).collect();
+        let apart = of_rows(&rows(&files), &mut tasks, true, Language::English);
+        let judged = |marks: &[Mark]| Vec::from_iter(marks.iter().map(|it| (it.result, it.group)));
+        assert_eq!(judged(&apart), judged(&marks), "a file each comes to the same");
+        assert_eq!(apart[0].same, "s2.csv:2 s8.csv:2");
+        assert!(apart[7].why.as_ref().is_some_and(|why| why.contains("s1.csv:2")), "{apart:#?}");
     }
 }
