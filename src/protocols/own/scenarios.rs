@@ -50,7 +50,7 @@ const JUDGED: [(&str, &str, u32, &[&str]); 18] = [
     ("paxos", "", 26, &[]),
     ("empty", "", 0, &[]),
     ("write-lamport-clocks", "", 60, &["clock-condition"]),
-    ("write-two-phase-commit", "", 15, &["agreement", "integrity"]),
+    ("write-two-phase-commit", "", 15, &["agreement", "integrity", "never_overruled"]),
     ("write-lamport-order", SAY, 8, &["total-order"]),
     ("write-raft-election", "", 60, &["never_two_leaders_in_a_term"]),
     ("write-paxos", "", 33, &["agreement", "integrity"]),
@@ -62,8 +62,9 @@ const SAY: &str = "1:ask.0.say.7;ask.1.say.8";
 /// The snapshot where messages overtake each other.
 const OVERTAKEN: &str = "snapshot-overtaken";
 
-/// What a program needs of the network, or must not have.
-const NETWORKS: [(&str, &[(&str, &str)]); 4] = [
+/// What a program needs of the network or must not have, and its settings.
+const SETTINGS: [(&str, &[(&str, &str)]); 5] = [
+    ("write-two-phase-commit", &[("against", "1")]),
     ("lamport-order", &[("fifo", "1")]),
     ("write-lamport-order", &[("fifo", "1")]),
     ("snapshot", &[("fifo", "1")]),
@@ -74,9 +75,9 @@ fn built_in(title: Phrase, source: &str, name: String, about: Phrase, idea: Phra
     let name = super::Name::new(&name).0;
     let judged = JUDGED.iter().find(|(of, ..)| *of == name);
     let (_, acts, at, broken) = judged.copied().unwrap_or_default();
-    let (code, network) = (pack(source), NETWORKS.iter().find(|(of, _)| *of == name));
-    let network = network.map_or(&[][..], |(_, set)| set);
-    let set = [&[("n", "3"), (CODE.name, &*code)], network].concat();
+    let (code, settings) = (pack(source), SETTINGS.iter().find(|(of, _)| *of == name));
+    let settings = settings.map_or(&[][..], |(_, set)| set);
+    let set = [&[("n", "3"), (CODE.name, &*code)], settings].concat();
     let scenario = Own.arranged(&set, acts, at);
     let status = |lane| if broken.contains(&lane) { Status::Violated } else { Status::Holds };
     let monitors = Own.monitors(&scenario.settings);

@@ -1,12 +1,13 @@
 //! Tasks to write a program: an ordinary run of it reaches the goal, and a search within the stated faults finds
-//! nothing that it breaks.
+//! nothing that it breaks. That has to be so with the settings of the task's link, and with those that stand in its program.
 
 use super::NO_TASK;
-use crate::phrase;
 use crate::protocols::own;
+use crate::run::Parameter;
 use crate::session::{Condition, Link, Opened, Session};
 use crate::wire::{Attempt, Explored, Faults, Sought};
-use crate::words::{Explain, Language, Phrase};
+use crate::words::{Explain, Language, Phrase, list};
+use crate::{phrase, say};
 
 /// An ordinary run goes on for so many steps after what the task begins with.
 const STEPS: u32 = 300;
@@ -20,6 +21,10 @@ const MISTAKES: Phrase = phrase!("The program has mistakes.", "程序有错误�
 const JUDGES: Phrase = phrase!(
     "The functions by which the program is judged have to stay as they are in the task.",
     "评判程序的函数必须保持题目中的样子。"
+);
+const SETTINGS: Phrase = phrase!(
+    "The settings of the task have to stay in the program.",
+    "题目中的设置项必须留在程序里。"
 );
 const UNREACHED: Phrase =
     phrase!("An ordinary run does not reach the goal.", "普通的运行没有达到目标。");
@@ -50,21 +55,48 @@ pub fn judge(
         }
         Some(_) => {}
     }
+    let of_program = |(it, _): &(&Parameter, String)| !own::ABOUT.parameters.contains(it);
+    let given = || begin.scenario.settings.all().filter(of_program);
+    let set: Vec<_> = given().map(|(it, value)| (it.name, value)).collect();
+    let written: Vec<_> = given().map(|(it, _)| (it.name, it.show(it.default))).collect();
     begin.scenario.name = None;
     begin.scenario.set(own::CODE.name, code).map_err(|error| error.explain(language))?;
     begin.checks.clear();
-    let from = begin.scenario.at;
-    let mut opened = Opened::open(&begin.write()).map_err(|error| error.explain(language))?;
+    if let Some(why) = fails(begin.clone(), &set, condition, faults, language)? {
+        return refused(why);
+    }
+    if written != set
+        && let Some(why) = fails(begin, &written, condition, faults, language)?
+    {
+        let others = written.iter().filter(|it| !set.contains(it));
+        let others = list(language, others.map(|(name, value)| format!("{name} = {value}")));
+        return refused(say!(language, "With {others}: {why}", "当 {others} 时：{why}"));
+    }
+    Ok(Attempt { solved: true, ..Attempt::default() })
+}
+
+/// Why the program of a link does not do with these settings, if it does not.
+fn fails(
+    mut link: Link,
+    settings: &[(&str, String)],
+    condition: &Condition,
+    faults: Faults,
+    language: Language,
+) -> Result<Option<String>, String> {
+    if settings.iter().any(|(name, value)| link.scenario.set(name, value).is_err()) {
+        return Ok(Some(SETTINGS.say(language).to_owned()));
+    }
+    let from = link.scenario.at;
+    let mut opened = Opened::open(&link.write()).map_err(|error| error.explain(language))?;
     if let Opened::Run(run) = &mut opened {
         run.seek(from + STEPS);
     }
     if !condition.holds(&opened.facts(language)) {
-        return refused(UNREACHED.say(language).to_owned());
+        return Ok(Some(UNREACHED.say(language).to_owned()));
     }
     let Opened::Run(run) = &mut opened else { return Err(NO_TASK.say(language).to_owned()) };
     run.seek(from);
-    let refused = broken(run, faults, language)?;
-    Ok(Attempt { solved: refused.is_none(), refused, ..Attempt::default() })
+    broken(run, faults, language)
 }
 
 /// What the program breaks within these faults, if the search finds something.
@@ -85,7 +117,8 @@ fn broken(run: &mut Session, faults: Faults, language: Language) -> Result<Optio
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::wire::fragment::pack;
+    use crate::run::Scenario;
+    use crate::wire::fragment::{pack, unpack};
 
     const START: &str = "def on_start():\n    if me == 0:\n        propose(1)\n        send(everyone, \"tell\", 1)\n\n\
         def on_tell(sender, value):\n    pass\n\n\
@@ -97,6 +130,31 @@ mod tests {
         let faults = Faults { timeouts: 1, ..Faults::default() };
         judge(&condition, faults, &link(START), &link(source), Language::English)
             .expect("it is a task")
+    }
+
+    #[test]
+    fn a_commit_that_always_ends_the_same_way_solves_nothing() {
+        let scenario = own::exercise_on("commit").expect("there is one").scenario;
+        let source = unpack(scenario.settings.text(&own::CODE)).expect("it is a program");
+        let start = Link { scenario: Scenario { at: 0, ..scenario }, checks: Vec::new() }.write();
+        let condition = "termination is holds".parse().expect("it is a condition");
+        let refused = |old: &str, new: &str| {
+            assert!(source.contains(old), "{old}");
+            let way = format!("#v1/own?code={}", pack(&source.replace(old, new)));
+            let attempt = judge(&condition, Faults::default(), &start, &way, Language::English);
+            attempt.expect("it is a task").refused
+        };
+        assert_eq!(refused(">= majority", "== n and all(votes.values())"), None);
+        for (old, new, why) in [
+            ("decide(value)", "if decided is None: decide(0)", "Found"),
+            ("\"outcome\", 1", "\"outcome\", 0", "With against = 0"),
+            ("\"outcome\", 0", "\"outcome\", 1", "Found"),
+            ("setting = 0", "setting = 3", "Found"),
+            ("against: setting", "against", SETTINGS.en),
+        ] {
+            let told = refused(old, new).unwrap_or_default();
+            assert!(told.contains(why), "{new}: {told}");
+        }
     }
 
     #[test]

@@ -1,5 +1,5 @@
 # Write this yourself: commit (1) only if everybody votes for it. | 自己动手：全体赞成才能提交（1）。
-against: setting = 1               # how many processes vote against it | 有多少个进程投反对票
+against: setting = 0               # how many processes vote against it | 有多少个进程投反对票
 votes = {}
 
 def on_start():
@@ -20,3 +20,6 @@ def on_vote(sender, value):
 
 def on_outcome(sender, value):
     decide(value)
+
+def never_overruled(processes):
+    return against > 0 and any(p.decided == 1 for p in processes)
