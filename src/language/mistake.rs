@@ -22,34 +22,33 @@ impl Spot {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Mistake {
     pub at: Spot,
-    english: Box<str>,
-    chinese: Box<str>,
+    /// In English and in Chinese. Nearly every function of the parser hands a mistake on, so it is small.
+    sentences: Box<(String, String)>,
 }
 
 impl Mistake {
-    pub(crate) fn new(at: Spot, say: &dyn Fn(Language) -> String) -> Self {
-        let [english, chinese] =
-            [Language::English, Language::Chinese].map(|language| say(language).into());
-        Self { at, english, chinese }
+    #[inline(never)]
+    pub(crate) fn new(at: Spot, english: fmt::Arguments, chinese: fmt::Arguments) -> Self {
+        Self { at, sentences: Box::new((fmt::format(english), fmt::format(chinese))) }
     }
 
     /// True if it says the same, wherever it is.
     pub(crate) fn is_same(&self, other: &Self) -> bool {
-        self.english == other.english
+        self.sentences.0 == other.sentences.0
     }
 
     /// The explanation without its place.
     pub fn sentence(&self, language: Language) -> &str {
         match language {
-            Language::English => &self.english,
-            Language::Chinese => &self.chinese,
+            Language::English => &self.sentences.0,
+            Language::Chinese => &self.sentences.1,
         }
     }
 }
 
 impl fmt::Display for Mistake {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: {}", self.at.line, self.at.column, self.english)
+        write!(f, "line {}, column {}: {}", self.at.line, self.at.column, self.sentences.0)
     }
 }
 
@@ -57,7 +56,7 @@ impl std::error::Error for Mistake {}
 
 impl Explain for Mistake {
     fn chinese(&self) -> String {
-        format!("第 {} 行第 {} 列：{}", self.at.line, self.at.column, self.chinese)
+        format!("第 {} 行第 {} 列：{}", self.at.line, self.at.column, self.sentences.1)
     }
 }
 
@@ -65,10 +64,11 @@ impl Explain for Mistake {
 /// Phrases are named after the sentences: `kind = value.kind()`.
 macro_rules! mistake {
     ($at:expr, $en:literal, $zh:literal $(, $name:ident = $phrase:expr)* $(,)?) => {
-        $crate::mistake::Mistake::new($at, &|language| {
-            $(let $name = $phrase.say(language);)*
-            common::say!(language, $en, $zh)
-        })
+        $crate::mistake::Mistake::new(
+            $at,
+            format_args!($en $(, $name = $phrase.say(common::words::Language::English))*),
+            format_args!($zh $(, $name = $phrase.say(common::words::Language::Chinese))*),
+        )
     };
 }
 

@@ -198,7 +198,7 @@ impl Process {
         let value = machine.call(&self.program.functions[promise], vec![processes]);
         value.map_err(|stop| match stop {
             Stop::Mistake(mistake) => *mistake,
-            Stop::Choice(_) => Mistake::new(Spot::default(), &|_| String::new()),
+            Stop::Choice(_) => Mistake::new(Spot::default(), format_args!(""), format_args!("")),
         })
     }
 

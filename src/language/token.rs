@@ -383,7 +383,7 @@ impl<'a> Lexer<'a> {
                 if sign.is_none_or(|sign| sign.len() < name.len())
                     && !(*name == "--" && is_number) =>
             {
-                self.mistakes.push(Mistake::new(at, &|language| why.say(language).to_owned()));
+                self.mistakes.push(mistake!(at, "{why}", "{why}", why = why));
                 return (*token, name.len());
             }
             (Some(sign), _) => return (Some(Token::Sign(sign)), sign.len()),

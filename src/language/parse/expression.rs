@@ -497,7 +497,7 @@ impl<'a> Parser<'a> {
 
     fn unknown(&self, name: &str, at: Spot) -> Mistake {
         if let Some(why) = advice(&NAMES, name).or_else(|| advice(&FOREIGN, name)) {
-            return Mistake::new(at, &|language| why.say(language).to_owned());
+            return mistake!(at, "{why}", "{why}", why = why);
         }
         if self.functions.contains_key(name)
             || Builtin::ALL.iter().any(|(known, ..)| *known == name)
@@ -603,7 +603,7 @@ fn refuse_half(left: &Expression, right: &Expression) -> Read<()> {
 /// What is said of a function or method that does not exist.
 fn no_function(name: &str, at: Spot, known: &[&str]) -> Mistake {
     if let Some(why) = advice(&NAMES, name).or_else(|| advice(&FOREIGN, name)) {
-        return Mistake::new(at, &|language| why.say(language).to_owned());
+        return mistake!(at, "{why}", "{why}", why = why);
     }
     let builtins = Builtin::ALL.iter().map(|(known, ..)| *known).chain(["send"]);
     let methods = Method::ALL.iter().map(|(known, ..)| *known);

@@ -406,7 +406,7 @@ impl<'a> Parser<'a> {
         });
         match advice(&FOREIGN, word) {
             Some(why) if !is_variable || super::hints::is_reserved(word) => {
-                Err(Mistake::new(at, &|language| why.say(language).to_owned()))
+                Err(mistake!(at, "{why}", "{why}", why = why))
             }
             _ => Ok(()),
         }
