@@ -1,9 +1,9 @@
 //! Lamport's clock condition over whole runs, against happened-before computed from causes alone.
 
 use bivalent::draw::{Cone, Hybrid, Relation, Story};
-use bivalent::session::open;
+use bivalent::session::{Session, open};
 use bivalent::sim::{Dice, LocalClock, Time};
-use bivalent::wire::EventView;
+use bivalent::wire::{EventView, Lane, Status};
 use bivalent::words::Language::English;
 use std::rc::Rc;
 
@@ -90,6 +90,22 @@ fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
         let reading = |event: &EventView| event.reading.unwrap_or(event.time);
         let events = || story.values().filter(|event| event.process.is_some());
 
+        session.set("event-clocks", "hybrid").expect("there are such clocks");
+        let stamps = Hybrid::of(&story, Hybrid::TICK);
+        let first_highest = |of: &dyn Fn(Hybrid, u64) -> u64| {
+            let value = |it: &EventView| of(stamps[it.step as usize], reading(it) / Hybrid::TICK);
+            let highest = events().map(|it| value(it)).max().filter(|highest| *highest > 0);
+            Vec::from_iter(events().find(|it| Some(value(it)) == highest).map(|it| it.step))
+        };
+        for (name, steps) in [
+            ("hybrid-reading", first_highest(&|stamp, own| stamp.reading - own)),
+            ("hybrid-counter", first_highest(&|stamp, _| stamp.count.into())),
+        ] {
+            let Lane { verdict, witness, why, .. } =
+                lane(&mut session, name).expect("it is judged");
+            assert_eq!((verdict, witness), (Status::Holds, steps), "{link}: {why}");
+        }
+
         // How far apart clocks are changes evenly, so that they are farthest apart at one of the ends.
         let apart = |now: u64| {
             let all = clocks.iter().chain([&LocalClock { offset: 0, drift: 0 }]);
@@ -144,4 +160,37 @@ fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
     }
     assert!(third > 1000 && fourth > 1000, "{third} and {fourth} events had such clocks");
     assert!(ahead > 100 && highest > 3, "{ahead} were ahead, and none counted beyond {highest}");
+}
+
+fn lane(session: &mut Session, name: &str) -> Option<Lane> {
+    session.view(English).lanes.into_iter().find(|lane| lane.name == name)
+}
+
+#[test]
+fn clocks_that_are_set_back_leave_the_hybrid_ones_ahead() {
+    let acts = "clock.0.500.0;clock.1.500.0;clock.0.1000.0;clock.1.500.0;clock.0.0.0";
+    let mut session =
+        open(&format!("#v1/lamport?n=2&event-clocks=hybrid&do={acts}")).expect("it opens");
+    session.step(20);
+    let Lane { verdict, witness, why, .. } =
+        lane(&mut session, "hybrid-reading").expect("it is judged");
+    assert_eq!((verdict, witness), (Status::Violated, vec![5]), "{why}");
+    assert!(why.contains("1000 ms ahead") && why.contains("set back"), "{why}");
+    let digest = session.view(English).digest;
+    session.set("event-clocks", "vector").expect("there are such clocks");
+    assert_eq!(lane(&mut session, "hybrid-reading"), None);
+    assert_eq!(session.view(English).digest, digest, "the run stays where it was");
+}
+
+/// Lamport takes a clock that ticks for a continuous one with an error of up to half a tick in reading it.
+#[test]
+fn a_clock_that_ticks_is_read_wrong_by_up_to_half_a_tick() {
+    let story: Story = run("#v1/lamport?n=3", 300).0.into_iter().collect();
+    for tick in [100, 1000, 10_000] {
+        let stamps = Hybrid::of(&story, tick);
+        let shown = |event: &EventView| stamps[event.step as usize].reading * tick + tick / 2;
+        let events = story.values().filter(|event| event.process.is_some());
+        let worst = events.map(|event| shown(event).abs_diff(event.time)).max().unwrap_or_default();
+        assert!((tick * 45 / 100..=tick / 2).contains(&worst), "{worst} of {tick}");
+    }
 }

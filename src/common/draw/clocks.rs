@@ -18,9 +18,6 @@ const BETWEEN: &str = " · ";
 const LAMPORT: Phrase = phrase!("Lamport", "Lamport");
 const HYBRID: Phrase = phrase!("Hybrid", "混合");
 
-/// The ticks of a hybrid clock as people read it, in microseconds.
-const MILLISECOND: u64 = 1000;
-
 /// The timestamps of a run's events, as far as its beginning is known.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Timestamps {
@@ -49,6 +46,17 @@ impl fmt::Display for Hybrid {
 }
 
 impl Hybrid {
+    /// The ticks of a hybrid clock as people read it, in microseconds.
+    pub const TICK: u64 = 1000;
+
+    /// The timestamp of an event at this reading of its physical clock, where `self` is the latest that it knows of.
+    pub fn next(self, reading: u64) -> Self {
+        match reading > self.reading {
+            true => Self { reading, count: 0 },
+            false => Self { count: self.count + 1, ..self },
+        }
+    }
+
     /// The timestamps of a run's events by step, as far as its beginning is known. Physical clocks count in ticks of so
     /// many microseconds.
     pub fn of(story: &Story, tick: u64) -> Vec<Self> {
@@ -60,12 +68,8 @@ impl Hybrid {
             let known = event.causes.iter().filter_map(|cause| stamps.get(*cause as usize));
             let latest = known.max().copied().unwrap_or_default();
             let own = event.reading.unwrap_or(event.time) / tick;
-            stamps.push(match event.process {
-                // A copy that the network or a hand made is as old as the original.
-                None => latest,
-                Some(_) if own > latest.reading => Self { reading: own, count: 0 },
-                Some(_) => Self { count: latest.count + 1, ..latest },
-            });
+            // A copy that the network or a hand made is as old as the original.
+            stamps.push(if event.process.is_some() { latest.next(own) } else { latest });
         }
         stamps
     }
@@ -88,7 +92,7 @@ impl Timestamps {
             }
             vectors.push(vector);
         }
-        let hybrids = if clocks.hybrid { Hybrid::of(story, MILLISECOND) } else { Vec::new() };
+        let hybrids = if clocks.hybrid { Hybrid::of(story, Hybrid::TICK) } else { Vec::new() };
         let sample = [
             clocks.lamport.then(|| "10".to_owned()),
             clocks.vector.then(|| written(&vec![1; processes])),

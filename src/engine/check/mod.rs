@@ -8,6 +8,7 @@ mod answers;
 mod clock_condition;
 mod consensus;
 mod facts;
+mod hybrid;
 mod replication;
 mod safekeeping;
 mod shared_register;
@@ -25,6 +26,7 @@ pub use facts::{
     Invariant, always, always_eventually, always_eventually_together, at_most_one, eventually,
     invariant,
 };
+pub use hybrid::hybrid_monitors;
 pub use replication::{
     Answered, Asks, Assumptions, BoundedLog, Deed, ExactlyOnce, KEYS, Key, OneExecution, Operation,
     Replication, RequestId, Requested, Rule, SameRequest, Sequence, Store, Tolerance, TotalOrder,

@@ -82,6 +82,9 @@ pub trait Monitor<P: Process>: Send + Sync {
     /// The property's name in words.
     fn title(&self) -> Phrase;
 
+    /// A step begins, at this process if it has one.
+    fn began(&mut self, _process: Option<ProcessId>) {}
+
     /// A process produced an output.
     fn output(&mut self, _step: u32, _process: ProcessId, _output: &P::Output) {}
 

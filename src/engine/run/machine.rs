@@ -5,7 +5,7 @@ use super::log::{EventLog, Happening, Log, Page, Record};
 use super::protocol::{BadInput, Protocol};
 use super::scenario::Scenario;
 use super::storm::storm;
-use crate::check::{Monitor, Status, Verdict};
+use crate::check::{Monitor, Status, Verdict, hybrid_monitors};
 use crate::say;
 use crate::sim::{
     Action, Engine, EngineSettings, Event, LocalClock, MessageId, Observer, Performed, Process,
@@ -212,6 +212,9 @@ impl<P: Protocol> Machine<P> {
         let n = scenario.processes;
         let processes = scenario.ids().map(|p| protocol.process(p, n, &scenario.settings));
         let mut monitors = protocol.monitors(&scenario.settings);
+        if scenario.clocks.hybrid {
+            monitors.extend(hybrid_monitors());
+        }
         let mut events = EventLog::default();
         let mut recorder = Recorder { events: &mut events, monitors: &mut monitors, step: 0 };
         let clocks = protocol.clocks(n, &scenario.settings);
@@ -510,6 +513,7 @@ fn listen<P: Process>(monitors: &mut [Box<dyn Monitor<P>>], step: u32, what: &Pe
 }
 
 fn hear<P: Process>(monitors: &mut [Box<dyn Monitor<P>>], step: u32, event: &Event<P>) {
+    monitors.iter_mut().for_each(|m| m.began(event.process()));
     match event {
         Event::Deliver { id, to, .. } => {
             monitors.iter_mut().for_each(|m| m.delivered(step, *id, *to));

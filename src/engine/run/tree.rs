@@ -414,8 +414,15 @@ impl<P: Protocol> Tree<P> {
         let mut scenario = self.current().scenario.clone();
         scenario.set(parameter, value)?;
         if parameter == Clocks::FIELD {
+            let changes_monitors = scenario.clocks.hybrid != self.current().scenario.clocks.hybrid;
             // They are read off the run, whichever branch is shown.
             self.branches.iter_mut().for_each(|branch| branch.scenario.clocks = scenario.clocks);
+            if changes_monitors {
+                let step = self.machine.step();
+                self.leave();
+                self.machine = self.current().machine(self.protocol().clone())?;
+                self.machine.seek(step);
+            }
             return Ok(());
         }
         for (name, value) in self.protocol().companions(parameter, value) {

@@ -85,6 +85,10 @@ where
         self.0.title()
     }
 
+    fn began(&mut self, p: Option<ProcessId>) {
+        self.0.began(p);
+    }
+
     fn output(&mut self, step: u32, p: ProcessId, output: &AnyOutput) {
         self.0.output(step, p, AnyProcess::output(output));
     }

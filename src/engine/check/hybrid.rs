@@ -1,0 +1,237 @@
+//! What Kulkarni, Demirbas, Madeppa, Avva and Leone (2014) prove of hybrid clocks, judged on a run of any protocol.
+//!
+//! A timestamp is a reading l and a counter c. ε is the most by which physical clocks have differed, in ticks.
+//!
+//! | corollary | bound |
+//! |---|---|
+//! | 1 | l is ahead of the physical clock by ε at most |
+//! | 2 | c is at most the number of events before it that have the same l |
+//! | 3 | c ≤ N(ε + 1) if a process has one event a tick. With k of them it is k times that |
+//! | 4 | c ≤ ε/d + 1 if at least d ticks lie between a cause and its effect |
+
+use super::{Monitor, Status, Verdict};
+use crate::sim::{GlobalState, MessageId, Process, ProcessId};
+use crate::words::{Language, Phrase};
+use crate::{phrase, say};
+use common::draw::Hybrid;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The monitors of corollary 1, and of corollaries 2 to 4.
+pub fn hybrid_monitors<P: Process>() -> [Box<dyn Monitor<P>>; 2] {
+    [Part::Reading, Part::Counter].map(|part| -> Box<dyn Monitor<P>> {
+        Box::new(Bounded { part, clocks: Clocks::default(), worst: None })
+    })
+}
+
+/// An event as its effects know it.
+#[derive(Clone, Default)]
+struct Stamped {
+    stamp: Hybrid,
+    /// For each process, how many of its events up to this one have the same reading. Empty at the start.
+    alike: Vec<u32>,
+    /// What the slowest clock showed.
+    slowest: u64,
+}
+
+/// The clock of one process.
+#[derive(Clone, Default)]
+struct Clock {
+    last: Arc<Stamped>,
+    /// The tick of its last event, and how many events it had in it.
+    tick: (u64, u64),
+}
+
+/// The hybrid clocks of a run, and what their bounds depend on.
+#[derive(Clone, Default)]
+struct Clocks {
+    all: Vec<Clock>,
+    /// The event that sent each message, by sender and number: copies are as old as the original.
+    sendings: BTreeMap<(ProcessId, u32), Arc<Stamped>>,
+    /// Of the present step: its process, what arrived, and what was sent.
+    process: Option<ProcessId>,
+    arrived: Option<Arc<Stamped>>,
+    sent: Vec<MessageId>,
+    /// ε, k and d.
+    apart: u64,
+    crowd: u64,
+    gap: Option<u64>,
+}
+
+/// A part of a timestamp beside its bound.
+#[derive(Clone, Copy)]
+struct Measured {
+    step: u32,
+    process: ProcessId,
+    value: u64,
+    bound: u64,
+}
+
+impl Clocks {
+    /// Gives the event of a process its timestamp. `readings` are those of all physical clocks.
+    fn stamp(&mut self, p: usize, readings: &[u64]) -> Arc<Stamped> {
+        let slowest = readings.iter().min().copied().unwrap_or_default();
+        let (clock, arrived) = (&mut self.all[p], self.arrived.take());
+        let causes = || std::iter::once(&clock.last).chain(&arrived);
+        let stamp = causes().map(|cause| cause.stamp).max().unwrap_or_default().next(readings[p]);
+        let mut alike = vec![0; readings.len()];
+        for cause in causes().filter(|cause| cause.stamp.reading == stamp.reading) {
+            alike.iter_mut().zip(&cause.alike).for_each(|(own, other)| *own = (*own).max(*other));
+        }
+        alike[p] += 1;
+        let gaps = causes().map(|cause| slowest.saturating_sub(cause.slowest));
+        self.gap = gaps.chain(self.gap).min();
+        let before = if clock.tick.0 == readings[p] { clock.tick.1 } else { 0 };
+        clock.tick = (readings[p], before + 1);
+        self.crowd = self.crowd.max(before + 1);
+        clock.last = Arc::new(Stamped { stamp, alike, slowest });
+        clock.last.clone()
+    }
+
+    /// The least of the bounds of corollaries 2 to 4.
+    fn most_counted(&self, event: &Stamped) -> u64 {
+        // The start is an event with the reading 0.
+        let before = event.alike.iter().sum::<u32>() - u32::from(event.stamp.reading > 0);
+        let by_ticks = (self.crowd * self.all.len() as u64).saturating_mul(self.apart + 1);
+        let by_gaps = self.gap.and_then(|gap| self.apart.checked_div(gap));
+        by_gaps.map_or(u64::MAX, |most| most + 1).min(by_ticks).min(before.into())
+    }
+
+    /// Ends a step, and measures a part of its timestamp if it has one.
+    fn settle<P: Process>(&mut self, run: &dyn GlobalState<P>, part: Part) -> Option<Measured> {
+        let reading = |p| run.clock(p).reading(run.now()).0 / Hybrid::TICK;
+        let readings: Vec<u64> = run.ids().map(reading).collect();
+        self.apart = self.apart.max(readings.iter().max()? - readings.iter().min()?);
+        self.all.resize_with(readings.len(), Clock::default);
+        let event = self.process.map(|p| self.stamp(p.0 as usize, &readings)).unwrap_or_default();
+        for id in self.sent.drain(..) {
+            self.sendings.entry((id.from, id.nth)).or_insert_with(|| event.clone());
+        }
+        if self.sendings.len() > 2 * run.keys() as usize {
+            let keys = run.messages().map(|(_, one)| (one.id.from, one.id.nth));
+            let mut kept = BTreeMap::new();
+            kept.extend(keys.filter_map(|key| self.sendings.remove_entry(&key)));
+            self.sendings = kept;
+        }
+        let process = self.process?;
+        let (value, bound) = match part {
+            Part::Reading => (event.stamp.reading - readings[process.0 as usize], self.apart),
+            Part::Counter => (event.stamp.count.into(), self.most_counted(&event)),
+        };
+        Some(Measured { step: run.steps(), process, value, bound })
+    }
+}
+
+#[derive(Clone, Copy)]
+enum Part {
+    Reading,
+    Counter,
+}
+
+/// A part of every timestamp stays within its bound.
+#[derive(Clone)]
+struct Bounded {
+    part: Part,
+    clocks: Clocks,
+    /// The first that did not, or else the highest above 0.
+    worst: Option<Measured>,
+}
+
+impl Bounded {
+    fn is_exceeded(&self) -> bool {
+        self.worst.is_some_and(|worst| worst.value > worst.bound)
+    }
+}
+
+impl<P: Process> Monitor<P> for Bounded {
+    fn name(&self) -> &'static str {
+        match self.part {
+            Part::Reading => "hybrid-reading",
+            Part::Counter => "hybrid-counter",
+        }
+    }
+
+    fn title(&self) -> Phrase {
+        match self.part {
+            Part::Reading => phrase!("bounded lead", "超前有界"),
+            Part::Counter => phrase!("bounded counter", "计数有界"),
+        }
+    }
+
+    fn began(&mut self, process: Option<ProcessId>) {
+        self.clocks.process = process;
+    }
+
+    fn sent(&mut self, _: u32, id: MessageId) {
+        self.clocks.sent.push(id);
+    }
+
+    fn delivered(&mut self, _: u32, id: MessageId, _: ProcessId) {
+        self.clocks.arrived = self.clocks.sendings.get(&(id.from, id.nth)).cloned();
+    }
+
+    fn settled(&mut self, run: &dyn GlobalState<P>) {
+        let highest = self.worst.map_or(0, |worst| worst.value);
+        if let Some(now) = self.clocks.settle(run, self.part)
+            && now.value > highest.min(now.bound)
+            && !self.is_exceeded()
+        {
+            self.worst = Some(now);
+        }
+    }
+
+    fn status(&self, _: &dyn GlobalState<P>) -> Status {
+        if self.is_exceeded() { Status::Violated } else { Status::Holds }
+    }
+
+    fn verdict(&self, run: &dyn GlobalState<P>, language: Language) -> Verdict {
+        let mut why = match (self.part, self.worst) {
+            (Part::Reading, None) => say!(
+                language,
+                "No hybrid timestamp was ahead of the physical clock of its process.",
+                "没有哪个混合时间戳超前于所在进程的物理时钟。"
+            ),
+            (Part::Counter, None) => say!(
+                language,
+                "No hybrid timestamp has needed its counter.",
+                "还没有哪个混合时间戳用到计数。"
+            ),
+            (Part::Reading, Some(Measured { step, process, value, bound })) => say!(
+                language,
+                "At step {step} the hybrid clock of {process} was {value} ms ahead of its physical clock. The bound is what \
+                 physical clocks had differed by: {bound} ms.",
+                "第 {step} 步时，{process} 的混合时钟比它的物理时钟超前 {value} 毫秒。上界是此前物理时钟之间的最大差：{bound} 毫秒。"
+            ),
+            (Part::Counter, Some(Measured { step, process, value, bound })) => say!(
+                language,
+                "At step {step} the hybrid clock of {process} counted to {value}. The bound is how many events can come before \
+                 it with the same reading: {bound}.",
+                "第 {step} 步时，{process} 的混合时钟计数到 {value}。上界是先于它且读数相同的事件最多能有几个：{bound}。"
+            ),
+        };
+        if self.is_exceeded() {
+            why += &say!(
+                language,
+                " It holds as long as no clock is set back.",
+                "只有不回拨时钟，才能保证这个上界。"
+            );
+        } else if self.worst.is_some() {
+            why += &say!(language, " It was never more.", "这是至今的最大值。");
+        }
+        let witness = self.worst.iter().map(|worst| worst.step).collect();
+        Verdict { status: self.status(run), why, witness }
+    }
+
+    fn rests_on_rules(&self) -> bool {
+        false
+    }
+
+    /// A search has no time, and does not judge this.
+    fn memory(&self) -> u128 {
+        0
+    }
+
+    fn boxed(&self) -> Box<dyn Monitor<P>> {
+        Box::new(self.clone())
+    }
+}
