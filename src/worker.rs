@@ -156,6 +156,7 @@ impl Worker {
                 Answer::Retried { violated, runs }
             }),
             Command::Matrix => self.ask(|run| Answer::Matrix(run.matrix(language))),
+            Command::SideBySide => self.ask(|run| Answer::SideBySide(run.side_by_side(language))),
             Command::Compare { left, right } => {
                 let compared = self.run()?.compare(left, right, language);
                 let compared = compared.map(|compared| Answer::Comparison(Box::new(compared)));

@@ -34,6 +34,7 @@ use super::views::question::question;
 use super::views::ring::RingPage;
 use super::views::setup::Setup;
 use super::views::share::{Given, Share};
+use super::views::side_by_side::{self, SideBySide};
 use super::views::stage::Stage;
 use super::views::timeline::Timeline;
 use super::views::undecided::{Undecided, is_game};
@@ -558,6 +559,7 @@ fn SheetOver(props: &PlacesProps) -> Html {
             let comparison = state.comparison.clone();
             (words::BRANCHES, html! { <Branches {view} {comparison} /> })
         }
+        (Some(Sheet::SideBySide), Some(_), _) => (side_by_side::TITLE, html! { <SideBySide /> }),
         (Some(Sheet::Until), Some(view), _) => (words::UNTIL, html! { <UntilForm {view} /> }),
         (Some(Sheet::Explore), Some(view), _) => (words::EXPLORE, html! { <ExploreForm {view} /> }),
         (Some(Sheet::Note), Some(view), _) => (words::NOTE, html! { <NoteForm {view} /> }),

@@ -67,6 +67,8 @@ pub enum Sheet {
     Exercises,
     /// Which protocol survives which way to fail.
     Failures,
+    /// The story of the run under two protocols.
+    SideBySide,
     /// The parameters of the scenario.
     Setup,
     Share,

@@ -91,7 +91,7 @@ pub(super) fn link(built_in: &BuiltIn, language: Language) -> String {
     link_at(&BuiltIn { scenario, ..built_in.clone() }, 0)
 }
 
-fn link_at(built_in: &BuiltIn, at: u32) -> String {
+pub(super) fn link_at(built_in: &BuiltIn, at: u32) -> String {
     let name = Some(built_in.name.to_owned());
     let scenario = Scenario { name, at, ..built_in.scenario.clone() };
     Link { scenario, checks: Vec::new() }.write()
@@ -111,7 +111,9 @@ mod tests {
             for one in scenarios(name) {
                 let Some((protocol, other)) = one.beside else { continue };
                 let other = scenarios(protocol).into_iter().find(|it| it.name == other);
-                assert_eq!(other.and_then(|it| it.beside), Some((*name, one.name)));
+                let other = other.expect("it is there");
+                assert_eq!(other.beside, Some((*name, one.name)));
+                assert_eq!(other.scenes.len(), one.scenes.len());
                 tried += 1;
             }
         }

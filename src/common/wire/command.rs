@@ -123,6 +123,8 @@ pub enum Command {
     },
     /// Asks for the message counts up to the present step.
     Matrix,
+    /// Asks for the story of a built-in run under its own protocol and under the one beside it.
+    SideBySide,
     /// Asks for the tree of branches as text, to be stored.
     Keep,
     /// Opens a stored tree of branches, in place of what is open.
@@ -286,6 +288,7 @@ impl Command {
                 | Self::Outcome { .. }
                 | Self::Compare { .. }
                 | Self::Matrix
+                | Self::SideBySide
                 | Self::Keep
                 | Self::Speak { .. }
                 | Self::Events { .. }

@@ -110,3 +110,24 @@ pub struct Gathering {
     /// The proposed value that they support.
     pub mark: Option<u32>,
 }
+
+/// A story as one protocol plays it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Telling {
+    /// The protocol, in words.
+    pub title: String,
+    /// As many as every other telling of the story has.
+    pub scenes: Vec<SceneView>,
+}
+
+/// One moment of a story.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SceneView {
+    /// What there is to see.
+    pub about: String,
+    /// The link of the run at this moment.
+    pub link: String,
+    pub ledger: LedgerView,
+}

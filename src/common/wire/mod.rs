@@ -35,6 +35,7 @@ pub use lab::{
 };
 pub use ledger::{
     AccountView, ChapterView, Gathering, HolderView, HoldingView, LedgerView, LineView, RowView,
+    SceneView, Telling,
 };
 pub use lesson::{Beat, Choice, Goal, Lesson, LessonEntry, Lessons, Prediction, Task};
 pub use outlook::{Future, Outlook, Resisted};

@@ -66,6 +66,8 @@ pub enum Answer {
     Comparison(Box<Comparison>),
     /// Message counts by sender and receiver.
     Matrix(Matrix),
+    /// One story under two protocols; empty if the run has none beside it.
+    SideBySide(Vec<super::Telling>),
     /// The tree of branches, to be kept.
     Kept(String),
     /// A run's space-time diagram, as SVG text.
@@ -681,6 +683,8 @@ pub struct BranchView {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Beside {
+    /// Its protocol, in words.
+    pub protocol: String,
     /// What it is called.
     pub title: String,
     /// Its link.

@@ -202,6 +202,8 @@ pub struct BuiltIn {
     pub control: Option<Scenario>,
     /// The scenario of another protocol that tells the same story: (protocol, scenario).
     pub beside: Option<(&'static str, &'static str)>,
+    /// The steps at which the two are compared, and what there is to see. Without any it is the end.
+    pub scenes: &'static [(u32, Phrase)],
 }
 
 impl BuiltIn {
@@ -214,7 +216,17 @@ impl BuiltIn {
         scenario: Scenario,
         expect: Vec<(&'static str, Status)>,
     ) -> Self {
-        Self { name, title, about, idea, scenario, expect, control: None, beside: None }
+        Self {
+            name,
+            title,
+            about,
+            idea,
+            scenario,
+            expect,
+            control: None,
+            beside: None,
+            scenes: &[],
+        }
     }
 
     /// Makes scenarios of which the first of these lanes stand as told, and the others hold.

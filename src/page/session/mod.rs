@@ -211,6 +211,7 @@ impl Handle {
             | Answer::Outlook(_)
             | Answer::Retried { .. }
             | Answer::Failures(_)
+            | Answer::SideBySide(_)
             | Answer::Kept(_)
             | Answer::Drawing(_)
             | Answer::File(_)

@@ -12,7 +12,12 @@ use yew::prelude::*;
 const BESIDE: Phrase = phrase!("The same story under other rules: ", "同样的故事，换一种规则：");
 const EMPTY: Phrase = phrase!("The logs are empty.", "日志都是空的。");
 
-fn about(number: &str, language: Language) -> String {
+/// How the logs are to be read.
+pub(super) fn about(ledger: &LedgerView, language: Language) -> String {
+    if ledger.rows.is_empty() {
+        return EMPTY.say(language).to_owned();
+    }
+    let number = &ledger.number;
     say!(
         language,
         "A row for each server, a box for each entry: its {number}, and the command. Filled boxes are committed. Dashed ones \
@@ -21,16 +26,32 @@ fn about(number: &str, language: Language) -> String {
     )
 }
 
-/// The logs of all servers.
+/// The logs of all servers, and what follows from them.
 pub fn logs(page: &Page, props: &LedgerProps, ledger: &LedgerView) -> Html {
     let language = page.language;
+    html! {
+        <section class="panel ledger" aria-label={ledger.title.clone()}>
+            <div class="ledger-room" tabindex="0" role="region" aria-label={ledger.title.clone()}>
+                { table(ledger, &|process| who(page, props, process), language) }
+            </div>
+            <p class="quiet">{ about(ledger, language) }</p>
+            if let Some(Beside { title, link, .. }) = &props.view.beside {
+                <p>{ BESIDE.say(language) }<a href={link.clone()}>{ title }</a></p>
+            }
+            if let Some(account) = &props.view.account { { story(page, props, account) } }
+        </section>
+    }
+}
+
+/// The logs alone. `name` shows a server.
+pub(super) fn table(ledger: &LedgerView, name: &dyn Fn(u32) -> Html, language: Language) -> Html {
     let index = |row: &RowView| html! { <th scope="col" key={row.place}>{ row.place }</th> };
     let line = |(nth, holder): (usize, &HolderView)| {
         let cells = ledger.rows.iter().filter_map(|row| Some((row.place, row.cells.get(nth)?)));
         html! {
             <tr key={holder.process} class={classes!(holder.leads.then_some("leads"))}>
                 <th scope="row">
-                    { who(page, props, holder.process) }
+                    { name(holder.process) }
                     <span class="part">{ &holder.part }</span>
                 </th>
                 { for cells.map(|(place, cell)| entry(ledger, place, cell, language)) }
@@ -38,24 +59,10 @@ pub fn logs(page: &Page, props: &LedgerProps, ledger: &LedgerView) -> Html {
         }
     };
     html! {
-        <section class="panel ledger" aria-label={ledger.title.clone()}>
-            <div class="ledger-room" tabindex="0" role="region" aria-label={ledger.title.clone()}>
-                <table class="logs">
-                    <thead><tr><td />{ for ledger.rows.iter().map(index) }</tr></thead>
-                    <tbody>{ for ledger.holders.iter().enumerate().map(line) }</tbody>
-                </table>
-            </div>
-            <p class="quiet">
-                { match ledger.rows.is_empty() {
-                    true => EMPTY.say(language).to_owned(),
-                    false => about(&ledger.number, language),
-                } }
-            </p>
-            if let Some(Beside { title, link }) = &props.view.beside {
-                <p>{ BESIDE.say(language) }<a href={link.clone()}>{ title }</a></p>
-            }
-            if let Some(account) = &props.view.account { { story(page, props, account) } }
-        </section>
+        <table class="logs">
+            <thead><tr><td />{ for ledger.rows.iter().map(index) }</tr></thead>
+            <tbody>{ for ledger.holders.iter().enumerate().map(line) }</tbody>
+        </table>
     }
 }
 

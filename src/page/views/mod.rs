@@ -12,6 +12,7 @@
 //! | details of what is selected | `inspector` |
 //! | list of events, pending events, notes | `events`, `pending`, `note` |
 //! | replicated log, message counts, a measure over time | `ledger`, `matrix`, `curve` |
+//! | logs that can part, and one story under two protocols | `logs`, `side_by_side` |
 //! | network and crash settings, parameters | `network`, `setup` |
 //! | branches and their comparison | `branches`, `compare` |
 //! | search for violations, FLP as a game | `explore`, `undecided` |
@@ -58,6 +59,7 @@ pub mod question;
 pub mod ring;
 pub mod setup;
 pub mod share;
+pub mod side_by_side;
 mod snippet;
 pub mod stage;
 pub mod timeline;

@@ -37,7 +37,7 @@ const MEMORY: &str = "memory";
 const FLIP: &str = "ask.1.flip.6";
 
 /// The properties that a search looks for first of all.
-const SEARCHED: [&str; 2] = ["agreement", "linearizable"];
+const SEARCHED: [&str; 4] = ["agreement", "linearizable", "state-machine-safety", "one-value"];
 
 /// How many steps before a violation it is watched from.
 const LEAD: u32 = 3;
@@ -68,6 +68,8 @@ enum Prompt {
     Harder,
     /// To open the run whose processes are only to be kept from deciding.
     Stall,
+    /// To see the story of the run beside that of the protocol with this title.
+    Compare(String),
 }
 
 impl Prompt {
@@ -82,6 +84,10 @@ impl Prompt {
         }
         if view.clocks.any() && view.clocks.hidden {
             return [Self::Reveal].into_iter().chain(Self::learn(view)).collect();
+        }
+        if let Some(beside) = view.beside.as_ref().filter(|_| !view.can_undo) {
+            let compare = Self::Compare(beside.protocol.clone());
+            return [compare, Self::Search].into_iter().chain(Self::learn(view)).collect();
         }
         let begin = if view.target < view.step { view.target } else { 0 };
         if view.program.is_some() {
@@ -115,6 +121,10 @@ impl Prompt {
                 // Of what has not gone on there is nothing to begin again.
                 let again = (view.step > begin).then_some(Self::Begin(begin));
                 again.into_iter().chain(stall).chain(Self::learn(view)).collect()
+            }
+            // Who has just broken a rule wants to see what it was for.
+            (Outcome::Open, true) if view.step == 0 && !view.broken_rules.is_empty() => {
+                vec![Self::Search, Self::Play, Self::Undo]
             }
             (Outcome::Open, true) => vec![Self::Play, Self::Undo],
             (Outcome::Open, false) => {
@@ -157,6 +167,9 @@ impl Prompt {
                 let process = view.name(*id);
                 return say!(language, "Crash {process}", "让 {process} 崩溃");
             }
+            Self::Compare(other) => {
+                return say!(language, "Compare with {other}", "与 {other} 对照");
+            }
             Self::Flip => FLIP_A_BIT,
             Self::Reveal => REVEAL,
             Self::Learn(_) => LESSON,
@@ -192,6 +205,7 @@ impl Prompt {
                 session.pause();
                 session.dispatch(Action::Open(Sheet::Explore));
             }
+            Self::Compare(_) => session.dispatch(Action::Open(Sheet::SideBySide)),
             Self::Harder => session.go_to(UNBREAKABLE, true),
             Self::Stall => session.go_to(GAME_LINK, false),
         }

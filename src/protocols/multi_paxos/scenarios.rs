@@ -47,7 +47,7 @@ pub fn all() -> Vec<BuiltIn> {
 
 fn working() -> Vec<BuiltIn> {
     let one = BuiltIn::judged_by(LANES);
-    let beside = |one: BuiltIn| BuiltIn { beside: Some(("raft", one.name)), ..one };
+    let beside = |scenes, one: BuiltIn| BuiltIn { beside: Some(("raft", one.name)), scenes, ..one };
     let well = |progress| [Holds, Holds, progress];
     let stop = ("crashes", "stop");
     vec![
@@ -62,17 +62,20 @@ fn working() -> Vec<BuiltIn> {
             scenario(&[("commands", "3")], "", 100),
             well(Holds),
         ),
-        beside(one(
-            "leader-crashes",
-            phrase!("The leader crashes", "领导者崩溃了"),
-            phrase!(
-                "Nobody hears p4 any more. p3 waits shortest, and asks the others what they have accepted.",
-                "再也听不到 p4。p3 等得最短，它先询问其他服务器接受过什么。",
+        beside(
+            &[],
+            one(
+                "leader-crashes",
+                phrase!("The leader crashes", "领导者崩溃了"),
+                phrase!(
+                    "Nobody hears p4 any more. p3 waits shortest, and asks the others what they have accepted.",
+                    "再也听不到 p4。p3 等得最短，它先询问其他服务器接受过什么。",
+                ),
+                LEADERS,
+                scenario(&[stop], "60:crash.4", 200),
+                well(Holds),
             ),
-            LEADERS,
-            scenario(&[stop], "60:crash.4", 200),
-            well(Holds),
-        )),
+        ),
         one(
             "two-leaders",
             phrase!("Anybody may lead", "谁都可以领导"),
@@ -84,17 +87,20 @@ fn working() -> Vec<BuiltIn> {
             scenario(&[], "60:ask.0.lead", 200),
             well(Holds),
         ),
-        beside(one(
-            "too-few",
-            phrase!("Two of three are gone", "三个中少了两个"),
-            phrase!(
-                "p0 asks for promises again and again. Its own is no majority of three.",
-                "p0 一次次请求承诺，但三个中只有自己的一个，不是多数。",
+        beside(
+            &[],
+            one(
+                "too-few",
+                phrase!("Two of three are gone", "三个中少了两个"),
+                phrase!(
+                    "p0 asks for promises again and again. Its own is no majority of three.",
+                    "p0 一次次请求承诺，但三个中只有自己的一个，不是多数。",
+                ),
+                LEADERS,
+                scenario(&[("n", "3"), stop], "1:crash.1;crash.2", 30),
+                well(Impossible),
             ),
-            LEADERS,
-            scenario(&[("n", "3"), stop], "1:crash.1;crash.2", 30),
-            well(Impossible),
-        )),
+        ),
         one(
             "given-logs",
             phrase!("Logs of an exam", "考试题里的日志"),
@@ -111,21 +117,56 @@ fn working() -> Vec<BuiltIn> {
             ),
             well(Pending),
         ),
-        beside(one(
-            "figure-8",
-            phrase!("Raft's figure 8, with Paxos", "用 Paxos 来看 Raft 的图 8"),
-            phrase!(
-                "p0 leads again, and proposes its old entry again under its new ballot. On three of five it is chosen. p4 has \
+        beside(
+            SCENES,
+            one(
+                "figure-8",
+                phrase!("Raft's figure 8, with Paxos", "用 Paxos 来看 Raft 的图 8"),
+                phrase!(
+                    "p0 leads again, and proposes its old entry again under its new ballot. On three of five it is chosen. p4 has \
                  something else there, and gives it up. In Raft entries keep their old term, and p0 has to wait.",
-                "p0 再次领导，用新的轮次重新提出自己的旧条目。五个中有三个接受，它就选定了。p4 在那里原有别的条目，只好放弃。\
+                    "p0 再次领导，用新的轮次重新提出自己的旧条目。五个中有三个接受，它就选定了。p4 在那里原有别的条目，只好放弃。\
                  在 Raft 里条目保留旧任期，p0 还得等。",
+                ),
+                PLACES,
+                by_hand(&[], FIGURE_8),
+                well(Pending),
             ),
-            PLACES,
-            by_hand(&[], FIGURE_8),
-            well(Pending),
-        )),
+        ),
     ]
 }
+
+/// Parts (a) to (d) of figure 8.
+const SCENES: &[(u32, Phrase)] = &[
+    (
+        21,
+        phrase!(
+            "p0 leads. Its second entry reaches only p1.",
+            "p0 是领导者。它的第二个条目只到达了 p1。"
+        ),
+    ),
+    (
+        38,
+        phrase!(
+            "p2 and p3 give p4 their promises. It takes another second entry and crashes.",
+            "p2 和 p3 向 p4 作出承诺。p4 在第二个位置收下另一个条目，随后崩溃。"
+        ),
+    ),
+    (
+        49,
+        phrase!(
+            "p0 leads again and proposes its entry anew. Three of five accept it in the new ballot: it is chosen.",
+            "p0 再次领导，重新提出自己的条目。五个中有三个在新的轮次接受了它：它被选定。"
+        ),
+    ),
+    (
+        60,
+        phrase!(
+            "p4 leads again and hears of the higher ballot. So it gives up its own entry for that of p0.",
+            "p4 再次领导，得知有轮次更高的条目，所以放弃自己的，改用 p0 的。"
+        ),
+    ),
+];
 
 /// The steps of figure 8 of Raft's paper, with its servers S1 to S5 as p0 to p4, up to where p4 leads again.
 const FIGURE_8: &str = "ask.0.lead;next.0-1;next.0-2;next.1-1;next.2-1;ask.0.command.1;next.0-9;next.0-10;next.0-11;\

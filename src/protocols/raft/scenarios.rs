@@ -491,7 +491,8 @@ fn exams() -> Vec<BuiltIn> {
 
 fn working() -> Vec<BuiltIn> {
     let one = BuiltIn::judged_by(LANES);
-    let beside = |one: BuiltIn| BuiltIn { beside: Some(("multi-paxos", one.name)), ..one };
+    let beside =
+        |scenes, one: BuiltIn| BuiltIn { beside: Some(("multi-paxos", one.name)), scenes, ..one };
     let well = |progress| [Holds, Holds, Holds, Holds, Holds, progress];
     let stop = ("crashes", "stop");
     vec![
@@ -506,17 +507,20 @@ fn working() -> Vec<BuiltIn> {
             scenario(&[], "", 60),
             well(Holds),
         ),
-        beside(one(
-            "leader-crashes",
-            phrase!("The leader crashes", "领导者崩溃了"),
-            phrase!(
-                "For a while nobody leads. Then the others elect one of themselves, and nothing committed is lost.",
-                "有一阵子谁也不领导。随后其他服务器选出新的领导者，已提交的什么也没丢。",
+        beside(
+            &[],
+            one(
+                "leader-crashes",
+                phrase!("The leader crashes", "领导者崩溃了"),
+                phrase!(
+                    "For a while nobody leads. Then the others elect one of themselves, and nothing committed is lost.",
+                    "有一阵子谁也不领导。随后其他服务器选出新的领导者，已提交的什么也没丢。",
+                ),
+                LEADERS,
+                scenario(&[stop], "60:crash.3", 130),
+                well(Holds),
             ),
-            LEADERS,
-            scenario(&[stop], "60:crash.3", 130),
-            well(Holds),
-        )),
+        ),
         one(
             "split-votes",
             phrase!("All stand at once", "大家同时参选"),
@@ -528,17 +532,20 @@ fn working() -> Vec<BuiltIn> {
             scenario(&[("n", "4"), ("spread", "0"), ("jitter", "0")], "", 100),
             well(Pending),
         ),
-        beside(one(
-            "too-few",
-            phrase!("Two of three are gone", "三个中少了两个"),
-            phrase!(
-                "p0 stands again and again. Its own vote is no majority of three.",
-                "p0 一次次参选，但三票中只有自己的一票，不是多数。",
+        beside(
+            &[],
+            one(
+                "too-few",
+                phrase!("Two of three are gone", "三个中少了两个"),
+                phrase!(
+                    "p0 stands again and again. Its own vote is no majority of three.",
+                    "p0 一次次参选，但三票中只有自己的一票，不是多数。",
+                ),
+                LEADERS,
+                scenario(&[("n", "3"), stop], "1:crash.1;crash.2", 30),
+                well(Impossible),
             ),
-            LEADERS,
-            scenario(&[("n", "3"), stop], "1:crash.1;crash.2", 30),
-            well(Impossible),
-        )),
+        ),
         one(
             "old-leader",
             phrase!("An old leader comes back", "旧领导者回来了"),
@@ -550,20 +557,58 @@ fn working() -> Vec<BuiltIn> {
             scenario(&[], "60:split.3;ask.3.command.7;ask.3.command.8;160:join", 180),
             well(Holds),
         ),
-        beside(one(
-            "figure-8",
-            phrase!("Figure 8: on a majority, and not committed", "图 8：已在多数上，却没有提交"),
-            phrase!(
-                "The entry of term 2 is on three of five servers. p0 does not count it as committed, and is right: p4 can \
+        beside(
+            SCENES,
+            one(
+                "figure-8",
+                phrase!(
+                    "Figure 8: on a majority, and not committed",
+                    "图 8：已在多数上，却没有提交"
+                ),
+                phrase!(
+                    "The entry of term 2 is on three of five servers. p0 does not count it as committed, and is right: p4 can \
                  still replace it, and does.",
-                "任期 2 的条目已在五个服务器中的三个上。p0 没有把它当作已提交，这是对的：p4 仍能把它替换掉，后来也这样做了。",
+                    "任期 2 的条目已在五个服务器中的三个上。p0 没有把它当作已提交，这是对的：p4 仍能把它替换掉，后来也这样做了。",
+                ),
+                LOGS,
+                scenario(&BY_HAND, FIGURE_8, 79),
+                well(Pending),
             ),
-            LOGS,
-            scenario(&BY_HAND, FIGURE_8, 79),
-            well(Pending),
-        )),
+        ),
     ]
 }
+
+/// Parts (a) to (d) of figure 8.
+const SCENES: &[(u32, Phrase)] = &[
+    (
+        24,
+        phrase!(
+            "p0 leads. Its second entry reaches only p1.",
+            "p0 是领导者。它的第二个条目只到达了 p1。"
+        ),
+    ),
+    (
+        37,
+        phrase!(
+            "p2 and p3 elect p4, which takes another second entry and crashes.",
+            "p2 和 p3 选出 p4。p4 在第二个位置收下另一个条目，随后崩溃。"
+        ),
+    ),
+    (
+        53,
+        phrase!(
+            "p0 leads again and copies its entry to p2. Three of five have it, but with its old term: it is not committed.",
+            "p0 再次当选，把自己的条目复制到 p2。五个中已有三个有它，但任期还是旧的：它没有提交。"
+        ),
+    ),
+    (
+        79,
+        phrase!(
+            "The last entry of p4 has a later term. So p4 is elected, and replaces the entry of p0.",
+            "p4 最后一个条目的任期更晚，所以 p4 当选，替换了 p0 的条目。"
+        ),
+    ),
+];
 
 /// The steps of the paper's figure 8, with its servers S1 to S5 as p0 to p4.
 const FIGURE_8: &str = "fire.0-1;next.0-1;next.1-1;next.0-2;next.2-1;ask.0.command.1;next.0-9;next.1-2;next.0-10;\

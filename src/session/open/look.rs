@@ -8,13 +8,12 @@ use crate::run::{
     describe, describe_crashes, describe_schedule,
 };
 use crate::say;
-use crate::session::gallery;
 use crate::session::parameters::parameters;
 use crate::session::{LinkError, OpenError, tell, treason};
 use crate::sim::{Configuration, Envelope, Event, LinkQuality, Network, Process, ProcessId, Time};
 use crate::wire::fragment::{self, BadFragment};
 use crate::wire::{
-    Beside, Coming, Field, InputView, Lane, LinkView, MessageView, Note, ProcessView, QualityView,
+    Coming, Field, InputView, Lane, LinkView, MessageView, Note, ProcessView, QualityView,
     TimerView, View,
 };
 use crate::words::{Explain, Language, Phrase};
@@ -262,20 +261,6 @@ impl Session {
                 "之前的 {count} 次干预已不适用，现已略去。"
             )),
         }
-    }
-
-    /// The same story under another protocol, if a built-in run has one.
-    fn beside(&self, language: Language) -> Option<Beside> {
-        let name = self.scenario().name.as_deref()?;
-        let built_in = self.protocol().scenarios().into_iter().find(|one| one.name == name)?;
-        let (protocol, name) = built_in.beside?;
-        let protocol = AnyProtocol::named(protocol)?;
-        let other = protocol.scenarios().into_iter().find(|one| one.name == name)?;
-        let (of, title) = (protocol.about().title.say(language), other.title.say(language));
-        Some(Beside {
-            title: say!(language, "{of}: {title}", "{of}：{title}"),
-            link: gallery::link(&other, language),
-        })
     }
 
     /// What the run is called, and what there is to see in it.

@@ -1,5 +1,6 @@
 //! An open run of one protocol.
 
+mod beside;
 mod branches;
 mod explore;
 #[cfg(feature = "cli")]
