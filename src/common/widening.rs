@@ -1,42 +1,30 @@
 //! A search that widens by itself: which of its rounds comes next, and what all of them come to.
 //!
-//! It begins without any fault and allows ever more of them. Exhaustive rounds exclude what they have visited; beams and
-//! random walks between them reach deeper. Any number of workers can share the rounds: the result is the shortest run that
+//! It begins without any fault and allows ever more of them. Exhaustive rounds exclude what they have visited; searches
+//! at random between them reach deeper. Any number of workers can share the rounds: the result is the shortest run that
 //! the first round by number to find one, or a few after it, came to, whoever was quicker.
 
-use crate::wire::{Faults, Finding, Round, Searched, Sought};
+use crate::wire::{Faults, Finding, Method, Round, Searched, Sought};
 use crate::words::{Language, Phrase, grouped, list, one_of};
 use crate::{phrase, say};
 use std::collections::BTreeSet;
 
-/// The most that may go wrong on random walks, unless somebody says otherwise.
-const WIDEST: Faults = Faults { crashes: 2, timeouts: 12, duplicates: 1, lies: 2 };
+/// The most that may go wrong in searches at random, unless somebody says otherwise.
+const WIDEST: Faults = Faults { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
 
 /// How many faults exhaustive rounds allow in all, and how many configurations they visit at most. More would take more
 /// memory than a phone has.
 const EXHAUSTIVE: [(u8, u32); 4] = [(1, 20_000), (2, 100_000), (1, 1_000_000), (3, 1_000_000)];
 
-/// One fault of each kind that every protocol knows, and how many configurations are visited then: depth first, for such
-/// runs are long.
-const DEEP: (Faults, u32) = (Faults { crashes: 1, timeouts: 1, duplicates: 1, lies: 0 }, 2_000_000);
+/// The rounds at random that follow each exhaustive one.
+const METHODS: [Method; 4] = [Method::Episodes, Method::Beam, Method::Episodes, Method::Walks];
 
-/// How many faults a beam allows in all.
-const BEAM: u8 = 3;
-
-const WIDTH: u32 = 150;
-
-/// How many seeds random walks have at least, and one for how many configurations of the exhaustive round beside them: so
-/// they get their share of the time.
-const WALKS: u32 = 10;
-const SHARE: u32 = 10_000;
-
-/// Beams become larger after so many turns of all kinds of rounds, up to so many times.
-const GROWTH: u32 = 16;
-const GROWN: u32 = 4;
+/// The least work of a round at random. Beside a larger exhaustive round it has as much as that.
+const WORK: u32 = 100_000;
 
 /// A run that is longer was hardly ever found in its shortest form: so many more rounds look for a shorter one.
 const LONG: u32 = 12;
-const SHORTENING: u32 = 8;
+const SHORTENING: u32 = 3;
 
 /// As many faults of a kind as there may be.
 const ANY: u8 = u8::MAX;
@@ -57,7 +45,6 @@ const LAST: u32 = 1_000_000;
 pub struct Widening {
     sought: Sought,
     exhaustive: Vec<(Faults, u32)>,
-    beams: Vec<Faults>,
     limits: Faults,
     next: u32,
     /// The rounds that somebody is at.
@@ -67,7 +54,7 @@ pub struct Widening {
     /// What was found, with the number of the round.
     findings: Vec<(u32, Finding)>,
     configurations: u64,
-    walks: u64,
+    samples: u64,
     properties: String,
     besides: String,
     stuck: Option<String>,
@@ -161,43 +148,22 @@ impl Widening {
         let up_to = |(faults, most): (u8, u32)| {
             Faults::up_to(faults, within).into_iter().map(move |faults| (faults, most))
         };
-        let (few, more) = EXHAUSTIVE.split_at(2);
-        let few = few.iter().copied().flat_map(up_to);
-        let deep = Some(DEEP).filter(|(faults, _)| faults.is_within(within));
-        let more = more.iter().copied().flat_map(up_to);
-        let mut exhaustive: Vec<(Faults, u32)> = few.chain(deep).chain(more).collect();
-        if limits.is_some() && within.sum() > BEAM {
+        let mut exhaustive: Vec<(Faults, u32)> = EXHAUSTIVE.into_iter().flat_map(up_to).collect();
+        if limits.is_some() && within.sum() > EXHAUSTIVE[3].0 {
             exhaustive.push((within, EXHAUSTIVE[3].1));
         }
-        Self {
-            exhaustive,
-            beams: Faults::up_to(BEAM, within),
-            limits: within,
-            sought,
-            ..Self::default()
-        }
+        Self { exhaustive, limits: within, sought, ..Self::default() }
     }
 
     /// The round of this number.
     fn round(&self, nth: u32) -> Option<Round> {
-        let (turn, kind) = (nth / 4, nth % 4);
-        let growth = 1 << (turn / GROWTH).min(GROWN);
-        match kind {
-            0 => {
-                let (faults, most) = *self.exhaustive.get(turn as usize)?;
-                Some(Round::Exhaustive { faults, most })
-            }
-            1 => {
-                let faults = self.beams[turn as usize % self.beams.len()];
-                Some(Round::Beam { faults, width: WIDTH * growth, seed: turn.into() })
-            }
-            _ => {
-                let from = u64::from(nth) << 16;
-                let beside = self.exhaustive.get(turn as usize).or(self.exhaustive.last())?;
-                let count = (beside.1 / SHARE).max(WALKS);
-                Some(Round::Walks { limits: self.limits, from, count })
-            }
-        }
+        let kinds = METHODS.len() + 1;
+        let exhaustive = self.exhaustive.get(nth as usize / kinds).copied();
+        let Some(method) = (nth as usize % kinds).checked_sub(1).map(|nth| METHODS[nth]) else {
+            return exhaustive.map(|(faults, most)| Round::Exhaustive { faults, most });
+        };
+        let work = exhaustive.map_or(WORK, |(_, most)| most.max(WORK));
+        Some(Round::Random { method, limits: self.limits, from: u64::from(nth) << 16, work })
     }
 
     /// Whether it is known that nothing breaks within these faults.
@@ -225,8 +191,7 @@ impl Widening {
             Round::Exhaustive { faults, most } => {
                 self.is_excluded(faults) || self.is_repeated(faults, most)
             }
-            Round::Beam { faults, .. } => self.is_excluded(faults),
-            Round::Walks { limits, .. } => self.is_excluded(limits),
+            Round::Random { limits, .. } => self.is_excluded(limits),
         }
     }
 
@@ -259,9 +224,7 @@ impl Widening {
             self.excluded.retain(|known| !known.is_within(faults));
             self.excluded.push(faults);
         }
-        if let Some(Round::Walks { count, .. }) = self.round(nth) {
-            self.walks += u64::from(count);
-        }
+        self.samples += u64::from(searched.samples);
         if !searched.properties.is_empty() {
             self.properties = searched.properties;
         }
@@ -293,6 +256,11 @@ impl Widening {
     /// How many configurations were visited.
     pub fn configurations(&self) -> u64 {
         self.configurations
+    }
+
+    /// How many searches at random were made.
+    pub fn samples(&self) -> u64 {
+        self.samples
     }
 
     /// The properties that are looked at, as a list.
@@ -332,18 +300,18 @@ impl Widening {
                 ),
             };
         }
-        let walks = grouped(self.walks);
-        if self.walks > 0 && !self.is_exhausted() {
+        let samples = grouped(self.samples);
+        if self.samples > 0 && !self.is_exhausted() {
             told += &match excluded.is_empty() {
                 true => say!(
                     language,
-                    "Nothing was found in {walks} random searches. That proves nothing: there may be runs that none of them took.",
-                    "{walks} 次随机搜索没有发现问题。这并不能证明什么：可能还有它们没有走到的运行。"
+                    "Nothing was found in {samples} random searches. That proves nothing: there may be runs that none of them took.",
+                    "{samples} 次随机搜索没有发现问题。这并不能证明什么：可能还有它们没有走到的运行。"
                 ),
                 false => say!(
                     language,
-                    " Where more goes wrong, {walks} random searches found nothing, which proves nothing.",
-                    "出错更多时，{walks} 次随机搜索没有发现问题，但这并不能证明什么。"
+                    " Where more goes wrong, {samples} random searches found nothing, which proves nothing.",
+                    "出错更多时，{samples} 次随机搜索没有发现问题，但这并不能证明什么。"
                 ),
             };
         }
@@ -404,7 +372,7 @@ mod tests {
 
     #[test]
     fn the_result_does_not_depend_on_how_many_work() {
-        for (first, shortest) in [(0, 0), (3, 7), (17, 21)] {
+        for (first, shortest) in [(0, 0), (4, 7), (18, 21)] {
             let results = [1, 2, 3, 8].map(|workers| result(workers, |nth| nth >= first));
             assert_eq!(results, [0; 4].map(|_| Some(shortest.to_string())));
         }

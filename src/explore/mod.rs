@@ -7,13 +7,19 @@
 //! | file | what it holds |
 //! |---|---|
 //! | `world` | the transition system that [`bivalent_search`] explores: each process reacts by its own code, once to each stimulus |
+//! | `numbered` | gives equal states and messages the same id |
+//! | `blocs` | lets many processes behave like three, for searches at random |
+//! | `outline` | what steps that look alike have in common |
 //! | `counterexample` | turns a path of the search into interventions that an ordinary run can replay |
 #![deny(clippy::float_arithmetic)]
 
+mod blocs;
 mod counterexample;
+mod numbered;
+mod outline;
 mod world;
 
-pub use bivalent_search::{Beam, Budget, End, Progress, Step, Wandered};
+pub use bivalent_search::{Beam, Budget, End, Episodes, Progress, Step, Wandered};
 #[cfg(feature = "cluster")]
 pub use bivalent_search::{Seen, Visit};
 
@@ -23,6 +29,7 @@ use crate::say;
 use crate::sim::{Action, Process, ProcessId};
 use crate::words::{Language, Phrase};
 use bivalent_search::{Beginning, Tables, Walk};
+use blocs::Blocs;
 use world::World;
 
 /// A search from one configuration of a run. It can be interrupted and resumed.
@@ -146,6 +153,26 @@ impl<P: Protocol> Search<P> {
         self
     }
 
+    /// Restarts the search with most processes as followers of two others. It cannot exclude anything then.
+    pub fn form_blocs(&mut self, seed: u64) {
+        let engine = self.start.engine();
+        let begun = engine.configuration().buffer.iter().map(|(_, one)| one.id.from).collect();
+        let mut world = World::around(engine, self.budget, self.world.aim, self.world.seed);
+        world.blocs = Blocs::drawn(engine.configuration().processes(), begun, seed);
+        world.may_lie = self.world.may_lie;
+        let mut tables = Tables::default();
+        if let Some(beginning) = world.begin(&mut tables, &self.start) {
+            self.walk = Walk::new(&tables, beginning.clone(), self.budget, self.own_first);
+            (self.world, self.tables, self.beginning) = (world, tables, beginning);
+        }
+    }
+
+    /// Gives up reductions that take more than about so many bytes to compute.
+    pub fn within(mut self, room: u64) -> Self {
+        self.world.room = room;
+        self
+    }
+
     /// Lets people ask processes for something at any time. Only random searches can: there is no end to that.
     pub fn asking(mut self) -> Self {
         let (protocol, n) =
@@ -252,6 +279,13 @@ impl<P: Protocol> Search<P> {
         self.walk.wander(&mut self.world, &mut self.tables, seed, steps)
     }
 
+    /// The same in runs of a few random episodes each.
+    pub fn episodes(&mut self, episodes: Episodes) -> Wandered {
+        let seed = self.world.seed.unwrap_or_default();
+        self.world.occasions.get_or_insert_default();
+        self.walk.episodes(&mut self.world, &mut self.tables, seed, episodes)
+    }
+
     /// Runs a beam search. Deterministic for its seed.
     pub fn beam(&mut self, beam: Beam) -> Wandered {
         self.walk.beam(&mut self.world, &mut self.tables, beam)
@@ -263,14 +297,19 @@ impl<P: Protocol> Search<P> {
         self.world.covered(budget)
     }
 
+    /// How often processes and monitors were asked what they do.
+    pub fn answers(&self) -> u64 {
+        self.tables.answers()
+    }
+
     /// The number of visited configurations.
     pub fn visited(&self) -> usize {
         self.walk.visited()
     }
 
-    /// True if the search leaves runs out, in which a process is slow to receive its own messages.
+    /// True if the search leaves runs out, in which a process is slow to receive its own messages or leaves its bloc.
     pub fn left_out(&self) -> bool {
-        self.walk.left_out()
+        self.walk.left_out() || self.world.blocs.restrict()
     }
 
     /// True if no shorter run than the first one found can exist.
@@ -283,7 +322,12 @@ impl<P: Protocol> Search<P> {
         self.walk.depth()
     }
 
-    /// The memory that the search takes.
+    /// About how much memory the search takes with the states and messages that it knows.
+    pub fn footprint(&self) -> u64 {
+        self.bytes() as u64 + self.world.bytes()
+    }
+
+    /// The memory that its configurations take.
     pub fn bytes(&self) -> usize {
         self.walk.bytes()
     }

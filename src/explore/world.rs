@@ -1,6 +1,9 @@
 //! The transition system of a protocol: local states, messages and states of the monitors, as ids.
 
 use super::Aim;
+use super::blocs::Blocs;
+use super::numbered::Numbered;
+use super::outline::outline;
 use crate::check::Monitor;
 use crate::run::{Moment, Protocol};
 use crate::sim::{
@@ -8,10 +11,9 @@ use crate::sim::{
     Process, ProcessId, ProcessSet, Recovery, Slot, Status, Stimulus, digest_of,
 };
 use crate::words::Phrase;
-use bivalent_search::{Budget, Id, Model, Outcome, Tables};
+use bivalent_search::{Budget, Id, Model, Outcome, Step, Tables};
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hash;
-use std::sync::Arc;
 
 /// The interned parts of configurations, and the environment of the search.
 pub(super) struct World<P: Process> {
@@ -34,9 +36,14 @@ pub(super) struct World<P: Process> {
     has_timers: bool,
     /// Samples the lies that are considered; `None` for all.
     pub seed: Option<u64>,
+    /// How often each field could have been forged, if lies are sampled anew for each step and not once for all.
+    pub occasions: Option<BTreeMap<&'static str, u64>>,
+    pub blocs: Blocs,
     /// What people may ask of each process; empty if nobody asks for anything.
     pub questions: Vec<Questions<P>>,
     pub aim: Aim,
+    /// The most memory for computing reductions.
+    pub room: u64,
     /// The initial local states.
     first: Vec<Id>,
     states: Numbered<State<P>>,
@@ -49,8 +56,17 @@ pub(super) struct World<P: Process> {
 /// The sampling rate of lies in random searches. A lie in all its forms would hide all others.
 const CONSIDERED: u64 = 8;
 
-/// How many kinds of requests a search considers: more would hide everything else from it.
+/// After so many occasions to forge a field, they are sampled ever more thinly.
+const OCCASIONS: u64 = 200;
+
+/// How many kinds of requests a search draws: more would hide everything else from it.
 const ASKED: usize = 2;
+
+/// How many requests one process follows in a search.
+const MOST_ASKED: u8 = 3;
+
+/// About how many bytes a copy of a monitor takes.
+const MONITOR: u64 = 500;
 
 /// A number beyond every limit.
 const FAR: u32 = 1000;
@@ -76,12 +92,6 @@ pub(super) fn questions<Q: Protocol>(protocol: &Q, p: ProcessId, n: u32) -> Ques
     all.filter(|kind| !kind.is_empty()).collect()
 }
 
-/// An interner: equal values get the same id.
-struct Numbered<T> {
-    all: Vec<Arc<T>>,
-    numbers: BTreeMap<u128, Id>,
-}
-
 /// The local state of a process.
 #[derive(Clone, Hash)]
 struct State<P: Process> {
@@ -89,6 +99,8 @@ struct State<P: Process> {
     slot: Slot<P>,
     /// How many messages it has sent to each process, if links are FIFO.
     sent: Vec<u32>,
+    /// How many requests of people it has followed.
+    asked: u8,
 }
 
 /// A message on its link.
@@ -176,8 +188,11 @@ impl<P: Process> World<P> {
             budget,
             has_timers: false,
             seed,
+            occasions: None,
+            blocs: Blocs::default(),
             questions: Vec::new(),
             aim,
+            room: u64::MAX,
             first: Vec::new(),
             states: Numbered::default(),
             messages: Numbered::default(),
@@ -214,7 +229,10 @@ impl<P: Process> World<P> {
         });
         let messages: Vec<Id> = messages.collect();
         let states = configuration.ids().zip(sent).map(|(process, sent)| {
-            self.live(tables, State { process, slot: configuration.slot(process).clone(), sent })
+            self.live(
+                tables,
+                State { process, slot: configuration.slot(process).clone(), sent, asked: 0 },
+            )
         });
         self.first = states.collect();
         Some((self.first.clone(), memory, messages))
@@ -225,6 +243,7 @@ impl<P: Process> World<P> {
     fn can_reboot(&self, p: ProcessId) -> bool {
         let crashes = self.crashes[p.0 as usize];
         self.aim != Aim::End
+            && !self.blocs.follows(p)
             && crashes.recovery != Recovery::Never
             && crashes.outbound == Keep::Kept
     }
@@ -261,6 +280,12 @@ impl<P: Process> World<P> {
         }
     }
 
+    /// About how much memory it takes: the same on every platform.
+    pub fn bytes(&self) -> u64 {
+        let monitors = self.memories.len() as u64 * self.memories[0].len() as u64;
+        self.states.bytes + self.messages.bytes + self.deeds.bytes + monitors * MONITOR
+    }
+
     pub fn properties(&self) -> Vec<Phrase> {
         self.memories[0].iter().map(|monitor| monitor.title()).collect()
     }
@@ -293,7 +318,10 @@ impl<P: Process> World<P> {
         message: &P::Message,
         sent: &mut Vec<u32>,
     ) -> Option<Id> {
-        if self.cuts.contains(&(from, to)) || to.0 as usize >= self.contexts.len() {
+        if self.cuts.contains(&(from, to))
+            || self.blocs.part(from, to)
+            || to.0 as usize >= self.contexts.len()
+        {
             return None;
         }
         let nth = if self.fifo {
@@ -305,7 +333,11 @@ impl<P: Process> World<P> {
         };
         let letter = Letter { from, to, message: message.clone(), nth };
         let add = |weight| tables.add_message(weight, (from.0, to.0), nth);
-        Some(self.messages.number(letter, add))
+        let id = self.messages.number(letter, add);
+        if self.blocs.is_inner(from, to) {
+            tables.make_own(id);
+        }
+        Some(id)
     }
 
     fn remember(&mut self, tables: &mut Tables, monitors: Vec<Box<dyn Monitor<P>>>) -> Id {
@@ -329,6 +361,12 @@ impl<P: Process> World<P> {
     ) -> Vec<Outcome> {
         let mut whole = state.clone();
         let effects = self.follow(&mut whole, stimulus);
+        if matches!(kind, Kind::Ask(..)) {
+            if effects.iter().all(|effect| matches!(effect, Effect::Ignored(_))) {
+                return Vec::new();
+            }
+            whole.asked += 1;
+        }
         let deed = Deed::new(state.process, kind);
         let seen_through = self.outcome(tables, whole.clone(), deed, &effects, cost);
         // On FIFO links, a message without effect still holds back the next one.
@@ -375,7 +413,17 @@ impl<P: Process> World<P> {
             let groups: Vec<Vec<ProcessId>> = each.chain([told.clone()]).collect();
             for (field, value) in P::editable(me, &meant).iter().flat_map(other_words) {
                 for to in &groups {
-                    if !self.considers(&(me, field, value, to)) {
+                    let is_considered = match &mut self.occasions {
+                        Some(occasions) => {
+                            let so_far = occasions.entry(field).or_default();
+                            *so_far += 1;
+                            let (so_far, rarer) =
+                                (*so_far, if *to == told { 1 } else { groups.len() as u64 });
+                            self.draws(&(field, so_far), rarer * (1 + so_far / OCCASIONS))
+                        }
+                        None => self.considers(&(me, field, value, to)),
+                    };
+                    if !is_considered {
                         continue;
                     }
                     let forged = liar.slot.process.forge(self.context(me), &meant, field, value);
@@ -402,22 +450,27 @@ impl<P: Process> World<P> {
 
     /// True if the lie is in the sample.
     fn considers(&self, lie: &impl Hash) -> bool {
-        self.seed.is_none_or(|seed| (digest_of(&(seed, lie)) as u64).is_multiple_of(CONSIDERED))
+        self.draws(lie, CONSIDERED)
+    }
+
+    /// True for one in so many things.
+    fn draws(&self, thing: &impl Hash, rate: u64) -> bool {
+        self.seed.is_none_or(|seed| (digest_of(&(seed, thing)) as u64).is_multiple_of(rate))
     }
 
     /// The requests that are in the sample: the same kinds for all processes.
-    fn asked(&self, p: ProcessId) -> Vec<(usize, usize)> {
+    fn asked(&self, p: ProcessId, state: Id) -> Vec<(usize, usize)> {
         let Some(all) = self.questions.get(p.0 as usize).filter(|all| !all.is_empty()) else {
             return Vec::new();
         };
-        let drawn = |key: (usize, Option<ProcessId>), count: usize| {
+        let drawn = |key: (usize, Option<Id>), count: usize| {
             (digest_of(&(self.seed, key)) as u64 % count as u64) as usize
         };
-        let one = |nth| {
-            let kind = drawn((nth, None), all.len());
-            (kind, drawn((nth, Some(p)), all[kind].len()))
-        };
-        (0..ASKED).map(one).collect()
+        // The first kind is the usual work, and the first without a number looks at what came of it.
+        let looks = all.iter().position(|kind| !kind[0].0.contains('.'));
+        let kinds =
+            [0].into_iter().chain(looks).chain((0..ASKED).map(|nth| drawn((nth, None), all.len())));
+        kinds.map(|kind| (kind, drawn((kind, Some(state)), all[kind].len()))).collect()
     }
 
     /// A request as in a link.
@@ -583,10 +636,14 @@ impl<P: Process> Model for World<P> {
         for timer in state.slot.timers.iter().filter(|_| is_up).map(|pending| pending.timer) {
             let happens = (Kind::Fire(timer), &Stimulus::Fire(timer));
             let is_free = P::is_ordinary(timer) || state.slot.process.needs(timer);
+            if !is_free && self.blocs.is_quiet(state.process) {
+                continue;
+            }
             let cost = Budget { timeouts: u8::from(!is_free), ..Budget::NONE };
             all.extend(self.outcomes(tables, (id, &state), happens, cost));
         }
-        let asked = if is_up { self.asked(state.process) } else { Vec::new() };
+        let may_ask = is_up && state.asked < MOST_ASKED && !self.blocs.is_quiet(state.process);
+        let asked = if may_ask { self.asked(state.process, id) } else { Vec::new() };
         for (kind, which) in asked {
             let input = self.questions[state.process.0 as usize][kind][which].1.clone();
             let happens = (Kind::Ask(kind, which), &Stimulus::Ask(input));
@@ -604,6 +661,27 @@ impl<P: Process> Model for World<P> {
         if is_silent { 0 } else { digest_of(&(process, heeded, is_treason)) as u64 }
     }
 
+    fn is_full(&self) -> bool {
+        self.bytes() > self.room
+    }
+
+    fn sort(&self, deed: Id) -> u64 {
+        let Deed { kind, crashed_after, lie, .. } = self.deed(deed);
+        let kind = match *kind {
+            Kind::Ask(request, _) => Kind::Ask(request, 0),
+            Kind::Choose(_) => Kind::Choose(0),
+            other => other,
+        };
+        digest_of(&(kind, crashed_after.is_some(), lie.as_ref().map(|lie| lie.field))) as u64
+    }
+
+    fn outline(&self, Step { message, deed, .. }: Step, sent: &[Id]) -> (u64, Option<u64>) {
+        let of = |message: &Id| outline(&self.letter(*message).message);
+        let told = Some(&self.deed(deed).told).filter(|told| !told.is_empty()).map(outline);
+        let sent = (sent.first().map(of), sent.len());
+        (digest_of(&(message.as_ref().map(of), self.sort(deed), told, sent)) as u64, told)
+    }
+
     fn hear(&mut self, tables: &mut Tables, memory: Id, deed: Id) -> Id {
         let deed = self.deed(deed);
         let Deed { process, told, after, .. } = deed;
@@ -616,22 +694,5 @@ impl<P: Process> Model for World<P> {
             monitor.state(0, *process, self.states.all[*after as usize].slot.state());
         }
         self.remember(tables, monitors)
-    }
-}
-
-impl<T> Default for Numbered<T> {
-    fn default() -> Self {
-        Self { all: Vec::new(), numbers: BTreeMap::new() }
-    }
-}
-
-impl<T: Hash> Numbered<T> {
-    /// Returns the id of a value. A new one is added with its weight.
-    fn number(&mut self, thing: T, add: impl FnOnce(u64) -> Id) -> Id {
-        let digest = digest_of(&thing);
-        *self.numbers.entry(digest).or_insert_with(|| {
-            self.all.push(Arc::new(thing));
-            add(digest as u64)
-        })
     }
 }

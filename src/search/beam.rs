@@ -16,6 +16,8 @@ pub struct Beam {
     pub width: usize,
     /// The maximum depth.
     pub depth: usize,
+    /// It goes no deeper once the model has given so many answers.
+    pub answers: u64,
     /// The seed of the sample.
     pub seed: u64,
 }
@@ -95,7 +97,10 @@ impl Walk {
         level.add(Origin { before: 0, by: 0 }, first);
         let (mut seen, mut possible) = (Seen::default(), Vec::new());
         let (mut steps, mut origins) = (0, Vec::new());
-        while origins.len() < beam.depth && !level.starts.is_empty() {
+        while origins.len() < beam.depth
+            && !level.starts.is_empty()
+            && tables.answers() < beam.answers
+        {
             let (mut next, mut candidates) = (Level::default(), Vec::new());
             for before in 0..level.starts.len() {
                 let row = Row::of(&level.row(before)[1..], self.processes);

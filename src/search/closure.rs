@@ -124,7 +124,7 @@ impl MessageSets {
 }
 
 impl Tables {
-    /// Computes the closure. `None` if that takes more than `most` questions, or if links are FIFO.
+    /// Computes the closure. `None` if that takes more than `most` questions or fills the model, or if links are FIFO.
     pub fn close(
         &mut self,
         model: &mut dyn Model,
@@ -167,7 +167,7 @@ impl Tables {
                         it.reactions.push(Reaction { state, message, outcomes });
                     }
                 }
-                if asked > most {
+                if asked > most || model.is_full() {
                     return None;
                 }
                 state += 1;
@@ -202,7 +202,7 @@ impl Tables {
             if self.is_broken(memory) {
                 continue;
             }
-            if known.len() * heard.len() > most.min(MOST_HEARD) {
+            if known.len() * heard.len() > most.min(MOST_HEARD) || model.is_full() {
                 return;
             }
             for &deed in heard.values() {

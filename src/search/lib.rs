@@ -8,10 +8,13 @@
 //! This is a crate of its own because it is compiled for speed where the rest of the page is compiled for size.
 #![warn(missing_docs)]
 
+mod answers;
+mod archive;
 mod beam;
 mod budget;
 mod closure;
 mod ends;
+mod episodes;
 mod frontier;
 mod merge;
 mod partial_order;
@@ -26,6 +29,7 @@ pub use beam::Beam;
 pub use budget::Budget;
 pub use closure::{Beginning, Closure};
 pub use ends::End;
+pub use episodes::Episodes;
 pub use seen::Seen;
 pub use share::Visit;
 pub use tables::{Id, Model, Outcome, Tables};

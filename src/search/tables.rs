@@ -1,16 +1,15 @@
 //! The cached transition relation: how each local state reacts to each message.
 
 use crate::Budget;
+use crate::answers::Answers;
 use crate::closure::MessageSets;
 use crate::partial_order::Dependencies;
 use crate::symmetry::Renaming;
+use crate::walk::Step;
 use std::ops::Range;
 
 /// The id of a local state, of a message, or of a state of the monitors.
 pub type Id = u32;
-
-/// A reaction that is not cached.
-const UNKNOWN: Id = Id::MAX;
 
 /// The system being checked.
 pub trait Model {
@@ -20,6 +19,22 @@ pub trait Model {
 
     /// A hash of all that monitors can observe of a deed; 0 if they ignore it.
     fn heard(&self, deed: Id) -> u64;
+
+    /// True if what it keeps takes more memory than it may.
+    fn is_full(&self) -> bool {
+        false
+    }
+
+    /// A hash that deeds of one sort share, whoever does them: the same timer, request or forged field.
+    fn sort(&self, _deed: Id) -> u64 {
+        0
+    }
+
+    /// A hash that steps share in which the same sorts of things arrive, are done and are sent; and one of the outputs
+    /// alone, if there are any.
+    fn outline(&self, _step: Step, _sent: &[Id]) -> (u64, Option<u64>) {
+        (0, None)
+    }
 
     /// The state of the monitors after a deed.
     fn hear(&mut self, tables: &mut Tables, memory: Id, deed: Id) -> Id;
@@ -47,6 +62,8 @@ pub struct Tables {
     reactions: Vec<Range<u32>>,
     outcomes: Vec<Known>,
     sent: Vec<Id>,
+    /// How many answers the model gave.
+    answers: u64,
     /// True if links are FIFO.
     is_ordered: bool,
     /// The messages that are not dead in each local state, once that is known.
@@ -63,7 +80,7 @@ struct State {
     /// True if the process has lied.
     is_liar: bool,
     /// The reactions by message; the first is that without one.
-    reactions: Vec<Id>,
+    reactions: Answers,
 }
 
 struct Message {
@@ -71,13 +88,14 @@ struct Message {
     from: u32,
     to: u32,
     nth: u32,
+    is_own: bool,
 }
 
 struct Memory {
     weight: u64,
     is_broken: bool,
     /// The state after each deed.
-    after: Vec<Id>,
+    after: Answers,
 }
 
 /// An outcome as it is cached.
@@ -97,21 +115,31 @@ pub(crate) struct Known {
 impl Tables {
     /// Adds a local state of a process, and whether that has lied. The weight is its part of fingerprints.
     pub fn add_state(&mut self, weight: u64, process: u32, is_liar: bool) -> Id {
-        self.states.push(State { weight, process, is_liar, reactions: Vec::new() });
+        self.states.push(State { weight, process, is_liar, reactions: Answers::default() });
         self.states.len() as Id - 1
     }
 
     /// Adds a message. On FIFO links, `nth` is its sequence number from 1; otherwise it is 0.
     pub fn add_message(&mut self, weight: u64, (from, to): (u32, u32), nth: u32) -> Id {
         self.is_ordered |= nth > 0;
-        self.messages.push(Message { weight, from, to, nth });
+        self.messages.push(Message { weight, from, to, nth, is_own: from == to });
         self.messages.len() as Id - 1
+    }
+
+    /// Has a message count as one that a process sent to itself.
+    pub fn make_own(&mut self, message: Id) {
+        self.messages[message as usize].is_own = true;
     }
 
     /// Adds a state of the monitors, and whether a property is violated in it.
     pub fn add_memory(&mut self, weight: u64, is_broken: bool) -> Id {
-        self.memories.push(Memory { weight, is_broken, after: Vec::new() });
+        self.memories.push(Memory { weight, is_broken, after: Answers::default() });
         self.memories.len() as Id - 1
+    }
+
+    /// How many answers the model gave. Each takes far longer than a step that is looked up.
+    pub fn answers(&self) -> u64 {
+        self.answers
     }
 
     pub(crate) fn is_broken(&self, memory: Id) -> bool {
@@ -133,8 +161,8 @@ impl Tables {
     /// The receiver of a message, and whether that is its sender.
     #[inline]
     pub(crate) fn receiver(&self, message: Id) -> (usize, bool) {
-        let Message { from, to, .. } = self.messages[message as usize];
-        (to as usize, from == to)
+        let Message { to, is_own, .. } = self.messages[message as usize];
+        (to as usize, is_own)
     }
 
     /// The sender and the receiver of a message.
@@ -170,9 +198,9 @@ impl Tables {
         state: Id,
         message: Option<Id>,
     ) -> Range<u32> {
-        let column = message.map_or(0, |message| message as usize + 1);
+        let column = message.map_or(0, |message| message + 1);
         match self.states[state as usize].reactions.get(column) {
-            Some(&known) if known != UNKNOWN => self.reactions[known as usize].clone(),
+            Some(known) => self.reactions[known as usize].clone(),
             _ => self.learn(model, state, message, column),
         }
     }
@@ -183,9 +211,10 @@ impl Tables {
         model: &mut dyn Model,
         state: Id,
         message: Option<Id>,
-        column: usize,
+        column: u32,
     ) -> Range<u32> {
         let outcomes = model.react(self, state, message);
+        self.answers += outcomes.len().max(1) as u64;
         let first = self.outcomes.len() as u32;
         for Outcome { after, mut sent, cost, deed } in outcomes {
             sent.sort_unstable();
@@ -209,13 +238,9 @@ impl Tables {
     }
 
     /// Caches the outcomes from `first` on as a reaction.
-    fn note(&mut self, state: Id, column: usize, first: u32) -> Range<u32> {
+    fn note(&mut self, state: Id, column: u32, first: u32) -> Range<u32> {
         let found = first..self.outcomes.len() as u32;
-        let row = &mut self.states[state as usize].reactions;
-        if row.len() <= column {
-            row.resize(column + 1, UNKNOWN);
-        }
-        row[column] = self.reactions.len() as Id;
+        self.states[state as usize].reactions.set(column, self.reactions.len() as Id);
         self.reactions.push(found.clone());
         found
     }
@@ -243,7 +268,7 @@ impl Tables {
     pub(crate) fn limit(&mut self, state: Id, message: Option<Id>, outcomes: &[Id]) {
         let first = self.outcomes.len() as u32;
         outcomes.iter().for_each(|it| self.outcomes.push(self.outcomes[*it as usize].clone()));
-        self.note(state, message.map_or(0, |message| message as usize + 1), first);
+        self.note(state, message.map_or(0, |message| message + 1), first);
     }
 
     /// Replaces the weights by those of equivalence classes.
@@ -270,9 +295,8 @@ impl Tables {
     /// Calls `change` for each cached outcome and the state that it starts from.
     fn for_each_outcome(&mut self, mut change: impl FnMut(&mut Self, Id, Id)) {
         for state in 0..self.states() {
-            for column in 0..self.states[state as usize].reactions.len() {
-                let reaction = self.states[state as usize].reactions[column];
-                let outcomes = self.reactions.get(reaction as usize).cloned().unwrap_or_default();
+            for reaction in self.states[state as usize].reactions.all() {
+                let outcomes = self.reactions[reaction as usize].clone();
                 outcomes.for_each(|outcome| change(self, state, outcome));
             }
         }
@@ -291,18 +315,12 @@ impl Tables {
     /// The state of the monitors after a deed.
     #[inline]
     pub(crate) fn hear(&mut self, model: &mut dyn Model, memory: Id, deed: Id) -> Id {
-        match self.memories[memory as usize].after.get(deed as usize) {
-            Some(&after) if after != UNKNOWN => after,
-            _ => {
-                let after = model.hear(self, memory, deed);
-                let row = &mut self.memories[memory as usize].after;
-                if row.len() <= deed as usize {
-                    row.resize(deed as usize + 1, UNKNOWN);
-                }
-                row[deed as usize] = after;
-                after
-            }
-        }
+        self.memories[memory as usize].after.get(deed).unwrap_or_else(|| {
+            let after = model.hear(self, memory, deed);
+            self.answers += 1;
+            self.memories[memory as usize].after.set(deed, after);
+            after
+        })
     }
 
     /// The fingerprint of a configuration: a sum, so that it does not depend on the order of the parts and can be

@@ -301,7 +301,7 @@ impl<'a> Row<'a> {
 
     /// Adds a move if the budget allows it.
     #[inline]
-    fn add(
+    pub fn add(
         &self,
         model: &mut dyn Model,
         tables: &mut Tables,

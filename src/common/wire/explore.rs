@@ -55,10 +55,22 @@ pub struct Explored {
 pub enum Round {
     /// An exhaustive search within these faults, of so many configurations at most.
     Exhaustive { faults: Faults, most: u32 },
-    /// A beam search within these faults, which keeps so many configurations of each depth.
-    Beam { faults: Faults, width: u32, seed: u64 },
-    /// Random walks with so many seeds, each of which allows other faults within these limits.
-    Walks { limits: Faults, from: u64, count: u32 },
+    /// Small searches at random, one for each seed from `from` on, until so much work is done. Each allows other faults
+    /// within these limits. A configuration that is only looked up is a unit of work.
+    Random { method: Method, limits: Faults, from: u64, work: u32 },
+}
+
+/// A way to search at random.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum Method {
+    /// Breadth first, with a sample of each depth.
+    Beam,
+    /// Runs of which each step is drawn.
+    Walks,
+    /// Runs of which it is drawn who begins something, who hears of it, and where it breaks off.
+    Episodes,
 }
 
 /// The result of a round.
@@ -67,6 +79,8 @@ pub enum Round {
 pub struct Searched {
     /// How many configurations were visited.
     pub configurations: u64,
+    /// How many searches at random were made.
+    pub samples: u32,
     /// If the search was exhaustive: the largest fault budget under which nothing is violated, with 255 for a kind of
     /// fault that changes nothing.
     pub excluded: Option<Faults>,

@@ -27,7 +27,7 @@ mod worksheet;
 pub use command::{Axis, Clocks, Command, Figure, Format, Request, Shade, Until};
 pub use curve::CurveView;
 pub use exercise::{ExerciseView, Exercises, Topic};
-pub use explore::{Explored, Faults, Finding, Round, Searched, Sought};
+pub use explore::{Explored, Faults, Finding, Method, Round, Searched, Sought};
 pub use failures::{FailureCell, FailureRow};
 pub use lab::{
     Deed, Item, LabView, MOST_CLIENTS, MOST_OBJECTS, Object, OperationView, OrderView, ZoneView,

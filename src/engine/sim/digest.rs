@@ -11,15 +11,21 @@ use std::hash::{Hash, Hasher};
 pub struct Digest {
     a: u64,
     b: u64,
+    words: u64,
 }
 
 impl Default for Digest {
     fn default() -> Self {
-        Self { a: 0x243F_6A88_85A3_08D3, b: 0x1319_8A2E_0370_7344 }
+        Self { a: 0x243F_6A88_85A3_08D3, b: 0x1319_8A2E_0370_7344, words: 0 }
     }
 }
 
 impl Digest {
+    /// How many numbers were written: a size of a value that does not depend on the platform.
+    pub fn words(&self) -> u64 {
+        self.words
+    }
+
     /// The 128-bit digest of everything written so far.
     pub fn finish128(&self) -> u128 {
         u128::from(avalanche(self.a ^ self.b.rotate_left(32))) << 64
@@ -59,6 +65,7 @@ impl Hasher for Digest {
     }
 
     fn write_u64(&mut self, word: u64) {
+        self.words += 1;
         self.a = (self.a ^ word).wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(29);
         self.b = (self.b.rotate_left(23) ^ word).wrapping_mul(0xD6E8_FEB8_6659_FD93);
     }

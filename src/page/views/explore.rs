@@ -1,5 +1,6 @@
 //! Break it from here: the computer looks for a run that violates a property, without being told how.
 
+use super::setup::{conviction, provoked};
 use crate::context::{Page, use_page};
 use crate::search::{Crew, Progress, Quest};
 use crate::session::Handle;
@@ -43,6 +44,9 @@ const MOST: u8 = 12;
 
 /// With so many processes most things that can go wrong do.
 const FEW: usize = 3;
+
+/// Most broken rules are found in fewer searches at random.
+const PATIENCE: u64 = 60;
 
 /// A kind of fault: its name, and how many of it there may be.
 type Kind = (Phrase, fn(&mut Faults) -> &mut u8);
@@ -144,6 +148,7 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
                 { next(page, props) }
                 <button type="button" class="deed" onclick={begin}>{ word.say(language) }</button>
             }
+            { for progress.as_ref().and_then(|it| prepared(page, props, it)) }
             <Limits limits={*limits} onset={Callback::from(move |chosen| limits.set(Some(chosen)))} />
         </div>
     }
@@ -211,6 +216,17 @@ fn so_far(page: &Page, props: &ExploreFormProps, progress: &Progress) -> Html {
             </p>
         </>
     }
+}
+
+/// The prepared run that shows what a broken rule is for, once the search takes long or has ended without one.
+fn prepared(page: &Page, props: &ExploreFormProps, progress: &Progress) -> Option<Html> {
+    let is_early = progress.is_going && progress.search.samples() < PATIENCE;
+    if is_early || props.sought != Sought::Violation || progress.search.finding().is_some() {
+        return None;
+    }
+    let (gallery, view) = (page.session.state().gallery.clone()?, &props.view);
+    let shown = view.parameters.iter().find_map(|one| conviction(&gallery, &view.protocol, one))?;
+    Some(provoked(page, shown))
 }
 
 /// What can be tried where nothing was found.

@@ -148,14 +148,18 @@ fn row(
             if parameter.name == SEED { { new_seed(page, props, parameter) } }
             <p class="quiet" id={help}>{ &parameter.help }</p>
             if let Some(why) = why { <p class="warning" role="alert">{ why }</p> }
-            if let Some(scenario) = conviction(props, parameter) { { provoked(page, scenario) } }
+            if let Some(scenario) = props.gallery.as_ref().and_then(|all| conviction(all, &props.protocol, parameter)) { { provoked(page, scenario) } }
         </div>
     }
 }
 
 /// The scenario that shows what becomes of the algorithm without the rule that is broken.
-fn conviction<'a>(props: &'a SetupProps, parameter: &ParameterView) -> Option<&'a ScenarioView> {
-    let protocol = props.gallery.as_ref()?.all().find(|one| *one.name == *props.protocol)?;
+pub(super) fn conviction<'a>(
+    gallery: &'a Gallery,
+    protocol: &str,
+    parameter: &ParameterView,
+) -> Option<&'a ScenarioView> {
+    let protocol = gallery.all().find(|one| one.name == protocol)?;
     protocol.scenarios.iter().find(|scenario| {
         let mut broken = scenario.broken.iter();
         broken.any(|(name, value)| (name, value) == (&parameter.name, &parameter.value))
@@ -164,7 +168,7 @@ fn conviction<'a>(props: &'a SetupProps, parameter: &ParameterView) -> Option<&'
 }
 
 /// What it takes for a broken rule to do harm, and the way to see it.
-fn provoked(page: &Page, scenario: &ScenarioView) -> Html {
+pub(super) fn provoked(page: &Page, scenario: &ScenarioView) -> Html {
     let (session, link) = (page.session.clone(), scenario.link.clone());
     let onclick = Callback::from(move |_: MouseEvent| gallery::show(&session, &link));
     let ScenarioView { title, about, .. } = scenario;

@@ -166,6 +166,13 @@ impl Protocol for MutualExclusion {
         &ABOUT
     }
 
+    fn companions(&self, parameter: &str, value: &str) -> &'static [(&'static str, &'static str)] {
+        match (parameter, value) {
+            ("bug", "removes-first") => &[("patience", "100")],
+            _ => &[],
+        }
+    }
+
     fn process(&self, _: ProcessId, n: u32, settings: &Settings) -> Member {
         let bug = settings.choice(&BUG, &BUGS);
         let patience = Some(settings.get(&PATIENCE)).filter(|it| *it > 0 && bug != Bug::Scheduler);

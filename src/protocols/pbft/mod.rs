@@ -400,6 +400,8 @@ impl Protocol for Pbft {
         match (parameter, value) {
             ("bug", "believe-claims") => &[("auth", "macs")],
             ("bug", "cheap-reads") => &[("reads", "on")],
+            // Two requests have to compete for one place.
+            ("bug", "not-highest-view") => &[("n", "6"), ("clients", "2")],
             _ => &[],
         }
     }

@@ -143,6 +143,18 @@ impl Protocol for Raft {
         if settings::reads(settings).is_some() { ABOUT.inputs } else { &ABOUT.inputs[..CLIENTS] }
     }
 
+    fn companions(&self, parameter: &str, value: &str) -> &'static [(&'static str, &'static str)] {
+        match (parameter, value) {
+            // A leader that begins with an entry of its own sends it with everything else, which hides these.
+            ("bug", "count-old-terms" | "ack-whole-log" | "old-replies-count") => {
+                &[("no-op", "off"), ("commands", "0")]
+            }
+            ("bug", "members-too-soon") => &[("members", "4")],
+            ("bug", "same-name-new-disk") => &[("members", "3")],
+            _ => &[],
+        }
+    }
+
     fn process(&self, p: ProcessId, _: u32, settings: &Settings) -> Server {
         let disk = given::disk(settings.text(&LOGS), p.0);
         Server { disk, ..Server::new(settings::rules(settings)) }

@@ -15,6 +15,7 @@ const MOST_BYTES: usize = 400 * 1024 * 1024;
 
 /// So many configurations are visited besides, to see whether there was anything to break.
 const MOST_IN_PASSING: usize = 100_000;
+const ROOM_IN_PASSING: u64 = 50_000_000;
 
 /// What is not found among so many takes long: then it pays to find out what nobody can tell apart. That takes so many
 /// questions to the protocol at most, and later more.
@@ -139,7 +140,7 @@ impl Session {
             Progress::Exhausted => {
                 let covered = covered(&it.search, moment, faults, language);
                 let reduced = reduced(it.search.reductions(), language);
-                let (besides, way) = besides(moment, sought, faults, language);
+                let (besides, way) = besides(moment, sought, faults, MOST_IN_PASSING, language);
                 // Searches before this one saw only some of these.
                 let configurations = it.search.visited() as u64;
                 let mut told = exhausted(sought, &it.search.properties(), configurations, language);
@@ -153,7 +154,7 @@ impl Session {
                 Ok(so_far)
             }
             Progress::Going if it.search.bytes() > MOST_BYTES => {
-                let (besides, way) = besides(moment, sought, faults, language);
+                let (besides, way) = besides(moment, sought, faults, MOST_IN_PASSING, language);
                 let (reductions, is_deep) = (it.search.reductions(), it.search.is_deep());
                 let told = broken_off(&so_far, reductions, is_deep, language) + &besides;
                 Ok(Explored { told: Some(told), is_stuck: way.is_some(), way, ..so_far })
@@ -347,10 +348,15 @@ pub(super) fn searchable(moment: &Moment<AnyProtocol>) -> Result<&Moment<AnyProt
 
 /// A warning if what is awaited comes about in no run at all, as far as that can be seen soon: then there was little
 /// that could have been broken.
-fn vacuous(moment: &Moment<AnyProtocol>, budget: Budget, language: Language) -> Option<String> {
-    let mut search = Search::for_arrival(moment, budget, false)?;
-    search.reduce(Reductions::MERGING, MOST_ASKED);
-    let is_vacuous = search.go_on(MOST_IN_PASSING) == Progress::Exhausted;
+fn vacuous(
+    moment: &Moment<AnyProtocol>,
+    budget: Budget,
+    most: usize,
+    language: Language,
+) -> Option<String> {
+    let mut search = Search::for_arrival(moment, budget, false)?.within(ROOM_IN_PASSING);
+    search.reduce(Reductions::MERGING, most * (MOST_ASKED / MOST_IN_PASSING));
+    let is_vacuous = search.go_on(most) == Progress::Exhausted;
     let titles = search.properties();
     let titles = list(language, titles.iter().map(|title| title.say(language)));
     is_vacuous.then(|| {
@@ -362,26 +368,27 @@ fn vacuous(moment: &Moment<AnyProtocol>, budget: Budget, language: Language) -> 
     })
 }
 
-/// What else is worth knowing where no violation was found, as far as that can be seen soon: whether there was anything
+/// What else is worth knowing where no violation was found, as far as `most` configurations show: whether there was anything
 /// to break, and whether a run can get stuck, with such a run.
 pub(super) fn besides(
     moment: &Moment<AnyProtocol>,
     sought: Sought,
     faults: Faults,
+    most: usize,
     language: Language,
 ) -> (String, Option<String>) {
     if sought != Sought::Violation {
         return (String::new(), None);
     }
-    if let Some(warning) = vacuous(moment, budget(faults), language) {
+    if let Some(warning) = vacuous(moment, budget(faults), most, language) {
         return (warning, None);
     }
     // What comes about without any crash says more.
     let mut crashes = 0;
-    let mut end = Search::ends(moment, crashes, MOST_IN_PASSING);
+    let mut end = Search::ends(moment, crashes, most);
     if faults.crashes > 0 && !matches!(end, Some((End::Stuck(_) | End::Circle(..), _))) {
         crashes = faults.crashes;
-        end = Search::ends(moment, crashes, MOST_IN_PASSING);
+        end = Search::ends(moment, crashes, most);
     }
     match end {
         Some((End::Stuck(_), Some(found))) => {

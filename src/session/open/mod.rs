@@ -8,6 +8,7 @@ mod headless;
 mod hindsight;
 mod look;
 mod outlook;
+mod sample;
 mod until;
 mod widen;
 

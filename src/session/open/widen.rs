@@ -1,36 +1,28 @@
 //! The rounds of a search that widens by itself, and what a reader learns from what one finds.
 
-use super::explore::{DISAGREES, MOST_ASKED, besides, budget, reached};
+use super::explore::{DISAGREES, besides, budget, reached};
 use super::{Session, tell};
 use crate::check::Status;
-use crate::explore::{Beam, Budget, Found, Progress, Reductions, Search, Wandered};
+use crate::explore::{Budget, Found, Progress, Reductions, Search, Wandered};
 use crate::protocols::{AnyProcess, AnyProtocol};
-use crate::run::Protocol;
 use crate::session::Link;
-use crate::sim::{Dice, Event, Part, Process};
+use crate::sim::{Event, Process};
 use crate::wire::{Faults, Finding, Round, Searched, Sought};
 use crate::words::{Language, Phrase, list};
 
-/// How many steps random walks take with one seed.
-const WALK: u64 = 5_000;
+/// An exhaustive round ends when it takes so many bytes, which a phone has to spare. It looks after so many configurations.
+const ROOM: u64 = 100_000_000;
+const PIECE: usize = 2_000;
 
-/// An exhaustive search of more configurations than this goes depth first, and processes hear themselves first.
-const BROAD: u32 = 1_000_000;
+/// For each configuration that it may visit, it spends so many bytes on finding out which count as one.
+const MERGING: u64 = 300;
 
-/// So many questions are asked of a protocol for that: more answers would take more memory than a phone has.
-const ASKED: usize = 200_000;
+/// For so many configurations of a round, one is visited to see what else there is to say.
+const IN_PASSING: usize = 10;
 
-/// How many steps deep a beam searches.
-const DEPTH: usize = 60;
-
-/// For so many seeds there is one more on whose walks people ask processes for something.
-const ASKING: u32 = 3;
-
-/// How many faults of each kind random walks allow: which of these follows from the seed.
-const CRASHES: [u8; 4] = [0, 0, 1, 2];
-const TIMEOUTS: [u8; 6] = [0, 1, 2, 4, 12, 12];
-const DUPLICATES: [u8; 3] = [0, 0, 1];
-const LIES: [u8; 4] = [0, 0, 1, 2];
+/// The work of asking a process or the monitors what they do, and of beginning a search.
+const ANSWER: u64 = 8;
+const BEGINNING: u64 = 1_000;
 
 impl Session {
     /// Does one round of a search that widens by itself ([`crate::widening`]) from here.
@@ -43,67 +35,66 @@ impl Session {
         round: Round,
         language: Language,
     ) -> Result<Searched, Phrase> {
-        let begin = |faults, own_first| self.begin(self.asked(sought, faults), own_first);
         let mut searched = Searched::default();
         let found = match round {
             Round::Exhaustive { faults, most } => {
-                let is_deep = most > BROAD;
-                let mut search = begin(faults, is_deep)?;
-                let asked = if is_deep { ASKED } else { MOST_ASKED.min(most as usize) };
-                search.reduce(Reductions::MERGING, asked);
-                // Where nothing can be merged, one run after the other is no better than random ones.
-                let most = if is_deep && !search.reductions().merging { 0 } else { most };
-                if is_deep {
-                    search.deepen();
-                }
-                let progress = search.go_on(most as usize);
+                let (mut search, progress) = self.exhaust(sought, faults, most as usize)?;
                 searched.configurations = search.visited() as u64;
                 searched.properties = titles(&search, language);
                 match progress {
                     Progress::Broken(to) => Some(search.way(to).ok_or(DISAGREES)?),
                     Progress::Going => None,
-                    Progress::Exhausted if search.left_out() => None,
                     Progress::Exhausted => {
                         let Budget { crashes, timeouts, duplicates, lies } =
                             search.covered(budget(faults));
                         searched.excluded = Some(Faults { crashes, timeouts, duplicates, lies });
+                        drop(search);
                         let moment = self.tree.machine().moment();
                         (searched.besides, searched.stuck) =
-                            besides(moment, sought, faults, language);
+                            besides(moment, sought, faults, most as usize / IN_PASSING, language);
                         None
                     }
                 }
             }
-            Round::Beam { faults, width, seed } => {
-                let mut search = begin(faults, true)?;
-                let beam = Beam { width: width as usize, depth: DEPTH, seed };
-                let wandered = search.beam(beam);
-                searched.properties = titles(&search, language);
-                repeated(&search, wandered, &mut searched)?
-            }
-            Round::Walks { limits, from, count } => {
-                let mut found = None;
-                let (plain, all) = (u64::from(count), u64::from(count + count / ASKING));
-                // What clients are told shows only once they ask. Elsewhere it would only take long.
-                let asks = sought == Sought::Violation && self.protocol().about().answers;
-                for nth in 0..if asks { all } else { plain } {
-                    let seed = from + nth;
-                    let mut search = begin(allowed(limits, seed), false)?.seeded(seed);
-                    if nth >= plain {
-                        search = search.asking();
-                    }
+            Round::Random { method, limits, from, work } => {
+                let (mut found, mut done) = (None, 0);
+                while found.is_none() && done < work.into() {
+                    let seed = from.wrapping_add(searched.samples.into());
+                    let (search, Wandered { steps, way }) =
+                        self.sample(sought, (method, limits), seed)?;
+                    done += BEGINNING + steps + ANSWER * search.answers();
+                    searched.samples += 1;
+                    searched.configurations += steps;
                     searched.properties = titles(&search, language);
-                    let wandered = search.wander(WALK);
-                    found = repeated(&search, wandered, &mut searched)?;
-                    if found.is_some() {
-                        break;
-                    }
+                    found = way.map(|way| search.repeat(&way).ok_or(DISAGREES)).transpose()?;
                 }
                 found
             }
         };
         searched.finding = found.map(|found| self.explained(sought, &found, language));
         Ok(searched)
+    }
+
+    /// Visits all configurations within these faults, unless they are more than `most` or than there is room for.
+    fn exhaust(
+        &self,
+        sought: Sought,
+        faults: Faults,
+        most: usize,
+    ) -> Result<(Search<AnyProtocol>, Progress), Phrase> {
+        let begin = || self.begin(self.asked(sought, faults), false);
+        let mut search = begin()?.within((MERGING * most as u64).min(ROOM / 2));
+        search.reduce(Reductions::MERGING, most);
+        if !search.reductions().merging {
+            search = begin()?;
+        }
+        let mut progress = Progress::Going;
+        for _ in 0..most.div_ceil(PIECE) {
+            if progress == Progress::Going && search.footprint() < ROOM {
+                progress = search.go_on(PIECE);
+            }
+        }
+        Ok((search, progress))
     }
 
     /// What a reader learns from a run that was found.
@@ -113,17 +104,18 @@ impl Session {
         let at = link.scenario.at;
         link.scenario.interventions.retain(|one| one.step <= at);
         link.scenario.interventions.extend(found.way.iter().cloned());
-        let verdict = |run: &Self| {
-            let mut all = run.verdicts(language).into_iter();
-            all.find(|(name, _)| *name == property).map(|(_, verdict)| verdict)
-        };
         let run = |link: Link| {
             let mut run = Self::new(*self.protocol(), link, None).ok()?;
             run.seek(at + steps);
             Some(run)
         };
         let same = run(link.clone());
-        let why = same.as_ref().and_then(verdict).map(|verdict| verdict.why).unwrap_or_default();
+        // A search has no time, so it may break what a lease rests on: then that is part of the reason.
+        let verdicts = same.iter().flat_map(|run| run.verdicts(language));
+        let reasons = verdicts.filter(|(name, verdict)| {
+            *name == property || (*name, verdict.status) == ("assumptions", Status::Impossible)
+        });
+        let why = reasons.map(|(_, verdict)| verdict.why).collect::<Vec<_>>().join(language.gap());
         let faults = same.iter().flat_map(|run| run.faults(at + 1, at + steps, language)).collect();
         let rules = link.scenario.settings.broken_rules(language);
         let mut kept = link.clone();
@@ -154,28 +146,4 @@ impl Session {
 /// The properties that a search looks for, as a list.
 fn titles(search: &Search<AnyProtocol>, language: Language) -> String {
     list(language, search.properties().iter().map(|title| title.say(language)))
-}
-
-/// What was found at random, as an ordinary run does it.
-fn repeated(
-    search: &Search<AnyProtocol>,
-    Wandered { steps, way }: Wandered,
-    searched: &mut Searched,
-) -> Result<Option<Found>, Phrase> {
-    searched.configurations += steps;
-    way.map(|way| search.repeat(&way).ok_or(DISAGREES)).transpose()
-}
-
-/// The faults that random walks with a seed allow.
-fn allowed(limits: Faults, seed: u64) -> Faults {
-    let pick = |kind: u32, counts: &[u8], limit: u8| {
-        let nth = Dice::keyed(seed, Part::Workload, kind, 0).below(counts.len() as u32);
-        counts[nth as usize].min(limit)
-    };
-    Faults {
-        crashes: pick(0, &CRASHES, limits.crashes),
-        timeouts: pick(1, &TIMEOUTS, limits.timeouts),
-        duplicates: pick(2, &DUPLICATES, limits.duplicates),
-        lies: pick(3, &LIES, limits.lies),
-    }
 }
