@@ -1,8 +1,9 @@
 //! Nothing that the page says of a run can be refuted.
 
 use crate::sweep::{Sums, attempt, sweep};
-use bivalent::refute::{examine, refute};
+use bivalent::refute::{examine, refute, refute_until};
 use bivalent::session::Link;
+use std::sync::atomic::{AtomicU32, Ordering};
 
 /// Runs of which something was said once that was not so.
 const MENDED: &[&str] = &[
@@ -65,4 +66,16 @@ fn what_was_refuted_once_is_so_now() {
         let found = examine(&scenario).err().map(|found| (found.claim, found.told));
         assert_eq!(found, None, "{link}");
     }
+}
+
+#[test]
+fn the_refuter_stops_in_the_middle_of_a_run_when_the_time_is_over() {
+    let mut stopped = 0;
+    for seed in 0..20 {
+        let asked = AtomicU32::new(0);
+        let result = refute_until(seed, &|| asked.fetch_add(1, Ordering::Relaxed) >= 5);
+        assert!(asked.into_inner() <= 6, "seed {seed} went on");
+        stopped += u32::from(result.is_none());
+    }
+    assert!(stopped >= 10, "{stopped} runs were stopped");
 }

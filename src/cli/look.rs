@@ -94,6 +94,6 @@ fn of_lookups(measured: &MeasureView, language: Language) -> String {
     say!(
         language,
         "\n{lookups} lookups, {mean} hops on average: {right} delivered correctly, {wrong} to the wrong node, {failed} not at all\n",
-        "\n{lookups} 次查找，平均 {mean} 跳：{right} 次正确送达，{wrong} 次送错节点，{failed} 次没有送达\n",
+        "\n{lookups} 次查找，平均 {mean} 跳：{right} 次正确到达，{wrong} 次到错节点，{failed} 次没有到达\n",
     )
 }

@@ -115,7 +115,7 @@ pub const ALL: &[Exercise] = &[
         title: phrase!("Without the third phase", "没有第三阶段"),
         text: phrase!(
             "To be faster, these four replicas execute a request as soon as it is prepared, and leave out the commit phase. Nobody lies. Find a run in which two replicas execute different requests first.",
-            "为了更快，这四个副本在请求准备好之后就执行，省去了提交阶段。没有谁说谎。找出一次运行，使两个副本先执行了不同的请求。"
+            "为了更快，这四个副本在请求“已准备”之后就执行，省去了提交阶段。没有谁说谎。找出一次运行，使两个副本先执行了不同的请求。"
         ),
         opens: "#v1/pbft?n=6&jitter=0&clients=2&bug=commit-on-prepared",
         asks: task(
@@ -123,7 +123,7 @@ pub const ALL: &[Exercise] = &[
             FREE,
             phrase!(
                 "Prepared is what one replica knows. Let only p3 be prepared, and then out of reach.",
-                "“已准备”只是一个副本自己知道的事。让只有 p3 准备好，然后谁也联系不上它。"
+                "“已准备”只是一个副本自己知道的事。让只有 p3 达到“已准备”，然后谁也联系不上它。"
             ),
             "#v1/pbft?n=6&jitter=0&clients=2&bug=commit-on-prepared&do=cut.1-0;cut.2-0;cut.1-2;cut.2-1;cut.3-1;cut.3-2;8:delay.0-1.60;16:split.3;40:join;split.3&at=71",
         ),

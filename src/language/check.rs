@@ -69,7 +69,7 @@ fn check_use(program: &Program, one: &Use) -> Option<Mistake> {
             Some(mistake!(
                 at,
                 "Nothing happens when `{name}` runs out: there is no `def on_{name}():`.{hint}",
-                "`{name}` 到时后什么也不会发生：没有 `def on_{name}():`。{hint}",
+                "`{name}` 到期后什么也不会发生：没有 `def on_{name}():`。{hint}",
                 hint = hint
             ))
         }

@@ -7,14 +7,6 @@ use common::{phrase, say};
 /// The lane that judges nothing, and says what everything else rests on.
 pub const PREMISES: &str = "assumptions";
 
-/// The word for a verdict on a lane. In Chinese an assumption is not impossible: it fails.
-pub fn verdict_word(lane: &str, verdict: Status) -> Phrase {
-    match verdict {
-        Status::Impossible if lane == PREMISES => phrase!("impossible", "不成立"),
-        _ => verdict.title(),
-    }
-}
-
 /// How far something wrong has come, the furthest first: the lane that says so, and what to call it.
 const STAGES: [(&str, Phrase); 3] = [
     ("no-failure", phrase!("It became a failure.", "它变成了失效（failure）。")),
@@ -73,7 +65,8 @@ impl<'a> Outcome<'a> {
                 let more = missed.map(|missed| format!("{space}{missed}")).unwrap_or_default();
                 Some((said, lane.why.clone() + &more))
             }
-            Self::Over if view.can_undo => {
+            // Who draws a diagram does not try to break anything.
+            Self::Over if view.can_undo && !view.by_hand => {
                 let is_down = |one: &ProcessView| one.status.is_down();
                 let has_decided = |one: &ProcessView| one.decided.is_some();
                 let is_late =

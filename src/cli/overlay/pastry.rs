@@ -275,8 +275,8 @@ fn describe(facts: &mut Facts, pastry: &Pastry, found: &Found) {
     for (key, name, count) in [
         ("rare", phrase!("hops by the rare case", "罕见情形的跳数"), found.rare),
         ("timeouts", phrase!("time-outs", "超时"), found.timeouts),
-        ("right", phrase!("delivered at the closest node", "送达最近节点"), found.right),
-        ("wrong", phrase!("delivered elsewhere", "送达其他节点"), found.wrong),
+        ("right", phrase!("delivered at the closest node", "到达最近节点"), found.right),
+        ("wrong", phrase!("delivered elsewhere", "到达其他节点"), found.wrong),
         ("dropped", phrase!("dropped by malicious nodes", "被恶意节点丢弃"), found.dropped),
         ("lost", phrase!("gone in circles", "在环路中丢失"), found.lost),
     ] {

@@ -55,6 +55,14 @@ impl Status {
             Status::Unknown => phrase!("unknown", "未知"),
         }
     }
+
+    /// The word for it on the lane of this name. In Chinese an assumption is not impossible: it fails.
+    pub fn title_on(self, lane: &str) -> Phrase {
+        match (self, lane) {
+            (Status::Impossible, "assumptions") => phrase!("impossible", "不成立"),
+            _ => self.title(),
+        }
+    }
 }
 
 /// Whether a process is running.

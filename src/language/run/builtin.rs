@@ -136,7 +136,7 @@ impl Machine<'_> {
             return Err(mistake!(
                 at,
                 "A timer runs out after 1 to 1,000,000 milliseconds: `set_timer(\"retry\", 100)`, or between two times: `set_timer(\"retry\", 100, 200)`.",
-                "定时器在 1 到 1,000,000 毫秒后到时：`set_timer(\"retry\", 100)`，或者在两个时间之间：`set_timer(\"retry\", 100, 200)`。"
+                "定时器在 1 到 1,000,000 毫秒后到期：`set_timer(\"retry\", 100)`，或者在两个时间之间：`set_timer(\"retry\", 100, 200)`。"
             )
             .into());
         }

@@ -4,7 +4,7 @@ use crate::components::Tabs;
 use crate::context::{Page, use_page};
 use crate::finder::{Found, find};
 use crate::measure::{use_seen, use_shade};
-use crate::outcome::{PREMISES, verdict_word};
+use crate::outcome::PREMISES;
 use crate::session::Handle;
 use crate::state::{Action, Shared, Theme};
 use crate::views::lessons::{lesson_entry, use_lessons};
@@ -221,7 +221,7 @@ fn expectations(page: &Page, scenario: &ScenarioView) -> Html {
         return tag(Status::Holds, words::EVERYTHING_HOLDS.say(language).to_owned());
     }
     let named = |Expectation { lane, title, verdict }: &Expectation| {
-        let word = verdict_word(lane, *verdict).say(language);
+        let word = verdict.title_on(lane).say(language);
         let said = match verdict {
             Status::Impossible if lane != PREMISES => {
                 say!(language, "{title}: {word}", "{title}：已无法实现")

@@ -3,7 +3,6 @@
 use super::hindsight::Hindsight;
 use super::undecided::{Outcomes, is_game};
 use crate::context::{Page, use_page};
-use crate::outcome::verdict_word;
 use crate::state::{Action, Lit, Shared, branch};
 use crate::{icons, words};
 use common::phrase;
@@ -64,7 +63,7 @@ fn entry(page: &Page, props: &LanesProps, lane: &Lane) -> Html {
             <button type="button" class="lane-head" aria-expanded={proof.is_some_and(|proof| proof.told).to_string()} {onclick}>
                 { icons::verdict(lane.verdict) }
                 <span class="lane-title">{ &lane.title }</span>
-                <span class={word}>{ verdict_word(&lane.name, lane.verdict).say(page.language) }</span>
+                <span class={word}>{ &lane.verdict_title }</span>
             </button>
         </li>
     }

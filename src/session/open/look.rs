@@ -364,7 +364,7 @@ pub(super) fn lanes(machine: &Machine<AnyProtocol>, language: Language) -> Vec<L
         name: lane.name.to_owned(),
         title: lane.title.say(language).to_owned(),
         verdict: lane.verdict.status,
-        verdict_title: lane.verdict.status.title().say(language).to_owned(),
+        verdict_title: lane.verdict.status.title_on(lane.name).say(language).to_owned(),
         why: lane.verdict.why,
         witness: lane.verdict.witness,
         strip: lane.strip.to_vec(),

@@ -21,7 +21,7 @@ pub fn aims(opened: &mut Opened, language: Language) -> Vec<(String, String)> {
             let silent = view.silent();
             aims.push((
                 format!("silent <= {silent}"),
-                say!(language, "At most {silent} nodes are down", "最多 {silent} 个节点宕机"),
+                say!(language, "At most {silent} nodes are down", "最多 {silent} 个节点崩溃"),
             ));
             if let Some(route) = view.ended() {
                 let (word, title) = match route.right {
@@ -80,7 +80,7 @@ fn of_run(view: &View, language: Language) -> Vec<(String, String)> {
         0 => offer("down = 0".to_owned(), say!(language, "Everybody is up", "所有进程都在运行")),
         down => offer(
             format!("down <= {down}"),
-            say!(language, "At most {down} are down", "最多 {down} 个进程宕机"),
+            say!(language, "At most {down} are down", "最多 {down} 个进程崩溃"),
         ),
     }
     offer("losses = 0".to_owned(), say!(language, "No message was lost", "没有丢失任何消息"));

@@ -1,5 +1,6 @@
 //! The line below the diagram: what the event under the pointer has to do with the others.
 
+use crate::browser;
 use crate::context::{Page, use_page};
 use crate::state::Shared;
 use common::draw::{Cone, Relation, Story, Timestamps};
@@ -68,8 +69,8 @@ pub fn Caption(props: &CaptionProps) -> Html {
         let can_send = props.view.inputs.iter().any(InputView::is_send);
         let hint = match (can_send, props.view.by_hand) {
             _ if props.view.clocks.any() && props.view.clocks.hidden => HIDDEN_HINT,
-            (true, true) => DRAW_HINT,
-            (true, false) => SEND_HINT,
+            (true, true) if !browser::coarse() => DRAW_HINT,
+            (true, _) => SEND_HINT,
             (false, _) => HINT,
         };
         let hint = hint.say(language);
