@@ -41,6 +41,7 @@ bench: ## the measurements
 	@node tools/bench-smooth.mjs
 	@node tools/bench-overlay.mjs
 	@node tools/bench-search.mjs
+	@node tools/bench-convictions.mjs
 
 clean: ## remove what was built
 	@cargo clean

@@ -10,7 +10,7 @@ use bivalent::explore::{Budget, Progress, Reductions, Search};
 use bivalent::protocols::paxos::Paxos;
 use bivalent::protocols::paxos::process::Priest;
 use bivalent::run::{Machine, Protocol, Scenario};
-use bivalent::session::{Link, open};
+use bivalent::session::Link;
 use bivalent::widening::Widening;
 use bivalent::wire::Sought;
 use bivalent::words::Language;
@@ -85,11 +85,11 @@ fn scenario() -> Scenario {
 }
 
 /// Searches on two cores until something is found, as the page and the command do; how many configurations that took.
-fn convict_on_two(link: &str) -> usize {
+fn convict_on_two(protocol: &str, bug: &str) -> usize {
     let search = Mutex::new(Widening::new(Sought::Violation, None));
     let search = || search.lock().expect("no worker fails");
     let work = || {
-        let run = open(&format!("#v1/{link}")).expect("it opens");
+        let run = variants::broken(protocol, bug);
         loop {
             let Some((nth, round)) = search().hand_out() else { return };
             let searched = run.search(Sought::Violation, round, Language::English);
@@ -112,11 +112,16 @@ fn convict_all() {
         "Broken variants, convicted from a fresh start without being told how, on one core and on two"
     );
     let mut times = Vec::new();
-    for (link, most) in variants::CONVICTED {
-        let alone = Cost::of(|| variants::convict(link, *most).0 as usize);
-        let together = Cost::of(|| convict_on_two(link));
+    for (protocol, bug, most, _) in variants::CONVICTED {
+        let alone = Cost::of(|| {
+            variants::convict(&variants::broken(protocol, bug), *most).configurations() as usize
+        });
+        let together = Cost::of(|| convict_on_two(protocol, bug));
         let both = [alone.seconds, together.seconds];
-        println!("{link:<46} {:>10} {:>8.2} s {:>8.2} s", alone.configurations, both[0], both[1]);
+        println!(
+            "{protocol:<16}{bug:<30} {:>10} {:>8.2} s {:>8.2} s",
+            alone.configurations, both[0], both[1]
+        );
         times.push(both);
     }
     for (core, cores) in ["one core", "two cores"].into_iter().enumerate() {

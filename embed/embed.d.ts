@@ -186,6 +186,7 @@ export type Answer =
   | { failures: FailureRow | null }
   | { comparison: Comparison }
   | { matrix: Matrix }
+  | { sideBySide: Array<Telling> }
   | { kept: string }
   | { drawing: string }
   | { link: string }
@@ -233,6 +234,8 @@ export type Axis = "order" | "lamport" | "time";
 
 /** Another run that tells the same story. */
 export interface Beside {
+  /** Its protocol, in words. */
+  protocol: string;
   /** What it is called. */
   title: string;
   /** Its link. */
@@ -434,6 +437,7 @@ export type Command =
       };
     }
   | "matrix"
+  | "sideBySide"
   | "keep"
   | {
       restore: {
@@ -1059,6 +1063,9 @@ export interface MessageView {
   parts: Array<Part>;
 }
 
+/** A way to search at random. */
+export type Method = "beam" | "walks" | "episodes";
+
 /** A paper's place in the history of the field. */
 export interface MilestoneView {
   year: number;
@@ -1466,8 +1473,7 @@ export interface RateView {
 /** One round of a search that widens step by step. Its result depends only on where the search begins. */
 export type Round =
   | { exhaustive: { faults: Faults; most: number } }
-  | { beam: { faults: Faults; width: number; seed: number } }
-  | { walks: { limits: Faults; from: number; count: number } };
+  | { random: { method: Method; limits: Faults; from: number; work: number } };
 
 /** A lookup, hop by hop. */
 export interface RouteView {
@@ -1544,10 +1550,21 @@ export interface ScenarioView {
   broken: Array<[string, string]>;
 }
 
+/** One moment of a story. */
+export interface SceneView {
+  /** What there is to see. */
+  about: string;
+  /** The link of the run at this moment. */
+  link: string;
+  ledger: LedgerView;
+}
+
 /** The result of a round. */
 export interface Searched {
   /** How many configurations were visited. */
   configurations: number;
+  /** How many searches at random were made. */
+  samples: number;
   /**
    * If the search was exhaustive: the largest fault budget under which nothing is violated, with 255 for a kind of
    * fault that changes nothing.
@@ -1625,6 +1642,14 @@ export interface TariffView {
   formula: string;
   /** How many requests were made up to this step. */
   requests: number;
+}
+
+/** A story as one protocol plays it. */
+export interface Telling {
+  /** The protocol, in words. */
+  title: string;
+  /** As many as every other telling of the story has. */
+  scenes: Array<SceneView>;
 }
 
 /** A pending timer. */

@@ -1,27 +1,16 @@
 //! The search that widens by itself: it convicts the broken variants of every protocol from a fresh start, without being
 //! told how.
 
-use crate::variants::{CONVICTED, convict};
+use crate::variants::{CONVICTED, broken, convict};
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::{Kind, Protocol};
+use bivalent::session::open;
+use bivalent::wire::{Faults, Method, Round, Sought};
+use bivalent::words::Language;
 
 /// Those that are so rare that finding them takes longer than a test may.
-const RARE: &[(&str, &[&str])] = &[
-    (
-        "raft",
-        &[
-            "count-old-terms",
-            "ack-whole-log",
-            "old-replies-count",
-            "lease-after-transfer",
-            "members-too-soon",
-            "members-when-applied",
-            "same-name-new-disk",
-        ],
-    ),
-    ("multi-paxos", &["no-raise"]),
-    ("pbft", &["no-recompute", "cheap-reads"]),
-];
+const RARE: &[(&str, &[&str])] =
+    &[("raft", &["old-replies-count"]), ("pbft", &["not-highest-view", "cheap-reads"])];
 
 /// Those that only keep a run from ending, and what no search of messages can bring about.
 const LIVELY: &[(&str, &[&str])] = &[
@@ -35,17 +24,49 @@ const LIVELY: &[(&str, &[&str])] = &[
     ("memory", &["no-parity"]),
 ];
 
-#[test]
-fn broken_variants_are_convicted_from_a_fresh_start() {
+fn are_convicted(is_meant: fn(&str) -> bool) {
     let mut missed = Vec::new();
-    for (link, most) in CONVICTED {
-        let (configurations, told) = convict(link, *most);
-        match told {
-            Some(told) => assert!(told.starts_with("Found: "), "{link}: {told}"),
-            None => missed.push(format!("{link}: nothing among {configurations}")),
+    for (protocol, bug, configurations, samples) in CONVICTED.iter().filter(|it| is_meant(it.0)) {
+        let search = convict(&broken(protocol, bug), *configurations);
+        if search.finding().is_none() || search.samples() > *samples {
+            missed.push((protocol, bug, search.configurations(), search.samples()));
         }
     }
-    assert!(missed.is_empty(), "{missed:#?}");
+    assert!(missed.is_empty(), "{missed:?}");
+}
+
+#[test]
+fn broken_variants_of_pbft_are_convicted_from_a_fresh_start() {
+    are_convicted(|protocol| protocol == "pbft");
+}
+
+#[test]
+fn broken_variants_of_the_others_are_convicted_from_a_fresh_start() {
+    are_convicted(|protocol| protocol != "pbft");
+}
+
+#[test]
+fn an_exhaustive_round_ends_where_its_room_does_and_excludes_nothing() {
+    let faults = Faults { timeouts: 2, lies: 1, ..Faults::default() };
+    let round = Round::Exhaustive { faults, most: 5_000_000 };
+    let searched = broken("pbft", "none").search(Sought::Violation, round, Language::English);
+    let searched = searched.expect("there is something to judge");
+    assert!(searched.excluded.is_none() && searched.configurations < 1_000_000, "{searched:?}");
+}
+
+#[test]
+fn a_single_process_and_a_pair_can_be_searched_in_every_way() {
+    for protocol in ["paxos", "raft", "pbft", "ben-or", "register"] {
+        for n in [1, 2] {
+            let run = open(&format!("#v1/{protocol}?n={n}")).expect("it opens");
+            for method in [Method::Beam, Method::Walks, Method::Episodes] {
+                let limits = Faults { crashes: 1, timeouts: 3, ..Faults::default() };
+                let round = Round::Random { method, limits, from: 0, work: 20_000 };
+                let searched = run.search(Sought::Violation, round, Language::English);
+                assert_eq!(searched.map(|it| it.finding), Ok(None), "{protocol}, {n}");
+            }
+        }
+    }
 }
 
 #[test]
@@ -61,10 +82,8 @@ fn has_no_forgotten_variant(protocol: AnyProtocol) {
         protocol.about().parameters.iter().filter(|one| matches!(one.kind, Kind::Variant(_)))
     {
         for (name, _) in parameter.kind.options().iter().filter(|(name, _)| *name != "none") {
-            let is_convicted = CONVICTED.iter().any(|(link, _)| {
-                link.starts_with(protocol.about().name)
-                    && link.ends_with(&format!("{}={name}", parameter.name))
-            });
+            let is_convicted =
+                CONVICTED.iter().any(|(of, bug, ..)| *of == protocol.about().name && bug == name);
             let is_known = is_convicted || is_listed(RARE, name) || is_listed(LIVELY, name);
             assert!(is_known, "{}: {}={name}", protocol.about().name, parameter.name);
         }
@@ -82,9 +101,25 @@ fn correct_protocols_are_not_accused() {
         "raft?n=3",
         "multi-paxos?n=3",
         "ring",
+        "paxos",
+        "raft",
+        "raft?members=3",
+        "raft?clients=index&snapshots=2",
+        "multi-paxos",
+        "pbft",
+        "pbft?auth=macs&reads=on",
+        "ben-or",
+        "chandra-toueg",
+        "dls",
+        "register",
+        "commit",
+        "initially-dead",
+        "mutex",
+        "total-order",
         "mutex?n=3&turns=1",
         "total-order?n=3&operations=1",
     ] {
-        assert_eq!(convict(name, 100_000).1, None, "{name}");
+        let run = open(&format!("#v1/{name}")).expect("it opens");
+        assert_eq!(convict(&run, 200_000).finding(), None, "{name}");
     }
 }

@@ -52,6 +52,7 @@ export const SCREENS = [
   { name: "attempts", link: "#v1/attempts?at=8" },
   { name: "pbft", link: PBFT },
   { name: "raft", link: "#v1/raft?at=40" },
+  { name: "side-by-side", link: "#v1/raft?name=figure-8", steps: [click(".prompt >> nth=0"), see(".telling >> nth=1")] },
   { name: "multi-paxos", link: "#v1/multi-paxos?at=40" },
   { name: "mutex", link: "#v1/mutex?n=3&at=30" },
   { name: "physical-clocks", link: "#v1/physical-clocks?at=30" },

@@ -49,3 +49,23 @@ test("a search ends where everything is excluded, and is limited or stopped at a
   await until(async () => /n=3/.test(await correct.evaluate(() => location.hash)), "three processes");
   await correct.getByText(/No run/).waitFor();
 });
+
+test("a rule of Raft that is broken in Set up takes one button, and one that is too rare leads to its prepared run", async (t) => {
+  const { open } = await chromium(t);
+  const searched = async (bug) => {
+    const page = await open("#v1/raft", { panels: "", reducedMotion: "reduce" });
+    await page.getByRole("button", { name: "Set up" }).click();
+    await page.locator("#parameter-bug").selectOption(bug);
+    await page.locator(".broken-rule").waitFor();
+    await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: "Let the computer try" }).click();
+    return page;
+  };
+  const page = await searched("vote-for-anybody");
+  await page.getByRole("heading", { name: /Found: leader completeness breaks/ }).waitFor();
+  const rare = await searched("old-replies-count");
+  await rare.getByText(/configurations so far/).waitFor();
+  await rare.getByRole("button", { name: "Stop" }).click();
+  await rare.locator(".provoked").getByRole("button").click();
+  await rare.getByRole("heading", { name: "An answer from an earlier term" }).waitFor();
+});

@@ -1,92 +1,105 @@
 //! The broken variants of all protocols, and how they are convicted.
 
-use bivalent::session::open;
+use bivalent::session::{Session, open};
 use bivalent::widening::Widening;
 use bivalent::wire::Sought;
 use bivalent::words::Language;
 
-/// Each variant that breaks safety, with how many configurations the search visits before it finds that, at most. All of
-/// this is counted in one thread; a page does a few hundred thousand in a second.
-pub const CONVICTED: &[(&str, u64)] = &[
-    ("paxos?bug=promise-amnesia", 320_000),
-    ("paxos?bug=vote-amnesia", 82_000),
-    ("paxos?bug=late-persist", 64_000),
-    ("paxos?bug=wrong-pick", 71_000),
-    ("paxos?n=3&bug=no-raise", 3_100_000),
-    ("paxos?bug=stale-replies", 240_000),
-    ("paxos?bug=count-twice", 120_000),
-    ("paxos?n=3&bug=count-by-value", 82_000),
-    ("paxos?n=3&learn=off&bug=ballot-reuse", 4_300_000),
-    ("register?bug=no-write-back", 210_000),
-    ("register?bug=own-copy", 45_000),
-    ("register?bug=no-wait", 230_000),
-    ("register?bug=shared-number", 210_000),
-    ("primary-backup?bug=own-copy", 1_000),
-    ("primary-backup?bug=last-arrival", 1_000),
-    ("ben-or?bug=always-flips", 96_000),
-    ("ben-or?bug=one-is-enough", 98_000),
-    ("ben-or?bug=plurality", 140_000),
-    ("chandra-toueg?bug=oldest-estimate", 67_000),
-    ("chandra-toueg?bug=no-stamp", 90_000),
-    ("chandra-toueg?bug=ignores-nacks", 110_000),
-    ("dls?n=3&bug=forgets-locks", 36_000),
-    ("dls?n=3&bug=one-is-enough", 36_000),
-    ("dls?n=3&bug=hasty", 36_000),
-    ("initially-dead?bug=hasty", 41_000),
-    ("initially-dead?bug=too-few", 6_000),
-    ("commit?bug=unlogged-vote", 19_000),
-    ("commit?bug=impatient", 1_000),
-    ("commit?bug=silence-is-yes", 1_000),
-    ("commit?bug=late-log", 21_000),
-    ("raft?n=3&bug=forget-vote", 430_000),
-    ("raft?n=3&bug=forget-term", 32_000),
-    ("raft?n=3&bug=answer-before-disk", 26_000),
-    ("raft?n=3&bug=longest-log-wins", 28_000),
-    ("raft?n=3&bug=vote-for-anybody", 1_000),
-    ("raft?n=3&bug=commit-unsent", 45_000),
-    ("raft?n=3&bug=heartbeat-unchecked", 42_000),
-    ("raft?n=3&bug=votes-survive", 5_000),
-    ("raft?n=3&bug=vote-forgotten-on-heartbeat", 41_000),
-    ("raft?n=3&bug=relabelled-entry", 1_000),
-    ("raft?bug=count-votes", 80_000),
-    ("raft?n=3&bug=cut-always", 130_000),
-    ("raft?n=3&bug=match-from-now", 60_000),
-    ("raft?n=3&bug=read-local", 2_000),
-    ("raft?n=3&bug=read-index-early", 33_000),
-    ("raft?n=3&bug=run-twice", 7_000),
-    ("raft?n=3&bug=snapshot-cuts-tail", 35_000),
-    ("multi-paxos?n=3&bug=promise-amnesia", 250_000),
-    ("multi-paxos?n=3&bug=vote-amnesia", 26_000),
-    ("multi-paxos?n=3&bug=ballot-reuse", 82_000),
-    ("multi-paxos?n=3&bug=wrong-pick", 41_000),
-    ("multi-paxos?n=3&bug=skip-prepare", 12_000),
-    ("multi-paxos?n=3&bug=mark-unchecked", 12_000),
-    ("multi-paxos?n=3&bug=skip-gaps", 1_000),
-    ("multi-paxos?n=3&bug=run-twice", 8_000),
-    ("mutex?n=3&turns=1&bug=overtaking", 9_000),
-    ("mutex?n=2&turns=1&bug=own-first", 1_000),
-    ("mutex?n=4&bug=no-jump", 560_000),
-    ("mutex?n=3&turns=1&patience=100&bug=removes-first", 280_000),
-    ("mutex?n=3&turns=1&bug=scheduler", 3_000),
-    ("total-order?n=2&operations=1&bug=hasty", 1_000),
-    ("total-order?n=2&operations=1&bug=own-first", 1_000),
-    ("total-order?n=3&operations=1&bug=overtaking", 10_000),
-    ("ring?bug=passes-all", 3_000),
-    ("ring?bug=twins", 1_000),
-    ("pbft?n=6&clients=2&bug=commit-on-prepared", 160_000),
-    ("pbft?n=6&clients=2&bug=quorum-off-by-one", 250_000),
-    ("pbft?bug=no-water-marks", 18_000),
-    ("pbft?bug=first-reply", 15_000),
-    ("pbft?n=6&clients=2&bug=unchecked-digest", 220_000),
-    ("pbft?n=6&clients=2&bug=stay-in-view", 200_000),
-    ("pbft?n=5&clients=2&bug=drop-prepared", 110_000),
-    ("pbft?n=5&clients=2&bug=not-highest-view", 98_000),
-    ("pbft?auth=macs&bug=believe-claims", 500_000),
+/// Each variant that breaks safety: its protocol, its name, and how many configurations and searches at random it takes
+/// at most to find that, counted in one thread.
+pub const CONVICTED: &[(&str, &str, u64, u64)] = &[
+    ("paxos", "promise-amnesia", 230_000, 34),
+    ("paxos", "vote-amnesia", 26_000, 3),
+    ("paxos", "late-persist", 30_000, 3),
+    ("paxos", "wrong-pick", 26_000, 3),
+    ("paxos", "no-raise", 43_000, 6),
+    ("paxos", "stale-replies", 170_000, 28),
+    ("paxos", "count-twice", 68_000, 14),
+    ("paxos", "count-by-value", 150_000, 22),
+    ("paxos", "ballot-reuse", 9_600_000, 700),
+    ("register", "no-write-back", 26_000, 2),
+    ("register", "own-copy", 24_000, 2),
+    ("register", "no-wait", 29_000, 3),
+    ("register", "shared-number", 28_000, 3),
+    ("primary-backup", "own-copy", 1_000, 1),
+    ("primary-backup", "last-arrival", 1_000, 1),
+    ("ben-or", "always-flips", 280_000, 26),
+    ("ben-or", "one-is-enough", 33_000, 4),
+    ("ben-or", "plurality", 28_000, 3),
+    ("chandra-toueg", "oldest-estimate", 26_000, 3),
+    ("chandra-toueg", "no-stamp", 34_000, 4),
+    ("chandra-toueg", "ignores-nacks", 25_000, 2),
+    ("dls", "forgets-locks", 190_000, 20),
+    ("dls", "one-is-enough", 30_000, 3),
+    ("dls", "hasty", 240_000, 22),
+    ("initially-dead", "hasty", 24_000, 2),
+    ("initially-dead", "too-few", 5_400, 1),
+    ("commit", "unlogged-vote", 4_700, 3),
+    ("commit", "impatient", 4_800, 3),
+    ("commit", "silence-is-yes", 1_000, 2),
+    ("commit", "late-log", 2_900, 3),
+    ("raft", "forget-vote", 220_000, 44),
+    ("raft", "forget-term", 51_000, 11),
+    ("raft", "answer-before-disk", 4_600, 3),
+    ("raft", "longest-log-wins", 1_000, 2),
+    ("raft", "vote-for-anybody", 1_000, 2),
+    ("raft", "commit-unsent", 1_000, 2),
+    ("raft", "heartbeat-unchecked", 1_000, 2),
+    ("raft", "votes-survive", 38_000, 10),
+    ("raft", "vote-forgotten-on-heartbeat", 300_000, 49),
+    ("raft", "relabelled-entry", 1_000, 2),
+    ("raft", "count-votes", 56_000, 14),
+    ("raft", "cut-always", 4_000, 3),
+    ("raft", "match-from-now", 5_900, 3),
+    ("raft", "read-local", 30_000, 3),
+    ("raft", "read-index-early", 57_000, 6),
+    ("raft", "run-twice", 57_000, 6),
+    ("raft", "snapshot-cuts-tail", 120_000, 21),
+    ("raft", "count-old-terms", 360_000, 64),
+    ("raft", "ack-whole-log", 490_000, 90),
+    ("raft", "lease-after-transfer", 1_300_000, 98),
+    ("raft", "members-too-soon", 1_900_000, 360),
+    ("raft", "members-when-applied", 310_000, 53),
+    ("raft", "same-name-new-disk", 500_000, 140),
+    ("multi-paxos", "promise-amnesia", 560_000, 47),
+    ("multi-paxos", "vote-amnesia", 3_200, 3),
+    ("multi-paxos", "ballot-reuse", 6_100, 3),
+    ("multi-paxos", "wrong-pick", 1_400, 2),
+    ("multi-paxos", "skip-prepare", 2_700, 3),
+    ("multi-paxos", "mark-unchecked", 1_000, 2),
+    ("multi-paxos", "skip-gaps", 1_000, 2),
+    ("multi-paxos", "run-twice", 55_000, 6),
+    ("multi-paxos", "no-raise", 840_000, 78),
+    ("mutex", "overtaking", 26_000, 2),
+    ("mutex", "own-first", 24_000, 2),
+    ("mutex", "no-jump", 110_000, 15),
+    ("mutex", "removes-first", 83_000, 12),
+    ("mutex", "scheduler", 3_600, 1),
+    ("total-order", "hasty", 1_000, 1),
+    ("total-order", "own-first", 24_000, 2),
+    ("total-order", "overtaking", 24_000, 2),
+    ("ring", "passes-all", 2_900, 1),
+    ("ring", "twins", 1_000, 1),
+    ("pbft", "commit-on-prepared", 250_000, 33),
+    ("pbft", "quorum-off-by-one", 60_000, 9),
+    ("pbft", "no-water-marks", 77_000, 10),
+    ("pbft", "first-reply", 17_000, 3),
+    ("pbft", "unchecked-digest", 1_600_000, 110),
+    ("pbft", "stay-in-view", 45_000, 6),
+    ("pbft", "drop-prepared", 17_000, 2),
+    ("pbft", "believe-claims", 5_000_000, 330),
+    ("pbft", "no-recompute", 5_700_000, 380),
 ];
 
-/// Searches with one worker until something is found; how many configurations that took, and what was found.
-pub fn convict(link: &str, most: u64) -> (u64, Option<String>) {
-    let run = open(&format!("#v1/{link}")).expect("it opens");
+/// A protocol as a visitor has it who chose a broken rule in *Set up*, and nothing else.
+pub fn broken(protocol: &str, bug: &str) -> Box<Session> {
+    let mut run = open(&format!("#v1/{protocol}")).expect("it opens");
+    run.set("bug", bug).expect("there is such a rule");
+    run
+}
+
+/// Searches with one worker until something is found, or more than so many configurations are visited.
+pub fn convict(run: &Session, most: u64) -> Widening {
     let mut search = Widening::new(Sought::Violation, None);
     while search.finding().is_none()
         && search.configurations() <= most
@@ -95,6 +108,5 @@ pub fn convict(link: &str, most: u64) -> (u64, Option<String>) {
         let searched = run.search(Sought::Violation, round, Language::English);
         search.hear(nth, searched.expect("there is something to judge"));
     }
-    let told = search.finding().map(|finding| finding.explained(Language::English));
-    (search.configurations(), told)
+    search
 }

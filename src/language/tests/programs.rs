@@ -150,8 +150,9 @@ fn exercises_run_and_lack_what_the_examples_have() {
         !world.clocks_are_right()
     };
     for (name, crashes) in [("two_phase_commit", 0), ("paxos", 10)] {
-        assert!(disagrees(&exercise(name), crashes), "{name}");
-        assert!(!disagrees(&source(name), crashes), "{name}");
+        let opposed = |text: String| text.replace("against: setting = 0", "against: setting = 1");
+        assert!(disagrees(&opposed(exercise(name)), crashes), "{name}");
+        assert!(!disagrees(&opposed(source(name)), crashes), "{name}");
     }
     assert!(two_leaders(&exercise("raft_election")) && !two_leaders(&source("raft_election")));
     assert!(wrong_clocks(&exercise("lamport_clocks")) && !wrong_clocks(&source("lamport_clocks")));

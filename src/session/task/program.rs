@@ -138,18 +138,19 @@ mod tests {
         let source = unpack(scenario.settings.text(&own::CODE)).expect("it is a program");
         let start = Link { scenario: Scenario { at: 0, ..scenario }, checks: Vec::new() }.write();
         let condition = "termination is holds".parse().expect("it is a condition");
+        let source = source.replace(">= majority", "== n and all(votes.values())");
         let refused = |old: &str, new: &str| {
             assert!(source.contains(old), "{old}");
             let way = format!("#v1/own?code={}", pack(&source.replace(old, new)));
             let attempt = judge(&condition, Faults::default(), &start, &way, Language::English);
             attempt.expect("it is a task").refused
         };
-        assert_eq!(refused(">= majority", "== n and all(votes.values())"), None);
+        assert_eq!(refused("", ""), None);
         for (old, new, why) in [
             ("decide(value)", "if decided is None: decide(0)", "Found"),
             ("\"outcome\", 1", "\"outcome\", 0", "With against = 0"),
             ("\"outcome\", 0", "\"outcome\", 1", "Found"),
-            ("setting = 0", "setting = 3", "Found"),
+            ("== n and all(votes.values())", ">= majority", "Found"),
             ("against: setting", "against", SETTINGS.en),
         ] {
             let told = refused(old, new).unwrap_or_default();
