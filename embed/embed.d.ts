@@ -743,7 +743,7 @@ export interface Finding {
   steps: number;
   /** Why the property is violated. */
   why: string;
-  /** The faults in the run, a sentence each. Late messages are not listed. */
+  /** The faults in the run, a sentence each; of many the most unusual, and their number. Late messages are not listed. */
   faults: Array<string>;
   /** True if the same steps violate nothing once the broken rule of the algorithm is restored. */
   is_rule_at_fault: boolean;

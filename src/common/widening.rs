@@ -56,8 +56,10 @@ pub struct Widening {
     configurations: u64,
     samples: u64,
     properties: String,
-    besides: String,
-    stuck: Option<String>,
+    /// What else exhaustive rounds had to say, each with what it excluded.
+    remarks: Vec<(Faults, String)>,
+    /// That a run gets stuck, in words, and the way there.
+    stuck: Option<(String, String)>,
 }
 
 impl Faults {
@@ -228,8 +230,9 @@ impl Widening {
         if !searched.properties.is_empty() {
             self.properties = searched.properties;
         }
-        if self.stuck.is_none() && !searched.besides.is_empty() {
-            (self.besides, self.stuck) = (searched.besides, searched.stuck);
+        match searched.stuck {
+            Some(way) => _ = self.stuck.get_or_insert((searched.besides, way)),
+            None => self.remarks.extend(searched.excluded.map(|faults| (faults, searched.besides))),
         }
         self.findings.extend(searched.finding.map(|finding| (nth, finding)));
     }
@@ -270,7 +273,17 @@ impl Widening {
 
     /// The interventions that lead to a run that gets stuck, if one was seen.
     pub fn stuck(&self) -> Option<&str> {
-        self.stuck.as_deref()
+        self.stuck.as_ref().map(|(_, way)| way.as_str())
+    }
+
+    /// That a run gets stuck, or else what is true of all runs that are excluded.
+    fn besides(&self) -> &str {
+        if let Some((told, _)) = &self.stuck {
+            return told;
+        }
+        let mut all = self.remarks.iter().filter(|(faults, _)| self.excluded.contains(faults));
+        let first = all.next().map_or("", |(_, remark)| remark);
+        if all.all(|(_, remark)| remark == first) { first } else { "" }
     }
 
     /// What is excluded so far, and what was only tried.
@@ -300,6 +313,7 @@ impl Widening {
                 ),
             };
         }
+        told += self.besides();
         let samples = grouped(self.samples);
         if self.samples > 0 && !self.is_exhausted() {
             told += &match excluded.is_empty() {
@@ -315,7 +329,7 @@ impl Widening {
                 ),
             };
         }
-        told + &self.besides
+        told
     }
 }
 
@@ -376,6 +390,19 @@ mod tests {
             let results = [1, 2, 3, 8].map(|workers| result(workers, |nth| nth >= first));
             assert_eq!(results, [0; 4].map(|_| Some(shortest.to_string())));
         }
+    }
+
+    #[test]
+    fn a_remark_is_made_only_while_it_is_true_of_all_that_is_excluded() {
+        let mut search = Widening::new(Sought::Violation, None);
+        let mut is_made = |crashes, timeouts, besides: &str| {
+            let excluded = Some(Faults { crashes, timeouts, ..Faults::default() });
+            search.hear(0, Searched { excluded, besides: besides.into(), ..Searched::default() });
+            search.told(Language::English).contains("Nobody leads.")
+        };
+        assert!(is_made(0, 0, "Nobody leads."));
+        assert!(!is_made(0, 1, ""));
+        assert!(!is_made(1, 0, "Nobody leads."));
     }
 
     #[test]

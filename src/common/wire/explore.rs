@@ -105,7 +105,7 @@ pub struct Finding {
     pub steps: u32,
     /// Why the property is violated.
     pub why: String,
-    /// The faults in the run, a sentence each. Late messages are not listed.
+    /// The faults in the run, a sentence each; of many the most unusual, and their number. Late messages are not listed.
     pub faults: Vec<String>,
     /// True if the same steps violate nothing once the broken rule of the algorithm is restored.
     pub is_rule_at_fault: bool,

@@ -216,7 +216,8 @@ impl<P: Process> Monitor<P> for Bounded {
                 "只有不回拨时钟，才能保证这个上界。"
             );
         } else if self.worst.is_some() {
-            why += &say!(language, " It was never more.", "这是至今的最大值。");
+            why +=
+                &say!(language, " No timestamp has passed its bound.", "没有哪个时间戳超过上界。");
         }
         let witness = self.worst.iter().map(|worst| worst.step).collect();
         Verdict { status: self.status(run), why, witness }

@@ -5,8 +5,9 @@ use super::{Session, tell};
 use crate::check::Status;
 use crate::explore::{Budget, Found, Progress, Reductions, Search, Wandered};
 use crate::protocols::{AnyProcess, AnyProtocol};
+use crate::say;
 use crate::session::Link;
-use crate::sim::{Event, Process};
+use crate::sim::{Action, Event, Process};
 use crate::wire::{Faults, Finding, Round, Searched, Sought};
 use crate::words::{Language, Phrase, list};
 
@@ -23,6 +24,9 @@ const IN_PASSING: usize = 10;
 /// The work of asking a process or the monitors what they do, and of beginning a search.
 const ANSWER: u64 = 8;
 const BEGINNING: u64 = 1_000;
+
+/// Of many faults in a run, so many are told.
+const MOST_TOLD: usize = 3;
 
 impl Session {
     /// Does one round of a search that widens by itself ([`crate::widening`]) from here.
@@ -129,17 +133,26 @@ impl Session {
         Finding { told, way: found.acts(), steps, why, faults, is_rule_at_fault }
     }
 
-    /// What has to happen in these steps besides that messages are late.
+    /// What has to happen in these steps besides that messages are late. Of many only the most unusual are told.
     fn faults(&self, from: u32, to: u32, language: Language) -> Vec<String> {
         let log = self.tree.machine().log();
-        let is_fault = |step: &u32| match log.record(*step).map(|record| &record.event) {
-            Some(Event::Fire { timer, .. }) => !AnyProcess::is_ordinary(*timer),
+        let usualness = |step: u32| match &log.record(step)?.event {
+            Event::Act(action) => Some(u8::from(matches!(**action, Action::Input(..)))),
+            Event::Fire { timer, .. } if !AnyProcess::is_ordinary(*timer) => Some(2),
             // Chance would not often choose so.
-            Some(Event::Act(_) | Event::Choose { .. }) => true,
-            _ => false,
+            Event::Choose { .. } => Some(2),
+            _ => None,
         };
+        let of = |rank| (from..=to).rev().filter(move |step| usualness(*step) == Some(rank));
+        let mut steps: Vec<u32> = (0..=2).flat_map(of).collect();
+        let more = steps.len().checked_sub(MOST_TOLD).filter(|more| *more > 1);
+        steps.truncate(steps.len() - more.unwrap_or_default());
+        steps.sort_unstable();
+        let more = more.map(|more| {
+            say!(language, "The run has {more} more such steps.", "这样的步骤还有 {more} 个。")
+        });
         let told = |step| Some(tell::event(log, step, language)?.text);
-        (from..=to).filter(is_fault).filter_map(told).collect()
+        steps.into_iter().filter_map(told).chain(more).collect()
     }
 }
 
