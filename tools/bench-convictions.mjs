@@ -22,6 +22,7 @@ for (const [, protocol, bug] of variants) {
   await page.locator("#parameter-bug").selectOption(bug);
   await page.locator(".broken-rule").waitFor();
   await page.keyboard.press("Escape");
+  await page.locator("dialog").waitFor({ state: "detached" });
   await page.getByRole("button", { name: "Let the computer try" }).click();
   const start = performance.now();
   const found = page.waitForFunction(() => document.querySelector("h1")?.textContent?.startsWith("Found"), null, { timeout, polling: 50 });

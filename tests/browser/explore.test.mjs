@@ -58,6 +58,7 @@ test("a rule of Raft that is broken in Set up takes one button, and one that is 
     await page.locator("#parameter-bug").selectOption(bug);
     await page.locator(".broken-rule").waitFor();
     await page.keyboard.press("Escape");
+    await page.locator("dialog").waitFor({ state: "detached" });
     await page.getByRole("button", { name: "Let the computer try" }).click();
     return page;
   };
