@@ -127,6 +127,8 @@ export function edit(field) {
   });
   const label = EditorView.contentAttributes.of({
     "aria-label": field.ariaLabel ?? "",
+    // Says to accessibility checkers that a long line can be scrolled by keyboard.
+    tabindex: "0",
     spellcheck: "false",
     autocapitalize: "off",
   });

@@ -19,7 +19,7 @@ const EXHAUSTIVE: [(u8, u32); 4] = [(1, 20_000), (2, 100_000), (1, 1_000_000), (
 /// The rounds at random that follow each exhaustive one.
 const METHODS: [Method; 4] = [Method::Episodes, Method::Beam, Method::Episodes, Method::Walks];
 
-/// The least work of a round at random. Beside a larger exhaustive round it has as much as that.
+/// The least work of a round at random. Before a larger exhaustive round it has as much as that.
 const WORK: u32 = 100_000;
 
 /// A run that is longer was hardly ever found in its shortest form: so many more rounds look for a shorter one.
@@ -151,6 +151,9 @@ impl Widening {
             Faults::up_to(faults, within).into_iter().map(move |faults| (faults, most))
         };
         let mut exhaustive: Vec<(Faults, u32)> = EXHAUSTIVE.into_iter().flat_map(up_to).collect();
+        // In a small system everything can be excluded at once, and the search ends early.
+        let (few, small) = EXHAUSTIVE[0];
+        exhaustive.insert(Faults::up_to(few, within).len(), (within, small));
         if limits.is_some() && within.sum() > EXHAUSTIVE[3].0 {
             exhaustive.push((within, EXHAUSTIVE[3].1));
         }
@@ -164,7 +167,8 @@ impl Widening {
         let Some(method) = (nth as usize % kinds).checked_sub(1).map(|nth| METHODS[nth]) else {
             return exhaustive.map(|(faults, most)| Round::Exhaustive { faults, most });
         };
-        let work = exhaustive.map_or(WORK, |(_, most)| most.max(WORK));
+        let next = self.exhaustive.get(nth as usize / kinds + 1);
+        let work = next.map_or(WORK, |(_, most)| WORK.max(*most));
         Some(Round::Random { method, limits: self.limits, from: u64::from(nth) << 16, work })
     }
 
@@ -244,9 +248,10 @@ impl Widening {
         all.min_by_key(|(nth, finding)| (finding.steps, *nth)).map(|(_, finding)| finding)
     }
 
-    /// Whether everything is excluded that was to be searched.
+    /// Whether everything is excluded that was to be searched. The smallest rounds are only first tries.
     fn is_exhausted(&self) -> bool {
-        self.exhaustive.iter().all(|(faults, _)| self.is_excluded(*faults))
+        let is_due = |(_, most): &&(Faults, u32)| *most > EXHAUSTIVE[0].1;
+        self.exhaustive.iter().filter(is_due).all(|(faults, _)| self.is_excluded(*faults))
     }
 
     /// Whether nothing more will come of it.
