@@ -46,13 +46,21 @@ test("an event says what led to it, lights up everywhere, and leads to its step"
 test("clocks tell what happened before what, or that they cannot tell", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, crashed, 43);
-  for (const name of ["Lamport clock", "Vector clock"]) await page.getByRole("button", { name }).click();
+  for (const name of ["Lamport clock", "Vector clock"]) {
+    await page.getByRole("button", { name }).click();
+    await page.getByRole("button", { name, pressed: true }).waitFor();
+  }
   // With its timestamps the run takes more room than there is.
   await until(async () => !(await isInView(page, 27)), "room for the timestamps");
   await page.getByRole("button", { name: "Show all" }).click();
   await inView(page, 27, 43);
-  const at = await point(page, 27, 1);
-  await page.mouse.click(at.x, at.y);
+  await until(async () => {
+    const at = await point(page, 27, 1);
+    await page.mouse.move(at.x, at.y);
+    return (await caption(page)).startsWith("Step 27 at p1");
+  }, "the event under the pointer");
+  await page.mouse.down();
+  await page.mouse.up();
   await until(async () => (await step(page)) === 27, "the step");
   const apart = await point(page, 24, 4);
   await page.mouse.move(apart.x, apart.y);
