@@ -46,25 +46,25 @@ test("an event says what led to it, lights up everywhere, and leads to its step"
 test("clocks tell what happened before what, or that they cannot tell", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, crashed, 43);
-  for (const name of ["Lamport clock", "Vector clock"]) {
-    await page.getByRole("button", { name }).click();
-    await page.getByRole("button", { name, pressed: true }).waitFor();
-  }
+  for (const name of ["Lamport clock", "Vector clock"]) await page.getByRole("button", { name }).click();
+  await until(() => page.evaluate(() => location.hash.includes("lamport.vector")), "both clocks in the link");
   // With its timestamps the run takes more room than there is.
   await until(async () => !(await isInView(page, 27)), "room for the timestamps");
   await page.getByRole("button", { name: "Show all" }).click();
   await inView(page, 27, 43);
-  await until(async () => {
-    const at = await point(page, 27, 1);
-    await page.mouse.move(at.x, at.y);
-    return (await caption(page)).startsWith("Step 27 at p1");
-  }, "the event under the pointer");
+  const pointAt = (event, p) =>
+    until(async () => {
+      const at = await point(page, event, p);
+      await page.mouse.move(at.x, at.y);
+      await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn))));
+      return (await caption(page)).startsWith(`Step ${event} at p${p}`);
+    }, `step ${event} under the pointer`);
+  // The event stays under the pointer while its long caption is shown.
+  await pointAt(27, 1);
   await page.mouse.down();
   await page.mouse.up();
   await until(async () => (await step(page)) === 27, "the step");
-  const apart = await point(page, 24, 4);
-  await page.mouse.move(apart.x, apart.y);
-  await until(async () => (await caption(page)).startsWith("Step 24 at p4"), "the caption");
+  await pointAt(24, 4);
   assert.match(await caption(page), /Lamport: \d+ < \d+, which does not tell/);
   assert.match(await caption(page), /Vectors: .* are each greater somewhere, so they are concurrent/);
 });
