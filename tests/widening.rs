@@ -46,6 +46,12 @@ fn broken_variants_of_the_others_are_convicted_from_a_fresh_start() {
 }
 
 #[test]
+fn taking_the_oldest_certificate_is_convicted_among_three_replicas() {
+    let run = open("#v1/pbft?n=5&clients=2&bug=not-highest-view").expect("it opens");
+    assert!(convict(&run, 98_000).finding().is_some());
+}
+
+#[test]
 fn an_exhaustive_round_ends_where_its_room_does_and_excludes_nothing() {
     let faults = Faults { timeouts: 2, lies: 1, ..Faults::default() };
     let round = Round::Exhaustive { faults, most: 5_000_000 };

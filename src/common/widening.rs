@@ -19,7 +19,7 @@ const EXHAUSTIVE: [(u8, u32); 4] = [(1, 20_000), (2, 100_000), (1, 1_000_000), (
 /// The rounds at random that follow each exhaustive one.
 const METHODS: [Method; 4] = [Method::Episodes, Method::Beam, Method::Episodes, Method::Walks];
 
-/// The least work of a round at random. Before a larger exhaustive round it has as much as that.
+/// The least work of a round at random. It grows with the size of the next exhaustive round.
 const WORK: u32 = 100_000;
 
 /// A run that is longer was hardly ever found in its shortest form: so many more rounds look for a shorter one.

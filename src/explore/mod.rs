@@ -173,7 +173,7 @@ impl<P: Protocol> Search<P> {
         self
     }
 
-    /// Lets people ask processes for something at any time. Only random searches can: there is no end to that.
+    /// Lets people ask processes for something at any time. Only random searches can: the requests are a sample.
     pub fn asking(mut self) -> Self {
         let (protocol, n) =
             (self.start.protocol(), self.start.engine().configuration().processes());

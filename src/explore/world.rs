@@ -466,7 +466,7 @@ impl<P: Process> World<P> {
         let drawn = |key: (usize, Option<Id>), count: usize| {
             (digest_of(&(self.seed, key)) as u64 % count as u64) as usize
         };
-        // The first kind is the usual work, and the first without a number looks at what came of it.
+        // Always in the sample: the first kind (a command, a put), and the first without a number (a get).
         let looks = all.iter().position(|kind| !kind[0].0.contains('.'));
         let kinds =
             [0].into_iter().chain(looks).chain((0..ASKED).map(|nth| drawn((nth, None), all.len())));

@@ -158,7 +158,7 @@ impl Tables {
         self.messages[message as usize].weight
     }
 
-    /// The receiver of a message, and whether that is its sender.
+    /// The receiver of a message, and whether it counts as sent to itself.
     #[inline]
     pub(crate) fn receiver(&self, message: Id) -> (usize, bool) {
         let Message { to, is_own, .. } = self.messages[message as usize];

@@ -204,15 +204,14 @@ impl<P: Process> Monitor<P> for Bounded {
             ),
             (Part::Counter, Some(Measured { step, process, value, bound })) => say!(
                 language,
-                "At step {step} the hybrid clock of {process} counted to {value}. The bound is how many events can come before \
-                 it with the same reading: {bound}.",
-                "第 {step} 步时，{process} 的混合时钟计数到 {value}。上界是先于它且读数相同的事件最多能有几个：{bound}。"
+                "At step {step} the hybrid clock of {process} counted to {value}. The paper's bounds allow {bound} here.",
+                "第 {step} 步时，{process} 的混合时钟计数到 {value}。按论文的推论，这里的上界是 {bound}。"
             ),
         };
         if self.is_exceeded() {
             why += &say!(
                 language,
-                " It holds as long as no clock is set back.",
+                " The bound holds only as long as no clock is set back.",
                 "只有不回拨时钟，才能保证这个上界。"
             );
         } else if self.worst.is_some() {

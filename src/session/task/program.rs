@@ -145,7 +145,7 @@ mod tests {
             let attempt = judge(&condition, Faults::default(), &start, &way, Language::English);
             attempt.expect("it is a task").refused
         };
-        assert_eq!(refused("", ""), None);
+        assert_eq!(refused("", ""), None, "the solution, unchanged");
         for (old, new, why) in [
             ("decide(value)", "if decided is None: decide(0)", "Found"),
             ("\"outcome\", 1", "\"outcome\", 0", "With against = 0"),
