@@ -121,6 +121,12 @@ pub trait Monitor<P: Process>: Send + Sync {
         None
     }
 
+    /// True if timers were not on time where safety rests on that. A search has no time, and does not count such a run.
+    /// `None` if this monitor does not judge it; else it has to follow from states alone.
+    fn is_untimely(&self) -> Option<bool> {
+        None
+    }
+
     /// The status of the property.
     fn status(&self, _engine: &dyn GlobalState<P>) -> Status {
         if self.is_broken() == Some(true) { Status::Violated } else { Status::Holds }

@@ -79,6 +79,21 @@ impl Dice {
             p => self.below(1000) < u32::from(p),
         }
     }
+
+    /// One of these, each equally likely.
+    ///
+    /// # Panics
+    /// If there is none.
+    pub fn pick<'a, T>(&mut self, all: &'a [T]) -> &'a T {
+        &all[self.below(all.len() as u32) as usize]
+    }
+
+    /// Puts these in a random order (Fisher and Yates).
+    pub fn shuffle<T>(&mut self, all: &mut [T]) {
+        for last in 1..all.len() {
+            all.swap(last, self.below(last as u32 + 1) as usize);
+        }
+    }
 }
 
 /// SplitMix64's finaliser (Steele, Lea, Flood 2014): spreads similar keys over all 64 bits.

@@ -205,6 +205,11 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
         false
     }
 
+    /// True if it only uses what the other processes provide, and has no part in their quorums.
+    fn is_client(&self) -> bool {
+        false
+    }
+
     /// A request to the process.
     fn input(&mut self, _cx: Context, _input: &Self::Input, _fx: &mut Effects<Self>) {}
 

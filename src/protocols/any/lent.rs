@@ -126,6 +126,10 @@ where
         self.0.has_come()
     }
 
+    fn is_untimely(&self) -> Option<bool> {
+        self.0.is_untimely()
+    }
+
     fn status(&self, engine: &dyn GlobalState<AnyProcess>) -> Status {
         self.0.status(&Through(engine))
     }

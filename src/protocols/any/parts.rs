@@ -172,6 +172,10 @@ macro_rules! parts {
                 }
             }
 
+            fn is_client(&self) -> bool {
+                match self { $(Self::$Protocol(it) => it.process.is_client(),)* }
+            }
+
             fn input(&mut self, cx: Context, input: &AnyInput, fx: &mut Effects<Self>) {
                 match (self, input) {
                     $((Self::$Protocol(it), AnyInput::$Protocol(input)) => {

@@ -149,6 +149,10 @@ impl Process for Node {
         }
     }
 
+    fn is_client(&self) -> bool {
+        matches!(self, Node::Client(_))
+    }
+
     fn input(&mut self, cx: Context, input: &Input, fx: &mut Effects<Self>) {
         match self {
             Node::Replica(_) => fx.ignored(Reason::NotForMe),

@@ -1,17 +1,20 @@
 //! What reads within a lease rest on: clocks that run alike, timers on time, and disks that are kept.
 
-use super::process::Server;
+use super::process::{Role, Server};
 use crate::check::{Monitor, Status, Verdict};
 use crate::phrase;
 use crate::say;
-use crate::sim::{GlobalState, ProcessId, digest_of};
+use crate::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use crate::words::{Language, Phrase};
+use std::collections::BTreeMap;
 
 /// Nobody is elected as long as another server holds a lease.
 #[derive(Clone, Debug, Default)]
 pub struct Promise {
     /// The latest term that had a leader.
     latest: u32,
+    /// Who holds a lease, and in which term.
+    holders: BTreeMap<ProcessId, u32>,
     /// The step at which it was broken, and who held a lease then; nobody if a disk was lost.
     broken: Option<(u32, Option<ProcessId>)>,
 }
@@ -25,27 +28,33 @@ impl Monitor<Server> for Promise {
         phrase!("assumptions", "前提")
     }
 
-    fn settled(&mut self, all: &dyn GlobalState<Server>) {
-        let up = || all.ids().map(|p| (p, all.slot(p))).filter(|(_, it)| !it.status.is_down());
-        let terms = up().filter(|(_, it)| it.process.leads()).map(|(_, it)| it.process.disk.term);
-        self.latest = terms.chain([self.latest]).max().unwrap_or_default();
-        if self.broken.is_some() {
+    fn state(&mut self, step: u32, p: ProcessId, it: LocalState<'_, Server>) {
+        self.holders.remove(&p);
+        let (server, term) = (it.process, it.process.disk.term);
+        let Role::Leader { next, .. } = &server.role else { return };
+        if it.status.is_down() {
             return;
         }
-        let n = all.processes();
-        let is_late = |(p, it): &(ProcessId, crate::sim::LocalState<'_, Server>)| {
-            it.process.disk.term < self.latest && it.process.holds_lease(*p, n)
-        };
-        let late = up().find(is_late).map(|(p, _)| Some(p));
-        let lost = (!all.forgotten().is_empty()).then_some(None);
-        self.broken = late.or(lost).map(|who| (all.steps(), who));
+        self.latest = self.latest.max(term);
+        // Who told another to stand has released the others from their promise: no clock is to blame then.
+        if server.holds_lease(p, next.len() as u32) && !server.duty.has_offered {
+            self.holders.insert(p, term);
+        }
+        let late = self.holders.iter().find(|(_, term)| **term < self.latest);
+        self.broken = self.broken.or(late.map(|(p, _)| (step, Some(*p))));
     }
 
-    fn heeds(
-        &self,
-        _: &[super::messages::Notice],
-        _: crate::sim::LocalState<'_, Server>,
-    ) -> Option<u128> {
+    fn settled(&mut self, all: &dyn GlobalState<Server>) {
+        if !all.forgotten().is_empty() {
+            self.broken.get_or_insert((all.steps(), None));
+        }
+    }
+
+    fn is_untimely(&self) -> Option<bool> {
+        Some(matches!(self.broken, Some((_, Some(_)))))
+    }
+
+    fn heeds(&self, _: &[super::messages::Notice], _: LocalState<'_, Server>) -> Option<u128> {
         None
     }
 

@@ -146,9 +146,7 @@ impl Protocol for Raft {
     fn companions(&self, parameter: &str, value: &str) -> &'static [(&'static str, &'static str)] {
         match (parameter, value) {
             // A leader that begins with an entry of its own sends it with everything else, which hides these.
-            ("bug", "count-old-terms" | "ack-whole-log" | "old-replies-count") => {
-                &[("no-op", "off"), ("commands", "0")]
-            }
+            ("bug", "count-old-terms" | "ack-whole-log") => &[("no-op", "off"), ("commands", "0")],
             ("bug", "members-too-soon") => &[("members", "4")],
             ("bug", "same-name-new-disk") => &[("members", "3")],
             _ => &[],
