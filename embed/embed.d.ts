@@ -1570,6 +1570,8 @@ export interface Searched {
    * fault that changes nothing.
    */
   excluded: Faults | null;
+  /** True if processes could be asked for something, which an exhaustive search does not do. */
+  omits_requests: boolean;
   /** The properties that were searched for violations, as a list in words. */
   properties: string;
   /** What else an exhaustive search without a violation found, in words. */

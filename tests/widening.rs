@@ -4,13 +4,9 @@
 use crate::variants::{CONVICTED, broken, convict};
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::{Kind, Protocol};
-use bivalent::session::open;
-use bivalent::wire::{Faults, Method, Round, Sought};
+use bivalent::session::{Session, open};
+use bivalent::wire::{Faults, Finding, Method, Round, Sought};
 use bivalent::words::Language;
-
-/// Those that are so rare that finding them takes longer than a test may.
-const RARE: &[(&str, &[&str])] =
-    &[("raft", &["old-replies-count"]), ("pbft", &["not-highest-view", "cheap-reads"])];
 
 /// Those that only keep a run from ending, and what no search of messages can bring about.
 const LIVELY: &[(&str, &[&str])] = &[
@@ -28,7 +24,8 @@ fn are_convicted(is_meant: fn(&str) -> bool) {
     let mut missed = Vec::new();
     for (protocol, bug, configurations, samples) in CONVICTED.iter().filter(|it| is_meant(it.0)) {
         let search = convict(&broken(protocol, bug), *configurations);
-        if search.finding().is_none() || search.samples() > *samples {
+        let is_convicted = search.finding().is_some_and(|found| found.is_rule_at_fault);
+        if !is_convicted || search.samples() > *samples {
             missed.push((protocol, bug, search.configurations(), search.samples()));
         }
     }
@@ -41,14 +38,55 @@ fn broken_variants_of_pbft_are_convicted_from_a_fresh_start() {
 }
 
 #[test]
-fn broken_variants_of_the_others_are_convicted_from_a_fresh_start() {
-    are_convicted(|protocol| protocol != "pbft");
+fn broken_variants_of_multi_paxos_are_convicted_from_a_fresh_start() {
+    are_convicted(|protocol| protocol == "multi-paxos");
 }
 
 #[test]
-fn taking_the_oldest_certificate_is_convicted_among_three_replicas() {
-    let run = open("#v1/pbft?n=5&clients=2&bug=not-highest-view").expect("it opens");
-    assert!(convict(&run, 98_000).finding().is_some());
+fn broken_variants_of_the_others_are_convicted_from_a_fresh_start() {
+    are_convicted(|protocol| protocol != "pbft" && protocol != "multi-paxos");
+}
+
+/// What so many rounds of episodes find.
+fn finds(run: &Session, rounds: u64) -> Vec<Finding> {
+    let limits = Faults { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
+    let find = |nth| {
+        let round =
+            Round::Random { method: Method::Episodes, limits, from: nth << 16, work: 100_000 };
+        run.search(Sought::Violation, round, Language::English).expect("it is searched").finding
+    };
+    (0..rounds).filter_map(find).collect()
+}
+
+/// With timers at any time, about one round in seven would break it.
+#[test]
+fn reads_by_lease_are_not_accused_by_timers_that_are_not_on_time() {
+    assert_eq!(finds(&open("#v1/raft?n=3&clients=lease").expect("it opens"), 40), []);
+}
+
+#[test]
+fn a_lease_that_is_kept_is_convicted_by_a_run_that_hands_over() {
+    let search = convict(&broken("raft", "lease-after-transfer"), u64::MAX);
+    let found = search.finding().expect("it is convicted");
+    assert!(found.way.contains("transfer") && !found.why.contains("clocks"), "{found:?}");
+}
+
+/// Two elections take a dozen steps. The runs in which episodes come upon them have up to 250.
+#[test]
+fn a_find_is_shortened_by_the_elections_that_it_does_not_need() {
+    let mut steps: Vec<u32> =
+        finds(&broken("raft", "forget-vote"), 40).iter().map(|it| it.steps).collect();
+    steps.sort_unstable();
+    assert!(steps.len() >= 5 && steps[steps.len() / 2] <= 15, "{steps:?}");
+}
+
+#[test]
+fn what_is_excluded_is_told_without_further_requests_where_there_can_be_some() {
+    let told = |link| convict(&open(link).expect("it opens"), 100_000).told(Language::English);
+    let unasked = "as long as nobody makes another request";
+    let (store, consensus) = (told("#v1/pbft?requests=0"), told("#v1/initially-dead?n=2"));
+    assert!(store.starts_with("No run") && store.contains(unasked), "{store}");
+    assert!(consensus.starts_with("No run") && !consensus.contains(unasked), "{consensus}");
 }
 
 #[test]
@@ -58,6 +96,18 @@ fn an_exhaustive_round_ends_where_its_room_does_and_excludes_nothing() {
     let searched = broken("pbft", "none").search(Sought::Violation, round, Language::English);
     let searched = searched.expect("there is something to judge");
     assert!(searched.excluded.is_none() && searched.configurations < 1_000_000, "{searched:?}");
+}
+
+#[test]
+fn a_round_takes_few_steps_where_each_is_large() {
+    let run = open("#v1/raft?n=3&commands=100000").expect("it opens");
+    let limits = Faults { timeouts: 12, ..Faults::default() };
+    for method in [Method::Beam, Method::Walks, Method::Episodes] {
+        let round = Round::Random { method, limits, from: 1, work: 100_000 };
+        let searched =
+            run.search(Sought::Violation, round, Language::English).expect("it is searched");
+        assert!(searched.configurations < 3_000, "{method:?}: {searched:?}");
+    }
 }
 
 #[test]
@@ -81,8 +131,8 @@ fn no_variant_is_forgotten() {
 }
 
 fn has_no_forgotten_variant(protocol: AnyProtocol) {
-    let is_listed = |list: &[(&str, &[&str])], name: &str| {
-        list.iter().any(|(of, all)| *of == protocol.about().name && all.contains(&name))
+    let is_lively = |name: &str| {
+        LIVELY.iter().any(|(of, all)| *of == protocol.about().name && all.contains(&name))
     };
     for parameter in
         protocol.about().parameters.iter().filter(|one| matches!(one.kind, Kind::Variant(_)))
@@ -90,7 +140,7 @@ fn has_no_forgotten_variant(protocol: AnyProtocol) {
         for (name, _) in parameter.kind.options().iter().filter(|(name, _)| *name != "none") {
             let is_convicted =
                 CONVICTED.iter().any(|(of, bug, ..)| *of == protocol.about().name && bug == name);
-            let is_known = is_convicted || is_listed(RARE, name) || is_listed(LIVELY, name);
+            let is_known = is_convicted || is_lively(name);
             assert!(is_known, "{}: {}={name}", protocol.about().name, parameter.name);
         }
     }
@@ -126,6 +176,6 @@ fn correct_protocols_are_not_accused() {
         "total-order?n=3&operations=1",
     ] {
         let run = open(&format!("#v1/{name}")).expect("it opens");
-        assert_eq!(convict(&run, 200_000).finding(), None, "{name}");
+        assert_eq!(convict(&run, 400_000).finding(), None, "{name}");
     }
 }

@@ -7,6 +7,7 @@
 use crate::wire::{Faults, Finding, Method, Round, Searched, Sought};
 use crate::words::{Language, Phrase, grouped, list, one_of};
 use crate::{phrase, say};
+use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
 /// The most that may go wrong in searches at random, unless somebody says otherwise.
@@ -16,11 +17,17 @@ const WIDEST: Faults = Faults { crashes: 2, timeouts: 30, duplicates: 1, lies: 2
 /// memory than a phone has.
 const EXHAUSTIVE: [(u8, u32); 4] = [(1, 20_000), (2, 100_000), (1, 1_000_000), (3, 1_000_000)];
 
-/// The rounds at random that follow each exhaustive one.
-const METHODS: [Method; 4] = [Method::Episodes, Method::Beam, Method::Episodes, Method::Walks];
+/// The methods of the rounds at random, in turn. Episodes find the most.
+const METHODS: [Method; 8] = {
+    use Method::{Beam, Episodes, Walks};
+    [Episodes, Beam, Episodes, Episodes, Episodes, Walks, Episodes, Episodes]
+};
 
-/// The least work of a round at random. It grows with the size of the next exhaustive round.
+/// The work of a round at random: little, since a find waits for the rounds around it.
 const WORK: u32 = 100_000;
+
+/// Before an exhaustive round comes one at random for each so many configurations that it may visit.
+const BETWEEN: u32 = 25_000;
 
 /// A run that is longer was hardly ever found in its shortest form: so many more rounds look for a shorter one.
 const LONG: u32 = 12;
@@ -37,6 +44,9 @@ const TIMEOUTS: Phrase = phrase!("timeouts", "超时");
 const DUPLICATES: Phrase = phrase!("duplicated messages", "重复的消息");
 const LIES: Phrase = phrase!("lies", "谎言");
 
+const UNASKED: Phrase =
+    phrase!(", as long as nobody makes another request", "只要没有人再发出新的请求，");
+
 /// After so many rounds nobody waits any more.
 const LAST: u32 = 1_000_000;
 
@@ -51,6 +61,8 @@ pub struct Widening {
     open: BTreeSet<u32>,
     /// The most that may go wrong without anything breaking, as exhaustive rounds have proven.
     excluded: Vec<Faults>,
+    /// True if that holds only for runs without further requests.
+    omits_requests: bool,
     /// What was found, with the number of the round.
     findings: Vec<(u32, Finding)>,
     configurations: u64,
@@ -161,15 +173,20 @@ impl Widening {
     }
 
     /// The round of this number.
-    fn round(&self, nth: u32) -> Option<Round> {
-        let kinds = METHODS.len() + 1;
-        let exhaustive = self.exhaustive.get(nth as usize / kinds).copied();
-        let Some(method) = (nth as usize % kinds).checked_sub(1).map(|nth| METHODS[nth]) else {
-            return exhaustive.map(|(faults, most)| Round::Exhaustive { faults, most });
-        };
-        let next = self.exhaustive.get(nth as usize / kinds + 1);
-        let work = next.map_or(WORK, |(_, most)| WORK.max(*most));
-        Some(Round::Random { method, limits: self.limits, from: u64::from(nth) << 16, work })
+    fn round(&self, nth: u32) -> Round {
+        let (mut turn, mut drawn) = (0, nth);
+        for (place, &(faults, most)) in self.exhaustive.iter().enumerate() {
+            if place > 0 {
+                turn += 1 + most.div_ceil(BETWEEN);
+            }
+            match turn.cmp(&nth) {
+                Ordering::Less => drawn -= 1,
+                Ordering::Equal => return Round::Exhaustive { faults, most },
+                Ordering::Greater => break,
+            }
+        }
+        let method = METHODS[drawn as usize % METHODS.len()];
+        Round::Random { method, limits: self.limits, from: u64::from(nth) << 16, work: WORK }
     }
 
     /// Whether it is known that nothing breaks within these faults.
@@ -212,7 +229,8 @@ impl Widening {
         while self.next <= self.last() && !self.is_exhausted() {
             let nth = self.next;
             self.next += 1;
-            if let Some(round) = self.round(nth).filter(|round| !self.is_futile(*round)) {
+            let round = self.round(nth);
+            if !self.is_futile(round) {
                 self.open.insert(nth);
                 return Some((nth, round));
             }
@@ -230,6 +248,7 @@ impl Widening {
             self.excluded.retain(|known| !known.is_within(faults));
             self.excluded.push(faults);
         }
+        self.omits_requests |= searched.omits_requests;
         self.samples += u64::from(searched.samples);
         if !searched.properties.is_empty() {
             self.properties = searched.properties;
@@ -305,16 +324,17 @@ impl Widening {
                 (false, Language::English) => format!(" {all}"),
                 (false, Language::Chinese) => format!("{all}时，"),
             };
+            let unasked = if self.omits_requests { UNASKED.say(language) } else { "" };
             told = match self.sought {
                 Sought::Violation => say!(
                     language,
-                    "No run{all} breaks {properties}, however late messages are and whichever get lost.",
-                    "{all}无论消息多晚到达、丢失哪些，任何运行都不会破坏{properties}。"
+                    "No run{all} breaks {properties}, however late messages are and whichever get lost{unasked}.",
+                    "{unasked}{all}无论消息多晚到达、丢失哪些，任何运行都不会破坏{properties}。"
                 ),
                 Sought::DecisionOtherThan(value) => say!(
                     language,
-                    "In no run{all} is another value than {value} decided, however late messages are and whichever get lost.",
-                    "{all}无论消息多晚到达、丢失哪些，都只可能决定 {value}。"
+                    "In no run{all} is another value than {value} decided, however late messages are and whichever get lost{unasked}.",
+                    "{unasked}{all}无论消息多晚到达、丢失哪些，都只可能决定 {value}。"
                 ),
             };
         }
@@ -424,7 +444,7 @@ mod tests {
             search.hear(nth, Searched { excluded, properties, ..Searched::default() });
             rounds += 1;
         }
-        assert!(search.is_over() && search.finding().is_none() && rounds < 100, "{rounds}");
+        assert!(search.is_over() && search.finding().is_none() && rounds < 500, "{rounds}");
         let told = search.told(Language::English);
         let expected = "No run with at most one crash and 2 timeouts breaks agreement";
         assert!(told.starts_with(expected), "{told}");

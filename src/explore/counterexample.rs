@@ -1,13 +1,14 @@
-//! Turns a path of the model checker into a run that can be replayed, and shrinks it.
+//! Turns the moves that a search has found into a run that can be replayed.
 
-use super::world::{Deed, Kind, Lie, World};
+use super::lies::Lie;
+use super::moves::{Move, What};
 use super::{Aim, Found};
 use crate::run::{Intervention, Moment, Protocol};
 use crate::sim::{Action, LinkQuality, MessageId, Process, ProcessId, TimerId};
 use crate::words::Phrase;
-use bivalent_search::Step;
 use std::ops::Range;
 
+type Step<P> = Move<<P as Protocol>::Process>;
 type Message<P> = <<P as Protocol>::Process as Process>::Message;
 
 /// A run, and the interventions so far.
@@ -18,25 +19,8 @@ struct Replay<P: Protocol> {
 
 /// Replays a path in an ordinary run, and removes the interventions that the violation does not need. `None` if the
 /// run diverges from the path.
-pub(super) fn replay<P: Protocol>(
-    start: &Moment<P>,
-    world: &World<P::Process>,
-    steps: &[Step],
-) -> Option<Found> {
-    let mut found = judged(start, world.aim, follow(start, world, steps)?)?;
-    let (mut steps, mut size, mut is_shorter) = (steps.to_vec(), steps.len(), true);
-    while size > 1 || is_shorter {
-        (size, is_shorter) = (size.div_ceil(2), false);
-        let mut end = steps.len();
-        while end > 0 {
-            let part = end.saturating_sub(size)..end;
-            end = part.start;
-            if let Some(shorter) = shorten(start, world, &found, &steps, &part) {
-                (steps, found) = shorter;
-                (end, is_shorter) = (end.min(steps.len()), true);
-            }
-        }
-    }
+pub(super) fn replay<P: Protocol>(start: &Moment<P>, aim: Aim, steps: &[Step<P>]) -> Option<Found> {
+    let mut found = judged(start, aim, follow(start, steps)?)?;
     // Delta debugging: removes halves first, then ever smaller parts.
     let mut size = found.way.len();
     while size > 1 {
@@ -45,7 +29,8 @@ pub(super) fn replay<P: Protocol>(
         while end > 0 {
             let part = end.saturating_sub(size)..end;
             end = part.start;
-            found = without(start, world.aim, &found, &part).unwrap_or(found);
+            let shorter = without(start, aim, &found, &part);
+            found = shorter.filter(|it| it.is_timely || !found.is_timely).unwrap_or(found);
         }
     }
     Some(found)
@@ -54,66 +39,31 @@ pub(super) fn replay<P: Protocol>(
 /// Replays a path to a deadlock or into a livelock.
 pub(super) fn end<P: Protocol>(
     start: &Moment<P>,
-    world: &World<P::Process>,
-    steps: &[Step],
+    aim: Aim,
+    steps: &[Step<P>],
     is_circle: bool,
 ) -> Option<Found> {
-    let mut replay = follow(start, world, steps)?;
+    let mut replay = follow(start, steps)?;
     if !is_circle {
         replay.rest()?;
     }
     let mut monitors = replay.run.monitors().iter();
-    let awaits = monitors.find(|one| world.aim.is_reached(one.as_ref()) == Some(false))?;
+    let awaits = monitors.find(|one| aim.is_reached(one.as_ref()) == Some(false))?;
     let property = (awaits.name(), awaits.title());
-    Some(Found { way: replay.way, property })
+    Some(Found { way: replay.way, property, is_timely: true })
 }
 
-fn follow<P: Protocol>(
-    start: &Moment<P>,
-    world: &World<P::Process>,
-    steps: &[Step],
-) -> Option<Replay<P>> {
+/// The run after these moves, if all are possible.
+#[cfg(test)]
+pub(super) fn run<P: Protocol>(start: &Moment<P>, steps: &[Step<P>]) -> Option<Moment<P>> {
+    follow(start, steps).map(|replay| replay.run)
+}
+
+fn follow<P: Protocol>(start: &Moment<P>, steps: &[Step<P>]) -> Option<Replay<P>> {
     let mut replay = Replay { run: start.clone(), way: Vec::new() };
     replay.calm()?;
-    steps.iter().try_for_each(|step| replay.follow(world, step))?;
+    steps.iter().try_for_each(|step| replay.follow(step))?;
     Some(replay)
-}
-
-/// A shorter run that breaks the same without a part of the steps, and without those that are not possible then.
-fn shorten<P: Protocol>(
-    start: &Moment<P>,
-    world: &World<P::Process>,
-    found: &Found,
-    steps: &[Step],
-    part: &Range<usize>,
-) -> Option<(Vec<Step>, Found)> {
-    let rest = steps[..part.start].iter().chain(&steps[part.end..]);
-    let (fewer, replay) = as_far_as_possible(start, world, rest)?;
-    let shorter = judged(start, world.aim, replay)?;
-    let is_better = shorter.property == found.property && shorter.way.len() < found.way.len();
-    is_better.then_some((fewer, shorter))
-}
-
-/// Takes those of these steps that are possible, until something is broken.
-fn as_far_as_possible<'a, P: Protocol>(
-    start: &Moment<P>,
-    world: &World<P::Process>,
-    steps: impl Iterator<Item = &'a Step>,
-) -> Option<(Vec<Step>, Replay<P>)> {
-    let mut replay = Replay { run: start.clone(), way: Vec::new() };
-    replay.calm()?;
-    let mut taken = Vec::new();
-    for step in steps {
-        let mut next = Replay { run: replay.run.clone(), way: replay.way.clone() };
-        if next.follow(world, step).is_some() {
-            replay = next;
-            taken.push(*step);
-        }
-        if reached(start, world.aim, &replay).is_some() {
-            break;
-        }
-    }
-    Some((taken, replay))
 }
 
 /// The run without some of its interventions, if it still violates a property.
@@ -145,7 +95,10 @@ fn reached<P: Protocol>(
 
 fn judged<P: Protocol>(start: &Moment<P>, aim: Aim, replay: Replay<P>) -> Option<Found> {
     let property = reached(start, aim, &replay)?;
-    Some(Found { way: replay.way, property })
+    let is_untimely =
+        |run: &Moment<P>| run.monitors().iter().any(|it| it.is_untimely() == Some(true));
+    let is_timely = is_untimely(start) || !is_untimely(&replay.run);
+    Some(Found { way: replay.way, property, is_timely })
 }
 
 impl<P: Protocol> Replay<P> {
@@ -172,43 +125,37 @@ impl<P: Protocol> Replay<P> {
         all.next().map(|(_, one)| one.id)
     }
 
-    /// Repeats a step of the path in the run.
-    fn follow(&mut self, world: &World<P::Process>, step: &Step) -> Option<()> {
-        let Deed { process, kind, crashed_after, ref lie, .. } = *world.deed(step.deed);
-        if let Some(after) = crashed_after {
-            self.act(Action::CrashDuring(process, after))?;
-        }
-        match kind {
-            Kind::Receive => {
-                let id = self.find(world, step)?;
-                if step.is_copy {
+    /// Repeats a move in the run.
+    fn follow(&mut self, step: &Step<P>) -> Option<()> {
+        let process = step.process;
+        let action = match &step.what {
+            What::Receive { letter, is_copy } => {
+                let id = self.under_way((letter.from, letter.to), &letter.message).min()?;
+                if *is_copy {
                     self.act(Action::Duplicate(id))?;
                 }
-                self.act(Action::Deliver(id))?;
+                Action::Deliver(id)
             }
-            Kind::Fire(timer) => {
+            What::Fire(timer) => {
                 let timers = &self.run.engine().configuration().slot(process).timers;
-                let nth = timers.iter().find(|pending| pending.timer == timer)?.nth;
-                self.act(Action::Fire(TimerId { process, nth }))?;
+                let nth = timers.iter().find(|pending| pending.timer == *timer)?.nth;
+                Action::Fire(TimerId { process, nth })
             }
-            Kind::Choose(option) => self.act(Action::Choose(process, option))?,
-            Kind::Reboot => {
+            What::Choose(option) => Action::Choose(process, *option),
+            What::Reboot => {
                 self.act(Action::Crash(process))?;
-                self.act(Action::Recover(process, None))?;
+                Action::Recover(process, None)
             }
-            Kind::Stop => self.act(Action::Crash(process))?,
-            Kind::Recover => self.act(Action::Recover(process, None))?,
-            Kind::Resume => self.act(Action::Resume(process))?,
-            Kind::Turn(conduct) => self.turn(process, conduct)?,
-            Kind::Ask(kind, which) => {
-                let text = world.question(process, (kind, which)).to_owned();
-                self.act(Action::Input(process, text))?;
-            }
-        }
-        if crashed_after.is_some() {
-            self.act(Action::Recover(process, None))?;
-        }
-        lie.as_ref().map_or(Some(()), |lie| self.tell(process, lie))
+            What::Stop => Action::Crash(process),
+            What::Recover => Action::Recover(process, None),
+            What::Resume => Action::Resume(process),
+            What::Ask(request) => Action::Input(process, request.0.clone()),
+            What::Turn(conduct) => return self.turn(process, *conduct),
+            What::Lie(lie) => return self.tell(process, lie),
+        };
+        let Some(after) = step.crashed_after else { return self.act(action) };
+        let torn = [Action::CrashDuring(process, after), action, Action::Recover(process, None)];
+        torn.into_iter().try_for_each(|action| self.act(action))
     }
 
     fn turn(&mut self, process: ProcessId, conduct: u8) -> Option<()> {
@@ -226,12 +173,6 @@ impl<P: Protocol> Replay<P> {
             let id = self.under_way(link, &lie.meant).max()?;
             self.act(Action::Forge(id, lie.field.to_owned(), lie.value))
         })
-    }
-
-    /// The message that arrives in a step: the first of equal ones.
-    fn find(&self, world: &World<P::Process>, step: &Step) -> Option<MessageId> {
-        let letter = world.letter(step.message?);
-        self.under_way((letter.from, letter.to), &letter.message).min()
     }
 
     /// The messages on a link that are equal to this one.

@@ -6,22 +6,36 @@
 //!
 //! | file | what it holds |
 //! |---|---|
+//! | `setting` | what stays the same throughout a search: how processes may fail, and which links there are |
+//! | `lies`, `requests` | what a search has processes forge, and what it asks of them |
 //! | `world` | the transition system that [`bivalent_search`] explores: each process reacts by its own code, once to each stimulus |
 //! | `numbered` | gives equal states and messages the same id |
-//! | `blocs` | lets many processes behave like three, for searches at random |
-//! | `outline` | what steps that look alike have in common |
-//! | `counterexample` | turns a path of the search into interventions that an ordinary run can replay |
+//! | `blocs` | lets many processes behave like three, for beams and walks |
+//! | `trial` | a run without tables, in which moves are tried quickly |
+//! | `outline` | what messages and outputs that look alike have in common |
+//! | `episodes` | the search at random that finds the deepest violations |
+//! | `moves` | what any of them has found |
+//! | `shortening` | leaves out what it does not need |
+//! | `counterexample` | turns that into interventions that an ordinary run can replay |
 #![deny(clippy::float_arithmetic)]
 
 mod blocs;
 mod counterexample;
+mod episodes;
+mod lies;
+mod moves;
 mod numbered;
 mod outline;
+mod requests;
+mod setting;
+mod shortening;
+mod trial;
 mod world;
 
-pub use bivalent_search::{Beam, Budget, End, Episodes, Progress, Step, Wandered};
+pub use bivalent_search::{Beam, Budget, End, Progress, Step, Wandered};
 #[cfg(feature = "cluster")]
 pub use bivalent_search::{Seen, Visit};
+pub use episodes::{Episodes, Guide};
 
 use crate::check::{Monitor, Status};
 use crate::run::{Intervention, Moment, Protocol, gesture};
@@ -30,7 +44,18 @@ use crate::sim::{Action, Process, ProcessId};
 use crate::words::{Language, Phrase};
 use bivalent_search::{Beginning, Tables, Walk};
 use blocs::Blocs;
+use moves::Move;
+use requests::Requests;
+use setting::Setting;
+use trial::Trial;
 use world::World;
+
+/// The work of asking a process or the monitors what they do, where a step that is looked up takes 1.
+const ANSWER: u64 = 8;
+/// To fill so many bytes takes a work of 1 at least.
+const BYTES: u64 = 1_000;
+/// The work of a step in an episode.
+const PLAYED: u64 = 3;
 
 /// A search from one configuration of a run. It can be interrupted and resumed.
 pub struct Search<P: Protocol> {
@@ -90,6 +115,12 @@ impl Aim {
             Aim::Arrival | Aim::End => monitor.has_come(),
         }
     }
+
+    /// The monitors of a run that can still reach the target.
+    fn monitors<P: Protocol>(self, run: &Moment<P>) -> Vec<Box<dyn Monitor<P::Process>>> {
+        let all = run.monitors().iter();
+        all.filter(|one| self.is_reached(one.as_ref()) == Some(false)).cloned().collect()
+    }
 }
 
 /// A counterexample.
@@ -99,6 +130,17 @@ pub struct Found {
     pub way: Vec<Intervention>,
     /// The name of the violated property, in scripts and in words.
     pub property: (&'static str, Phrase),
+    /// False if the run takes timers that are not on time, where the protocol's safety rests on them.
+    pub is_timely: bool,
+}
+
+/// The result of a search at random.
+pub struct Sampled {
+    pub steps: u64,
+    /// A measure of the time that it took: the same on every machine.
+    pub work: u64,
+    /// The run that reached the target, if one did; within that `None` as for [`Search::way`].
+    pub found: Option<Option<Found>>,
 }
 
 impl Found {
@@ -157,9 +199,8 @@ impl<P: Protocol> Search<P> {
     pub fn form_blocs(&mut self, seed: u64) {
         let engine = self.start.engine();
         let begun = engine.configuration().buffer.iter().map(|(_, one)| one.id.from).collect();
-        let mut world = World::around(engine, self.budget, self.world.aim, self.world.seed);
+        let mut world = World::new(self.world.setting.clone(), self.budget, self.world.seed);
         world.blocs = Blocs::drawn(engine.configuration().processes(), begun, seed);
-        world.may_lie = self.world.may_lie;
         let mut tables = Tables::default();
         if let Some(beginning) = world.begin(&mut tables, &self.start) {
             self.walk = Walk::new(&tables, beginning.clone(), self.budget, self.own_first);
@@ -167,18 +208,19 @@ impl<P: Protocol> Search<P> {
         }
     }
 
-    /// Gives up reductions that take more than about so many bytes to compute.
+    /// Gives up, and gives up reductions, once the states and messages that it knows take about so many bytes.
     pub fn within(mut self, room: u64) -> Self {
         self.world.room = room;
         self
     }
 
-    /// Lets people ask processes for something at any time. Only random searches can: the requests are a sample.
-    pub fn asking(mut self) -> Self {
+    /// Lets people ask processes for something at any time. Only random searches can. Most do better with a sample of
+    /// the kinds of requests.
+    pub fn asking(mut self, is_sample: bool) -> Self {
         let (protocol, n) =
             (self.start.protocol(), self.start.engine().configuration().processes());
-        self.world.questions =
-            (0..n).map(|p| world::questions(protocol, ProcessId(p), n)).collect();
+        let (all, seed) = (Requests::of(protocol, n), self.world.seed.unwrap_or_default());
+        self.world.requests = if is_sample { all.sampled(seed) } else { all };
         self
     }
 
@@ -188,8 +230,9 @@ impl<P: Protocol> Search<P> {
         let budget = Budget { crashes, ..Budget::NONE };
         let mut search = Self::begin(start, budget, Aim::End, false, None)?;
         let ending = search.walk.ends(&mut search.world, &mut search.tables, most);
-        let end =
-            |steps, is_circle| counterexample::end(&search.start, &search.world, steps, is_circle);
+        let end = |steps, is_circle| {
+            counterexample::end(start, Aim::End, &search.world.moves(steps), is_circle)
+        };
         let found = match &ending {
             End::Stuck(steps) => end(steps, false),
             End::Circle(steps, _) => end(steps, true),
@@ -206,10 +249,11 @@ impl<P: Protocol> Search<P> {
         seed: Option<u64>,
     ) -> Option<Self> {
         let mut tables = Tables::default();
-        let mut world = World::around(start.engine(), budget, aim, seed);
+        let mut setting = Setting::of(start.engine(), aim);
         if budget.lies > 0 {
-            world.may_lie = world.may_lie.iter().filter(|p| stands_liar(start, *p)).collect();
+            setting.may_lie = setting.may_lie.iter().filter(|p| stands_liar(start, *p)).collect();
         }
+        let mut world = World::new(setting, budget, seed);
         let beginning = world.begin(&mut tables, start)?;
         let budget = world.possible(budget);
         let walk = Walk::new(&tables, beginning.clone(), budget, own_first);
@@ -279,11 +323,18 @@ impl<P: Protocol> Search<P> {
         self.walk.wander(&mut self.world, &mut self.tables, seed, steps)
     }
 
-    /// The same in runs of a few random episodes each.
-    pub fn episodes(&mut self, episodes: Episodes) -> Wandered {
+    /// Plays runs of a few random episodes each until one reaches the target. Deterministic for the seed of the search.
+    pub fn episodes(&self, episodes: Episodes) -> Sampled {
         let seed = self.world.seed.unwrap_or_default();
-        self.world.occasions.get_or_insert_default();
-        self.walk.episodes(&mut self.world, &mut self.tables, seed, episodes)
+        let played = episodes.play(self.trial(), &self.world.requests, seed);
+        let found = played.way.map(|way| self.replay(way));
+        Sampled { steps: played.steps, work: PLAYED * played.effort, found }
+    }
+
+    /// What came of walks or of a beam.
+    pub fn sampled(&self, Wandered { steps, way }: Wandered) -> Sampled {
+        let work = (steps + ANSWER * self.tables.answers()).max(self.world.bytes() / BYTES);
+        Sampled { steps, work, found: way.map(|way| self.repeat(&way)) }
     }
 
     /// Runs a beam search. Deterministic for its seed.
@@ -295,11 +346,6 @@ impl<P: Protocol> Search<P> {
     /// faults that change nothing here.
     pub fn covered(&self, budget: Budget) -> Budget {
         self.world.covered(budget)
-    }
-
-    /// How often processes and monitors were asked what they do.
-    pub fn answers(&self) -> u64 {
-        self.tables.answers()
     }
 
     /// The number of visited configurations.
@@ -346,7 +392,16 @@ impl<P: Protocol> Search<P> {
 
     /// The counterexample of a random walk. `None` as for [`Search::way`].
     pub fn repeat(&self, steps: &[Step]) -> Option<Found> {
-        counterexample::replay(&self.start, &self.world, steps)
+        self.replay(self.world.moves(steps))
+    }
+
+    fn replay(&self, way: Vec<Move<P::Process>>) -> Option<Found> {
+        let way = shortening::shorten(&self.trial(), way);
+        counterexample::replay(&self.start, self.world.setting.aim, &way)
+    }
+
+    fn trial(&self) -> Trial<'_, P::Process> {
+        Trial::of(&self.start, &self.world.setting, self.budget)
     }
 }
 

@@ -2,52 +2,38 @@
 
 use super::Aim;
 use super::blocs::Blocs;
+use super::lies::{Lie, other_words, statements};
+use super::moves::{Letter, Move, What};
 use super::numbered::Numbered;
-use super::outline::outline;
+use super::requests::{MOST_ASKED, Requests};
+use super::setting::{Setting, Tear};
 use crate::check::Monitor;
 use crate::run::{Moment, Protocol};
-use crate::sim::{
-    Context, CrashSemantics, Editable, Effect, Engine, FailureModel, Keep, Memory, MessageId,
-    Process, ProcessId, ProcessSet, Recovery, Slot, Status, Stimulus, digest_of,
-};
+use crate::sim::{Effect, Keep, Process, ProcessId, Slot, Status, Stimulus, digest_of};
 use crate::words::Phrase;
 use bivalent_search::{Budget, Id, Model, Outcome, Step, Tables};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::hash::Hash;
+use std::rc::Rc;
 
 /// The interned parts of configurations, and the environment of the search.
 pub(super) struct World<P: Process> {
-    contexts: Vec<Context>,
-    /// The crash semantics of each process.
-    crashes: Vec<CrashSemantics>,
-    /// The processes that may stop for good, in a search for deadlocks.
-    may_stop: ProcessSet,
-    /// The processes that a search may have lie.
-    pub may_lie: ProcessSet,
-    /// The Byzantine behaviours of the protocol.
-    conducts: &'static [&'static str],
-    /// The links that are cut.
-    cuts: BTreeSet<(ProcessId, ProcessId)>,
-    /// True if links are FIFO.
-    fifo: bool,
+    pub setting: Setting,
     /// The fault budget: if no timer may fire, timers are left out of the states.
     budget: Budget,
     /// True once a timer was met that fires only by a fault.
     has_timers: bool,
     /// Samples the lies that are considered; `None` for all.
     pub seed: Option<u64>,
-    /// How often each field could have been forged, if lies are sampled anew for each step and not once for all.
-    pub occasions: Option<BTreeMap<&'static str, u64>>,
     pub blocs: Blocs,
-    /// What people may ask of each process; empty if nobody asks for anything.
-    pub questions: Vec<Questions<P>>,
-    pub aim: Aim,
-    /// The most memory for computing reductions.
+    pub requests: Requests<P>,
+    /// The most memory that it may take.
     pub room: u64,
     /// The initial local states.
     first: Vec<Id>,
     states: Numbered<State<P>>,
-    messages: Numbered<Letter<P::Message>>,
+    /// Each with its sequence number on the link, from 1, if links are FIFO.
+    messages: Numbered<(Letter<P::Message>, u32)>,
     memories: Vec<Vec<Box<dyn Monitor<P>>>>,
     known_memories: BTreeMap<u128, Id>,
     deeds: Numbered<Deed<P>>,
@@ -56,41 +42,8 @@ pub(super) struct World<P: Process> {
 /// The sampling rate of lies in random searches. A lie in all its forms would hide all others.
 const CONSIDERED: u64 = 8;
 
-/// After so many occasions to forge a field, they are sampled ever more thinly.
-const OCCASIONS: u64 = 200;
-
-/// How many kinds of requests a search draws: more would hide everything else from it.
-const ASKED: usize = 2;
-
-/// How many requests one process follows in a search.
-const MOST_ASKED: u8 = 3;
-
 /// About how many bytes a copy of a monitor takes.
 const MONITOR: u64 = 500;
-
-/// A number beyond every limit.
-const FAR: u32 = 1000;
-
-/// What a process can be asked, by the kind of request: as in a link, and as the process takes it.
-pub(super) type Questions<P> = Vec<Vec<(String, <P as Process>::Input)>>;
-
-pub(super) fn questions<Q: Protocol>(protocol: &Q, p: ProcessId, n: u32) -> Questions<Q::Process> {
-    let all = protocol.about().inputs.iter().map(|form| {
-        let numbers = match form.number {
-            None => vec![String::new()],
-            Some(_) if form.is_process => (0..n).map(|q| format!(".{q}")).collect(),
-            // Each process is given another value, so that they can be told apart.
-            Some(_) => vec![format!(".{}", form.high.saturating_sub(p.0))],
-        };
-        let texts = numbers.into_iter().map(|number| format!("{}{number}", form.name));
-        let read = texts.filter_map(|text| {
-            let input = protocol.parse_input(&text).ok()?;
-            Some((text, input))
-        });
-        read.collect::<Vec<_>>()
-    });
-    all.filter(|kind| !kind.is_empty()).collect()
-}
 
 /// The local state of a process.
 #[derive(Clone, Hash)]
@@ -103,42 +56,20 @@ struct State<P: Process> {
     asked: u8,
 }
 
-/// A message on its link.
-#[derive(Clone, Hash)]
-pub(super) struct Letter<M> {
-    pub from: ProcessId,
-    pub to: ProcessId,
-    pub message: M,
-    /// Its sequence number on the link, from 1, if links are FIFO.
-    nth: u32,
-}
-
 /// What happened in a step, besides the arrival of a message.
 #[derive(Clone, Debug, Hash)]
-pub(super) struct Deed<P: Process> {
-    pub process: ProcessId,
-    pub kind: Kind<P::Timer>,
+struct Deed<P: Process> {
+    process: ProcessId,
+    kind: Kind<P::Timer>,
     /// The process crashed after so many effects of the step, and recovered.
-    pub crashed_after: Option<u32>,
-    pub lie: Option<Lie<P::Message>>,
+    crashed_after: Option<u32>,
+    lie: Option<Lie<P::Message>>,
     told: Vec<P::Output>,
     after: Id,
 }
 
-/// A forged statement.
-#[derive(Clone, Debug, Hash)]
-pub(super) struct Lie<M> {
-    /// The original message.
-    pub meant: M,
-    /// The field that is forged.
-    pub field: &'static str,
-    pub value: u32,
-    /// The receivers of the forged message.
-    pub to: Vec<ProcessId>,
-}
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Kind<T> {
+enum Kind<T> {
     Receive,
     Fire(T),
     Choose(u32),
@@ -168,30 +99,14 @@ impl<P: Process> Deed<P> {
 }
 
 impl<P: Process> World<P> {
-    pub fn around(engine: &Engine<P>, budget: Budget, aim: Aim, seed: Option<u64>) -> Self {
-        let configuration = engine.configuration();
+    pub fn new(setting: Setting, budget: Budget, seed: Option<u64>) -> Self {
         Self {
-            contexts: configuration.ids().map(|p| configuration.context(p)).collect(),
-            crashes: configuration.ids().map(|p| engine.crashes_of(p)).collect(),
-            may_stop: configuration
-                .ids()
-                .filter(|p| engine.failures(*p) != FailureModel::Correct)
-                .filter(|_| aim == Aim::End && engine.crashes().outbound == Keep::Kept)
-                .collect(),
-            may_lie: configuration
-                .ids()
-                .filter(|p| engine.failures(*p) == FailureModel::Any)
-                .collect(),
-            conducts: configuration.conducts(),
-            cuts: engine.network().cuts.clone(),
-            fifo: engine.network().fifo,
+            setting,
             budget,
             has_timers: false,
             seed,
-            occasions: None,
             blocs: Blocs::default(),
-            questions: Vec::new(),
-            aim,
+            requests: Requests::default(),
             room: u64::MAX,
             first: Vec::new(),
             states: Numbered::default(),
@@ -209,23 +124,15 @@ impl<P: Process> World<P> {
         start: &Moment<Q>,
     ) -> Option<(Vec<Id>, Id, Vec<Id>)> {
         let configuration = start.engine().configuration();
-        let open = start.monitors().iter();
-        let open = open.filter(|one| self.aim.is_reached(one.as_ref()) == Some(false));
-        let monitors: Vec<Box<dyn Monitor<P>>> = open.cloned().collect();
+        let monitors = self.setting.aim.monitors(start);
         if monitors.is_empty() {
             return None;
         }
         let memory = self.remember(tables, monitors);
-        let mut sent: Vec<Vec<u32>> = vec![Vec::new(); self.contexts.len()];
-        let under_way: Vec<_> = configuration.buffer.iter().map(|(_, one)| one).collect();
-        // Messages are ordered by their names, so that their types need no order of their own.
-        let mut order: Vec<(MessageId, usize)> =
-            under_way.iter().enumerate().map(|(place, one)| (one.id, place)).collect();
-        order.sort_unstable();
-        let messages = order.into_iter().filter_map(|(_, place)| {
-            let one = under_way[place];
-            let sent = &mut sent[one.id.from.0 as usize];
-            self.post(tables, one.id.from, one.to, &one.message, sent)
+        let mut sent: Vec<Vec<u32>> = vec![Vec::new(); configuration.processes() as usize];
+        let messages = Letter::in_transit(start.engine()).into_iter().filter_map(|letter| {
+            let sent = &mut sent[letter.from.0 as usize];
+            self.post(tables, letter, sent)
         });
         let messages: Vec<Id> = messages.collect();
         let states = configuration.ids().zip(sent).map(|(process, sent)| {
@@ -238,44 +145,38 @@ impl<P: Process> World<P> {
         Some((self.first.clone(), memory, messages))
     }
 
-    /// True if the search has this process crash and recover. A crash for good is the same as late messages. If a
-    /// crash takes the process's messages along, the search cannot model it.
     fn can_reboot(&self, p: ProcessId) -> bool {
-        let crashes = self.crashes[p.0 as usize];
-        self.aim != Aim::End
-            && !self.blocs.follows(p)
-            && crashes.recovery != Recovery::Never
-            && crashes.outbound == Keep::Kept
+        self.setting.can_reboot(p) && !self.blocs.follows(p)
     }
 
     fn can_crash(&self, p: ProcessId) -> bool {
-        self.can_reboot(p) || self.may_stop.contains(p)
+        self.can_reboot(p) || self.setting.may_stop.contains(p)
+    }
+
+    fn can_any_crash(&self) -> bool {
+        self.setting.processes().iter().any(|p| self.can_crash(p))
     }
 
     /// The budget without faults that cannot happen here.
     pub fn possible(&self, budget: Budget) -> Budget {
-        let can_crash = self.contexts.iter().any(|cx| self.can_crash(cx.me));
         Budget {
-            crashes: if can_crash { budget.crashes } else { 0 },
-            lies: if self.conducts.is_empty() || self.may_lie.is_empty() { 0 } else { budget.lies },
+            crashes: if self.can_any_crash() { budget.crashes } else { 0 },
+            lies: if self.setting.may_lie.is_empty() { 0 } else { budget.lies },
             ..budget
         }
     }
 
     /// The largest budget that an exhaustive search within `budget` has covered.
     pub fn covered(&self, budget: Budget) -> Budget {
-        let knows_crashes = self.crashes.iter().all(|crash| crash.outbound == Keep::Kept);
-        let can_crash = self.contexts.iter().any(|cx| self.can_crash(cx.me));
-        let knows_lies = !self.conducts.is_empty() && !self.may_lie.is_empty();
         Budget {
             // A crash for good is the same as late messages.
-            crashes: match (knows_crashes, can_crash) {
+            crashes: match (self.setting.knows_crashes(), self.can_any_crash()) {
                 (false, _) => 0,
                 (true, true) => budget.crashes,
                 (true, false) => u8::MAX,
             },
             timeouts: if self.has_timers { budget.timeouts } else { u8::MAX },
-            lies: if knows_lies { budget.lies } else { u8::MAX },
+            lies: if self.setting.may_lie.is_empty() { u8::MAX } else { budget.lies },
             ..budget
         }
     }
@@ -290,19 +191,44 @@ impl<P: Process> World<P> {
         self.memories[0].iter().map(|monitor| monitor.title()).collect()
     }
 
-    pub fn letter(&self, message: Id) -> &Letter<P::Message> {
-        &self.messages.all[message as usize]
+    fn letter(&self, message: Id) -> &Letter<P::Message> {
+        &self.messages.all[message as usize].0
     }
 
-    pub fn deed(&self, deed: Id) -> &Deed<P> {
+    fn deed(&self, deed: Id) -> &Deed<P> {
         &self.deeds.all[deed as usize]
+    }
+
+    /// What the steps of a path stand for.
+    pub fn moves(&self, steps: &[Step]) -> Vec<Move<P>> {
+        let mut moves = Vec::new();
+        for &Step { message, is_copy, deed } in steps {
+            let Deed { process, kind, crashed_after, ref lie, .. } = *self.deed(deed);
+            let what = match kind {
+                Kind::Receive => {
+                    let letter = self.letter(message.expect("something is received"));
+                    What::Receive { letter: Rc::new(letter.clone()), is_copy }
+                }
+                Kind::Fire(timer) => What::Fire(timer),
+                Kind::Choose(option) => What::Choose(option),
+                Kind::Reboot => What::Reboot,
+                Kind::Stop => What::Stop,
+                Kind::Recover => What::Recover,
+                Kind::Resume => What::Resume,
+                Kind::Turn(conduct) => What::Turn(conduct),
+                Kind::Ask(kind, form) => What::Ask(self.requests.to(process)[kind][form].clone()),
+            };
+            moves.push(Move { process, what, crashed_after });
+            moves.extend(lie.clone().map(|lie| Move::new(process, What::Lie(Rc::new(lie)))));
+        }
+        moves
     }
 
     /// Interns a local state.
     fn live(&mut self, tables: &mut Tables, mut state: State<P>) -> Id {
         let mut timers = state.slot.timers.iter();
         self.has_timers |= timers.any(|pending| !P::is_ordinary(pending.timer));
-        if self.budget.timeouts == 0 && self.aim != Aim::End {
+        if self.budget.timeouts == 0 && self.setting.aim != Aim::End {
             state.slot.timers.retain(|pending| P::is_ordinary(pending.timer));
         }
         let (process, is_liar) = (state.process.0, state.slot.treason.is_some());
@@ -313,27 +239,22 @@ impl<P: Process> World<P> {
     fn post(
         &mut self,
         tables: &mut Tables,
-        from: ProcessId,
-        to: ProcessId,
-        message: &P::Message,
+        letter: Letter<P::Message>,
         sent: &mut Vec<u32>,
     ) -> Option<Id> {
-        if self.cuts.contains(&(from, to))
-            || self.blocs.part(from, to)
-            || to.0 as usize >= self.contexts.len()
-        {
+        let Letter { from, to, .. } = letter;
+        if !self.setting.links(from, to) || self.blocs.part(from, to) {
             return None;
         }
-        let nth = if self.fifo {
-            sent.resize(self.contexts.len(), 0);
+        let nth = if self.setting.fifo {
+            sent.resize(self.setting.processes().len() as usize, 0);
             sent[to.0 as usize] += 1;
             sent[to.0 as usize]
         } else {
             0
         };
-        let letter = Letter { from, to, message: message.clone(), nth };
         let add = |weight| tables.add_message(weight, (from.0, to.0), nth);
-        let id = self.messages.number(letter, add);
+        let id = self.messages.number((letter, nth), add);
         if self.blocs.is_inner(from, to) {
             tables.make_own(id);
         }
@@ -345,7 +266,7 @@ impl<P: Process> World<P> {
         let digest = digest_of(&("memory", memories));
         *self.known_memories.entry(digest).or_insert_with(|| {
             let is_found =
-                monitors.iter().any(|one| self.aim.is_reached(one.as_ref()) == Some(true));
+                monitors.iter().any(|one| self.setting.aim.is_reached(one.as_ref()) == Some(true));
             self.memories.push(monitors);
             tables.add_memory(digest as u64, is_found)
         })
@@ -360,7 +281,7 @@ impl<P: Process> World<P> {
         cost: Budget,
     ) -> Vec<Outcome> {
         let mut whole = state.clone();
-        let effects = self.follow(&mut whole, stimulus);
+        let effects = self.setting.follow(state.process, &mut whole.slot, stimulus);
         if matches!(kind, Kind::Ask(..)) {
             if effects.iter().all(|effect| matches!(effect, Effect::Ignored(_))) {
                 return Vec::new();
@@ -370,7 +291,7 @@ impl<P: Process> World<P> {
         let deed = Deed::new(state.process, kind);
         let seen_through = self.outcome(tables, whole.clone(), deed, &effects, cost);
         // On FIFO links, a message without effect still holds back the next one.
-        let is_idle = !self.fifo
+        let is_idle = !self.setting.fifo
             && seen_through.after == before
             && seen_through.sent.is_empty()
             && self.deed(seen_through.deed).told.is_empty();
@@ -381,18 +302,11 @@ impl<P: Process> World<P> {
                 let (torn, cost) = ((state, &whole), Budget { crashes, ..cost });
                 all.extend(self.torn(tables, torn, kind, &effects, cost));
             }
-            if self.budget.lies > 0 && self.may_lie.contains(state.process) {
+            if self.budget.lies > 0 && self.setting.may_lie.contains(state.process) {
                 all.extend(self.lies(tables, whole, kind, effects, Budget { lies: 1, ..cost }));
             }
         }
         all
-    }
-
-    /// Lets a process react to a stimulus, and performs the effects.
-    fn follow(&self, state: &mut State<P>, stimulus: &Stimulus<P>) -> Vec<Effect<P>> {
-        let effects = state.slot.react(self.context(state.process), stimulus);
-        effects.iter().for_each(|effect| state.slot.perform(effect));
-        effects
     }
 
     /// The outcomes if the process forges one statement of the step, to one receiver or to all.
@@ -406,27 +320,18 @@ impl<P: Process> World<P> {
     ) -> Vec<Outcome> {
         let (me, mut all) = (liar.process, Vec::new());
         if liar.slot.conduct().is_none() {
-            effects.extend(self.follow(&mut liar, &Stimulus::Turn(0)));
+            effects.extend(self.setting.follow(me, &mut liar.slot, &Stimulus::Turn(0)));
         }
         for (meant, told) in statements(&effects) {
             let each = told.iter().map(|p| vec![*p]).filter(|_| told.len() > 1);
             let groups: Vec<Vec<ProcessId>> = each.chain([told.clone()]).collect();
             for (field, value) in P::editable(me, &meant).iter().flat_map(other_words) {
                 for to in &groups {
-                    let is_considered = match &mut self.occasions {
-                        Some(occasions) => {
-                            let so_far = occasions.entry(field).or_default();
-                            *so_far += 1;
-                            let (so_far, rarer) =
-                                (*so_far, if *to == told { 1 } else { groups.len() as u64 });
-                            self.draws(&(field, so_far), rarer * (1 + so_far / OCCASIONS))
-                        }
-                        None => self.considers(&(me, field, value, to)),
-                    };
-                    if !is_considered {
+                    if !self.considers(&(me, field, value, to)) {
                         continue;
                     }
-                    let forged = liar.slot.process.forge(self.context(me), &meant, field, value);
+                    let forged =
+                        liar.slot.process.forge(self.setting.context(me), &meant, field, value);
                     let Some(forged) = forged.ok().filter(|it| *it != meant) else { continue };
                     let said: Vec<Effect<P>> = effects
                         .iter()
@@ -450,36 +355,10 @@ impl<P: Process> World<P> {
 
     /// True if the lie is in the sample.
     fn considers(&self, lie: &impl Hash) -> bool {
-        self.draws(lie, CONSIDERED)
+        self.seed.is_none_or(|seed| (digest_of(&(seed, lie)) as u64).is_multiple_of(CONSIDERED))
     }
 
-    /// True for one in so many things.
-    fn draws(&self, thing: &impl Hash, rate: u64) -> bool {
-        self.seed.is_none_or(|seed| (digest_of(&(seed, thing)) as u64).is_multiple_of(rate))
-    }
-
-    /// The requests that are in the sample: the same kinds for all processes.
-    fn asked(&self, p: ProcessId, state: Id) -> Vec<(usize, usize)> {
-        let Some(all) = self.questions.get(p.0 as usize).filter(|all| !all.is_empty()) else {
-            return Vec::new();
-        };
-        let drawn = |key: (usize, Option<Id>), count: usize| {
-            (digest_of(&(self.seed, key)) as u64 % count as u64) as usize
-        };
-        // Always in the sample: the first kind (a command, a put), and the first without a number (a get).
-        let looks = all.iter().position(|kind| !kind[0].0.contains('.'));
-        let kinds =
-            [0].into_iter().chain(looks).chain((0..ASKED).map(|nth| drawn((nth, None), all.len())));
-        kinds.map(|kind| (kind, drawn((kind, Some(state)), all[kind].len()))).collect()
-    }
-
-    /// A request as in a link.
-    pub fn question(&self, p: ProcessId, (kind, which): (usize, usize)) -> &str {
-        &self.questions[p.0 as usize][kind][which].0
-    }
-
-    /// The outcomes of crashes in the middle of a step, just before a write to stable storage. Any other crash is
-    /// equivalent to one before or after the step, with some messages late.
+    /// The outcomes of crashes in the middle of a step.
     fn torn(
         &mut self,
         tables: &mut Tables,
@@ -488,38 +367,12 @@ impl<P: Process> World<P> {
         effects: &[Effect<P>],
         cost: Budget,
     ) -> Vec<Outcome> {
-        let mut all = Vec::new();
-        let mut torn = state.clone();
-        let mut is_begun = false;
-        for (done, effect) in effects.iter().enumerate() {
-            let is_change = matches!(effect, Effect::Persist(disk) if *disk != torn.slot.stable);
-            if is_begun && is_change {
-                let mut back = torn.clone();
-                back.slot.process.interrupted(&after.slot.process);
-                let mut effects = effects[..done].to_vec();
-                effects.extend(self.reboot(&mut back));
-                let crashed_after = Some(done as u32);
-                let deed = Deed { crashed_after, ..Deed::new(state.process, kind) };
-                all.push(self.outcome(tables, back, deed, &effects, cost));
-            }
-            is_begun |= is_change || matches!(effect, Effect::Send { .. } | Effect::Output(_));
-            torn.slot.perform(effect);
-        }
-        all
-    }
-
-    /// Crashes and recovers a process. Returns the effects.
-    fn reboot(&self, state: &mut State<P>) -> Vec<Effect<P>> {
-        state.slot.crash(Status::Crashed, self.crashes[state.process.0 as usize].timers);
-        self.recover(state)
-    }
-
-    fn recover(&self, state: &mut State<P>) -> Vec<Effect<P>> {
-        let memory = match self.crashes[state.process.0 as usize].recovery {
-            Recovery::Amnesia => Memory::Nothing,
-            Recovery::Stable | Recovery::Never => Memory::Stable,
+        let tears = self.setting.tears(state.process, (&state.slot, &after.slot), effects);
+        let outcome = |Tear { done, slot, effects }| {
+            let deed = Deed { crashed_after: Some(done), ..Deed::new(state.process, kind) };
+            self.outcome(tables, State { slot, ..state.clone() }, deed, &effects, cost)
         };
-        self.follow(state, &Stimulus::Recover(memory))
+        tears.into_iter().map(outcome).collect()
     }
 
     /// Interns the result of a step.
@@ -535,7 +388,8 @@ impl<P: Process> World<P> {
         for effect in effects {
             match effect {
                 Effect::Send { to, message, .. } => {
-                    sent.extend(self.post(tables, process, *to, message, &mut state.sent));
+                    let letter = Letter { from: process, to: *to, message: message.clone() };
+                    sent.extend(self.post(tables, letter, &mut state.sent));
                 }
                 Effect::Output(output) => deed.told.push(output.clone()),
                 _ => {}
@@ -546,32 +400,6 @@ impl<P: Process> World<P> {
         let next = self.deeds.all.len() as Id;
         Outcome { after, sent, cost, deed: self.deeds.number(deed, |_| next) }
     }
-
-    fn context(&self, process: ProcessId) -> Context {
-        self.contexts[process.0 as usize]
-    }
-}
-
-/// The messages that are sent in a step, with their receivers.
-fn statements<P: Process>(effects: &[Effect<P>]) -> Vec<(P::Message, Vec<ProcessId>)> {
-    let mut all: Vec<(P::Message, Vec<ProcessId>)> = Vec::new();
-    for effect in effects {
-        if let Effect::Send { to, message, .. } = effect {
-            match all.iter_mut().find(|(known, _)| known == message) {
-                Some((_, told)) => told.push(*to),
-                None => all.push((message.clone(), vec![*to])),
-            }
-        }
-    }
-    all
-}
-
-/// Other values for a part of a message: its neighbours and the extremes.
-fn other_words(part: &Editable) -> Vec<(&'static str, u32)> {
-    let near = part.value.map(|value| [value.saturating_sub(1), value.saturating_add(1)]);
-    let values: BTreeSet<u32> = near.into_iter().flatten().chain([0, 1, FAR]).collect();
-    let is_other = |value: &u32| part.sealed.is_none() && part.value != Some(*value);
-    values.into_iter().filter(is_other).map(|value| (part.name, value)).collect()
 }
 
 impl<P: Process> Model for World<P> {
@@ -595,14 +423,18 @@ impl<P: Process> Model for World<P> {
         }
         let mut back = (*state).clone();
         let (kind, effects, cost) = match state.slot.status {
-            Status::Up if self.aim == Aim::End => {
+            Status::Up if self.setting.aim == Aim::End => {
                 back.slot.crash(Status::Stopped, Keep::Lost);
                 (Kind::Stop, Vec::new(), Budget { crashes: 1, ..Budget::NONE })
             }
-            Status::Up => {
-                (Kind::Reboot, self.reboot(&mut back), Budget { crashes: 1, ..Budget::NONE })
+            Status::Up => (
+                Kind::Reboot,
+                self.setting.reboot(state.process, &mut back.slot),
+                Budget { crashes: 1, ..Budget::NONE },
+            ),
+            Status::Crashed => {
+                (Kind::Recover, self.setting.recover(state.process, &mut back.slot), Budget::NONE)
             }
-            Status::Crashed => (Kind::Recover, self.recover(&mut back), Budget::NONE),
             Status::Paused => {
                 back.slot.status = Status::Up;
                 (Kind::Resume, Vec::new(), Budget::NONE)
@@ -621,11 +453,11 @@ impl<P: Process> Model for World<P> {
         if options.is_some() {
             return all;
         }
-        let may_lie = self.budget.lies > 0 && self.may_lie.contains(state.process);
+        let may_lie = self.budget.lies > 0 && self.setting.may_lie.contains(state.process);
         if is_up && may_lie && self.first.contains(&id) {
             // Becoming Byzantine later is the same as behaving correctly until then.
             let can_turn = |conduct: &u8| state.slot.process.can_turn(*conduct);
-            for conduct in (1..self.conducts.len() as u8).filter(can_turn) {
+            for conduct in (1..self.setting.conducts).filter(can_turn) {
                 if self.considers(&(state.process, conduct)) {
                     let turns = (Kind::Turn(conduct), &Stimulus::Turn(conduct));
                     let lie = Budget { lies: 1, ..Budget::NONE };
@@ -643,10 +475,11 @@ impl<P: Process> Model for World<P> {
             all.extend(self.outcomes(tables, (id, &state), happens, cost));
         }
         let may_ask = is_up && state.asked < MOST_ASKED && !self.blocs.is_quiet(state.process);
-        let asked = if may_ask { self.asked(state.process, id) } else { Vec::new() };
-        for (kind, which) in asked {
-            let input = self.questions[state.process.0 as usize][kind][which].1.clone();
-            let happens = (Kind::Ask(kind, which), &Stimulus::Ask(input));
+        let kinds = if may_ask { self.requests.to(state.process).len() } else { 0 };
+        for kind in 0..kinds {
+            let forms = &self.requests.to(state.process)[kind];
+            let form = (digest_of(&(self.seed, kind, id)) as u64 % forms.len() as u64) as usize;
+            let happens = (Kind::Ask(kind, form), &Stimulus::Ask(forms[form].1.clone()));
             all.extend(self.outcomes(tables, (id, &state), happens, Budget::NONE));
         }
         all
@@ -663,23 +496,6 @@ impl<P: Process> Model for World<P> {
 
     fn is_full(&self) -> bool {
         self.bytes() > self.room
-    }
-
-    fn sort(&self, deed: Id) -> u64 {
-        let Deed { kind, crashed_after, lie, .. } = self.deed(deed);
-        let kind = match *kind {
-            Kind::Ask(request, _) => Kind::Ask(request, 0),
-            Kind::Choose(_) => Kind::Choose(0),
-            other => other,
-        };
-        digest_of(&(kind, crashed_after.is_some(), lie.as_ref().map(|lie| lie.field))) as u64
-    }
-
-    fn outline(&self, Step { message, deed, .. }: Step, sent: &[Id]) -> (u64, Option<u64>) {
-        let of = |message: &Id| outline(&self.letter(*message).message);
-        let told = Some(&self.deed(deed).told).filter(|told| !told.is_empty()).map(outline);
-        let sent = (sent.first().map(of), sent.len());
-        (digest_of(&(message.as_ref().map(of), self.sort(deed), told, sent)) as u64, told)
     }
 
     fn hear(&mut self, tables: &mut Tables, memory: Id, deed: Id) -> Id {

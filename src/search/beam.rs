@@ -103,6 +103,9 @@ impl Walk {
         {
             let (mut next, mut candidates) = (Level::default(), Vec::new());
             for before in 0..level.starts.len() {
+                if model.is_full() {
+                    return Wandered { steps, way: None };
+                }
                 let row = Row::of(&level.row(before)[1..], self.processes);
                 row.moves(model, tables, true, &mut possible);
                 let print = row.print(tables);

@@ -9,12 +9,10 @@
 #![warn(missing_docs)]
 
 mod answers;
-mod archive;
 mod beam;
 mod budget;
 mod closure;
 mod ends;
-mod episodes;
 mod frontier;
 mod merge;
 mod partial_order;
@@ -29,7 +27,6 @@ pub use beam::Beam;
 pub use budget::Budget;
 pub use closure::{Beginning, Closure};
 pub use ends::End;
-pub use episodes::Episodes;
 pub use seen::Seen;
 pub use share::Visit;
 pub use tables::{Id, Model, Outcome, Tables};

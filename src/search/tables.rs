@@ -5,7 +5,6 @@ use crate::answers::Answers;
 use crate::closure::MessageSets;
 use crate::partial_order::Dependencies;
 use crate::symmetry::Renaming;
-use crate::walk::Step;
 use std::ops::Range;
 
 /// The id of a local state, of a message, or of a state of the monitors.
@@ -23,17 +22,6 @@ pub trait Model {
     /// True if what it keeps takes more memory than it may.
     fn is_full(&self) -> bool {
         false
-    }
-
-    /// A hash that deeds of one sort share, whoever does them: the same timer, request or forged field.
-    fn sort(&self, _deed: Id) -> u64 {
-        0
-    }
-
-    /// A hash that steps share in which the same sorts of things arrive, are done and are sent; and one of the outputs
-    /// alone, if there are any.
-    fn outline(&self, _step: Step, _sent: &[Id]) -> (u64, Option<u64>) {
-        (0, None)
     }
 
     /// The state of the monitors after a deed.

@@ -119,11 +119,11 @@ impl Walk {
         self.seen.bytes() + rows + (self.parents.capacity() + self.moves.capacity()) * 4
     }
 
-    /// Visits about `more` configurations; fewer if they are large.
+    /// Visits about `more` configurations; fewer if they are large, or if the model is full.
     pub fn go_on(&mut self, model: &mut dyn Model, tables: &mut Tables, more: usize) -> Progress {
         let until = self.seen.len() + more;
         let mut room = more.saturating_mul(USUAL_LENGTH);
-        while self.seen.len() < until && room > 0 {
+        while self.seen.len() < until && room > 0 && !model.is_full() {
             let Some(number) = self.frontier.take(&mut self.here) else {
                 return Progress::Exhausted;
             };

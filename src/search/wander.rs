@@ -51,21 +51,6 @@ impl Dice {
     pub fn below(&mut self, end: usize) -> usize {
         ((u128::from(self.roll()) * end as u128) >> 64) as usize
     }
-
-    /// True in so many of a hundred cases.
-    pub fn chance(&mut self, percent: usize) -> bool {
-        self.below(100) < percent
-    }
-
-    pub fn pick<T: Copy>(&mut self, all: &[T]) -> T {
-        all[self.below(all.len())]
-    }
-
-    pub fn shuffle<T>(&mut self, all: &mut [T]) {
-        for last in 1..all.len() {
-            all.swap(last, self.below(last + 1));
-        }
-    }
 }
 
 /// The parameters that all walks of a seed share.
@@ -167,7 +152,7 @@ impl Walk {
         let (mut here, mut next) = (Vec::new(), Vec::new());
         let (mut possible, mut way) = (Vec::new(), Vec::new());
         let (mut steps, mut mood, mut taken) = (0, None, Taken::default());
-        while steps < most {
+        while steps < most && !model.is_full() {
             if mood.is_none() || way.len() == style.longest {
                 here.clone_from(&self.start);
                 way.clear();

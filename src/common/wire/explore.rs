@@ -84,6 +84,8 @@ pub struct Searched {
     /// If the search was exhaustive: the largest fault budget under which nothing is violated, with 255 for a kind of
     /// fault that changes nothing.
     pub excluded: Option<Faults>,
+    /// True if processes could be asked for something, which an exhaustive search does not do.
+    pub omits_requests: bool,
     /// The properties that were searched for violations, as a list in words.
     pub properties: String,
     /// What else an exhaustive search without a violation found, in words.

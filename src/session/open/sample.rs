@@ -1,7 +1,8 @@
 //! One small search at random: what a seed makes of a method.
 
 use super::Session;
-use crate::explore::{Beam, Episodes, Search, Wandered};
+use super::widen::ROOM;
+use crate::explore::{Beam, Episodes, Guide, Sampled, Search};
 use crate::protocols::AnyProtocol;
 use crate::run::Protocol;
 use crate::sim::Dice;
@@ -15,8 +16,13 @@ const WIDTHS: &[usize] = &[20, 20, 60, 150];
 
 /// How many steps a search takes: by walks, by episodes, and by episodes that learn from those before.
 const WALKED: u64 = 1_500;
-const PLAYED: u64 = 2_000;
-const GUIDED: &[u64] = &[4_000, 4_000, 16_000];
+const PLAYED: u64 = 6_000;
+const GUIDED: &[u64] = &[8_000, 16_000, 32_000];
+
+const GUIDES: &[Guide] = {
+    use Guide::{Contrasts, None, Variety};
+    &[None, None, None, Contrasts, Contrasts, Contrasts, Variety, Variety]
+};
 
 impl Session {
     /// Searches from here with some of the faults that the limits allow.
@@ -28,47 +34,41 @@ impl Session {
         sought: Sought,
         (method, limits): (Method, Faults),
         seed: u64,
-    ) -> Result<(Search<AnyProtocol>, Wandered), Phrase> {
+    ) -> Result<(Search<AnyProtocol>, Sampled), Phrase> {
         let dice = &mut Dice::new(seed, 0);
         let configuration = self.tree.machine().engine().configuration();
-        let n = configuration.processes() as usize;
-        // Who reckons with liars needs more than a majority.
         let is_byzantine = !configuration.conducts().is_empty();
-        // Where all talk to all, the other methods lose themselves in the orders of one phase.
-        let method = if is_byzantine && dice.chance(700) { Method::Episodes } else { method };
         let faults = allowed(method, limits, dice);
         let mut search =
             self.begin(self.asked(sought, faults), method == Method::Beam)?.seeded(seed);
         if method != Method::Episodes && !is_byzantine && dice.chance(600) {
             search.form_blocs(seed);
         }
+        let guide = if method == Method::Episodes { *dice.pick(GUIDES) } else { Guide::None };
         // What clients are told shows only once they ask. Elsewhere it would only take long.
-        let asks = dice.chance(if method == Method::Episodes { 750 } else { 400 });
+        let asks = guide == Guide::Variety
+            || dice.chance(if method == Method::Episodes { 750 } else { 400 });
         if asks && sought == Sought::Violation && self.protocol().about().answers {
-            search = search.asking();
+            search = search.asking(guide != Guide::Variety);
         }
-        let wandered = match method {
-            Method::Beam => search.beam(Beam {
-                width: pick(WIDTHS, dice),
-                depth: DEPTH,
-                answers: ANSWERS,
-                seed,
-            }),
-            Method::Walks => search.wander(WALKED),
+        let mut search = search.within(ROOM);
+        let sampled = match method {
+            Method::Beam => {
+                let width = *dice.pick(WIDTHS);
+                let wandered = search.beam(Beam { width, depth: DEPTH, answers: ANSWERS, seed });
+                search.sampled(wandered)
+            }
+            Method::Walks => {
+                let wandered = search.wander(WALKED);
+                search.sampled(wandered)
+            }
             Method::Episodes => {
-                let quorum = if is_byzantine { n - n / 4 } else { n / 2 + 1 };
-                let group = if dice.chance(900) { quorum } else { n };
-                let is_guided = dice.chance(if is_byzantine { 400 } else { 650 });
-                let steps = if is_guided { pick(GUIDED, dice) } else { PLAYED };
-                search.episodes(Episodes { group, is_guided, steps })
+                let steps = if guide == Guide::None { PLAYED } else { *dice.pick(GUIDED) };
+                search.episodes(Episodes { guide, steps })
             }
         };
-        Ok((search, wandered))
+        Ok((search, sampled))
     }
-}
-
-fn pick<T: Copy>(all: &[T], dice: &mut Dice) -> T {
-    all[dice.below(all.len() as u32) as usize]
 }
 
 /// Some faults within limits. Those that a violation does not need only hide it.
@@ -78,10 +78,16 @@ fn allowed(method: Method, limits: Faults, dice: &mut Dice) -> Faults {
         Method::Walks => &[0, 1, 2, 4, 12, 12],
         Method::Episodes => &[u8::MAX],
     };
+    // Episodes commit these only where they make a difference.
+    let (duplicates, lies): (&[u8], &[u8]) = match method {
+        Method::Episodes => (&[0, 1, 1], &[0, 1, 2, 2]),
+        Method::Beam | Method::Walks => (&[0, 0, 1], &[0, 0, 1, 2]),
+    };
+    let mut any = |counts: &[u8], limit: u8| limit.min(*dice.pick(counts));
     Faults {
-        crashes: pick(&[0, 0, 1, 2], dice).min(limits.crashes),
-        timeouts: pick(timeouts, dice).min(limits.timeouts),
-        duplicates: pick(&[0, 0, 1], dice).min(limits.duplicates),
-        lies: pick(&[0, 0, 1, 2], dice).min(limits.lies),
+        crashes: any(&[0, 0, 1, 2], limits.crashes),
+        timeouts: any(timeouts, limits.timeouts),
+        duplicates: any(duplicates, limits.duplicates),
+        lies: any(lies, limits.lies),
     }
 }

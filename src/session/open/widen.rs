@@ -3,16 +3,17 @@
 use super::explore::{DISAGREES, besides, budget, reached};
 use super::{Session, tell};
 use crate::check::Status;
-use crate::explore::{Budget, Found, Progress, Reductions, Search, Wandered};
+use crate::explore::{Budget, Found, Progress, Reductions, Search};
 use crate::protocols::{AnyProcess, AnyProtocol};
+use crate::run::Protocol;
 use crate::say;
 use crate::session::Link;
 use crate::sim::{Action, Event, Process};
 use crate::wire::{Faults, Finding, Round, Searched, Sought};
 use crate::words::{Language, Phrase, list};
 
-/// An exhaustive round ends when it takes so many bytes, which a phone has to spare. It looks after so many configurations.
-const ROOM: u64 = 100_000_000;
+/// A search ends when it takes so many bytes, which a phone has to spare. An exhaustive one looks after so many configurations.
+pub(super) const ROOM: u64 = 100_000_000;
 const PIECE: usize = 2_000;
 
 /// For each configuration that it may visit, it spends so many bytes on finding out which count as one.
@@ -21,9 +22,11 @@ const MERGING: u64 = 300;
 /// For so many configurations of a round, one is visited to see what else there is to say.
 const IN_PASSING: usize = 10;
 
-/// The work of asking a process or the monitors what they do, and of beginning a search.
-const ANSWER: u64 = 8;
+/// The work of beginning a search at random.
 const BEGINNING: u64 = 1_000;
+
+/// A round at random takes the shortest of so many runs, if it finds them with its work.
+const MOST_FINDS: usize = 3;
 
 /// Of many faults in a run, so many are told.
 const MOST_TOLD: usize = 3;
@@ -46,12 +49,16 @@ impl Session {
                 searched.configurations = search.visited() as u64;
                 searched.properties = titles(&search, language);
                 match progress {
-                    Progress::Broken(to) => Some(search.way(to).ok_or(DISAGREES)?),
+                    Progress::Broken(to) => {
+                        Some(search.way(to).ok_or(DISAGREES)?).filter(|it| it.is_timely)
+                    }
                     Progress::Going => None,
                     Progress::Exhausted => {
                         let Budget { crashes, timeouts, duplicates, lies } =
                             search.covered(budget(faults));
                         searched.excluded = Some(Faults { crashes, timeouts, duplicates, lies });
+                        let settings = &self.tree.current().scenario.settings;
+                        searched.omits_requests = !self.protocol().inputs(settings).is_empty();
                         drop(search);
                         let moment = self.tree.machine().moment();
                         (searched.besides, searched.stuck) =
@@ -61,18 +68,19 @@ impl Session {
                 }
             }
             Round::Random { method, limits, from, work } => {
-                let (mut found, mut done) = (None, 0);
-                while found.is_none() && done < work.into() {
+                let (mut finds, mut done) = (Vec::new(), 0);
+                while finds.len() < MOST_FINDS && done < work.into() {
                     let seed = from.wrapping_add(searched.samples.into());
-                    let (search, Wandered { steps, way }) =
-                        self.sample(sought, (method, limits), seed)?;
-                    done += BEGINNING + steps + ANSWER * search.answers();
+                    let (search, sampled) = self.sample(sought, (method, limits), seed)?;
+                    done += BEGINNING + sampled.work;
                     searched.samples += 1;
-                    searched.configurations += steps;
+                    searched.configurations += sampled.steps;
                     searched.properties = titles(&search, language);
-                    found = way.map(|way| search.repeat(&way).ok_or(DISAGREES)).transpose()?;
+                    if let Some(found) = sampled.found {
+                        finds.extend(Some(found.ok_or(DISAGREES)?).filter(|it| it.is_timely));
+                    }
                 }
-                found
+                finds.into_iter().min_by_key(|found| found.way.len())
             }
         };
         searched.finding = found.map(|found| self.explained(sought, &found, language));
@@ -92,7 +100,7 @@ impl Session {
         if !search.reductions().merging {
             search = begin()?;
         }
-        let mut progress = Progress::Going;
+        let (mut search, mut progress) = (search.within(ROOM), Progress::Going);
         for _ in 0..most.div_ceil(PIECE) {
             if progress == Progress::Going && search.footprint() < ROOM {
                 progress = search.go_on(PIECE);
@@ -114,7 +122,7 @@ impl Session {
             Some(run)
         };
         let same = run(link.clone());
-        // A search has no time, so it may break what a lease rests on: then that is part of the reason.
+        // What the protocol assumes may have failed, as by a lost disk: then that is part of the reason.
         let verdicts = same.iter().flat_map(|run| run.verdicts(language));
         let reasons = verdicts.filter(|(name, verdict)| {
             *name == property || (*name, verdict.status) == ("assumptions", Status::Impossible)
