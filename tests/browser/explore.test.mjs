@@ -1,5 +1,6 @@
 // "Break it from here": the page searches for a run that violates a property, by itself, and shows it.
 
+import assert from "node:assert/strict";
 import { test } from "node:test";
 import { chromium, until } from "./support.mjs";
 
@@ -50,7 +51,7 @@ test("a search ends where everything is excluded, and is limited or stopped at a
   await correct.getByText(/No run/).waitFor();
 });
 
-test("a rule of Raft that is broken in Set up takes one button, and one that is too rare leads to its prepared run", async (t) => {
+test("a rule of Raft that is broken in Set up takes one button, and one that only stops progress leads to its prepared run", async (t) => {
   const { open } = await chromium(t);
   const searched = async (bug) => {
     const page = await open("#v1/raft", { panels: "", reducedMotion: "reduce" });
@@ -64,9 +65,27 @@ test("a rule of Raft that is broken in Set up takes one button, and one that is 
   };
   const page = await searched("vote-for-anybody");
   await page.getByRole("heading", { name: /Found: leader completeness breaks/ }).waitFor();
-  const rare = await searched("old-replies-count");
-  await rare.getByText(/configurations so far/).waitFor();
-  await rare.getByRole("button", { name: "Stop" }).click();
-  await rare.locator(".provoked").getByRole("button").click();
-  await rare.getByRole("heading", { name: "An answer from an earlier term" }).waitFor();
+  const lively = await searched("timer-by-any-request");
+  await lively.getByText(/configurations so far/).waitFor();
+  await lively.getByRole("button", { name: "Stop" }).click();
+  await lively.locator(".provoked").getByRole("button").click();
+  await lively.getByRole("heading", { name: "The short log keeps the long one waiting" }).waitFor();
+});
+
+test("on a short phone a find is explained, above the whole stage", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/paxos?bug=wrong-pick", { panels: "", reducedMotion: "reduce", viewport: { width: 360, height: 640 } });
+  await page.getByRole("button", { name: "Let the computer try" }).click();
+  const about = page.locator(".about", { hasText: /With that rule kept/ });
+  await about.waitFor();
+  const above = await about.evaluate((it) => {
+    const text = document.createRange();
+    text.selectNodeContents(it);
+    return it.getBoundingClientRect().top - text.getBoundingClientRect().top;
+  });
+  assert.ok(above < 2, `${above} px of its beginning cannot be scrolled to`);
+  for (const process of await page.locator(".stage [data-process]").all()) {
+    const box = await process.boundingBox();
+    assert.ok(box.y > 0 && box.y + box.height < 640, JSON.stringify(box));
+  }
 });

@@ -24,13 +24,15 @@ pub struct Heading {
     pub rules: Vec<BrokenRule>,
     /// Whether it is a lesson, whose text says why a rule is broken and for how long.
     pub is_lesson: bool,
+    /// Whether it answers a search: then it is said even where there is little room.
+    pub is_finding: bool,
 }
 
 impl Heading {
     /// Of a run or an overlay.
     pub fn of_run(title: &str, about: &str, rules: &[BrokenRule]) -> Self {
         let (title, about) = (title.to_owned().into(), about.to_owned().into());
-        Self { title, about, rules: rules.to_vec(), is_lesson: false }
+        Self { title, about, rules: rules.to_vec(), ..Self::default() }
     }
 
     /// Of a run that is all there is on the page: what became of it, once there is something to say.
@@ -47,7 +49,7 @@ impl Heading {
 
     /// Of a run that a search found: what breaks in it, why, and what it takes.
     pub fn of_finding(finding: &Finding, language: Language) -> Self {
-        Self::of_run(&finding.told, &explained(finding, language), &[])
+        Self { is_finding: true, ..Self::of_run(&finding.told, &explained(finding, language), &[]) }
     }
 
     /// Of a lesson, in whose run these rules are broken.
@@ -59,7 +61,7 @@ impl Heading {
             (lesson.title.clone().into(), place.into())
         });
         let (title, about) = words.unwrap_or_default();
-        Self { title, about, rules, is_lesson: true }
+        Self { title, about, rules, is_lesson: true, is_finding: false }
     }
 }
 
@@ -79,7 +81,8 @@ pub struct HeaderProps {
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let page = &use_page();
-    let (language, Heading { title, about, rules, is_lesson }) = (page.language, &props.heading);
+    let (language, Heading { title, about, rules, is_lesson, is_finding }) =
+        (page.language, &props.heading);
     let sheet = |icon: Html, word: common::words::Phrase, sheet: Sheet| {
         let session = page.session.clone();
         let onclick = Callback::from(move |()| session.dispatch(Action::Open(sheet)));
@@ -101,7 +104,9 @@ pub fn Header(props: &HeaderProps) -> Html {
                 { theme_button(&page.session, language, props.theme) }
                 { help_button(&page.session, language) }
             </div>
-            <p class="about">{ about }</p>
+            <p class={classes!("about", is_finding.then_some("found"))} tabindex={is_finding.then_some("0")}>
+                { about }
+            </p>
             { props.children.clone() }
         </header>
     }
