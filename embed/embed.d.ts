@@ -1572,6 +1572,8 @@ export interface Searched {
   excluded: Faults | null;
   /** True if processes could be asked for something, which an exhaustive search does not do. */
   omits_requests: boolean;
+  /** True if an exhaustive search gave up because its memory was full. */
+  is_full: boolean;
   /** The properties that were searched for violations, as a list in words. */
   properties: string;
   /** What else an exhaustive search without a violation found, in words. */

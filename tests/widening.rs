@@ -5,6 +5,7 @@ use crate::variants::{CONVICTED, broken, convict};
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::{Kind, Protocol};
 use bivalent::session::{Session, open};
+use bivalent::widening::Widening;
 use bivalent::wire::{Faults, Finding, Method, Round, Sought};
 use bivalent::words::Language;
 
@@ -96,6 +97,9 @@ fn an_exhaustive_round_ends_where_its_room_does_and_excludes_nothing() {
     let searched = broken("pbft", "none").search(Sought::Violation, round, Language::English);
     let searched = searched.expect("there is something to judge");
     assert!(searched.excluded.is_none() && searched.configurations < 1_000_000, "{searched:?}");
+    let mut search = Widening::new(Sought::Violation, None);
+    search.hear(0, searched);
+    assert!(search.told(Language::English).contains("the memory did not suffice"));
 }
 
 #[test]

@@ -26,7 +26,7 @@ const METHODS: [Method; 8] = {
 /// The work of a round at random: little, since a find waits for the rounds around it.
 const WORK: u32 = 100_000;
 
-/// Before an exhaustive round comes one at random for each so many configurations that it may visit.
+/// An exhaustive round of `most` configurations comes after `most / BETWEEN` rounds at random, rounded up.
 const BETWEEN: u32 = 25_000;
 
 /// A run that is longer was hardly ever found in its shortest form: so many more rounds look for a shorter one.
@@ -47,6 +47,11 @@ const LIES: Phrase = phrase!("lies", "谎言");
 const UNASKED: Phrase =
     phrase!(", as long as nobody makes another request", "只要没有人再发出新的请求，");
 
+const FULL: Phrase = phrase!(
+    "Where the memory did not suffice to visit everything, it went on at random.",
+    "内存不够逐一检查的部分，改用了随机搜索。",
+);
+
 /// After so many rounds nobody waits any more.
 const LAST: u32 = 1_000_000;
 
@@ -63,6 +68,8 @@ pub struct Widening {
     excluded: Vec<Faults>,
     /// True if that holds only for runs without further requests.
     omits_requests: bool,
+    /// True once an exhaustive round has run out of memory.
+    was_full: bool,
     /// What was found, with the number of the round.
     findings: Vec<(u32, Finding)>,
     configurations: u64,
@@ -249,6 +256,7 @@ impl Widening {
             self.excluded.push(faults);
         }
         self.omits_requests |= searched.omits_requests;
+        self.was_full |= searched.is_full;
         self.samples += u64::from(searched.samples);
         if !searched.properties.is_empty() {
             self.properties = searched.properties;
@@ -354,6 +362,10 @@ impl Widening {
                 ),
             };
         }
+        if self.was_full && !self.is_exhausted() {
+            told += language.gap();
+            told += FULL.say(language);
+        }
         told
     }
 }
@@ -434,7 +446,7 @@ mod tests {
     fn it_ends_when_everything_that_was_asked_for_is_excluded_and_says_so() {
         let limits = Faults { crashes: 1, timeouts: 2, ..Faults::default() };
         let mut search = Widening::new(Sought::Violation, Some(limits));
-        let mut rounds = 0;
+        let mut work = 0;
         while let Some((nth, round)) = search.hand_out() {
             let excluded = match round {
                 Round::Exhaustive { faults, most } if most > 20_000 => Some(faults),
@@ -442,9 +454,11 @@ mod tests {
             };
             let properties = "agreement".to_owned();
             search.hear(nth, Searched { excluded, properties, ..Searched::default() });
-            rounds += 1;
+            if let Round::Random { work: more, .. } = round {
+                work += more;
+            }
         }
-        assert!(search.is_over() && search.finding().is_none() && rounds < 500, "{rounds}");
+        assert!(search.is_over() && search.finding().is_none() && work < 39_000_000, "{work}");
         let told = search.told(Language::English);
         let expected = "No run with at most one crash and 2 timeouts breaks agreement";
         assert!(told.starts_with(expected), "{told}");

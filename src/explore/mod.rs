@@ -52,7 +52,7 @@ use world::World;
 
 /// The work of asking a process or the monitors what they do, where a step that is looked up takes 1.
 const ANSWER: u64 = 8;
-/// To fill so many bytes takes a work of 1 at least.
+/// Large states are slow: a search has done at least one unit of work for each so many bytes that it keeps.
 const BYTES: u64 = 1_000;
 /// The work of a step in an episode.
 const PLAYED: u64 = 3;
@@ -139,7 +139,7 @@ pub struct Sampled {
     pub steps: u64,
     /// A measure of the time that it took: the same on every machine.
     pub work: u64,
-    /// The run that reached the target, if one did; within that `None` as for [`Search::way`].
+    /// `None` if the target was not reached; `Some(None)` if an ordinary run does not repeat the way there.
     pub found: Option<Option<Found>>,
 }
 
@@ -208,7 +208,7 @@ impl<P: Protocol> Search<P> {
         }
     }
 
-    /// Gives up, and gives up reductions, once the states and messages that it knows take about so many bytes.
+    /// Stops searching, or computing reductions, once its states and messages take about so many bytes.
     pub fn within(mut self, room: u64) -> Self {
         self.world.room = room;
         self

@@ -10,8 +10,9 @@ use crate::sim::{Digest, Effect, Process, ProcessId, ProcessSet, Slot, Status, S
 use std::hash::Hash;
 use std::rc::Rc;
 
-/// A message of more numbers is large, and then so many of them take as long as a step.
+/// A message is large if it holds more numbers than this.
 const LARGE: u64 = 1_000;
+/// So many of the numbers beyond that take as long as a step.
 const NUMBERS_A_STEP: u64 = 50;
 
 pub type Mail<P> = Rc<Letter<<P as Process>::Message>>;

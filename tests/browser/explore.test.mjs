@@ -46,6 +46,9 @@ test("a search ends where everything is excluded, and is limited or stopped at a
   await correct.keyboard.press("e");
   await correct.getByText(/configurations so far/).waitFor();
   await correct.getByRole("button", { name: "Stop" }).click();
+  await correct.getByRole("button", { name: "Search from a later step" }).click();
+  await until(async () => /at=\d\d/.test(await correct.evaluate(() => location.hash)), "a later step");
+  await correct.getByRole("button", { name: "Stop" }).click();
   await correct.getByRole("button", { name: "Try it with three processes" }).click();
   await until(async () => /n=3/.test(await correct.evaluate(() => location.hash)), "three processes");
   await correct.getByText(/No run/).waitFor();

@@ -86,6 +86,8 @@ pub struct Searched {
     pub excluded: Option<Faults>,
     /// True if processes could be asked for something, which an exhaustive search does not do.
     pub omits_requests: bool,
+    /// True if an exhaustive search gave up because its memory was full.
+    pub is_full: bool,
     /// The properties that were searched for violations, as a list in words.
     pub properties: String,
     /// What else an exhaustive search without a violation found, in words.

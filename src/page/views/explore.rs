@@ -34,6 +34,7 @@ const WATCH_STUCK: Phrase = phrase!("Watch it get stuck", "看看它怎样卡住
 const MESSAGES_LATE: Phrase =
     phrase!("It takes nothing but late messages.", "只需要消息迟到，不需要任何故障。");
 const FROM_START: Phrase = phrase!("Search from the beginning", "从运行开头找起");
+const LATER: Phrase = phrase!("Search from a later step", "从后面的步骤找起");
 const FEWER: Phrase = phrase!("Try it with three processes", "改用三个进程再试");
 const OTHER_RULE: Phrase = phrase!("Break a rule of the algorithm", "去掉算法的一条规则");
 const LIMITS: Phrase = phrase!("Limit what may go wrong", "限制可以出错的事");
@@ -44,6 +45,9 @@ const MOST: u8 = 12;
 
 /// With so many processes most things that can go wrong do.
 const FEW: usize = 3;
+
+/// A later search begins so many steps on.
+const AHEAD: u32 = 10;
 
 /// Most broken rules are found in fewer searches at random.
 const PATIENCE: u64 = 60;
@@ -243,12 +247,15 @@ fn next(page: &Page, props: &ExploreFormProps) -> Html {
     };
     let is_variant = |one: &ParameterView| one.name == "bug" && one.value == one.usual;
     let session = page.session.clone();
-    let seek = session.clone();
+    let (seek, advance, later) = (session.clone(), session.clone(), view.step + AHEAD);
     let fewer = session.clone();
     html! {
         <p class="next">
             if view.step > 0 {
                 { button(FROM_START, Rc::new(move || seek.seek(0))) }
+            }
+            if !view.quiescent {
+                { button(LATER, Rc::new(move || advance.seek(later))) }
             }
             if view.processes.len() > FEW && view.parameters.iter().any(|one| one.name == "n" && one.low <= FEW as u64) {
                 { button(FEWER, Rc::new(move || {

@@ -52,7 +52,10 @@ impl Session {
                     Progress::Broken(to) => {
                         Some(search.way(to).ok_or(DISAGREES)?).filter(|it| it.is_timely)
                     }
-                    Progress::Going => None,
+                    Progress::Going => {
+                        searched.is_full = search.footprint() >= ROOM;
+                        None
+                    }
                     Progress::Exhausted => {
                         let Budget { crashes, timeouts, duplicates, lies } =
                             search.covered(budget(faults));
