@@ -16,6 +16,7 @@ mod check;
 #[cfg(feature = "cluster")]
 mod cluster;
 mod draw;
+mod encoding;
 mod explain;
 mod explore;
 mod export;
