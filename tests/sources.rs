@@ -101,3 +101,15 @@ fn every_source_is_a_module_documented_at_its_head() {
         assert!(text.starts_with("//! "), "{}:1: no `//!` says what it is", path.display());
     }
 }
+
+#[test]
+fn every_crate_is_packaged_with_the_licences() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let folders = fs::read_dir(root.join("src")).expect("the sources can be read");
+    let folders = folders.filter_map(|entry| Some(entry.ok()?.path()));
+    for folder in folders.filter(|folder| folder.join("Cargo.toml").is_file()) {
+        for name in ["LICENSE-MIT", "LICENSE-APACHE"] {
+            assert!(folder.join(name).is_file(), "{} lacks a link to {name}", folder.display());
+        }
+    }
+}
