@@ -75,7 +75,8 @@
 //!   those that have a future of their own. Undo goes back to where the gesture was made.
 //! * To move an arrival is two interventions at most: hold the message where it arrived, let it go
 //!   where it is to arrive. So what came before stays as it was, to the byte.
-//! * Lamport times and causes are the log's, not the protocols': every run has them.
+//! * Every run has causes and Lamport times. The log computes them; where a protocol keeps Lamport clocks, it takes
+//!   theirs, so that a run has one numbering.
 //! * Sentences stand in the module that says them, in every language side by side
 //!   ([`say!`], [`phrase!`]): one that lacks a language does not compile.
 //! * A protocol is a value ([`run::Protocol`]), and everything that is open runs through one type of process,

@@ -1,9 +1,9 @@
 //! Lamport's clock condition over whole runs, against happened-before computed from causes alone.
 
-use bivalent::draw::{Cone, Hybrid, Relation, Story};
+use bivalent::draw::{Cone, Hybrid, Relation, Story, Timestamps};
 use bivalent::session::{Session, open};
 use bivalent::sim::{Dice, LocalClock, Time};
-use bivalent::wire::{EventView, Lane, Status};
+use bivalent::wire::{Clocks, EventView, Lane, Status};
 use bivalent::words::Language::English;
 use std::rc::Rc;
 
@@ -193,4 +193,50 @@ fn a_clock_that_ticks_is_read_wrong_by_up_to_half_a_tick() {
         let worst = events.map(|event| shown(event).abs_diff(event.time)).max().unwrap_or_default();
         assert!((tick * 45 / 100..=tick / 2).contains(&worst), "{worst} of {tick}");
     }
+}
+
+#[test]
+fn events_have_the_lamport_time_that_their_process_shows() {
+    for link in [
+        "#v1/lamport?n=3&name=happened-before",
+        "#v1/lamport?n=3&pattern=ring",
+        "#v1/lamport?n=3&bug=no-jump",
+        "#v1/lamport?n=4&storm=10&loss=100&dup=100",
+        "#v1/mutex?n=3",
+        "#v1/total-order?n=3",
+        "#v1/own?n=3",
+    ] {
+        let mut session = open(link).expect("the link opens");
+        for step in 1..60 {
+            session.seek(step);
+            let (view, events) = (session.view(English), session.events(step, step + 1, English));
+            let event = events.events.iter().find(|event| event.step == step);
+            let Some((event, p)) = event.and_then(|event| Some((event, event.process?))) else {
+                continue;
+            };
+            let mut state = view.processes[p as usize].state.iter();
+            let clock = state.find(|field| ["C", "clock"].contains(&field.name.as_str()));
+            let clock = clock.unwrap_or_else(|| panic!("{link} shows no clock"));
+            assert_eq!(event.lamport.to_string(), clock.value, "{link} at {step}");
+        }
+    }
+}
+
+#[test]
+fn the_diagram_numbers_only_the_events_that_the_processes_count() {
+    let mut session = open("#v1/lamport?n=3&name=happened-before").expect("the link opens");
+    session.seek(20);
+    let mut story = Story::default();
+    for event in session.events(0, 21, English).events {
+        story.insert(event);
+    }
+    let clocks = Clocks { lamport: true, vector: true, ..Clocks::default() };
+    let timestamps = Timestamps::new(&story, 3, clocks);
+    let of = |p| -> Vec<String> {
+        let events = story.values().filter(|event| event.process == Some(p));
+        events.filter_map(|event| timestamps.text(event)).collect()
+    };
+    assert_eq!(of(0), ["1 · (1,0,0)", "2 · (2,0,0)", "3 · (3,0,0)", "4 · (4,0,0)"]);
+    assert_eq!(of(1), ["1 · (0,1,0)", "2 · (1,2,0)", "3 · (1,3,0)", "4 · (2,4,0)"]);
+    assert_eq!(of(2), ["1 · (0,0,1)", "2 · (0,1,2)", "3 · (0,1,3)"]);
 }

@@ -231,6 +231,9 @@ proptest! {
         let mut session = opened(&link);
         session.seek(known);
         let all = events(&session, session.at());
+        // `tests/clocks.rs` checks the protocols whose own clocks number the events.
+        let protocol = session.view(English).protocol;
+        prop_assume!(!["lamport", "mutex", "total-order", "own"].contains(&protocol.as_str()));
         for event in &all {
             for cause in &event.causes {
                 prop_assert!(*cause < event.step, "{} at {}", event.step, link);

@@ -10,6 +10,7 @@ use super::wrap::width;
 use crate::wire::{Clocks, EventView};
 use crate::words::{Language, Phrase};
 use crate::{phrase, say};
+use std::collections::BTreeSet;
 use std::fmt;
 
 /// What stands between the timestamps of several clocks.
@@ -22,6 +23,8 @@ const HYBRID: Phrase = phrase!("Hybrid", "混合");
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Timestamps {
     clocks: Clocks,
+    /// The steps that the protocol's own Lamport clocks do not count as events.
+    uncounted: BTreeSet<u32>,
     /// By step.
     vectors: Vec<Vec<u32>>,
     hybrids: Vec<Hybrid>,
@@ -77,6 +80,9 @@ impl Hybrid {
 
 impl Timestamps {
     pub fn new(story: &Story, processes: usize, clocks: Clocks) -> Self {
+        let logical = story.values().filter(|_| clocks.lamport || clocks.vector);
+        let uncounted: BTreeSet<u32> =
+            logical.filter(|event| !ticks(story, event)).map(|event| event.step).collect();
         let mut vectors: Vec<Vec<u32>> = Vec::new();
         let events = story.range(..).filter(|_| clocks.vector);
         for (step, event) in events {
@@ -88,7 +94,7 @@ impl Timestamps {
                 vector.iter_mut().zip(known).for_each(|(own, other)| *own = (*own).max(*other));
             }
             if let Some(own) = event.process.and_then(|p| vector.get_mut(p as usize)) {
-                *own += 1;
+                *own += u32::from(!uncounted.contains(&step));
             }
             vectors.push(vector);
         }
@@ -99,7 +105,7 @@ impl Timestamps {
             clocks.hybrid.then(|| "100+1".to_owned()),
         ];
         let sample: Vec<String> = sample.into_iter().flatten().collect();
-        Self { clocks, vectors, hybrids, width: width(&sample.join(BETWEEN), SMALL) }
+        Self { clocks, uncounted, vectors, hybrids, width: width(&sample.join(BETWEEN), SMALL) }
     }
 
     /// The distance of two steps at which most timestamps have room, above the line or below it.
@@ -110,8 +116,10 @@ impl Timestamps {
     /// The timestamp of an event as it is written at it; nothing if no clock is chosen.
     pub fn text(&self, event: &EventView) -> Option<String> {
         event.process?;
-        let lamport = self.clocks.lamport.then(|| event.lamport.to_string());
-        let vector = self.vectors.get(event.step as usize).map(|vector| written(vector));
+        let counts = !self.uncounted.contains(&event.step);
+        let lamport = (counts && self.clocks.lamport).then(|| event.lamport.to_string());
+        let vector = self.vectors.get(event.step as usize).filter(|_| counts);
+        let vector = vector.map(|vector| written(vector));
         let hybrid = self.hybrids.get(event.step as usize).map(Hybrid::to_string);
         let all: Vec<String> = lamport.into_iter().chain(vector).chain(hybrid).collect();
         (!all.is_empty()).then(|| all.join(BETWEEN))
@@ -127,11 +135,22 @@ impl Timestamps {
         if one.process.is_none() || other.process.is_none() || relation == Relation::Same {
             return Vec::new();
         }
-        let [first, second] =
-            if one.lamport <= other.lamport { [one, other] } else { [other, one] };
-        let numbers = [first.lamport, second.lamport].map(|lamport| lamport.to_string());
-        let lamport = self.clocks.lamport.then(|| ordered(LAMPORT, numbers, language));
-        let vector = |event: &EventView| self.vectors.get(event.step as usize);
+        let is_concurrent = relation == Relation::Apart;
+        let rank = |event: &EventView| if is_concurrent { event.lamport } else { event.step };
+        let [first, second] = if rank(one) <= rank(other) { [one, other] } else { [other, one] };
+        let counts = [one, other].iter().all(|event| !self.uncounted.contains(&event.step));
+        let lamport = (counts && self.clocks.lamport).then(|| {
+            let [a, b] = [first.lamport, second.lamport];
+            match is_concurrent || a < b {
+                true => ordered(LAMPORT, [a.to_string(), b.to_string()], language),
+                false => say!(
+                    language,
+                    "Lamport: the event with {a} happened before the one with {b}, but its timestamp is not smaller.",
+                    "Lamport：时间戳为 {a} 的事件先于时间戳为 {b} 的事件发生，但它的时间戳并不更小。"
+                ),
+            }
+        });
+        let vector = |event: &EventView| self.vectors.get(event.step as usize).filter(|_| counts);
         let vectors = vector(first).zip(vector(second)).map(|(a, b)| {
             let is_before = a.iter().zip(b).all(|(a, b)| a <= b);
             let (a, b) = (written(a), written(b));
@@ -154,6 +173,13 @@ impl Timestamps {
             .map(|(a, b)| ordered(HYBRID, [a.min(b), a.max(b)].map(Hybrid::to_string), language));
         lamport.into_iter().chain(vectors).chain(hybrids).collect()
     }
+}
+
+/// Returns true if a step has a timestamp of its own: its process stamped it or advanced its Lamport clock.
+fn ticks(story: &Story, event: &EventView) -> bool {
+    let mut causes = event.causes.iter().filter_map(|cause| story.get(cause));
+    let previous = causes.rfind(|cause| cause.process == event.process);
+    event.clock.is_some() || event.lamport > previous.map_or(0, |previous| previous.lamport)
 }
 
 /// What two timestamps tell of which only the order counts, the lower first.

@@ -453,6 +453,10 @@ impl<P: Protocol> Machine<P> {
     fn learn(&mut self) {
         let (step, digest) = (self.step(), self.now.engine.digest());
         self.events.index.seal(digest);
+        let Moment { protocol, engine, .. } = &self.now;
+        self.events
+            .index
+            .adopt_clock(|p| protocol.logical_clock(&engine.configuration().get(p)?.process));
         for (lane, (_, status)) in self.lanes.iter_mut().zip(self.now.statuses()) {
             if lane.last().is_none_or(|(_, last)| *last != status) {
                 lane.push((step, status));

@@ -73,6 +73,11 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         BTreeMap::new()
     }
 
+    /// The process's own Lamport clock, if the protocol keeps one. That clock then numbers the events of the run.
+    fn logical_clock(&self, _process: &Self::Process) -> Option<u64> {
+        None
+    }
+
     /// True if one process ever sends to another. By default each sends to all.
     fn sends(&self, _from: ProcessId, _to: ProcessId, _n: u32) -> bool {
         true

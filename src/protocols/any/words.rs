@@ -42,6 +42,10 @@ macro_rules! words {
                 match self { $(Self::$Protocol => $module::$Protocol.clocks(n, settings),)* }
             }
 
+            fn logical_clock(&self, process: &AnyProcess) -> Option<u64> {
+                match process { $(AnyProcess::$Protocol(it) => $module::$Protocol.logical_clock(&it.process),)* }
+            }
+
             fn sends(&self, from: ProcessId, to: ProcessId, n: u32) -> bool {
                 match self { $(Self::$Protocol => $module::$Protocol.sends(from, to, n),)* }
             }

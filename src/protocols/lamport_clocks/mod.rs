@@ -123,6 +123,10 @@ impl Protocol for LamportClocks {
         Clock::new(bug, pattern, settings.get(&PACE))
     }
 
+    fn logical_clock(&self, process: &Clock) -> Option<u64> {
+        Some(process.clock())
+    }
+
     fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Clock>>> {
         vec![Box::new(ClockCondition::default())]
     }

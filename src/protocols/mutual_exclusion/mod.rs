@@ -186,6 +186,10 @@ impl Protocol for MutualExclusion {
         Member::new(rules, n)
     }
 
+    fn logical_clock(&self, member: &Member) -> Option<u64> {
+        Some(member.peer.clock)
+    }
+
     fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
         let exclusion = phrase!("one at a time", "互斥");
         let granted = phrase!("everybody gets a turn", "人人有份");

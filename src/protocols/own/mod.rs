@@ -104,6 +104,10 @@ impl Protocol for Own {
         program(settings.text(&CODE)).kinds
     }
 
+    fn logical_clock(&self, script: &Script) -> Option<u64> {
+        script.program().stamps.then(|| crate::check::LogicalClock::clock(script))
+    }
+
     fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Script>>> {
         let described = program(settings.text(&CODE));
         let program = match &described.program {

@@ -138,6 +138,10 @@ impl Protocol for TotalOrder {
         Replica::new(rules, n)
     }
 
+    fn logical_clock(&self, replica: &Replica) -> Option<u64> {
+        Some(replica.peer.clock)
+    }
+
     fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Replica>>> {
         let [linearizable, sequential] = consistency_monitors();
         let executed = phrase!("everything is executed", "命令都会执行");

@@ -66,9 +66,9 @@ impl Index {
         let place = event.process().map(|p| (p, self.follow(p, step)));
         let lamport = match (place, event) {
             (Some((_, previous)), Event::Deliver { origin, .. }) => {
-                1 + self.lamport(previous).max(self.lamport(self.step_of(*origin)))
+                self.lamport(previous).max(self.lamport(self.step_of(*origin))).saturating_add(1)
             }
-            (Some((_, previous)), _) => 1 + self.lamport(previous),
+            (Some((_, previous)), _) => self.lamport(previous).saturating_add(1),
             (None, _) => self.lamport(step.saturating_sub(1)),
         };
         self.entries.push(Entry { first: self.next, place, lamport, digest: 0 });
@@ -95,6 +95,15 @@ impl Index {
         let lamport = self.lamport(self.step_of(number));
         if let Some(last) = self.entries.last_mut().filter(|last| last.place.is_none()) {
             last.lamport = lamport;
+        }
+    }
+
+    /// Replaces the Lamport time of the last step by the clock of its process, if the protocol keeps one.
+    pub fn adopt_clock(&mut self, clock: impl FnOnce(ProcessId) -> Option<u64>) {
+        if let Some(last) = self.entries.last_mut()
+            && let Some(clock) = last.place.and_then(|(p, _)| clock(p))
+        {
+            last.lamport = u32::try_from(clock).unwrap_or(u32::MAX);
         }
     }
 

@@ -127,9 +127,9 @@ impl<'a, P: Protocol> Log<'a, P> {
         self.events.index.previous(step)
     }
 
-    /// The Lamport time of a step: one more than the maximum of its direct predecessors. A step without a process has
-    /// the time of the step before, and a copy or a forgery made by hand that of the original; neither counts for any
-    /// process.
+    /// The Lamport time of a step: the clock of its process after the step if the protocol keeps one, and otherwise one
+    /// more than the maximum of its direct predecessors. A step without a process has the time of the step before, and
+    /// a duplicate or a forgery made by hand that of the original; neither counts for any process.
     pub fn lamport(self, step: u32) -> u32 {
         self.events.index.lamport(step)
     }
