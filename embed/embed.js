@@ -42,10 +42,25 @@
     .place { position: relative; min-height: ${ABOUT}; }
     .place.still, .place.there { min-height: 0; }
     iframe { display: block; width: 100%; height: ${ABOUT}; border: 0; color-scheme: normal; }
-    .coming iframe { position: absolute; inset: 0; visibility: hidden; }
+    /* Chromium does not lay out a hidden frame of another site, so that frame would never report its size. */
+    .coming iframe { position: absolute; inset: 0; opacity: 0; pointer-events: none; }
     .there slot { display: none; }
     ::slotted(img) { max-width: 100%; height: auto; }
   `;
+
+  /**
+   * Parses an address; `null` if it is invalid. Safari 16 has no `URL.canParse`.
+   * @param {string} text
+   * @param {URL | string | null} [base]
+   * @returns {URL | null}
+   */
+  function parse(text, base) {
+    try {
+      return new URL(text, base ?? undefined);
+    } catch {
+      return null;
+    }
+  }
 
   class BivalentRun extends HTMLElement {
     static observedAttributes = ["src", "home", "label", "width", ...SETTINGS];
@@ -62,11 +77,27 @@
     constructor() {
       super();
       const root = this.attachShadow({ mode: "open" });
-      this.#sheet.replaceSync(STYLE);
       root.adoptedStyleSheets = [this.#sheet];
       this.#place.className = "place";
       this.#place.append(document.createElement("slot"));
       root.append(this.#place);
+      this.#adoptProperties();
+    }
+
+    /** Passes properties that were set before the upgrade to the accessors that they hide. */
+    #adoptProperties() {
+      for (const name of BivalentRun.observedAttributes) {
+        if (!Object.hasOwn(this, name)) continue;
+        const value = this[name];
+        delete this[name];
+        if (value !== undefined) this[name] = value;
+      }
+      // Attributes that are set during the upgrade cause no callback.
+      this.#applyWidth();
+    }
+
+    #applyWidth() {
+      this.#sheet.replaceSync(`${STYLE} :host { max-width: ${this.width ? `${this.width}px` : "none"}; }`);
     }
 
     connectedCallback() {
@@ -82,7 +113,7 @@
 
     attributeChangedCallback(name, before, after) {
       if (before === after) return;
-      if (name === "width") this.#sheet.replaceSync(`${STYLE} :host { max-width: ${this.width ? `${this.width}px` : "none"}; }`);
+      if (name === "width") this.#applyWidth();
       // What has not begun reads its attributes when it does.
       else if (!this.#ready) return;
       else if (name === "label") this.#frame?.setAttribute("title", this.label);
@@ -164,10 +195,11 @@
 
     /** The address that the frame opens; nothing if `src` and `home` make none. */
     get address() {
-      const home = this.home === null ? undefined : new URL(this.home, document.baseURI);
-      if (!URL.canParse(this.src, home)) return null;
-      const address = new URL(this.src, home);
-      if (!/^https?:$/.test(address.protocol)) return null;
+      const home = this.home === null ? undefined : parse(this.home, document.baseURI);
+      const address = this.src.trim() ? parse(this.src, home) : null;
+      if (!address || !/^https?:$/.test(address.protocol)) return null;
+      // Without a fragment, only Bivalent's own page names a run.
+      if (!address.hash && !/\/((index|embed)\.html)?$/.test(address.pathname)) return null;
       address.pathname = address.pathname.replace(/[^/]*$/, "embed.html");
       address.searchParams.set("embed", String(VERSION));
       address.searchParams.set("origin", location.origin);
@@ -236,7 +268,7 @@
     #open() {
       this.#lookout?.disconnect();
       const { address } = this;
-      if (!address) return this.#fail(`no run can be opened at ${this.src}`);
+      if (!address) return this.#fail(`no run can be opened at "${this.src}": set src to a link from Share`);
       const frame = document.createElement("iframe");
       frame.setAttribute("sandbox", SANDBOX);
       frame.title = this.label;

@@ -9,6 +9,8 @@ const ALWAYS = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
+  // Frames of other sites get their own process, as in a visitor's browser.
+  "--site-per-process",
   // Without it each window has two more processes, for suggestions below an address bar that nobody sees.
   "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup",
 ];

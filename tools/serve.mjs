@@ -30,14 +30,14 @@ export const types = {
 };
 
 /**
- * Serves `root` at 127.0.0.1; port 0 takes any free one. Gives { url, close }.
+ * Serves `root` at 127.0.0.1, which the address calls `host`; port 0 takes any free one. Gives { url, close }.
  *
  * `changes` answers those who want to hear of a new build. For tests, `heard` is told the path of each request,
  * and `spoil` may say that a file is "missing", "truncated" or of the "previous" version; with `revalidate`
  * browsers have to ask for every file again, as they do once a host's cache time is over. `known` are the types that
  * the host knows, by the ends of names.
  */
-export async function serve({ root, port = 0, base = "/", heard = () => {}, spoil = () => null, revalidate = false, changes = null, known = types }) {
+export async function serve({ root, host = "127.0.0.1", port = 0, base = "/", heard = () => {}, spoil = () => null, revalidate = false, changes = null, known = types }) {
   const folder = await realpath(resolve(root));
   const policyOf = async (page) =>
     /http-equiv="Content-Security-Policy"\s+content="([^"]+)"/.exec(await readFile(page, "utf8").catch(() => ""))?.[1];
@@ -94,7 +94,7 @@ export async function serve({ root, port = 0, base = "/", heard = () => {}, spoi
     server.listen(port, "127.0.0.1", done);
   });
   return {
-    url: `http://127.0.0.1:${server.address().port}${base}`,
+    url: `http://${host}:${server.address().port}${base}`,
     close: () => {
       server.closeAllConnections();
       return new Promise((done) => server.close(done));

@@ -123,7 +123,8 @@ function settings(wanted) {
 
 /** The origin of the page around this one, as embed.js says it; any, where that page has none. */
 const asked = new URLSearchParams(location.search).get("origin");
-const around = asked && asked !== "null" ? asked : "*";
+// Chromium calls the origin of a local file `file://`, but its messages come from `null`.
+const around = asked && asked !== "null" && !asked.startsWith("file:") ? asked : "*";
 const isFrame = parent !== window && new URLSearchParams(location.search).has("embed");
 let waiting = 0;
 

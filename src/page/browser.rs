@@ -40,7 +40,8 @@ pub fn first_picture() -> String {
 
 /// Whether the page stands in somebody else's.
 pub fn is_embedded() -> bool {
-    query("embed").is_some()
+    let path = || window()?.location().pathname().ok();
+    query("embed").is_some() || path().is_some_and(|path| path.ends_with("/embed.html"))
 }
 
 /// An embed keeps nothing and finds nothing kept: it is as the page around it asks for.

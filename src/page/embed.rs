@@ -83,6 +83,10 @@ pub fn Embed() -> Html {
     let session = use_memo((), |()| Handle::start(state.clone()));
     let session = (*session).clone();
     use_effect_with(session.clone(), keyboard::listen_for_time);
+    use_effect_with((), |()| {
+        // A new `src` of a plain `<iframe>` that differs only in its fragment does not reload it.
+        browser::on("hashchange", |_: Event| browser::reload());
+    });
     use_effect_with((state.language, state.theme), |(language, theme)| dress(*language, *theme));
     use_effect_with(session.clone(), {
         let wanted = wanted.setter();

@@ -150,27 +150,31 @@ pub fn exercises(language: Language, then: impl FnOnce(Option<Exercises>) + 'sta
 /// The exercises that the address asks for, by their names.
 pub fn asked_exercises() -> Option<String> {
     let names = browser::query("exercise")?;
-    (browser::fragment().len() <= 1 && !browser::is_embedded()).then_some(names)
+    (browser::fragment().len() <= 1).then_some(names)
 }
 
-/// Opens exercises by their names, with commas between them: several are a worksheet.
-pub fn open_exercises(session: &Handle, names: &str) {
+/// Opens exercises by their names, with commas between them: several are a worksheet. Calls `then` once the
+/// worker was asked to open them, or the error was reported.
+pub fn open_exercises(session: &Handle, names: &str, then: fn(&Handle)) {
     let (session, names, language) = (session.clone(), names.to_owned(), session.state().language);
     exercises(language, move |all| {
         let all: Vec<_> =
             all.into_iter().flat_map(|it| it.topics).flat_map(|it| it.exercises).collect();
         let link = |name: &str| Some(all.iter().find(|one| one.name == name)?.link.clone());
         let tasks: Vec<String> = names.split(',').filter_map(link).collect();
+        let is_complete = tasks.len() == names.split(',').filter(|name| !name.is_empty()).count();
         let title = super::views::exercises::TITLE.say(language).to_owned();
         let link = match &tasks[..] {
             [only] => Some(only.clone()),
             _ => Worksheet { title, tasks }.link(),
         };
-        if let Some(link) = link {
-            return session.open(&link, false);
+        if let Some(link) = link.filter(|_| is_complete || !browser::is_embedded()) {
+            session.open(&link, false);
+        } else {
+            session.report_error(NO_EXERCISE.say(language).to_owned());
+            session.open_default();
         }
-        session.report_error(NO_EXERCISE.say(language).to_owned());
-        session.open_default();
+        then(&session);
     });
 }
 

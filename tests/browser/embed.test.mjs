@@ -1,7 +1,10 @@
 // Runs in somebody else's page: when they start, what they cost, and what they are like.
 
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { chromium, until } from "./support.mjs";
 import { frames, inFirefox, load, scrollTo, shown, weblog } from "./weblog.mjs";
 
@@ -325,4 +328,97 @@ test("a thumb on the timeline leaves the run where it is, and readers do not see
   assert.match(refused, /crsh/);
   assert.equal(await page.evaluate(() => document.querySelector("bivalent-run").view().then((view) => view.step)), 9);
   assert.equal(await inside.locator(".embed-error").count(), 0);
+});
+
+const README = `<bivalent-run src="#v1/paxos?n=3&amp;seed=7"></bivalent-run>`;
+
+for (const [name, options] of [["Chromium", {}], ["Firefox", inFirefox]]) {
+  for (const where of ["another site", "a local file"]) {
+    test(`a process can be crashed in an embed on ${where} (${name})`, async (t) => {
+      const { home, open, folder } = await weblog(t, options);
+      const file = join(folder, "plain.html");
+      const head = `<!doctype html><meta charset="utf-8"><link rel="icon" href="pictures/icon.svg">`;
+      writeFileSync(file, `${head}<script src="${home.url}embed.js" async></script>${README}`);
+      const page = await open(where === "a local file" ? pathToFileURL(file).href : "plain.html");
+      await shown(page);
+      const inside = await until(() => page.frames().find((frame) => frame.url().includes("embed=1")), "the frame");
+      const centre = (selector) => {
+        const { x, y, width, height } = document.querySelector(selector)?.getBoundingClientRect() ?? {};
+        return width ? { x: x + width / 2, y: y + height / 2 } : null;
+      };
+      // By the mouse of the outer page, so that a frame that is invisible or takes no clicks fails.
+      const click = async (selector) => {
+        const { x, y } = await until(() => inside.evaluate(centre, selector), selector);
+        const [left, top, opacity] = await page.evaluate(() => {
+          const frame = document.querySelector("bivalent-run").shadowRoot.querySelector("iframe");
+          const { x, y } = frame.getBoundingClientRect();
+          return [x, y, getComputedStyle(frame).opacity];
+        });
+        assert.equal(opacity, "1");
+        await page.mouse.click(left + x, top + y);
+      };
+      await until(async () => {
+        if (await inside.evaluate(centre, ".menu")) return true;
+        await click('[data-process="1"] .body-of');
+      }, "the menu");
+      await inside.evaluate(() => [...document.querySelectorAll(".menu button")].find((it) => /^Crash/.test(it.innerText)).click());
+      const status = () => document.querySelector("bivalent-run").view().then((view) => view.processes[1].status);
+      await until(async () => (await page.evaluate(status)) === "crashed", "the crash");
+    });
+  }
+}
+
+test("properties that were set before the script loaded take effect", async (t) => {
+  const { home, open } = await weblog(t, { body: `<bivalent-run src="#v1/raft?n=3"></bivalent-run><bivalent-run></bivalent-run>` });
+  const page = await open("", { viewport: { width: 900, height: 1600 } });
+  await page.evaluate(() => {
+    const [first, second] = document.querySelectorAll("bivalent-run");
+    // As routers do that rewrite every `src` of a page that they fetched.
+    first.src = undefined;
+    Object.assign(second, { src: "#v1/pbft", width: 400, readonly: true });
+  });
+  await load(page, home);
+  for (const number of [0, 1]) await shown(page, number);
+  const described = () =>
+    Promise.all(
+      [...document.querySelectorAll("bivalent-run")].map(async (run) => [
+        (await run.view()).protocol,
+        run.clientWidth === 400,
+        run.hasAttribute("readonly"),
+      ]),
+    );
+  assert.deepEqual(await page.evaluate(described), [["raft", false, false], ["pbft", true, true]]);
+  await page.evaluate(() => (document.querySelector("bivalent-run").src = "#v1/mutex"));
+  assert.equal((await page.evaluate(described))[0][0], "mutex");
+});
+
+test("an exercise opens in an embed; a lesson or an address without a run raises an error", async (t) => {
+  const refused = {
+    "?lesson=adversary&amp;beat=4": /A lesson cannot be embedded/,
+    "?exercise=three-generals,no-such-exercise": /no exercise of this name/,
+    "v1/paxos?n=3": /set src to a link/,
+    "": /set src to a link/,
+  };
+  const body = ["?exercise=three-generals", ...Object.keys(refused)].map((src) => `<bivalent-run src="${src}"></bivalent-run>`);
+  const { home, open } = await weblog(t, { body: body.join("") });
+  const page = await open("", { viewport: { width: 900, height: 3000 } });
+  await page.evaluate(() => {
+    const runs = [...document.querySelectorAll("bivalent-run")].slice(1);
+    const error = (run) => new Promise((done) => run.addEventListener("error", ({ detail }) => done(detail.message)));
+    globalThis.errors = Promise.all(runs.map(error));
+  });
+  await load(page, home);
+  assert.equal(await page.evaluate(() => document.querySelector("bivalent-run").view().then((view) => view.protocol)), "pbft");
+  await frame(page, 0).inside.locator(".question").waitFor();
+  const errors = await page.evaluate(() => globalThis.errors);
+  Object.values(refused).forEach((expected, i) => assert.match(errors[i], expected));
+});
+
+test("a plain frame follows its fragment, and shows no other run in place of a bad link", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("embed.html#v1/raft?n=3");
+  await page.locator('[data-process="2"]').waitFor();
+  await page.evaluate(() => (location.hash = "#v1/paxoz"));
+  await page.getByText("there is no protocol `paxoz`").waitFor();
+  assert.equal(await page.locator("[data-process]").count(), 0);
 });

@@ -64,3 +64,20 @@ test("the name of the page leads home, where the same buttons are whatever panel
   await page.locator('[data-process="3"]').waitFor();
   assert.match(page.url(), /#v1\/pbft/);
 });
+
+test("a link opens its own run after a history was dropped into the same tab", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/paxos?n=3");
+  await crashed(page, 1);
+  const before = await link(page);
+  await page.evaluate(() => {
+    const history = "{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n";
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([history], "history.edn"));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  });
+  await page.locator(".lab-places").waitFor();
+  await page.evaluate((address) => location.assign(address), before);
+  await isDown(page).waitFor();
+  assert.equal(await link(page), before);
+});

@@ -122,7 +122,7 @@ export async function chromium(t, { base = "/", root = dist, friends = [], card 
     page.on("pageerror", (error) => page.faults.push(`uncaught: ${error.message}`));
     context.on("request", (request) => watch(page, request.url(), [server.url, ...friends]));
     await before?.(page);
-    await page.goto(server.url + hash, { waitUntil: "commit" });
+    await page.goto(hash.startsWith("file:") ? hash : server.url + hash, { waitUntil: "commit" });
     // A test may ask for an element at once, which is not there before the page has been read to its end.
     const isRead = () => page.evaluate(() => document.readyState !== "loading");
     // Some pages lead on to another one at once.
@@ -158,7 +158,7 @@ export async function firefox(t, { base = "/", root = dist, friends = [], server
     });
     page.on("pageerror", (error) => page.faults.push(`uncaught: ${error.message}`));
     page.on("request", (request) => watch(page, request.url(), [server.url, ...friends]));
-    await page.goto(server.url + hash);
+    await page.goto(hash.startsWith("file:") ? hash : server.url + hash);
     return page;
   }
 
@@ -168,7 +168,7 @@ export async function firefox(t, { base = "/", root = dist, friends = [], server
 function watch(page, requested, served) {
   const { protocol, origin } = new URL(requested);
   const isServed = served.some((url) => new URL(url).origin === origin);
-  const inside = isServed || protocol === "data:" || protocol === "blob:";
+  const inside = isServed || ["data:", "blob:", "file:"].includes(protocol);
   if (!inside) page.faults.push(`request to another host: ${requested}`);
 }
 

@@ -1,4 +1,4 @@
-// Somebody else's page for the tests of embeds: the sample post, served from another origin than
+// Somebody else's page for the tests of embeds: the sample post, served from another site than
 // Bivalent, with the policy that such a page may have; and pages made up of a few elements.
 
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,7 +8,7 @@ import { serve } from "../../tools/serve.mjs";
 import { chromium, dist, firefox, until } from "./support.mjs";
 
 /**
- * Serves Bivalent at one origin and the sample post at another, and starts a browser for it.  `body`,
+ * Serves Bivalent at 127.0.0.1 and the sample post at localhost, and starts a browser for it.  `body`,
  * if there is one, stands in place of the post's, without its scripts.  Gives { home, open, asked }: `asked` are the paths
  * of Bivalent's files that were asked for.
  */
@@ -25,8 +25,8 @@ export async function weblog(t, { body, browser = chromium } = {}) {
     const path = join(folder, page);
     writeFileSync(path, elsewhere(readFileSync(path, "utf8"), home.url, body));
   }
-  const { open, url } = await browser(t, { root: folder, friends: [home.url] });
-  return { home, open, url, asked };
+  const { open, url } = await browser(t, { root: folder, friends: [home.url], server: { host: "localhost" } });
+  return { home, open, url, asked, folder };
 }
 
 /** A post as it stands where Bivalent is not: what it takes from there is named in full. */

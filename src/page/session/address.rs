@@ -63,6 +63,10 @@ impl Handle {
         if state.asked.is_some() || link == *self.address.substitute.borrow() {
             return;
         }
+        // The worker is about to hold another document, which must not be saved under this link.
+        if self.client.borrow().is_opening() {
+            return;
+        }
         // While a lesson is read the address is the lesson's.
         if state.reading.is_none() && link != browser::fragment() {
             browser::replace_address(link, self.address.entry.get());
@@ -95,11 +99,26 @@ impl Handle {
         self.push(&browser::address_with(&NO_LESSON, link));
     }
 
-    fn push(&self, address: &str) {
+    /// Writes the address and saves the open run at once. Call this before the worker opens another document.
+    pub(super) fn save(&self) {
         self.next_write();
         if let Some(link) = self.state().link().cloned() {
             self.write(&link);
         }
+    }
+
+    /// Adds a history entry for a document that the worker has already opened; `save` must have preceded that.
+    pub(super) fn push_opened(&self, link: &str) {
+        self.next_write();
+        self.push_entry(&browser::address_with(&NO_LESSON, link));
+    }
+
+    fn push(&self, address: &str) {
+        self.save();
+        self.push_entry(address);
+    }
+
+    fn push_entry(&self, address: &str) {
         let next = (self.address.entry.get() | 1) + 1;
         self.address.entry.set(next);
         browser::push_address(address, next);

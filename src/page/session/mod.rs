@@ -77,9 +77,13 @@ impl Handle {
             driver: Driver::default(),
         }));
         session.connect();
-        script::offer(&session);
         session.ask(Command::Speak { language });
-        session.open_first();
+        if browser::is_embedded() {
+            session.open_embedded();
+        } else {
+            script::offer(&session);
+            session.open_first();
+        }
         session.ask(Command::List);
         session
     }

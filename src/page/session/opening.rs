@@ -3,12 +3,18 @@
 use super::Handle;
 use crate::state::{Action, Asked};
 use crate::worksheet::Working;
-use crate::{browser, reader};
+use crate::{browser, reader, script};
+use common::phrase;
 use common::wire::{Answer, Command, Question, Worksheet};
-use common::words::Explain;
+use common::words::{Explain, Phrase};
 
 /// The run for who asked for none, as the worker reads it.
 pub(super) const FIRST: &str = "";
+
+const NO_EMBEDDED_LESSON: Phrase = phrase!(
+    "A lesson cannot be embedded. To embed one of its runs, open that part of the lesson and use Share.",
+    "课程不能嵌入。要嵌入其中的一次运行，请打开课程的相应部分，再使用“分享”。"
+);
 
 impl Handle {
     /// Opens what the address asks for: a lesson, a link, or else the first scenario.
@@ -17,10 +23,23 @@ impl Handle {
         match &self.state().reading {
             Some(reading) => reader::begin(self, &reading.id, reading.beat),
             None => match reader::asked_exercises() {
-                Some(names) => reader::open_exercises(self, &names),
+                Some(names) => reader::open_exercises(self, &names, |_| {}),
                 None => self.open_kept(browser::fragment()),
             },
         }
+    }
+
+    /// Opens what an embed's address asks for, or reports why it cannot; then lets scripts call.
+    pub(super) fn open_embedded(&self) {
+        if let Some(names) = reader::asked_exercises() {
+            return reader::open_exercises(self, &names, script::offer);
+        }
+        script::offer(self);
+        let fragment = browser::fragment();
+        if fragment.len() <= 1 && browser::query("lesson").is_some() {
+            return self.report_error(NO_EMBEDDED_LESSON.say(self.state().language).to_owned());
+        }
+        self.open_kept(fragment);
     }
 
     /// Opens the run of a fragment, with all that was done in it if that was kept; without a fragment the
@@ -71,6 +90,7 @@ impl Handle {
     /// cannot be. `refused` is told why, if so.
     pub fn import(&self, text: String, refused: impl FnOnce(&str) + 'static) {
         self.pause();
+        self.save();
         let session = self.clone();
         self.ask_for(Command::Import { text }, move |answer| {
             let link = match answer {
@@ -82,7 +102,7 @@ impl Handle {
             session.leave_run(false);
             browser::leave_dialog();
             session.dispatch(Action::Close);
-            session.push_run(link);
+            session.push_opened(link);
             session.leave_lesson();
         });
     }
