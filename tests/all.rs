@@ -3,6 +3,7 @@
 //! `cargo nextest run pbft` runs those of a module.
 
 mod adversary;
+mod cases;
 mod cli;
 mod clocks;
 mod consistency;
