@@ -7,6 +7,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
 import { build } from "esbuild";
+import { lower } from "./css.mjs";
 
 const folder = resolve(process.env.TRUNK_STAGING_DIR);
 const isRelease = process.env.TRUNK_PROFILE === "release";
@@ -14,7 +15,7 @@ const isRelease = process.env.TRUNK_PROFILE === "release";
 const digest = (text) => createHash("sha256").update(text);
 const integrity = (name) => `sha256-${digest(readFileSync(join(folder, name))).digest("base64")}`;
 
-/** Bundles a script or a style sheet, and gives the name of the file that came of it. */
+/** Bundles a script, and gives the name of the file that came of it. */
 async function bundle(name, source, { define = {}, hashed = true, ...options } = {}) {
   const { metafile } = await build({
     entryPoints: { [name]: source },
@@ -30,6 +31,17 @@ async function bundle(name, source, { define = {}, hashed = true, ...options } =
     ...options,
   });
   return basename(Object.keys(metafile.outputs)[0]);
+}
+
+/**
+ * Writes the style sheet, and returns its file name.
+ * @param {string} source
+ */
+function style(source) {
+  const css = lower(source, { minify: isRelease });
+  const name = `style-${digest(css).digest("hex").slice(0, 8).toUpperCase()}.css`;
+  writeFileSync(join(folder, name), css);
+  return name;
 }
 
 /** Bundles a program that Trunk and wasm-bindgen have left in the folder with the script that starts it. */
@@ -71,7 +83,9 @@ if (isRelease) {
     rmSync(first);
   }
 }
-const sheet = await bundle("style", "www/style/index.css");
+const sheet = style("www/style/index.css");
+const post = join(folder, "post", "post.css");
+writeFileSync(post, lower(post));
 await bundle("guard", "www/guard.js", { format: "iife", hashed: false });
 const raster = isRelease ? `./${(await program("raster", "www/raster.js")).script}` : "";
 const engine = await program("engine", "www/engine.js", { RASTER: raster });

@@ -122,6 +122,11 @@ find_browsers() {
     missing=()
     [ -n "$CHROMIUM" ] || missing+=(chromium)
     [ -n "$FIREFOX" ] || missing+=(firefox-esr)
+    if [ "$(uname)" = Linux ]; then
+        command -v WebKitWebDriver >/dev/null || missing+=(webkit2gtk-driver)
+        command -v xvfb-run >/dev/null || missing+=(xvfb)
+        command -v xauth >/dev/null || missing+=(xauth)
+    fi
     # Without Chinese glyphs a page in Chinese is a row of boxes, and measures as one.
     compgen -G '/usr/share/fonts/opentype/noto/NotoSansCJK*' >/dev/null || missing+=(fonts-noto-cjk)
 }

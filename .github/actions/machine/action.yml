@@ -1,5 +1,5 @@
-# What `make test` does not install by itself on a machine that is not Debian: a recent Rust and
-# Chinese glyphs.  Chrome, Firefox and their drivers are on the hosted machine already.
+# What `make test` does not install by itself on a machine that is not Debian: a recent Rust, WebKit
+# and Chinese glyphs.  Chrome, Firefox and their drivers are on the hosted machine already.
 name: machine
 description: Prepares a hosted machine and brings back what earlier runs compiled
 runs:
@@ -14,7 +14,7 @@ runs:
         rustup toolchain install stable --profile minimal --component clippy,rustfmt
         rustup default stable
         sudo apt-get update
-        sudo apt-get install -y --no-install-recommends fonts-noto-cjk
+        sudo apt-get install -y --no-install-recommends fonts-noto-cjk webkit2gtk-driver xvfb xauth
     - uses: actions/cache@v5
       with:
         path: |
