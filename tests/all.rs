@@ -26,6 +26,7 @@ mod overlay_session;
 mod paxos;
 mod pbft;
 mod post;
+mod raft;
 mod raft_figures;
 mod random_user;
 mod reasons;

@@ -53,6 +53,22 @@ fn refused(arguments: &[&str], said: &[&str]) {
 }
 
 #[test]
+fn a_link_that_names_step_0_is_shown_at_step_0() {
+    assert_eq!(json(&["run", "#v1/paxos?n=3&at=0", "--json"], 0)["step"], 0);
+    assert_ne!(json(&["run", "#v1/paxos?n=3", "--json"], 0)["step"], 0);
+    let text = out(&bivalent(&["run", "#v1/raft?at=0"]));
+    assert!(text.contains("step 0,") && !text.contains("names no step"), "{text}");
+    assert_eq!(json(&["export", "#v1/paxos?n=3&at=0", "--format", "json"], 0)["step"], 0);
+}
+
+#[test]
+fn run_prints_who_could_be_elected_and_which_entries_can_be_lost() {
+    let text = out(&bivalent(&["run", "#v1/raft?n=3&logs=3/334/335&at=0"]));
+    assert!(text.contains("p1  yes, with the votes of p0 and p1"), "{text}");
+    assert!(text.contains("entry 3 of term 4: yes, p2 could be elected without it"), "{text}");
+}
+
+#[test]
 fn every_scenario_of_the_list_replays_and_shows_what_it_is_expected_to_show() {
     let gallery = json(&["list", "--json"], 0);
     let protocols = gallery["protocols"].as_array().expect("there are protocols");

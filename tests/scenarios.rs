@@ -73,6 +73,10 @@ fn without_what_a_title_blames_all_is_well() {
         let mut session = start(Link { scenario, checks: Vec::new() }).expect("it opens");
         session.seek(at);
         for (lane, verdict) in session.verdicts(English) {
+            if (name, lane) == ("too-loyal", "progress") {
+                assert_eq!(verdict.why, "Not yet at p4.", "only p4 waits, whose links are all cut");
+                continue;
+            }
             assert_eq!(verdict.status, Status::Holds, "{name}: {lane}: {}", verdict.why);
         }
     }

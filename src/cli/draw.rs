@@ -1,6 +1,6 @@
 //! `draw`: the space-time diagram of a link's run.
 
-use super::run::STEPS;
+use super::run::{STEPS, named_step};
 use super::{Outcome, Report, text};
 use crate::export::figure;
 use crate::say;
@@ -38,7 +38,7 @@ pub struct Arguments {
 /// The picture.
 pub fn draw(arguments: &Arguments, language: Language) -> Outcome {
     let link = Link::read(&arguments.link)?;
-    let at = if link.scenario.at == 0 { STEPS } else { link.scenario.at };
+    let at = named_step(&arguments.link, &link).unwrap_or(STEPS);
     let mut session = start(link)?;
     session.seek(arguments.to.unwrap_or(at));
     let Arguments { axis, theme: shade, small, .. } = *arguments;

@@ -1,7 +1,7 @@
 //! `export`: a link's run as a file.
 
 use super::draw::{axis, shade};
-use super::run::STEPS;
+use super::run::{STEPS, named_step};
 use super::{Outcome, Report, text};
 use crate::export::{export as file_of, raster};
 use crate::say;
@@ -43,7 +43,7 @@ fn format() -> impl TypedValueParser<Value = Format> {
 /// The file.
 pub fn export(arguments: &Arguments, language: Language) -> Outcome {
     let link = Link::read(&arguments.link)?;
-    let at = if link.scenario.at == 0 { STEPS } else { link.scenario.at };
+    let at = named_step(&arguments.link, &link).unwrap_or(STEPS);
     let mut session = start(link)?;
     session.seek(arguments.to.unwrap_or(at));
     let Arguments { axis, theme: shade, format, .. } = *arguments;

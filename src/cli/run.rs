@@ -4,7 +4,8 @@ use super::look::look;
 use super::{Format, Outcome, Report, text};
 use crate::say;
 use crate::session::{Link, LinkError, MAX_STEPS, Opened, start};
-use crate::wire::{Field, Lane, ProcessView, View};
+use crate::wire::fragment::Fragment;
+use crate::wire::{ChapterView, Field, Lane, LineView, ProcessView, View};
 use crate::words::Language;
 
 /// How far a run goes if neither the link nor the caller says.
@@ -31,16 +32,19 @@ pub fn run(arguments: &Arguments, language: Language) -> Outcome {
         }
         link => link?,
     };
-    let (to, asked) = match (arguments.to, link.scenario.at) {
-        (Some(to), _) => (to, true),
-        (None, 0) => (STEPS, false),
-        (None, at) => (at, true),
-    };
+    let named = arguments.to.or_else(|| named_step(&arguments.link, &link));
+    let (to, asked) = (named.unwrap_or(STEPS), named.is_some());
     let mut session = start(link)?;
     session.seek(to);
     let view = session.view(language);
     let remarks: Vec<String> = how_far(&view, to, asked, language).into_iter().collect();
     report(&view, remarks, &arguments.format, language)
+}
+
+/// The step that a link names, if it names one. Only its `text` tells `at=0` from a missing `at`.
+pub fn named_step(text: &str, link: &Link) -> Option<u32> {
+    let has_field = |fragment: Fragment| fragment.fields().any(|(key, _)| key == "at");
+    Fragment::read(text).is_ok_and(has_field).then_some(link.scenario.at)
 }
 
 /// A run as it is printed.
@@ -100,10 +104,24 @@ fn summary(view: &View, language: Language) -> String {
         view.processes.iter().map(|it| process(it, language)).collect();
     text += &format!("\n{}", text::columns(0, &processes));
     text += &say!(language, "messages in flight: {under_way}\n", "在途消息：{under_way}\n");
+    // Beside logs that can diverge, the account says who could be elected and which entries can be lost.
+    if let (Some(ledger), Some(account)) = (&view.ledger, &view.account)
+        && ledger.parts
+    {
+        text.extend(account.parts.iter().map(chapter));
+    }
     for warning in &view.warnings {
         text += &say!(language, "\nWarning: {warning}\n", "\n警告：{warning}\n");
     }
     text
+}
+
+fn chapter(ChapterView { title, lines }: &ChapterView) -> String {
+    let line = |LineView { who, text, .. }: &LineView| match who {
+        Some(p) => format!("  p{p}  {text}\n"),
+        None => format!("  {text}\n"),
+    };
+    format!("\n{title}\n{}", lines.iter().map(line).collect::<String>())
 }
 
 fn lane(lane: &Lane, language: Language) -> Vec<String> {

@@ -1,7 +1,10 @@
 //! Logs that a run begins with: `1112/113` are the numbers of the entries of p0 and of p1. Exams begin like this.
 
 use crate::check::Value;
-use crate::run::MAX_PROCESSES;
+use crate::run::{MAX_PROCESSES, TextError};
+use crate::say;
+use crate::sim::ProcessId;
+use crate::words::{Language, clip, or_dash};
 
 /// The most entries of a log that is given.
 const MOST: usize = 99;
@@ -9,19 +12,96 @@ const MOST: usize = 99;
 /// The highest number of a given entry.
 const HIGHEST: u32 = 9999;
 
-/// The numbers of each log; 0 where there is no entry.
-pub fn read(text: &str) -> Option<Vec<Vec<u32>>> {
-    let logs: Option<Vec<_>> = text.split('/').map(numbers).collect();
-    logs.filter(|logs| logs.len() <= MAX_PROCESSES as usize)
+/// The numbers of each log of a validated text; 0 where there is no entry.
+pub fn read(text: &str) -> Vec<Vec<u32>> {
+    parse(text).map(|(_, logs)| logs).unwrap_or_default()
 }
 
-/// The numbers of a log, a digit each, or with dots between them.
-fn numbers(text: &str) -> Option<Vec<u32>> {
-    let all: Option<Vec<u32>> = match text.contains('.') {
-        true => text.trim_end_matches('.').split('.').map(|number| number.parse().ok()).collect(),
-        false => text.chars().map(|digit| digit.to_digit(10)).collect(),
+/// Parses logs as in a link (`112/9.10`) or as the stage prints them (`1 1 2 / 9 10`, also with commas). Returns them as
+/// in a link, and the numbers of each log.
+pub fn parse(text: &str) -> Result<(String, Vec<Vec<u32>>), TextError> {
+    if text.split('/').count() > MAX_PROCESSES as usize {
+        return Err(TextError::rule(|language| {
+            say!(
+                language,
+                "at most {MAX_PROCESSES} logs can be given",
+                "最多只能给定 {MAX_PROCESSES} 份日志"
+            )
+        }));
+    }
+    let text = text.replace("%20", " ").replace("%2C", ",").replace("%2c", ",");
+    let logs: Vec<&str> = text.split('/').map(str::trim).collect();
+    let is_separated = logs.iter().any(|log| log.contains(is_separator));
+    let parse_log = |(p, log): (u32, &&str)| numbers(ProcessId(p), log, is_separated);
+    let all: Vec<Vec<u32>> = (0..).zip(&logs).map(parse_log).collect::<Result<_, _>>()?;
+    let is_link = |c: char| c.is_ascii_digit() || matches!(c, '.' | '/');
+    if text.chars().all(is_link) {
+        return Ok((text, all));
+    }
+    Ok((all.iter().map(|log| write(log)).collect::<Vec<_>>().join("/"), all))
+}
+
+fn is_separator(c: char) -> bool {
+    c.is_whitespace() || matches!(c, ',' | '，' | '、')
+}
+
+/// The numbers of one log: between dots or separators, or else a digit each.
+fn numbers(p: ProcessId, text: &str, is_separated: bool) -> Result<Vec<u32>, TextError> {
+    let words: Vec<&str> = if text == or_dash(None::<u32>) {
+        Vec::new()
+    } else if text.contains('.') && !text.contains(is_separator) {
+        text.trim_end_matches('.').split('.').take(MOST + 1).collect()
+    } else if is_separated {
+        text.split(is_separator).filter(|word| !word.is_empty()).take(MOST + 1).collect()
+    } else {
+        text.split_inclusive(|_| true).take(MOST + 1).collect()
     };
-    all.filter(|all| all.len() <= MOST && all.iter().all(|number| *number <= HIGHEST))
+    if words.len() > MOST {
+        return Err(TextError::rule(|language| {
+            say!(
+                language,
+                "the log of {p} has more than {MOST} entries",
+                "{p} 的日志超过了 {MOST} 个条目"
+            )
+        }));
+    }
+    let number = |(index, word): (u32, &str)| {
+        // The stage prints a gap as a dot.
+        let number = if word == "·" { Some(0) } else { word.parse().ok() };
+        number.filter(|number| *number <= HIGHEST).ok_or_else(|| {
+            let word = clip(word);
+            TextError::rule(|language| {
+                say!(
+                    language,
+                    "{p} has `{word}` at index {index}, where a whole number up to {HIGHEST} is expected, as in 112/13 or 1 1 2 / 1 3",
+                    "{p} 在索引 {index} 处是 `{word}`，这里应是不超过 {HIGHEST} 的整数，如 112/13 或 1 1 2 / 1 3"
+                )
+            })
+        })
+    };
+    (1..).zip(words).map(number).collect()
+}
+
+/// One log as in a link.
+fn write(log: &[u32]) -> String {
+    let numbers: Vec<String> = log.iter().map(u32::to_string).collect();
+    match log {
+        _ if log.iter().all(|number| *number < 10) => numbers.concat(),
+        [only] => format!("{only}."),
+        _ => numbers.join("."),
+    }
+}
+
+/// A warning if more logs are given than there are servers. Empty logs at the end do not count.
+pub fn surplus(logs: &[Vec<u32>], n: u32, language: Language) -> Option<String> {
+    let count = logs.iter().rposition(|log| !log.is_empty())? + 1;
+    (count > n as usize).then(|| {
+        say!(
+            language,
+            "{count} logs are given, but the number of servers is {n}: the logs from p{n} on are left out. Set the number of processes to {count} (n={count}) to use all.",
+            "给定了 {count} 份日志，但只有 {n} 台服务器：从 p{n} 起的日志被略去。把进程数设为 {count}（n={count}）即可全部使用。"
+        )
+    })
 }
 
 /// The command of a given entry says where it stands and under which number: 203 is entry 3 of term 2.
@@ -35,12 +115,29 @@ mod tests {
 
     #[test]
     fn numbers_of_several_digits_stand_between_dots() {
-        assert_eq!(read("9.10.0/12/12."), Some(vec![vec![9, 10, 0], vec![1, 2], vec![12]]));
-        assert_eq!(read("//1"), Some(vec![vec![], vec![], vec![1]]));
+        assert_eq!(read("9.10.0/12/12."), [vec![9, 10, 0], vec![1, 2], vec![12]]);
+        assert_eq!(read("//1"), [vec![], vec![], vec![1]]);
         for wrong in ["1..2", "1a", "-1", "1.99999999999", "2.10000"] {
-            assert_eq!(read(wrong), None, "{wrong}");
+            assert!(parse(wrong).is_err(), "{wrong}");
         }
-        assert_eq!(read(&"1".repeat(MOST + 1)), None);
-        assert_eq!(read(&"/".repeat(MAX_PROCESSES as usize)), None);
+        assert!(parse(&"1".repeat(MOST + 1)).is_err());
+        assert!(parse(&"/".repeat(MAX_PROCESSES as usize)).is_err());
+    }
+
+    #[test]
+    fn typed_logs_are_rewritten_as_in_links() {
+        let empty = format!("1 · 2 / {} / 1", or_dash(None::<u32>));
+        for (typed, link) in [
+            ("1 1 2 / 1 1 / 1 3", "112/11/13"),
+            ("1,1,2/1, 1/1，3", "112/11/13"),
+            ("1%201%202%20/%201", "112/1"),
+            (" 112 / 11 ", "112/11"),
+            ("9 10 / 10", "9.10/10."),
+            (&empty, "102//1"),
+            ("1.1.2/11", "1.1.2/11"),
+        ] {
+            let (text, logs) = parse(typed).expect(typed);
+            assert_eq!((&*text, logs), (link, read(link)), "{typed}");
+        }
     }
 }

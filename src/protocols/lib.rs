@@ -28,6 +28,7 @@ pub mod paxos;
 pub mod pbft;
 pub mod physical_clocks;
 pub mod primary_backup;
+mod progress;
 pub mod proposals;
 pub mod raft;
 pub mod register;

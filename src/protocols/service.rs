@@ -95,6 +95,9 @@ pub enum Notice {
     Commits(u32, Option<Value>),
     /// A client begins or ends an operation.
     Client(Output),
+    /// Marks a step that earlier versions took differently. Outputs are part of the digest, so the check digests of their
+    /// links stop matching at exactly this step.
+    Corrected,
 }
 
 impl Notice {
@@ -103,8 +106,9 @@ impl Notice {
         if let Self::Client(output) = self { Some(output.event()) } else { None }
     }
 
-    pub fn told(&self, language: Language) -> String {
-        match self {
+    pub fn told(&self, language: Language) -> Option<String> {
+        Some(match self {
+            Self::Corrected => return None,
             Self::Leads(term) => say!(language, "leads term {term}", "领导任期 {term}"),
             Self::Commits(index, _) => {
                 say!(language, "applies its log up to entry {index}", "把日志执行到条目 {index}")
@@ -113,7 +117,7 @@ impl Notice {
                 let told = output.told(language);
                 say!(language, "its client {told}", "它的客户端{told}")
             }
-        }
+        })
     }
 
     /// The value that it settles.
@@ -121,7 +125,7 @@ impl Notice {
         match self {
             Self::Commits(_, command) => *command,
             Self::Client(output) => output.answer(),
-            Self::Leads(_) => None,
+            Self::Leads(_) | Self::Corrected => None,
         }
     }
 }

@@ -273,6 +273,10 @@ fn consequences(
                 told.push(say!(language, "ignored, because {why}", "已忽略，因为{why}"));
                 view.ignored = Some(why);
             }
+            Happening::Rejected(_, reason) => {
+                let why = protocol.reason(reason, language);
+                told.push(say!(language, "refuses, because {why}", "拒绝，因为{why}"));
+            }
             Happening::CrashedHere(p) => {
                 view.turn = Some(Turn::Crash);
                 told.push(say!(language, "{p} crashes in the middle of it", "{p} 在此过程中崩溃"));

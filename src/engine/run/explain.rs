@@ -66,6 +66,7 @@ impl Explain for BadSetting {
             BadSetting::NotOfForm { name, text, expected } => {
                 format!("`{name}` 必须是{}，而不是 `{text}`", expected.zh)
             }
+            BadSetting::BreaksRule { name, zh, .. } => format!("`{name}`：{zh}"),
         }
     }
 }

@@ -24,7 +24,8 @@ pub use intervention::{
 pub use log::{Happening, Log, Passage, Record};
 pub use machine::{Coming, Lane, MAX_STEPS, Machine, Mismatch, Moment};
 pub use parameter::{
-    BadSetting, Choice, FLAG, Kind, Parameter, SEED, Settings, TextForm, named, options, seed,
+    BadSetting, Choice, FLAG, Kind, Parameter, SEED, Settings, TextError, TextForm, named, options,
+    seed,
 };
 pub use portrait::{Entry, Portrait, Price, Tariff, Words, gathering};
 pub use protocol::{About, BadInput, BuiltIn, InputForm, Milestone, Protocol};

@@ -34,10 +34,26 @@ pub enum Kind {
 pub struct TextForm {
     /// A short description of the form with an example, as in `terms of each log, such as 112/11`.
     pub expected: Phrase,
-    /// True if a text has this form. The empty one always has.
-    pub accepts: fn(&str) -> bool,
+    /// Validates a text that is not empty, and returns it as it is written in links.
+    pub parse: fn(&str) -> Result<String, TextError>,
     /// The parameters that a program brings with it. It is edited as a whole, and not among the others.
     pub program: Option<fn(&str) -> &'static [Parameter]>,
+}
+
+/// An invalid text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TextError {
+    /// It does not have the expected form.
+    Syntax,
+    /// It breaks a rule, which is named in both languages.
+    Rule { en: String, zh: String },
+}
+
+impl TextError {
+    /// A broken rule, described by `explain`.
+    pub fn rule(explain: impl Fn(Language) -> String) -> Self {
+        Self::Rule { en: explain(Language::English), zh: explain(Language::Chinese) }
+    }
 }
 
 impl PartialEq for TextForm {
@@ -122,6 +138,9 @@ pub enum BadSetting {
     /// Not of the form of a [`Kind::Text`].
     #[error("`{name}` must be {expected}, not `{text}`", expected = .expected.say(Language::English))]
     NotOfForm { name: String, text: String, expected: Phrase },
+    /// A [`Kind::Text`] that breaks a rule.
+    #[error("`{name}`: {en}")]
+    BreaksRule { name: &'static str, en: String, zh: String },
 }
 
 impl BadSetting {
@@ -375,9 +394,18 @@ impl Settings {
             let known = self.parameters().map(|p| p.name).collect();
             return Err(BadSetting::Unknown { name: clip(name), known });
         };
-        if let Kind::Text(form) = parameter.kind
-            && (text.is_empty() || (form.accepts)(text))
-        {
+        if let Kind::Text(form) = parameter.kind {
+            let parsed = if text.is_empty() { Ok(String::new()) } else { (form.parse)(text) };
+            let parsed = parsed.map_err(|error| match error {
+                TextError::Syntax => {
+                    let (name, expected) = (name.to_owned(), form.expected);
+                    BadSetting::NotOfForm { name, text: clip(text), expected }
+                }
+                TextError::Rule { en, zh } => {
+                    BadSetting::BreaksRule { name: parameter.name, en, zh }
+                }
+            })?;
+            let text = parsed.as_str();
             match text {
                 "" => drop(self.texts.remove(parameter.name)),
                 _ => drop(self.texts.insert(parameter.name, text.into())),

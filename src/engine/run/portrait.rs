@@ -201,6 +201,16 @@ pub trait Words: Protocol {
         &[]
     }
 
-    /// Why a stimulus was ignored.
+    /// Warnings about settings that are valid, but probably not what was meant for `n` processes.
+    fn warnings(&self, _: &Settings, _n: u32, _: Language) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// True if an output marks a step that earlier versions of the protocol took differently.
+    fn marks_correction(&self, _output: &<Self::Process as Process>::Output) -> bool {
+        false
+    }
+
+    /// Why a stimulus was ignored or rejected.
     fn reason(&self, reason: &<Self::Process as Process>::Reason, language: Language) -> String;
 }

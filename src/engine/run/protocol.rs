@@ -203,7 +203,8 @@ pub struct BuiltIn {
     pub scenario: Scenario,
     /// The expected verdicts, by property.
     pub expect: Vec<(&'static str, Status)>,
-    /// The control: the same run without the cause that the title names. All its properties hold in the end.
+    /// The control: the same run without the cause that the title names. All its properties hold in the end,
+    /// except progress at a process that stays partitioned.
     pub control: Option<Scenario>,
     /// The scenario of another protocol that tells the same story: (protocol, scenario).
     pub beside: Option<(&'static str, &'static str)>,

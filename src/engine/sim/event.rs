@@ -98,6 +98,8 @@ pub enum Performed<'a, P: Process> {
     Choosing(ProcessId, u32),
     /// A process ignored the stimulus.
     Ignored(ProcessId, &'a P::Reason),
+    /// A process answered a request with no.
+    Rejected(ProcessId, &'a P::Reason),
     /// A process crashed in the middle of the step. Its remaining effects are lost.
     CrashedHere(ProcessId),
 }

@@ -302,6 +302,8 @@ pub enum Effect<P: Process> {
     Choose(u32),
     /// The process ignored the stimulus, for this reason.
     Ignored(P::Reason),
+    /// The process answered a request with no, for this reason.
+    Rejected(P::Reason),
 }
 
 /// The effects of one step, in order.
@@ -394,6 +396,12 @@ impl<P: Process> Effects<P> {
     /// Reports that the stimulus was ignored, and why.
     pub fn ignored(&mut self, reason: P::Reason) {
         self.list.push(Effect::Ignored(reason));
+    }
+
+    /// Reports why a request was answered with no. The reason is not part of the run's digest. Call this last, so that
+    /// it shifts no effect after which a crash is planned.
+    pub fn rejected(&mut self, reason: P::Reason) {
+        self.list.push(Effect::Rejected(reason));
     }
 
     /// Appends the effects of a process of another type, converted by `adapt`.

@@ -120,7 +120,7 @@ impl<P: Process> Slot<P> {
             }
             Effect::Persist(stable) => self.stable = stable.clone(),
             Effect::Choose(options) => self.choices.push(*options),
-            Effect::Send { .. } | Effect::Output(_) | Effect::Ignored(_) => {}
+            Effect::Send { .. } | Effect::Output(_) | Effect::Ignored(_) | Effect::Rejected(_) => {}
         }
     }
 

@@ -20,9 +20,9 @@ pub(super) fn about(ledger: &LedgerView, language: Language) -> String {
     let number = &ledger.number;
     say!(
         language,
-        "A row for each server, a box for each entry: its {number}, and the command. Filled boxes are committed. Dashed ones \
-         are not what the server with the latest {number} has there.",
-        "每行是一台服务器，每格是一个条目：上面是{number}，下面是命令。实心的已提交；虚线框与{number}最新的服务器不同。"
+        "A row for each server, a box for each entry: its {number}, and the command. Filled boxes are known to that \
+         server as committed. Dashed ones are not what the server with the latest {number} has there.",
+        "每行是一台服务器，每格是一个条目：上面是{number}，下面是命令。实心表示该服务器已知它已提交；虚线框与{number}最新的服务器不同。"
     )
 }
 

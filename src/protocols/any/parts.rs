@@ -124,6 +124,7 @@ macro_rules! parts {
                         Effect::Output(output) => Effect::Output(AnyOutput::$Protocol(output)),
                         Effect::Choose(options) => Effect::Choose(options),
                         Effect::Ignored(reason) => Effect::Ignored(AnyReason::$Protocol(reason)),
+                        Effect::Rejected(reason) => Effect::Rejected(AnyReason::$Protocol(reason)),
                     });
                 }
             }

@@ -178,6 +178,14 @@ macro_rules! words {
                 match self { $(Self::$Protocol => $module::$Protocol.field_options(name),)* }
             }
 
+            fn warnings(&self, settings: &Settings, n: u32, language: Language) -> Vec<String> {
+                match self { $(Self::$Protocol => $module::$Protocol.warnings(settings, n, language),)* }
+            }
+
+            fn marks_correction(&self, output: &AnyOutput) -> bool {
+                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.marks_correction(it),)* }
+            }
+
             fn reason(&self, reason: &AnyReason, language: Language) -> String {
                 match reason { $(AnyReason::$Protocol(it) => $module::$Protocol.reason(it, language),)* }
             }

@@ -13,14 +13,14 @@ pub const FORM: TextForm = TextForm {
          dots: 9.10.0)",
         "每个服务器接受各条目的轮次，如 42/402/102，其中 0 表示空缺（轮次到 10 以后用点隔开：9.10.0）"
     ),
-    accepts: |text| given::read(text).is_some(),
+    parse: |text| given::parse(text).map(|(text, _)| text),
     program: None,
 };
 
 /// The disk with which server `p` of `n` begins. Everybody has promised the highest ballot, which is over. Whose ballots these
 /// were is not asked: the numbers of an exam need not be those that the servers would take here.
 pub fn disk(text: &str, p: ProcessId, n: u32) -> Disk {
-    let logs = given::read(text).unwrap_or_default();
+    let logs = given::read(text);
     let promised = logs.iter().flatten().copied().max().unwrap_or_default();
     let mut disk = Disk { promised, ..Disk::default() };
     for (place, ballot) in logs.get(p.0 as usize).into_iter().flatten().copied().enumerate() {

@@ -30,14 +30,14 @@ mod words;
 
 use crate::access;
 use crate::broadcast::{TotalOrder, broadcast_monitors};
-use crate::check::{Monitor, Value, always_eventually, consistency_monitors, invariant};
+use crate::check::{Monitor, Value, consistency_monitors, invariant};
 use crate::phrase;
 use crate::run::{About, BadInput, BuiltIn, InputForm, Milestone, Parameter, Protocol, Settings};
 use crate::service;
-use crate::sim::{LocalState, ProcessId};
-use messages::{Entry, Input};
+use crate::sim::ProcessId;
+use messages::Input;
 use process::Server;
-use properties::{OneValue, obstacle};
+use properties::OneValue;
 use settings::{BUG, CLIENTS, COMMANDS, HEARTBEATS, LOGS, OPERATIONS, TIMEOUT};
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -111,18 +111,10 @@ impl Protocol for MultiPaxos {
     }
 
     fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Server>>> {
-        let has_all = |it: LocalState<'_, Server>| {
-            let Server { disk, applied, .. } = it.process;
-            // What an earlier leader left behind the end is overwritten one day.
-            let is_open = |entry: &Entry| entry.ballot == disk.promised;
-            let waits =
-                disk.log.after(*applied).any(|(_, entry)| entry.is_chosen || is_open(&entry));
-            !it.status.is_down() && *applied > 0 && !waits
-        };
         let mut all = vec![
             invariant::<_, OneValue>(),
             invariant::<_, TotalOrder<_>>(),
-            always_eventually("progress", phrase!("progress", "进展"), has_all, obstacle),
+            crate::progress::monitor(),
         ];
         if settings::has_clients(settings) {
             all.extend(consistency_monitors());

@@ -1,9 +1,10 @@
 //! What is judged: Paxos' agreement at each index, and the order in which servers apply their logs.
 
-use super::messages::{Content, Message};
+use super::messages::{Content, Entry, Message};
 use super::process::{Role, Server, majority};
-use crate::broadcast::{Delivers, TOO_FEW};
+use crate::broadcast::Delivers;
 use crate::check::Invariant;
+use crate::progress::{Replica, Replication};
 use crate::service::{Client, Request, Store};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use crate::words::{Language, Phrase};
@@ -97,45 +98,60 @@ impl Invariant<Server> for OneValue {
     }
 }
 
-/// Why a server can no longer apply all that it waits for, if that is so: too few are left for phase 1, nobody leads, and
-/// nothing is under way that could help.
-pub fn obstacle(all: &dyn GlobalState<Server>, p: ProcessId) -> Option<Phrase> {
-    // What is accepted and not chosen is awaited only as long as its ballot lasts. For one that is down, its disk counts.
-    let slot = all.slot(p);
+impl Replica for Server {
+    fn replication(state: LocalState<'_, Self>) -> Replication {
+        let Server { disk, applied, .. } = state.process;
+        // What an earlier leader left behind the end is overwritten one day.
+        let is_open = |entry: Entry| entry.is_chosen || entry.ballot == disk.promised;
+        Replication {
+            committed: *applied,
+            has_open_entries: disk.log.after(*applied).any(|(_, entry)| is_open(entry)),
+            members: ProcessSet::first(ProcessSet::CAPACITY),
+            recency: (0, 0, false),
+        }
+    }
+
+    fn stuck(all: &dyn GlobalState<Self>, waiting: ProcessSet, target: u32) -> ProcessSet {
+        if all.left().len() >= majority(all.processes()) || may_learn(all) {
+            return ProcessSet::default();
+        }
+        waiting.iter().filter(|p| !has_all_chosen(all.slot(*p), target)).collect()
+    }
+}
+
+/// True if a server has the chosen entries up to `target`, and no gap before a later one. It waits for what it has only
+/// accepted no longer than its ballot lasts. For one that is down, its disk counts.
+fn has_all_chosen(slot: LocalState<'_, Server>, target: u32) -> bool {
     let log = &slot.known(|server| &server.disk).log;
     let is_chosen = |index: &u32| log.get(*index).is_some_and(|entry| entry.is_chosen);
     let known = match slot.status.is_down() {
         true => (1..=log.length()).take_while(is_chosen).count() as u32,
         false => slot.process.applied,
     };
-    if known > 0 && log.after(known).all(|(_, entry)| !entry.is_chosen) {
-        return None;
-    }
+    known >= target.max(1) && log.after(known).all(|(_, entry)| !entry.is_chosen)
+}
+
+/// True if a minority may still learn of a chosen entry: from a leader, or by what stopped servers have sent.
+fn may_learn(all: &dyn GlobalState<Server>) -> bool {
     let (left, need) = (all.left(), majority(all.processes()));
-    let may_lead = |p: ProcessId| match &all.slot(p).process.role {
+    let may_tell = |server: &Server| match &server.role {
         Role::Follower => false,
         Role::Preparing { promises, .. } => promises.or(left).len() >= need,
-        Role::Leading { .. } => true,
+        Role::Leading { votes, .. } => {
+            server.disk.log.after(0).any(|(_, entry)| entry.is_chosen)
+                || votes.values().any(|voters| voters.or(left).len() >= need)
+        }
     };
-    let helps = |it: &Message| {
-        !matches!(
-            it,
-            Message::Prepare { .. }
-                | Message::Refused { .. }
-                | Message::Ask(_)
-                | Message::Done { .. }
-                | Message::Elsewhere { .. }
-        )
+    let helps = |from: ProcessId, message: &Message| match message {
+        Message::Promise { .. } | Message::Accepted { .. } => !left.contains(from),
+        Message::Accept { chosen, .. } | Message::Heartbeat { chosen, .. } => *chosen > 0,
+        Message::Behind { .. } | Message::Chosen { .. } => true,
+        Message::Prepare { .. }
+        | Message::Refused { .. }
+        | Message::Ask(_)
+        | Message::Done { .. }
+        | Message::Elsewhere { .. } => false,
     };
-    let is_helped = || {
-        let mut messages = all.messages();
-        messages.any(|(_, one)| {
-            let is_from_left =
-                left.contains(one.id.from) && matches!(one.message, Message::Promise { .. });
-            left.contains(one.to) && helps(one.message) && !is_from_left
-        })
-    };
-    let none = ProcessSet::default();
-    let leaders = left.iter().filter(|p| may_lead(*p)).collect::<ProcessSet>();
-    (left.len() < need && leaders == none && !is_helped()).then_some(TOO_FEW)
+    left.iter().any(|p| may_tell(all.slot(p).process))
+        || all.messages().any(|(_, one)| left.contains(one.to) && helps(one.id.from, one.message))
 }

@@ -4,10 +4,12 @@ use super::MultiPaxos;
 use super::fate::{Fate, Outlook};
 use super::messages::{Content, Disk, Input, Log, Message, Notice, Reason, Timer};
 use super::process::{Role, Server, majority};
+use super::settings::LOGS;
 use crate::access;
 use crate::check::Value;
+use crate::given;
 use crate::logs::{self, Cell};
-use crate::run::{self, Entry as Field, Portrait, Words};
+use crate::run::{self, Entry as Field, Portrait, Settings, Words};
 use crate::service;
 use crate::sim::{GlobalState, ProcessId};
 use crate::wire::{AccountView, LedgerView, LineView};
@@ -308,10 +310,12 @@ impl Words for MultiPaxos {
     }
 
     fn output(&self, _: ProcessId, notice: &Notice, language: Language) -> Option<String> {
-        Some(match notice {
-            Notice::Leads(ballot) => say!(language, "leads ballot {ballot}", "领导轮次 {ballot}"),
+        match notice {
+            Notice::Leads(ballot) => {
+                Some(say!(language, "leads ballot {ballot}", "领导轮次 {ballot}"))
+            }
             _ => notice.told(language),
-        })
+        }
     }
 
     fn settles(&self, notice: &Notice) -> Option<Value> {
@@ -347,6 +351,10 @@ impl Words for MultiPaxos {
     fn account(&self, all: &dyn GlobalState<Server>, language: Language) -> Option<AccountView> {
         let questions = [who_could_lead(all, language), what_could_change(all, language)];
         Some(logs::account(questions, language))
+    }
+
+    fn warnings(&self, settings: &Settings, n: u32, language: Language) -> Vec<String> {
+        Vec::from_iter(given::surplus(&given::read(settings.text(&LOGS)), n, language))
     }
 
     fn reason(&self, reason: &Reason, language: Language) -> String {

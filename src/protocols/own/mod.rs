@@ -55,7 +55,7 @@ pub const CODE: Parameter = Parameter::text(
     phrase!("The program that every process runs.", "每个进程运行的程序。"),
     TextForm {
         expected: phrase!("a program as this page writes it", "由本页面写出的程序"),
-        accepts: |text| unpack(text).is_ok(),
+        parse: |text| unpack(text).map(|_| text.to_owned()).map_err(|_| run::TextError::Syntax),
         program: Some(|text| program(text).parameters),
     },
 );

@@ -94,8 +94,12 @@ impl Server {
             Bug::VoteForAnybody => true,
             _ => last >= own,
         };
-        let is_free = self.disk.voted.is_none_or(|voted| voted == from);
-        let granted = term == self.disk.term && is_free && is_up_to_date;
+        let refusal = match self.disk.voted {
+            _ if term != self.disk.term => Some(Reason::InTerm(self.disk.term)),
+            Some(voted) if voted != from => Some(Reason::Voted(voted)),
+            _ => (!is_up_to_date).then_some(Reason::NewerLog(own)),
+        };
+        let granted = refusal.is_none();
         if granted {
             self.disk.voted = Some(from);
         }
@@ -103,6 +107,9 @@ impl Server {
             self.wait(fx);
         }
         fx.send(from, Message::Vote { term: self.disk.term, granted });
+        if let Some(reason) = refusal {
+            fx.rejected(reason);
+        }
     }
 
     pub fn on_vote(&mut self, cx: Context, from: ProcessId, granted: bool, fx: &mut Effects<Self>) {
@@ -132,7 +139,7 @@ impl Server {
         self.wait(fx);
         let (term, last) = (self.disk.term + 1, self.disk.log.last());
         fx.send_all(self.others(cx).iter(), &Message::PreVote { term, last });
-        self.on_pre_voted(cx, cx.me, fx);
+        self.on_pre_voted(cx, cx.me, term, fx);
     }
 
     pub fn on_pre_vote(
@@ -146,13 +153,36 @@ impl Server {
         if term <= own && self.has(Bug::PrevoteDeaf) {
             return fx.ignored(Reason::Stale(term));
         }
-        let granted = term > own && last >= self.disk.log.last() && !self.is_content();
+        let refusal = if term <= own {
+            Some(Reason::InTerm(own))
+        } else if last < self.disk.log.last() {
+            Some(Reason::NewerLog(self.disk.log.last()))
+        } else {
+            self.is_content().then_some(Reason::HasLeader)
+        };
+        let granted = refusal.is_none();
         fx.send(from, Message::PreVoted { term: if granted { term } else { own }, granted });
+        if let Some(reason) = refusal {
+            fx.rejected(reason);
+        }
     }
 
-    pub fn on_pre_voted(&mut self, cx: Context, from: ProcessId, fx: &mut Effects<Self>) {
+    /// Counts a pre-vote, if it is for the term in which this server would stand.
+    pub fn on_pre_voted(
+        &mut self,
+        cx: Context,
+        from: ProcessId,
+        term: u32,
+        fx: &mut Effects<Self>,
+    ) {
         let members = self.members(cx.processes);
         let Role::Asking { votes } = &mut self.role else { return fx.ignored(Reason::NoCandidate) };
+        if term != self.disk.term + 1 {
+            if !votes.contains(from) {
+                fx.output(Notice::Corrected);
+            }
+            return fx.ignored(Reason::OtherPreVote(term));
+        }
         votes.insert(from);
         if members.agree(*votes) {
             self.stand(cx, false, fx);

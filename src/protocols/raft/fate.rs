@@ -132,10 +132,7 @@ impl<'a> Outlook<'a> {
         let ends = without.iter().map(|it| it.reach(it.may_lead));
         let coming = self.sent.iter();
         let coming = coming.filter(|(_, _, at, new)| self.may_lack(*at, new, index, entry));
-        let coming = coming.map(|(_, _, previous, entries)| Position {
-            term: entries.last().map_or(previous.term, |last| last.term),
-            index: previous.index + entries.len() as u32,
-        });
+        let coming = coming.map(|(_, _, previous, entries)| end(*previous, entries));
         let latest = ends.chain(coming).max().unwrap_or_default();
         let is_firm =
             |it: &&&Voter<'_>| it.disk.log.last() > latest && !self.may_shrink(it, latest);
@@ -146,35 +143,64 @@ impl<'a> Outlook<'a> {
         }
     }
 
-    /// True if who accepts these may then lack the entry.
-    fn may_lack(&self, previous: Position, entries: &[Entry], index: u32, entry: Entry) -> bool {
-        match index.checked_sub(previous.index + 1) {
-            Some(place) => entries.get(place as usize) != Some(&entry),
-            // Whoever has an entry has the same before it as everybody else.
-            None => !self.servers.iter().any(|it| {
-                let log = &it.disk.log;
-                log.get(index) == Some(entry) && log.at(previous.index) == previous
-            }),
+    /// True if a server that accepts these entries may then lack `entry` at `index`.
+    fn may_lack(
+        &self,
+        mut previous: Position,
+        mut entries: &'a [Entry],
+        index: u32,
+        entry: Entry,
+    ) -> bool {
+        // By log matching, any log or message that contains `previous` shows what comes before it.
+        while previous.index >= index {
+            let mut logs = self.servers.iter().map(|it| &it.disk.log);
+            if let Some(log) = logs.find(|log| log.at(previous.index) == previous) {
+                return log.get(index) != Some(entry);
+            }
+            let carrier = self.sent.iter().find(|(_, _, before, new)| {
+                entry_at(*before, new, previous.index).is_some_and(|it| it.term == previous.term)
+            });
+            // Without one, no server can pass the consistency check.
+            let Some(carrier) = carrier else { return false };
+            (previous, entries) = (carrier.2, carrier.3);
         }
+        entry_at(previous, entries, index) != Some(entry)
     }
 
     /// True if a leader or a message of a term that is not over for this server can shorten its log, down to what ends no
     /// later than `latest`.
     fn may_shrink(&self, server: &Voter<'_>, latest: Position) -> bool {
         let Disk { term: own, log, .. } = server.disk;
-        let differs = |other: &Log| other.shared(log, 0) < other.length().min(log.length());
-        let by_leader = self.servers.iter().any(|it| {
-            let Disk { term, log, .. } = it.disk;
-            it.may_lead && it.p != server.p && term >= own && log.last() <= latest && differs(log)
+        let leaders = self.servers.iter().filter(|it| it.may_lead && it.p != server.p);
+        let leaders = leaders.map(|Voter { disk, .. }| {
+            let conflicts = disk.log.shared(log, 0) < disk.log.length().min(log.length());
+            (disk.term, disk.log.last(), conflicts)
         });
-        let by_message = self.sent.iter().any(|(to, term, previous, entries)| {
+        let messages = self.sent.iter().filter(|(to, ..)| *to == server.p);
+        let messages = messages.map(|(_, term, previous, entries)| {
             let mut new = (previous.index + 1..).zip(*entries);
-            let replaces =
-                |(index, entry): (u32, &Entry)| log.get(index).is_some_and(|own| own != *entry);
-            *to == server.p && term >= own && new.any(replaces)
+            let conflicts =
+                new.any(|(index, entry)| log.get(index).is_some_and(|own| own != *entry));
+            (*term, end(*previous, entries), conflicts)
         });
-        by_leader || by_message
+        let sources: Vec<_> = leaders.chain(messages).filter(|(term, ..)| term >= own).collect();
+        // After one source has replaced entries, a source of a later term may conflict with the new ones.
+        let replaced_in = sources.iter().filter(|(.., conflicts)| *conflicts).map(|it| it.0).min();
+        sources.iter().any(|(term, last, conflicts)| {
+            *last <= latest && (*conflicts || replaced_in.is_some_and(|first| first < *term))
+        })
     }
+}
+
+/// The position of the last of the entries that are sent behind `previous`.
+fn end(previous: Position, entries: &[Entry]) -> Position {
+    let term = entries.last().map_or(previous.term, |last| last.term);
+    Position { term, index: previous.index + entries.len() as u32 }
+}
+
+/// The entry for a log index among those that are sent behind `previous`.
+fn entry_at(previous: Position, entries: &[Entry], index: u32) -> Option<Entry> {
+    entries.get(index.checked_sub(previous.index + 1)? as usize).copied()
 }
 
 /// Entries that stand one behind the other in a log, and have the same fate.

@@ -5,7 +5,7 @@
 //! server by another in one go takes two entries: from the first on a majority of the old servers *and* one of the new ones
 //! has to agree, from the second on the new ones decide alone.
 
-use super::messages::{Content, Entry, Reason};
+use super::messages::{Content, Entry, Notice, Reason};
 use super::process::{Bug, Server};
 use crate::sim::{Context, Effects, ProcessId, ProcessSet};
 
@@ -114,16 +114,21 @@ impl Server {
 
     /// The leader has committed a change: it settles it, or leaves if it has no part in what follows.
     pub fn settle(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let Some((at, last)) = self.disk.log.changes().last().copied() else { return };
-        if at > self.commit || !self.leads() {
+        let last = self.disk.log.changes().last().copied();
+        if last.is_some_and(|(at, _)| at > self.commit) || !self.leads() {
             return;
         }
-        if matches!(last, Change::Replace(..)) {
+        // The change itself may be in the snapshot.
+        let members = self.members(cx.processes);
+        if members.before.is_some() {
+            if !matches!(last, Some((_, Change::Replace(..)))) {
+                fx.output(Notice::Corrected);
+            }
             self.disk
                 .log
                 .push(Entry { term: self.disk.term, content: Content::Change(Change::Settle) });
             self.replicate(cx, fx);
-        } else if !self.members(cx.processes).all().contains(cx.me) {
+        } else if !members.all().contains(cx.me) {
             self.retire(fx);
         }
     }

@@ -141,6 +141,9 @@ pub enum Answer {
     /// It has another entry before those, or none. So that the leader need not go back one by one: the term of that
     /// entry, and the first index that it has of it, or that is free.
     Conflict { term: Option<u32>, first: u32 },
+    /// It lacks the entry before those, although that is of the leader's own term. A leader sends only behind such an
+    /// entry once it is acknowledged, so the follower has lost its log.
+    LogLost,
 }
 
 impl Message {
@@ -213,7 +216,7 @@ impl Hash for Input {
     }
 }
 
-/// Why a stimulus was ignored.
+/// Why a stimulus was ignored or rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// The answer is of an earlier term.
@@ -232,4 +235,16 @@ pub enum Reason {
     NoChange,
     /// It is about a client.
     Client(Refusal),
+    /// The pre-vote is for this term, which is not the one that it asks about.
+    OtherPreVote(u32),
+    /// The request is of a term that is over, or a pre-vote for one that has begun. It is in this term.
+    InTerm(u32),
+    /// It has voted for this server in its term.
+    Voted(ProcessId),
+    /// Its log ends here, and is more up to date than the candidate's.
+    NewerLog(Position),
+    /// It leads, or has heard from a leader within the shortest timeout.
+    HasLeader,
+    /// It lacks the entry before those that were sent, and has one of this term there, if any.
+    Lacks(Position, Option<u32>),
 }

@@ -30,6 +30,7 @@ mod log;
 mod members;
 pub mod messages;
 pub mod process;
+mod progress;
 pub mod properties;
 mod replication;
 mod scenarios;
@@ -41,7 +42,7 @@ mod words;
 
 use crate::access;
 use crate::broadcast::{TotalOrder, broadcast_monitors};
-use crate::check::{Monitor, Value, always_eventually, consistency_monitors, invariant};
+use crate::check::{Monitor, Value, consistency_monitors, invariant};
 use crate::phrase;
 use crate::run::{
     About, BadInput, BuiltIn, InputForm, MAX_PROCESSES, Milestone, Parameter, Protocol, Settings,
@@ -51,7 +52,7 @@ use crate::sim::ProcessId;
 use crate::words::Phrase;
 use clients::Reads;
 use messages::Input;
-use process::{Server, obstacle};
+use process::Server;
 use properties::{AppendOnly, ElectionSafety, LeaderCompleteness, LogMatching};
 use settings::{
     BUG, CHECK_QUORUM, COMMANDS, LOGS, LOYAL, MEMBERS, NO_OP, OPERATIONS, PRE_VOTE, READS,
@@ -159,17 +160,13 @@ impl Protocol for Raft {
     }
 
     fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Server>>> {
-        let has_all = |it: crate::sim::LocalState<'_, Server>| {
-            let Server { disk, commit, .. } = it.process;
-            !it.status.is_down() && *commit > 0 && *commit == disk.log.length()
-        };
         let mut all = vec![
             invariant::<_, ElectionSafety>(),
             invariant::<_, AppendOnly>(),
             invariant::<_, LogMatching>(),
             invariant::<_, LeaderCompleteness>(),
             invariant::<_, TotalOrder<_>>(),
-            always_eventually("progress", phrase!("progress", "进展"), has_all, obstacle),
+            crate::progress::monitor(),
         ];
         let reads = settings::reads(settings);
         if reads.is_some() {

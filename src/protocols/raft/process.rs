@@ -11,10 +11,8 @@ use super::clients::{Reading, Reads};
 use super::members::Change;
 use super::messages::{Content, Disk, Entry, Input, Message, Notice, Reason, Timer};
 use crate::access::Habit;
-use crate::broadcast::TOO_FEW;
 use crate::service::{Client, Hosts, Store};
-use crate::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet, Status};
-use crate::words::Phrase;
+use crate::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet};
 
 /// A rule that is broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -226,7 +224,7 @@ impl Process for Server {
                     it.on_appended(cx, from, *answer, fx);
                 }
                 Message::PreVote { term, last } => it.on_pre_vote(from, *term, *last, fx),
-                Message::PreVoted { granted: true, .. } => it.on_pre_voted(cx, from, fx),
+                Message::PreVoted { term, granted: true } => it.on_pre_voted(cx, from, *term, fx),
                 Message::PreVoted { .. } => {}
                 Message::Install { term, last, snapshot } => {
                     it.on_install(from, (*term, *last, snapshot), fx);
@@ -324,26 +322,4 @@ pub fn voters(all: &dyn GlobalState<Server>, candidate: ProcessId) -> ProcessSet
     let votes = |p: &ProcessId| !all.slot(*p).status.is_down() && last(candidate) >= last(*p);
     let members = all.slot(candidate).process.members(all.processes()).all();
     members.iter().filter(votes).collect()
-}
-
-/// Why a server can no longer commit what is in its log, if that is so.
-pub fn obstacle(all: &dyn GlobalState<Server>, p: ProcessId) -> Option<Phrase> {
-    // Who is down comes back with what its snapshot covers, and that can be its whole log.
-    let (slot, log) = (all.slot(p), &all.slot(p).stable.log);
-    if slot.status.is_down() && log.length() > 0 && log.start().index == log.length() {
-        return None;
-    }
-    let is_told = || {
-        let mut messages = all.messages();
-        messages.any(|(_, one)| {
-            one.to == p && matches!(one.message, Message::Append { .. } | Message::Install { .. })
-        })
-    };
-    let left = all.left();
-    let is_led = || {
-        left.iter().any(|q| all.slot(q).status != Status::Crashed && all.slot(q).process.leads())
-    };
-    // Who was away may not know who the servers are by now.
-    let agree = |q| all.slot(q).process.members(all.processes()).agree(left);
-    (!left.iter().any(agree) && !is_led() && !is_told()).then_some(TOO_FEW)
 }

@@ -119,7 +119,8 @@ impl Server {
         let own = self.disk.term;
         if term < own {
             let answer = Answer::Conflict { term: None, first: previous.index };
-            return fx.send(from, Message::Appended { term: own, answer });
+            fx.send(from, Message::Appended { term: own, answer });
+            return fx.rejected(Reason::InTerm(own));
         }
         if self.has(Bug::VoteForgottenOnHeartbeat) {
             self.disk.voted = None;
@@ -133,8 +134,14 @@ impl Server {
         if !has_previous && !is_trusted {
             let conflict = log.get(previous.index).map(|entry| entry.term);
             let first = conflict.map_or(log.length() + 1, |term| log.first_of(term));
-            let answer = Answer::Conflict { term: conflict, first };
-            return fx.send(from, Message::Appended { term: own, answer });
+            let is_lost = previous.term == term;
+            let answer =
+                if is_lost { Answer::LogLost } else { Answer::Conflict { term: conflict, first } };
+            fx.send(from, Message::Appended { term: own, answer });
+            if is_lost {
+                fx.output(Notice::Corrected);
+            }
+            return fx.rejected(Reason::Lacks(previous, conflict));
         }
         if self.rules.bug == Bug::CutAlways {
             log.truncate(previous.index);
@@ -185,7 +192,21 @@ impl Server {
                 let has =
                     own.filter(|index| *index > 0 && log.at(*index).term == term.unwrap_or(0));
                 let back = has.map_or(first, |index| index + 1);
-                next[place] = back.min(next[place] - 1).max(matched[place] + 1);
+                // Once an entry of this term is acknowledged, a conflict can only be a delayed answer. Before that the
+                // follower may also have lost its disk, and `nextIndex` goes back as in figure 2.
+                let acknowledged = matched[place];
+                let may_be_lost =
+                    acknowledged >= log.start().index && log.at(acknowledged).term < self.disk.term;
+                let lowest = if may_be_lost { 1 } else { acknowledged + 1 };
+                next[place] = back.min(next[place] - 1).max(lowest);
+                let is_below_match = next[place] <= acknowledged;
+                self.send_entries(from, fx);
+                if is_below_match {
+                    fx.output(Notice::Corrected);
+                }
+            }
+            Answer::LogLost => {
+                (next[place], matched[place]) = (1, 0);
                 self.send_entries(from, fx);
             }
         }

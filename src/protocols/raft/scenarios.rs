@@ -84,7 +84,7 @@ fn beyond() -> Vec<BuiltIn> {
                 ),
                 PEACE,
                 scenario(&[], "60:cut.0-3;cut.0-4;cut.1-4;cut.2-3;cut.3-4", 400),
-                &well(Holds),
+                &well(Pending),
             ),
             "pre-vote",
             "on",

@@ -2,7 +2,7 @@
 
 use super::log::Log;
 use super::members::Members;
-use super::messages::{Answer, Message, Position};
+use super::messages::{Answer, Message, Position, Reason};
 use super::process::{Bug, Server};
 use crate::service::Store;
 use crate::sim::{Context, Effects, ProcessId};
@@ -43,7 +43,8 @@ impl Server {
         let own = self.disk.term;
         if term < own {
             let answer = Answer::Conflict { term: None, first: last.index };
-            return fx.send(from, Message::Appended { term: own, answer });
+            fx.send(from, Message::Appended { term: own, answer });
+            return fx.rejected(Reason::InTerm(own));
         }
         self.hear(from, fx);
         let log = &mut self.disk.log;

@@ -194,7 +194,7 @@ fn small_logs(length: usize) -> Vec<String> {
         all.sort();
         all.dedup();
     }
-    all.retain(|log| (given::FORM.accepts)(log));
+    all.retain(|log| (given::FORM.parse)(log).is_ok());
     all
 }
 
@@ -205,7 +205,7 @@ fn an_entry_can_be_lost_just_if_some_course_of_elections_loses_it() {
     for (a, b, c) in triples.flat_map(|(a, b)| logs.iter().map(move |c| (a, b, c))) {
         let given = format!("{a}/{b}/{c}");
         // The servers are alike.
-        if !(a <= b && b <= c && (given::FORM.accepts)(&given)) {
+        if !(a <= b && b <= c && (given::FORM.parse)(&given).is_ok()) {
             continue;
         }
         let machine = run(&[&BY_HAND[..], &[("n", "3"), ("logs", &given)]].concat(), "", 0);
@@ -258,6 +258,99 @@ fn what_is_said_to_stay_stays_in_every_storm() {
         }
     }
     assert!(tried > 500, "{tried}");
+}
+
+/// Calls `check` at every step of seeded runs with late, lost and duplicated messages, crashes and partitions.
+fn in_random_runs(mut check: impl FnMut(&str, &Machine<Raft>)) {
+    let settings: [&[(&str, &str)]; 4] = [
+        &[("n", "3"), ("schedule", "async"), ("no-op", "off")],
+        &[("n", "3"), ("schedule", "async"), ("dup", "100"), ("storm", "10")],
+        &[("n", "5"), ("schedule", "async"), ("storm", "10")],
+        &[("n", "5"), ("reorder", "300"), ("loss", "200"), ("storm", "40"), ("timeout", "40")],
+    ];
+    for (set, seed) in settings.iter().flat_map(|set| (0..30).map(move |seed| (set, seed))) {
+        let seed = seed.to_string();
+        let set = [*set, &[("seed", &*seed)]].concat();
+        let (name, mut machine) = (format!("{set:?}"), run(&set, "", 0));
+        while machine.step() < 300 && machine.advance() {
+            check(&name, &machine);
+        }
+    }
+}
+
+#[test]
+fn committed_entries_are_said_to_stay() {
+    let mut checked = 0;
+    in_random_runs(|name, machine| {
+        let outlook = Outlook::of(machine.engine()).expect("all is plain");
+        for Server { disk, commit, .. } in servers(machine) {
+            let Some(entry) = disk.log.get(*commit) else { continue };
+            let step = machine.step();
+            assert_eq!(outlook.fate(*commit, entry), Fate::Stays, "{name}, step {step}: {commit}");
+            checked += 1;
+        }
+    });
+    assert!(checked > 10_000, "{checked}");
+}
+
+#[test]
+fn an_entry_that_is_said_to_stay_is_never_said_to_be_losable_again() {
+    let (mut staying, mut checked) = (Vec::new(), 0);
+    in_random_runs(|name, machine| {
+        let (outlook, step) =
+            (Outlook::of(machine.engine()).expect("all is plain"), machine.step());
+        if step == 1 {
+            staying.clear();
+        }
+        for &(index, entry) in &staying {
+            assert_eq!(outlook.fate(index, entry), Fate::Stays, "{name}, step {step}: {index}");
+            checked += 1;
+        }
+        for server in servers(machine) {
+            for (index, entry) in (1..).zip(server.disk.log.after(0)) {
+                if !staying.contains(&(index, entry)) && outlook.fate(index, entry) == Fate::Stays {
+                    staying.push((index, entry));
+                }
+            }
+        }
+    });
+    assert!(checked > 10_000, "{checked}");
+}
+
+#[test]
+fn a_follower_that_lost_its_disk_is_repaired_without_a_flood() {
+    let options: [&[(&str, &str)]; 4] = [
+        &[],
+        &[("snapshots", "2")],
+        &[("reorder", "300"), ("dup", "200")],
+        // The leader has no entry of its own term.
+        &[("no-op", "off"), ("commands", "0"), ("logs", "11/11/11")],
+    ];
+    for (options, p) in options.iter().flat_map(|it| (0..3).map(move |p| (it, p))) {
+        let set = [&[("n", "3"), ("crashes", "amnesia")], *options].concat();
+        let machine = run(&set, &format!("60:crash.{p};recover.{p}"), 600);
+        let all = servers(&machine);
+        let length = all[0].disk.log.length();
+        assert!(length >= 2 && all.iter().all(|it| it.disk.log.length() == length), "{set:?} {p}");
+        assert!(machine.engine().configuration().buffer.len() < 12, "{set:?} {p}");
+    }
+}
+
+#[test]
+fn joint_consensus_ends_if_its_entry_is_in_a_snapshot() {
+    let acts = "60:cut.0-3;ask.0.replace.2;70:cut.0-1;cut.0-2;heal.0-3;81:crash.0;fire.3-2;300:crash.2;ask.3.command.7";
+    let machine = run(&[("n", "4"), ("members", "3"), ("snapshots", "1")], acts, 400);
+    let leader = servers(&machine)[3];
+    assert!(leader.leads() && leader.members(4).before.is_none(), "{leader:?}");
+    assert_eq!(leader.commit, leader.disk.log.length(), "two of the three new members suffice");
+}
+
+#[test]
+fn a_pre_vote_for_another_term_does_not_count() {
+    let set = [("n", "3"), ("pre-vote", "on"), ("seed", "2")];
+    let machine = run(&set, "7:hold.1-2;40:cut.2-0;66:next.1-2", 74);
+    assert!(servers(&machine).iter().all(|it| it.disk.term == 1));
+    assert!(servers(&machine).iter().any(|it| it.leads()));
 }
 
 #[test]

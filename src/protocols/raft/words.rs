@@ -2,20 +2,23 @@
 
 use super::Raft;
 use super::fate::{Fate, Stretch, stretches};
+use super::given::impossible_election;
 use super::log;
 use super::members::Change;
 use super::messages::{
     Answer, Content, Disk, Entry, Input, Message, Notice, Position, Reason, Timer,
 };
 use super::process::{Role, Server, voters};
+use super::settings::{LOGS, rules};
 use crate::access;
 use crate::check::Value;
+use crate::given;
 use crate::logs::{self, Cell, Log};
-use crate::run::{self, Entry as Field, Portrait, Words};
+use crate::run::{self, Entry as Field, Portrait, Settings, Words};
 use crate::service;
 use crate::sim::{GlobalState, ProcessId};
 use crate::wire::{AccountView, LedgerView, LineView};
-use crate::words::{Language, Phrase, list, or_dash, spaced};
+use crate::words::{Language, Phrase, list, or_dash, row, spaced};
 use crate::{phrase, say};
 
 /// The terms of a log's last entries: `1 1 2`.
@@ -149,6 +152,17 @@ impl Words for Raft {
         let mut state = vec![now, commit.clone()];
         state.push(Field::new(phrase!("known leader", "已知的领导者"), or_dash(server.leader)));
         state.extend(disk(&server.disk).into_iter().skip(1));
+        if let (Role::Leader { next, matched }, Some(me)) = (&server.role, server.leader) {
+            let followers = || server.members(n).all().iter().filter(move |p| *p != me);
+            let by_follower = |indexes: &[u32]| {
+                row(followers().map(|p| format!("{p}: {}", indexes[p.0 as usize])), ", ")
+            };
+            state.push(Field::new(phrase!("nextIndex", "下一个索引 nextIndex"), by_follower(next)));
+            state.push(Field::new(
+                phrase!("matchIndex", "已匹配索引 matchIndex"),
+                by_follower(matched),
+            ));
+        }
         if server.rules.reads.is_some() {
             state.extend(server.client.portrait(&server.store, language));
         }
@@ -311,7 +325,18 @@ impl Words for Raft {
     }
 
     fn output(&self, _: ProcessId, notice: &Notice, language: Language) -> Option<String> {
-        Some(notice.told(language))
+        notice.told(language)
+    }
+
+    fn marks_correction(&self, notice: &Notice) -> bool {
+        *notice == Notice::Corrected
+    }
+
+    fn warnings(&self, settings: &Settings, n: u32, language: Language) -> Vec<String> {
+        let logs = given::read(settings.text(&LOGS));
+        let members = rules(settings).members.min(n);
+        let warning = given::surplus(&logs, n, language);
+        Vec::from_iter(warning.or_else(|| impossible_election(&logs, members, language)))
     }
 
     fn settles(&self, notice: &Notice) -> Option<Value> {
@@ -376,6 +401,45 @@ impl Words for Raft {
             ),
             Reason::NoChange => {
                 say!(language, "that would change nothing", "这不会改变什么")
+            }
+            Reason::OtherPreVote(term) => say!(
+                language,
+                "this pre-vote is for term {term}, and it now asks about another",
+                "这是对任期 {term} 的预投票，而它现在询问的是另一个任期"
+            ),
+            Reason::InTerm(term) => {
+                say!(language, "it is already in term {term}", "它已处于任期 {term}")
+            }
+            Reason::Voted(p) => {
+                say!(language, "it has voted for {p} in this term", "它在本任期已投票给 {p}")
+            }
+            Reason::NewerLog(last) => {
+                let last = place(*last, language);
+                say!(
+                    language,
+                    "its log is more up to date (it ends with {last})",
+                    "它的日志更新（最后是{last}）"
+                )
+            }
+            Reason::HasLeader => say!(
+                language,
+                "it leads or has recently heard from a leader",
+                "它是领导者，或刚收到过领导者的消息"
+            ),
+            Reason::Lacks(entry, found) => {
+                let entry = place(*entry, language);
+                match found {
+                    Some(term) => say!(
+                        language,
+                        "it lacks {entry} (its entry at that index is of term {term})",
+                        "它没有{entry}（它在该索引处的条目属于任期 {term}）"
+                    ),
+                    None => say!(
+                        language,
+                        "it lacks {entry} (its log is shorter)",
+                        "它没有{entry}（它的日志更短）"
+                    ),
+                }
             }
             Reason::Client(why) => why.told(language),
             Reason::NoLeader(leader) => service::no_leader(*leader, language),

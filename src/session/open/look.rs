@@ -4,8 +4,8 @@ use super::{Earlier, Session};
 use crate::history::lab;
 use crate::protocols::{AnyProcess, AnyProtocol};
 use crate::run::{
-    self, About, Departure, Entry, Intervention, Machine, Portrait, Protocol, Scenario, Words,
-    describe, describe_crashes, describe_schedule,
+    self, About, Departure, Entry, Happening, Intervention, Machine, Mismatch, Portrait, Protocol,
+    Scenario, Words, describe, describe_crashes, describe_schedule,
 };
 use crate::say;
 use crate::session::parameters::parameters;
@@ -208,14 +208,9 @@ impl Session {
     fn warnings(&self, language: Language) -> Vec<String> {
         let machine = self.tree.machine();
         let damage = self.damage.as_ref().map(|error| unread(error, self.target, language));
-        let differs = machine.mismatch().map(|mismatch| {
-            let (same, differs) = (mismatch.same_until, mismatch.differs_at);
-            say!(
-                language,
-                "This link was made by another version of the engine, or changed on its way. The run is the same up to step {same}, and differs by step {differs}.",
-                "这个链接由另一版本的引擎生成，或在途中被改动。运行到第 {same} 步为止相同，最迟从第 {differs} 步起不同。",
-            )
-        });
+        let differs = machine.mismatch().map(|mismatch| difference(machine, mismatch, language));
+        let Scenario { settings, processes, .. } = self.scenario();
+        let about_settings = self.protocol().warnings(settings, *processes, language);
         let refused = self.scenario().interventions.iter().filter_map(|intervention| {
             let step = intervention.step;
             match &machine.log().record(step)?.event {
@@ -236,6 +231,7 @@ impl Session {
         damage
             .into_iter()
             .chain(differs)
+            .chain(about_settings)
             .chain(left_out)
             .chain(refused)
             .take(MAX_WARNINGS)
@@ -310,6 +306,30 @@ impl Session {
             )),
         };
         reset.into_iter().chain(told).chain(undone).collect()
+    }
+}
+
+/// The warning for a link whose check digests differ from the run's. The digests give a range of steps; a corrected rule
+/// that applies within it gives the exact step.
+fn difference(machine: &Machine<AnyProtocol>, mismatch: Mismatch, language: Language) -> String {
+    let (same, differs) = (mismatch.same_until, mismatch.differs_at);
+    let range = say!(
+        language,
+        "This link was made by another version of the engine, or changed on its way. The run is the same up to step {same}, and differs by step {differs}.",
+        "这个链接由另一版本的引擎生成，或在途中被改动。运行到第 {same} 步为止相同，最迟从第 {differs} 步起不同。",
+    );
+    let log = machine.log();
+    let is_mark = |done: &Happening<AnyProcess>| match done {
+        Happening::Output(_, output) => machine.protocol().marks_correction(output),
+        _ => false,
+    };
+    match (same + 1..=differs.min(log.last())).find(|step| log.done(*step).iter().any(is_mark)) {
+        Some(step) => say!(
+            language,
+            "{range} Earlier versions differ from step {step} on, where a rule of the algorithm was corrected.",
+            "{range}算法的一条规则已经更正，因此早期版本从第 {step} 步起不同。",
+        ),
+        None => range,
     }
 }
 

@@ -49,6 +49,8 @@ pub enum Happening<P: Process> {
     Choosing(ProcessId, u32),
     /// A process ignored the stimulus.
     Ignored(ProcessId, P::Reason),
+    /// A process answered a request with no.
+    Rejected(ProcessId, P::Reason),
     /// A process crashed in the middle of the step.
     CrashedHere(ProcessId),
 }
@@ -68,6 +70,7 @@ impl<P: Process> From<&Performed<'_, P>> for Happening<P> {
             Performed::Output(p, output) => Happening::Output(p, output.clone()),
             Performed::Choosing(p, options) => Happening::Choosing(p, options),
             Performed::Ignored(p, reason) => Happening::Ignored(p, reason.clone()),
+            Performed::Rejected(p, reason) => Happening::Rejected(p, reason.clone()),
             Performed::CrashedHere(p) => Happening::CrashedHere(p),
         }
     }

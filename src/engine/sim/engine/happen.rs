@@ -153,6 +153,9 @@ impl<P: Process> Engine<P> {
                 Effect::Ignored(reason) => {
                     observer.performed(Performed::Ignored(p, &reason));
                 }
+                Effect::Rejected(reason) => {
+                    observer.performed(Performed::Rejected(p, &reason));
+                }
             }
         }
         if doom.is_some() {
