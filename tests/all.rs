@@ -12,6 +12,7 @@ mod drawing;
 mod explore;
 mod exports;
 mod failure_models;
+mod history_files;
 mod hostile;
 mod lessons;
 mod links;

@@ -1,7 +1,7 @@
 //! `check`: whether a history of operations is consistent.
 
 use super::{Format, Outcome, Report, UNKNOWN, VIOLATED, import, text};
-use crate::history::{Model, Question, Record, USUAL_LIMIT, read};
+use crate::history::{Evidence, Model, Question, Record, USUAL_LIMIT, read};
 use crate::session::Opened;
 use crate::wire::fragment::Fragment;
 use crate::wire::{OrderView, Status};
@@ -24,7 +24,7 @@ pub struct Arguments {
     /// What the operations are about [default: as the file tells]
     #[arg(long, value_name = "MODEL", value_parser = model())]
     model: Option<Model>,
-    /// What each register holds at first [default: as the file tells, or any value that explains the answers]
+    /// What each register holds at first [default: as the file tells, or else nil; another value is assumed only if the answers need one]
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Option<String>,
     /// Also asks for sequential consistency: an order that keeps each client's own, and not real time
@@ -65,14 +65,23 @@ pub fn check(arguments: &Arguments, language: Language) -> Outcome {
         (false, false) => 0,
     };
     let text = match arguments.format.json {
-        true => text::json(&as_json(&record, &answers))?,
+        true => text::json(&as_json(&record, &answers, language))?,
         false => answers.iter().map(|answer| in_words(&record, answer, language)).collect(),
     };
-    let remarks = Vec::from_iter((code == UNKNOWN).then(|| {
+    let mut remarks = Vec::from_iter((code == UNKNOWN).then(|| {
         say!(
             language,
             "What is unknown may be found out with a larger --memory, or in a history with fewer clients or with values that differ.",
             "未知的答案也许可以这样得到：用更大的 --memory，或者减少客户端、让写入的值互不相同。"
+        )
+    }));
+    let refused = record.refused_assumption(&conflict(&answers[0]), language);
+    remarks.extend(refused.map(|why| {
+        let why = text::printable(&why);
+        say!(
+            language,
+            "{why} If you know the initial value, give it with --initial.",
+            "{why}如果知道初始值，请用 --initial 指定。"
         )
     }));
     Ok(Report { text, remarks, code })
@@ -89,7 +98,8 @@ fn record(
     }
     let text = import::text(file).map_err(|error| format!("cannot read {name}: {error}"))?;
     // A link may also stand in a file, or come from another command.
-    if text.len() < 100_000 && text.trim().lines().count() == 1 && Fragment::read(&text).is_ok() {
+    let is_line = text.len() < 100_000 && text.trim().lines().count() == 1;
+    if is_line && !text.trim_start().starts_with(['{', '[']) && Fragment::read(&text).is_ok() {
         return linked(&text, language);
     }
     Ok(read(&text, model).map_err(|error| error.explain(language))?)
@@ -114,18 +124,16 @@ fn in_words(record: &Record, answer: &OrderView, language: Language) -> String {
         Status::Violated => phrase!("no", "否"),
         _ => phrase!("unknown", "未知"),
     };
-    let (question, word, why) = (&answer.title, word.say(language), &answer.why);
+    let (question, word, why) = (&answer.title, word.say(language), text::printable(&answer.why));
     let count = grouped(record.len() as u64);
-    let row = |place: &u32| {
-        let place = *place as usize;
-        let line = record.line(place);
-        let line = say!(language, "line {line}", "第 {line} 行");
-        let (deed, key) = (record.deed(place, language), record.key(place).to_owned());
-        let client = record.client(place, language);
-        let cells = [client, text::printable(&deed), text::printable(&key)];
-        (record.line(place) > 0).then_some(line).into_iter().chain(cells).collect()
+    let row = |row: &Evidence| {
+        let Evidence { client, action, key, .. } = row;
+        let key = (!key.is_empty()).then(|| say!(language, "key {key}", "键 {key}"));
+        let cells = row.position(language).into_iter().chain([client.clone(), action.clone()]);
+        cells.chain(key).map(|cell| text::printable(&cell)).collect()
     };
-    let rows: Vec<Vec<String>> = answer.conflict.iter().map(row).collect();
+    let evidence = record.evidence(&conflict(answer), language);
+    let rows: Vec<Vec<String>> = evidence.iter().map(row).collect();
     say!(
         language,
         "{question}: {word}. {why} Operations judged: {count}.\n",
@@ -133,11 +141,24 @@ fn in_words(record: &Record, answer: &OrderView, language: Language) -> String {
     ) + &text::columns(2, &rows)
 }
 
-fn as_json(record: &Record, answers: &[OrderView]) -> Value {
+fn conflict(answer: &OrderView) -> Vec<usize> {
+    answer.conflict.iter().map(|operation| *operation as usize).collect()
+}
+
+fn as_json(record: &Record, answers: &[OrderView], language: Language) -> Value {
     let mut all = Map::new();
     all.insert("model".to_owned(), json!(record.model.name()));
     all.insert("operations".to_owned(), json!(record.len()));
-    for OrderView { name, status, why, order, conflict, .. } in answers {
+    let row = |Evidence { line, index, client, action, key, is_in_conflict }| {
+        json!({
+            "line": line, "index": index, "client": client, "action": action, "key": key,
+            "in_conflict": is_in_conflict,
+        })
+    };
+    for answer in answers {
+        let listed: Vec<Value> =
+            record.evidence(&conflict(answer), language).into_iter().map(row).collect();
+        let OrderView { name, status, why, order, conflict, .. } = answer;
         let is_so = match status {
             Status::Holds => json!(true),
             Status::Violated => json!(false),
@@ -147,7 +168,8 @@ fn as_json(record: &Record, answers: &[OrderView]) -> Value {
         let (order, conflict): (Vec<usize>, Vec<usize>) =
             (order.iter().map(line).collect(), conflict.iter().map(line).collect());
         all.insert(name.clone(), is_so);
-        let evidence = json!({ "why": why, "order": order, "conflict": conflict });
+        let evidence =
+            json!({ "why": why, "order": order, "conflict": conflict, "listed": listed });
         all.insert(format!("{name}_evidence"), evidence);
     }
     Value::Object(all)

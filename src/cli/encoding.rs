@@ -1,23 +1,36 @@
 //! Detects the character encoding of a text file.
 
-use crate::wire::read_text;
+use crate::wire::{decode_lossy, utf16_text};
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 
-/// The text of a file: UTF-8, UTF-16, or as older programs on Windows save it.
+/// The number of bytes from which an encoding is guessed.
+const MAX_SAMPLE: usize = 1024 * 1024;
+
+/// Decodes UTF-8, UTF-16, or a legacy encoding such as GBK, and drops a byte order mark.
 pub fn decode(bytes: Vec<u8>) -> String {
-    // Half of what is ASCII in UTF-16 are zeros; some programs leave out the mark at the beginning.
-    let zeros =
-        |odd: usize| bytes.iter().skip(odd).step_by(2).take(100).filter(|byte| **byte == 0).count();
-    let mark: &[u8] = match (zeros(0), zeros(1)) {
-        (0..=5, 20..) => &[0xff, 0xfe],
-        (20.., 0..=5) => &[0xfe, 0xff],
-        _ => &[],
+    let mut text = match utf16_text(&bytes) {
+        Some(text) => text,
+        None => String::from_utf8(bytes).unwrap_or_else(|error| legacy(error.as_bytes())),
     };
-    let bytes = if bytes.starts_with(mark) { bytes } else { [mark, &bytes].concat() };
-    let text = read_text(bytes.clone()).unwrap_or_else(|| {
-        let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-        detector.feed(&bytes, true);
-        detector.guess(None, Utf8Detection::Allow).decode(&bytes).0.into_owned()
-    });
-    text.trim_start_matches('\u{feff}').to_owned()
+    text.drain(..text.len() - text.trim_start_matches('\u{feff}').len());
+    text
+}
+
+/// Decodes like [`decode`], but leaves the signatures of binary files recognizable, and does not let a stray byte in a
+/// Jepsen log change how its other lines are read.
+pub fn decode_input(bytes: Vec<u8>) -> String {
+    let head = decode_lossy(bytes[..bytes.len().min(MAX_SAMPLE)].to_vec());
+    let is_mixed = head.contains("jepsen.") || head.contains('\0');
+    match is_mixed || crate::history::FileKind::by_signature(&head).is_some() {
+        true => decode_lossy(bytes),
+        false => decode(bytes),
+    }
+}
+
+fn legacy(bytes: &[u8]) -> String {
+    let ascii = bytes.iter().take_while(|byte| byte.is_ascii()).count();
+    let sample = &bytes[ascii.saturating_sub(64)..bytes.len().min(ascii + MAX_SAMPLE)];
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(sample, ascii + MAX_SAMPLE >= bytes.len());
+    detector.guess(None, Utf8Detection::Allow).decode(bytes).0.into_owned()
 }

@@ -1,6 +1,7 @@
 //! `program`: a protocol of one's own, from a file to a link.
 
 use super::{BAD_INPUT, Format, Outcome, Report, import, text};
+use crate::history::FileKind;
 use crate::protocols::own::{ABOUT, CODE, mistakes};
 use crate::run::Scenario;
 use crate::say;
@@ -29,6 +30,10 @@ pub fn program(arguments: &Arguments, language: Language) -> Outcome {
         import::text(&arguments.file).map_err(|error| format!("cannot read {name}: {error}"))?;
     let found = mistakes(&source, language);
     if !found.is_empty() {
+        // A program with mistakes may contain the signs of other formats, but those have no functions.
+        if let Some(kind) = FileKind::of(&source).filter(|_| !source.contains("def ")) {
+            return Err(kind.explain(language).into());
+        }
         let told = found.iter().map(|mistake| told(mistake, language));
         let (text, remarks) = match arguments.format.json {
             true => (text::json(&json!({ "mistakes": found }))?, Vec::new()),

@@ -12,12 +12,21 @@ use std::collections::BTreeMap;
 ///
 /// A search writes down at most `limit` numbers, of four bytes each, beside those that the history itself needs.
 pub fn linearizable<O: Object>(history: &History<O>, limit: usize) -> Verdict {
+    each_object(history, limit, |all, budget| judge(history, all, budget))
+}
+
+/// Merges the orders that `judge` finds for the operations of each object into one that respects real time.
+pub(crate) fn each_object<O: Object>(
+    history: &History<O>,
+    limit: usize,
+    mut judge: impl FnMut(&[u32], &mut Budget) -> Result<Vec<u32>, Option<Conflict>>,
+) -> Verdict {
     let mut budget = Budget::new(limit);
     let mut is_known = true;
     let mut order = Vec::with_capacity(history.operations.len());
     // A history is linearizable exactly if that of each object is (Herlihy and Wing 1990).
     for all in history.by_object() {
-        match judge(history, &all, &mut budget) {
+        match judge(&all, &mut budget) {
             Ok(found) => order.extend(moments(history, found)),
             Err(Some(conflict)) => return Verdict::No(conflict),
             Err(None) => is_known = false,
@@ -31,7 +40,7 @@ pub fn linearizable<O: Object>(history: &History<O>, limit: usize) -> Verdict {
 }
 
 /// An order of the operations on one object, or why there is none, if that is known.
-fn judge<O: Object>(
+pub(crate) fn judge<O: Object>(
     history: &History<O>,
     all: &[u32],
     budget: &mut Budget,
@@ -184,7 +193,7 @@ pub fn flaw<O: Object>(history: &History<O>, order: &[usize]) -> Option<Flaw> {
     let mut states: BTreeMap<u32, O::State> = BTreeMap::new();
     for (place, action) in order.iter().zip(&actions) {
         let Operation { client, object: of, .. } = all[*place];
-        let state = states.entry(of).or_insert_with(|| object.start());
+        let state = states.entry(of).or_insert_with(|| object.start_of(of));
         match object.apply(state, client, action) {
             Some(after) => *state = after,
             None => return Some(Flaw::Answer(*place)),

@@ -10,6 +10,7 @@
 //! | `history` | operations |
 //! | `object/` | registers and entries of key-value stores, queues, locks, sets; a new one implements [`Object`] |
 //! | `judge` | the questions |
+//! | `initial` | registers whose initial value is unknown |
 //! | `zones` | registers whose writes are all different |
 //! | `eager` | registers whose writes overlap widely |
 //! | `stale` | answers of registers that nobody can have given, and simple reasons |
@@ -28,6 +29,7 @@ mod conflict;
 mod eager;
 mod history;
 mod incremental;
+mod initial;
 mod judge;
 mod locks;
 mod object;
@@ -46,6 +48,7 @@ mod tests;
 
 pub use history::{History, Operation};
 pub use incremental::Incremental;
+pub use initial::Exclusions;
 pub use judge::{Flaw, flaw, linearizable, sequential};
 pub use object::{
     Bag, Lock, LockAction, Object, OwnedLock, PutAnswer, Queue, QueueAction, Register,

@@ -77,6 +77,8 @@ pub(crate) struct Walk<O: Object> {
     returned: Chains<O::Action>,
     /// How many objects there are.
     objects: usize,
+    /// The number of each object's initial state.
+    starts: Vec<u32>,
     /// Those of unknown outcome, equal ones in a chain.
     unknown: Chains<O::Action>,
     /// What can take effect at any time, any number of times.
@@ -163,8 +165,10 @@ impl<O: Object> Walk<O> {
         let unknown = equals::<O>(unknown);
         let fixed = returned.len() + objects.len();
         let rows = Rows::new(fixed + unknown.len(), fixed);
-        let states = States { numbers: BTreeMap::new(), all: Vec::new() };
-        Self { object, order, returned, objects: objects.len(), unknown, free, states, rows }
+        let mut states = States { numbers: BTreeMap::new(), all: Vec::new() };
+        let starts = objects.iter().map(|it| states.number(object.start_of(*it)).0).collect();
+        let objects = objects.len();
+        Self { object, order, returned, objects, starts, unknown, free, states, rows }
     }
 
     /// Searches until an order is found, everything is visited, or the budget is spent.
@@ -214,9 +218,8 @@ impl<O: Object> Walk<O> {
 
     /// The first row, and what was taken at once.
     fn start(&mut self) -> (Vec<u32>, Vec<u32>) {
-        let (state, _) = self.states.number(self.object.start());
         let mut row = vec![0; self.returned.len()];
-        row.resize(row.len() + self.objects, state);
+        row.extend(&self.starts);
         row.resize(row.len() + self.unknown.len(), 0);
         let mut taken = Vec::new();
         self.settle(&mut row, &mut taken);

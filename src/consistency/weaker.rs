@@ -69,7 +69,17 @@ enum Source {
 
 /// Whether a promise was kept to every client.
 pub fn kept(history: &History<Register>, promise: Promise) -> Kept {
-    let Some((mut question, unwritten)) = Question::new(history) else { return Kept::Unknown };
+    kept_allowing(history, promise, &|_, _| true)
+}
+
+/// Says whether an object may have started with a value.
+type Allows<'a> = &'a dyn Fn(u32, &Value) -> bool;
+
+/// Like [`kept`], but assumes only the initial values that `allows` accepts.
+pub(crate) fn kept_allowing(history: &History<Register>, promise: Promise, allows: Allows) -> Kept {
+    let Some((mut question, unwritten)) = Question::new(history, allows) else {
+        return Kept::Unknown;
+    };
     if let Some(read) = unwritten.filter(|_| promise == Promise::Causal) {
         return Kept::NeverWritten(read);
     }
@@ -81,11 +91,12 @@ struct Question<'a> {
     sources: BTreeMap<usize, Source>,
     /// What objects held at first, as far as that is known.
     firsts: BTreeMap<u32, &'a Value>,
+    allows: Allows<'a>,
 }
 
 impl<'a> Question<'a> {
     /// Finds out what each read has read, and a read of what nobody wrote.
-    fn new(history: &'a History<Register>) -> Option<(Self, Option<usize>)> {
+    fn new(history: &'a History<Register>, allows: Allows<'a>) -> Option<(Self, Option<usize>)> {
         let operations = &history.operations;
         if operations.len() > MOST {
             return None;
@@ -113,7 +124,9 @@ impl<'a> Question<'a> {
                     match writes.get(&(one.object, value)) {
                         Some(write) => Source::Write(*write),
                         None => {
-                            if *firsts.entry(one.object).or_insert(value) != value {
+                            if !allows(one.object, value)
+                                || *firsts.entry(one.object).or_insert(value) != value
+                            {
                                 unwritten = unwritten.or(Some(place));
                                 continue;
                             }
@@ -126,7 +139,7 @@ impl<'a> Question<'a> {
             };
             sources.insert(place, source);
         }
-        Some((Self { operations, sources, firsts }, unwritten))
+        Some((Self { operations, sources, firsts, allows }, unwritten))
     }
 
     /// Whether the promise was kept, if any reads that can have read the first value did so. `near` are operations that
@@ -145,7 +158,7 @@ impl<'a> Question<'a> {
                 continue;
             };
             let first = self.firsts.get(object).copied();
-            if first.is_some_and(|first| first != value) {
+            if first.is_some_and(|first| first != value) || !(self.allows)(*object, value) {
                 continue;
             }
             if *tries == 0 {

@@ -12,6 +12,8 @@ use std::collections::BTreeMap;
 /// The beginning or the end of an operation.
 pub struct Event<'a> {
     pub line: usize,
+    /// Its `:index`.
+    pub index: Option<u64>,
     pub process: Form<'a>,
     pub kind: Kind,
     pub name: Cow<'a, str>,
@@ -63,6 +65,7 @@ impl<'a> Event<'a> {
         let name = map.take("f");
         Ok(Self {
             line,
+            index: map.get("index").and_then(Form::unsigned),
             process,
             kind: Kind::read(kind.as_ref().and_then(Form::name).unwrap_or_default(), line)?,
             name: match name {
@@ -87,6 +90,9 @@ pub struct Pairing<'a> {
     open: BTreeMap<u32, usize>,
     entries: Vec<Entry<'a>>,
     lines: Vec<usize>,
+    indices: Vec<u64>,
+    /// The number of events so far, including those of the nemesis.
+    count: u64,
 }
 
 impl<'a> Pairing<'a> {
@@ -95,6 +101,8 @@ impl<'a> Pairing<'a> {
     /// # Errors
     /// If it ends what has not begun, or begins something while its client is at something else.
     pub fn take(&mut self, event: Event<'a>) -> Result<(), BadHistory> {
+        let index = event.index.unwrap_or(self.count);
+        self.count += 1;
         // It is no client, and does not need to do what clients do.
         if event.process.name() == Some("nemesis") {
             return Ok(());
@@ -102,12 +110,13 @@ impl<'a> Pairing<'a> {
         let Event { line, kind, name, key, value, error, .. } = event;
         let client = self.clients.number(&event.process, line, PROCESS)?;
         self.lines.push(line);
+        self.indices.push(index);
         let now = self.lines.len() as u64;
         if kind == Kind::Invoke {
             let written = Written { name, asked: value, ..Written::default() };
             let entry = Entry {
                 is_initial: event.is_initial,
-                ..Entry::new(line, client, key, now, written)
+                ..Entry::new(line, index, client, key, now, written)
             };
             if let Some(before) = self.open.insert(client, self.entries.len()) {
                 return Err(overlap(self.clients.name(client), &self.entries[before], &entry));
@@ -135,7 +144,7 @@ impl<'a> Pairing<'a> {
     }
 
     pub fn source(self) -> Source<'a> {
-        let Self { clients, entries, lines, .. } = self;
-        Source { clients, entries, lines, ..Source::default() }
+        let Self { clients, entries, lines, indices, .. } = self;
+        Source { clients, entries, lines, indices, ..Source::default() }
     }
 }

@@ -5,7 +5,7 @@
 //! lenient: unknown escapes, raw control characters and regular expressions are taken as text. It is strict about
 //! brackets and quotes alone, without which nobody knows where something ends.
 
-use super::BadHistory;
+use super::{BadHistory, number};
 use crate::phrase;
 use crate::words::{Phrase, clip};
 use std::borrow::Cow;
@@ -19,8 +19,9 @@ pub enum Form<'a> {
     Nil,
     Truth(bool),
     Number(i64),
+    /// A string, or the canonical spelling of a number that is not an `i64`.
     Text(Cow<'a, str>),
-    /// A keyword without its colon, a symbol, or a number that is not whole.
+    /// A keyword without its colon, or a symbol.
     Word(&'a str),
     List(Vec<Form<'a>>),
     Map(Map<'a>),
@@ -53,6 +54,11 @@ impl<'a> Form<'a> {
 
     pub fn truth(&self) -> Option<bool> {
         if let Self::Truth(truth) = self { Some(*truth) } else { None }
+    }
+
+    /// The number, if it is a non-negative integer.
+    pub fn unsigned(&self) -> Option<u64> {
+        if let Self::Number(number) = self { (*number).try_into().ok() } else { None }
     }
 
     pub fn list(&self) -> Option<&[Form<'a>]> {
@@ -241,10 +247,8 @@ impl<'a> Reader<'a> {
                 "nil" | "null" => Ok(Form::Nil),
                 "true" => Ok(Form::Truth(true)),
                 "false" => Ok(Form::Truth(false)),
-                word => Ok(match word.strip_suffix('N').unwrap_or(word).parse() {
-                    Ok(number) => Form::Number(number),
-                    Err(_) => Form::Word(word.strip_prefix(':').unwrap_or(word)),
-                }),
+                word => Ok(number(word)
+                    .unwrap_or_else(|| Form::Word(word.strip_prefix(':').unwrap_or(word)))),
             },
         }
     }
@@ -329,6 +333,15 @@ impl<'a> Reader<'a> {
             }
         }
     }
+}
+
+/// Reads a number. Equal numbers give equal forms, however they are spelled.
+pub fn number(word: &str) -> Option<Form<'static>> {
+    if let Ok(number) = word.parse() {
+        return Some(Form::Number(number));
+    }
+    let text = number::canonical(word)?;
+    Some(text.parse().map_or_else(|_| Form::Text(text.into()), Form::Number))
 }
 
 fn ends_word(c: char) -> bool {

@@ -5,21 +5,29 @@
 //! | file | what it holds |
 //! |---|---|
 //! | `form` | a reader of EDN and JSON |
+//! | `number` | one spelling for each number |
+//! | `foreign` | files of other kinds, named in errors |
 //! | `log` | events in the lines of logs |
 //! | `events` | from beginnings and ends to operations |
 //! | `source` | operations before it is known what they are about; our JSON |
 //! | `action` | what can be done with an object, as files say it |
 //! | `read` | which form a file has, and what its operations are about |
+//! | `failure` | failed operations, and the initial values that they rule out |
 //! | `touching` | operations of one client that touch in time |
 //! | `write` | our JSON and Jepsen's EDN |
 //! | `question` | what can be asked, and the answers |
 //! | `tell` | operations and verdicts in words |
+//! | `evidence` | the operations that are listed under a "no" |
 
 mod action;
 mod events;
+mod evidence;
+mod failure;
+mod foreign;
 mod form;
 pub mod lab;
 mod log;
+mod number;
 mod question;
 mod read;
 mod source;
@@ -28,13 +36,15 @@ mod touching;
 mod write;
 
 pub use bivalent_consistency::{Flaw, USUAL_LIMIT, Verdict};
+pub use evidence::Evidence;
+pub use foreign::FileKind;
 pub use question::Question;
 pub use read::{is_history, read};
 
 use action::value;
 use bivalent_consistency::{
-    Bag, History, Lock, Operation, OwnedLock, Queue, Register, RegisterAction, Set, Value,
-    Versioned, flaw, sequential,
+    Bag, Exclusions, History, Lock, Operation, OwnedLock, Queue, Register, RegisterAction, Set,
+    Value, Versioned, flaw, linearizable, sequential,
 };
 use common::words::{Explain, Language, Phrase};
 use common::{phrase, say, wire, words};
@@ -136,8 +146,11 @@ pub struct Record {
     clients: Vec<String>,
     /// The line of each operation, where it was called.
     lines: Vec<usize>,
-    /// Objects, and values that certainly failed to be written.
-    failed: Vec<(u32, Value)>,
+    /// The index of each operation, if the file has several on one line. Otherwise empty.
+    indices: Vec<u64>,
+    failures: Vec<failure::Failure>,
+    /// The initial values that `failures` rule out.
+    exclusions: Exclusions,
     events: Events,
 }
 
@@ -148,6 +161,8 @@ enum Events {
     Timed(u32),
     /// In logs, events are numbered from 1: the line of each.
     Lines(Vec<usize>),
+    /// Like `Lines`, if several events share a line: the index of each.
+    Indices(Vec<u64>),
     /// In a run, they are numbered from 0: the step of each. Its clients are processes.
     Steps(Vec<u32>),
 }
@@ -171,8 +186,17 @@ impl Record {
             Operations::OwnedLock(_) => Model::OwnedLock,
         };
         let lines = vec![0; with!(&operations, history => history.operations.len())];
-        let (clients, failed) = (Vec::new(), Vec::new());
-        Self { model, operations, keys, clients, lines, failed, events: Events::Timed(0) }
+        Self {
+            model,
+            operations,
+            keys,
+            clients: Vec::new(),
+            lines,
+            indices: Vec::new(),
+            failures: Vec::new(),
+            exclusions: Exclusions::default(),
+            events: Events::Timed(0),
+        }
     }
 
     /// A history of registers in a run; times are places in `steps`.
@@ -211,7 +235,10 @@ impl Record {
 
     /// Whether one order that respects real time explains every answer.
     pub fn linearizable(&self, limit: usize) -> Verdict {
-        with!(&self.operations, history => touching::judge(history, limit))
+        if let Operations::Register(history) = &self.operations {
+            return touching::judge(history, |it| self.exclusions.linearizable(it, limit));
+        }
+        with!(&self.operations, history => touching::judge(history, |it| linearizable(it, limit)))
     }
 
     /// What is wrong with an order that somebody proposes.
@@ -221,6 +248,9 @@ impl Record {
 
     /// Whether one order that keeps each client's own explains every answer.
     pub fn sequential(&self, limit: usize) -> Verdict {
+        if let Operations::Register(history) = &self.operations {
+            return self.exclusions.sequential(history, limit);
+        }
         with!(&self.operations, history => sequential(history, limit))
     }
 }
@@ -235,7 +265,9 @@ pub enum BadHistory {
     TooLarge,
     #[error("line {line}: expected {}, found `{found}`", expected.en)]
     Line { line: usize, expected: Phrase, found: String },
-    #[error("the file has no operations of clients")]
+    #[error(
+        "the file has no operations of clients: expected Jepsen's history.edn, history.txt or jepsen.log, or a history in Bivalent's JSON"
+    )]
     Empty,
     #[error("every operation in the file failed, so there is nothing to judge")]
     AllFailed,
@@ -248,6 +280,8 @@ pub enum BadHistory {
     Overlap { client: String, both: [Named; 2] },
     #[error("only registers can begin with another value, and this is a {}", model.name())]
     NoInitial { model: Model },
+    #[error("{0}")]
+    OtherKind(FileKind),
 }
 
 fn named((line, told): &Named, language: Language) -> String {
@@ -264,7 +298,7 @@ impl Explain for BadHistory {
             Self::Line { line, expected, found } => {
                 format!("第 {line} 行：应为{}，实为 `{found}`", expected.zh)
             }
-            Self::Empty => "文件中没有客户端的操作".to_owned(),
+            Self::Empty => "文件中没有客户端的操作：应为 Jepsen 的 history.edn、history.txt、jepsen.log，或 Bivalent 的 JSON 历史".to_owned(),
             Self::AllFailed => "文件中的操作全部失败，没有可以判断的内容".to_owned(),
             Self::Transactions { line } => {
                 format!("文件记录的是事务（第 {line} 行），这里不判断事务")
@@ -274,6 +308,7 @@ impl Explain for BadHistory {
                 named(one, Language::Chinese),
                 named(other, Language::Chinese)
             ),
+            Self::OtherKind(kind) => kind.chinese(),
             Self::NoInitial { model } => {
                 format!("只有寄存器才能指定初始值，而这里是 {}", model.name())
             }

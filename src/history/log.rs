@@ -1,35 +1,119 @@
-//! Events in the logs that a Jepsen test leaves behind: `history.txt`, and `jepsen.log` as it was written before 2017,
-//! with Logback, and today.
+//! Events in the logs that a Jepsen test leaves behind: `history.txt`, `jepsen.log`, and the terminal's output.
 //!
 //! ```text
 //! 3 :invoke :write 4
 //! INFO  jepsen.util - 3 :ok :write 4
-//! 2017-05-11 13:22:05,123 INFO  jepsen.util: 3 :fail :cas [4 5] :timed-out
 //! 2024-05-01 10:00:00,300{GMT} INFO [jepsen worker 0] jepsen.util: 3 :info :read nil :timeout
+//! INFO [2026-05-01 10:00:00,300] jepsen worker 0 - jepsen.print 3 :fail :cas [4 5]
 //! ```
 //!
 //! In all of them an event is a process, a type, the name of an operation, a value and perhaps an error, with tabs between
-//! them, behind whatever the logger writes. Lines of other loggers are none.
+//! them, behind whatever the logger writes. If a text has an event of Jepsen's logger, all its other lines are skipped.
 
 use super::BadHistory;
 use super::events::{Event, Kind, Pairing};
-use super::form::{Form, line as forms};
+use super::form::{Form, line as forms, number};
+use crate::phrase;
+use std::borrow::Cow;
 
-/// The logger of operations, as it ends in each of the forms.
-const LOGGERS: [&str; 2] = ["jepsen.util - ", "jepsen.util: "];
+/// The loggers of operations in older and newer versions of Jepsen.
+const LOGGERS: [&str; 2] = ["jepsen.util", "jepsen.print"];
+
+/// The message with which `jepsen.core` starts a test.
+pub const TEST_BEGINS: &str = "Running test";
 
 /// Whether a text has an event in one of its lines.
 pub fn is_log(text: &str) -> bool {
-    text.lines().any(|line| Parts::of(line).is_some_and(|it| Kind::named(it.kind).is_some()))
+    let is_logged = |line| message(line).is_some_and(|it| Parts::of(&it, true).is_some());
+    text.split(['\n', '\r']).any(|line| is_event(line) || is_logged(line))
 }
 
-/// Reads all events.
+/// Returns whether a line is an event without a logger's prefix.
+pub fn is_event(line: &str) -> bool {
+    Parts::of(line, false).is_some_and(|it| Kind::named(it.kind).is_some())
+}
+
+/// Extracts the events of Jepsen's logger, or returns `None` if there are none. Other lines become empty, so that line
+/// numbers stay the same.
+///
+/// # Errors
+/// If the log has events of several tests, which must not be judged as one history.
+pub fn logged_events(text: &str) -> Result<Option<String>, BadHistory> {
+    if !text.contains("jepsen.") {
+        return Ok(None);
+    }
+    let (mut events, mut has_events, mut next_test) = (String::new(), false, None);
+    for (at, line) in text.split('\n').enumerate() {
+        if at > 0 {
+            events.push('\n');
+        }
+        if let Some(event) = message(line).filter(|it| Parts::of(it, true).is_some()) {
+            if let Some(line) = next_test {
+                let expected = phrase!(
+                    "the log of a single test (split the file at this line)",
+                    "单次测试的日志（请在这一行处拆分文件）"
+                );
+                return Err(BadHistory::Line { line, expected, found: TEST_BEGINS.to_owned() });
+            }
+            has_events = true;
+            events += &event;
+        } else if has_events && line.contains(TEST_BEGINS) && line.contains("jepsen.core") {
+            next_test = next_test.or(Some(at + 1));
+        }
+    }
+    Ok(has_events.then_some(events))
+}
+
+/// Returns the message of a line that one of [`LOGGERS`] wrote.
+fn message(line: &str) -> Option<String> {
+    if !LOGGERS.iter().any(|logger| line.contains(logger)) {
+        return None;
+    }
+    let line = without_colors(line);
+    let (before, rest) = LOGGERS.iter().find_map(|logger| line.split_once(logger))?;
+    // `--logging-json` writes an object for each message.
+    if before.starts_with('{') && before.ends_with('"') {
+        let Form::Map(mut map) = forms(&line, 1).into_iter().next()? else { return None };
+        return Some(map.take("message")?.name()?.replace('\n', " "));
+    }
+    // An EDN or JSON history may quote a log in one of its values.
+    if before.contains(":process") || before.contains("\"process\"") {
+        return None;
+    }
+    let source_line = |rest: &str| rest.starts_with(|c: char| c.is_ascii_digit());
+    let rest = match rest.strip_prefix(':') {
+        Some(rest) if source_line(rest) => rest.trim_start_matches(|c: char| c.is_ascii_digit()),
+        _ => rest,
+    };
+    let rest = rest.strip_prefix([':', ']']).unwrap_or(rest).trim_start();
+    let rest = rest.strip_prefix("- ").or(rest.strip_prefix(": ")).unwrap_or(rest).trim_start();
+    // Some forks put the event's time in brackets before it.
+    let after_time = rest.strip_prefix('[').and_then(|rest| rest.split_once(']'));
+    Some(after_time.map_or(rest, |(_, rest)| rest).to_owned())
+}
+
+/// Removes ANSI escape sequences.
+fn without_colors(line: &str) -> Cow<'_, str> {
+    let Some((first, rest)) = line.split_once("\u{1b}[") else { return line.into() };
+    let mut plain = first.to_owned();
+    for piece in rest.split("\u{1b}[") {
+        plain += piece.split_once(|c: char| c.is_ascii_alphabetic()).map_or("", |(_, text)| text);
+    }
+    plain.into()
+}
+
+/// Reads all events. `is_logged` says that `text` comes from [`logged_events`], where a process may have any name.
 ///
 /// # Errors
 /// Says which line has an event that is none.
-pub fn read<'a>(text: &'a str, events: &mut Pairing<'a>) -> Result<(), BadHistory> {
-    for (at, text) in text.lines().enumerate() {
-        let Some(Parts { process, kind, name, is_quoted, rest }) = Parts::of(text) else {
+pub fn read<'a>(
+    text: &'a str,
+    is_logged: bool,
+    events: &mut Pairing<'a>,
+) -> Result<(), BadHistory> {
+    for (at, text) in text.split_inclusive('\n').enumerate() {
+        let Some(Parts { process, kind, name, is_quoted, rest }) = Parts::of(text, is_logged)
+        else {
             continue;
         };
         let line = at + 1;
@@ -40,13 +124,22 @@ pub fn read<'a>(text: &'a str, events: &mut Pairing<'a>) -> Result<(), BadHistor
             }
             _ => {
                 let mut rest = forms(rest.trim_start_matches(is_separator), line).into_iter();
-                (rest.next(), rest.next())
+                let (value, mut error): (_, Vec<Form>) = (rest.next(), rest.collect());
+                // An error may be printed as plain words.
+                (value, if error.len() > 1 { Some(Form::List(error)) } else { error.pop() })
             }
         };
+        let kind = Kind::read(kind, line)?;
+        // The log of a test that was killed may end in the middle of an event.
+        let is_incomplete = value.is_none() && (kind == Kind::Invoke || !rest.trim().is_empty());
+        if is_incomplete && !text.ends_with('\n') && !events.is_empty() {
+            break;
+        }
         events.take(Event {
             line,
+            index: None,
             process: forms(process, line).into_iter().next().unwrap_or(Form::Nil),
-            kind: Kind::read(kind, line)?,
+            kind,
             name: name[1..].into(),
             key: None,
             value,
@@ -68,15 +161,13 @@ struct Parts<'a> {
 }
 
 impl<'a> Parts<'a> {
-    fn of(line: &'a str) -> Option<Self> {
-        let logged = LOGGERS.iter().find_map(|logger| line.split_once(logger));
-        let event = logged.map_or(line, |(_, event)| event);
-        let (process, rest) = field(event)?;
+    fn of(line: &'a str, is_logged: bool) -> Option<Self> {
+        let (process, rest) = field(line)?;
         let (kind, rest) = field(rest)?;
         let (name, rest) = field(rest)?;
         let is_keyword = |word: &str| word.len() > 1 && word.starts_with(':');
-        let is_process = logged.is_some() || is_keyword(process) || process.parse::<i64>().is_ok();
-        let is_quoted = event.trim_start().starts_with('"');
+        let is_process = is_logged || is_keyword(process) || number(process).is_some();
+        let is_quoted = line.trim_start().starts_with('"');
         let is_event = is_process && is_keyword(kind) && is_keyword(name);
         is_event.then_some(Self { process, kind, name, is_quoted, rest })
     }

@@ -5,7 +5,7 @@ use super::{Operations, Record, Verdict};
 use crate::wire::{OrderView, Status};
 use crate::words::{Language, Phrase};
 use crate::{phrase, say};
-use bivalent_consistency::{Conflict, Kept, Operation, Promise, Reason, RegisterAction, kept};
+use bivalent_consistency::{Conflict, Kept, Operation, Promise, Reason, RegisterAction};
 
 /// A consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -137,7 +137,9 @@ impl Record {
     /// Whether a promise was kept, with what it means, and the operations that break it.
     fn promised(&self, promise: Promise, language: Language) -> (Status, String, Vec<usize>) {
         let (kept, operations) = match &self.operations {
-            Operations::Register(history) => (kept(history, promise), &history.operations[..]),
+            Operations::Register(history) => {
+                (self.exclusions.kept(history, promise), &history.operations[..])
+            }
             _ => (Kept::Unknown, &[][..]),
         };
         let (status, why, conflict) = match kept {

@@ -2,9 +2,10 @@
 
 use super::action::{InFiles, arity, names, value};
 use super::events::{Event, Pairing};
+use super::failure::{self, Failure, FailureKind};
 use super::form::{Form, each_map};
 use super::source::{Entry, Own, Source, wrong};
-use super::{BadHistory, Events, MAX_FILE, Model, Record, log};
+use super::{BadHistory, Events, FileKind, MAX_FILE, Model, Record, log};
 use crate::phrase;
 use bivalent_consistency::{
     Bag, History, Lock, Operation, OwnedLock, Queue, Register, Set, Versioned,
@@ -16,7 +17,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub fn is_history(text: &str) -> bool {
     let signs = ["\"bivalent-history\"", "\"operations\"", ":process", "\"process\""];
     let is_blank = text.trim().is_empty();
-    is_blank || signs.iter().any(|sign| text.contains(sign)) || log::is_log(text)
+    let is_own = text.contains("\"client\"") && text.contains("\"do\"");
+    is_blank || is_own || signs.iter().any(|sign| text.contains(sign)) || log::is_log(text)
 }
 
 /// Reads a history. Without a model, the file or the names of its operations tell it.
@@ -24,22 +26,29 @@ pub fn is_history(text: &str) -> bool {
 /// # Errors
 /// Says which line is wrong and what was expected there, or why there is nothing to judge.
 pub fn read(text: &str, model: Option<Model>) -> Result<Record, BadHistory> {
+    if let Some(kind) = FileKind::by_signature(text) {
+        return Err(BadHistory::OtherKind(kind));
+    }
     if text.len() > MAX_FILE {
         return Err(BadHistory::TooLarge);
     }
     // Old line ends of the Mac.
-    let text = match text.contains('\r') && !text.contains('\n') {
+    let text = match text.contains('\r') && !text.trim_end().contains('\n') {
         true => text.replace('\r', "\n").into(),
         false => Cow::Borrowed(text),
     };
-    let mut source = match first_data(&text) {
-        Some((line, text)) => data(text, line)?,
-        None => {
+    let logged = log::logged_events(&text)?;
+    let mut source = match (&logged, first_data(&text)) {
+        (None, Some((line, rest))) => data(&text, rest, line)?,
+        _ => {
             let mut events = Pairing::default();
-            log::read(&text, &mut events)?;
+            log::read(logged.as_deref().unwrap_or(&text), logged.is_some(), &mut events)?;
             events.source()
         }
     };
+    if source.entries.is_empty() {
+        return Err(other_kind(&text, BadHistory::Empty));
+    }
     source.check_overlaps()?;
     source.split_keys();
     take_initial(&mut source);
@@ -85,7 +94,7 @@ fn first_data(text: &str) -> Option<(usize, &str)> {
         if begins.starts_with(['{', '[', '(']) || begins.starts_with("#jepsen") {
             return Some((at + 1, rest));
         }
-        if log::is_log(line) {
+        if log::is_event(line) {
             return None;
         }
         rest = &rest[line.len()..];
@@ -93,14 +102,33 @@ fn first_data(text: &str) -> Option<(usize, &str)> {
     None
 }
 
-/// The events of Jepsen, or our own JSON.
-fn data(text: &str, line: usize) -> Result<Source<'_>, BadHistory> {
+/// Names a file in which no operation was found, or returns `error` if the file is of no other known kind.
+fn other_kind(text: &str, error: BadHistory) -> BadHistory {
+    FileKind::of(text)
+        .filter(|kind| *kind != FileKind::History)
+        .map_or(error, BadHistory::OtherKind)
+}
+
+/// The events of Jepsen, or our own JSON. `rest` is the part of `text` from line `line` on.
+fn data<'a>(text: &str, rest: &'a str, line: usize) -> Result<Source<'a>, BadHistory> {
     let (mut events, mut own) = (Pairing::default(), Own::default());
-    let head =
-        each_map(text, line, |map| match map.get("do").is_some() || map.get("client").is_some() {
-            true => own.take(map),
-            false => events.take(Event::of(map)?),
-        })?;
+    let head = each_map(rest, line, |map| {
+        let has = |names: &[&str]| names.iter().any(|name| map.get(name).is_some());
+        if has(&["do", "client"]) {
+            own.take(map)
+        } else if events.is_empty()
+            && own.is_empty()
+            && !has(&["process", "f"])
+            && !is_history(text)
+        {
+            Err(BadHistory::OtherKind(FileKind::Data))
+        } else {
+            events.take(Event::of(map)?)
+        }
+    });
+    // After the first operation an error is a mistake in a history, and not a sign of another format.
+    let is_unread = events.is_empty() && own.is_empty();
+    let head = head.map_err(|error| if is_unread { other_kind(text, error) } else { error })?;
     Ok(match events.is_empty() {
         true => own.source(head.unwrap_or_default()),
         false => events.source(),
@@ -181,14 +209,16 @@ fn tells_before(entries: &[Entry]) -> bool {
 }
 
 fn record<O: InFiles>(object: O, model: Model, source: Source) -> Result<Record, BadHistory> {
-    let Source { clients, entries, lines, decimals, .. } = source;
+    let Source { clients, entries, lines, indices, decimals, .. } = source;
+    let shares_lines = lines.windows(2).any(|pair| pair[0] == pair[1])
+        || entries.windows(2).any(|pair| pair[0].line == pair[1].line);
     let mut numbers: BTreeMap<String, u32> = BTreeMap::new();
     let mut drained = BTreeSet::new();
     let mut record = Record { clients: clients.into_names(), ..Record::empty(model) };
     let enqueued = entries.iter().filter(|entry| entry.written.name == "enqueue").count();
     let tells_before = tells_before(&entries);
     let mut operations = Vec::with_capacity(entries.len());
-    for Entry { line, client, key, start, end, has_failed, mut written, .. } in entries {
+    for Entry { line, index, client, key, start, end, has_failed, mut written, .. } in entries {
         let key = match key {
             None | Some(Form::Nil) => String::new(),
             Some(key) => key.name().map_or_else(|| key.write("nil"), str::to_owned),
@@ -208,16 +238,24 @@ fn record<O: InFiles>(object: O, model: Model, source: Source) -> Result<Record,
             let found = if expected == names(model) { Some(&name) } else { written.asked.as_ref() };
             wrong(line, expected, found)
         })?;
+        let failure = |kind| Failure { line, index, client, object, start, kind };
+        record.failures.extend(FailureKind::of(model, &written, has_failed).map(failure));
         if has_failed {
-            let asked = written.asked.as_ref().filter(|_| arity(&written.name) == Some(1));
-            record.failed.extend(asked.map(|asked| (object, value(model, asked))));
             continue;
         }
         record.lines.resize(record.lines.len() + actions.len(), line);
+        if shares_lines {
+            record.indices.resize(record.lines.len(), index);
+        }
         let operation = |action| Operation { client, object, start, end, action };
         operations.extend(actions.into_iter().map(operation));
     }
-    record.events = if lines.is_empty() { Events::Timed(decimals) } else { Events::Lines(lines) };
+    record.exclusions = failure::exclusions(&record.failures);
+    record.events = match (lines.is_empty(), shares_lines) {
+        (true, _) => Events::Timed(decimals),
+        (false, true) => Events::Indices(indices),
+        (false, false) => Events::Lines(lines),
+    };
     record.operations = O::wrap(History { object, operations });
     Ok(record)
 }

@@ -16,6 +16,8 @@ pub struct Source<'a> {
     pub entries: Vec<Entry<'a>>,
     /// The line of each event, where times are the numbers of events.
     pub lines: Vec<usize>,
+    /// The index of each of those events.
+    pub indices: Vec<u64>,
     /// How many digits of the times stand behind the point.
     pub decimals: u32,
 }
@@ -23,6 +25,8 @@ pub struct Source<'a> {
 /// An operation.
 pub struct Entry<'a> {
     pub line: usize,
+    /// Its `index` field, or else its position in the file, counted from 0.
+    pub index: u64,
     pub client: u32,
     pub key: Option<Form<'a>>,
     pub start: u64,
@@ -37,12 +41,23 @@ pub struct Entry<'a> {
 impl<'a> Entry<'a> {
     pub fn new(
         line: usize,
+        index: u64,
         client: u32,
         key: Option<Form<'a>>,
         start: u64,
         written: Written<'a>,
     ) -> Self {
-        Self { line, client, key, start, end: None, has_failed: false, is_initial: false, written }
+        Self {
+            line,
+            index,
+            client,
+            key,
+            start,
+            end: None,
+            has_failed: false,
+            is_initial: false,
+            written,
+        }
     }
 
     /// What was asked, as an error names it.
@@ -218,8 +233,13 @@ impl<'a> Own<'a> {
             before: map.take("before"),
         };
         self.times.push([Some(start), end]);
-        self.entries.push(Entry::new(line, client, key, 0, written));
+        let index = map.get("index").and_then(Form::unsigned).unwrap_or(self.entries.len() as u64);
+        self.entries.push(Entry::new(line, index, client, key, 0, written));
         Ok(())
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.entries.is_empty()
     }
 
     /// All of them, with the other fields of the file.
@@ -232,7 +252,7 @@ impl<'a> Own<'a> {
             entry.end = end.map(|end| end.scaled(decimals));
         }
         let (model, initial) = (map_model(&mut head), head.take("initial"));
-        Source { model, initial, clients, entries, lines: Vec::new(), decimals }
+        Source { model, initial, clients, entries, decimals, ..Source::default() }
     }
 }
 

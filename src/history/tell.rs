@@ -1,12 +1,13 @@
 //! Operations and verdicts in words.
 
+use super::evidence::Access;
 use super::{Events, Operations, Record, Verdict, with};
 use crate::say;
 use crate::words::{Language, clip, list};
 use bivalent_consistency::{
     Bag, Conflict, History, Lock, LockAction, Object, Operation, OwnedLock, PutAnswer, Queue,
     QueueAction, Reason, Register, RegisterAction, Set, SetAction, Value, Versioned,
-    VersionedAction, first_values,
+    VersionedAction,
 };
 
 /// An object whose actions have words.
@@ -50,7 +51,11 @@ impl Operations {
 impl Record {
     /// Who did an operation: `client 3`.
     pub fn client(&self, place: usize, language: Language) -> String {
-        let client = self.client_name(self.client_number(place));
+        self.client_title(self.client_number(place), language)
+    }
+
+    pub(super) fn client_title(&self, client: u32, language: Language) -> String {
+        let client = self.client_name(client);
         match self.events {
             Events::Steps(_) => format!("p{client}"),
             _ => say!(language, "client {client}", "客户端 {client}"),
@@ -123,10 +128,7 @@ impl Record {
     /// What objects must have held at first, where the history does not say: `it began with 0`.
     fn first_values(&self, order: &[usize], language: Language) -> Option<String> {
         let Operations::Register(history) = &self.operations else { return None };
-        let firsts: Vec<(u32, Value)> = first_values(history, order)
-            .into_iter()
-            .filter(|(_, value)| *value != Value::default())
-            .collect();
+        let firsts = self.exclusions.assumed(history, order);
         let first = |nth: usize, (object, value): &(u32, Value)| {
             let (key, value) = (clip(&self.keys[*object as usize]), shown(value));
             match (key.as_str(), nth) {
@@ -140,10 +142,10 @@ impl Record {
     }
 
     fn why(&self, conflict: &Conflict, language: Language) -> String {
-        let value = |place: usize| self.seen_or_set(place).map_or_else(String::new, shown);
+        let value = |place: usize| self.shown_value(place);
         match conflict.reason {
             Reason::NeverWritten { read } => self.never_written(read, language),
-            Reason::ReadTooEarly { read, .. } if self.has_failed(read) => {
+            Reason::ReadTooEarly { read, .. } if self.is_aborted_read(read) => {
                 self.never_written(read, language)
             }
             // It could have been the first value, but for what had come before.
@@ -151,14 +153,18 @@ impl Record {
                 self.never_written(read, language)
             }
             Reason::ReadTooEarly { read, .. } => {
-                let (client, value) = (self.client(read, language), value(read));
+                let observation = self.observation(read, language);
                 say!(
                     language,
-                    "{client} read {value} before anybody began to write it.",
-                    "{client} 读到 {value} 时，还没有人开始写入它。"
+                    "{observation} before anybody began to write it.",
+                    "{observation} 时，还没有人开始写入它。"
                 )
             }
-            Reason::Stale { read, known } => self.stale([read, known], language),
+            Reason::Stale { read, known }
+                if let Some(told) = self.stale([read, known], language) =>
+            {
+                told
+            }
             Reason::OutOfReach { read, bound, is_most } => {
                 let (client, value) = (self.client(read, language), value(read));
                 match is_most {
@@ -212,13 +218,23 @@ impl Record {
                 }
             }
             Reason::NoOrder if let Some(told) = self.simply(&conflict.operations, language) => told,
+            Reason::NoOrder
+                if let [read] = conflict.operations[..]
+                    && self.is_aborted_read(read) =>
+            {
+                self.never_written(read, language)
+            }
             Reason::NoOrder if conflict.operations.len() == 1 => say!(
                 language,
                 "One operation got an answer that nothing explains.",
                 "有一个操作的返回值无法解释。"
             ),
-            Reason::NoOrder => {
-                let count = conflict.operations.len();
+            Reason::NoOrder | Reason::Stale { .. } => {
+                // The evidence for a file also lists the writes of the values that were read.
+                let count = match self.lines.first() {
+                    Some(1..) => self.with_sources(&conflict.operations).len(),
+                    _ => conflict.operations.len(),
+                };
                 say!(
                     language,
                     "There is no order of these {count} operations in which every answer is right.",
@@ -300,29 +316,46 @@ impl Record {
     }
 
     /// The value that an operation on a register was told of, or else the one that it set.
-    fn seen_or_set(&self, place: usize) -> Option<&Value> {
+    fn seen_or_set(&self, place: usize) -> Option<Value> {
         let Operations::Register(history) = &self.operations else { return None };
-        match &history.operations[place].action {
-            RegisterAction::Write(value) | RegisterAction::Read(Some(value)) => Some(value),
-            RegisterAction::CompareAndSet { expected, .. } => Some(expected),
-            _ => None,
+        let action = &history.operations[place].action;
+        action.observed().or_else(|| action.stored().cloned())
+    }
+
+    fn shown_value(&self, operation: usize) -> String {
+        self.seen_or_set(operation).as_ref().map_or_else(String::new, shown)
+    }
+
+    /// Says which value an operation observed, and how: `client 1 read 4`.
+    fn observation(&self, read: usize, language: Language) -> String {
+        let (client, value) = (self.client(read, language), self.shown_value(read));
+        let Operations::Register(history) = &self.operations else { return String::new() };
+        match history.operations[read].action {
+            RegisterAction::CompareAndSet { .. } => say!(
+                language,
+                "{client}'s compare-and-set found {value}",
+                "{client} 的比较并交换发现值为 {value}"
+            ),
+            RegisterAction::Append { .. } => {
+                say!(language, "{client}'s append found {value}", "{client} 的追加发现值为 {value}")
+            }
+            _ => say!(language, "{client} read {value}", "{client} 读到 {value}"),
         }
     }
 
     /// That somebody read a value which was not written, or not with success.
     fn never_written(&self, read: usize, language: Language) -> String {
-        let client = self.client(read, language);
-        let value = self.seen_or_set(read).map_or_else(String::new, shown);
-        match self.has_failed(read) {
+        let observation = self.observation(read, language);
+        match self.is_aborted_read(read) {
             true => say!(
                 language,
-                "{client} read {value}, whose write had failed.",
-                "{client} 读到 {value}，但写入它的操作已经失败。"
+                "{observation}, whose write had failed.",
+                "{observation}，但写入它的操作已经失败。"
             ),
             false => say!(
                 language,
-                "{client} read {value}, which nobody wrote.",
-                "{client} 读到 {value}，但没有人写入过它。"
+                "{observation}, which nobody wrote.",
+                "{observation}，但没有人写入过它。"
             ),
         }
     }
@@ -337,49 +370,49 @@ impl Record {
         let object = history.operations[read].object;
         let mut all = history.operations.iter().filter(|one| one.object == object);
         let writes = |one: &Operation<RegisterAction>| match &one.action {
-            RegisterAction::Write(new) | RegisterAction::CompareAndSet { new, .. } => new == value,
-            RegisterAction::Read(_) => false,
             RegisterAction::Append { .. } | RegisterAction::Add(_) => true,
+            action => action.stored() == Some(&value),
         };
-        history.object.initial() == Some(value) || all.any(writes)
+        self.is_initial(&value) || all.any(writes)
     }
 
-    /// Whether an operation read a value whose write certainly failed.
-    fn has_failed(&self, read: usize) -> bool {
-        let object = self.operations.telling().object(read);
-        let value = self.seen_or_set(read);
-        self.failed.iter().any(|(of, failed)| *of == object && Some(failed) == value)
+    /// Returns whether registers start with `value`. Without a known initial value they start empty.
+    fn is_initial(&self, value: &Value) -> bool {
+        let Operations::Register(history) = &self.operations else { return false };
+        value == history.object.initial().unwrap_or(&Value::default())
     }
 
     /// That somebody read a value when another one was known to have replaced it.
-    fn stale(&self, [read, known]: [usize; 2], language: Language) -> String {
-        let Operations::Register(history) = &self.operations else { return String::new() };
-        let old = self.seen_or_set(read).map_or_else(String::new, shown);
-        let (client, other) = (self.client(read, language), self.client(known, language));
-        let new = match &history.operations[known].action {
-            RegisterAction::Read(Some(value)) => {
-                let new = shown(value);
-                return say!(
-                    language,
-                    "{client} read {old} after {other} had already read {new}.",
-                    "{other} 已经读到 {new}，{client} 后来读到的却还是 {old}。"
-                );
-            }
-            RegisterAction::Write(new) | RegisterAction::CompareAndSet { new, .. } => shown(new),
-            _ => return String::new(),
+    fn stale(&self, [read, known]: [usize; 2], language: Language) -> Option<String> {
+        let Operations::Register(history) = &self.operations else { return None };
+        let (old, observation) = (self.shown_value(read), self.observation(read, language));
+        // The subject of the Chinese sentences.
+        let reader = match (self.client(read, language), &history.operations[read].action) {
+            (client, RegisterAction::CompareAndSet { .. }) => format!("{client} 的比较并交换"),
+            (client, _) => format!("{client} "),
         };
-        match self.seen_or_set(read) == history.object.initial() {
+        let action = &history.operations[known].action;
+        if let RegisterAction::Read(Some(new)) = action {
+            let (other, new) = (self.client(known, language), shown(new));
+            return Some(say!(
+                language,
+                "{observation} after {other} had already read {new}.",
+                "{other} 已经读到 {new}，{reader}后来读到的却还是 {old}。"
+            ));
+        }
+        let new = shown(action.stored()?);
+        Some(match self.is_initial(&self.seen_or_set(read)?) {
             true => say!(
                 language,
-                "{client} read {old} after {new} had been written.",
-                "{new} 已经写完，{client} 后来读到的却还是 {old}。"
+                "{observation} after {new} had been written.",
+                "{new} 已经写完，{reader}后来读到的却还是 {old}。"
             ),
             false => say!(
                 language,
-                "{client} read {old} after {new} had replaced it.",
-                "{old} 已经被 {new} 取代，{client} 后来读到的却还是它。"
+                "{observation} after {new} had replaced it.",
+                "{old} 已经被 {new} 取代，{reader}后来读到的却还是它。"
             ),
-        }
+        })
     }
 
     /// A time of the history: in a log the line of the event.
@@ -389,6 +422,11 @@ impl Record {
         match &self.events {
             Events::Lines(lines) if let Some(line) = line(lines) => {
                 say!(language, "line {line}", "第 {line} 行")
+            }
+            Events::Indices(all)
+                if let Some(index) = nth.checked_sub(1).and_then(|it| all.get(it)) =>
+            {
+                say!(language, "index {index}", "序号 {index} 处")
             }
             Events::Steps(steps) if let Some(step) = steps.get(nth) => {
                 say!(language, "step {step}", "第 {step} 步")
@@ -401,7 +439,7 @@ impl Record {
     }
 }
 
-fn shown(value: &Value) -> String {
+pub(super) fn shown(value: &Value) -> String {
     match value {
         Value::Number(number) => number.to_string(),
         Value::Text(text) if text.is_empty() => "nil".to_owned(),
@@ -409,7 +447,7 @@ fn shown(value: &Value) -> String {
     }
 }
 
-fn quoted(text: &str) -> String {
+pub(super) fn quoted(text: &str) -> String {
     format!("\"{}\"", clip(text))
 }
 

@@ -2,16 +2,19 @@
 //! tell which was first. But one client does one thing after the other.
 
 use super::Verdict;
-use bivalent_consistency::{Conflict, History, Object, Reason, linearizable};
+use bivalent_consistency::{Conflict, History, Object, Reason};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Whether one order explains every answer that respects real time and does not turn around what a client did.
-pub fn judge<O: Object>(history: &History<O>, limit: usize) -> Verdict {
-    let Some((apart, is_exact)) = apart(history) else { return linearizable(history, limit) };
-    match linearizable(&apart, limit) {
+pub fn judge<O: Object>(
+    history: &History<O>,
+    linearizable: impl Fn(&History<O>) -> Verdict,
+) -> Verdict {
+    let Some((apart, is_exact)) = apart(history) else { return linearizable(history) };
+    match linearizable(&apart) {
         Verdict::Yes { order } => Verdict::Yes { order },
         Verdict::No(conflict) if is_exact => Verdict::No(in_old_times(conflict)),
-        _ => linearizable(history, limit),
+        _ => linearizable(history),
     }
 }
 

@@ -115,6 +115,10 @@ pub fn read(source: &str) -> Result<Arc<Program>, Vec<Mistake>> {
             "这个程序太长了：最多 64 KB。"
         )]);
     }
+    // A lone carriage return ends a line, as in Python.
+    let has_lone_return = source.matches('\r').count() > source.matches("\r\n").count();
+    let unix = has_lone_return.then(|| source.replace("\r\n", "\n").replace('\r', "\n"));
+    let source = unix.as_deref().unwrap_or(source);
     let parsed = parse(source);
     if !parsed.mistakes.is_empty() {
         return Err(sorted(parsed.mistakes));

@@ -65,7 +65,7 @@ pub fn open(session: &Handle, file: File, refused: impl FnOnce(&str) + 'static) 
     }
     spawn_local(async move {
         let bytes = JsFuture::from(file.array_buffer()).await.ok();
-        let text = bytes.and_then(|bytes| wire::read_text(Uint8Array::new(&bytes).to_vec()));
+        let text = bytes.map(|bytes| wire::decode_lossy(Uint8Array::new(&bytes).to_vec()));
         match text {
             Some(text) => session.import(text, refused),
             None => refused(UNREADABLE.say(language)),

@@ -63,6 +63,7 @@ impl Explain for BadFile {
             BadFile::Form { line, column, .. } => format!(
                 "此运行文件的 `scenario` 有误（第 {line} 行第 {column} 列）：与本页面导出的格式不同"
             ),
+            BadFile::OtherKind(kind) => kind.chinese(),
             BadFile::Scenario(error) => format!("`scenario` 中：{}", error.chinese()),
         }
     }

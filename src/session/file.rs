@@ -31,6 +31,7 @@
 //!
 //! A file is hostile input: it is bounded, never evaluated, and never panics.
 
+use crate::history::FileKind;
 use crate::protocols::own;
 use crate::session::link::{Link, LinkError};
 use crate::session::{OpenError, Session, arrive};
@@ -38,6 +39,7 @@ use crate::wire::fragment::BadFragment;
 use crate::wire::{EventView, Lane, Note, View};
 use crate::words::Language;
 use serde::{Deserialize, Serialize};
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// What tells such a file from others.
@@ -76,6 +78,9 @@ pub enum BadFile {
     /// Its scenario cannot be.
     #[error("in `scenario`: {0}")]
     Scenario(#[from] LinkError),
+    /// It is a file of another kind.
+    #[error("{0}")]
+    OtherKind(FileKind),
 }
 
 /// A scenario as it stands in a file.
@@ -146,13 +151,42 @@ pub fn import(text: &str) -> Result<Box<Session>, OpenError> {
     if text.is_empty() {
         return Err(BadFile::Empty.into());
     }
-    let link = match text.starts_with('{') {
-        true => read(text)?,
-        false => Link::read(text).map_err(|error| {
+    if let Some(kind) = FileKind::by_signature(text) {
+        return Err(BadFile::OtherKind(kind).into());
+    }
+    let body = unwrapped(text);
+    let is_json = body.trim_start().starts_with('{');
+    let link = match is_json {
+        true => read(&body).map_err(OpenError::from),
+        false => Link::read(&body).map_err(|error| {
             if error == BadFragment::NotALink.into() { no_json(text) } else { error.into() }
-        })?,
+        }),
     };
-    arrive(link)
+    let is_link = !is_json && !text.contains('\n') && text.contains("#v1");
+    let other_kind = || FileKind::of(text).filter(|kind| *kind != FileKind::Run && !is_link);
+    arrive(link.map_err(|error| other_kind().map_or(error, |it| BadFile::OtherKind(it).into()))?)
+}
+
+/// Extracts a run or a link from a Markdown fence, and a run from the lines around it. Line numbers stay the same.
+fn unwrapped(text: &str) -> Cow<'_, str> {
+    let is_fence = |line: &&str| ["```", "~~~"].iter().any(|it| line.trim_start().starts_with(it));
+    let is_run = |block: &str| block.contains(&format!("\"{FORMAT}\""));
+    let has_run = is_run(text);
+    if text.len() > MAX_FILE || !has_run && !is_fence(&text) {
+        return text.into();
+    }
+    let lines: Vec<&str> = text.lines().collect();
+    let mut above = 0;
+    for block in lines.split(is_fence) {
+        let is_start = |line: &&str| line.trim_start().starts_with('{') || !has_run;
+        if let Some(start) = block.iter().position(is_start)
+            && (!has_run || block.iter().any(|line| is_run(line)))
+        {
+            return ("\n".repeat(above + start) + &block[start..].join("\n")).into();
+        }
+        above += block.len() + 1;
+    }
+    text.into()
 }
 
 /// What is wrong with a text that is neither a link nor the beginning of a file.

@@ -190,6 +190,7 @@ impl Opened {
 /// Whether a text is a link of something that is kept and given away as a link alone. Files quote such links.
 fn is_link(text: &str) -> bool {
     !text.trim_start().starts_with('{')
+        && !text.contains("\"bivalent-run\"")
         && Fragment::read(text).is_ok_and(|it| is_overlay(&it) || it.name() == lab::NAME)
 }
 

@@ -47,7 +47,7 @@ pub use question::{
 pub use shared::Shared;
 pub use status::{EventKind, FailureModel, ProcessStatus, Status, Turn};
 pub use task::{Aim, Attempt, Outcome, Posed};
-pub use text::read_text;
+pub use text::{decode_lossy, read_text, utf16_text};
 pub use view::{
     Answer, Beside, BranchView, BrokenRule, Cell, Coming, Comparison, Content, EventView, Events,
     Expectation, Field, File, Gallery, Group, InputView, Judgement, Lane, LinkView, Matrix,

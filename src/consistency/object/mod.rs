@@ -10,6 +10,7 @@ mod versioned;
 pub use bag::Bag;
 pub use lock::{Lock, LockAction, OwnedLock};
 pub use queue::{Queue, QueueAction};
+pub(crate) use register::allowed_first_values;
 pub use register::{Register, RegisterAction, Value, first_values};
 pub use set::{Set, SetAction};
 pub use versioned::{PutAnswer, Versioned, VersionedAction};
@@ -30,6 +31,11 @@ pub trait Object: Clone {
 
     /// The state before the first operation.
     fn start(&self) -> Self::State;
+
+    /// The initial state of one object, where objects differ in it.
+    fn start_of(&self, _object: u32) -> Self::State {
+        self.start()
+    }
 
     /// The state after an action; nothing if the object cannot give that answer.
     fn apply(&self, state: &Self::State, client: u32, action: &Self::Action)

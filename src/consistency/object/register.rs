@@ -3,7 +3,7 @@
 use super::Object;
 use crate::conflict::Clash;
 use crate::verdict::Reason;
-use crate::{History, eager, stale, zones};
+use crate::{Exclusions, History, eager, stale, zones};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -97,6 +97,8 @@ pub enum RegisterAction {
 #[derive(Clone, Debug)]
 pub struct Register {
     initial: Option<Value>,
+    /// Restrictions on an unknown initial value. Only [`Object::start_of`] applies them.
+    exclusions: Option<Arc<Exclusions>>,
     /// The values that answers depend on, in increasing order.
     observed: Vec<Value>,
     /// The bytes of these values.
@@ -129,13 +131,18 @@ pub struct First {
     end: String,
     /// What it is not by now, in increasing order.
     not: Vec<Value>,
+    /// Texts that the initial value did not contain.
+    lacks: Arc<[Arc<str>]>,
 }
 
 impl First {
     fn can_be(&self, value: &Value) -> bool {
         let has_end = match value {
             Value::Number(_) => self.end.is_empty(),
-            Value::Text(text) => !self.is_number && text.ends_with(&self.end),
+            Value::Text(text) => {
+                let is_allowed = |first: &str| !self.lacks.iter().any(|it| first.contains(&**it));
+                !self.is_number && text.strip_suffix(&*self.end).is_some_and(is_allowed)
+            }
         };
         has_end && self.not.binary_search(value).is_err()
     }
@@ -155,7 +162,7 @@ impl First {
             return Held::Other;
         }
         let not = self.not.iter().filter_map(|value| value.plus(more)).collect();
-        Held::First(Box::new(Self { is_number: true, end: String::new(), not }))
+        Held::First(Box::new(Self { is_number: true, not, ..Self::default() }))
     }
 
     fn append(&self, end: &str) -> Held {
@@ -168,7 +175,8 @@ impl First {
         };
         let mut not: Vec<Value> = self.not.iter().filter_map(appended).collect();
         not.sort_unstable();
-        Held::First(Box::new(Self { is_number: false, end: format!("{}{end}", self.end), not }))
+        let (end, lacks) = (format!("{}{end}", self.end), self.lacks.clone());
+        Held::First(Box::new(Self { is_number: false, end, not, lacks }))
     }
 }
 
@@ -186,7 +194,19 @@ impl Register {
 
     /// A register of which nobody knows what it holds at first. Each object may begin with another value.
     pub fn unknown() -> Self {
-        Self { initial: None, observed: Vec::new(), length: 0, has_refusal: false, has_sums: false }
+        Self {
+            initial: None,
+            exclusions: None,
+            observed: Vec::new(),
+            length: 0,
+            has_refusal: false,
+            has_sums: false,
+        }
+    }
+
+    /// Registers that may start with any value that `exclusions` allows.
+    pub(crate) fn excluding(exclusions: Exclusions) -> Self {
+        Self { exclusions: Some(Arc::new(exclusions)), ..Self::unknown() }
     }
 
     /// What it holds at first, if that is known.
@@ -251,6 +271,18 @@ impl Object for Register {
 
     fn start(&self) -> Held {
         self.initial.as_ref().map_or_else(|| Held::First(Box::default()), |it| self.state_of(it))
+    }
+
+    fn start_of(&self, object: u32) -> Held {
+        match self.exclusions.as_ref().and_then(|all| all.of(object)) {
+            None => self.start(),
+            Some(excluded) if excluded.all => self.state_of(&Value::default()),
+            Some(excluded) => Held::First(Box::new(First {
+                not: excluded.values.iter().cloned().collect(),
+                lacks: excluded.parts.iter().cloned().collect(),
+                ..First::default()
+            })),
+        }
     }
 
     fn apply(&self, state: &Held, _: u32, action: &RegisterAction) -> Option<Held> {
@@ -372,7 +404,7 @@ impl Object for Register {
     fn begun(&self, actions: &[RegisterAction]) -> Self {
         let mut beginning = Beginning::default();
         actions.iter().for_each(|action| beginning.hear(action.clone()));
-        let initial = self.initial.clone().or_else(|| beginning.value());
+        let initial = self.initial.clone().or_else(|| beginning.value(|_| true));
         Self { initial, ..self.clone() }
     }
 
@@ -400,6 +432,15 @@ impl Object for Register {
 /// What each object must have held at first for an order that explains all answers: object and value, where the first
 /// value is unknown and matters.
 pub fn first_values(history: &History<Register>, order: &[usize]) -> Vec<(u32, Value)> {
+    allowed_first_values(history, order, |_, _| true)
+}
+
+/// Like [`first_values`], but picks only values that `allows` accepts for their object.
+pub(crate) fn allowed_first_values(
+    history: &History<Register>,
+    order: &[usize],
+    allows: impl Fn(u32, &Value) -> bool,
+) -> Vec<(u32, Value)> {
     if history.object.initial.is_some() {
         return Vec::new();
     }
@@ -411,7 +452,8 @@ pub fn first_values(history: &History<Register>, order: &[usize]) -> Vec<(u32, V
         };
         firsts.entry(operation.object).or_default().hear(action);
     }
-    let value = |(object, first): (u32, Beginning)| Some((object, first.value()?));
+    let value =
+        |(object, first): (u32, Beginning)| Some((object, first.value(|it| allows(object, it))?));
     firsts.into_iter().filter_map(value).collect()
 }
 
@@ -461,7 +503,7 @@ impl Beginning {
     }
 
     /// The first value that explains the answers, if not every one does.
-    fn value(self) -> Option<Value> {
+    fn value(self, is_allowed: impl Fn(&Value) -> bool) -> Option<Value> {
         let Self { actions, candidates, is_seen, .. } = self;
         // A compare-and-set of unknown outcome may have replaced the first value before another one was seen.
         let explains = |first: &&Value| {
@@ -473,6 +515,8 @@ impl Beginning {
         if !is_seen {
             return None;
         }
-        candidates.iter().rev().find(explains).cloned()
+        let empty = Value::default();
+        let candidates = candidates.iter().rev().filter(|it| is_allowed(it));
+        std::iter::once(&empty).chain(candidates).find(explains).cloned()
     }
 }

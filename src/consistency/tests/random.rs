@@ -242,6 +242,37 @@ fn an_order_says_how_registers_must_have_begun() {
     assert!(told > 2000, "{told}");
 }
 
+#[test]
+fn exclusions_agree_with_trying_each_allowed_initial_value() {
+    let is_yes = |verdict: &Verdict| matches!(verdict, Verdict::Yes { .. });
+    let (mut assumed, mut refused) = (0, 0);
+    for seed in 0..5000 {
+        let unknown = history(&mut Dice(seed), Register::unknown(), 1, numbers);
+        let mut exclusions = crate::Exclusions::default();
+        exclusions.exclude(0, Value::from(seed as i64 % 3));
+        let from =
+            |first: &Value| History { object: Register::new(first.clone()), ..unknown.clone() };
+        let candidates = (-1..10).map(Value::from).filter(|it| exclusions.allows(0, it));
+        let candidates: Vec<Value> = [Value::default()].into_iter().chain(candidates).collect();
+        for (check, verdict) in [
+            (linearizable as fn(&_, _) -> _, exclusions.linearizable(&unknown, USUAL_LIMIT)),
+            (sequential, exclusions.sequential(&unknown, USUAL_LIMIT)),
+        ] {
+            let works = |first: &Value| is_yes(&check(&from(first), USUAL_LIMIT));
+            assert_eq!(is_yes(&verdict), candidates.iter().any(works), "{seed}: {unknown:?}");
+            let Verdict::Yes { order } = verdict else {
+                refused += u32::from(is_yes(&check(&unknown, USUAL_LIMIT)));
+                continue;
+            };
+            let first = exclusions.assumed(&unknown, &order).pop().map(|(_, first)| first);
+            assert_eq!(first.is_none(), works(&Value::default()), "{seed}: {unknown:?}");
+            assert!(first.iter().all(|it| candidates.contains(it) && works(it)), "{seed}");
+            assumed += u32::from(first.is_some());
+        }
+    }
+    assert!(assumed > 100 && refused > 100, "{assumed} {refused}");
+}
+
 /// Makes the values of all writes different.
 pub fn distinct(mut history: History<Register>) -> History<Register> {
     for (place, operation) in history.operations.iter_mut().enumerate() {

@@ -5,10 +5,8 @@ use super::{INITIAL, MOST_OPERATIONS, Sheet};
 use crate::say;
 use crate::wire::{Deed, Item, MOST_CLIENTS, MOST_OBJECTS, OperationView, OrderView};
 use crate::words::{Language, grouped};
-use crate::{Operations, Question, Record, Verdict};
-use bivalent_consistency::{
-    LockAction, Operation, QueueAction, RegisterAction, Value, first_values,
-};
+use crate::{Evidence, Operations, Question, Record, Verdict};
+use bivalent_consistency::{LockAction, Operation, QueueAction, RegisterAction, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -99,12 +97,25 @@ impl Imported {
     /// The operations that contradict each other, in words, where none are drawn.
     pub fn listed(&self, language: Language) -> Vec<String> {
         let Verdict::No(conflict) = &self.verdicts[0] else { return Vec::new() };
-        let told = |place: &usize| {
-            let (line, told) = (self.record.line(*place), self.record.told(*place, language));
-            say!(language, "line {line}: {told}", "第 {line} 行：{told}")
+        if self.is_drawn() {
+            return Vec::new();
+        }
+        let told = |row: Evidence| {
+            let position = row.position(language).unwrap_or_default();
+            let Evidence { client, action, key, .. } = row;
+            match key.as_str() {
+                "" => {
+                    say!(language, "{position}: {client} {action}", "{position}：{client} {action}")
+                }
+                _ => say!(
+                    language,
+                    "{position}: {client} {action} at {key}",
+                    "{position}：{client} {action}（{key}）"
+                ),
+            }
         };
-        let listed = conflict.operations.iter().filter(|_| self.drawn.is_empty());
-        listed.take(MOST_OPERATIONS).map(told).collect()
+        let rows = self.record.evidence(&conflict.operations, language);
+        rows.into_iter().take(MOST_OPERATIONS).map(told).collect()
     }
 }
 
@@ -158,7 +169,8 @@ pub fn sheet(record: Record) -> (Sheet, Imported) {
             let writers = (0..all.len()).filter(writes);
             let core = conflict.operations.iter().copied();
             let part = writers.chain(core.clone()).collect();
-            vec![(0..all.len()).collect(), part, core.collect()]
+            let nearest = record.with_sources(&conflict.operations);
+            vec![(0..all.len()).collect(), part, nearest, core.collect()]
         }
         Verdict::Unknown { .. } => vec![(0..all.len()).collect()],
     };
@@ -173,7 +185,7 @@ pub fn sheet(record: Record) -> (Sheet, Imported) {
 fn first_value(record: &Record, verdict: &Verdict) -> Value {
     let Operations::Register(history) = &record.operations else { return Value::default() };
     let assumed = || match verdict {
-        Verdict::Yes { order } => first_values(history, order).into_iter().next(),
+        Verdict::Yes { order } => record.exclusions.assumed(history, order).into_iter().next(),
         _ => None,
     };
     let initial = history.object.initial().cloned();

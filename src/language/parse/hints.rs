@@ -93,7 +93,7 @@ pub const FOREIGN: [(&[&str], Phrase); 13] = [
 ];
 
 /// Names that mean something else here, or nothing.
-pub const NAMES: [(&[&str], Phrase); 15] = [
+pub const NAMES: [(&[&str], Phrase); 16] = [
     (
         &["true", "false", "TRUE", "FALSE"],
         phrase!(
@@ -134,7 +134,11 @@ pub const NAMES: [(&[&str], Phrase); 15] = [
         ),
     ),
     (
-        &["int", "float", "round", "abs"],
+        &["abs"],
+        phrase!("For the absolute value, write `max(x, -x)`.", "要取绝对值，请写 `max(x, -x)`。"),
+    ),
+    (
+        &["int", "float", "round"],
         phrase!(
             "All numbers here are whole numbers, and need no such function.",
             "这里的数都是整数，不需要这个函数。"

@@ -1,0 +1,159 @@
+//! Registers whose initial value is unknown.
+//!
+//! A register is taken to start empty whenever that explains its answers. Another initial value is assumed only
+//! otherwise, and never one that the recording rules out.
+
+use crate::history::{History, Part};
+use crate::judge::{each_object, judge, sequential};
+use crate::object::{Object, Register, Value, allowed_first_values};
+use crate::verdict::Verdict;
+use crate::walk::{Found, Order, Walk};
+use crate::weaker::{Kept, Promise, kept_allowing};
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// The most assumptions that are withdrawn one by one for sequential consistency. Each takes a search of its own.
+const MAX_RETRIES: usize = 8;
+
+/// The initial values that are ruled out, for each register. The empty value never is.
+#[derive(Clone, Debug, Default)]
+pub struct Exclusions(BTreeMap<u32, Excluded>);
+
+/// The initial values that are ruled out for one register.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Excluded {
+    pub all: bool,
+    pub values: BTreeSet<Value>,
+    /// Texts that an initial value does not contain.
+    pub parts: BTreeSet<Arc<str>>,
+}
+
+impl Exclusions {
+    /// Rules out every initial value of a register but the empty one.
+    pub fn exclude_all(&mut self, object: u32) {
+        self.0.entry(object).or_default().all = true;
+    }
+
+    /// Rules out one initial value.
+    pub fn exclude(&mut self, object: u32, value: Value) {
+        if value != Value::default() {
+            self.0.entry(object).or_default().values.insert(value);
+        }
+    }
+
+    /// Rules out the initial values that contain `part`.
+    pub fn exclude_containing(&mut self, object: u32, part: Arc<str>) {
+        if !part.is_empty() {
+            self.0.entry(object).or_default().parts.insert(part);
+        }
+    }
+
+    /// Returns whether a register may have started with `value`.
+    pub fn allows(&self, object: u32, value: &Value) -> bool {
+        let Some(Excluded { all, values, parts }) = self.of(object) else { return true };
+        let has_part =
+            || matches!(value, Value::Text(text) if parts.iter().any(|it| text.contains(&**it)));
+        *value == Value::default() || !(*all || values.contains(value) || has_part())
+    }
+
+    pub(crate) fn of(&self, object: u32) -> Option<&Excluded> {
+        self.0.get(&object)
+    }
+
+    /// Returns the registers that are not empty at the start of `order`, with their initial values.
+    pub fn assumed(&self, history: &History<Register>, order: &[usize]) -> Vec<(u32, Value)> {
+        let mut values = allowed_first_values(history, order, |it, value| self.allows(it, value));
+        values.retain(|(_, value)| *value != Value::default());
+        values
+    }
+
+    /// Checks [linearizability](crate::linearizable), assuming an initial value only for the registers that need one.
+    pub fn linearizable(&self, history: &History<Register>, limit: usize) -> Verdict {
+        if history.object.initial().is_some() {
+            return crate::linearizable(history, limit);
+        }
+        let empty = LazyCell::new(|| starting_as(Register::default(), history));
+        let restricted = Register::excluding(self.clone());
+        each_object(history, limit, |all, budget| {
+            let object = history.operations[all[0] as usize].object;
+            if self.of(object).is_some_and(|excluded| excluded.all) {
+                return judge(&empty, all, budget);
+            }
+            // A conflict found here holds for every initial value, so most histories take a single search.
+            let order = judge(history, all, budget)?;
+            if explains(Register::default(), history, &order) {
+                return Ok(order);
+            }
+            let conflict = match judge(&empty, all, budget) {
+                Ok(order) => return Ok(order),
+                Err(conflict) => conflict,
+            };
+            if self.of(object).is_none() || explains(restricted.clone(), history, &order) {
+                return Ok(order);
+            }
+            let part = Part { history, all, kept: all };
+            match Walk::of(restricted.clone(), &part, Order::RealTime).run(budget) {
+                Found::Order(order) => Ok(order),
+                Found::Nothing(_) => Err(conflict),
+                Found::Unknown(_) => Err(None),
+            }
+        })
+    }
+
+    /// Checks [sequential consistency](sequential), and then tries to do without each assumed initial value.
+    pub fn sequential(&self, history: &History<Register>, limit: usize) -> Verdict {
+        if history.object.initial().is_some() {
+            return sequential(history, limit);
+        }
+        let mut history = starting_as(Register::excluding(self.clone()), history);
+        let mut verdict = sequential(&history, limit);
+        let Verdict::Yes { order } = &verdict else { return verdict };
+        let assumed = self.assumed(&history, order);
+        if assumed.is_empty() {
+            return verdict;
+        }
+        history.object = Register::default();
+        if let found @ Verdict::Yes { .. } = sequential(&history, limit) {
+            return found;
+        }
+        let mut exclusions = self.clone();
+        for (object, _) in assumed.into_iter().take(MAX_RETRIES) {
+            let mut stricter = exclusions.clone();
+            stricter.exclude_all(object);
+            history.object = Register::excluding(stricter.clone());
+            if let found @ Verdict::Yes { .. } = sequential(&history, limit / MAX_RETRIES) {
+                (verdict, exclusions) = (found, stricter);
+            }
+        }
+        verdict
+    }
+
+    /// Checks a [weaker model](crate::kept) without assuming an excluded initial value.
+    pub fn kept(&self, history: &History<Register>, promise: Promise) -> Kept {
+        let is_known = history.object.initial().is_some();
+        kept_allowing(history, promise, &|object, value| is_known || self.allows(object, value))
+    }
+}
+
+fn starting_as(object: Register, history: &History<Register>) -> History<Register> {
+    History { object, operations: history.operations.clone() }
+}
+
+/// Returns whether `register` gives the recorded answers to the operations of one object in this order.
+fn explains(mut register: Register, history: &History<Register>, order: &[u32]) -> bool {
+    let Some(first) = order.first() else { return true };
+    let action = |index: &u32| {
+        let operation = &history.operations[*index as usize];
+        match operation.end {
+            Some(_) => operation.action.clone(),
+            None => Register::unanswered(&operation.action),
+        }
+    };
+    // Nothing after the first write depends on the initial value.
+    let is_write = |action: &_| matches!(action, crate::RegisterAction::Write(_));
+    let actions: Vec<_> = order.iter().map(action).take_while(|it| !is_write(it)).collect();
+    register.prepare(&actions.iter().collect::<Vec<_>>(), &[]);
+    let start = register.start_of(history.operations[*first as usize].object);
+    actions.iter().try_fold(start, |state, action| register.apply(&state, 0, action)).is_some()
+}

@@ -1,0 +1,207 @@
+//! The operations that are listed under a "no": the conflict, and the writes of the values that it names.
+
+use super::failure::{Failure, FailureKind};
+use super::tell::{quoted, shown};
+use super::{Operations, Record};
+use crate::say;
+use crate::words::Language;
+use bivalent_consistency::{Operation, QueueAction, RegisterAction, Value};
+use std::collections::BTreeSet;
+
+/// The largest conflict for which writes are looked up. Each lookup scans the history.
+const MAX_CONFLICT: usize = 60;
+
+/// One listed operation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Evidence {
+    /// The line on which it was invoked; 0 if the history is not from a file.
+    pub line: usize,
+    /// Its `index`, or else its position counted from 0, if the file has several operations on one line.
+    pub index: Option<u64>,
+    /// `client 3`.
+    pub client: String,
+    /// `wrote 4`.
+    pub action: String,
+    /// Empty if the history has no keys.
+    pub key: String,
+    /// False for an operation that is listed only to show where a value came from.
+    pub is_in_conflict: bool,
+}
+
+impl Evidence {
+    /// Returns `line 3` or `index 17`, if the history is from a file.
+    pub fn position(&self, language: Language) -> Option<String> {
+        match (self.index, self.line) {
+            (Some(index), _) => Some(say!(language, "index {index}", "序号 {index}")),
+            (None, 0) => None,
+            (None, line) => Some(say!(language, "line {line}", "第 {line} 行")),
+        }
+    }
+}
+
+/// An action that may return or store a value.
+pub(super) trait Access {
+    fn observed(&self) -> Option<Value>;
+    fn stored(&self) -> Option<&Value>;
+}
+
+impl Access for RegisterAction {
+    fn observed(&self) -> Option<Value> {
+        match self {
+            Self::Read(value) => value.clone(),
+            Self::CompareAndSet { expected, was_set: Some(true), .. } => Some(expected.clone()),
+            Self::Append { before, .. } => before.clone().map(Value::Text),
+            _ => None,
+        }
+    }
+
+    fn stored(&self) -> Option<&Value> {
+        match self {
+            Self::CompareAndSet { was_set: Some(false), .. } => None,
+            Self::Write(new) | Self::CompareAndSet { new, .. } => Some(new),
+            _ => None,
+        }
+    }
+}
+
+impl Access for QueueAction {
+    fn observed(&self) -> Option<Value> {
+        if let Self::Dequeue(Some(value)) = self { value.clone() } else { None }
+    }
+
+    fn stored(&self) -> Option<&Value> {
+        if let Self::Enqueue(value) = self { Some(value) } else { None }
+    }
+}
+
+/// Finds the write of the value that `read` observed: the last that began in time, or else the first that began too late.
+fn source<A: Access>(operations: &[Operation<A>], read: usize) -> Option<usize> {
+    let Operation { object, end, action, .. } = &operations[read];
+    let (value, end) = (action.observed()?, (*end)?);
+    let writes = operations.iter().enumerate().filter(|(at, write)| {
+        *at != read && write.object == *object && write.action.stored() == Some(&value)
+    });
+    let nearest = writes.min_by_key(|(_, write)| (write.start > end, write.start.abs_diff(end)));
+    nearest.map(|(at, _)| at)
+}
+
+impl Record {
+    /// Lists the operations of a conflict, with the successful or failed writes of the values that they observed.
+    pub fn evidence(&self, conflict: &[usize], language: Language) -> Vec<Evidence> {
+        let index = |index: u64| (!self.indices.is_empty()).then_some(index);
+        let judged = self.with_sources(conflict).into_iter().map(|at| Evidence {
+            line: self.line(at),
+            index: self.indices.get(at).copied(),
+            client: self.client(at, language),
+            action: self.deed(at, language),
+            key: self.key(at).to_owned(),
+            is_in_conflict: conflict.contains(&at),
+        });
+        let mut rows: Vec<Evidence> = judged.collect();
+        for read in conflict.iter().take(MAX_CONFLICT) {
+            let Some(failure) = self.failure_behind(*read) else { continue };
+            let row = Evidence {
+                line: failure.line,
+                index: index(failure.index),
+                client: self.client_title(failure.client, language),
+                action: failed_action(&failure.kind, language),
+                key: self.key(*read).to_owned(),
+                is_in_conflict: false,
+            };
+            if !rows.iter().any(|it| (it.line, it.index) == (row.line, row.index)) {
+                rows.push(row);
+            }
+        }
+        rows.sort_by_key(|row| (row.line, row.index));
+        rows
+    }
+
+    /// Explains why a value that a conflict's operation observed was not assumed as the initial value, if that is so.
+    pub fn refused_assumption(&self, conflict: &[usize], language: Language) -> Option<String> {
+        let Operations::Register(history) = &self.operations else { return None };
+        let mut reads = conflict.iter().take(MAX_CONFLICT);
+        let (read, failure) = reads.find_map(|it| Some((*it, self.failure_behind(*it)?)))?;
+        let value = history.operations[read].action.observed()?;
+        if history.object.initial().is_some() || self.exclusions.allows(failure.object, &value) {
+            return None;
+        }
+        let value = shown(&value);
+        Some(match failure.kind {
+            FailureKind::Absent => say!(
+                language,
+                "{value} is not taken for the initial value, because the key was reported absent.",
+                "该键曾被报告为不存在，所以不把 {value} 当作初始值。"
+            ),
+            _ => say!(
+                language,
+                "{value} is not taken for the initial value, because a write of it failed.",
+                "写入 {value} 的操作失败过，所以不把它当作初始值。"
+            ),
+        })
+    }
+
+    /// Returns the operations of a conflict and the successful writes of the values that they observed.
+    pub(super) fn with_sources(&self, conflict: &[usize]) -> BTreeSet<usize> {
+        let source = |read: &usize| match &self.operations {
+            Operations::Register(history) => source(&history.operations, *read),
+            Operations::Queue(history) => source(&history.operations, *read),
+            Operations::Bag(history) => source(&history.operations, *read),
+            _ => None,
+        };
+        let sources = conflict.iter().take(MAX_CONFLICT).filter_map(source);
+        sources.chain(conflict.iter().copied()).collect()
+    }
+
+    /// Returns whether a read observed a value that only a failed write can have produced.
+    pub(super) fn is_aborted_read(&self, read: usize) -> bool {
+        let Operations::Register(history) = &self.operations else { return false };
+        let end = history.operations[read].end;
+        self.failure_behind(read)
+            .is_some_and(|it| it.kind != FailureKind::Absent && Some(it.start) <= end)
+    }
+
+    /// Finds the failure that is most relevant to a read of a value that nobody had written successfully.
+    fn failure_behind(&self, read: usize) -> Option<&Failure> {
+        let Operations::Register(history) = &self.operations else { return None };
+        let Operation { object, end, action, .. } = &history.operations[read];
+        let (value, end) = (action.observed()?, (*end)?);
+        let write = source(&history.operations, read);
+        let is_written = write.is_some_and(|write| history.operations[write].start <= end);
+        if is_written || value == Value::default() || history.object.initial() == Some(&value) {
+            return None;
+        }
+        let failures = || self.failures.iter().filter(|it| it.object == *object);
+        let writes = failures().filter(|it| it.kind.would_write(&value));
+        let write = writes.min_by_key(|it| (it.start > end, it.start.abs_diff(end)));
+        // Appends and additions produce values that no single operation stores.
+        let is_computed = || {
+            use RegisterAction::{Add, Append};
+            let mut earlier = history.operations.iter().filter(|it| it.start <= end);
+            earlier.any(|it| it.object == *object && matches!(it.action, Add(_) | Append { .. }))
+        };
+        match write {
+            Some(Failure { kind: FailureKind::Append(part), .. }) => {
+                let repeats = |it: &Operation<RegisterAction>| matches!(&it.action, RegisterAction::Append { end, .. } if end.contains(&**part));
+                write.filter(|_| {
+                    !history.operations.iter().any(|it| it.object == *object && repeats(it))
+                })
+            }
+            _ if is_computed() => None,
+            _ => write.or_else(|| failures().find(|it| it.kind == FailureKind::Absent)),
+        }
+    }
+}
+
+fn failed_action(kind: &FailureKind, language: Language) -> String {
+    match kind {
+        FailureKind::Write(value) => {
+            let value = shown(value);
+            say!(language, "failed to write {value}", "写入 {value} 失败")
+        }
+        FailureKind::Append(part) => {
+            let part = quoted(part);
+            say!(language, "failed to append {part}", "追加 {part} 失败")
+        }
+        FailureKind::Absent => say!(language, "found no such key", "没有找到该键"),
+    }
+}

@@ -1,0 +1,92 @@
+//! Failed operations. They are not judged, but they rule out initial values and help to explain a verdict.
+
+use super::Model;
+use super::action::{Written, value};
+use super::form::Form;
+use bivalent_consistency::{Exclusions, Value};
+use std::sync::Arc;
+
+/// A failed operation that says something about its object.
+#[derive(Clone, Debug)]
+pub struct Failure {
+    pub line: usize,
+    pub index: u64,
+    pub client: u32,
+    pub object: u32,
+    pub start: u64,
+    pub kind: FailureKind,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum FailureKind {
+    /// A write, addition, enqueue or compare-and-set of this value did not take effect.
+    Write(Value),
+    Append(Arc<str>),
+    /// The error says that the key does not exist.
+    Absent,
+}
+
+impl FailureKind {
+    /// Returns the facts that follow from an operation's failure or error.
+    pub fn of(model: Model, written: &Written, has_failed: bool) -> impl Iterator<Item = Self> {
+        let is_refused = has_failed || written.was_set == Some(false);
+        let asked = written.asked.as_ref().filter(|_| is_refused);
+        let write = asked.and_then(|asked| match (&*written.name, value(model, asked)) {
+            ("cas", _) => Some(Self::Write(value(model, asked.list()?.last()?))),
+            ("append", Value::Text(part)) => Some(Self::Append(part)),
+            ("write" | "put" | "add" | "enqueue", value) => Some(Self::Write(value)),
+            _ => None,
+        });
+        let is_absent = written.error.as_ref().is_some_and(reports_absent_key);
+        write.into_iter().chain(is_absent.then_some(Self::Absent))
+    }
+
+    /// Returns whether the failed operation would have produced `value`, or a part of it.
+    pub fn would_write(&self, value: &Value) -> bool {
+        match (self, value) {
+            (Self::Write(written), _) => written == value,
+            (Self::Append(part), Value::Text(text)) => !part.is_empty() && text.contains(&**part),
+            _ => false,
+        }
+    }
+}
+
+/// Collects the initial values that must not be assumed: assuming one would hide an aborted read or contradict the file.
+pub fn exclusions(failures: &[Failure]) -> Exclusions {
+    let mut exclusions = Exclusions::default();
+    for Failure { object, kind, .. } in failures {
+        match kind {
+            FailureKind::Write(value) => exclusions.exclude(*object, value.clone()),
+            FailureKind::Append(part) => exclusions.exclude_containing(*object, part.clone()),
+            FailureKind::Absent => exclusions.exclude_all(*object),
+        }
+    }
+    exclusions
+}
+
+/// Returns whether an error means that the key does not exist. Errors such as `:node-not-found` do not.
+fn reports_absent_key(error: &Form) -> bool {
+    const NAMES: [&str; 6] = ["notfound", "doesnotexist", "nonode", "nokey", "errnokey", "absent"];
+    const PHRASES: [&str; 6] = [
+        "keydoesnotexist",
+        "keydoesntexist",
+        "keynotexist",
+        "keynotfound",
+        "nosuchkey",
+        "missingkey",
+    ];
+    let letters = |form: &Form| {
+        let mut text = form.write("nil").to_ascii_lowercase();
+        text.retain(|c| c.is_ascii_lowercase());
+        text
+    };
+    let name = match error {
+        Form::List(items) => items.first(),
+        Form::Map(map) => map.get("type").or_else(|| map.get("name")),
+        _ => None,
+    };
+    let whole = letters(error);
+    NAMES.contains(&&*whole)
+        || name.is_some_and(|name| NAMES.contains(&&*letters(name)))
+        || PHRASES.iter().any(|phrase| whole.contains(phrase))
+}

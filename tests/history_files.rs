@@ -1,0 +1,362 @@
+//! Histories as Jepsen and other tools write them: whole logs, initial values, numbers, evidence, and foreign files.
+
+use bivalent::history::{Question, Record, USUAL_LIMIT, Verdict, read};
+use bivalent::session::{Opened, import, json, open};
+use bivalent::wire::{Answer, Status, decode_lossy};
+use bivalent::words::{Explain, Language};
+use std::fs;
+use std::path::Path;
+
+const ENGLISH: Language = Language::English;
+
+fn case(name: &str) -> String {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cases").join(name);
+    decode_lossy(fs::read(path).expect("the case exists"))
+}
+
+fn record(text: &str) -> Record {
+    read(text, None).unwrap_or_else(|error| panic!("{error}\n{text}"))
+}
+
+/// Returns the explanation of the linearizability verdict, after checking that the page gives the same.
+fn why(text: &str) -> String {
+    let why = record(text).judge(Question::Linearizable, USUAL_LIMIT, ENGLISH).why;
+    let Answer::Lab(lab) = Opened::import(text).expect("the page opens it").look(ENGLISH) else {
+        panic!("not opened as a history: {text}")
+    };
+    assert_eq!(lab.lanes[0].why, why);
+    why
+}
+
+/// Lists the evidence of a "no" as `line 1: client 0 wrote 1`.
+fn evidence(text: &str) -> Vec<String> {
+    let record = record(text);
+    let Verdict::No(conflict) = record.linearizable(USUAL_LIMIT) else { panic!("{text}") };
+    let rows = record.evidence(&conflict.operations, ENGLISH).into_iter();
+    rows.map(|it| {
+        format!("{}: {} {}", it.position(ENGLISH).unwrap_or_default(), it.client, it.action)
+    })
+    .collect()
+}
+
+/// Writes a `history.txt` of consecutive operations, each given as `type f value [error]`.
+fn history(operations: &[&str]) -> String {
+    let events = |(client, operation): (usize, &&str)| {
+        let (kind, rest) = operation.split_once(' ').expect("a type");
+        let asked = match rest.strip_prefix("read ") {
+            Some(value) if value.starts_with("[:") => format!("read {} nil]", &value[..3]),
+            Some(_) => "read nil".to_owned(),
+            None => rest.to_owned(),
+        };
+        format!("{client} :invoke :{asked}\n{client} :{kind} :{rest}\n")
+    };
+    operations.iter().enumerate().map(events).collect()
+}
+
+const YES: &str = "One order of the operations explains every answer.";
+
+#[test]
+fn whole_logs_are_judged_by_their_operation_lines() {
+    for name in ["01-whole.log", "01-gbk.log", "01-console.log"] {
+        assert_eq!(why(&case(name)), "client 2 read 1 after 2 had replaced it.", "{name}");
+    }
+    assert_eq!(evidence(&case("01-whole.log"))[0], "line 7: client 0 wrote 1");
+}
+
+#[test]
+fn log_layouts_of_all_jepsen_versions_are_read() {
+    let events = [
+        "0\t:invoke\t:write\t1",
+        ":nemesis\t:info\t:start\t[:isolated {\"n1\" #{\"n2\"}}]",
+        "0\t:ok\t:write\t1",
+        "1\t:invoke\t:cas\t[1 2]",
+        "1\t:fail\t:cas\t[1 2]\tindeterminate: \"unclosed",
+        "2\t:invoke\t:read\tnil",
+        "2\t:ok\t:read\tnil",
+    ];
+    for layout in [
+        "INFO  jepsen.util - EVENT",
+        "INFO [2018-01-01 10:00:00,100] jepsen worker 0 - jepsen.util EVENT",
+        "node | INFO [2026-01-01 10:00:00,100] jepsen worker 0 - jepsen.print EVENT\r",
+        "2026-01-01 10:00:00,100{GMT}\tINFO\t[jepsen worker 0] jepsen.print: EVENT",
+        "2022-01-01 10:00:00,100{GMT}\tINFO\t[jepsen worker 0] jepsen.util: [ 1350 ] EVENT",
+        "[main] INFO jepsen.util:192 - EVENT",
+        "\u{1b}[34mINFO\u{1b}[0;39m \u{1b}[36mjepsen.util\u{1b}[m - EVENT\u{1b}[0m",
+        r#"{"level":"INFO","message":"QUOTED","logger_name":"jepsen.util"}"#,
+    ] {
+        let line = |event: &str| {
+            let quoted = event.replace('"', "\\\"").replace('\t', "\\t");
+            layout.replace("EVENT", event).replace("QUOTED", &quoted)
+        };
+        let log = format!(
+            "jepsen.core: Running test:\n{{:name \"x\"\n :a :b :c}}\n{}\n9 :ok :read 5\n{{:valid? false}}\n",
+            events.map(line).join("\n\0\n")
+        );
+        assert_eq!(why(&log), "client 2 read nil after 1 had been written.", "{layout}");
+    }
+}
+
+#[test]
+fn truncated_log_is_judged_without_its_last_event() {
+    let log = case("01-console.log");
+    let cut = format!("{log}INFO jepsen.util 0\t:invoke\t:write\t[0");
+    assert_eq!(why(&cut), why(&log));
+}
+
+#[test]
+fn log_of_two_tests_is_refused_at_the_second() {
+    let log = case("01-whole.log");
+    let error = read(&log.repeat(2), None).expect_err("two tests").to_string();
+    let line = log.lines().count() + 1;
+    assert!(
+        error.starts_with(&format!("line {line}: expected the log of a single test")),
+        "{error}"
+    );
+}
+
+#[test]
+fn log_line_quoted_in_a_history_is_not_an_event() {
+    let quote = "{:process :nemesis, :type :info, :f :x, :value \"jepsen.util - 0 :ok :read 1\"}\n";
+    assert_eq!(why(&format!("{quote}{}", case("02-needless-assumption.edn"))), YES);
+}
+
+#[test]
+fn initial_value_is_assumed_only_for_keys_that_need_one() {
+    let needless = "0 :invoke :write [:a 3]\n1 :invoke :read [:a nil]\n0 :ok :write [:a 3]\n\
+        2 :invoke :write [:a 3]\n2 :ok :write [:a 3]\n1 :ok :read [:a 3]\n";
+    assert_eq!(why(needless), YES);
+    let both = record(&format!("{needless}{}", history(&["ok read [:b 5]"])));
+    for question in Question::STRONG {
+        let why = both.judge(question, USUAL_LIMIT, ENGLISH).why;
+        assert!(why.ends_with("if b began with 5."), "{why}");
+    }
+}
+
+#[test]
+fn value_of_a_failed_write_is_never_the_initial_value() {
+    for (operations, expected) in [
+        (&["fail write 7", "ok read 7"][..], "client 1 read 7, whose write had failed."),
+        (&["fail cas [1 7]", "ok read 7"], "client 1 read 7, whose write had failed."),
+        (&["ok read 7", "fail write 7"], "client 0 read 7, which nobody wrote."),
+        (&["fail write 7", "ok cas [7 8]"], "client 1's compare-and-set found 7, whose write"),
+        (&["fail append \"x\"", "ok append \"y\"", "ok get \"xy\""], "whose write had failed"),
+        (&["fail append \"x\"", "fail append \"y\"", "ok get \"xy\""], "whose write had failed"),
+        (&["fail write 6", "ok read 7"], "if it began with 7."),
+        (&["fail write [:a 7]", "ok read [:b 7]"], "if b began with 7."),
+        (&["fail write 7", "info cas [1 7]", "ok read 7"], "if it began with 1."),
+    ] {
+        let why = why(&history(operations));
+        assert!(why.contains(expected), "{operations:?}: {why}");
+    }
+    let refused = r#"[{"client": 0, "start": 0, "end": 1, "do": "cas", "value": [1, 7], "was_set": false},
+        {"client": 1, "start": 2, "end": 3, "do": "read", "value": 7}]"#;
+    assert!(why(refused).starts_with("There is no order"), "{}", why(refused));
+}
+
+#[test]
+fn aborted_read_violates_every_model_unless_the_initial_value_is_given() {
+    let aborted = record(&case("02-failed-write-read.edn"));
+    let given = aborted.clone().beginning_with("7.0").expect("a register");
+    for question in [Question::Linearizable, Question::Sequential, Question::WEAK[0]] {
+        assert_eq!(aborted.judge(question, USUAL_LIMIT, ENGLISH).status, Status::Violated);
+        assert_eq!(given.judge(question, USUAL_LIMIT, ENGLISH).status, Status::Holds);
+    }
+}
+
+#[test]
+fn absent_key_has_no_initial_value() {
+    for (error, is_absent) in [
+        ("[:key-does-not-exist \"no key\"]", true),
+        (":not-found", true),
+        ("Key not found", true),
+        ("{:type :no-such-key}", true),
+        (":timeout", false),
+        ("[:node-not-found \"n1\"]", false),
+    ] {
+        for failed in ["read [:a nil]", "cas [:a [1 2]]"] {
+            let failed = format!("fail {failed} {error}");
+            let why = why(&history(&[&failed, "ok read [:b 4]", "ok read [:a 0]"]));
+            assert_eq!(why == "client 2 read 0, which nobody wrote.", is_absent, "{failed}: {why}");
+        }
+    }
+}
+
+#[test]
+fn numbers_are_equal_however_they_are_spelled() {
+    let is_read_back = |written: &str, read: &str| {
+        let (write, read) = (format!("ok write {written}"), format!("ok read {read}"));
+        why(&history(&[&write, &read])) == YES
+    };
+    for (one, other) in [
+        ("1", "1.0"),
+        ("1e0", "1N"),
+        ("1.0M", "10E-1"),
+        ("0", "-0.0"),
+        ("-2.50", "-25e-1"),
+        ("0.001", "1e-3"),
+        ("1e+20", "100000000000000000000N"),
+        ("1e999999999", "10e999999998"),
+        ("[1 {:a 2}]", "[1.0 {:a 2e0}]"),
+    ] {
+        assert!(is_read_back(one, other), "{one} {other}");
+    }
+    for (one, other) in [
+        ("9007199254740993", "9007199254740992.0"),
+        ("100000000000000000001", "1e20"),
+        ("1", "1.0000000000000000001"),
+        ("1.5", "-1.5"),
+    ] {
+        assert!(!is_read_back(one, other), "{one} {other}");
+    }
+    let names = "1 :invoke :write [2 5]\n1.0 :ok :write [2.0 5]\n1e0 :invoke :read [2e0 nil]\n1 :ok :read [2 nil]";
+    assert_eq!(why(names), "client 1 read nil after 5 had been written.");
+}
+
+#[test]
+fn evidence_lists_the_writes_of_the_values_that_it_names() {
+    assert_eq!(
+        evidence(&case("10-two-current.edn")),
+        [
+            "line 1: client 0 wrote 1",
+            "line 2: client 1 wrote 2",
+            "line 5: client 2 read 1",
+            "line 6: client 3 read 2"
+        ]
+    );
+    assert_eq!(
+        evidence(&case("02-failed-write-read.edn"))[0],
+        "line 1: client 0 failed to write 7"
+    );
+    assert_eq!(evidence(&case("02-key-was-absent.edn"))[0], "line 1: client 0 found no such key");
+}
+
+#[test]
+fn events_on_one_line_are_named_by_index() {
+    let text = case("10-two-current.edn");
+    let indexed =
+        |(at, event): (usize, &str)| event.replace('}', &format!(", :index {}}}", at + 10));
+    let indexed: String = text.lines().enumerate().map(indexed).collect();
+    assert_eq!(evidence(&indexed)[3], "index 15: client 3 read 2");
+    assert!(why(&indexed).contains("these 4 operations"), "{}", why(&indexed));
+    let known = record(&indexed).beginning_with("nil").expect("a register");
+    let why = known.judge(Question::Linearizable, USUAL_LIMIT, ENGLISH).why;
+    assert!(why.ends_with("at index 13."), "{why}");
+    assert_eq!(evidence(&text.replace('\n', ""))[3], "index 5: client 3 read 2");
+}
+
+#[test]
+fn files_of_other_tools_are_named_by_every_reader() {
+    let (clocks, trace) = (case("09-vector-clocks.log"), case("09-trace.itf.json"));
+    for (bytes, name) in [
+        (clocks.as_bytes(), "vector clocks"),
+        (b"[INFO] [user/n0] {\"n0\" : 2, \"n1\" : 1} sends", "vector clocks"),
+        (trace.as_bytes(), "ITF"),
+        (b"TLC2 Version 2.18\nState 1: <Initial predicate>\n/\\ x = {}\n", "TLC"),
+        (b"State 2: <Next>\n/\\ x =\n[a |-> 1]\n", "TLC"),
+        (br#"Received {"src": "c1", "dest": "n1", "body": {"type": "read"}}"#, "Maelstrom node"),
+        (br#"{"src":"c1","dest":"n1","body":{"type":"init","msg_id":1}}"#, "Maelstrom node"),
+        (br#"[{"ClientId": 0, "Input": 1, "Call": 0, "Output": 1, "Return": 5}]"#, "Porcupine"),
+        (br#"{"operations": [{"client": 0, "call": 0, "return": 5}]}"#, "Porcupine"),
+        (b"{:linear {:op {:process 1, :type :invoke}},\n :valid? false}", "results.edn"),
+        (b"INFO jepsen.core: Running test:\n{:name \"x\"}\n", "no operations of clients"),
+        (b"PK\x03\x04\xff\n0 :invoke :read nil\n", "archive"),
+        (b"\x1f\x8b\x08\x00", "archive"),
+        (b"JEPSEN\0\0\0\x01", "test.jepsen"),
+        (b"\x89PNG\r\n", "binary"),
+        (b"<!DOCTYPE html>\n<p>{:process 1}", "HTML"),
+        (b"def on_start():\n    log(1)\n", "bivalent program"),
+    ] {
+        let text = decode_lossy(bytes.to_vec());
+        let error = read(&text, None).expect_err(&text);
+        assert!(error.to_string().contains(name), "{text}: {error}");
+        for other in [import(&text).err(), Opened::import(&text).err()] {
+            assert_eq!(other.map(|it| it.chinese()), Some(error.chinese()), "{text}");
+        }
+    }
+}
+
+fn exported(link: &str) -> String {
+    let mut run = open(link).expect("the link opens");
+    run.seek(40);
+    json(&mut run, ENGLISH)
+}
+
+#[test]
+fn own_file_in_the_wrong_command_names_the_right_one() {
+    let error = read(&exported("#v1/paxos?n=3"), None).expect_err("a run").to_string();
+    assert!(error.contains("`bivalent import`"), "{error}");
+    for name in ["02-failed-write-read.edn", "01-whole.log", "03-number-with-point.json"] {
+        let error = import(&case(name)).err().map(|it| it.to_string()).unwrap_or_default();
+        assert!(error.contains("history of operations. Check it with `bivalent check`"), "{error}");
+    }
+}
+
+#[test]
+fn run_in_a_markdown_fence_is_imported() {
+    let run = exported("#v1/register?n=3");
+    for text in [
+        format!("```json\n{run}```\n"),
+        format!("My run:\n\n```sh\nls\n```\n\n~~~\n{run}~~~\nThanks!"),
+        "```\n#v1/register?n=3&at=40\n```".to_owned(),
+    ] {
+        let Ok(Opened::Run(session)) = Opened::import(&text) else { panic!("{text}") };
+        assert_eq!(session.at(), import(&run).expect("it was exported").at());
+    }
+}
+
+#[cfg(feature = "cli")]
+mod command {
+    use super::case;
+    use std::io::Write;
+    use std::process::{Command, Stdio};
+
+    /// Runs a subcommand on standard input. Returns the exit code, and standard output followed by standard error.
+    fn run(subcommand: &str, input: &[u8]) -> (Option<i32>, String) {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
+        command.args([subcommand, "-"]).stdin(Stdio::piped());
+        let mut child =
+            command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it starts");
+        child.stdin.take().expect("a pipe").write_all(input).expect("it reads");
+        let output = child.wait_with_output().expect("it ends");
+        let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        (output.status.code(), text)
+    }
+
+    #[test]
+    fn program_has_one_link_in_every_encoding() {
+        let source = "# 每个进程开始时都写一行日志\ndef on_start():\n    log(\"here\")\n";
+        let expected = run("program", source.as_bytes());
+        assert_eq!(expected.0, Some(0));
+        let utf16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let gbk = encoding_rs::GBK.encode(source).0.into_owned();
+        for bytes in [gbk, utf16(source), utf16(&format!("\u{feff}{source}"))] {
+            assert_eq!(run("program", &bytes), expected);
+        }
+    }
+
+    #[test]
+    fn program_with_old_mac_line_ends_is_read_line_by_line() {
+        let (code, text) = run("program", b"# distance\rdef on_start():\r    log(abs(me - 1))\r");
+        assert_eq!(code, Some(2));
+        assert!(text.starts_with("line 3") && text.contains("`max(x, -x)`"), "{text}");
+        assert_eq!(
+            run("program", b"# distance\rdef on_start():\r    log(max(me, -me))\r").0,
+            Some(0)
+        );
+    }
+
+    #[test]
+    fn check_labels_keys_and_explains_a_refused_initial_value() {
+        let (code, text) = run("check", case("02-key-was-absent.edn").as_bytes());
+        assert_eq!(code, Some(1));
+        assert!(text.contains("  key 0\n") && text.contains("--initial"), "{text}");
+    }
+
+    #[test]
+    fn check_reads_a_log_with_stray_bytes_and_names_an_archive() {
+        let log = [case("01-whole.log").as_bytes(), b"\xd5\xd2\xb2\xff\n"].concat();
+        assert_eq!(run("check", &log).0, Some(1));
+        let (code, text) = run("check", b"\x1f\x8b\x08\x08\xd5\xd2");
+        assert!(code == Some(2) && text.contains("archive"), "{text}");
+    }
+}
