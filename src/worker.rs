@@ -150,6 +150,7 @@ impl Worker {
                 let searched = searched.map(|searched| Answer::Searched(Box::new(searched)));
                 searched.map_err(|why| why.say(language).to_owned())
             }
+            Command::Assume { assumed } => self.go(|run| run.assume(assumed)),
             Command::Foresee { advise } => self.ask(|run| Answer::Outlook(run.foresee(advise))),
             Command::Retry { property, step } => self.ask(|run| {
                 let (violated, runs) = run.retry(&property, step);

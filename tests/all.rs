@@ -34,6 +34,8 @@ mod reasons;
 mod refute;
 mod rival;
 mod scenarios;
+mod search_claims;
+mod search_cross_check;
 mod snapshots;
 mod sources;
 mod sweep;

@@ -65,10 +65,12 @@ impl Cluster {
             }
             None => {
                 let configurations = grouped(configurations);
+                let limits = arrive(link.clone())?.search_limits(faults, language);
+                let limits = limits.map_err(|why| why.say(language))?;
                 say!(
                     language,
-                    "Nothing was found. All {configurations} configurations were visited; those that nobody can tell apart counted as one.",
-                    "没有发现问题。全部 {configurations} 个配置都已检查；无法区分的配置只算作一个。"
+                    "Nothing was found {limits}. All {configurations} configurations were visited; those that nobody can tell apart counted as one.",
+                    "{limits}时没有发现问题。全部 {configurations} 个配置都已检查；无法区分的配置只算作一个。"
                 )
             }
         };

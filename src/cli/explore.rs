@@ -6,7 +6,8 @@ use super::widen::{SECONDS, widen};
 use super::{Format, Outcome, Report, VIOLATED, remark, text};
 use crate::say;
 use crate::session::{Link, Plan, Reductions, Session, arrive};
-use crate::wire::{Explored, Faults, Sought};
+use crate::widening::NO_BYZANTINE;
+use crate::wire::{Explored, Faults, MistakeView, Sought};
 use crate::words::{Language, Phrase, grouped};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -110,6 +111,13 @@ pub fn explore(arguments: &Arguments, language: Language) -> Outcome {
         [crashes, timeouts, duplicates, lies].map(Option::unwrap_or_default);
     let faults = Faults { crashes, timeouts, duplicates, lies };
     let link = Link::read(&arguments.link)?;
+    let mut run = arrive(link.clone())?;
+    warn(&run, faults, language);
+    let violated = run.already_violated(language).filter(|_| arguments.other_than.is_none());
+    if let Some(told) = violated.clone().filter(|_| run.search_limits(faults, language).is_err()) {
+        let explored = Explored { told: Some(told), ..Explored::default() };
+        return report(&mut run, explored, Sought::Violation, &arguments.format, language);
+    }
     if !arguments.is_limited() {
         return by_itself(&link, arguments, language);
     }
@@ -120,7 +128,6 @@ pub fn explore(arguments: &Arguments, language: Language) -> Outcome {
         return Ok(searched.report(&arguments.format, language)?.interrupted(is_part));
     }
     let sought = arguments.other_than.map_or(Sought::Violation, Sought::DecisionOtherThan);
-    let mut run = arrive(link.clone())?;
     if arguments.depth_first || arguments.reduce.is_some() {
         let reductions = arguments.reduce.unwrap_or(Reductions::MERGING);
         let plan = Plan { reductions, is_deep: arguments.depth_first };
@@ -136,27 +143,63 @@ pub fn explore(arguments: &Arguments, language: Language) -> Outcome {
     #[cfg(feature = "cluster")]
     let together = arguments.cluster.search(&link, faults, language)?;
     #[cfg(not(feature = "cluster"))]
-    let together = None;
+    let together: Option<Explored> = None;
     let explored = match together {
-        Some(explored) => explored,
+        Some(explored) => {
+            let told =
+                Some(after(violated, explored.told.as_deref().unwrap_or_default(), language));
+            Explored { told, ..explored }
+        }
         None => alone(&mut run, sought, faults, arguments.shortest, language)?,
     };
+    report(&mut run, explored, sought, &arguments.format, language)
+}
+
+/// Prints the warnings that apply before a search.
+fn warn(run: &Session, faults: Faults, language: Language) {
+    for MistakeView { line, text, .. } in run.program_warnings(language) {
+        let text = text::printable(&text);
+        remark(&say!(language, "Warning: line {line}: {text}", "警告：第 {line} 行：{text}"));
+    }
+    if faults.lies > 0 && !run.can_lie() {
+        remark(NO_BYZANTINE.say(language));
+    }
+}
+
+/// Puts the result of a search after the violations that were there at its start.
+fn after(violated: Option<String>, told: &str, language: Language) -> String {
+    violated.map(|it| it + language.gap()).unwrap_or_default() + told
+}
+
+/// Formats the result of a search that began where `run` stands.
+fn report(
+    run: &mut Session,
+    explored: Explored,
+    sought: Sought,
+    format: &Format,
+    language: Language,
+) -> Outcome {
     let Explored { configurations, steps, told, way, is_stuck, .. } = explored;
     let told = told.unwrap_or_default();
-    let link = way.map(|way| broken(&mut run, &way)).transpose()?;
-    let text = match (&link, arguments.format.json) {
+    let was_violated = sought == Sought::Violation && run.already_violated(language).is_some();
+    let link = match way {
+        Some(way) => Some(broken(run, &way)?),
+        None => was_violated.then(|| run.link().text()),
+    };
+    let text = match (&link, format.json) {
         (_, true) => text::json(&json!({
             "configurations": configurations,
             "steps": steps,
             "told": told,
             "link": link,
             "stuck": is_stuck,
+            "already_violated": was_violated,
         }))?,
-        (Some(link), _) => format!("{told}\n{link}\n"),
-        (None, _) => format!("{told}\n"),
+        (Some(link), _) => format!("{}\n{link}\n", text::printable(&told)),
+        (None, _) => format!("{}\n", text::printable(&told)),
     };
     let is_violated = link.is_some() && sought == Sought::Violation && !is_stuck;
-    let code = if is_violated { VIOLATED } else { 0 };
+    let code = if is_violated || was_violated { VIOLATED } else { 0 };
     Ok(Report { text, remarks: Vec::new(), code })
 }
 
@@ -164,23 +207,22 @@ pub fn explore(arguments: &Arguments, language: Language) -> Outcome {
 fn by_itself(link: &Link, arguments: &Arguments, language: Language) -> Outcome {
     let search = widen(link, arguments.seconds, language)?;
     let (finding, mut run) = (search.finding(), arrive(link.clone())?);
-    let way = finding.map(|finding| &*finding.way).or(search.stuck());
-    let way = way.map(|way| broken(&mut run, way)).transpose()?;
+    let way = finding.map(|finding| &*finding.way).or(search.stuck()).map(str::to_owned);
     let told = match finding {
         Some(finding) => finding.explained(language),
-        None => search.told(language),
+        None => Some(search.told(language))
+            .filter(|told| !told.is_empty())
+            .unwrap_or_else(|| search.cut_off(language)),
     };
-    let text = match arguments.format.json {
-        true => text::json(&json!({
-            "configurations": search.configurations(),
-            "steps": finding.map_or(0, |finding| finding.steps),
-            "told": told,
-            "link": way,
-            "stuck": finding.is_none() && way.is_some(),
-        }))?,
-        false => [Some(told), way].into_iter().flatten().map(|line| line + "\n").collect(),
+    let explored = Explored {
+        configurations: search.configurations(),
+        steps: finding.map_or(0, |finding| finding.steps),
+        told: Some(after(run.already_violated(language), &told, language)),
+        is_stuck: finding.is_none() && way.is_some(),
+        way,
+        goes_on: false,
     };
-    Ok(Report { text, remarks: Vec::new(), code: if finding.is_some() { VIOLATED } else { 0 } })
+    report(&mut run, explored, Sought::Violation, &arguments.format, language)
 }
 
 /// Searches in this process, and says how far it is.
@@ -292,9 +334,11 @@ impl Part for Searched {
         let Totals { violation, .. } = &self.totals;
         let counts = [self.totals.searches, self.totals.steps, self.totals.found];
         let [searches, steps, found] = counts.map(grouped);
+        let mut run = arrive(Link::read(&self.link)?)?;
+        let violated = run.already_violated(language);
+        let limits = run.search_limits(self.faults, language).map_err(|why| why.say(language))?;
         let first = match violation {
             Some(Find { seed }) => {
-                let mut run = arrive(Link::read(&self.link)?)?;
                 let explored = run.wander(self.faults, *seed, language);
                 let Explored { told, way, .. } = explored.map_err(|why| why.say(language))?;
                 let link = way.map(|way| broken(&mut run, &way)).transpose()?;
@@ -309,6 +353,9 @@ impl Part for Searched {
                     whole["violation"]["told"] = json!(told);
                     whole["violation"]["link"] = json!(link);
                 }
+                if violated.is_some() {
+                    whole["already_violated"] = json!(true);
+                }
                 text::json(&whole)?
             }
             (Some((seed, told, link)), _) => say!(
@@ -318,11 +365,13 @@ impl Part for Searched {
             ),
             (None, _) => say!(
                 language,
-                "{searches} random searches found nothing in {steps} steps. That proves nothing: there may be runs that none of them took.\n",
-                "{searches} 次随机搜索走了 {steps} 步，没有发现问题。这并不能证明什么：可能还有它们没有走到的运行。\n",
+                "{searches} random searches found nothing in {steps} steps, {limits}. That proves nothing: there may be runs that none of them took.\n",
+                "{searches} 次随机搜索走了 {steps} 步（{limits}），没有发现问题。这并不能证明什么：可能还有它们没有走到的运行。\n",
             ),
         };
-        let code = if violation.is_some() { VIOLATED } else { 0 };
+        let code = if violation.is_some() || violated.is_some() { VIOLATED } else { 0 };
+        let violated = violated.filter(|_| !format.json).map(|it| text::printable(&it).to_string());
+        let text = after(violated, &text, language);
         Ok(Report { text, remarks: Vec::new(), code })
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{BAD_INPUT, Format, Outcome, Report, import, text};
 use crate::history::FileKind;
-use crate::protocols::own::{ABOUT, CODE, mistakes};
+use crate::protocols::own::{ABOUT, CODE, mistakes, warnings};
 use crate::run::Scenario;
 use crate::say;
 use crate::session::link_of;
@@ -45,12 +45,14 @@ pub fn program(arguments: &Arguments, language: Language) -> Outcome {
     let set =
         scenario.set("n", &arguments.n).and_then(|()| scenario.set(CODE.name, &pack(&source)));
     set.map_err(|error| error.explain(language))?;
+    let warnings = warnings(scenario.settings.text(&CODE), language);
     let link = link_of(scenario);
     let text = match arguments.format.json {
-        true => text::json(&json!({ "link": link, "mistakes": [] }))?,
+        true => text::json(&json!({ "link": link, "mistakes": [], "warnings": warnings }))?,
         false => format!("{link}\n"),
     };
-    Ok(Report { text, ..Report::default() })
+    let warn = |it| say!(language, "Warning: ", "警告：") + &told(it, language);
+    Ok(Report { text, remarks: warnings.iter().map(warn).collect(), ..Report::default() })
 }
 
 fn told(mistake: &MistakeView, language: Language) -> String {

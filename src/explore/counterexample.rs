@@ -6,6 +6,7 @@ use super::{Aim, Found};
 use crate::run::{Intervention, Moment, Protocol};
 use crate::sim::{Action, LinkQuality, MessageId, Process, ProcessId, TimerId};
 use crate::words::Phrase;
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 type Step<P> = Move<<P as Protocol>::Process>;
@@ -131,6 +132,7 @@ impl<P: Protocol> Replay<P> {
         let action = match &step.what {
             What::Receive { letter, is_copy } => {
                 let id = self.under_way((letter.from, letter.to), &letter.message).min()?;
+                self.drop_ahead_of(id, letter.to)?;
                 if *is_copy {
                     self.act(Action::Duplicate(id))?;
                 }
@@ -156,6 +158,16 @@ impl<P: Protocol> Replay<P> {
         let Some(after) = step.crashed_after else { return self.act(action) };
         let torn = [Action::CrashDuring(process, after), action, Action::Recover(process, None)];
         torn.into_iter().try_for_each(|action| self.act(action))
+    }
+
+    /// Drops the messages before this one, if links are FIFO.
+    fn drop_ahead_of(&mut self, id: MessageId, to: ProcessId) -> Option<()> {
+        let engine = self.run.engine();
+        let all = engine.configuration().buffer.iter().map(|(_, one)| one);
+        let on_link =
+            all.filter(|it| engine.network().fifo && (it.id.from, it.to) == (id.from, to));
+        let ahead: BTreeSet<_> = on_link.map(|it| it.id).filter(|other| *other < id).collect();
+        ahead.into_iter().try_for_each(|other| self.act(Action::Drop(other)))
     }
 
     fn turn(&mut self, process: ProcessId, conduct: u8) -> Option<()> {

@@ -1,6 +1,7 @@
 //! Model checking: searches for a run that violates a property, from any configuration of a run.
 //!
 //! Every message may be next, or late for ever, so that losses and slow links need no transitions of their own.
+//! On a FIFO link, a message that arrives early drops those before it.
 //! Within a [`Budget`], processes also crash and recover, even in the middle of a step, timers fire, messages are
 //! duplicated, and one process lies. 'Nothing found' counts only together with what was covered.
 //!
@@ -37,8 +38,12 @@ pub use bivalent_search::{Beam, Budget, End, Progress, Step, Wandered};
 pub use bivalent_search::{Seen, Visit};
 pub use episodes::{Episodes, Guide};
 
+/// The most times that a random search presses buttons at one process.
+pub const MAX_PRESSES: u8 = requests::MOST_ASKED;
+
 use crate::check::{Monitor, Status};
-use crate::run::{Intervention, Moment, Protocol, gesture};
+use crate::protocols::own;
+use crate::run::{InputForm, Intervention, Moment, Protocol, gesture};
 use crate::say;
 use crate::sim::{Action, Process, ProcessId};
 use crate::words::{Language, Phrase};
@@ -47,6 +52,7 @@ use blocs::Blocs;
 use moves::Move;
 use requests::Requests;
 use setting::Setting;
+use std::collections::BTreeSet;
 use trial::Trial;
 use world::World;
 
@@ -56,6 +62,8 @@ const ANSWER: u64 = 8;
 const BYTES: u64 = 1_000;
 /// The work of a step in an episode.
 const PLAYED: u64 = 3;
+/// The most operations that a user's program may execute in a search with limited memory: about a second.
+const MAX_OPERATIONS: u64 = 100_000_000;
 
 /// A search from one configuration of a run. It can be interrupted and resumed.
 pub struct Search<P: Protocol> {
@@ -208,10 +216,39 @@ impl<P: Protocol> Search<P> {
         }
     }
 
-    /// Stops searching, or computing reductions, once its states and messages take about so many bytes.
+    /// Stops searching, or computing reductions, once its states and messages take about so many bytes, or once a
+    /// user's program has executed [`MAX_OPERATIONS`] more.
     pub fn within(mut self, room: u64) -> Self {
         self.world.room = room;
+        self.world.setting.max_operations = own::operations() + MAX_OPERATIONS;
         self
+    }
+
+    /// Assumes that FIFO links lose no message.
+    pub fn lossless(mut self) -> Self {
+        self.world.setting.drops = false;
+        self.tables.set_lossy(false);
+        self
+    }
+
+    /// Lets the search press the buttons of a user's program at any time, up to `max_presses` times at each process.
+    /// Episodes have their own limit.
+    pub fn pressing(mut self, buttons: &[InputForm], max_presses: u8) -> Self {
+        let n = self.start.engine().configuration().processes();
+        self.world.requests = Requests::buttons(self.start.protocol(), buttons, n);
+        self.world.max_requests = max_presses;
+        self
+    }
+
+    /// The first lines of the handlers of a user's program that the search has run.
+    pub fn reached_handlers(&self) -> BTreeSet<u32> {
+        self.world.setting.reached().clone()
+    }
+
+    /// True if a search from `start` can make any process Byzantine.
+    pub fn can_lie(start: &Moment<P>) -> bool {
+        let candidates = Setting::of(start.engine(), Aim::Violation).may_lie;
+        candidates.iter().any(|p| stands_liar(start, p))
     }
 
     /// Lets people ask processes for something at any time. Only random searches can. Most do better with a sample of
@@ -395,8 +432,18 @@ impl<P: Protocol> Search<P> {
         self.replay(self.world.moves(steps))
     }
 
-    fn replay(&self, way: Vec<Move<P::Process>>) -> Option<Found> {
-        let way = shortening::shorten(&self.trial(), way);
+    fn replay(&self, mut way: Vec<Move<P::Process>>) -> Option<Found> {
+        let mut setting = self.world.setting.clone();
+        setting.max_operations = own::operations() + MAX_OPERATIONS;
+        // A counterexample drops messages only if it needs to.
+        if setting.drops {
+            setting.drops = false;
+            match shortening::without_loss(Trial::of(&self.start, &setting, self.budget), &way) {
+                Some(lossless) => way = lossless,
+                None => setting.drops = true,
+            }
+        }
+        let way = shortening::shorten(&Trial::of(&self.start, &setting, self.budget), way);
         counterexample::replay(&self.start, self.world.setting.aim, &way)
     }
 

@@ -1,6 +1,6 @@
 //! What people ask of processes in a search at random.
 
-use crate::run::Protocol;
+use crate::run::{InputForm, Protocol};
 use crate::sim::{Process, ProcessId, digest_of};
 use std::sync::Arc;
 
@@ -13,33 +13,51 @@ pub(super) const MOST_ASKED: u8 = 3;
 /// A request as in a link, and as the process takes it.
 pub(super) type Request<P> = Arc<(String, <P as Process>::Input)>;
 
-/// For each process the kinds of requests, each in all its forms. By default nobody asks.
-pub(super) struct Requests<P: Process>(Vec<Vec<Vec<Request<P>>>>);
+/// The requests that a search may make. By default there are none.
+pub(super) struct Requests<P: Process> {
+    /// For each process the kinds of requests, each in all its forms.
+    kinds: Vec<Vec<Vec<Request<P>>>>,
+    /// True if they are the buttons of a user's program.
+    pub are_buttons: bool,
+}
 
 impl<P: Process> Default for Requests<P> {
     fn default() -> Self {
-        Self(Vec::new())
+        Self { kinds: Vec::new(), are_buttons: false }
     }
 }
 
 impl<P: Process> Requests<P> {
     pub fn of<Q: Protocol<Process = P>>(protocol: &Q, n: u32) -> Self {
-        Self((0..n).map(|p| all(protocol, ProcessId(p), n)).collect())
+        let kinds = (0..n).map(|p| all(protocol, protocol.about().inputs, ProcessId(p), n));
+        Self { kinds: kinds.collect(), are_buttons: false }
+    }
+
+    /// The buttons of a program. Its argument may be a value or a process, so each gets the numbers below `n`.
+    pub fn buttons<Q: Protocol<Process = P>>(protocol: &Q, buttons: &[InputForm], n: u32) -> Self {
+        let forms: Vec<_> =
+            buttons.iter().map(|it| InputForm { is_process: true, ..*it }).collect();
+        Self { kinds: vec![all(protocol, &forms, ProcessId(0), n); n as usize], are_buttons: true }
     }
 
     /// Only a few kinds, the same for each process.
     pub fn sampled(self, seed: u64) -> Self {
-        Self(self.0.into_iter().map(|kinds| sample(kinds, seed)).collect())
+        Self { kinds: self.kinds.into_iter().map(|kinds| sample(kinds, seed)).collect(), ..self }
     }
 
     /// The kinds of requests to a process.
     pub fn to(&self, p: ProcessId) -> &[Vec<Request<P>>] {
-        self.0.get(p.0 as usize).map_or(&[], Vec::as_slice)
+        self.kinds.get(p.0 as usize).map_or(&[], Vec::as_slice)
     }
 }
 
-fn all<Q: Protocol>(protocol: &Q, p: ProcessId, n: u32) -> Vec<Vec<Request<Q::Process>>> {
-    let all = protocol.about().inputs.iter().map(|form| {
+fn all<Q: Protocol>(
+    protocol: &Q,
+    forms: &[InputForm],
+    p: ProcessId,
+    n: u32,
+) -> Vec<Vec<Request<Q::Process>>> {
+    let all = forms.iter().map(|form| {
         let numbers = match form.number {
             None => vec![String::new()],
             Some(_) if form.is_process => (0..n).map(|q| format!(".{q}")).collect(),

@@ -1,11 +1,13 @@
 //! What stays the same throughout a search: how processes may fail, and which links there are.
 
 use super::Aim;
+use crate::protocols::own;
 use crate::sim::{
     Context, CrashSemantics, Effect, Engine, FailureModel, Keep, Memory, Process, ProcessId,
     ProcessSet, Recovery, Slot, Status, Stimulus,
 };
 use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 #[derive(Clone)]
 pub(super) struct Setting {
@@ -23,6 +25,12 @@ pub(super) struct Setting {
     cuts: BTreeSet<(ProcessId, ProcessId)>,
     /// True if links are FIFO.
     pub fifo: bool,
+    /// True if links are FIFO and lose messages: any message may arrive, and those before it are dropped.
+    pub drops: bool,
+    /// The value of [`own::operations`] at which the search gives up.
+    pub max_operations: u64,
+    /// The first lines of the program's handlers that have run.
+    reached: Arc<Mutex<BTreeSet<u32>>>,
 }
 
 impl Setting {
@@ -45,7 +53,19 @@ impl Setting {
             conducts,
             cuts: engine.network().cuts.clone(),
             fifo: engine.network().fifo,
+            drops: engine.network().fifo && aim != Aim::End,
+            max_operations: u64::MAX,
+            reached: Arc::default(),
         }
+    }
+
+    /// True once a user's program has executed more operations than the search allows.
+    pub fn is_out_of_operations(&self) -> bool {
+        own::operations() > self.max_operations
+    }
+
+    pub fn reached(&self) -> MutexGuard<'_, BTreeSet<u32>> {
+        self.reached.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     pub fn processes(&self) -> ProcessSet {
@@ -84,6 +104,9 @@ impl Setting {
     ) -> Vec<Effect<P>> {
         let effects = slot.react(self.context(p), stimulus);
         effects.iter().for_each(|effect| slot.perform(effect));
+        if let Some(line) = slot.process.last_handler() {
+            self.reached().insert(line);
+        }
         effects
     }
 

@@ -31,6 +31,29 @@ pub(super) fn shorten<P: Process>(start: &Trial<'_, P>, way: Vec<Move<P>>) -> Ve
     best.way
 }
 
+/// Repeats a path on FIFO links that lose nothing: the messages that it dropped arrive instead. `None` if it then
+/// misses the aim of the search.
+pub(super) fn without_loss<P: Process>(
+    mut trial: Trial<'_, P>,
+    way: &[Move<P>],
+) -> Option<Vec<Move<P>>> {
+    for one in way {
+        if let What::Receive { letter, .. } = &one.what {
+            let letter = like(&trial, (letter.from, letter.to), &letter.message);
+            for letter in letter.map(|it| trial.ahead_of(it)).unwrap_or_default() {
+                if !trial.is_found {
+                    let arrival = What::Receive { letter, is_copy: false };
+                    repeat(&mut trial, &Move::new(one.process, arrival));
+                }
+            }
+        }
+        if !trial.is_found {
+            repeat(&mut trial, one);
+        }
+    }
+    trial.is_found.then_some(trial.way)
+}
+
 struct Best<P: Process> {
     way: Vec<Move<P>>,
     tried: u64,
@@ -61,6 +84,9 @@ impl<P: Process> Best<P> {
                 self.tried += repeat(&mut trial, one).unwrap_or(1);
             }
         }
+        if trial.setting.is_out_of_operations() {
+            self.tried = PATIENCE;
+        }
         let is_better = trial.is_found && trial.way.len() < self.way.len();
         if is_better {
             self.way = trial.way;
@@ -88,7 +114,9 @@ fn repeat<P: Process>(trial: &mut Trial<'_, P>, one: &Move<P>) -> Option<u64> {
     };
     let what = match is_possible.then_some(&one.what)? {
         What::Receive { letter, is_copy } => {
-            let letter = trial.next_for(like(trial, (letter.from, p), &letter.message)?)?;
+            let letter = like(trial, (letter.from, p), &letter.message)?;
+            let letter =
+                if trial.setting.drops { Rc::clone(letter) } else { trial.next_for(letter)? };
             What::Receive { letter, is_copy: *is_copy }
         }
         What::Lie(lie) => What::Lie(Rc::new(forge(trial, p, lie)?)),

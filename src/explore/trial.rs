@@ -117,6 +117,13 @@ impl<'a, P: Process> Trial<'a, P> {
         Some(Rc::clone(first.unwrap_or(letter)))
     }
 
+    /// The messages before this one on its FIFO link. They are dropped if it arrives now.
+    pub fn ahead_of(&self, letter: &Mail<P>) -> Vec<Mail<P>> {
+        let end = self.setting.fifo.then(|| self.place(letter)).flatten().unwrap_or_default();
+        let is_on_link = |it: &&Mail<P>| (it.from, it.to) == (letter.from, letter.to);
+        self.mail[..end].iter().filter(is_on_link).cloned().collect()
+    }
+
     fn place(&self, letter: &Mail<P>) -> Option<usize> {
         self.mail.iter().rposition(|it| Rc::ptr_eq(it, letter))
     }
@@ -125,8 +132,10 @@ impl<'a, P: Process> Trial<'a, P> {
     /// that makes a difference. Returns the effects.
     pub fn take(&mut self, p: ProcessId, what: What<P>, may_tear: bool) -> Vec<Effect<P>> {
         self.left = self.left.pay(self.cost(p, &what)).expect("it is within the budget");
-        if let What::Receive { letter, is_copy: false } = &what {
-            self.mail.remove(self.place(letter).expect("it is in transit"));
+        if let What::Receive { letter, is_copy } = &what {
+            for gone in self.ahead_of(letter).iter().chain((!is_copy).then_some(letter)) {
+                self.mail.remove(self.place(gone).expect("it is in transit"));
+            }
         }
         self.asked[p.0 as usize] += u8::from(matches!(what, What::Ask(_)));
         let may_tear = may_tear && self.left.crashes > 0 && self.setting.can_reboot(p);

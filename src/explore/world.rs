@@ -27,6 +27,8 @@ pub(super) struct World<P: Process> {
     pub seed: Option<u64>,
     pub blocs: Blocs,
     pub requests: Requests<P>,
+    /// The most requests that one process follows in a run.
+    pub max_requests: u8,
     /// The most memory that it may take.
     pub room: u64,
     /// The initial local states.
@@ -107,6 +109,7 @@ impl<P: Process> World<P> {
             seed,
             blocs: Blocs::default(),
             requests: Requests::default(),
+            max_requests: MOST_ASKED,
             room: u64::MAX,
             first: Vec::new(),
             states: Numbered::default(),
@@ -128,6 +131,7 @@ impl<P: Process> World<P> {
         if monitors.is_empty() {
             return None;
         }
+        tables.set_lossy(self.setting.drops);
         let memory = self.remember(tables, monitors);
         let mut sent: Vec<Vec<u32>> = vec![Vec::new(); configuration.processes() as usize];
         let messages = Letter::in_transit(start.engine()).into_iter().filter_map(|letter| {
@@ -187,8 +191,12 @@ impl<P: Process> World<P> {
         self.states.bytes + self.messages.bytes + self.deeds.bytes + monitors * MONITOR
     }
 
+    /// The titles of the properties that are searched. A program's `eventually_` function is evaluated too, since it
+    /// may fail with an error, but no finite run violates it.
     pub fn properties(&self) -> Vec<Phrase> {
-        self.memories[0].iter().map(|monitor| monitor.title()).collect()
+        let is_safety_search = self.setting.aim == Aim::Violation;
+        let all = self.memories[0].iter().filter(|it| !is_safety_search || it.has_come().is_none());
+        all.map(|monitor| monitor.title()).collect()
     }
 
     fn letter(&self, message: Id) -> &Letter<P::Message> {
@@ -265,8 +273,11 @@ impl<P: Process> World<P> {
         let memories: Vec<u128> = monitors.iter().map(|monitor| monitor.memory()).collect();
         let digest = digest_of(&("memory", memories));
         *self.known_memories.entry(digest).or_insert_with(|| {
+            let aim = self.setting.aim;
+            let mut reached = monitors.iter().map(|it| aim.is_reached(it.as_ref()) == Some(true));
+            // A run can get stuck as long as any liveness property is pending.
             let is_found =
-                monitors.iter().any(|one| self.setting.aim.is_reached(one.as_ref()) == Some(true));
+                if aim == Aim::End { reached.all(|it| it) } else { reached.any(|it| it) };
             self.memories.push(monitors);
             tables.add_memory(digest as u64, is_found)
         })
@@ -283,7 +294,9 @@ impl<P: Process> World<P> {
         let mut whole = state.clone();
         let effects = self.setting.follow(state.process, &mut whole.slot, stimulus);
         if matches!(kind, Kind::Ask(..)) {
-            if effects.iter().all(|effect| matches!(effect, Effect::Ignored(_))) {
+            // A button may change variables and do nothing else.
+            let is_changed = self.requests.are_buttons && whole.slot != state.slot;
+            if !is_changed && effects.iter().all(|effect| matches!(effect, Effect::Ignored(_))) {
                 return Vec::new();
             }
             whole.asked += 1;
@@ -474,13 +487,18 @@ impl<P: Process> Model for World<P> {
             let cost = Budget { timeouts: u8::from(!is_free), ..Budget::NONE };
             all.extend(self.outcomes(tables, (id, &state), happens, cost));
         }
-        let may_ask = is_up && state.asked < MOST_ASKED && !self.blocs.is_quiet(state.process);
+        let may_ask =
+            is_up && state.asked < self.max_requests && !self.blocs.is_quiet(state.process);
         let kinds = if may_ask { self.requests.to(state.process).len() } else { 0 };
         for kind in 0..kinds {
-            let forms = &self.requests.to(state.process)[kind];
-            let form = (digest_of(&(self.seed, kind, id)) as u64 % forms.len() as u64) as usize;
-            let happens = (Kind::Ask(kind, form), &Stimulus::Ask(forms[form].1.clone()));
-            all.extend(self.outcomes(tables, (id, &state), happens, Budget::NONE));
+            let count = self.requests.to(state.process)[kind].len();
+            let drawn = (digest_of(&(self.seed, kind, id)) as u64 % count as u64) as usize;
+            let is_exhaustive = self.seed.is_none() && self.requests.are_buttons;
+            for form in if is_exhaustive { 0..count } else { drawn..drawn + 1 } {
+                let input = self.requests.to(state.process)[kind][form].1.clone();
+                let happens = (Kind::Ask(kind, form), &Stimulus::Ask(input));
+                all.extend(self.outcomes(tables, (id, &state), happens, Budget::NONE));
+            }
         }
         all
     }
@@ -495,7 +513,7 @@ impl<P: Process> Model for World<P> {
     }
 
     fn is_full(&self) -> bool {
-        self.bytes() > self.room
+        self.bytes() > self.room || self.setting.is_out_of_operations()
     }
 
     fn hear(&mut self, tables: &mut Tables, memory: Id, deed: Id) -> Id {

@@ -70,6 +70,7 @@
 //! |---|---|
 //! | `token`, `parse`, `tree` | from a text to a syntax tree, or to mistakes in a teacher's words |
 //! | `uses`, `check`, `program` | whether the parts of a program fit together, and what it says of itself |
+//! | `warnings` | valid code that probably does not do what its author meant |
 //! | `run`, `value` | the interpreter and its values |
 //! | `process` | a process that runs a program |
 //! | `examples` | the programs that come with the language |
@@ -85,13 +86,14 @@ mod token;
 mod tree;
 mod uses;
 mod value;
+mod warnings;
 
 pub use examples::{EXAMPLES, Example};
 pub use mistake::{Mistake, Spot};
 pub use parse::{Storage, Variable};
 pub use process::{Message, Process, Quorum, Reaction, Stimulus};
 pub use program::{Demand, Handler, Program, Promise, read};
-pub use run::{Effect, MEMORY, STEPS};
+pub use run::{Effect, MEMORY, STEPS, operations};
 pub use value::{Items, Value};
 
 /// The version of the language, as links name it.

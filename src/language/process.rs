@@ -93,6 +93,7 @@ impl Process {
                 return;
             }
         }
+        machine.count_operations();
     }
 
     /// The same process after a crash, before its new start: `disk` is what it wrote last.
@@ -168,6 +169,7 @@ impl Process {
         if done.is_ok() {
             machine.persist();
         }
+        machine.count_operations();
         let lines = Some((function.at.line, machine.line));
         let effects = machine.effects;
         match done {
@@ -196,6 +198,7 @@ impl Process {
         let mut variables = self.variables.clone();
         let mut machine = Machine::asking(&self.program, &mut variables);
         let value = machine.call(&self.program.functions[promise], vec![processes]);
+        machine.count_operations();
         value.map_err(|stop| match stop {
             Stop::Mistake(mistake) => *mistake,
             Stop::Choice(_) => Mistake::new(Spot::default(), format_args!(""), format_args!("")),

@@ -7,6 +7,7 @@ use crate::process::Process;
 use crate::tree::{Builtin, Function};
 use crate::uses::Uses;
 use crate::value::Value;
+use crate::warnings::warnings;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -21,6 +22,8 @@ pub struct Handler {
     pub fields: Arc<[String]>,
     /// Where the function begins.
     pub at: Spot,
+    /// True if a function of the program also calls it directly.
+    pub is_called: bool,
     pub(crate) has_sender: bool,
     pub(crate) function: usize,
 }
@@ -66,6 +69,8 @@ pub struct Program {
     /// What a person can ask of a process: functions `on_...` that no message and no timer calls.
     pub inputs: Vec<Handler>,
     pub promises: Vec<Promise>,
+    /// Probable mistakes that do not keep the program from running.
+    pub warnings: Vec<Mistake>,
     /// True if it solves consensus: it calls `decide`.
     pub decides: bool,
     /// True if it delivers the messages of a broadcast.
@@ -125,11 +130,12 @@ pub fn read(source: &str) -> Result<Arc<Program>, Vec<Mistake>> {
     }
     let all = parsed.uses.clone();
     let uses = Uses::new(&all, &parsed.variables, parsed.functions.len());
-    let program = Program::new(source, parsed, &uses);
+    let mut program = Program::new(source, parsed, &uses);
     let mistakes = check(&program, &uses);
     if !mistakes.is_empty() {
         return Err(sorted(mistakes));
     }
+    program.warnings = warnings(&program, &uses);
     let program = Arc::new(program);
     let failure = |n| Process::new(&program, 0, n, &[]).failure().cloned();
     match failure(3) {
@@ -178,6 +184,7 @@ impl Program {
             timers: Vec::new(),
             inputs: Vec::new(),
             promises: Vec::new(),
+            warnings: Vec::new(),
             functions,
             start,
             gatherings: Vec::new(),
@@ -212,6 +219,7 @@ impl Program {
             name: name.into(),
             fields: function.parameters[usize::from(has_sender)..].into(),
             at: function.at,
+            is_called: uses.called[place],
             has_sender,
             function: place,
         };

@@ -15,6 +15,8 @@ pub struct Uses<'a> {
     pub changed: Vec<bool>,
     /// For each variable, whether it has the same value at all processes at all times.
     pub common: Vec<bool>,
+    /// For each function, whether it is called from outside itself.
+    pub called: Vec<bool>,
     by_function: Vec<Vec<&'a Use>>,
 }
 
@@ -23,11 +25,13 @@ impl<'a> Uses<'a> {
         let (mut sent, mut timers) = (BTreeSet::new(), BTreeSet::new());
         let mut changed = vec![false; variables.len()];
         let mut by_function = vec![Vec::new(); functions];
+        let mut called = vec![false; functions];
         for one in all {
             match &one.what {
                 Used::Message(kind, _) => drop(sent.insert(&**kind)),
                 Used::Timer(name) => drop(timers.insert(&**name)),
                 Used::Change(variable) => changed[usize::from(*variable)] = true,
+                Used::Call(function, _) => called[*function] |= one.by != User::Function(*function),
                 _ => {}
             }
             if let User::Function(function) = one.by {
@@ -35,7 +39,7 @@ impl<'a> Uses<'a> {
             }
         }
         let common = common(all, &changed);
-        Self { all, sent, timers, changed, common, by_function }
+        Self { all, sent, timers, changed, common, called, by_function }
     }
 
     pub fn of(&self, function: usize) -> &[&'a Use] {

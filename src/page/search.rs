@@ -3,7 +3,7 @@
 use crate::browser;
 use crate::client::Connection;
 use common::widening::Widening;
-use common::wire::{Answer, Command, Faults, Request, Response, Sought};
+use common::wire::{Answer, Assumed, Command, Faults, Request, Response, Sought};
 use common::words::Language;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -22,6 +22,9 @@ pub struct Quest {
     pub sought: Sought,
     /// How much may go wrong at most, if somebody says so.
     pub limits: Option<Faults>,
+    pub assumed: Assumed,
+    /// The number of rounds after which the search is cut off.
+    pub rounds: Option<u32>,
     pub language: Language,
 }
 
@@ -48,7 +51,10 @@ struct Work {
 impl Crew {
     /// Starts as many engines as there are processors.
     pub fn start(quest: Quest, tell: Callback<Progress>) -> Self {
-        let search = Widening::new(quest.sought, quest.limits);
+        let mut search = Widening::new(quest.sought, quest.limits);
+        if let Some(rounds) = quest.rounds {
+            search = search.with_rounds(rounds);
+        }
         let progress = Progress { search, refused: None, is_going: true };
         let work = Work { quest, progress, engines: Vec::new(), tell };
         let crew = Self(Rc::new(RefCell::new(work)));
@@ -64,9 +70,13 @@ impl Crew {
         let fail = move |message: String| with(&failing, |work| work.refuse(message.clone()));
         let Some(engine) = Connection::open(hear, fail) else { return };
         let mut work = self.0.borrow_mut();
-        let Quest { link, step, language, .. } = work.quest.clone();
-        for command in [Command::Speak { language }, Command::Open { link }, Command::Seek { step }]
-        {
+        let Quest { link, step, assumed, language, .. } = work.quest.clone();
+        for command in [
+            Command::Speak { language },
+            Command::Open { link },
+            Command::Seek { step },
+            Command::Assume { assumed },
+        ] {
             engine.send(&Request { id: 0, command, lacks: None });
         }
         work.engines.push(engine);

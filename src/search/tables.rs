@@ -54,6 +54,8 @@ pub struct Tables {
     answers: u64,
     /// True if links are FIFO.
     is_ordered: bool,
+    /// True if FIFO links lose messages: any message may arrive, and those before it are dropped.
+    is_lossy: bool,
     /// The messages that are not dead in each local state, once that is known.
     alive: Option<MessageSets>,
     /// The dependencies between steps, for partial-order reduction.
@@ -114,6 +116,15 @@ impl Tables {
         self.messages.len() as Id - 1
     }
 
+    /// Sets whether FIFO links lose messages. On other links a lost message is one that never arrives.
+    pub fn set_lossy(&mut self, is_lossy: bool) {
+        self.is_lossy = is_lossy;
+    }
+
+    pub(crate) fn is_lossy(&self) -> bool {
+        self.is_lossy
+    }
+
     /// Has a message count as one that a process sent to itself.
     pub fn make_own(&mut self, message: Id) {
         self.messages[message as usize].is_own = true;
@@ -159,14 +170,17 @@ impl Tables {
         (from, to)
     }
 
-    /// True if an earlier message of a FIFO link has to arrive first.
+    /// True if an earlier message of a FIFO link has to arrive or be dropped first.
     #[inline]
     pub(crate) fn is_behind(&self, message: Id, under_way: &[Id]) -> bool {
-        self.is_ordered && {
-            let Message { from, to, nth, .. } = self.messages[message as usize];
-            let other = |id: &Id| &self.messages[*id as usize];
-            under_way.iter().map(other).any(|it| (it.from, it.to) == (from, to) && it.nth < nth)
-        }
+        self.is_ordered && under_way.iter().any(|other| self.precedes(*other, message))
+    }
+
+    /// True if `earlier` was sent before `later` on the same FIFO link.
+    #[inline]
+    pub(crate) fn precedes(&self, earlier: Id, later: Id) -> bool {
+        let [earlier, later] = [earlier, later].map(|id| &self.messages[id as usize]);
+        (earlier.from, earlier.to) == (later.from, later.to) && earlier.nth < later.nth
     }
 
     pub(crate) fn outcome(&self, outcome: Id) -> &Known {

@@ -36,6 +36,8 @@ pub(crate) struct Move {
     /// The index of the message that arrives.
     pub place: Option<usize>,
     is_copy: bool,
+    /// True if earlier messages of a FIFO link are dropped.
+    pub drops: bool,
     left: u32,
     pub memory: Id,
     /// The change of the fingerprint.
@@ -224,7 +226,7 @@ impl<'a> Row<'a> {
 
     /// True if a move is no fault.
     pub fn is_free(&self, one: &Move) -> bool {
-        one.left == self.left
+        one.left == self.left && !one.drops
     }
 
     /// True if a process waits for a timer.
@@ -246,7 +248,8 @@ impl<'a> Row<'a> {
         possible.clear();
         if own_first {
             for place in 0..self.messages.len() {
-                if tables.receiver(self.messages[place]).1 {
+                let message = self.messages[place];
+                if tables.receiver(message).1 && !tables.is_behind(message, self.messages) {
                     self.deliver(model, tables, place, possible);
                     if !possible.is_empty() {
                         return true;
@@ -286,15 +289,24 @@ impl<'a> Row<'a> {
         possible: &mut Vec<Move>,
     ) {
         let message = self.messages[place];
-        if tables.is_behind(message, self.messages) {
+        let drops = tables.is_behind(message, self.messages);
+        if drops && !tables.is_lossy() {
             return;
         }
+        let first = possible.len();
         let outcomes = tables.react(model, self.states[tables.receiver(message).0], Some(message));
         let twice = Budget::unpack(self.left).pay(Budget { duplicates: 1, ..Budget::default() });
         for outcome in outcomes {
             self.add(model, tables, (outcome, Some(place), false), self.left, possible);
             if let Some(left) = twice {
                 self.add(model, tables, (outcome, Some(place), true), left.pack(), possible);
+            }
+        }
+        if drops {
+            let dropped = self.messages.iter().filter(|other| tables.precedes(**other, message));
+            let weight = dropped.map(|id| tables.message_weight(*id)).fold(0, u64::wrapping_add);
+            for one in &mut possible[first..] {
+                (one.drops, one.weight) = (true, one.weight.wrapping_sub(weight));
             }
         }
     }
@@ -331,7 +343,7 @@ impl<'a> Row<'a> {
         }
         let memory = tables.hear(model, self.memory, deed);
         weight = weight.wrapping_add(tables.recall(self.memory, memory));
-        possible.push(Move { outcome, place, is_copy, left, memory, weight });
+        possible.push(Move { outcome, place, is_copy, drops: false, left, memory, weight });
     }
 
     /// True if an outcome is no lie, or no other process has lied.
@@ -391,8 +403,12 @@ impl<'a> Row<'a> {
         to.extend([one.left, one.memory]);
         let matters = |message: &Id| !self.is_futile(tables, known, *message);
         let mut sent = tables.sent(one.outcome).iter().copied().filter(matters).peekable();
+        let overtaking = one.place.filter(|_| one.drops).map(|place| self.messages[place]);
         for (place, &message) in self.messages.iter().enumerate() {
-            if one.place == Some(place) && !one.is_copy || self.is_over(tables, known, message) {
+            if one.place == Some(place) && !one.is_copy
+                || self.is_over(tables, known, message)
+                || overtaking.is_some_and(|later| tables.precedes(message, later))
+            {
                 continue;
             }
             while let Some(new) = sent.next_if(|new| *new < message) {

@@ -19,7 +19,7 @@ const RESTLESS: [usize; 2] = [8, 64];
 /// The mean length of a mood, unless nothing more can happen in it before.
 const LASTING: usize = 32;
 
-/// One in so many deliveries has a fault: a duplicate, a crash or a lie.
+/// One in so many deliveries has a fault: a duplicate, a crash, a lie, or a loss on a FIFO link.
 const UNUSUAL: usize = 8;
 
 /// A curious walk takes the rarest of so many steps.
@@ -210,7 +210,9 @@ impl Row<'_> {
         let mut places: Vec<usize> = (first..count).chain(0..first).collect();
         places.sort_by_key(|place| style.rank(mood, tables.link(self.messages[*place])));
         for place in places {
-            if mood.delivers(tables.link(self.messages[place])) {
+            let message = self.messages[place];
+            let waits = tables.is_behind(message, self.messages) && dice.below(UNUSUAL) > 0;
+            if !waits && mood.delivers(tables.link(message)) {
                 self.deliver(model, tables, place, possible);
             }
             if !possible.is_empty() {

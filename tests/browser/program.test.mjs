@@ -100,6 +100,18 @@ test("whether a program is right is tried out, and a run that breaks it can be w
   await until(async () => (await page.locator("body").innerText()).includes("never_two_waiting` was broken"), "the run");
 });
 
+test("a search that is stopped gets no tick, and a property that returns nothing gets a warning", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/own");
+  await type(page, "x = 0\n\ndef on_add():\n    x += 1\n\ndef never_negative(processes):\n    any(p.x < 0 for p in processes)\n");
+  await page.locator("#program-mistakes", { hasText: "`never_negative` returns nothing" }).waitFor();
+  const tried = page.locator(".trials");
+  await tried.getByRole("button", { name: "Is it right?" }).click();
+  await tried.getByText(/[1-9][\d,]* configurations/).waitFor();
+  await tried.getByRole("button", { name: "Stop" }).click();
+  await tried.locator("li", { hasText: "this is not a proof" }).locator(".verdict-unknown").waitFor();
+});
+
 test("a program that lacks an idea is set as a task, written, and marked", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "bivalent-program-"));
   t.after(() => rmSync(folder, { recursive: true }));

@@ -1,6 +1,6 @@
 //! What can be asked of a run.
 
-use super::explore::{Faults, Round, Sought};
+use super::explore::{Assumed, Faults, Round, Sought};
 use super::overlay::OverlayCommand;
 use crate::words::Language;
 use serde::{Deserialize, Serialize};
@@ -61,6 +61,8 @@ pub enum Command {
         sought: Sought,
         round: Round,
     },
+    /// Restricts later searches of the open run.
+    Assume { assumed: Assumed },
     /// Asks how each protocol fares in a failure model: a row of a table, from 0.
     Fail { row: u32 },
     /// Asks for the valence of the run: the decision for each process that may be silent from now on.
@@ -280,6 +282,7 @@ impl Command {
             Self::Possible { .. }
                 | Self::Explore { .. }
                 | Self::Search { .. }
+                | Self::Assume { .. }
                 | Self::Foresee { .. }
                 | Self::Fail { .. }
                 | Self::Judge { .. }

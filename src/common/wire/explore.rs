@@ -30,6 +30,36 @@ pub struct Faults {
     pub lies: u8,
 }
 
+/// Assumptions that restrict the runs of a search, besides its fault budget.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(default)]
+pub struct Assumed {
+    /// True if FIFO links lose no message, unless the run gives them a loss rate.
+    pub lossless_fifo: bool,
+}
+
+impl Assumed {
+    /// The assumptions of a program task with this fault budget. A task link states message loss as two timeouts.
+    pub fn of_task(faults: Faults) -> Self {
+        Self { lossless_fifo: faults.timeouts < 2 }
+    }
+}
+
+/// The runs and properties that a round covers, besides its fault budget.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Scope {
+    /// True if the processes run a user's program.
+    pub is_program: bool,
+    /// True if that program has buttons, which only random rounds press.
+    pub has_buttons: bool,
+    /// True if no message is lost.
+    pub is_lossless: bool,
+    /// The program's properties that are not searched for violations, as a list in words.
+    pub unchecked: String,
+}
+
 /// The progress of a search, or its result.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -95,6 +125,14 @@ pub struct Searched {
     /// The interventions that lead to the run without progress that `besides` mentions, if it does.
     pub stuck: Option<String>,
     pub finding: Option<Finding>,
+    /// If the search was random: its fault budget, with 255 for a kind of fault that cannot occur.
+    #[serde(default)]
+    pub sampled: Option<Faults>,
+    #[serde(default)]
+    pub scope: Scope,
+    /// The handlers of a user's program that did not run.
+    #[serde(default)]
+    pub unreached: Vec<String>,
 }
 
 /// A run that a search found.

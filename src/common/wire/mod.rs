@@ -27,7 +27,7 @@ mod worksheet;
 pub use command::{Axis, Clocks, Command, Figure, Format, Request, Shade, Until};
 pub use curve::CurveView;
 pub use exercise::{ExerciseView, Exercises, Topic};
-pub use explore::{Explored, Faults, Finding, Method, Round, Searched, Sought};
+pub use explore::{Assumed, Explored, Faults, Finding, Method, Round, Scope, Searched, Sought};
 pub use failures::{FailureCell, FailureRow};
 pub use lab::{
     Deed, Item, LabView, MOST_CLIENTS, MOST_OBJECTS, Object, OperationView, OrderView, ZoneView,
@@ -46,7 +46,7 @@ pub use question::{
 };
 pub use shared::Shared;
 pub use status::{EventKind, FailureModel, ProcessStatus, Status, Turn};
-pub use task::{Aim, Attempt, Outcome, Posed};
+pub use task::{Aim, Attempt, Bounds, Outcome, Posed};
 pub use text::{decode_lossy, read_text, utf16_text};
 pub use view::{
     Answer, Beside, BranchView, BrokenRule, Cell, Coming, Comparison, Content, EventView, Events,

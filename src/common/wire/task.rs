@@ -16,6 +16,19 @@ pub struct Attempt {
     pub acts: u32,
     /// These interventions by kind: (kind in words, number).
     pub means: Vec<(String, u32)>,
+    /// For a program that solves its task: the bounds of the search that found no counterexample.
+    #[serde(default)]
+    pub bounds: Option<Bounds>,
+}
+
+/// The bounds of a search that found no counterexample.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Bounds {
+    /// The result with its bounds, in words.
+    pub told: String,
+    /// True if every run within the fault budget was visited; false if the search was cut off.
+    pub is_complete: bool,
 }
 
 /// A task as its author could set it: the open run is its solution.

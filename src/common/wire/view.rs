@@ -750,6 +750,9 @@ pub struct ProgramView {
     pub source: String,
     /// What keeps it from running.
     pub mistakes: Vec<MistakeView>,
+    /// Probable mistakes that do not keep it from running.
+    #[serde(default)]
+    pub warnings: Vec<MistakeView>,
     /// The first and the last line that the last step ran, from 1.
     pub ran: Option<(u32, u32)>,
 }

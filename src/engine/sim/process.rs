@@ -210,6 +210,11 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
         false
     }
 
+    /// The source line of the handler that ran last, if the process runs a user's program.
+    fn last_handler(&self) -> Option<u32> {
+        None
+    }
+
     /// A request to the process.
     fn input(&mut self, _cx: Context, _input: &Self::Input, _fx: &mut Effects<Self>) {}
 

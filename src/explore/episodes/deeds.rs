@@ -17,13 +17,16 @@ const TORN: u16 = 3;
 const TRIES: usize = 12;
 
 impl<P: Process> Play<'_, P> {
-    /// Delivers a message if it can arrive now; on a FIFO link those before it first.
+    /// Delivers a message if it can arrive now; on a FIFO link those before it arrive first or are dropped.
     pub fn deliver(&mut self, letter: &Mail<P>) {
         self.choose(letter.to);
         while self.at.trial.is_ready(letter.to)
             && !self.is_over()
             && let Some(next) = self.at.trial.next_for(letter)
         {
+            let may_drop = self.at.trial.setting.drops && !Rc::ptr_eq(&next, letter);
+            let drops = may_drop && self.chance(self.manner.loss);
+            let next = if drops { Rc::clone(letter) } else { next };
             let is_last = Rc::ptr_eq(&next, letter);
             self.take(letter.to, What::Receive { letter: next, is_copy: false });
             self.choose(letter.to);
@@ -173,7 +176,11 @@ impl<P: Process> Play<'_, P> {
         }
         let is_received = matches!(what, What::Receive { .. });
         let may_tear = (is_received || matches!(what, What::Fire(_))) && self.chance(TORN);
-        let before = self.at.trial.mail.len() - usize::from(is_received);
+        let removed = match &what {
+            What::Receive { letter, .. } => 1 + self.at.trial.ahead_of(letter).len(),
+            _ => 0,
+        };
+        let before = self.at.trial.mail.len() - removed;
         let effects = self.at.trial.take(p, what.clone(), may_tear);
         let sent = &self.at.trial.mail[before..];
         self.at.wave.extend_from_slice(sent);

@@ -35,6 +35,8 @@ pub struct Manner {
     pub lie: u16,
     /// That an episode that has ended goes on by a message from long ago.
     pub revive: u16,
+    /// That a message on a FIFO link arrives and those before it are dropped.
+    pub loss: u16,
     /// That a sort of deed does not occur at all; `key` says which.
     omit: u16,
     key: u32,
@@ -63,6 +65,7 @@ impl Manner {
             persist: if is_varied { of(&[0, 60]) } else { 0 },
             lie: of(&[5, 15, 40]),
             revive: of(&[0, 60, 100]),
+            loss: [0, 15, 60][key as usize % 3],
             omit: of(&[0, 35]),
             key,
         }

@@ -67,7 +67,10 @@ impl Episodes {
         let mut play = Play::new(trial, requests, self.guide, Dice::new(seed, 1));
         play.most = 2 * self.steps;
         let start = play.at.clone();
-        while play.effort() < self.steps && !play.at.trial.is_found {
+        while play.effort() < self.steps
+            && !play.at.trial.is_found
+            && !start.trial.setting.is_out_of_operations()
+        {
             play.again(&start);
         }
         let (steps, effort, trial) = (play.steps, play.effort(), play.at.trial);

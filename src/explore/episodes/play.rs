@@ -142,6 +142,7 @@ impl<'a, P: Process> Play<'a, P> {
     pub fn is_over(&self) -> bool {
         let trial = &self.at.trial;
         self.effort() > self.most
+            || trial.setting.is_out_of_operations()
             || trial.is_found
             || trial.is_untimely
             || trial.way.len() >= LONGEST.max(LONGEST_EACH * self.at.line.len())

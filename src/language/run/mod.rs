@@ -9,6 +9,7 @@ use crate::process::{DECIDED, Message, PROPOSED};
 use crate::program::Program;
 use crate::tree::{Action, Block, Expression, Function, Kind, Operator, Statement};
 use crate::value::{Items, Measure, Size, Value};
+use std::cell::Cell;
 use std::sync::Arc;
 
 /// What a process can do in a step: each expression, each item that is built, copied or compared counts. Programs of
@@ -26,6 +27,17 @@ const HEIGHT: u32 = 500;
 
 /// What each effect costs, so that a step has 10,000 at most.
 const EFFECT: u32 = 100;
+
+thread_local! {
+    static OPERATIONS: Cell<u64> = const { Cell::new(0) };
+}
+
+/// Returns the number of operations that programs have executed in this thread, in the unit of [`STEPS`].
+///
+/// The difference between two calls measures the cost of a search, and is the same on every machine.
+pub fn operations() -> u64 {
+    OPERATIONS.get()
+}
 
 /// What a process does to the world.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -143,6 +155,11 @@ impl<'a> Machine<'a> {
             let disk = self.program.disk.iter().map(|place| self.variables[*place].clone());
             self.effects.push(Effect::Persist(disk.collect()));
         }
+    }
+
+    /// Adds the operations of this machine to [`operations`].
+    pub fn count_operations(&self) {
+        OPERATIONS.set(OPERATIONS.get() + u64::from(STEPS - self.steps));
     }
 
     fn spend(&mut self, cost: u32, at: Spot) -> Run<()> {

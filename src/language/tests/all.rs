@@ -4,4 +4,5 @@ mod hostile;
 mod meaning;
 mod mistakes;
 mod programs;
+mod warnings;
 mod world;

@@ -5,7 +5,9 @@ use crate::context::{Page, use_page};
 use crate::search::{Crew, Progress, Quest};
 use crate::session::Handle;
 use crate::state::{Action, Asked, Shared, Sheet, branch};
-use common::wire::{Answer, Command, Faults, Finding, ParameterView, Sought, Status, View};
+use common::wire::{
+    Answer, Assumed, Command, Faults, Finding, ParameterView, Sought, Status, View,
+};
 use common::words::{Language, Phrase, grouped};
 use common::{phrase, say};
 use std::cell::RefCell;
@@ -84,7 +86,8 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
         let limits = *limits;
         Callback::from(move |()| {
             session.pause();
-            let quest = Quest { link: link.clone(), step, sought, limits, language };
+            let (link, assumed) = (link.clone(), Assumed::default());
+            let quest = Quest { link, step, sought, limits, assumed, rounds: None, language };
             let (session, progress) = (session.clone(), progress.clone());
             let tell = Callback::from(move |news: Progress| {
                 let finding = news.search.finding().filter(|_| !news.is_going).cloned();
@@ -140,9 +143,10 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
     }
     html! {
         <div class="explore">
-            if let Some(lane) = broken.filter(|_| progress.is_none()) {
+            if let Some(lane) = broken {
                 <p>{ already(&lane.title, language) }</p>
-            } else {
+            }
+            if broken.is_none() || progress.is_some() {
                 <p>{ about.say(language) }</p>
             }
             <div role="status">{ for progress.as_ref().map(|it| so_far(page, props, it)) }</div>
@@ -161,8 +165,8 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
 fn already(title: &str, language: Language) -> String {
     say!(
         language,
-        "Nothing to search for: {title} is already violated here.",
-        "不用再找了：{title}在这里已经被破坏。"
+        "Here {title} is already violated. A search looks only at the other properties.",
+        "{title}在这里已经被破坏。搜索只检查其他性质。"
     )
 }
 

@@ -119,6 +119,7 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
                 </div>
                 <div id="program-mistakes" class="program-mistakes" role="status">
                     { told(wrong, mistakes.is_some(), language) }
+                    if wrong.is_empty() { { for program.warnings.iter().map(|it| warning(it, language)) } }
                 </div>
                 if wrong.is_empty() { <Trials source={program.source.clone()} /> }
                 <Fold title={WORDS.say(language)}>{ manual(language) }</Fold>
@@ -165,6 +166,11 @@ fn told(wrong: &[MistakeView], is_typed: bool, language: Language) -> Html {
             if is_typed { <p class="quiet">{ OLD.say(language) }</p> }
         </>
     }
+}
+
+fn warning(MistakeView { line, text, .. }: &MistakeView, language: Language) -> Html {
+    let label = say!(language, "Warning, line {line}: ", "警告，第 {line} 行：");
+    html! { <p><b>{ label }</b>{ text }</p> }
 }
 
 /// What can be written, and what it is for.

@@ -1,5 +1,4 @@
-//! What a visitor's program survives: an ordinary run first, then a short search for each thing that can go wrong, or for
-//! what the task of the link says.
+//! The check of a user's program: an ordinary run, then the widening search, then the task of the link if there is one.
 
 use super::explore;
 use crate::client::Connection;
@@ -7,7 +6,10 @@ use crate::context::{Page, use_page};
 use crate::search::{Crew, Progress, Quest};
 use crate::state::{Action, State};
 use crate::{browser, icons};
-use common::wire::{Answer, Asks, Attempt, Command, Faults, Finding, Sought, Status, View};
+use common::widening::{PROGRAM_ROUNDS, TASK_ROUNDS, Widening};
+use common::wire::{
+    Answer, Asks, Assumed, Attempt, Bounds, Command, Faults, Finding, Sought, Status, View,
+};
 use common::words::{Language, Phrase, grouped};
 use common::{phrase, say};
 use std::cell::{Cell, RefCell};
@@ -18,14 +20,11 @@ const BEGIN: Phrase = phrase!("Is it right?", "写对了吗？");
 const STOP: Phrase = phrase!("Stop", "停止");
 const WATCH: Phrase = phrase!("Watch it", "看看怎么回事");
 const ORDINARY: Phrase = phrase!("An ordinary run", "一次普通的运行");
-const COMES_TRUE: Phrase =
-    phrase!("Everything that it promises comes true.", "它承诺的一切都实现了。");
-
+const SEARCH: Phrase = phrase!("The search", "搜索");
+const OTHERS: Phrase = phrase!("Other properties", "其他性质");
 const TASK: Phrase = phrase!("The task", "这道题");
-const SOLVED: Phrase = phrase!("solved.", "已完成。");
 
-/// What goes wrong in each search, from what every program has to survive to what takes a disk. Without any timer
-/// most programs do nothing.
+/// The faults that the author of a task can choose from. Without any timer most programs do nothing.
 pub const FAULTS: [(Phrase, Faults); 3] = [
     (phrase!("Messages late or lost", "消息迟到或丢失"), Faults { timeouts: 2, ..NONE }),
     (
@@ -39,64 +38,52 @@ pub const FAULTS: [(Phrase, Faults); 3] = [
 ];
 const NONE: Faults = Faults { crashes: 0, timeouts: 0, duplicates: 0, lies: 0 };
 
-/// How many configurations each search visits, about: a second or two.
-const MOST: u64 = 150_000;
-
 /// An ordinary run goes on for so many steps after what was last done in it.
 const STEPS: u32 = 300;
 
 #[derive(Clone, Debug, PartialEq)]
 struct Row {
+    title: Phrase,
     status: Status,
     told: String,
-    /// The run that breaks something, from the step at which the search began.
-    finding: Option<(u32, Finding)>,
+    /// A run to watch, and the step at which it begins.
+    run: Option<(u32, Watch)>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+enum Watch {
+    Counterexample(Finding),
+    /// The interventions that lead to a run without progress.
+    Stuck(String),
+}
+
+impl Row {
+    fn new(title: Phrase, status: Status, told: String) -> Self {
+        Self { title, status, told, run: None }
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Report {
     rows: Vec<Row>,
-    /// How many configurations the present search has visited.
-    going: Option<u64>,
+    /// The title of the stage that is running.
+    going: Option<Phrase>,
+    /// The search that is running, and the step at which it began.
+    search: Option<(u32, Widening)>,
 }
 
-/// What a program is put through.
+/// The task that a program is written for.
 #[derive(Clone, Debug, PartialEq)]
-struct Plan {
-    /// The searches by their titles.
-    searches: Vec<(String, Faults)>,
-    /// The link of the task that it is written for, which has the last word.
-    task: Option<String>,
+struct Task {
+    link: String,
+    faults: Faults,
 }
 
-impl Plan {
-    fn of(state: &State) -> Self {
-        let language = state.language;
-        let asked = state.asked.as_ref();
-        let faults = asked.and_then(|asked| match &asked.question.asks {
-            Asks::Task(task) => task.means.program,
-            Asks::Answers(_) => None,
-        });
-        match (asked, faults) {
-            (Some(asked), Some(faults)) => {
-                let within = faults.limits(language);
-                let title =
-                    say!(language, "Any order of events, {within}", "任意的事件顺序，{within}");
-                Self { searches: vec![(title, faults)], task: Some(asked.link.clone()) }
-            }
-            _ => {
-                let search =
-                    |(title, faults): (Phrase, Faults)| (title.say(language).to_owned(), faults);
-                Self { searches: FAULTS.map(search).to_vec(), task: None }
-            }
-        }
-    }
-
-    /// The titles of everything that is done, in order.
-    fn titles(&self, language: Language) -> Vec<String> {
-        let searches = self.searches.iter().map(|(title, _)| title.clone());
-        let task = self.task.iter().map(|_| TASK.say(language).to_owned());
-        [ORDINARY.say(language).to_owned()].into_iter().chain(searches).chain(task).collect()
+impl Task {
+    fn of(state: &State) -> Option<Self> {
+        let asked = state.asked.as_ref()?;
+        let Asks::Task(task) = &asked.question.asks else { return None };
+        Some(Self { link: asked.link.clone(), faults: task.means.program? })
     }
 }
 
@@ -112,10 +99,15 @@ struct Trial {
     /// The run, and the step of what was last done in it.
     link: String,
     from: u32,
-    plan: Rc<Plan>,
+    task: Option<Task>,
+    /// The results so far.
+    rows: Vec<Row>,
     report: UseStateSetter<Report>,
     work: Rc<RefCell<Option<Work>>>,
 }
+
+/// A stage of the check: its title, and the function that starts it.
+type Stage = (Phrase, fn(Trial) -> Option<Work>);
 
 #[derive(PartialEq, Properties)]
 pub struct TrialsProps {
@@ -140,12 +132,13 @@ pub fn Trials(props: &TrialsProps) -> Html {
         let (page, report, work) = (page.clone(), report.setter(), work.clone());
         Callback::from(move |_: MouseEvent| {
             page.session.pause();
-            let plan = Rc::new(Plan::of(&page.session.state()));
+            let task = Task::of(&page.session.state());
             let (page, report, work) = (page.clone(), report.clone(), work.clone());
             page.session.clone().ask_for(Command::Link { packed: false }, move |answer| {
                 if let Answer::Link(link) = answer {
                     let (link, from) = (link.clone(), last_act(link));
-                    Trial { page, link, from, plan, report, work }.go_on(Vec::new());
+                    let trial = Trial { page, link, from, task, rows: Vec::new(), report, work };
+                    trial.enter(Some((ORDINARY, Trial::run)));
                 }
             });
         })
@@ -154,21 +147,18 @@ pub fn Trials(props: &TrialsProps) -> Html {
         let (report, work) = (report.clone(), work.clone());
         Callback::from(move |_: MouseEvent| {
             work.replace(None);
-            report.set(Report { going: None, ..(*report).clone() });
+            let mut rows = report.rows.clone();
+            if let Some((from, search)) = &report.search {
+                rows.extend(searched(search, *from, language));
+            }
+            report.set(Report { rows, ..Report::default() });
         })
     };
-    let titles = Plan::of(&page.session.state()).titles(language);
-    let done = titles.iter().zip(&report.rows).map(|(title, row)| told(page, title, row));
-    let next = titles.get(report.rows.len()).zip(report.going);
     html! {
         <div class="trials">
-            <ul class="plain" role="status">
-                { for done }
-                { for next.map(|(title, visited)| html! {
-                    <li><span class="quiet">{ title }{ " … " }{ grouped(visited) }</span></li>
-                }) }
-            </ul>
-            if report.going.is_some() {
+            <ul class="plain" role="status" tabindex={(!report.rows.is_empty()).then_some("0")}>{ for report.rows.iter().map(|row| told(page, row)) }</ul>
+            if let Some(title) = report.going {
+                { progress(title, report.search.as_ref().map(|(_, search)| search), language) }
                 <button type="button" class="deed" onclick={stop}>{ STOP.say(language) }</button>
             } else {
                 <button type="button" class="deed" onclick={begin}>{ BEGIN.say(language) }</button>
@@ -177,20 +167,43 @@ pub fn Trials(props: &TrialsProps) -> Html {
     }
 }
 
-fn told(page: &Page, title: &str, row: &Row) -> Html {
+fn progress(title: Phrase, search: Option<&Widening>, language: Language) -> Html {
+    let title = title.say(language);
+    let (done, total) = search.map(Widening::progress).unzip();
+    let [value, max] = [done, total].map(|count| count.map(|count| count.to_string()));
+    let visited = search.map(|search| {
+        let count = grouped(search.configurations());
+        say!(language, "{count} configurations", "{count} 个配置")
+    });
+    html! {
+        <p class="quiet">
+            <progress aria-label={title} {value} {max} />{ " " }{ title }{ " … " }{ for visited }
+        </p>
+    }
+}
+
+fn told(page: &Page, row: &Row) -> Html {
     let language = page.language;
-    let watch = row.finding.clone().map(|(from, finding)| {
+    let watch = row.run.clone().map(|(from, run)| {
         let session = page.session.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             session.seek(from);
-            explore::show(&session, from, finding.clone());
+            match run.clone() {
+                Watch::Counterexample(finding) => explore::show(&session, from, finding),
+                Watch::Stuck(way) => {
+                    session.act(way);
+                    session.play_from(Some(from));
+                }
+            }
         });
         html! { <button type="button" class="chip" {onclick}>{ WATCH.say(language) }</button> }
     });
     html! {
         <li>
             { icons::verdict(row.status) }
-            <span><b>{ title }</b>{ say!(language, ": ", "：") }{ &row.told }{ " " }{ for watch }</span>
+            <span>
+                <b>{ row.title.say(language) }</b>{ say!(language, ": ", "：") }{ &row.told }{ " " }{ for watch }
+            </span>
         </li>
     }
 }
@@ -205,143 +218,129 @@ fn last_act(link: &str) -> u32 {
 }
 
 impl Trial {
-    /// Does what comes after these results, unless one of them is bad.
-    fn go_on(self, rows: Vec<Row>) {
-        let is_bad = rows.iter().any(|row| row.status != Status::Holds);
-        let most = self.plan.searches.len() + usize::from(self.plan.task.is_some());
-        let next = (!is_bad).then_some(rows.len()).filter(|nth| *nth <= most);
-        self.report.set(Report { rows: rows.clone(), going: next.map(|_| 0) });
-        let work = match next {
-            None => None,
-            Some(0) => self.clone().run(),
-            Some(nth) => match self.plan.searches.get(nth - 1) {
-                Some((_, faults)) => {
-                    Some(Work::Search { _crew: self.clone().search(rows, *faults) })
-                }
-                None => self.clone().hand_over(rows),
-            },
-        };
+    /// Shows the results so far, and starts the next stage if there is one.
+    fn enter(self, stage: Option<Stage>) {
+        let going = stage.map(|(title, _)| title);
+        self.report.set(Report { rows: self.rows.clone(), going, search: None });
+        let work = stage.and_then(|(_, start)| start(self.clone()));
         self.work.replace(work);
     }
 
-    /// Goes on once nobody is being heard any more.
-    fn settle(self, mut rows: Vec<Row>, row: Row) {
+    /// Adds the results of a stage, and goes on unless one is a violation. It waits, since an engine must not be dropped
+    /// while its answer is handled.
+    fn settle(mut self, rows: Vec<Row>, next: Option<Stage>) {
         browser::after(0, move || {
             // Somebody may have stopped it since.
             if self.work.borrow().is_some() {
-                rows.push(row);
-                self.go_on(rows);
+                let is_refuted = rows.iter().any(|row| row.status == Status::Violated);
+                self.rows.extend(rows);
+                self.enter(next.filter(|_| !is_refuted));
             }
         });
     }
 
     fn run(self) -> Option<Work> {
-        let (language, step) = (self.page.language, self.from + STEPS);
-        self.ask(Vec::new(), Command::Seek { step }, move |answer| match answer {
-            Answer::View(view) => Some(ordinary(&view, language)),
-            _ => None,
+        let step = self.from + STEPS;
+        self.ask(ORDINARY, Command::Seek { step }, |trial, answer| {
+            if let Answer::View(view) = answer {
+                let row = ordinary(&view, trial.page.language);
+                trial.settle(vec![row], Some((SEARCH, Self::search)));
+            }
         })
+    }
+
+    fn search(self) -> Option<Work> {
+        let (language, from, link) = (self.page.language, self.from, self.link.clone());
+        let limits = self.task.as_ref().map(|task| task.faults);
+        let rounds = Some(if limits.is_some() { TASK_ROUNDS } else { PROGRAM_ROUNDS });
+        let (sought, assumed) =
+            (Sought::Violation, limits.map(Assumed::of_task).unwrap_or_default());
+        let quest = Quest { link, step: from, sought, limits, assumed, rounds, language };
+        let is_over = Cell::new(false);
+        let hear = Callback::from(move |Progress { search, refused, is_going }| {
+            if is_going {
+                let (rows, search) = (self.rows.clone(), Some((from, search)));
+                return self.report.set(Report { rows, going: Some(SEARCH), search });
+            }
+            if is_over.replace(true) {
+                return;
+            }
+            let task: Stage = (TASK, Self::hand_over);
+            match refused.filter(|_| search.finding().is_none()) {
+                Some(why) => {
+                    self.clone().settle(vec![Row::new(SEARCH, Status::Pending, why)], None)
+                }
+                None => {
+                    self.clone().settle(searched(&search, from, language), limits.map(|_| task))
+                }
+            }
+        });
+        Some(Work::Search { _crew: Crew::start(quest, hear) })
     }
 
     /// Has the task judged as it is judged for marks.
-    fn hand_over(self, rows: Vec<Row>) -> Option<Work> {
-        let (session, way) = (self.page.session.clone(), self.link.clone());
-        let (language, task) = (self.page.language, self.plan.task.clone()?);
-        self.ask(rows, Command::Attempt { task: task.clone() }, move |answer| match answer {
-            Answer::Attempted(Attempt { solved: true, .. }) => {
-                let (task, way) = (task.clone(), way.clone());
-                session.dispatch(Action::Solve { task, way });
-                let told = SOLVED.say(language).to_owned();
-                Some(Row { status: Status::Holds, told, finding: None })
-            }
-            Answer::Attempted(Attempt { refused: why, .. }) => {
-                Some(refused(why.unwrap_or_default()))
-            }
-            _ => None,
+    fn hand_over(self) -> Option<Work> {
+        let task = self.task.as_ref()?.link.clone();
+        self.ask(TASK, Command::Attempt { task }, |mut trial, answer| {
+            let Answer::Attempted(Attempt { solved, refused, bounds, .. }) = answer else { return };
+            let Some(task) = trial.task.clone().filter(|_| solved) else {
+                let row = Row::new(TASK, Status::Pending, refused.unwrap_or_default());
+                return trial.settle(vec![row], None);
+            };
+            trial.page.session.dispatch(Action::Solve { task: task.link, way: trial.link.clone() });
+            let Bounds { told, is_complete } = bounds.unwrap_or_default();
+            let told = say!(trial.page.language, "solved. {told}", "已完成。{told}");
+            // The bounds repeat the result of the search.
+            trial.rows.retain(|row| row.title == ORDINARY);
+            trial.settle(vec![Row::new(TASK, proven(is_complete), told)], None);
         })
     }
 
-    /// Asks an engine of its own, and goes on with what it says.
-    fn ask(
-        self,
-        rows: Vec<Row>,
-        last: Command,
-        read: impl Fn(Answer) -> Option<Row> + Clone + 'static,
-    ) -> Option<Work> {
+    /// Asks an engine of its own, and passes on its answer.
+    fn ask(self, title: Phrase, last: Command, then: fn(Self, Answer)) -> Option<Work> {
         let commands = vec![Command::Open { link: self.link.clone() }, last];
-        let engine = Connection::for_commands(self.page.language, commands, move |answer| {
-            let row = match answer {
-                Ok(answer) => read(answer),
-                Err(message) => Some(refused(message)),
-            };
-            if let Some(row) = row {
-                self.clone().settle(rows.clone(), row);
-            }
+        let language = self.page.language;
+        let engine = Connection::for_commands(language, commands, move |answer| match answer {
+            Ok(answer) => then(self.clone(), answer),
+            Err(why) => self.clone().settle(vec![Row::new(title, Status::Pending, why)], None),
         })?;
         Some(Work::Engine { _engine: engine })
     }
-
-    fn search(self, rows: Vec<Row>, faults: Faults) -> Crew {
-        let (language, from) = (self.page.language, self.from);
-        let (link, limits) = (self.link.clone(), Some(faults));
-        let quest = Quest { link, step: from, sought: Sought::Violation, limits, language };
-        let is_over = Cell::new(false);
-        Crew::start(
-            quest,
-            Callback::from(move |progress: Progress| {
-                let visited = progress.search.configurations();
-                if is_over.get() {
-                    return;
-                }
-                if progress.is_going && visited < MOST {
-                    return self.report.set(Report { rows: rows.clone(), going: Some(visited) });
-                }
-                is_over.set(true);
-                self.clone().settle(rows.clone(), searched(progress, from, language));
-            }),
-        )
-    }
 }
 
-fn refused(told: String) -> Row {
-    Row { status: Status::Pending, told, finding: None }
+/// Only a search that has visited every run within its bounds gets a tick.
+fn proven(is_complete: bool) -> Status {
+    if is_complete { Status::Holds } else { Status::Unknown }
 }
 
 /// What an ordinary run came to: what it breaks, or what has not come.
 fn ordinary(view: &View, language: Language) -> Row {
     let with = |status| view.lanes.iter().find(|lane| lane.verdict == status);
     let bad = with(Status::Violated).or(with(Status::Impossible)).or(with(Status::Pending));
-    let told = bad.map(|lane| {
-        let (title, why) = (&lane.title, &lane.why);
-        say!(language, "{title}: {why}", "{title}：{why}")
-    });
-    let told = told.unwrap_or_else(|| COMES_TRUE.say(language).to_owned());
-    Row { status: bad.map_or(Status::Holds, |lane| lane.verdict), told, finding: None }
+    let told = match bad.map(|lane| (&lane.title, &lane.why)) {
+        Some((title, why)) => say!(language, "{title}: {why}", "{title}：{why}"),
+        None => {
+            let step = view.step;
+            say!(
+                language,
+                "all properties hold at step {step}.",
+                "在第 {step} 步，所有性质都成立。"
+            )
+        }
+    };
+    Row::new(ORDINARY, bad.map_or(Status::Holds, |lane| lane.verdict), told)
 }
 
-fn searched(progress: Progress, from: u32, language: Language) -> Row {
-    let visited = grouped(progress.search.configurations());
-    if let Some(finding) = progress.search.finding() {
-        let (told, finding) = (finding.why.clone(), Some((from, finding.clone())));
-        return Row { status: Status::Violated, told, finding };
+/// The result of a search that has ended or was stopped.
+fn searched(search: &Widening, from: u32, language: Language) -> Vec<Row> {
+    if let Some(finding) = search.finding() {
+        let row = Row::new(SEARCH, Status::Violated, explore::explained(finding, language));
+        return vec![Row { run: Some((from, Watch::Counterexample(finding.clone()))), ..row }];
     }
-    if let Some(why) = progress.refused {
-        return refused(why);
-    }
-    let properties = progress.search.properties();
-    let told = match progress.search.is_over() {
-        true => say!(
-            language,
-            "nothing breaks {properties}, in whatever order things happen.",
-            "无论事情按什么顺序发生，{properties}都不会被破坏。"
-        ),
-        false => say!(
-            language,
-            "nothing broke {properties} in {visited} configurations. There are more.",
-            "检查了 {visited} 个配置，{properties}没有被破坏；还有没检查的。"
-        ),
-    };
-    Row { status: Status::Holds, told, finding: None }
+    let safety = Row::new(SEARCH, proven(search.is_exhausted()), search.safety(language));
+    let run = search.stuck().map(|way| (from, Watch::Stuck(way.to_owned())));
+    let others = Row { run, ..Row::new(OTHERS, Status::Unknown, search.liveness(language)) };
+    [safety, others].into_iter().filter(|row| !row.told.is_empty()).collect()
 }
 
 #[cfg(test)]

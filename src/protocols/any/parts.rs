@@ -177,6 +177,10 @@ macro_rules! parts {
                 match self { $(Self::$Protocol(it) => it.process.is_client(),)* }
             }
 
+            fn last_handler(&self) -> Option<u32> {
+                match self { $(Self::$Protocol(it) => it.process.last_handler(),)* }
+            }
+
             fn input(&mut self, cx: Context, input: &AnyInput, fx: &mut Effects<Self>) {
                 match (self, input) {
                     $((Self::$Protocol(it), AnyInput::$Protocol(input)) => {

@@ -44,6 +44,7 @@ use program::{program, title};
 use properties::{NoErrors, Promised, TotalOrder, told};
 use std::collections::BTreeSet;
 
+pub use bivalent_language::operations;
 pub use scenarios::{exercise_on, in_language};
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -161,6 +162,19 @@ pub fn is_program(scenario: &Scenario) -> bool {
 /// The functions by which a program is judged, as they are written; nothing if it has mistakes.
 pub fn judges(code: &str) -> Option<BTreeSet<String>> {
     program(code).program.as_ref().ok().map(|program| program.judges())
+}
+
+/// The handlers that run only if their message, timer or button occurs: (first line, function name).
+pub fn handlers(code: &str) -> Vec<(u32, String)> {
+    let Ok(program) = &program(code).program else { return Vec::new() };
+    let all = program.messages.iter().chain(&program.timers).chain(&program.inputs);
+    all.filter(|it| !it.is_called).map(|it| (it.at.line, format!("on_{}", it.name))).collect()
+}
+
+/// The warnings about a program that has no mistakes.
+pub fn warnings(code: &str, language: Language) -> Vec<MistakeView> {
+    let Ok(program) = &program(code).program else { return Vec::new() };
+    program.warnings.iter().map(|warning| mistake_view(warning, language)).collect()
 }
 
 /// A program without comments, to see whether two are the same.
@@ -308,6 +322,7 @@ impl Words for Own {
         Some(ProgramView {
             source: shown(&described.source, language),
             mistakes: mistakes.map(|mistake| mistake_view(mistake, language)).collect(),
+            warnings: warnings(settings.text(&CODE), language),
             ran,
         })
     }

@@ -20,7 +20,7 @@ pub struct Script {
     pub inner: language::Process,
     /// The last timestamp that it gave.
     clock: u64,
-    /// The lines that the last step ran. They are shown, and nothing depends on them.
+    /// The lines that the last step ran. They are no part of its state.
     pub ran: Option<(u32, u32)>,
 }
 
@@ -161,6 +161,10 @@ impl Process for Script {
 
     fn chosen(&mut self, _: Context, option: u32, fx: &mut Effects<Self>) {
         self.react(Stimulus::Chosen(option), fx);
+    }
+
+    fn last_handler(&self) -> Option<u32> {
+        self.ran.map(|(first, _)| first)
     }
 
     fn rebooted(&self) -> Self {

@@ -2,10 +2,11 @@
 
 use super::Session;
 use crate::check::{Monitor, Verdict};
-use crate::explore::{Budget, End, Found, Progress, Reductions, Search};
+use crate::explore::{Budget, Found, Progress, Reductions, Search};
 use crate::protocols::{AnyProcess, AnyProtocol};
-use crate::run::{Moment, Words};
+use crate::run::{Moment, Protocol, Words};
 use crate::sim::{FailureModel, GlobalState, Process, ProcessId};
+use crate::widening::{scope_notes, unchecked, unreached};
 use crate::wire::{Explored, Faults, Sought, Status};
 use crate::words::{Language, Phrase, grouped, list};
 use crate::{phrase, say};
@@ -14,8 +15,10 @@ use crate::{phrase, say};
 const MOST_BYTES: usize = 400 * 1024 * 1024;
 
 /// So many configurations are visited besides, to see whether there was anything to break.
-const MOST_IN_PASSING: usize = 100_000;
-const ROOM_IN_PASSING: u64 = 50_000_000;
+pub(super) const MOST_IN_PASSING: usize = 100_000;
+
+/// The most times that a search within limits presses buttons at one process.
+const PRESSES: u8 = 1;
 
 /// What is not found among so many takes long: then it pays to find out what nobody can tell apart. That takes so many
 /// questions to the protocol at most, and later more.
@@ -89,7 +92,7 @@ impl Session {
         let going = self.exploration.take().filter(|exploration| exploration.asked == asked);
         let mut it = match going {
             Some(going) => going,
-            None => Exploration::new(asked, self.begin(asked, true)?),
+            None => Exploration::new(asked, self.begin_pressing(asked, true)?),
         };
         let progress = it.search.go_on(more as usize);
         let so_far = Explored {
@@ -97,12 +100,17 @@ impl Session {
             steps: it.search.depth(),
             ..Explored::default()
         };
-        let explored = match it.found.take() {
+        let mut explored = match it.found.take() {
             None => self.first_find(&mut it, progress, so_far, language)?,
             Some(found) => self.shorten(&mut it, found, progress, so_far, language)?,
         };
         if explored.told.is_none() || explored.goes_on {
             self.exploration = Some(it);
+        }
+        if let Some(told) = explored.told.as_mut().filter(|_| sought == Sought::Violation)
+            && let Some(violated) = self.already_violated(language)
+        {
+            told.insert_str(0, &(violated + language.gap()));
         }
         Ok(explored)
     }
@@ -116,7 +124,6 @@ impl Session {
         language: Language,
     ) -> Result<Explored, Phrase> {
         let (_, _, sought, faults) = it.asked;
-        let moment = self.tree.machine().moment();
         match progress {
             Progress::Broken(to) => {
                 let found = it.search.way(to).ok_or(DISAGREES)?;
@@ -131,21 +138,26 @@ impl Session {
                 Ok(Explored { told, way, goes_on, ..so_far })
             }
             Progress::Exhausted if it.search.left_out() => {
-                let mut search = self.begin(it.asked, false)?;
+                let mut search = self.begin_pressing(it.asked, false)?;
                 search.reduce(Reductions::MERGING, MOST_ASKED);
                 it.change(search);
                 it.tries = PATIENCE.len();
                 Ok(so_far)
             }
             Progress::Exhausted => {
-                let covered = covered(&it.search, moment, faults, language);
+                let covered = self.covered(&it.search, faults, language);
                 let reduced = reduced(it.search.reductions(), language);
-                let (besides, way) = besides(moment, sought, faults, MOST_IN_PASSING, language);
+                let (besides, way) =
+                    self.besides((sought, faults), PRESSES, MOST_IN_PASSING, language);
                 // Searches before this one saw only some of these.
                 let configurations = it.search.visited() as u64;
-                let mut told = exhausted(sought, &it.search.properties(), configurations, language);
+                let is_lossless = self.scope(language).is_lossless;
+                let properties = it.search.properties();
+                let mut told =
+                    exhausted(sought, &properties, configurations, is_lossless, language);
                 told += &say!(language, "{covered}.", "{covered}。");
                 told += &reduced;
+                told += &self.omissions(&it.search, language);
                 told += &besides;
                 Ok(Explored { told: Some(told), is_stuck: way.is_some(), way, ..so_far })
             }
@@ -154,9 +166,13 @@ impl Session {
                 Ok(so_far)
             }
             Progress::Going if it.search.bytes() > MOST_BYTES => {
-                let (besides, way) = besides(moment, sought, faults, MOST_IN_PASSING, language);
+                let (besides, way) =
+                    self.besides((sought, faults), PRESSES, MOST_IN_PASSING, language);
                 let (reductions, is_deep) = (it.search.reductions(), it.search.is_deep());
-                let told = broken_off(&so_far, reductions, is_deep, language) + &besides;
+                let covered = self.covered(&it.search, faults, language);
+                let mut told = broken_off(&so_far, &covered, reductions, is_deep, language);
+                told += &self.omissions(&it.search, language);
+                told += &besides;
                 Ok(Explored { told: Some(told), is_stuck: way.is_some(), way, ..so_far })
             }
             Progress::Going => Ok(so_far),
@@ -196,7 +212,7 @@ impl Session {
 
     /// Begins anew with a search that finds shorter runs and takes longer.
     fn search_shorter(&self, it: &mut Exploration) -> Result<(), Phrase> {
-        it.change(self.begin(it.asked, it.search.is_deep())?);
+        it.change(self.begin_pressing(it.asked, it.search.is_deep())?);
         it.tries = 0;
         Ok(())
     }
@@ -208,7 +224,7 @@ impl Session {
             return Ok(false);
         }
         it.tries += 1;
-        let mut search = self.begin(it.asked, it.search.is_own_first())?;
+        let mut search = self.begin_pressing(it.asked, it.search.is_own_first())?;
         search.reduce(Reductions::MERGING, *questions);
         let is_merged = search.reductions().merging;
         if is_merged {
@@ -237,30 +253,56 @@ impl Session {
                 Search::for_arrival(&moment, budget(faults), own_first)
             }
         };
-        search.ok_or(NO_PROPERTY)
+        search.map(|search| self.restrict(search)).ok_or(NO_PROPERTY)
     }
-}
 
-/// Within which limits everything was visited, in words.
-fn covered(
-    search: &Search<AnyProtocol>,
-    moment: &Moment<AnyProtocol>,
-    faults: Faults,
-    language: Language,
-) -> String {
-    let Budget { crashes, timeouts, duplicates, lies } = search.covered(budget(faults));
-    let within = Faults { crashes, timeouts, duplicates, lies }.limits(language);
-    let engine = moment.engine();
-    let mut models = engine.configuration().ids().map(|p| engine.failures(p));
-    let limited = models.any(|model| model != FailureModel::Any).then(|| {
-        say!(
-            language,
-            "each process failing only as its model allows",
-            "每个进程只会按各自的故障模型出错"
-        )
-    });
-    let all = [within].into_iter().filter(|it| !it.is_empty()).chain(limited);
-    all.map(|it| say!(language, ", {it}", "，{it}")).collect()
+    /// Begins a search within limits, which presses the buttons of a user's program.
+    pub(super) fn begin_pressing(
+        &self,
+        asked: Asked,
+        own_first: bool,
+    ) -> Result<Search<AnyProtocol>, Phrase> {
+        Ok(self.begin(asked, own_first)?.pressing(self.buttons(), PRESSES))
+    }
+
+    /// Names the runs, properties and handlers that a search has left out. Each sentence follows a gap.
+    fn omissions(&self, search: &Search<AnyProtocol>, language: Language) -> String {
+        let (scope, handlers) = (self.scope(language), self.unreached(&search.reached_handlers()));
+        let all = [
+            scope_notes(&scope, language),
+            unreached(&handlers, language),
+            unchecked(&scope, language),
+        ];
+        all.iter().filter(|it| !it.is_empty()).flat_map(|it| [language.gap(), it]).collect()
+    }
+
+    /// Within which limits everything was visited, in words.
+    fn covered(&self, search: &Search<AnyProtocol>, faults: Faults, language: Language) -> String {
+        let Budget { crashes, timeouts, duplicates, lies } = search.covered(budget(faults));
+        let within = Faults { crashes, timeouts, duplicates, lies }.limits(language);
+        let engine = self.tree.machine().engine();
+        let mut models = engine.configuration().ids().map(|p| engine.failures(p));
+        let limited = models.any(|model| model != FailureModel::Any).then(|| {
+            say!(
+                language,
+                "each process failing only as its model allows",
+                "每个进程只会按各自的故障模型出错"
+            )
+        });
+        let inputs = self.protocol().inputs(&self.tree.current().scenario.settings);
+        let requests = (!inputs.is_empty()).then(|| match self.code() {
+            Some(_) => say!(
+                language,
+                "with at most one button press at each process",
+                "每个进程最多按一次按钮"
+            ),
+            None => {
+                say!(language, "as long as nobody makes another request", "且没有人再发出新的请求")
+            }
+        });
+        let all = [within].into_iter().filter(|it| !it.is_empty()).chain(limited).chain(requests);
+        all.map(|it| say!(language, ", {it}", "，{it}")).collect()
+    }
 }
 
 /// What a search comes to that has visited everything, in words, up to which faults were covered.
@@ -268,9 +310,11 @@ fn exhausted(
     sought: Sought,
     properties: &[Phrase],
     configurations: u64,
+    is_lossless: bool,
     language: Language,
 ) -> String {
     let configurations = grouped(configurations);
+    let loss = if is_lossless { "" } else { phrase!(", or get lost", "或丢失").say(language) };
     let result = match sought {
         Sought::Violation => {
             let titles = list(language, properties.iter().map(|title| title.say(language)));
@@ -282,14 +326,15 @@ fn exhausted(
     };
     say!(
         language,
-        "{result} All {configurations} configurations were visited: every order in which messages can arrive, or get lost",
-        "{result}全部 {configurations} 个配置都已检查：消息到达或丢失的每一种顺序",
+        "{result} All {configurations} configurations were visited: every order in which messages can arrive{loss}",
+        "{result}全部 {configurations} 个配置都已检查：消息到达{loss}的每一种顺序",
     )
 }
 
 /// What a search comes to for which there was no more room, in words.
 fn broken_off(
     so_far: &Explored,
+    covered: &str,
     reductions: Reductions,
     is_deep: bool,
     language: Language,
@@ -297,8 +342,8 @@ fn broken_off(
     let (configurations, steps) = (grouped(so_far.configurations), so_far.steps);
     let mut told = say!(
         language,
-        "Nothing was found among {configurations} configurations. There are more.",
-        "在 {configurations} 个配置中没有发现问题，但这不是全部。",
+        "Nothing was found among {configurations} configurations{covered}. There are more.",
+        "在 {configurations} 个配置中没有发现问题{covered}。但这不是全部。",
     );
     told += &reduced(reductions, language);
     if !is_deep {
@@ -344,91 +389,6 @@ fn reduced(reductions: Reductions, language: Language) -> String {
 pub(super) fn searchable(moment: &Moment<AnyProtocol>) -> Result<&Moment<AnyProtocol>, Phrase> {
     let is_small = moment.engine().configuration().buffer.len() <= MOST_MESSAGES;
     if is_small { Ok(moment) } else { Err(TOO_MANY) }
-}
-
-/// A warning if what is awaited comes about in no run at all, as far as that can be seen soon: then there was little
-/// that could have been broken.
-fn vacuous(
-    moment: &Moment<AnyProtocol>,
-    budget: Budget,
-    most: usize,
-    language: Language,
-) -> Option<String> {
-    let mut search = Search::for_arrival(moment, budget, false)?.within(ROOM_IN_PASSING);
-    search.reduce(Reductions::MERGING, most * (MOST_ASKED / MOST_IN_PASSING));
-    let is_vacuous = search.go_on(most) == Progress::Exhausted;
-    let titles = search.properties();
-    let titles = list(language, titles.iter().map(|title| title.say(language)));
-    is_vacuous.then(|| {
-        say!(
-            language,
-            " But none of them leads to {titles}, so that little was put to the test.",
-            "但没有一个能达到{titles}，所以这次检验说明不了多少问题。",
-        )
-    })
-}
-
-/// What else is worth knowing where no violation was found, as far as `most` configurations show: whether there was anything
-/// to break, and whether a run can get stuck, with such a run.
-pub(super) fn besides(
-    moment: &Moment<AnyProtocol>,
-    sought: Sought,
-    faults: Faults,
-    most: usize,
-    language: Language,
-) -> (String, Option<String>) {
-    if sought != Sought::Violation {
-        return (String::new(), None);
-    }
-    if let Some(warning) = vacuous(moment, budget(faults), most, language) {
-        return (warning, None);
-    }
-    // What comes about without any crash says more.
-    let mut crashes = 0;
-    let mut end = Search::ends(moment, crashes, most);
-    if faults.crashes > 0 && !matches!(end, Some((End::Stuck(_) | End::Circle(..), _))) {
-        crashes = faults.crashes;
-        end = Search::ends(moment, crashes, most);
-    }
-    match end {
-        Some((End::Stuck(_), Some(found))) => {
-            let (steps, title) = (found.way.len(), found.property.1.say(language));
-            let told = say!(
-                language,
-                " But a run can get stuck: {steps} steps from here all messages have arrived, nothing more happens, and there is no {title}.",
-                "但运行可能卡住：再走 {steps} 步，所有消息都已到达，不会再发生任何事，却没有达成{title}。",
-            );
-            (told, Some(found.acts()))
-        }
-        Some((End::Circle(_, length), Some(found))) => {
-            let title = found.property.1.say(language);
-            let told = say!(
-                language,
-                " But a run can go round in a circle for ever: the same {length} steps repeat, every message arrives, and there is no {title}.",
-                "但运行可能永远原地打转：同样的 {length} 步不断重复，每条消息都会到达，却始终没有达成{title}。",
-            );
-            (told, Some(found.acts()))
-        }
-        Some((End::Stuck(_) | End::Circle(..), None)) => {
-            (format!(" {}", DISAGREES.say(language)), None)
-        }
-        Some((End::Always, _)) => {
-            let told = match crashes {
-                0 => say!(
-                    language,
-                    " Nor does a run get stuck in which every message arrives.",
-                    "只要所有消息都能到达，运行也不会卡住。",
-                ),
-                _ => say!(
-                    language,
-                    " Nor does a run get stuck in which every message arrives, even if that many processes crash for good.",
-                    "只要所有消息都能到达，即使有不超过上述数量的进程永久停止，运行也不会卡住。",
-                ),
-            };
-            (told, None)
-        }
-        _ => (String::new(), None),
-    }
 }
 
 pub(super) fn budget(faults: Faults) -> Budget {

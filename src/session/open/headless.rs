@@ -3,7 +3,7 @@
 use super::Session;
 use super::explore::{DISAGREES, Exploration, NO_PROPERTY, budget, searchable};
 use crate::adversary::{Ending, Game, Loop, Outlook, Proof};
-use crate::explore::{Reductions, Search, Wandered};
+use crate::explore::{MAX_PRESSES, Reductions, Search, Wandered};
 use crate::run::{Protocol, gesture};
 use crate::session::Plan;
 use crate::sim::Action;
@@ -53,7 +53,7 @@ impl Session {
         plan: Plan,
     ) -> Result<Reductions, Phrase> {
         let asked = self.asked(sought, faults);
-        let mut search = self.begin(asked, false)?;
+        let mut search = self.begin_pressing(asked, false)?;
         if plan.reductions != Reductions::NONE {
             search.reduce(plan.reductions, MOST_ASKED_AHEAD);
         }
@@ -63,6 +63,15 @@ impl Session {
         let used = search.reductions();
         self.exploration = Some(Exploration::planned(asked, search));
         Ok(used)
+    }
+
+    /// The fault budget that a search from here can use, in words.
+    ///
+    /// # Errors
+    /// Why there is nothing to search.
+    pub fn search_limits(&self, faults: Faults, language: Language) -> Result<String, Phrase> {
+        let search = self.begin(self.asked(Sought::Violation, faults), false)?;
+        Ok(self.possible_faults(&search, faults).limits(language))
     }
 
     /// Makes a small search at random for such a run; what comes of it follows from the seed.
@@ -77,7 +86,8 @@ impl Session {
     ) -> Result<Explored, Phrase> {
         let moment = searchable(self.tree.machine().moment())?;
         let search = Search::at_random(moment, budget(faults), seed);
-        let mut search = search.ok_or(NO_PROPERTY)?;
+        let search = self.restrict(search.ok_or(NO_PROPERTY)?);
+        let mut search = search.pressing(self.buttons(), MAX_PRESSES);
         let Wandered { steps: configurations, way } = search.wander(RANDOM_STEPS);
         let Some(way) = way else { return Ok(Explored { configurations, ..Explored::default() }) };
         let found = search.repeat(&way).ok_or(DISAGREES)?;
@@ -92,8 +102,7 @@ impl Session {
     /// Why there is nothing to search, or why it cannot be shared.
     #[cfg(feature = "cluster")]
     pub fn share(&self, faults: Faults) -> Result<Box<dyn crate::session::Shared>, Phrase> {
-        let moment = searchable(self.tree.machine().moment())?;
-        let mut search = Search::new(moment, budget(faults), false).ok_or(NO_PROPERTY)?;
+        let mut search = self.begin_pressing(self.asked(Sought::Violation, faults), false)?;
         search.reduce(Reductions::MERGING, super::explore::MOST_ASKED);
         if search.reductions().merging { Ok(Box::new(search)) } else { Err(TOO_MANY_STATES) }
     }

@@ -6,9 +6,11 @@ mod explore;
 #[cfg(feature = "cli")]
 mod headless;
 mod hindsight;
+mod liveness;
 mod look;
 mod outlook;
 mod sample;
+mod scope;
 mod until;
 mod widen;
 
@@ -22,7 +24,7 @@ use crate::protocols::{AnyProcess, AnyProtocol, own};
 use crate::run::{Intervention, MAX_STEPS, Protocol, RunError, Scenario, Tree};
 use crate::sim::Configuration;
 use crate::wire::fragment::pack;
-use crate::wire::{EventView, Events, Matrix, OperationView, Until};
+use crate::wire::{Assumed, EventView, Events, Matrix, OperationView, Until};
 use crate::words::Language;
 use explore::Exploration;
 
@@ -49,6 +51,7 @@ pub struct Session {
     /// Why this is not all that the link asked for, if it is not.
     damage: Option<OpenError>,
     exploration: Option<Exploration>,
+    assumed: Assumed,
 }
 
 impl Session {
@@ -61,7 +64,14 @@ impl Session {
         let target = link.scenario.at;
         let gestures = gestures(&protocol, &link.scenario);
         let tree = Tree::with_gestures(protocol, link.scenario, checks, &gestures)?;
-        Ok(Self { tree, target, earlier: None, damage, exploration: None })
+        Ok(Self {
+            tree,
+            target,
+            earlier: None,
+            damage,
+            exploration: None,
+            assumed: Assumed::default(),
+        })
     }
 
     pub(super) fn restored(protocol: AnyProtocol, kept: Kept) -> Result<Self, OpenError> {
@@ -69,7 +79,14 @@ impl Session {
         let mut tree = Tree::grown(protocol, kept.branches, current)?;
         tree.machine_mut().seek(step);
         let target = tree.current().scenario.at;
-        Ok(Self { tree, target, earlier: None, damage: None, exploration: None })
+        Ok(Self {
+            tree,
+            target,
+            earlier: None,
+            damage: None,
+            exploration: None,
+            assumed: Assumed::default(),
+        })
     }
 
     /// Takes one step, and remembers what there was before it; false if there is none.

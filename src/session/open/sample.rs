@@ -2,7 +2,7 @@
 
 use super::Session;
 use super::widen::ROOM;
-use crate::explore::{Beam, Episodes, Guide, Sampled, Search};
+use crate::explore::{Beam, Episodes, Guide, MAX_PRESSES, Sampled, Search};
 use crate::protocols::AnyProtocol;
 use crate::run::Protocol;
 use crate::sim::Dice;
@@ -50,6 +50,9 @@ impl Session {
             || dice.chance(if method == Method::Episodes { 750 } else { 400 });
         if asks && sought == Sought::Violation && self.protocol().about().answers {
             search = search.asking(guide != Guide::Variety);
+        }
+        if asks && !self.buttons().is_empty() {
+            search = search.pressing(self.buttons(), MAX_PRESSES);
         }
         let mut search = search.within(ROOM);
         let sampled = match method {

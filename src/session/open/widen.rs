@@ -1,16 +1,17 @@
 //! The rounds of a search that widens by itself, and what a reader learns from what one finds.
 
-use super::explore::{DISAGREES, besides, budget, reached};
+use super::explore::{DISAGREES, budget, reached};
 use super::{Session, tell};
 use crate::check::Status;
 use crate::explore::{Budget, Found, Progress, Reductions, Search};
-use crate::protocols::{AnyProcess, AnyProtocol};
+use crate::protocols::{AnyProcess, AnyProtocol, own};
 use crate::run::Protocol;
 use crate::say;
 use crate::session::Link;
 use crate::sim::{Action, Event, Process};
 use crate::wire::{Faults, Finding, Round, Searched, Sought};
 use crate::words::{Language, Phrase, list};
+use std::collections::BTreeSet;
 
 /// A search ends when it takes so many bytes, which a phone has to spare. An exhaustive one looks after so many configurations.
 pub(super) const ROOM: u64 = 100_000_000;
@@ -24,6 +25,9 @@ const IN_PASSING: usize = 10;
 
 /// The work of beginning a search at random.
 const BEGINNING: u64 = 1_000;
+
+/// The operations of a user's program that count as one unit of work. Only unusually slow programs reach this.
+const OPERATIONS_PER_WORK: u64 = 1_000;
 
 /// A round at random takes the shortest of so many runs, if it finds them with its work.
 const MOST_FINDS: usize = 3;
@@ -42,12 +46,14 @@ impl Session {
         round: Round,
         language: Language,
     ) -> Result<Searched, Phrase> {
-        let mut searched = Searched::default();
+        let mut searched = Searched { scope: self.scope(language), ..Searched::default() };
+        let mut handlers = BTreeSet::new();
         let found = match round {
             Round::Exhaustive { faults, most } => {
                 let (mut search, progress) = self.exhaust(sought, faults, most as usize)?;
                 searched.configurations = search.visited() as u64;
                 searched.properties = titles(&search, language);
+                handlers = search.reached_handlers();
                 match progress {
                     Progress::Broken(to) => {
                         Some(search.way(to).ok_or(DISAGREES)?).filter(|it| it.is_timely)
@@ -63,9 +69,9 @@ impl Session {
                         let settings = &self.tree.current().scenario.settings;
                         searched.omits_requests = !self.protocol().inputs(settings).is_empty();
                         drop(search);
-                        let moment = self.tree.machine().moment();
+                        let most = most as usize / IN_PASSING;
                         (searched.besides, searched.stuck) =
-                            besides(moment, sought, faults, most as usize / IN_PASSING, language);
+                            self.besides((sought, faults), 0, most, language);
                         None
                     }
                 }
@@ -74,8 +80,12 @@ impl Session {
                 let (mut finds, mut done) = (Vec::new(), 0);
                 while finds.len() < MOST_FINDS && done < work.into() {
                     let seed = from.wrapping_add(searched.samples.into());
+                    let before = own::operations();
                     let (search, sampled) = self.sample(sought, (method, limits), seed)?;
-                    done += BEGINNING + sampled.work;
+                    let interpreted = (own::operations() - before) / OPERATIONS_PER_WORK;
+                    done += BEGINNING + sampled.work.max(interpreted);
+                    handlers.extend(search.reached_handlers());
+                    searched.sampled.get_or_insert_with(|| self.possible_faults(&search, limits));
                     searched.samples += 1;
                     searched.configurations += sampled.steps;
                     searched.properties = titles(&search, language);
@@ -86,8 +96,15 @@ impl Session {
                 finds.into_iter().min_by_key(|found| found.way.len())
             }
         };
+        searched.unreached = self.unreached(&handlers);
         searched.finding = found.map(|found| self.explained(sought, &found, language));
         Ok(searched)
+    }
+
+    /// The limits of a random search, with 255 for a kind of fault that cannot occur.
+    pub(super) fn possible_faults(&self, search: &Search<AnyProtocol>, limits: Faults) -> Faults {
+        let crashes = search.covered(budget(limits)).crashes;
+        Faults { crashes, lies: if self.can_lie() { limits.lies } else { u8::MAX }, ..limits }
     }
 
     /// Visits all configurations within these faults, unless they are more than `most` or than there is room for.

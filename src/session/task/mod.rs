@@ -79,6 +79,7 @@ pub fn judge(
         refused,
         acts: own.len() as u32,
         means: tally(&own, language),
+        bounds: None,
     })
 }
 

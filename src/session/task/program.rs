@@ -1,19 +1,20 @@
-//! Tasks to write a program: an ordinary run of it reaches the goal, and a search within the stated faults finds
-//! nothing that it breaks. That has to be so with the settings of the task's link, and with those that stand in its program.
+//! Tasks to write a program: an ordinary run of it reaches the goal, and the widening search finds no counterexample
+//! within the stated faults. That has to be so with the settings of the task's link, and with those that stand in its program.
 
 use super::NO_TASK;
 use crate::protocols::own;
 use crate::run::Parameter;
 use crate::session::{Condition, Link, Opened, Session};
-use crate::wire::{Attempt, Explored, Faults, Sought};
+use crate::widening::{TASK_ROUNDS, Widening};
+use crate::wire::{Assumed, Attempt, Bounds, Faults, Sought};
 use crate::words::{Explain, Language, Phrase, list};
 use crate::{phrase, say};
 
 /// An ordinary run goes on for so many steps after what the task begins with.
 const STEPS: u32 = 300;
-/// A search visits so many configurations at most, in pieces: a second or two.
-const MOST: u64 = 100_000;
-const PIECE: u32 = 20_000;
+
+/// The bounds of a search without a counterexample, or the reason to refuse the program.
+type Checked = Result<Bounds, String>;
 
 const NO_PROGRAM: Phrase =
     phrase!("The task is about a program, and this is none.", "题目要求写程序，而这里不是程序。");
@@ -62,29 +63,35 @@ pub fn judge(
     begin.scenario.name = None;
     begin.scenario.set(own::CODE.name, code).map_err(|error| error.explain(language))?;
     begin.checks.clear();
-    if let Some(why) = fails(begin.clone(), &set, condition, faults, language)? {
-        return refused(why);
-    }
-    if written != set
-        && let Some(why) = fails(begin, &written, condition, faults, language)?
-    {
+    let mut bounds = match check(begin.clone(), &set, condition, faults, language)? {
+        Ok(bounds) => bounds,
+        Err(why) => return refused(why),
+    };
+    if written != set {
         let others = written.iter().filter(|it| !set.contains(it));
         let others = list(language, others.map(|(name, value)| format!("{name} = {value}")));
-        return refused(say!(language, "With {others}: {why}", "当 {others} 时：{why}"));
+        let with = |told: String| say!(language, "With {others}: {told}", "当 {others} 时：{told}");
+        match check(begin, &written, condition, faults, language)? {
+            Err(why) => return refused(with(why)),
+            Ok(second) if bounds.is_complete && !second.is_complete => {
+                bounds = Bounds { told: with(second.told), ..second };
+            }
+            Ok(_) => {}
+        }
     }
-    Ok(Attempt { solved: true, ..Attempt::default() })
+    Ok(Attempt { solved: true, bounds: Some(bounds), ..Attempt::default() })
 }
 
-/// Why the program of a link does not do with these settings, if it does not.
-fn fails(
+/// Checks the program of a link with these settings.
+fn check(
     mut link: Link,
     settings: &[(&str, String)],
     condition: &Condition,
     faults: Faults,
     language: Language,
-) -> Result<Option<String>, String> {
+) -> Result<Checked, String> {
     if settings.iter().any(|(name, value)| link.scenario.set(name, value).is_err()) {
-        return Ok(Some(SETTINGS.say(language).to_owned()));
+        return Ok(Err(SETTINGS.say(language).to_owned()));
     }
     let from = link.scenario.at;
     let mut opened = Opened::open(&link.write()).map_err(|error| error.explain(language))?;
@@ -92,26 +99,28 @@ fn fails(
         run.seek(from + STEPS);
     }
     if !condition.holds(&opened.facts(language)) {
-        return Ok(Some(UNREACHED.say(language).to_owned()));
+        return Ok(Err(UNREACHED.say(language).to_owned()));
     }
     let Opened::Run(run) = &mut opened else { return Err(NO_TASK.say(language).to_owned()) };
     run.seek(from);
-    broken(run, faults, language)
+    match run.already_violated(language) {
+        Some(why) => Ok(Err(why)),
+        None => search(run, faults, language),
+    }
 }
 
-/// What the program breaks within these faults, if the search finds something.
-fn broken(run: &mut Session, faults: Faults, language: Language) -> Result<Option<String>, String> {
-    loop {
-        let explored = run.explore(Sought::Violation, faults, PIECE, language);
-        let Explored { told, way, is_stuck, configurations, .. } =
-            explored.map_err(|why| why.say(language).to_owned())?;
-        if way.is_some() && !is_stuck {
-            return Ok(told);
-        }
-        if told.is_some() || configurations >= MOST {
-            return Ok(None);
+/// Searches for a counterexample within these faults, for a fixed amount of work.
+fn search(run: &mut Session, faults: Faults, language: Language) -> Result<Checked, String> {
+    run.assume(Assumed::of_task(faults));
+    let mut search = Widening::new(Sought::Violation, Some(faults)).with_rounds(TASK_ROUNDS);
+    while let Some((nth, round)) = search.hand_out() {
+        let searched = run.search(Sought::Violation, round, language);
+        search.hear(nth, searched.map_err(|why| why.say(language).to_owned())?);
+        if let Some(finding) = search.finding() {
+            return Ok(Err([&*finding.told, &finding.why].join(language.gap())));
         }
     }
+    Ok(Ok(search.bounds(language)))
 }
 
 #[cfg(test)]

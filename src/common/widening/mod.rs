@@ -4,8 +4,12 @@
 //! at random between them reach deeper. Any number of workers can share the rounds: the result is the shortest run that
 //! the first round by number to find one, or a few after it, came to, whoever was quicker.
 
-use crate::wire::{Faults, Finding, Method, Round, Searched, Sought};
-use crate::words::{Language, Phrase, grouped, list, one_of};
+mod report;
+
+pub use report::{NO_BYZANTINE, scope_notes, unchecked, unreached};
+
+use crate::wire::{Faults, Finding, Method, Round, Scope, Searched, Sought};
+use crate::words::{Language, Phrase, list};
 use crate::{phrase, say};
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -36,24 +40,19 @@ const SHORTENING: u32 = 3;
 /// As many faults of a kind as there may be.
 const ANY: u8 = u8::MAX;
 
-/// The most limits within which everything was visited that are told.
-const MOST_TOLD: usize = 3;
-
 const CRASHES: Phrase = phrase!("crashes", "崩溃");
 const TIMEOUTS: Phrase = phrase!("timeouts", "超时");
 const DUPLICATES: Phrase = phrase!("duplicated messages", "重复的消息");
 const LIES: Phrase = phrase!("lies", "谎言");
 
-const UNASKED: Phrase =
-    phrase!(", as long as nobody makes another request", "只要没有人再发出新的请求，");
-
-const FULL: Phrase = phrase!(
-    "Where the memory did not suffice to visit everything, it went on at random.",
-    "内存不够逐一检查的部分，改用了随机搜索。",
-);
-
 /// After so many rounds nobody waits any more.
 const LAST: u32 = 1_000_000;
+
+/// The rounds in which a program task is judged, in the page and for marks.
+pub const TASK_ROUNDS: u32 = 40;
+
+/// The rounds in which the page checks a program without a task.
+pub const PROGRAM_ROUNDS: u32 = 120;
 
 /// A search in rounds.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -61,6 +60,10 @@ pub struct Widening {
     sought: Sought,
     exhaustive: Vec<(Faults, u32)>,
     limits: Faults,
+    /// True if the limits were given, and allow lies.
+    wants_lies: bool,
+    /// The last round, unless something is found before.
+    last_round: u32,
     next: u32,
     /// The rounds that somebody is at.
     open: BTreeSet<u32>,
@@ -75,6 +78,11 @@ pub struct Widening {
     configurations: u64,
     samples: u64,
     properties: String,
+    scope: Scope,
+    /// The fault budget of the random rounds, without the faults that cannot occur.
+    sampled: Option<Faults>,
+    /// The handlers that no round has run; `None` before the first round.
+    unreached: Option<Vec<String>>,
     /// What else exhaustive rounds had to say, each with what it excluded.
     remarks: Vec<(Faults, String)>,
     /// That a run gets stuck, in words, and the way there.
@@ -176,7 +184,18 @@ impl Widening {
         if limits.is_some() && within.sum() > EXHAUSTIVE[3].0 {
             exhaustive.push((within, EXHAUSTIVE[3].1));
         }
-        Self { exhaustive, limits: within, sought, ..Self::default() }
+        let wants_lies = limits.is_some_and(|limits| limits.lies > 0);
+        Self { exhaustive, limits: within, wants_lies, last_round: LAST, sought, ..Self::default() }
+    }
+
+    /// Cuts the search off after so many rounds. Rounds are measured in work, so the verdict is deterministic.
+    pub fn with_rounds(self, rounds: u32) -> Self {
+        Self { last_round: rounds.saturating_sub(1), ..self }
+    }
+
+    /// The rounds that are done or skipped, and the most that there will be.
+    pub fn progress(&self) -> (u32, u32) {
+        (self.open.first().copied().unwrap_or(self.next), self.last_round + 1)
     }
 
     /// The round of this number.
@@ -221,14 +240,15 @@ impl Widening {
             Round::Exhaustive { faults, most } => {
                 self.is_excluded(faults) || self.is_repeated(faults, most)
             }
-            Round::Random { limits, .. } => self.is_excluded(limits),
+            Round::Random { limits, .. } => self.is_excluded(limits) && !self.scope.has_buttons,
         }
     }
 
     /// The last round that counts.
     fn last(&self) -> u32 {
         let first = self.findings.iter().min_by_key(|(nth, _)| nth);
-        first.map_or(LAST, |(nth, it)| nth + if it.steps > LONG { SHORTENING } else { 0 })
+        let last = first.map(|(nth, it)| nth + if it.steps > LONG { SHORTENING } else { 0 });
+        last.unwrap_or(LAST).min(self.last_round)
     }
 
     /// A round for whoever has nothing to do, with its number; nothing if there is none.
@@ -256,6 +276,10 @@ impl Widening {
             self.excluded.push(faults);
         }
         self.omits_requests |= searched.omits_requests;
+        self.scope = searched.scope;
+        self.sampled = self.sampled.or(searched.sampled);
+        let unreached = self.unreached.get_or_insert_with(|| searched.unreached.clone());
+        unreached.retain(|handler| searched.unreached.contains(handler));
         self.was_full |= searched.is_full;
         self.samples += u64::from(searched.samples);
         if !searched.properties.is_empty() {
@@ -276,9 +300,10 @@ impl Widening {
     }
 
     /// Whether everything is excluded that was to be searched. The smallest rounds are only first tries.
-    fn is_exhausted(&self) -> bool {
+    pub fn is_exhausted(&self) -> bool {
         let is_due = |(_, most): &&(Faults, u32)| *most > EXHAUSTIVE[0].1;
-        self.exhaustive.iter().filter(is_due).all(|(faults, _)| self.is_excluded(*faults))
+        !self.scope.has_buttons
+            && self.exhaustive.iter().filter(is_due).all(|(faults, _)| self.is_excluded(*faults))
     }
 
     /// Whether nothing more will come of it.
@@ -306,67 +331,6 @@ impl Widening {
     /// The interventions that lead to a run that gets stuck, if one was seen.
     pub fn stuck(&self) -> Option<&str> {
         self.stuck.as_ref().map(|(_, way)| way.as_str())
-    }
-
-    /// That a run gets stuck, or else what is true of all runs that are excluded.
-    fn besides(&self) -> &str {
-        if let Some((told, _)) = &self.stuck {
-            return told;
-        }
-        let mut all = self.remarks.iter().filter(|(faults, _)| self.excluded.contains(faults));
-        let first = all.next().map_or("", |(_, remark)| remark);
-        if all.all(|(_, remark)| remark == first) { first } else { "" }
-    }
-
-    /// What is excluded so far, and what was only tried.
-    pub fn told(&self, language: Language) -> String {
-        let properties = &self.properties;
-        let mut excluded = self.excluded.clone();
-        excluded.sort_by_key(|faults| std::cmp::Reverse(faults.sum()));
-        let all = excluded.iter().take(MOST_TOLD).map(|faults| faults.limits(language));
-        let all = one_of(language, all.filter(|told| !told.is_empty()));
-        let mut told = String::new();
-        if !excluded.is_empty() {
-            let all = match (all.is_empty(), language) {
-                (true, _) => all,
-                (false, Language::English) => format!(" {all}"),
-                (false, Language::Chinese) => format!("{all}时，"),
-            };
-            let unasked = if self.omits_requests { UNASKED.say(language) } else { "" };
-            told = match self.sought {
-                Sought::Violation => say!(
-                    language,
-                    "No run{all} breaks {properties}, however late messages are and whichever get lost{unasked}.",
-                    "{unasked}{all}无论消息多晚到达、丢失哪些，任何运行都不会破坏{properties}。"
-                ),
-                Sought::DecisionOtherThan(value) => say!(
-                    language,
-                    "In no run{all} is another value than {value} decided, however late messages are and whichever get lost{unasked}.",
-                    "{unasked}{all}无论消息多晚到达、丢失哪些，都只可能决定 {value}。"
-                ),
-            };
-        }
-        told += self.besides();
-        let samples = grouped(self.samples);
-        if self.samples > 0 && !self.is_exhausted() {
-            told += &match excluded.is_empty() {
-                true => say!(
-                    language,
-                    "Nothing was found in {samples} random searches. That proves nothing: there may be runs that none of them took.",
-                    "{samples} 次随机搜索没有发现问题。这并不能证明什么：可能还有它们没有走到的运行。"
-                ),
-                false => say!(
-                    language,
-                    " Where more goes wrong, {samples} random searches found nothing, which proves nothing.",
-                    "出错更多时，{samples} 次随机搜索没有发现问题，但这并不能证明什么。"
-                ),
-            };
-        }
-        if self.was_full && !self.is_exhausted() {
-            told += language.gap();
-            told += FULL.say(language);
-        }
-        told
     }
 }
 

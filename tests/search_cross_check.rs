@@ -1,0 +1,138 @@
+//! Cross-check of the exhaustive search against the simulator: no random run within a fault budget violates a property
+//! that the search has proven for that budget, under any link type and crash model.
+
+use bivalent::check::Status;
+use bivalent::protocols::own::Own;
+use bivalent::run::{Machine, Moment};
+use bivalent::session::{Link, open};
+use bivalent::sim::{Action, Dice, ProcessId, Status as Life, TimerId};
+use bivalent::wire::fragment::pack;
+use bivalent::wire::{Faults, Round, Sought};
+use bivalent::words::Language;
+
+/// p0 sends 1 and 2 to p1, and 3 when its timer fires. p1 acknowledges each.
+const PROGRAM: &str = "got = []
+acks = []
+kept: disk = []
+starts: disk = 0
+late = False
+def on_start():
+    starts += 1
+    if me == 0 and starts == 1:
+        send(1, \"m\", 1)
+        send(1, \"m\", 2)
+        set_timer(\"late\", 10)
+def on_late():
+    late = True
+    send(1, \"m\", 3)
+def on_m(sender, k):
+    got.append(k)
+    kept.append(k)
+    send(0, \"ack\", k)
+def on_ack(sender, k):
+    acks.append(k)
+def never_bad(processes):
+    a, b = processes
+    return ";
+
+/// Each needs another kind of fault, or combination of faults.
+const VIOLATIONS: [&str; 9] = [
+    "b.got == [2]",
+    "b.got == [2, 1]",
+    "b.got == [1, 1]",
+    "b.got == [1, 3] and a.acks == [3]",
+    "a.acks == [2, 2]",
+    "b.kept == [1, 2] and b.got == [2]",
+    "1 in a.acks and 1 not in b.kept",
+    "a.late and a.starts == 2",
+    "b.got == [1, 2, 1] and a.acks == [2]",
+];
+
+const LINKS: [&str; 4] = ["", "&fifo=1", "&loss=300&reorder=500", "&fifo=1&loss=300"];
+
+const BUDGETS: [Faults; 3] = [
+    Faults { crashes: 0, timeouts: 0, duplicates: 0, lies: 0 },
+    Faults { crashes: 0, timeouts: 1, duplicates: 1, lies: 0 },
+    Faults { crashes: 1, timeouts: 1, duplicates: 0, lies: 0 },
+];
+
+const RUNS: u64 = 40;
+const STEPS: usize = 30;
+
+/// Plays a run of random interventions within a budget. Returns true if it violates a property.
+fn violates(mut run: Moment<Own>, mut left: Faults, seed: u64) -> bool {
+    let dice = &mut Dice::new(seed, 0);
+    let spend = |count: &mut u8| count.checked_sub(1).map(|rest| *count = rest).is_some();
+    for _ in 0..STEPS {
+        let (configuration, p) = (run.engine().configuration(), ProcessId(dice.below(2)));
+        let ids: Vec<_> = configuration.buffer.iter().map(|(_, it)| it.id).collect();
+        let (id, slot) = ((!ids.is_empty()).then(|| *dice.pick(&ids)), configuration.slot(p));
+        let action = match (dice.below(12), id, slot.timers.first()) {
+            (0, Some(id), _) => Action::Drop(id),
+            (1, Some(id), _) if spend(&mut left.duplicates) => Action::Duplicate(id),
+            (2 | 3, _, Some(timer)) if slot.status == Life::Up && spend(&mut left.timeouts) => {
+                Action::Fire(TimerId { process: p, nth: timer.nth })
+            }
+            (4, ..) if slot.status == Life::Up && spend(&mut left.crashes) => Action::Crash(p),
+            (5..=7, ..) if slot.status == Life::Crashed => Action::Recover(p, None),
+            (_, Some(id), _) => Action::Deliver(id),
+            _ => continue,
+        };
+        run.act(action);
+    }
+    run.statuses().any(|(_, status)| status == Status::Violated)
+}
+
+/// Compares search and simulator. Returns whether the search gave a proof, and whether a random run is a violation.
+fn compare(link: &str, faults: Faults) -> (bool, bool) {
+    let round = Round::Exhaustive { faults, most: 20_000 };
+    let mut session = open(link).expect("the link opens");
+    let searched = session.search(Sought::Violation, round, Language::English);
+    let searched = searched.unwrap_or_else(|why| panic!("{link} {faults:?}: {}", why.en));
+    if let Some(finding) = &searched.finding {
+        session.act(&finding.way).expect("the simulator takes the steps");
+        assert!(session.first(Status::Violated).is_some(), "{link}: {}", finding.way);
+    }
+    let covered = searched.excluded.unwrap_or(faults);
+    assert!(searched.excluded.is_some() || searched.finding.is_some(), "{link} is too large");
+    let scenario = Link::read(link).expect("it is a link").scenario;
+    let machine = Machine::new(Own, &scenario).expect("the scenario runs");
+    let start = machine.moment();
+    let seed = (0..RUNS).find(|seed| violates(start.in_another_order(*seed), covered, *seed));
+    assert!(searched.excluded.is_none() || seed.is_none(), "{link} {covered:?}, seed {seed:?}");
+    (searched.excluded.is_some(), seed.is_some())
+}
+
+fn cross_check(recovery: &str) {
+    let (mut proofs, mut violations) = (0, 0);
+    let keep = |bit: usize| if bit == 0 { "lost" } else { "kept" };
+    for violation in VIOLATIONS {
+        let code = pack(&format!("{PROGRAM}{violation}\n"));
+        for (bits, links) in (0..8).flat_map(|bits| LINKS.map(|links| (bits, links))) {
+            let crashes = [recovery, keep(bits & 1), keep(bits & 2), keep(bits & 4)].join(".");
+            let link = format!("#v1/own?n=2&code={code}&crashes={crashes}{links}");
+            // Budgets without a crash do not depend on what a crash loses.
+            for faults in BUDGETS.into_iter().filter(|it| it.crashes > 0 || bits == 2) {
+                let (is_proven, is_violated) = compare(&link, faults);
+                proofs += u32::from(is_proven);
+                violations += u32::from(is_violated);
+            }
+        }
+    }
+    assert!(proofs > 50 && violations > 50, "{proofs} proofs, {violations} violations");
+}
+
+#[test]
+fn proofs_hold_in_random_runs_with_crash_stop() {
+    cross_check("stop");
+}
+
+#[test]
+fn proofs_hold_in_random_runs_with_stable_storage() {
+    cross_check("stable");
+}
+
+#[test]
+fn proofs_hold_in_random_runs_with_amnesia() {
+    cross_check("amnesia");
+}
