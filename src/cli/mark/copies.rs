@@ -76,12 +76,17 @@ pub fn compare(marks: &mut [Mark], language: Language) {
     let mut links: BTreeMap<&str, &str> = BTreeMap::new();
     for mark in marks {
         let first = *links.entry(&mark.link).or_insert(&mark.place);
-        if first != mark.place && !mark.signed.is_empty() && mark.why.is_none() {
-            mark.why = Some(say!(
-                language,
-                "The very link of line {first}, signature included.",
-                "与行 {first} 的链接完全相同，署名也一样。"
-            ));
+        let is_accepted = mark.why.is_none() || mark.result == super::judge::Result::Solved;
+        if first != mark.place && !mark.signed.is_empty() && is_accepted {
+            let bounds = mark.why.take().map(|it| it + language.gap()).unwrap_or_default();
+            mark.why = Some(
+                bounds
+                    + &say!(
+                        language,
+                        "The very link of line {first}, signature included.",
+                        "与行 {first} 的链接完全相同，署名也一样。"
+                    ),
+            );
         }
     }
 }

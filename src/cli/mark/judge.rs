@@ -124,11 +124,11 @@ pub fn link(link: &str, language: Language) -> Judged {
         }) {
             Err(why) if why.is_empty() => judged.why = Some(TOO_LONG.say(language).to_owned()),
             Err(why) => judged.why = Some(why),
-            Ok((steps, Attempt { solved, refused, acts, means, .. }, warning)) => {
+            Ok((steps, Attempt { solved, refused, acts, means, bounds, .. }, warning)) => {
                 judged.result = if solved { Result::Solved } else { Result::NotSolved };
                 (judged.steps, judged.acts, judged.means) = (steps, acts, means);
                 let unmet = (!solved).then(|| NOT_MET.say(language).to_owned());
-                judged.why = refused.or(unmet).or(warning);
+                judged.why = refused.or(unmet).or(bounds.map(|it| it.told)).or(warning);
                 judged.way = match task.means.program {
                     Some(_) => program(way).unwrap_or_default(),
                     None => format!("{} {:?}", deeds.settings, deeds.acts),
