@@ -215,6 +215,12 @@ export interface ArcView {
   slice_leader: number | null;
 }
 
+/** Assumptions that restrict the runs of a search, besides its fault budget. */
+export interface Assumed {
+  /** True if FIFO links lose no message, unless the run gives them a loss rate. */
+  lossless_fifo: boolean;
+}
+
 /** How what is open stands to a task. */
 export interface Attempt {
   /** True if the task is solved, with nothing that it forbids. */
@@ -227,6 +233,8 @@ export interface Attempt {
   acts: number;
   /** These interventions by kind: (kind in words, number). */
   means: Array<[string, number]>;
+  /** For a program that solves its task: the bounds of the search that found no counterexample. */
+  bounds: Bounds | null;
 }
 
 /** The horizontal axis of a space-time diagram. */
@@ -240,6 +248,14 @@ export interface Beside {
   title: string;
   /** Its link. */
   link: string;
+}
+
+/** The bounds of a search that found no counterexample. */
+export interface Bounds {
+  /** The result with its bounds, in words. */
+  told: string;
+  /** True if every run within the fault budget was visited; false if the search was cut off. */
+  is_complete: boolean;
 }
 
 /** A branch of the tree of runs. */
@@ -369,6 +385,7 @@ export type Command =
       };
     }
   | { search: { sought?: Sought; round: Round } }
+  | { assume: { assumed: Assumed } }
   | { fail: { row: number } }
   | {
       foresee: {
@@ -1417,6 +1434,8 @@ export interface ProgramView {
   source: string;
   /** What keeps it from running. */
   mistakes: Array<MistakeView>;
+  /** Probable mistakes that do not keep it from running. */
+  warnings: Array<MistakeView>;
   /** The first and the last line that the last step ran, from 1. */
   ran: [number, number] | null;
 }
@@ -1559,6 +1578,18 @@ export interface SceneView {
   ledger: LedgerView;
 }
 
+/** The runs and properties that a round covers, besides its fault budget. */
+export interface Scope {
+  /** True if the processes run a user's program. */
+  is_program: boolean;
+  /** True if that program has buttons, which only random rounds press. */
+  has_buttons: boolean;
+  /** True if no message is lost. */
+  is_lossless: boolean;
+  /** The program's properties that are not searched for violations, as a list in words. */
+  unchecked: string;
+}
+
 /** The result of a round. */
 export interface Searched {
   /** How many configurations were visited. */
@@ -1581,6 +1612,11 @@ export interface Searched {
   /** The interventions that lead to the run without progress that `besides` mentions, if it does. */
   stuck: string | null;
   finding: Finding | null;
+  /** If the search was random: its fault budget, with 255 for a kind of fault that cannot occur. */
+  sampled: Faults | null;
+  scope: Scope;
+  /** The handlers of a user's program that did not run. */
+  unreached: Array<string>;
 }
 
 /** Light or dark drawing colours. */
