@@ -383,7 +383,7 @@ test("properties that were set before the script loaded take effect", async (t) 
     Promise.all(
       [...document.querySelectorAll("bivalent-run")].map(async (run) => [
         (await run.view()).protocol,
-        run.clientWidth === 400,
+        getComputedStyle(run).maxWidth === "400px",
         run.hasAttribute("readonly"),
       ]),
     );
