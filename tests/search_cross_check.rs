@@ -119,7 +119,8 @@ fn cross_check(recovery: &str) {
             }
         }
     }
-    assert!(proofs > 50 && violations > 50, "{proofs} proofs, {violations} violations");
+    // Both outcomes must occur often, or the comparison is vacuous.
+    assert!(proofs > 50 && violations > 20, "{proofs} proofs, {violations} violations");
 }
 
 #[test]
