@@ -65,10 +65,12 @@
     },
     true,
   );
-  // One may have failed before this script ran.
-  for (const link of document.querySelectorAll("link[rel=stylesheet]")) {
-    if (!link.sheet) fail(link.href);
-  }
+  // One may have failed before this script ran. WebKit runs deferred scripts while style sheets still load.
+  addEventListener("load", () => {
+    for (const link of document.querySelectorAll("link[rel=stylesheet]")) {
+      if (!link.sheet) fail(link.href);
+    }
+  });
 
   if (self.origin === "null") show("sandbox", "");
   else if (typeof WebAssembly !== "object") show("unsupported", "");
