@@ -355,7 +355,13 @@ for (const [name, options] of [["Chromium", {}], ["Firefox", inFirefox]]) {
           return [x, y, getComputedStyle(frame).opacity];
         });
         assert.equal(opacity, "1");
-        await page.mouse.click(left + x, top + y);
+        if (name === "Chromium" || where === "another site") return page.mouse.click(left + x, top + y);
+        // The mouse of Firefox's driver does not reach from a local file into a frame of the web.
+        await inside.evaluate(() => {
+          const process = document.querySelector('[data-process="1"] [tabindex="0"]');
+          process.focus();
+          process.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true }));
+        });
       };
       await until(async () => {
         if (await inside.evaluate(centre, ".menu")) return true;
