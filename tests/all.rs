@@ -16,6 +16,8 @@ mod history_files;
 mod hostile;
 mod lessons;
 mod links;
+mod mark;
+mod memory_budget;
 mod mended_links;
 mod overlay_chord;
 mod overlay_command;

@@ -44,13 +44,14 @@ pub fn draw(arguments: &Arguments, language: Language) -> Outcome {
     let Arguments { axis, theme: shade, small, .. } = *arguments;
     let clocks = Clocks::read(&arguments.clocks.join(".")).unwrap_or_default();
     let picture = figure(session.as_mut(), Figure { axis, shade, small, clocks }, language);
+    let mut remarks = Vec::from_iter(session.memory_limit(language));
     let Some(file) = arguments.svg.iter().flatten().next() else {
-        return Ok(Report { text: picture, ..Report::default() });
+        return Ok(Report { text: picture, remarks, ..Report::default() });
     };
     let name = file.display();
     fs::write(file, picture).map_err(|error| format!("cannot write {name}: {error}"))?;
-    let remark = say!(language, "{name} is written", "已写入 {name}");
-    Ok(Report { remarks: vec![remark], ..Report::default() })
+    remarks.push(say!(language, "{name} is written", "已写入 {name}"));
+    Ok(Report { remarks, ..Report::default() })
 }
 
 /// By day or by night, from an option.

@@ -49,7 +49,8 @@ pub fn export(arguments: &Arguments, language: Language) -> Outcome {
     let Arguments { axis, theme: shade, format, .. } = *arguments;
     let figure = Figure { axis, shade, ..Figure::default() };
     let file = file_of(session.as_mut(), format, figure, language, Some(&raster))?;
-    let mut remarks = Vec::from_iter(file.remark);
+    let mut remarks: Vec<String> =
+        session.memory_limit(language).into_iter().chain(file.remark).collect();
     let Some(out) = &arguments.out else {
         return match file.content {
             Content::Text(text) => Ok(Report { text, remarks, ..Report::default() }),

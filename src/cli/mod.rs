@@ -195,7 +195,7 @@ pub fn main() -> ExitCode {
 fn print(report: &Report) -> u8 {
     report.remarks.iter().for_each(|line| remark(line));
     let mut out = io::stdout().lock();
-    match out.write_all(report.text.as_bytes()).and_then(|()| out.flush()) {
+    match out.write_all(text::escape_controls(&report.text).as_bytes()).and_then(|()| out.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {
             remark(&format!("error: cannot write: {error}"));
             NOT_WRITTEN
@@ -206,7 +206,7 @@ fn print(report: &Report) -> u8 {
 
 /// Says something on standard error; if nobody listens there, there is nobody to tell.
 fn remark(line: &str) {
-    let _ = writeln!(io::stderr(), "{line}");
+    let _ = writeln!(io::stderr(), "{}", text::escape_controls(line));
 }
 
 fn language() -> impl TypedValueParser<Value = Language> {

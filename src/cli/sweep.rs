@@ -172,7 +172,7 @@ fn run_one(link: Link, steps: u32, language: Language) -> Result<Totals, OpenErr
     Ok(Totals {
         runs: 1,
         steps: taken.into(),
-        ended: (taken < steps).into(),
+        ended: (taken < steps && session.memory_limit(language).is_none()).into(),
         tally: session.tally().into_iter().map(|(name, n)| (name.to_owned(), n)).collect(),
         lanes: lanes.collect(),
         violation: violation.map(|(lane, step)| Violation { seed, step, lane: lane.to_owned() }),

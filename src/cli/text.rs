@@ -1,5 +1,7 @@
 //! Plain text: columns and numbers.
 
+use std::borrow::Cow;
+
 /// Rows in columns, indented by so many spaces. The last cell of a row is not padded, and cells
 /// after it may be missing.
 pub fn columns(indent: usize, rows: &[Vec<String>]) -> String {
@@ -37,6 +39,23 @@ pub fn milliseconds(microseconds: u64) -> String {
 /// Somebody else's text, without what would move the cursor or colour the terminal.
 pub fn printable(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
+}
+
+/// Writes control characters other than line feed and tab as `\u001b`, so that a terminal does not interpret them.
+/// JSON keeps its meaning.
+pub fn escape_controls(text: &str) -> Cow<'_, str> {
+    let is_unsafe = |c: char| c.is_control() && !matches!(c, '\n' | '\t');
+    if !text.contains(is_unsafe) {
+        return Cow::Borrowed(text);
+    }
+    let mut escaped = String::with_capacity(text.len());
+    for c in text.chars() {
+        match is_unsafe(c) {
+            true => escaped += &format!("\\u{:04x}", u32::from(c)),
+            false => escaped.push(c),
+        }
+    }
+    Cow::Owned(escaped)
 }
 
 /// A number of steps from an option.

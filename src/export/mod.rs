@@ -111,7 +111,7 @@ pub fn export(
         Format::Text => Content::Text(text::text(&Told::of(session, language))),
         Format::Mermaid => Content::Text(sequence::mermaid(&Told::of(session, language))),
         Format::Plantuml => Content::Text(sequence::plantuml(&Told::of(session, language))),
-        Format::Html => Content::Text(player::html(session, figure, language)?),
+        Format::Html => Content::Text(player::html(session, figure, language)),
         Format::Edn => {
             let history = session.history();
             if history.is_empty() {

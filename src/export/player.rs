@@ -6,10 +6,11 @@
 
 use super::film::{Cut, Film, Node};
 use super::{line, milliseconds};
+use crate::check::Verdict;
 use crate::draw::{INKS, Ink, VALUE_INKS};
 use crate::phrase;
 use crate::say;
-use crate::session::{OpenError, Session, start};
+use crate::session::Session;
 use crate::wire::{BrokenRule, Coming, Figure, Shade, Status, View, heading};
 use crate::words::{Language, Phrase};
 use base64ct::{Base64, Encoding};
@@ -71,19 +72,11 @@ struct Frame {
 }
 
 /// The page's text.
-///
-/// # Errors
-/// If the session's own link does not open.
-pub fn html(
-    session: &mut Session,
-    figure: Figure,
-    language: Language,
-) -> Result<String, OpenError> {
-    let mut film = start(session.link())?;
+pub fn html(session: &mut Session, figure: Figure, language: Language) -> String {
     let view = session.view(language);
     let picture = super::figure(session, Figure { small: false, ..figure }, language);
-    let data = data(film.as_mut(), &view, language);
-    Ok(page(&view, &picture, &data, figure.shade, language))
+    let data = data(session, &view, language);
+    page(&view, &picture, &data, figure.shade, language)
 }
 
 fn page(view: &View, picture: &str, data: &Data, shade: Shade, language: Language) -> String {
@@ -145,7 +138,7 @@ fn event((frame, step): (&Frame, u32)) -> String {
     )
 }
 
-/// Plays the run and notes down what each step changes.
+/// Replays the run up to the step of `view`, and records what each step changes.
 fn data(session: &mut Session, view: &View, language: Language) -> Data {
     let first = (view.step + 1).saturating_sub(MOST_STEPS);
     let mut film = Film::new(view.processes.len(), language);
@@ -154,9 +147,9 @@ fn data(session: &mut Session, view: &View, language: Language) -> Data {
     for step in first..=view.step {
         // A step onward remembers the one before it, which a view is compared with; a jump has to play it again.
         session.step(u32::from(step > first));
-        let seen = session.view(language);
+        let seen = session.stage_view(language);
         let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
-        let lanes = turned(&seen, &mut known);
+        let lanes = turned(session.verdicts(language), &mut known, language);
         frames.push(Frame {
             time: seen.now,
             duration: seen.coming.as_ref().map_or(0, Coming::duration),
@@ -177,17 +170,21 @@ fn data(session: &mut Session, view: &View, language: Language) -> Data {
 }
 
 /// The lanes whose verdicts or reasons are not those that are `known`, which they become.
-fn turned(view: &View, known: &mut Vec<(Status, String)>) -> Vec<(u32, Status, String, String)> {
-    let now: Vec<_> = view.lanes.iter().map(|lane| (lane.verdict, lane.why.clone())).collect();
+fn turned(
+    verdicts: Vec<(&'static str, Verdict)>,
+    known: &mut Vec<(Status, String)>,
+    language: Language,
+) -> Vec<(u32, Status, String, String)> {
+    let now = verdicts.iter().map(|(_, verdict)| (verdict.status, verdict.why.clone())).collect();
     let before = std::mem::replace(known, now);
-    let lanes = (0..).zip(&view.lanes).filter(|(nth, lane)| {
+    let changed = (0..).zip(verdicts).filter(|(nth, (_, verdict))| {
         let was = before.get(*nth as usize);
-        was.is_none_or(|(verdict, why)| (*verdict, why) != (lane.verdict, &lane.why))
+        was.is_none_or(|(status, why)| (*status, why) != (verdict.status, &verdict.why))
     });
-    let told = |(nth, lane): (u32, &crate::wire::Lane)| {
-        (nth, lane.verdict, lane.verdict_title.clone(), lane.why.clone())
+    let told = |(nth, (name, Verdict { status, why, .. })): (u32, (&str, Verdict))| {
+        (nth, status, status.title_on(name).say(language).to_owned(), why)
     };
-    lanes.map(told).collect()
+    changed.map(told).collect()
 }
 
 /// The custom properties of the sheet.

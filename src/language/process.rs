@@ -41,6 +41,8 @@ pub enum Stimulus {
 pub struct Reaction {
     /// Its effects, in order.
     pub effects: Vec<Effect>,
+    /// The line that caused each effect.
+    pub effect_lines: Vec<u32>,
     /// The line in which the function begins that ran, and the last line that it reached.
     pub lines: Option<(u32, u32)>,
 }
@@ -116,6 +118,11 @@ impl Process {
         &self.program
     }
 
+    /// The number of processes in its system.
+    pub fn processes(&self) -> u32 {
+        consensus_value(&self.variables[N]).unwrap_or(0)
+    }
+
     /// The values of its variables, in the order of [`Program::variables`].
     pub fn variables(&self) -> &[Value] {
         &self.variables
@@ -171,18 +178,19 @@ impl Process {
         }
         machine.count_operations();
         let lines = Some((function.at.line, machine.line));
-        let effects = machine.effects;
+        let Machine { effects, effect_lines, line, .. } = machine;
         match done {
             Err(Stop::Choice(options)) => {
                 // The step is undone, and repeated when the choice has fallen.
                 self.variables = before;
                 self.pending.push((stimulus, choices));
-                return Reaction { effects: vec![Effect::Choose(options)], lines: None };
+                let (effects, effect_lines) = (vec![Effect::Choose(options)], vec![line]);
+                return Reaction { effects, effect_lines, lines: None };
             }
             Err(stop) => self.fail(stop),
             Ok(_) => {}
         }
-        Reaction { effects, lines }
+        Reaction { effects, effect_lines, lines }
     }
 
     /// What a promise that reads these variables sees of the process: `p.leader`.

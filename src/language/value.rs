@@ -148,6 +148,13 @@ impl Value {
         Self::Dict(Arc::new(Items::new(entries)))
     }
 
+    /// An upper estimate of its memory and of its text in a view, in bytes. It is the same on every platform.
+    pub fn bytes(&self) -> u64 {
+        let Size { values, depth } = self.size();
+        // Each nested collection is an allocation of its own.
+        u64::from(values) * if depth > 1 { 80 } else { 48 }
+    }
+
     /// Its type in words, with the article.
     pub fn kind(&self) -> Phrase {
         match self {

@@ -75,12 +75,30 @@ struct Canvas {
 }
 
 impl Canvas {
+    /// Encodes the pixels. The `png` crate's usual compressor depends on the features that other crates enable in
+    /// `flate2`, so its fast output is compressed anew: the page and the command must write the same bytes.
     fn png(&self) -> Result<Vec<u8>, png::EncodingError> {
-        let mut bytes = Vec::new();
-        let mut encoder = png::Encoder::new(&mut bytes, self.width as u32, self.height as u32);
-        encoder.set_color(png::ColorType::Rgb);
-        encoder.write_header()?.write_image_data(&self.colours)?;
+        /// The bytes before the image data (signature, IHDR, head of IDAT) and after it (checksum, IEND).
+        const FRAME: (usize, usize) = (8 + 25 + 8, 4 + 12);
+        const LEVEL: u8 = 6;
+        let (mut fast, mut bytes) = (Vec::new(), Vec::new());
+        self.writer(&mut fast)?.write_image_data(&self.colours)?;
+        let rows =
+            miniz_oxide::inflate::decompress_to_vec_zlib(&fast[FRAME.0..fast.len() - FRAME.1])
+                .map_err(|_| std::io::Error::from(std::io::ErrorKind::InvalidData))?;
+        let data = miniz_oxide::deflate::compress_to_vec_zlib(&rows, LEVEL);
+        self.writer(&mut bytes)?.write_chunk(png::chunk::IDAT, &data)?;
         Ok(bytes)
+    }
+
+    fn writer<'a>(
+        &self,
+        bytes: &'a mut Vec<u8>,
+    ) -> Result<png::Writer<&'a mut Vec<u8>>, png::EncodingError> {
+        let mut encoder = png::Encoder::new(bytes, self.width as u32, self.height as u32);
+        encoder.set_color(png::ColorType::Rgb);
+        encoder.set_deflate_compression(png::DeflateCompression::FdeflateUltraFast);
+        encoder.write_header()
     }
 
     /// Takes over what a tile has within its margin.

@@ -8,6 +8,8 @@ use crate::session::{Link, Opened};
 use crate::wire::{Asks, Attempt, Question, Signature, without_question};
 use crate::words::{Explain, Language, Phrase, list};
 use serde::Serialize;
+use sha2::{Digest, Sha256};
+use std::sync::Arc;
 
 /// The longest run that is judged, in steps: so a file of a thousand hostile links ends.
 const MOST_STEPS: u32 = 20_000;
@@ -58,33 +60,30 @@ pub struct Judged {
     pub result: Result,
     /// What it is a solution of, and where that began.
     pub task: Option<(Question, String)>,
-    pub signed: String,
     pub steps: u32,
     pub acts: u32,
     pub means: Vec<(String, u32)>,
     /// The answer that was given, in words.
     pub answer: String,
     /// What was done, written in one way: the same for the same solution.
-    pub way: String,
+    pub way: Arc<str>,
     pub why: Option<String>,
 }
 
 impl Judged {
     pub fn unread(why: String) -> Self {
-        let [signed, answer, way] = [(); 3].map(|()| String::new());
+        let (answer, way) = (String::new(), Arc::default());
         let (task, means) = (None, Vec::new());
-        Self {
-            result: Result::Unread,
-            task,
-            signed,
-            steps: 0,
-            acts: 0,
-            means,
-            answer,
-            way,
-            why: Some(why),
-        }
+        Self { result: Result::Unread, task, steps: 0, acts: 0, means, answer, way, why: Some(why) }
     }
+}
+
+/// The signature of a link, and a hash of everything else in it. Links with the same hash are judged alike.
+pub fn identify(link: &str) -> (String, [u8; 32]) {
+    let mut question = Question::of_link(link);
+    let solution = question.as_mut().ok().and_then(|it| it.as_mut()?.solution.as_mut());
+    let signed = solution.map(|it| std::mem::take(&mut it.by)).unwrap_or_default();
+    (signed, Sha256::digest(format!("{question:?} {}", without_question(link))).into())
 }
 
 /// Judges a link.
@@ -95,7 +94,7 @@ pub fn link(link: &str, language: Language) -> Judged {
         Ok(None) => return unread(NO_QUESTION),
         Ok(Some(question)) => question,
     };
-    let Some(Signature { start, by, answer }) = question.solution.clone() else {
+    let Some(Signature { start, answer, .. }) = question.solution.clone() else {
         return unread(ONLY_TASK);
     };
     let asked = Question { solution: None, ..question };
@@ -104,7 +103,7 @@ pub fn link(link: &str, language: Language) -> Judged {
         Ok(deeds) => deeds,
         Err(error) => return Judged::unread(error.explain(language)),
     };
-    let mut judged = Judged { signed: by, ..Judged::unread(String::new()) };
+    let mut judged = Judged::unread(String::new());
     judged.task = Some((asked.clone(), start.clone()));
     match &asked.asks {
         Asks::Answers(answers) => {
@@ -118,7 +117,14 @@ pub fn link(link: &str, language: Language) -> Judged {
         }
         Asks::Task(task) => match open(way).and_then(|mut opened| {
             let steps = if let Opened::Run(run) = &opened { run.at() } else { 0 };
-            let attempt = judge(task, &start, &mut opened, language)?;
+            let limit =
+                if let Opened::Run(run) = &opened { run.memory_limit(language) } else { None };
+            // Judging a program would run it to the limit a second time.
+            let mut attempt = match limit.is_some() && task.means.program.is_some() {
+                true => Attempt::default(),
+                false => judge(task, &start, &mut opened, language)?,
+            };
+            attempt.refused = attempt.refused.or(limit.filter(|_| !attempt.solved));
             let warning = opened.facts(language).warning().map(str::to_owned);
             Ok((steps, attempt, warning))
         }) {
@@ -130,8 +136,8 @@ pub fn link(link: &str, language: Language) -> Judged {
                 let unmet = (!solved).then(|| NOT_MET.say(language).to_owned());
                 judged.why = refused.or(unmet).or(bounds.map(|it| it.told)).or(warning);
                 judged.way = match task.means.program {
-                    Some(_) => program(way).unwrap_or_default(),
-                    None => format!("{} {:?}", deeds.settings, deeds.acts),
+                    Some(_) => program(way).unwrap_or_default().into(),
+                    None => format!("{} {:?}", deeds.settings, deeds.acts).into(),
                 };
             }
         },
@@ -171,8 +177,8 @@ pub fn of_somebody_else(line: Option<&str>, signed: &str, language: Language) ->
         ),
         None => say!(
             language,
-            "Perhaps somebody else's solution: signed {signed}, which does not stand in this row.",
-            "可能是别人的解答：署名 {signed}，而这一行中没有。"
+            "Signed {signed}, which matches no name or number in the table. The result is not affected.",
+            "署名为 {signed}，与表中的姓名和学号都不符。评判结果不受影响。"
         ),
     }
 }

@@ -2,17 +2,29 @@
 //!
 //! | file | what it holds |
 //! |---|---|
-//! | `table` | the files: links, or tables of learning platforms |
+//! | `workbook` | Excel files as rows |
+//! | `table` | rows as students with their links |
+//! | `titles` | the meaning of column titles |
+//! | `links` | the links in a cell |
 //! | `judge` | one link |
-//! | `copies` | whose a solution is, and which are the same |
+//! | `names` | the student that a signature belongs to |
+//! | `copies` | equal solutions |
+//! | `totals` | solved tasks per student |
 
 mod copies;
 mod judge;
+mod links;
+mod names;
 mod table;
+mod titles;
+mod totals;
+mod workbook;
 
-use self::copies::{Roster, Signer, compare};
+use self::copies::compare;
 use self::judge::{Judged, Result};
+use self::names::{Roster, Signer};
 use self::table::{Entry, Table};
+use self::totals::{Total, totals};
 use super::{Format, Outcome, Report, text};
 use crate::session::task::Deeds;
 use crate::wire::{Question, Worksheet, without_question};
@@ -21,17 +33,18 @@ use crate::{phrase, say};
 use indicatif::ProgressBar;
 use rayon::prelude::*;
 use serde::Serialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// The most bytes that are taken from a file.
-const MOST: u64 = 256 * 1024 * 1024;
+const MAX_FILE_BYTES: u64 = 256 * 1024 * 1024;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The solutions: links, one a line, or a table (CSV) as learning platforms export it; - for standard input
+    /// The solutions: links, one a line, or a table (CSV or .xlsx) as learning platforms export it; - for standard input
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
     /// The link of the task or the worksheet that was set; solutions of anything else do not count
@@ -43,6 +56,9 @@ pub struct Arguments {
     /// Prints a table for spreadsheets
     #[arg(long, conflicts_with = "json")]
     csv: bool,
+    /// Prints the number of solved tasks per student, instead of a row per solution; JSON has both
+    #[arg(long)]
+    totals: bool,
     #[command(flatten)]
     format: Format,
 }
@@ -62,19 +78,37 @@ struct Mark {
     acts: u32,
     means: BTreeMap<String, u32>,
     answer: String,
-    /// The other lines of its file with the same solution.
+    /// The first other lines of its file with the same solution.
     same_as: Vec<usize>,
     /// A number that it shares with all solutions that are the same, in whichever file.
     group: Option<usize>,
     why: Option<String>,
-    link: String,
+    link: Arc<str>,
     #[serde(skip)]
-    way: String,
+    id: String,
+    #[serde(skip)]
+    way: Arc<str>,
     /// Where it stands, and where the same solution does, for people.
     #[serde(skip)]
     place: String,
     #[serde(skip)]
     same: String,
+}
+
+impl Mark {
+    /// The name in the table, or else the signature.
+    fn student(&self) -> &str {
+        if self.name.is_empty() { &self.signed } else { &self.name }
+    }
+}
+
+/// The output of `--json`.
+#[derive(Serialize)]
+struct Json<'a> {
+    solutions: &'a [Mark],
+    tasks: &'a [Task],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    totals: Option<&'a [Total]>,
 }
 
 /// A row of one of the files.
@@ -103,43 +137,83 @@ pub fn mark(arguments: &Arguments, language: Language) -> Outcome {
     let is_set = !tasks.is_empty();
     for file in &arguments.files {
         let name = file.display().to_string();
-        let bytes = bytes(file).map_err(|error| format!("cannot read {name}: {error}"))?;
-        let table = table::read(bytes, arguments.name.as_deref()).map_err(|titles| {
-            let column = clip(arguments.name.as_deref().unwrap_or_default());
-            say!(
-                language,
-                "{name} has no column `{column}`; there are: {titles}",
-                "{name} 中没有名为 `{column}` 的列；现有：{titles}"
-            )
-        })?;
-        if table.entries.iter().all(|entry| entry.links.is_empty()) {
+        let read = read(file, arguments.name.as_deref(), language);
+        // Among the files of a class, one that cannot be read does not stop the others.
+        let read = read?.unwrap_or_else(|why| {
+            empty.push(format!("{name}: {why}"));
+            Vec::new()
+        });
+        let mut entries = read.iter().flat_map(|(_, table)| &table.entries);
+        if !read.is_empty() && entries.all(|entry| entry.links.is_empty()) {
             empty.push(say!(
                 language,
                 "{name}: no link of a solution is in it; one begins with #v1/ or with the address of the page",
                 "{name}：其中没有解答的链接；链接以 #v1/ 或页面地址开头"
             ));
         }
-        tables.push((name, table));
+        tables.extend(read);
     }
     // One student who hands in nothing does not keep the others from their marks.
     if empty.len() == arguments.files.len() {
         return Err(empty.join("\n").into());
     }
     let marks = of_rows(&rows(&tables), &mut tasks, is_set, language);
-    let tasks: Vec<Task> = (1..)
-        .zip(&tasks)
-        .map(|(number, (_, text))| {
-            let of = marks.iter().filter(|mark| mark.task == Some(number));
-            let solved = of.clone().filter(|mark| mark.result == Result::Solved).count();
-            Task { number, text: text.clone(), solved, of: of.count() }
-        })
-        .collect();
-    let text = match (arguments.format.json, arguments.csv) {
-        (true, _) => text::json(&serde_json::json!({ "tasks": tasks, "solutions": marks }))?,
-        (_, true) => spreadsheet(&marks, language)?,
-        _ => in_words(&tasks, &marks, language),
+    let task = |(number, (_, text))| Task { number, text, solved: 0, of: 0 };
+    let mut tasks: Vec<Task> = (1..).zip(tasks).map(task).collect();
+    for mark in &marks {
+        let Some(number) = mark.task else { continue };
+        tasks[number - 1].of += 1;
+        tasks[number - 1].solved += usize::from(mark.result == Result::Solved);
+    }
+    let totals = arguments.totals.then(|| totals(&marks, tasks.len()));
+    let text = if arguments.format.json {
+        text::json(&Json { solutions: &marks, tasks: &tasks, totals: totals.as_deref() })?
+    } else {
+        let rows = table_rows(&marks, totals.as_deref(), arguments.csv, language);
+        if arguments.csv { spreadsheet(rows)? } else { in_words(&tasks, rows, language) }
     };
     Ok(Report { text, remarks: empty, ..Report::default() })
+}
+
+/// The tables of a file with their names, or the reason why its format is not read.
+type Tables = std::result::Result<Vec<(String, Table)>, String>;
+
+/// Reads a text file, or the sheets of a workbook that have solutions.
+fn read(
+    file: &Path,
+    column: Option<&str>,
+    language: Language,
+) -> std::result::Result<Tables, String> {
+    let name = file.display().to_string();
+    let bytes = bytes(file).map_err(|error| format!("cannot read {name}: {error}"))?;
+    let no_column = |titles: String| {
+        let column = clip(column.unwrap_or_default());
+        say!(
+            language,
+            "{name} has no column `{column}`; there are: {titles}",
+            "{name} 中没有名为 `{column}` 的列；现有：{titles}"
+        )
+    };
+    let mut sheets = match workbook::read(&bytes) {
+        Err(error) => return Ok(Err(error.describe(language))),
+        Ok(None) => {
+            return Ok(Ok(vec![(name.clone(), table::read(bytes, column).map_err(no_column)?)]));
+        }
+        Ok(Some(sheets)) => sheets,
+    };
+    let has_solution = |(_, lines): &workbook::Sheet| {
+        lines.iter().flat_map(|(_, cells)| cells).any(|cell| links::has_solution(cell))
+    };
+    match sheets.iter().any(has_solution) {
+        true => sheets.retain(has_solution),
+        false => sheets.resize(1, workbook::Sheet::default()),
+    }
+    let is_single = sheets.len() == 1;
+    let table = |(sheet, lines): workbook::Sheet| {
+        let table = table::of_lines(lines.into_iter(), column).map_err(no_column)?;
+        Ok((if is_single { name.clone() } else { format!("{name}[{sheet}]") }, table))
+    };
+    sheets.into_iter().map(table).collect::<std::result::Result<_, String>>().map(Ok)
 }
 
 /// The bytes of a file, or of standard input.
@@ -147,8 +221,8 @@ fn bytes(file: &Path) -> io::Result<Vec<u8>> {
     let source: Box<dyn Read> =
         if file == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(file)?) };
     let mut bytes = Vec::new();
-    source.take(MOST + 1).read_to_end(&mut bytes)?;
-    match bytes.len() as u64 > MOST {
+    source.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)?;
+    match bytes.len() as u64 > MAX_FILE_BYTES {
         true => Err(io::Error::other("it is longer than 256 MiB")),
         false => Ok(bytes),
     }
@@ -203,58 +277,69 @@ fn of_rows(
     is_set: bool,
     language: Language,
 ) -> Vec<Mark> {
-    let all: Vec<(usize, String)> = rows
-        .iter()
-        .enumerate()
-        .flat_map(|(nth, row)| {
-            let links: Vec<String> = row.entry.links.iter().flat_map(|link| single(link)).collect();
-            let links = if links.is_empty() { vec![String::new()] } else { links };
-            links.into_iter().map(move |link| (nth, link))
-        })
-        .collect();
-    let bar = ProgressBar::new(all.len() as u64);
-    let judged: Vec<Judged> = all
-        .par_iter()
-        .map(|(_, link)| {
-            let judged = match link.is_empty() {
-                true => Judged::unread(NOTHING.say(language).to_owned()),
-                false => judge::link(link, language),
-            };
+    let mut all: Vec<(usize, Arc<str>)> = Vec::new();
+    let mut interned: BTreeSet<Arc<str>> = BTreeSet::new();
+    for (nth, row) in rows.iter().enumerate() {
+        let links: Vec<Arc<str>> = row.entry.links.iter().flat_map(single).collect();
+        for link in if links.is_empty() { vec![Arc::default()] } else { links } {
+            let link = interned.get(&link).cloned().unwrap_or(link);
+            interned.insert(link.clone());
+            all.push((nth, link));
+        }
+    }
+    let identities: Vec<_> = all.par_iter().map(|(_, link)| judge::identify(link)).collect();
+    let distinct: BTreeMap<[u8; 32], &str> =
+        identities.iter().zip(&all).map(|((_, hash), (_, link))| (*hash, &**link)).collect();
+    let bar = ProgressBar::new(distinct.len() as u64);
+    let judged: BTreeMap<[u8; 32], (Judged, Option<String>)> = distinct
+        .into_par_iter()
+        .map(|(hash, link)| {
+            let judged = judge::link(link, language);
+            let key = judged.task.as_ref().map(|(question, start)| key(question, start));
             bar.inc(1);
-            judged
+            (hash, (judged, key))
         })
         .collect();
     bar.finish_and_clear();
-    let mut marks: Vec<Mark> = Vec::new();
+    let mut marks: Vec<Mark> = Vec::with_capacity(all.len());
     let roster = Roster::of(rows.iter().map(|row| row.entry));
-    for ((nth, link), judged) in all.into_iter().zip(judged) {
+    let numbered = tasks.iter().enumerate().rev();
+    let mut numbers: BTreeMap<String, usize> =
+        numbered.map(|(at, (key, _))| (key.clone(), at + 1)).collect();
+    for ((nth, link), (signed, hash)) in all.into_iter().zip(identities) {
         let Row { file, ref place, entry, is_named } = rows[nth];
+        let (judged, key) = &judged[&hash];
+        let missing = if entry.has_text { NO_LINK } else { NOTHING };
         let mut mark = Mark {
             file: file.to_owned(),
             place: place.clone(),
             line: entry.line,
             name: entry.name.clone(),
+            id: entry.ids.join(" "),
             task: None,
             result: judged.result,
             steps: judged.steps,
             acts: judged.acts,
-            means: judged.means.into_iter().collect(),
-            answer: judged.answer,
+            means: judged.means.iter().cloned().collect(),
+            answer: judged.answer.clone(),
             same_as: Vec::new(),
             group: None,
             same: String::new(),
-            why: judged.why,
-            way: judged.way,
-            signed: judged.signed,
+            why: if link.is_empty() {
+                Some(missing.say(language).to_owned())
+            } else {
+                judged.why.clone()
+            },
+            way: judged.way.clone(),
+            signed,
             link,
         };
-        if let Some((question, start)) = &judged.task {
-            let key = key(question, start);
-            let known = tasks.iter().position(|(other, _)| *other == key);
-            if known.is_none() && !is_set {
-                tasks.push((key, question.text.clone()));
+        if let (Some((question, _)), Some(key)) = (&judged.task, key) {
+            if !is_set && !numbers.contains_key(key) {
+                tasks.push((key.clone(), question.text.clone()));
+                numbers.insert(key.clone(), tasks.len());
             }
-            mark.task = known.or_else(|| (!is_set).then(|| tasks.len() - 1)).map(|place| place + 1);
+            mark.task = numbers.get(key).copied();
             if mark.task.is_none() {
                 let text = &question.text;
                 mark.result = Result::Unread;
@@ -273,7 +358,11 @@ fn of_rows(
                 mark.why = Some(judge::of_somebody_else(place, &mark.signed, language));
             }
             Some(Signer::Unknown) => {
-                mark.why = Some(judge::of_somebody_else(None, &mark.signed, language));
+                let remark = judge::of_somebody_else(None, &mark.signed, language);
+                mark.why = Some(match mark.why {
+                    Some(why) => say!(language, "{why} {remark}", "{why}{remark}"),
+                    None => remark,
+                });
             }
         }
         marks.push(mark);
@@ -283,12 +372,16 @@ fn of_rows(
 }
 
 const NOTHING: Phrase = phrase!("Nothing was handed in.", "没有提交。");
+const NO_LINK: Phrase = phrase!(
+    "There is text, but no link of a solution in it; a link contains #v1/.",
+    "有文字，但其中没有解答的链接；链接中应含有 #v1/。"
+);
 
 /// The links of a worksheet, or the link itself.
-fn single(link: &str) -> Vec<String> {
+fn single(link: &Arc<str>) -> Vec<Arc<str>> {
     match Worksheet::of_link(link) {
-        Ok(Some(sheet)) => sheet.tasks,
-        _ => vec![link.to_owned()],
+        Ok(Some(sheet)) => sheet.tasks.into_iter().map(Arc::from).collect(),
+        _ => vec![link.clone()],
     }
 }
 
@@ -310,7 +403,7 @@ fn cells(mark: &Mark, language: Language) -> [String; 9] {
     let means = list(language, means);
     [
         mark.place.clone(),
-        if mark.name.is_empty() { mark.signed.clone() } else { mark.name.clone() },
+        mark.student().to_owned(),
         mark.task.map(|task| task.to_string()).unwrap_or_default(),
         mark.result.title().say(language).to_owned(),
         number(mark.steps),
@@ -321,7 +414,30 @@ fn cells(mark: &Mark, language: Language) -> [String; 9] {
     ]
 }
 
-fn in_words(tasks: &[Task], marks: &[Mark], language: Language) -> String {
+/// The titles and the rows of the printed table: the totals if they were asked for, or else the solutions.
+fn table_rows<'a>(
+    marks: &'a [Mark],
+    totals: Option<&'a [Total]>,
+    with_links: bool,
+    language: Language,
+) -> Box<dyn Iterator<Item = Vec<String>> + 'a> {
+    let title = move |title: Phrase| title.say(language).to_owned();
+    if let Some(all) = totals {
+        let titles = totals::TITLES.map(title).to_vec();
+        return Box::new([titles].into_iter().chain(all.iter().map(Total::cells)));
+    }
+    let titles = TITLES
+        .into_iter()
+        .chain(with_links.then_some(phrase!("link", "链接")))
+        .map(title)
+        .collect();
+    let row = move |mark: &Mark| {
+        cells(mark, language).into_iter().chain(with_links.then(|| mark.link.to_string())).collect()
+    };
+    Box::new([titles].into_iter().chain(marks.iter().map(row)))
+}
+
+fn in_words(tasks: &[Task], rows: impl Iterator<Item = Vec<String>>, language: Language) -> String {
     let task = |Task { number, text, solved, of }: &Task| {
         let text = text::printable(text);
         say!(
@@ -332,28 +448,27 @@ fn in_words(tasks: &[Task], marks: &[Mark], language: Language) -> String {
     };
     let or_dash =
         |cell: String| if cell.is_empty() { "-".to_owned() } else { text::printable(&cell) };
-    let titles = TITLES.map(|title| title.say(language).to_owned()).to_vec();
-    let rows = marks.iter().map(|mark| cells(mark, language).map(or_dash).to_vec());
-    let rows: Vec<Vec<String>> = [titles].into_iter().chain(rows).collect();
+    let rows: Vec<Vec<String>> = rows.map(|row| row.into_iter().map(or_dash).collect()).collect();
     tasks.iter().map(task).collect::<String>() + "\n" + &text::columns(0, &rows)
 }
 
-/// What others wrote stays text: a spreadsheet would compute what begins like this.
+/// Keeps a spreadsheet from reading a cell as a formula. Where Excel splits at semicolons, each one begins a cell.
 fn as_text(cell: String) -> String {
-    let begins = cell.starts_with(['=', '+', '-', '@', '\t', '\r', '\n', '＝', '＋', '－', '＠']);
-    if begins { format!("'{cell}") } else { cell }
+    let guarded = |part: &str| {
+        let start = part.trim_start_matches(|c: char| c.is_whitespace() || c == '"');
+        let is_formula = start.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
+        if is_formula { format!("'{part}") } else { part.to_owned() }
+    };
+    text::printable(&cell).split(';').map(guarded).collect::<Vec<_>>().join(";")
 }
 
 fn spreadsheet(
-    marks: &[Mark],
-    language: Language,
+    rows: impl Iterator<Item = Vec<String>>,
 ) -> std::result::Result<String, Box<dyn std::error::Error>> {
-    let mut writer = csv::Writer::from_writer(Vec::new());
-    let link = phrase!("link", "链接");
-    writer.write_record(TITLES.iter().chain([&link]).map(|title| title.say(language)))?;
-    for mark in marks {
-        let cells = cells(mark, language).into_iter().chain([mark.link.clone()]);
-        writer.write_record(cells.map(as_text))?;
+    // Without a byte order mark Excel reads the file in the system's code page.
+    let mut writer = csv::Writer::from_writer("\u{feff}".as_bytes().to_vec());
+    for row in rows {
+        writer.write_record(row.into_iter().map(as_text))?;
     }
     Ok(String::from_utf8(writer.into_inner()?)?)
 }
@@ -364,10 +479,11 @@ mod tests {
 
     #[test]
     fn what_students_write_stays_text_in_a_spreadsheet() {
-        for cell in ["=1+1", "+1", "-1", "@SUM(A1)", "\tx", "＝1"] {
+        for cell in ["=1+1", "+1", "-1", "@SUM(A1)", "\t=x", " =1", "＝1"] {
             assert!(as_text(cell.to_owned()).starts_with('\''), "{cell:?}");
         }
         assert_eq!(as_text("Ann = Lee".to_owned()), "Ann = Lee");
+        assert_eq!(as_text("Ann;=1+1".to_owned()), "Ann;'=1+1");
     }
 
     #[test]
@@ -398,7 +514,8 @@ mod tests {
         let entry = |(nth, (link, _)): (usize, &(String, Result))| Entry {
             line: nth + 2,
             about: vec![format!("s{}", nth + 1)],
-            links: table::links(link),
+            ids: vec![format!("s{}", nth + 1)],
+            links: links::find(link).into_iter().map(|found| found.link).collect(),
             ..Entry::default()
         };
         let table =

@@ -1,17 +1,17 @@
 //! Files of solutions as people save them: links, one a line, or a table that a learning platform exported.
 
+use super::links::{self, Found, Kind};
+use super::names::fold;
+use super::titles::{Title, name_columns};
 use crate::cli::encoding::decode;
-use crate::wire::fragment::Fragment;
-use crate::wire::{Question, Worksheet};
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// The separators of tables; without one each line is a row of one cell.
 const SEPARATORS: [Option<u8>; 5] = [None, Some(b','), Some(b';'), Some(b'\t'), Some(b'|')];
-/// What the titles of columns say that hold names, and of those that hold numbers of people.
-const NAMES: [&str; 10] =
-    ["name", "student", "prénom", "nom", "nombre", "apellido", "cognome", "姓", "名", "学生"];
-const NUMBERS: [&str; 5] = ["number", "matr", "user", "mail", "学号"];
-/// Titles that have such a word in them and hold something else.
-const OTHERS: [&str; 6] = ["file", "quiz", "test", "assignment", "文件", "测验"];
+
+/// The number of rows with links from which the separator is chosen.
+const SAMPLE: usize = 100;
 
 /// Something that was handed in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -20,10 +20,14 @@ pub struct Entry {
     pub line: usize,
     /// Whose it is, as far as the table says.
     pub name: String,
+    /// The student's number, user name and email address.
+    pub ids: Vec<String>,
     /// Everything else in its row.
     pub about: Vec<String>,
     /// The links in it.
-    pub links: Vec<String>,
+    pub links: Vec<Arc<str>>,
+    /// True if the cell for the solution has text, but no link.
+    pub has_text: bool,
 }
 
 /// What a file holds.
@@ -34,80 +38,244 @@ pub struct Table {
     pub has_names: bool,
 }
 
-/// A row: the line at which it begins, and its cells.
-type Row = (usize, Vec<String>);
+/// A row as text: the line at which it begins, and its cells.
+pub type Line = (usize, Vec<String>);
 
-/// Reads a file. `column` is the title or the number of the column with the names.
+#[derive(Default)]
+struct Cell {
+    /// Its text; empty if it has a solution.
+    text: String,
+    links: Vec<Found>,
+}
+
+impl Cell {
+    fn new(text: String) -> Self {
+        let cell = Self { links: links::find(&text), text };
+        if cell.has(Kind::Solution) { Self { text: String::new(), ..cell } } else { cell }
+    }
+
+    fn has(&self, kind: Kind) -> bool {
+        self.links.iter().any(|found| found.kind == kind)
+    }
+
+    fn is_filled(&self) -> bool {
+        !self.text.is_empty() || !self.links.is_empty()
+    }
+
+    /// True if it has words, and a task's link among them.
+    fn is_question(&self) -> bool {
+        self.has(Kind::Task) && self.text.contains(char::is_whitespace)
+    }
+
+    /// Its text without addresses.
+    fn title(&self) -> String {
+        let words = self.text.split_whitespace().filter(|word| !word.contains("#v1"));
+        words.collect::<Vec<_>>().join(" ")
+    }
+}
+
+struct Row {
+    line: usize,
+    cells: Vec<Cell>,
+}
+
+/// The number of cells of each sort in a column.
+#[derive(Clone, Copy, Default)]
+struct Counts {
+    solutions: usize,
+    links: usize,
+    texts: usize,
+}
+
+fn count(rows: &[Row], width: usize) -> Vec<Counts> {
+    let mut columns = vec![Counts::default(); width];
+    for (column, cell) in rows.iter().flat_map(|row| row.cells.iter().enumerate()) {
+        columns[column].solutions += usize::from(cell.has(Kind::Solution));
+        columns[column].links += usize::from(!cell.links.is_empty());
+        columns[column].texts += usize::from(cell.links.is_empty() && cell.is_filled());
+    }
+    columns
+}
+
+/// The first column with the most solutions.
+fn answer_column(counts: &[Counts]) -> usize {
+    (0..counts.len()).rev().max_by_key(|it| (counts[*it].solutions, counts[*it].links)).unwrap_or(0)
+}
+
+/// Reads a text file. `column` is the title or the number of the column with the names.
 ///
 /// # Errors
-/// If there is no such column.
+/// If there is no such column: the titles that there are.
 pub fn read(bytes: Vec<u8>, column: Option<&str>) -> Result<Table, String> {
-    let text = decode(bytes);
-    let tables = SEPARATORS.map(|separator| rows(&text, separator));
-    let rank = |rows: &Vec<Row>| {
-        let whole = rows
-            .iter()
-            .flat_map(|(_, cells)| cells)
-            .filter(|cell| links(cell).iter().any(|it| is_whole(it)));
-        (whole.count(), usual_width(rows))
+    let mut text = decode(bytes);
+    if !text.contains('\n') {
+        text = text.replace('\r', "\n");
+    }
+    let rank = |separator: &Option<u8>| {
+        let (mut intact, mut with_links, mut widths) = (0, 0, BTreeMap::new());
+        for (_, cells) in lines(&text, *separator) {
+            let is_intact =
+                |cell: &&String| links::find(cell).iter().any(|it| it.kind != Kind::Other);
+            intact += cells.iter().filter(is_intact).count();
+            *widths.entry(cells.len()).or_insert(0) += 1;
+            with_links += usize::from(cells.iter().any(|cell| cell.contains("v1")));
+            if with_links == SAMPLE {
+                break;
+            }
+        }
+        (intact, widths.into_iter().max_by_key(|(_, count)| *count).map(|(width, _)| width))
     };
     // Of equals the first is taken.
-    let best = tables.into_iter().rev().max_by_key(rank).unwrap_or_default();
-    let is_link = |cell: &String| !links(cell).is_empty();
-    let first = best.iter().position(|(_, cells)| cells.iter().any(is_link)).unwrap_or(0);
-    let width = best.iter().map(|(_, cells)| cells.len()).max().unwrap_or(0);
-    let count = |column: usize| {
-        best.iter().filter(|(_, cells)| cells.get(column).is_some_and(is_link)).count()
+    let separator = SEPARATORS.into_iter().rev().max_by_key(rank).flatten();
+    of_lines(lines(&text, separator), column)
+}
+
+/// Reads the rows of a text file or a worksheet.
+///
+/// # Errors
+/// As [`read`].
+pub fn of_lines(lines: impl Iterator<Item = Line>, column: Option<&str>) -> Result<Table, String> {
+    let row = |(line, cells): Line| Row { line, cells: cells.into_iter().map(Cell::new).collect() };
+    let is_fence = |cells: &[String]| {
+        cells.len() == 1 && cells[0].starts_with("```") && !cells[0].contains("v1")
     };
-    let answers = (0..width).rev().max_by_key(|column| count(*column)).unwrap_or(0);
-    // Who handed in nothing has an empty cell where a title would stand.
-    let is_head = |(_, cells): &Row| {
-        cells.iter().filter(|cell| !cell.is_empty()).count() > 1
-            && cells.get(answers).is_some_and(|cell| !cell.is_empty())
-    };
-    let head = best[..first].iter().position(is_head);
-    let titles = head.map(|head| best[head].1.clone()).unwrap_or_default();
-    // Whoever handed in nothing has an empty cell, and a line above the table has none.
-    let is_title = |(_, cells): &Row| width > 1 && cells.len() == 1;
-    let begin = head.map_or_else(
-        || best[..first].iter().take_while(|row| is_title(row)).count(),
-        |head| head + 1,
-    );
-    let names = match column {
-        Some(column) => vec![named(column, &titles, width)?],
-        None => name_columns(&titles, &best[begin.min(best.len())..], answers, width),
-    };
-    let entry = |(line, cells): &Row| {
-        let name =
-            names.iter().filter_map(|column| cells.get(*column)).filter(|name| !name.is_empty());
-        let name = name.map(String::as_str).collect::<Vec<_>>().join(" ");
-        let about = cells.iter().filter(|cell| !is_link(cell)).cloned().collect();
-        let links = cells.iter().flat_map(|cell| links(cell)).collect();
-        Entry { line: *line, name, about, links }
+    let mut rows: Vec<Row> = lines.filter(|(_, cells)| !is_fence(cells)).map(row).collect();
+    let width = rows.iter().map(|row| row.cells.len()).max().unwrap_or(0);
+    let (head, begin) = header(&rows, answer_column(&count(&rows, width)), width);
+    let texts: Vec<String> =
+        head.iter().flat_map(|head| &rows[*head].cells).map(Cell::title).collect();
+    let titles: Vec<Title> = texts.iter().map(|text| Title::of(text)).collect();
+    rows.drain(..begin);
+    for row in &mut rows {
+        let cells = row.cells.iter_mut().zip(&titles);
+        let given = cells.filter(|(_, title)| **title == Title::RightAnswer);
+        given.for_each(|(cell, _)| *cell = Cell::default());
+    }
+    let counts = count(&rows, width);
+    let answers = answer_column(&counts);
+    let mut columns = Columns { titles, counts, answers, names: Vec::new() };
+    columns.names = match column {
+        Some(column) => vec![named(column, &texts, width)?],
+        None => columns.find_names(&rows),
     };
     Ok(Table {
-        entries: best[begin.min(best.len())..].iter().map(entry).collect(),
-        has_names: width > 1,
+        has_names: columns.counts.iter().enumerate().any(|(at, it)| at != answers && it.texts > 0),
+        entries: rows.into_iter().map(|row| columns.entry(row)).collect(),
     })
 }
 
+/// The index of the row of titles, if there is one, and that of the first student.
+fn header(rows: &[Row], answers: usize, width: usize) -> (Option<usize>, usize) {
+    let first = |test: fn(&Cell) -> bool| rows.iter().position(|row| row.cells.iter().any(test));
+    let first = first(|cell| cell.has(Kind::Solution))
+        .or_else(|| first(|cell| !cell.links.is_empty()).map(|row| row + 1));
+    let above = &rows[..first.unwrap_or(0)];
+    let filled = |row: &Row| row.cells.iter().filter(|cell| cell.is_filled()).count();
+    // A student who handed in nothing has an empty cell where a title would be.
+    let answer =
+        |row: &'_ Row| row.cells.get(answers).is_some_and(Cell::is_filled) && filled(row) > 1;
+    let is_personal = |cell: &Cell| {
+        cell.links.is_empty() && !cell.text.contains('@') && Title::of(&cell.text).is_personal()
+    };
+    let is_known = |row: &Row| answer(row) && row.cells.iter().any(is_personal);
+    let is_plain = |row: &Row| {
+        answer(row) && row.cells.iter().all(|cell| cell.links.is_empty() || cell.is_question())
+    };
+    let head = above.iter().position(is_known).or_else(|| above.iter().position(is_plain));
+    let is_heading = |row: &&Row| {
+        let is_alone = width > 1 && row.cells.len() == 1 && row.cells[0].links.is_empty();
+        is_alone || filled(row) == 1 && row.cells.iter().any(Cell::is_question)
+    };
+    (head, head.map_or_else(|| above.iter().take_while(is_heading).count(), |head| head + 1))
+}
+
+/// The roles of a table's columns.
+struct Columns {
+    titles: Vec<Title>,
+    counts: Vec<Counts>,
+    /// The column with the most solutions.
+    answers: usize,
+    names: Vec<usize>,
+}
+
+impl Columns {
+    fn title(&self, column: usize) -> Title {
+        self.titles.get(column).copied().unwrap_or(Title::Unknown)
+    }
+
+    /// The columns with the name; failing that one with an id, or the first that is not a time.
+    fn find_names(&self, rows: &[Row]) -> Vec<usize> {
+        let has_text =
+            |at: &usize| *at != self.answers && self.counts[*at].texts > self.counts[*at].links;
+        let columns = (0..self.counts.len()).filter(has_text);
+        let titled: Vec<(usize, Title)> = columns.map(|at| (at, self.title(at))).collect();
+        let names = name_columns(&titled);
+        if !names.is_empty() {
+            return names;
+        }
+        let sample = |column: usize| {
+            let cells = rows.iter().filter_map(|row| row.cells.get(column));
+            cells.map(|cell| cell.text.as_str()).find(|text| !text.is_empty()).unwrap_or_default()
+        };
+        let is_time =
+            |text: &str| text.contains(':') && text.starts_with(|c: char| c.is_ascii_digit());
+        let id =
+            titled.iter().find(|(at, title)| title.is_personal() && self.is_id(*at, sample(*at)));
+        let other =
+            || titled.iter().find(|(at, title)| *title != Title::Time && !is_time(sample(*at)));
+        id.or_else(other).map(|(column, _)| *column).into_iter().collect()
+    }
+
+    fn is_id(&self, column: usize, text: &str) -> bool {
+        // Forms number their rows in a column called "ID".
+        let is_counter = text.len() < 5 && text.bytes().all(|byte| byte.is_ascii_digit());
+        let has_digit = text.contains(|c: char| c.is_ascii_digit());
+        match self.title(column) {
+            Title::UserName | Title::StudentNumber => !matches!(text, "" | "-"),
+            Title::Id => !is_counter && (has_digit || text.contains('@')),
+            _ if !self.titles.is_empty() || is_counter => false,
+            _ => text.contains('@') || has_digit && text.chars().all(char::is_alphanumeric),
+        }
+    }
+
+    fn entry(&self, Row { line, cells }: Row) -> Entry {
+        let name = self.names.iter().filter_map(|column| cells.get(*column));
+        let name: Vec<&str> = name.flat_map(|cell| cell.text.split_whitespace()).collect();
+        let mut entry = Entry { line, name: name.join(" "), ..Entry::default() };
+        let has_solution = cells.iter().any(|cell| cell.has(Kind::Solution));
+        for (column, Cell { text, links }) in cells.into_iter().enumerate() {
+            let is_answer = column == self.answers || self.counts[column].solutions > 0;
+            if links.is_empty() {
+                // Moodle writes a dash for a missing answer.
+                entry.has_text |= is_answer && !matches!(text.as_str(), "" | "-");
+                entry.ids.extend((!is_answer && self.is_id(column, &text)).then(|| text.clone()));
+                entry.about.extend((!text.is_empty()).then_some(text));
+            }
+            // Reports repeat the question, with the link of the task, in every row.
+            let is_handed_in = |it: &Found| it.kind != Kind::Task || is_answer && !has_solution;
+            entry.links.extend(links.into_iter().filter(is_handed_in).map(|found| found.link));
+        }
+        entry
+    }
+}
+
 /// The rows that are not empty.
-fn rows(text: &str, separator: Option<u8>) -> Vec<Row> {
+fn lines(text: &str, separator: Option<u8>) -> Box<dyn Iterator<Item = Line> + '_> {
     let tidy = |cell: &str| cell.trim().to_owned();
     let Some(separator) = separator else {
         let lines = text
             .lines()
             .enumerate()
-            .map(|(i, line)| (i + 1, vec![tidy(line.trim().trim_matches('"'))]));
-        return lines.filter(|(_, cells)| !cells[0].is_empty()).collect();
+            .map(move |(i, line)| (i + 1, vec![tidy(line.trim().trim_matches('"'))]));
+        return Box::new(lines.filter(|(_, cells)| !cells[0].is_empty()));
     };
     let mut reader = csv::ReaderBuilder::new();
-    let mut reader =
+    let reader =
         reader.has_headers(false).flexible(true).delimiter(separator).from_reader(text.as_bytes());
     // Text in memory can always be read.
-    let records = reader.records().filter_map(Result::ok);
+    let records = reader.into_records().filter_map(Result::ok);
     let (mut from, mut line) = (0, 1);
-    let row = |record: csv::StringRecord| {
+    let row = move |record: csv::StringRecord| {
         let begin = record.position().map_or(0, |position| position.byte() as usize);
         // A record may be said to begin at the line break before it.
         let breaks =
@@ -121,87 +289,27 @@ fn rows(text: &str, separator: Option<u8>) -> Vec<Row> {
     // Excel writes the separator into a line of its own.
     let is_said =
         |cells: &[String]| cells.iter().all(String::is_empty) || cells[0].starts_with("sep=");
-    rows.filter(|(_, cells)| !is_said(cells)).collect()
-}
-
-/// The most frequent number of cells in a row.
-fn usual_width(rows: &[Row]) -> usize {
-    let count = |width: usize| rows.iter().filter(|(_, cells)| cells.len() == width).count();
-    let widths =
-        rows.iter().map(|(_, cells)| cells.len()).collect::<std::collections::BTreeSet<_>>();
-    widths.into_iter().max_by_key(|width| count(*width)).unwrap_or(0)
+    Box::new(rows.filter(move |(_, cells)| !is_said(cells)))
 }
 
 fn named(column: &str, titles: &[String], width: usize) -> Result<usize, String> {
-    let by_title = titles.iter().position(|title| title.eq_ignore_ascii_case(column.trim()));
+    let by_title = titles.iter().position(|title| fold(title) == fold(column.trim()));
     let by_number = || column.trim().parse::<usize>().ok().and_then(|it| it.checked_sub(1));
     by_title.or_else(|| by_number().filter(|it| *it < width)).ok_or_else(|| titles.join(", "))
-}
-
-/// The columns that say whose a row is.
-fn name_columns(titles: &[String], rows: &[Row], answers: usize, width: usize) -> Vec<usize> {
-    let says = |words: &[&str]| {
-        let has = |title: &String| {
-            let title = title.to_lowercase();
-            let is_other = OTHERS.iter().any(|word| title.contains(word));
-            !is_other && words.iter().any(|word| title.contains(word))
-        };
-        (0..titles.len()).filter(|it| *it != answers && has(&titles[*it])).collect::<Vec<_>>()
-    };
-    let (names, numbers) = (says(&NAMES), says(&NUMBERS));
-    let names: Vec<usize> =
-        names.into_iter().filter(|column| !numbers.contains(column)).take(2).collect();
-    if !names.is_empty() {
-        return names;
-    }
-    if let Some(number) = numbers.first() {
-        return vec![*number];
-    }
-    // Without titles: the first column that is filled.
-    let is_filled = |column: &usize| {
-        rows.iter().any(|(_, cells)| cells.get(*column).is_some_and(|cell| !cell.is_empty()))
-    };
-    (0..width).filter(|column| *column != answers).find(is_filled).into_iter().collect()
-}
-
-fn is_whole(link: &str) -> bool {
-    Fragment::read(link).is_ok()
-        && (matches!(Question::of_link(link), Ok(Some(_)))
-            || matches!(Worksheet::of_link(link), Ok(Some(_))))
-}
-
-/// The links in a text, each once. One that a mail program broke into lines is put together again.
-pub fn links(text: &str) -> Vec<String> {
-    let text = text.replace("&amp;", "&").replace("%23v1", "#v1");
-    let found = tokens(&text);
-    if found.iter().any(|link| is_whole(link)) || !text.contains(char::is_whitespace) {
-        return found;
-    }
-    let joined = tokens(&text.split_whitespace().collect::<String>());
-    if joined.iter().any(|link| is_whole(link)) { joined } else { found }
-}
-
-fn tokens(text: &str) -> Vec<String> {
-    let belongs = |c: char| c.is_ascii_alphanumeric() || "-_.;:=&?/#%~+*".contains(c);
-    let mut found: Vec<String> = Vec::new();
-    for (start, _) in text.match_indices("#v1") {
-        let link = &text[start..];
-        let link = &link[..link.find(|c: char| !belongs(c)).unwrap_or(link.len())];
-        let link = link.trim_end_matches(['.', ';', ':', '?', '&', '*', '_']);
-        if link.contains('/') && !found.iter().any(|other| other == link) {
-            found.push(link.to_owned());
-        }
-    }
-    found
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::wire::Question;
 
-    fn task(text: &str) -> String {
-        let link = "#v1/paxos?n=3&do=1:delay.0-2.300;12:crash.0&at=20";
-        Question::task(text, "decided = 0").in_link(link).expect("it is complete")
+    fn task() -> String {
+        Question::task("Stop it", "decided = 0").in_link("#v1/paxos?n=3").expect("it is complete")
+    }
+
+    fn solution() -> String {
+        let way = "#v1/paxos?n=3&do=1:delay.0-2.300;12:crash.0&at=20";
+        Question::solution(&task(), way, "", "").expect("it is a task")
     }
 
     fn names(table: &Table) -> Vec<(&str, usize)> {
@@ -210,18 +318,21 @@ mod tests {
 
     #[test]
     fn links_one_a_line_are_read_with_what_surrounds_them() {
-        let link = task("one");
+        let link = solution();
         let wrapped =
             format!("<a href=\"https://example.org/{}\">x</a>", link.replace('&', "&amp;"));
         let text = format!("{link}\r\n\r\n  \"https://example.org/{link}\" \n{wrapped}\n");
         let table = read(text.into(), None).expect("it is a list");
         assert_eq!(table.entries.iter().map(|it| it.line).collect::<Vec<_>>(), [1, 3, 4]);
-        assert!(table.entries.iter().all(|entry| entry.links == [link.clone()]), "{table:?}");
+        assert!(
+            table.entries.iter().all(|entry| entry.links == [link.as_str().into()]),
+            "{table:?}"
+        );
     }
 
     #[test]
     fn a_table_is_the_same_however_it_was_saved() {
-        let link = task("one");
+        let link = solution();
         let expected = [("Müller Ana", 1), ("Lee Bo", 0), ("Çelik Cem", 1)];
         for separator in [',', ';', '\t', '|'] {
             for title in ["", "Exercise 3\n\n", "sep=,\n"] {
@@ -258,7 +369,7 @@ mod tests {
 
     #[test]
     fn a_table_without_titles_keeps_who_comes_first() {
-        let link = task("one");
+        let link = solution();
         let table = read(format!("张伟,\n李娜,{link}\n").into(), None).expect("it is a table");
         assert_eq!(names(&table), [("张伟", 0), ("李娜", 1)]);
         let text = format!("学号,姓名,答案\n1,张伟,{link}\n");
@@ -266,5 +377,30 @@ mod tests {
         let gbk = encoding_rs::GBK.encode(&text).0.into_owned();
         assert_eq!(names(&read(gbk, Some("学号")).expect("a table")), [("1", 1)]);
         assert!(read(text.into(), Some("Nobody")).is_err());
+    }
+
+    #[test]
+    fn links_of_the_task_and_of_the_lecturer_are_not_submissions() {
+        let (task, link) = (task(), solution());
+        for text in [
+            format!(
+                "Timestamp,Your name,Solve {task}\n1/5/2026 10:00,Ann,{link}\n1/5/2026 10:01,Bo,\n"
+            ),
+            format!("Timestamp,Who,Solve {task}\n1/5/2026 10:00,Ann,{link}\n1/5/2026 10:01,Bo,\n"),
+            format!("Week 1,{task}\nName,Solution\nAnn,{link}\nBo,\n"),
+            format!("Solve {task}\nAnn,{link}\nBo,\n"),
+            format!("Name,Question 1,Response 1\nAnn,Solve {task},{link}\nBo,Solve {task},-\n"),
+            format!("Name,Response 1,Right answer 1\nAnn,{link},{link}\nBo,-,{link}\n"),
+            format!("```csv\nName,Solution\nAnn,{link}\nBo,\n```\n"),
+            format!("Name,Solution\rAnn,For {task} see {link}\rBo,\r"),
+        ] {
+            let table = read(text.clone().into(), None).expect("it is a table");
+            assert_eq!(names(&table), [("Ann", 1), ("Bo", 0)], "{text}");
+            assert!(!table.entries[1].has_text, "{text}");
+        }
+        for titles in ["", "Name,Solution\n"] {
+            let table = read(format!("{titles}Bo,{task}\nAnn,{link}\n").into(), None);
+            assert_eq!(names(&table.expect("it is a table")), [("Bo", 1), ("Ann", 1)]);
+        }
     }
 }

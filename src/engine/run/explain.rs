@@ -138,6 +138,7 @@ impl Explain for RunError {
                 "这里的链路按序送达，这样会打乱它与另一条消息的次序".to_owned()
             }
             RunError::TooLong => format!("一次运行最多 {MAX_STEPS} 步；请退回后再干预"),
+            RunError::MemoryLimit => "运行已达到内存上限；请退回后再干预".to_owned(),
             RunError::TooMuch => {
                 format!("一次运行最多 {MAX_INTERVENTIONS} 次干预；请退回后再干预")
             }

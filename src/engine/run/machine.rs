@@ -1,6 +1,7 @@
 //! The time machine: a run that can be stepped and sought.
 
 use super::intervention::Intervention;
+use super::limit;
 use super::log::{EventLog, Happening, Log, Page, Record};
 use super::protocol::{BadInput, Protocol};
 use super::scenario::Scenario;
@@ -21,6 +22,9 @@ pub const MAX_STEPS: u32 = 200_000;
 
 /// The maximum number of snapshots. When it is exceeded, every second one is dropped.
 const MAX_SNAPSHOTS: usize = 32;
+
+/// The maximum estimated size of all snapshots but the first, in bytes. One snapshot may take half of it.
+const MAX_SNAPSHOT_BYTES: u64 = 64_000_000;
 
 /// The initial number of steps between snapshots.
 const FIRST_STRIDE: u32 = 16;
@@ -138,8 +142,11 @@ impl<P: Protocol> Moment<P> {
         self.monitors.iter().map(|monitor| (monitor.name(), monitor.status(&self.engine)))
     }
 
-    /// Takes the next scheduled step. Returns false if nothing is pending.
+    /// Takes the next scheduled step. Returns false if nothing is pending, or a memory limit is exceeded.
     pub fn step(&mut self) -> bool {
+        if self.engine.exceeded().is_some() {
+            return false;
+        }
         let step = self.engine.steps() + 1;
         let mut listener = Listener { monitors: &mut self.monitors, step, next_number: 0 };
         let moved = self.engine.step(&mut listener);
@@ -255,7 +262,8 @@ impl<P: Protocol> Machine<P> {
         let last = self.events.last();
         let missing = || {
             let (&differs_at, _) = self.checks.range(last + 1..).next()?;
-            let is_over = self.step() == last && self.is_over();
+            let is_over =
+                self.step() == last && self.is_over() && self.engine().exceeded().is_none();
             is_over.then_some(Mismatch { same_until: last, differs_at })
         };
         self.mismatch.or_else(missing)
@@ -300,6 +308,19 @@ impl<P: Protocol> Machine<P> {
 
     /// The verdict on each property at the present step, and its changes.
     pub fn lanes(&self, language: Language) -> Vec<Lane<'_>> {
+        let judged = self.now.monitors.iter().zip(self.verdicts(language));
+        let lanes = judged.zip(&self.lanes).map(|((monitor, verdict), strip)| Lane {
+            name: monitor.name(),
+            title: monitor.title(),
+            verdict,
+            strip,
+            history: monitor.history(),
+        });
+        lanes.collect()
+    }
+
+    /// The verdict of each monitor at the present step.
+    pub fn verdicts(&self, language: Language) -> Vec<Verdict> {
         let judge = |monitor: &dyn Monitor<P::Process>| {
             let verdict = monitor.verdict(&self.now.engine, language);
             let is_to_blame = verdict.status == Status::Violated && monitor.rests_on_rules();
@@ -311,15 +332,7 @@ impl<P: Protocol> Machine<P> {
                 Verdict { status, why, witness }
             })
         };
-        let judged = self.now.monitors.iter().map(|monitor| (monitor, judge(monitor.as_ref())));
-        let lanes = judged.zip(&self.lanes).map(|((monitor, verdict), strip)| Lane {
-            name: monitor.name(),
-            title: monitor.title(),
-            verdict,
-            strip,
-            history: monitor.history(),
-        });
-        lanes.collect()
+        self.now.monitors.iter().map(|monitor| judge(monitor.as_ref())).collect()
     }
 
     /// The history of operations, if a monitor judges one. Times are steps.
@@ -343,10 +356,19 @@ impl<P: Protocol> Machine<P> {
         self.now.engine.steps()
     }
 
-    /// True if there is no next step: nothing is pending or planned, or the run has its maximum length.
+    /// True if there is no next step: nothing is pending or planned, or the run has reached a limit.
     pub fn is_over(&self) -> bool {
-        let step = self.step();
-        step >= MAX_STEPS || self.now.engine.is_quiescent() && !self.plan.is_waiting(step + 1)
+        self.is_at_limit()
+            || self.now.engine.is_quiescent() && !self.plan.is_waiting(self.step() + 1)
+    }
+
+    fn is_at_limit(&self) -> bool {
+        self.step() >= MAX_STEPS || self.now.engine.exceeded().is_some()
+    }
+
+    /// The message for a run that a memory limit ends at the present step.
+    pub fn memory_limit(&self, language: Language) -> Option<String> {
+        Some(limit::describe(self.now.engine.exceeded()?, self.step(), language))
     }
 
     /// Previews the next step, if there is one, by taking it on a copy of the present state.
@@ -370,7 +392,7 @@ impl<P: Protocol> Machine<P> {
 
     /// Takes one step. Returns false if there is none.
     pub fn advance(&mut self) -> bool {
-        if self.step() >= MAX_STEPS {
+        if self.is_at_limit() {
             return false;
         }
         let known = self.step() < self.events.last();
@@ -469,14 +491,19 @@ impl<P: Protocol> Machine<P> {
             let same_until = self.checks.range(..step).next_back().map_or(0, |(&at, _)| at);
             self.mismatch = Some(Mismatch { same_until, differs_at: step });
         }
-        if step.is_multiple_of(self.stride) {
+        if step.is_multiple_of(self.stride)
+            && self.now.engine.snapshot_size() <= MAX_SNAPSHOT_BYTES / 2
+        {
             self.snapshots.insert(step, self.now.clone());
             self.thin_out();
         }
     }
 
     fn thin_out(&mut self) {
-        if self.snapshots.len() > MAX_SNAPSHOTS {
+        let bytes = |snapshots: &BTreeMap<u32, Moment<P>>| -> u64 {
+            snapshots.range(1..).map(|(_, moment)| moment.engine.snapshot_size()).sum()
+        };
+        while self.snapshots.len() > MAX_SNAPSHOTS || bytes(&self.snapshots) > MAX_SNAPSHOT_BYTES {
             self.stride *= 2;
             let stride = self.stride;
             self.snapshots.retain(|step, _| step.is_multiple_of(stride));

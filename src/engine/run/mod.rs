@@ -7,6 +7,7 @@ mod changes;
 mod drawing;
 mod explain;
 mod intervention;
+mod limit;
 mod log;
 mod machine;
 mod parameter;

@@ -47,6 +47,9 @@ pub enum RunError {
     /// The run has its maximum length.
     #[error("a run has at most {MAX_STEPS} steps; go back to intervene")]
     TooLong,
+    /// The run has reached a memory limit.
+    #[error("the run has reached its memory limit; go back to intervene")]
+    MemoryLimit,
     /// The run has the maximum number of interventions.
     #[error("a run has at most {MAX_INTERVENTIONS} interventions; go back to intervene")]
     TooMuch,
@@ -445,6 +448,9 @@ impl<P: Protocol> Tree<P> {
         let at = self.machine.step();
         if at >= MAX_STEPS {
             return Err(RunError::TooLong);
+        }
+        if self.machine.engine().exceeded().is_some() {
+            return Err(RunError::MemoryLimit);
         }
         let typed = action.clone().try_map(|input| self.protocol().parse_input(&input))?;
         let now = self.current();

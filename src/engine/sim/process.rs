@@ -1,6 +1,7 @@
 //! The interface between protocol and simulator: a deterministic state machine whose effects are data.
 
 use super::clock::Time;
+use super::footprint::{Source, StateSize};
 use super::traitor::{Editable, Unforgeable};
 use std::fmt::{self, Debug};
 use std::hash::Hash;
@@ -215,6 +216,11 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
         None
     }
 
+    /// The estimated size of its state, for the memory budget of a run. Needed only if a step can add much to it.
+    fn size(&self) -> StateSize {
+        StateSize::default()
+    }
+
     /// A request to the process.
     fn input(&mut self, _cx: Context, _input: &Self::Input, _fx: &mut Effects<Self>) {}
 
@@ -315,11 +321,13 @@ pub enum Effect<P: Process> {
 #[derive(Clone, Debug)]
 pub struct Effects<P: Process> {
     pub(super) list: Vec<Effect<P>>,
+    /// The sources of the effects, by index. Empty unless the process runs a user's program.
+    pub(super) sources: Vec<Option<Source>>,
 }
 
 impl<P: Process> Default for Effects<P> {
     fn default() -> Self {
-        Self { list: Vec::new() }
+        Self { list: Vec::new(), sources: Vec::new() }
     }
 }
 
@@ -409,12 +417,22 @@ impl<P: Process> Effects<P> {
         self.list.push(Effect::Rejected(reason));
     }
 
+    /// Records the statement of a user's program that caused the last effect.
+    pub fn attribute(&mut self, source: Source) {
+        self.sources.resize(self.list.len().saturating_sub(1), None);
+        self.sources.push(Some(source));
+    }
+
     /// Appends the effects of a process of another type, converted by `adapt`.
     pub fn take_over<Q: Process>(
         &mut self,
         other: &mut Effects<Q>,
         adapt: impl Fn(Effect<Q>) -> Effect<P>,
     ) {
+        if !other.sources.is_empty() {
+            self.sources.resize(self.list.len(), None);
+            self.sources.append(&mut other.sources);
+        }
         self.list.extend(other.list.drain(..).map(adapt));
     }
 

@@ -93,6 +93,8 @@ pub struct Machine<'a> {
     /// False in promises and initial values, which have no effects.
     can_act: bool,
     pub effects: Vec<Effect>,
+    /// The line that caused each effect.
+    pub effect_lines: Vec<u32>,
     /// The last line that was reached in the present function.
     pub line: u32,
     /// True if stable storage is older than its variables.
@@ -117,6 +119,7 @@ impl<'a> Machine<'a> {
             choices,
             can_act: true,
             effects: Vec::new(),
+            effect_lines: Vec::new(),
             line: 0,
             is_unwritten: false,
             locals: Vec::new(),
@@ -154,6 +157,7 @@ impl<'a> Machine<'a> {
         if std::mem::take(&mut self.is_unwritten) {
             let disk = self.program.disk.iter().map(|place| self.variables[*place].clone());
             self.effects.push(Effect::Persist(disk.collect()));
+            self.effect_lines.push(self.line);
         }
     }
 
@@ -417,6 +421,7 @@ impl<'a> Machine<'a> {
         }
         self.spend(EFFECT, at)?;
         self.effects.push(effect);
+        self.effect_lines.push(at.line);
         Ok(Value::None)
     }
 

@@ -173,6 +173,10 @@ macro_rules! parts {
                 }
             }
 
+            fn size(&self) -> crate::sim::StateSize {
+                match self { $(Self::$Protocol(it) => it.process.size(),)* }
+            }
+
             fn is_client(&self) -> bool {
                 match self { $(Self::$Protocol(it) => it.process.is_client(),)* }
             }

@@ -468,6 +468,11 @@ impl Process for Server {
     type Output = Notice;
     type Reason = Reason;
 
+    fn size(&self) -> crate::sim::StateSize {
+        const ENTRY_BYTES: u64 = 32;
+        crate::sim::StateSize { log: ENTRY_BYTES * u64::from(self.disk.log.length()), variables: 0 }
+    }
+
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>) {
         if self.disk != Disk::default() {
             fx.persist(self.disk.clone());

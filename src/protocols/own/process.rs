@@ -6,7 +6,10 @@ use crate::check::{
     Ballot, Consensus, Local, LogicalClock, Missing, Notice, Obstacle, Prospect, Stamp, Value,
 };
 use crate::run::Settings;
-use crate::sim::{Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time};
+use crate::sim::{
+    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Source, StateSize,
+    Time,
+};
 use crate::words::Language;
 use bivalent_language::{self as language, Effect, Program, Reaction, Stimulus};
 use std::hash::{Hash, Hasher};
@@ -66,14 +69,34 @@ impl Script {
             return fx.ignored(Reason::Stopped);
         }
         let is_receipt = matches!(stimulus, Stimulus::Receive(..));
-        let Reaction { effects, lines } = self.inner.react(stimulus);
+        let Reaction { effects, effect_lines, lines } = self.inner.react(stimulus);
         self.ran = lines;
         let events = events(&effects, is_receipt);
-        for (effect, event) in effects.into_iter().zip(events) {
+        for ((effect, event), line) in effects.into_iter().zip(events).zip(effect_lines) {
+            let bytes = self.payload_bytes(&effect);
             self.perform(effect, event, fx);
+            fx.attribute(Source { line, bytes });
         }
         if let Some(mistake) = self.inner.failure() {
             fx.output(Output::Failed(Arc::new(mistake.clone())));
+        }
+    }
+
+    /// The estimated memory that an effect takes in the event log, the monitors and the views.
+    fn payload_bytes(&self, effect: &Effect) -> u64 {
+        const MESSAGE_BYTES: u64 = 256;
+        const TEXT_BYTES: u64 = 64;
+        const CLOCK_COMPONENT_BYTES: u64 = 16;
+        match effect {
+            Effect::Send { message, .. } => {
+                // The monitor of the clock condition keeps a vector clock for each message.
+                let components = if self.program().stamps { self.inner.processes() } else { 0 };
+                let fields: u64 = message.fields.iter().map(language::Value::bytes).sum();
+                MESSAGE_BYTES + CLOCK_COMPONENT_BYTES * u64::from(components) + fields
+            }
+            Effect::Deliver(value) => TEXT_BYTES + value.bytes(),
+            Effect::Ignore(text) | Effect::Log(text) => TEXT_BYTES + 3 * text.len() as u64,
+            _ => 0,
         }
     }
 
@@ -138,6 +161,11 @@ impl Process for Script {
     type Input = Request;
     type Output = Output;
     type Reason = Reason;
+
+    fn size(&self) -> StateSize {
+        let variables = self.inner.variables().iter().map(language::Value::bytes).sum();
+        StateSize { log: 0, variables }
+    }
 
     fn start(&mut self, _: Context, fx: &mut Effects<Self>) {
         self.react(Stimulus::Start, fx);

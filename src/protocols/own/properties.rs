@@ -3,6 +3,7 @@
 use super::messages::{Name, Output};
 use super::process::Script;
 use super::program::title;
+use crate::blocks::Blocks;
 use crate::check::{Monitor, Status, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use crate::words::{Language, Phrase};
@@ -208,7 +209,7 @@ impl Monitor<Script> for NoErrors {
 /// Total order: all processes deliver the same messages in the same order, as far as each has come.
 #[derive(Clone, Default)]
 pub struct TotalOrder {
-    delivered: Vec<Vec<Value>>,
+    delivered: Vec<Blocks<Value>>,
     /// The first delivery that differs: its step, where in the order, and the two processes.
     broken: Option<(u32, usize, [ProcessId; 2])>,
 }
@@ -225,10 +226,10 @@ impl Monitor<Script> for TotalOrder {
     fn output(&mut self, step: u32, p: ProcessId, output: &Output) {
         let Output::Delivered(value) = output else { return };
         let me = p.0 as usize;
-        self.delivered.resize(self.delivered.len().max(me + 1), Vec::new());
+        self.delivered.resize(self.delivered.len().max(me + 1), Blocks::default());
         let place = self.delivered[me].len();
         self.delivered[me].push(value.clone());
-        let differs = |one: &Vec<Value>| one.get(place).is_some_and(|other| other != value);
+        let differs = |one: &Blocks<Value>| one.get(place).is_some_and(|other| other != value);
         if let Some(other) = self.delivered.iter().position(differs) {
             self.broken.get_or_insert((step, place, [p, ProcessId(other as u32)]));
         }
@@ -247,8 +248,10 @@ impl Monitor<Script> for TotalOrder {
     fn verdict(&self, engine: &dyn GlobalState<Script>, language: Language) -> Verdict {
         let why = match self.broken {
             Some((_, place, [p, q])) => {
-                let [mine, theirs] =
-                    [p, q].map(|one| self.delivered[one.0 as usize][place].to_string());
+                let [mine, theirs] = [p, q].map(|one| {
+                    let value = self.delivered[one.0 as usize].get(place);
+                    value.map(Value::to_string).unwrap_or_default()
+                });
                 let nth = place + 1;
                 say!(
                     language,
@@ -257,7 +260,7 @@ impl Monitor<Script> for TotalOrder {
                 )
             }
             None => {
-                let most = self.delivered.iter().map(Vec::len).max().unwrap_or_default();
+                let most = self.delivered.iter().map(Blocks::len).max().unwrap_or_default();
                 say!(
                     language,
                     "Messages delivered by one process at most: {most}. All have the same order.",

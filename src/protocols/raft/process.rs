@@ -189,6 +189,14 @@ impl Process for Server {
     type Output = Notice;
     type Reason = Reason;
 
+    fn size(&self) -> crate::sim::StateSize {
+        const ENTRY_BYTES: u64 = 24;
+        crate::sim::StateSize {
+            log: ENTRY_BYTES * u64::from(self.disk.log.length() - self.disk.log.start().index),
+            variables: 0,
+        }
+    }
+
     fn start(&mut self, _: Context, fx: &mut Effects<Self>) {
         if self.disk != Disk::default() {
             fx.persist(self.disk.clone());

@@ -27,13 +27,12 @@ const MAX_MESSAGES: usize = 500;
 impl Session {
     /// The run as it is now.
     pub fn view(&mut self, language: Language) -> View {
-        let processes = self.processes(language);
+        let stage = self.stage_view(language);
         let (title, about) = self.title(language);
         let machine = self.tree.machine();
         let engine = machine.engine();
         let happened = tell::event(machine.log(), machine.step(), language);
         let acted = happened.as_ref().and_then(|event| event.process).map(ProcessId);
-        let names = self.protocol().value_names();
         let note = |(step, text): (&u32, &String)| Note { step: *step, text: text.clone() };
         View {
             protocol: self.protocol().about().name.to_owned(),
@@ -44,26 +43,13 @@ impl Session {
             broken_rules: self.scenario().settings.broken_rules(language),
             scenario: self.scenario().name.clone(),
             program: self.protocol().program(&self.scenario().settings, engine, acted, language),
-            step: machine.step(),
             steps: machine.log().last(),
             target: self.target,
-            now: engine.now().0,
-            coming: machine.coming().map(coming),
-            timed: engine.is_timed(),
             quiescent: machine.is_over(),
             digest: format!("{:016x}", engine.digest()),
             lanes: lanes(machine, language),
-            processes,
-            messages: self.messages(language),
-            under_way: engine.configuration().buffer.len() as u32,
-            topology: topology(self.protocol(), engine.configuration()),
-            cuts: engine.network().cuts.iter().map(|(a, b)| (a.0, b.0)).collect(),
-            quality: quality(engine.network().quality, engine.network().slow),
-            links: links(engine.network()),
             by_hand: self.tree.is_drawing(),
             clocks: self.scenario().clocks,
-            base: engine.network().base.0,
-            per_unit: engine.network().per_unit.0,
             jitter: self.scenario().jitter,
             fifo: self.scenario().fifo,
             happened: happened.map_or_else(String::new, |event| event.text),
@@ -84,17 +70,42 @@ impl Session {
             schedule_title: describe_schedule(engine.schedule(), language),
             crashes: engine.crashes().to_string(),
             crashes_title: describe_crashes(engine.crashes(), language),
-            kinds: kinds(machine, language),
-            values: names.iter().map(|name| name.say(language).to_owned()).collect(),
             conducts: treason::conducts(
                 self.protocol(),
                 engine.configuration().conducts(),
                 language,
             ),
             tolerated: self.protocol().tolerated(engine),
-            ledger: self.protocol().ledger(engine, language),
             account: self.protocol().account(engine, language),
             curve: machine.moment().monitors().iter().find_map(|it| it.curve(language)),
+            ..stage
+        }
+    }
+
+    /// The part of [`Self::view`] that the stage is drawn from. Its cost does not grow with the length of the run.
+    pub(crate) fn stage_view(&mut self, language: Language) -> View {
+        let processes = self.processes(language);
+        let machine = self.tree.machine();
+        let engine = machine.engine();
+        let names = self.protocol().value_names();
+        View {
+            step: machine.step(),
+            now: engine.now().0,
+            coming: machine.coming().map(coming),
+            processes,
+            messages: self.messages(language),
+            under_way: engine.configuration().buffer.len() as u32,
+            topology: topology(self.protocol(), engine.configuration()),
+            cuts: engine.network().cuts.iter().map(|(a, b)| (a.0, b.0)).collect(),
+            quality: quality(engine.network().quality, engine.network().slow),
+            links: links(engine.network()),
+            base: engine.network().base.0,
+            per_unit: engine.network().per_unit.0,
+            kinds: kinds(machine, language),
+            values: names.iter().map(|name| name.say(language).to_owned()).collect(),
+            ledger: self.protocol().ledger(engine, language),
+            timed: engine.is_timed(),
+            ..View::default()
         }
     }
 
@@ -228,8 +239,9 @@ impl Session {
             }
         });
         let left_out = self.left_out(language);
-        damage
+        self.memory_limit(language)
             .into_iter()
+            .chain(damage)
             .chain(differs)
             .chain(about_settings)
             .chain(left_out)

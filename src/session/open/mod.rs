@@ -202,6 +202,11 @@ impl Session {
         self.tree.machine().step()
     }
 
+    /// The message for a run that a memory limit ends at the present step.
+    pub fn memory_limit(&self, language: Language) -> Option<String> {
+        self.tree.machine().memory_limit(language)
+    }
+
     /// Intervenes here.
     ///
     /// # Errors
@@ -261,8 +266,8 @@ impl Session {
 
     /// Each lane's name and verdict here.
     pub fn verdicts(&self, language: Language) -> Vec<(&'static str, Verdict)> {
-        let lanes = self.tree.machine().lanes(language);
-        lanes.into_iter().map(|lane| (lane.name, lane.verdict)).collect()
+        let machine = self.tree.machine();
+        machine.strips().map(|(name, _)| name).zip(machine.verdicts(language)).collect()
     }
 
     /// What clients read and wrote up to the present step, if they do; times are steps.

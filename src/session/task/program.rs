@@ -97,6 +97,9 @@ fn check(
     let mut opened = Opened::open(&link.write()).map_err(|error| error.explain(language))?;
     if let Opened::Run(run) = &mut opened {
         run.seek(from + STEPS);
+        if let Some(why) = run.memory_limit(language) {
+            return Ok(Err(why));
+        }
     }
     if !condition.holds(&opened.facts(language)) {
         return Ok(Err(UNREACHED.say(language).to_owned()));

@@ -2,11 +2,15 @@
 
 use super::queue::Pending;
 use super::{Engine, Flight};
+use crate::sim::footprint::size_of_payload;
 use crate::sim::{
     Configuration, Context, Dice, Effect, Effects, Envelope, Event, Fate, Loss, MessageId,
     Observer, Part, PendingTimer, Performed, Process, ProcessId, Status, Time, TimerId,
 };
 use std::hash::{Hash, Hasher};
+
+/// The payload size from which the copies of a broadcast share their memory.
+const SHARED_PAYLOAD: u64 = 1024;
 
 impl<P: Process> Engine<P> {
     pub(super) fn begin(&mut self, event: &Event<P>, observer: &mut dyn Observer<P>) {
@@ -108,7 +112,9 @@ impl<P: Process> Engine<P> {
         let doom = self.doom(p);
         let before = doom.map(|after| (after, self.configuration.slot(p).process.clone()));
         let mut effects = std::mem::take(&mut self.effects);
+        let size = self.configuration.slot(p).process.size();
         change(&mut self.configuration, &mut effects);
+        self.count(&effects);
         self.perform(p, &mut effects, observer);
         self.effects = effects;
         // A process that crashed in mid-step has not reached the state after it.
@@ -118,6 +124,25 @@ impl<P: Process> Engine<P> {
                 before.interrupted(process);
             }
             *process = before;
+        }
+        self.around.footprint.resize(size, self.configuration.slot(p).process.size());
+    }
+
+    /// Adds effects to the memory footprint of the run.
+    fn count(&mut self, fx: &Effects<P>) {
+        let mut shared = None;
+        for (index, effect) in fx.list.iter().enumerate() {
+            let source = fx.sources.get(index).copied().flatten();
+            let bytes = match (source, effect) {
+                (Some(source), _) => source.bytes,
+                (_, Effect::Send { message, .. }) if shared != Some(message) => {
+                    let bytes = size_of_payload(message);
+                    shared = (bytes >= SHARED_PAYLOAD).then_some(message);
+                    bytes
+                }
+                _ => 0,
+            };
+            self.around.footprint.add_effect(bytes, source.map(|source| source.line));
         }
     }
 
@@ -158,6 +183,7 @@ impl<P: Process> Engine<P> {
                 }
             }
         }
+        fx.sources.clear();
         if doom.is_some() {
             observer.performed(Performed::CrashedHere(p));
             self.crash(p, observer);

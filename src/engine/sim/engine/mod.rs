@@ -4,9 +4,10 @@ mod action;
 mod happen;
 mod queue;
 
+use crate::sim::footprint::Footprint;
 use crate::sim::{
-    Configuration, CrashSemantics, Digest, Effects, Event, FailureModel, LocalClock, Network,
-    Observer, Place, Process, ProcessId, ProcessSet, Recovery, Schedule, Time,
+    Configuration, CrashSemantics, Digest, Effects, Event, Exceeded, FailureModel, LocalClock,
+    Network, Observer, Place, Process, ProcessId, ProcessSet, Recovery, Schedule, StateSize, Time,
 };
 pub use action::Action;
 use queue::{Due, Pending, TIDY};
@@ -80,6 +81,7 @@ pub struct Surroundings {
     /// Processes that became Byzantine: (step, process).
     turned: Vec<(u32, ProcessId)>,
     digest: Digest,
+    footprint: Footprint,
 }
 
 impl Surroundings {
@@ -110,6 +112,7 @@ impl Surroundings {
             forgotten: Vec::new(),
             turned: Vec::new(),
             digest: Digest::default(),
+            footprint: Footprint::default(),
         }
     }
 
@@ -249,6 +252,14 @@ impl<P: Process> Engine<P> {
         engine.around.digest.write_u64(engine.around.seed);
         observer.event(engine.around.now, &Event::Start);
         for p in engine.configuration.ids() {
+            let size = engine.configuration.slot(p).process.size();
+            engine.around.footprint.resize(StateSize::default(), size);
+        }
+        for p in engine.configuration.ids() {
+            // All processes start in one step, so this step alone could take many times the budget.
+            if engine.exceeded().is_some() {
+                break;
+            }
             engine.react(p, observer, |process, cx, fx| process.start(cx, fx));
         }
         engine
@@ -263,6 +274,17 @@ impl<P: Process> Engine<P> {
 
     pub fn configuration(&self) -> &Configuration<P> {
         &self.configuration
+    }
+
+    /// The memory limit that the run has exceeded, if any. The caller then takes no more steps.
+    pub fn exceeded(&self) -> Option<Exceeded> {
+        self.around.footprint.exceeded(self.configuration.buffer.len())
+    }
+
+    /// The estimated size of a clone, in bytes.
+    pub fn snapshot_size(&self) -> u64 {
+        let pending = self.around.flights.len().max(self.around.queue.len());
+        self.around.footprint.snapshot(pending)
     }
 
     /// Takes the set of processes whose state may have changed.

@@ -1,0 +1,196 @@
+//! Matches the signature of a solution with the rows of a class.
+
+use super::table::Entry;
+use std::collections::BTreeMap;
+use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::is_combining_mark;
+
+/// The row that a signature belongs to.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Signer {
+    /// The row of the solution; also if there is no signature.
+    Own,
+    /// The row with this index, whose whole name or number it is.
+    Other(usize),
+    Unknown,
+}
+
+/// The rows of all files.
+pub struct Roster<'a> {
+    entries: Vec<&'a Entry>,
+    /// The first row with each whole name or number.
+    rows: BTreeMap<String, usize>,
+}
+
+impl<'a> Roster<'a> {
+    pub fn of(entries: impl Iterator<Item = &'a Entry>) -> Self {
+        let (entries, mut rows): (Vec<&Entry>, _) = (entries.collect(), BTreeMap::new());
+        for (row, entry) in entries.iter().enumerate() {
+            let ids =
+                entry.ids.iter().flat_map(|id| [id.as_str(), id.split('@').next().unwrap_or(id)]);
+            for key in keys(&words(&entry.name)).chain(ids.map(|id| words(id).concat())) {
+                rows.entry(key).or_insert(row);
+            }
+        }
+        Self { entries, rows }
+    }
+
+    /// The signer of a solution in `row`. Case, accents, separators and the order of words do not matter.
+    pub fn signer(&self, row: usize, signed: &str) -> Signer {
+        let (own, signed) = (self.entries[row], words(signed));
+        let joined = signed.concat();
+        let identity = words(&format!("{} {}", own.name, own.ids.join(" ")));
+        if consists_of(&joined, &identity)
+            || own.about.iter().any(|cell| words(cell).concat() == joined)
+        {
+            return Signer::Own;
+        }
+        let is_in_row =
+            |row: usize| consists_of(&joined, &words(&self.entries[row].about.join(" ")));
+        let candidates = keys(&signed).chain(signed.iter().cloned());
+        let mut others = candidates.filter_map(|key| self.rows.get(&key).copied());
+        match others.find(|other| *other != row && is_in_row(*other)) {
+            Some(other) => Signer::Other(other),
+            None if is_in_row(row) || resembles(&signed, own, &identity) => Signer::Own,
+            None => Signer::Unknown,
+        }
+    }
+}
+
+/// A text in lower case and without accents, with full-width characters as ordinary ones.
+pub fn fold(text: &str) -> String {
+    let mut folded = String::new();
+    for c in text.nfkd().filter(|c| !is_combining_mark(*c)).flat_map(char::to_lowercase) {
+        // Unicode does not decompose these letters.
+        match c {
+            'ß' => folded += "ss",
+            'æ' => folded += "ae",
+            'œ' => folded += "oe",
+            'ø' => folded.push('o'),
+            'ł' => folded.push('l'),
+            'đ' => folded.push('d'),
+            'ı' => folded.push('i'),
+            _ => folded.push(c),
+        }
+    }
+    folded
+}
+
+/// A value that is equal for the spellings of one name.
+pub fn canonical(name: &str) -> String {
+    sorted(words(name).iter().map(String::as_str).collect())
+}
+
+/// Joins words in alphabetical order. Han characters keep their order, which tells names apart.
+fn sorted(mut words: Vec<&str>) -> String {
+    words.sort_by_key(|word| if word.starts_with(is_han) { "" } else { *word });
+    words.concat()
+}
+
+fn is_han(c: char) -> bool {
+    matches!(c, '\u{3400}'..='\u{9fff}' | '\u{20000}'..='\u{3ffff}')
+}
+
+/// Splits a folded text into words, numbers and single Han characters. A number is written `<21006>`, without leading
+/// zeros, which spreadsheets drop; the brackets keep it from matching a part of another number.
+fn words(text: &str) -> Vec<String> {
+    let chars: Vec<char> = fold(text).chars().collect();
+    let class = |c: char| (c.is_alphanumeric(), c.is_ascii_digit());
+    let runs = chars.chunk_by(|a, b| class(*a) == class(*b) && !is_han(*a) && !is_han(*b));
+    let word = |run: &[char]| {
+        let word: String = run.iter().collect();
+        if run[0].is_ascii_digit() { format!("<{}>", word.trim_start_matches('0')) } else { word }
+    };
+    runs.filter(|run| run[0].is_alphanumeric()).map(word).collect()
+}
+
+fn is_number(word: &str) -> bool {
+    word.starts_with('<')
+}
+
+/// The forms under which a whole name is looked up, and a student number that is written beside it.
+fn keys(words: &[String]) -> impl Iterator<Item = String> {
+    let is_student_number = |word: &&String| is_number(word) && word.len() >= "<1000>".len();
+    let name: Vec<&str> =
+        words.iter().filter(|word| !is_student_number(word)).map(String::as_str).collect();
+    let numbers = words.iter().filter(is_student_number).cloned();
+    [words.concat(), name.concat(), sorted(name)]
+        .into_iter()
+        .chain(numbers)
+        .filter(|key| !key.is_empty())
+}
+
+/// True if `text` is a concatenation of some of `words`.
+fn consists_of(text: &str, words: &[String]) -> bool {
+    let mut is_reached = vec![false; text.len() + 1];
+    is_reached[0] = true;
+    for start in 0..text.len() {
+        if is_reached[start] {
+            let fitting = words.iter().filter(|word| text[start..].starts_with(word.as_str()));
+            fitting.for_each(|word| is_reached[start + word.len()] = true);
+        }
+    }
+    is_reached[text.len()]
+}
+
+/// True if a signature adds something to the row's name or number, abbreviates it, or writes `ue` for `ü`.
+fn resembles(signed: &[String], own: &Entry, identity: &[String]) -> bool {
+    let is_included = |text: &String| {
+        let words = words(text);
+        !words.is_empty() && words.iter().all(|word| signed.contains(word))
+    };
+    let plain = |word: &str| word.replace("ae", "a").replace("oe", "o").replace("ue", "u");
+    let is_abbreviation =
+        |word: &String| identity.iter().any(|whole| plain(whole).starts_with(&plain(word)));
+    is_included(&own.name) || own.ids.iter().any(is_included) || signed.iter().all(is_abbreviation)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_whole_name_or_number_counts_as_another_signer() {
+        let class = [
+            ("Lee Robert", "0021006"),
+            ("Chen Bob", "21007"),
+            ("张 三", "2021001"),
+            ("张三丰", "2021002"),
+            ("José Müller", "jm@example.org"),
+            ("Łukasz Groß", "s2"),
+        ];
+        let entries = class.map(|(name, id)| Entry {
+            name: name.to_owned(),
+            ids: vec![id.to_owned()],
+            about: vec![name.to_owned(), id.to_owned(), "2".to_owned()],
+            ..Entry::default()
+        });
+        let roster = Roster::of(entries.iter());
+        let own: [&[&str]; 6] = [
+            &["", "Robert Lee", "robertlee", "R. Lee", "21006", "Robert Lee (group 3)"],
+            &["Bob", "CHEN, Bob", "２１００７"],
+            &["张三", "张 三", "张三2021001", "2021001张三", "学号：2021001"],
+            &["张三丰", "三丰"],
+            &["Jose Muller", "Jose\u{301} Mu\u{308}ller", "Jose Mueller", "jm"],
+            &["Lukasz Gross", "S2"],
+        ];
+        for (row, signatures) in own.into_iter().enumerate() {
+            for signed in signatures {
+                assert_eq!(roster.signer(row, signed), Signer::Own, "{signed}");
+            }
+        }
+        for (row, signed, expected) in [
+            (0, "Bob", Signer::Unknown),
+            (0, "Bob Lee", Signer::Unknown),
+            (0, "2100", Signer::Unknown),
+            (0, "Bob Chen", Signer::Other(1)),
+            (0, "21007", Signer::Other(1)),
+            (0, "张三2021001", Signer::Other(2)),
+            (2, "张三丰", Signer::Other(3)),
+            (0, "muller jose", Signer::Other(4)),
+            (0, "s2", Signer::Other(5)),
+        ] {
+            assert_eq!(roster.signer(row, signed), expected, "{signed}");
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! The meaning of column titles, as forms and learning platforms write them.
+
+use super::names::fold;
+
+/// The content of a column.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Title {
+    /// Exactly "Name" in some language: the whole name, or the part that no other column has.
+    Name,
+    /// The name of the student, in so many words.
+    FullName,
+    /// A name that may be the student's.
+    OtherName,
+    FamilyName,
+    GivenName,
+    StudentNumber,
+    /// An email address, or a number that may be the student's.
+    Id,
+    UserName,
+    Time,
+    /// The lecturer's own answer.
+    RightAnswer,
+    Unknown,
+}
+
+// Titles are compared in lower case, without accents and separators.
+const NAME: &[&str] = &["name", "names", "nom", "nombre", "nome", "naam", "名字"];
+const FULL_NAME: &[&str] = &[
+    "fullname",
+    "yourname",
+    "studentname",
+    "studentsname",
+    "nameofstudent",
+    "nameofthestudent",
+    "participantname",
+    "respondentname",
+    "learnername",
+    "firstandlastname",
+    "vorundnachname",
+    "vollstandigername",
+    "nomcomplet",
+    "nombrecompleto",
+    "姓名",
+    "氏名",
+    "的名字",
+];
+const PERSON: &[&str] =
+    &["student", "participant", "respondent", "learner", "学生", "提交者", "提交人"];
+const FAMILY_NAME: &[&str] = &[
+    "lastname",
+    "surname",
+    "familyname",
+    "nachname",
+    "familienname",
+    "nomdefamille",
+    "apellido",
+    "cognome",
+    "姓氏",
+];
+const GIVEN_NAME: &[&str] = &["firstname", "givenname", "forename", "vorname", "prenom"];
+const USER_NAME: &[&str] = &["user", "login", "benutzer", "anmeldename", "用户名", "账号", "帐号"];
+const STUDENT_NUMBER: &[&str] =
+    &["matr", "studentid", "studentno", "studentnumber", "idnumber", "netid", "学号"];
+const EMAIL: &[&str] = &["mail", "邮箱", "邮件"];
+const TIME: &[&str] = &["timestamp", "zeitstempel", "时间", "日期"];
+const RIGHT_ANSWER: &[&str] =
+    &["rightanswer", "correctanswer", "richtigeantwort", "正确答案", "标准答案", "参考答案"];
+/// Other people whose names a table may have.
+const OTHER_PEOPLE: &[&str] = &[
+    "teacher",
+    "tutor",
+    "instructor",
+    "lecturer",
+    "grader",
+    "partner",
+    "teammate",
+    "教师",
+    "老师",
+    "助教",
+    "组长",
+    "队友",
+];
+/// Things that have names or numbers.
+const THINGS: &[&str] = &[
+    "group",
+    "team",
+    "course",
+    "class",
+    "section",
+    "file",
+    "quiz",
+    "test",
+    "assignment",
+    "project",
+    "school",
+    "task",
+    "exercise",
+    "question",
+    "attempt",
+    "form",
+    "gruppe",
+    "kurs",
+    "datei",
+];
+
+impl Title {
+    pub fn of(title: &str) -> Self {
+        let folded = fold(title);
+        let words: Vec<&str> =
+            folded.split(|c: char| !c.is_alphabetic()).filter(|it| !it.is_empty()).collect();
+        let joined = words.concat();
+        let is = |all: &[&str]| all.contains(&joined.as_str());
+        let has = |all: &[&str]| all.iter().any(|part| joined.contains(part));
+        let has_word = |all: &[&str]| all.iter().any(|word| words.contains(word));
+        let is_thing = THINGS.iter().any(|thing| words.iter().any(|word| word.starts_with(thing)));
+        match () {
+            () if is(RIGHT_ANSWER) => Self::RightAnswer,
+            () if has(OTHER_PEOPLE) => Self::Unknown,
+            () if is(NAME) => Self::Name,
+            () if has(FULL_NAME) || has(FAMILY_NAME) && has(GIVEN_NAME) => Self::FullName,
+            () if has(FAMILY_NAME) || is(&["姓"]) => Self::FamilyName,
+            () if has(GIVEN_NAME) || is(&["名"]) => Self::GivenName,
+            () if is(PERSON) => Self::FullName,
+            () if is_thing => Self::Unknown,
+            () if has(USER_NAME) => Self::UserName,
+            () if has_word(NAME) || joined.ends_with("name") => Self::OtherName,
+            () if has(STUDENT_NUMBER) => Self::StudentNumber,
+            () if has(EMAIL) || has_word(&["id", "number"]) => Self::Id,
+            () if has(TIME) || has_word(&["time", "date"]) => Self::Time,
+            () => Self::Unknown,
+        }
+    }
+
+    /// True if the column identifies the student.
+    pub fn is_personal(self) -> bool {
+        !matches!(self, Self::Time | Self::RightAnswer | Self::Unknown)
+    }
+}
+
+/// The columns that together hold the student's name, from left to right.
+pub fn name_columns(titles: &[(usize, Title)]) -> Vec<usize> {
+    use Title::{FamilyName, FullName, GivenName, Name, OtherName};
+    const PREFERENCE: [&[Title]; 8] = [
+        &[FamilyName, GivenName],
+        &[FullName],
+        &[FamilyName, Name],
+        &[GivenName, Name],
+        &[Name],
+        &[OtherName],
+        &[FamilyName],
+        &[GivenName],
+    ];
+    let column = |wanted: &Title| Some(titles.iter().find(|(_, title)| title == wanted)?.0);
+    let all = |wanted: &&[Title]| wanted.iter().map(column).collect::<Option<Vec<_>>>();
+    let mut columns = PREFERENCE.iter().find_map(all).unwrap_or_default();
+    columns.sort_unstable();
+    columns
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn name_columns_are_those_of_the_student() {
+        for (titles, expected) in [
+            ("Group name,Course name,Student name", &[2][..]),
+            ("Teacher's name,Student ID,Username,Name", &[3]),
+            ("Filename,What is your name? (as in the course list)", &[1]),
+            ("Student,ID,SIS User ID,Section", &[0]),
+            ("Last Name,First Name,Username,Full name", &[0, 1]),
+            ("team_name,first_name,lastName", &[1, 2]),
+            ("Gruppenname,Name,Vorname", &[1, 2]),
+            ("Prénom,Nom,Nom du groupe", &[0, 1]),
+            ("班级名称,用户名,教师姓名,1、您的姓名：", &[3]),
+            ("排名,姓氏,名字", &[1, 2]),
+            ("学号,姓,名", &[1, 2]),
+            ("Timestamp,Email Address,Team name", &[]),
+        ] {
+            let read: Vec<_> = titles.split(',').map(Title::of).enumerate().collect();
+            assert_eq!(name_columns(&read), expected, "{titles}");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! The number of solved tasks per student.
+
+use super::Mark;
+use super::judge::Result;
+use super::names::canonical;
+use crate::phrase;
+use crate::words::Phrase;
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+
+pub const TITLES: [Phrase; 5] = [
+    phrase!("name", "姓名"),
+    phrase!("id", "学号或账号"),
+    phrase!("solved", "已解决"),
+    phrase!("of", "题目总数"),
+    phrase!("solved tasks", "已解决的题目"),
+];
+
+#[derive(Debug, Serialize)]
+pub struct Total {
+    name: String,
+    /// The student's number, user name or email address, as far as the table has them.
+    id: String,
+    solved: usize,
+    of: usize,
+    /// The numbers of the solved tasks.
+    tasks: BTreeSet<usize>,
+}
+
+impl Total {
+    pub fn cells(&self) -> Vec<String> {
+        let tasks: Vec<String> = self.tasks.iter().map(ToString::to_string).collect();
+        vec![
+            self.name.clone(),
+            self.id.clone(),
+            self.solved.to_string(),
+            self.of.to_string(),
+            tasks.join(" "),
+        ]
+    }
+}
+
+/// The totals in the order of the rows. Rows with the same name and id are one student, and a task counts once.
+pub fn totals(marks: &[Mark], of: usize) -> Vec<Total> {
+    let (mut totals, mut indexes) = (Vec::new(), BTreeMap::new());
+    for mark in marks {
+        let name = match mark.student() {
+            "" if mark.id.is_empty() => &mark.place,
+            name => name,
+        };
+        let index =
+            *indexes.entry((canonical(name), mark.id.to_lowercase())).or_insert(totals.len());
+        if index == totals.len() {
+            let (name, id) = (name.to_owned(), mark.id.clone());
+            totals.push(Total { name, id, solved: 0, of, tasks: BTreeSet::new() });
+        }
+        let total = &mut totals[index];
+        total.tasks.extend(mark.task.filter(|_| mark.result == Result::Solved));
+        total.solved = total.tasks.len();
+    }
+    totals
+}

@@ -1,0 +1,209 @@
+//! `bivalent mark` on files as lecturers get them.
+#![cfg(feature = "cli")]
+
+use bivalent::wire::fragment::pack;
+use bivalent::wire::{Asks, Faults, Question};
+use serde_json::{Value, json};
+use std::io::{Cursor, Write};
+use std::process::{Command, Stdio};
+use zip::write::SimpleFileOptions;
+
+const START: &str = "#v1/lamport?n=3&pattern=quiet";
+
+/// Runs `mark` on standard input: (exit code, standard output, standard error).
+fn mark(file: impl AsRef<[u8]>, options: &[&str]) -> (i32, String, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
+    command.args(["mark", "-"]).args(options);
+    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = command.spawn().expect("the command starts");
+    child.stdin.take().expect("it is piped").write_all(file.as_ref()).expect("it reads the file");
+    let output = child.wait_with_output().expect("the command ends");
+    let text = |bytes| String::from_utf8(bytes).expect("it prints UTF-8");
+    (output.status.code().expect("it exits"), text(output.stdout), text(output.stderr))
+}
+
+fn marked(file: impl AsRef<[u8]>, options: &[&str]) -> Value {
+    let (code, out, err) = mark(file, &[options, &["--json"]].concat());
+    assert_eq!(code, 0, "{err}");
+    serde_json::from_str(&out).expect("it prints JSON")
+}
+
+/// The values of some keys in each object of a list.
+fn pick(list: &Value, keys: &[&str]) -> Value {
+    let row = |row: &Value| keys.iter().map(|key| row[key].clone()).collect::<Value>();
+    list.as_array().expect("it is a list").iter().map(row).collect()
+}
+
+/// A link in which the clock of `p` reaches `clock`, where the task asks for 2.
+fn solution(p: u32, clock: usize, by: &str) -> String {
+    let task = Question::task(&format!("Count at p{p}"), &format!("clock(p{p}) = 2"));
+    let task = task.in_link(START).expect("it is complete");
+    let acts = vec![format!("ask.{p}.event"); clock].join(";");
+    Question::solution(&task, &format!("{START}&do={acts}&at={clock}"), by, "")
+        .expect("it is a task")
+}
+
+fn archive(parts: &[(&str, &str)]) -> Vec<u8> {
+    let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, text) in parts {
+        zip.start_file(*name, SimpleFileOptions::default()).expect("the name is new");
+        zip.write_all(text.as_bytes()).expect("it is in memory");
+    }
+    zip.finish().expect("it is in memory").into_inner()
+}
+
+/// A workbook with a sheet of notes, and a second one with these cells and hyperlinks.
+fn workbook(cells: &str, hyperlinks: &str) -> Vec<u8> {
+    const OFFICE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+    let relations = |all: &[(&str, &str)]| {
+        let one = |(id, (kind, target)): (usize, &(&str, &str))| {
+            format!(r#"<Relationship Id="r{id}" Type="{OFFICE}/{kind}" Target="{target}"/>"#)
+        };
+        format!(
+            "<Relationships>{}</Relationships>",
+            all.iter().enumerate().map(one).collect::<String>()
+        )
+    };
+    let sheet = |cells: &str, hyperlinks: &str| {
+        format!(
+            r#"<worksheet xmlns:r="{OFFICE}"><sheetData>{cells}</sheetData><hyperlinks>{hyperlinks}</hyperlinks></worksheet>"#
+        )
+    };
+    let sheets =
+        r#"<sheet name="Notes" sheetId="1" r:id="r0"/><sheet name="Class" sheetId="2" r:id="r1"/>"#;
+    archive(&[
+        ("_rels/.rels", &relations(&[("officeDocument", "xl/workbook.xml")])),
+        (
+            "xl/workbook.xml",
+            &format!(r#"<workbook xmlns:r="{OFFICE}"><sheets>{sheets}</sheets></workbook>"#),
+        ),
+        (
+            "xl/_rels/workbook.xml.rels",
+            &relations(&[
+                ("worksheet", "worksheets/notes.xml"),
+                ("worksheet", "worksheets/class.xml"),
+            ]),
+        ),
+        ("xl/worksheets/notes.xml", &sheet(&row(1, &[("A", "Due on Monday")]), "")),
+        ("xl/worksheets/class.xml", &sheet(cells, hyperlinks)),
+        (
+            "xl/worksheets/_rels/class.xml.rels",
+            &relations(&[("hyperlink", "https://example.org/")]),
+        ),
+    ])
+}
+
+fn row(line: u32, cells: &[(&str, &str)]) -> String {
+    let cell = |(column, text): &(&str, &str)| {
+        let text = text.replace('&', "&amp;");
+        match text.strip_prefix('=') {
+            Some(formula) => {
+                format!(r#"<c r="{column}{line}" t="str"><f>{formula}</f><v>link</v></c>"#)
+            }
+            None if text.parse::<u32>().is_ok() => {
+                format!(r#"<c r="{column}{line}"><v>{text}</v></c>"#)
+            }
+            None => format!(r#"<c r="{column}{line}" t="inlineStr"><is><t>{text}</t></is></c>"#),
+        }
+    };
+    format!(r#"<row r="{line}">{}</row>"#, cells.iter().map(cell).collect::<String>())
+}
+
+#[test]
+fn a_sparse_workbook_is_read_with_its_hyperlinks_and_formulas() {
+    let formula = format!("=HYPERLINK(\"https://example.org/{}\",\"link\")", solution(1, 2, "Cem"));
+    let cells = [
+        row(2, &[("B", "Student ID"), ("C", "Name"), ("D", "Solution")]),
+        row(3, &[("B", "21006"), ("C", "Ann"), ("D", &solution(1, 2, "021006"))]),
+        row(4, &[("C", "Bo"), ("D", "my solution")]),
+        row(5, &[("C", "Cem"), ("D", &formula)]),
+        row(1_048_576, &[("C", "Dana"), ("XFD", "late")]),
+    ];
+    let location = solution(1, 2, "Bo")[1..].replace('&', "&amp;");
+    let hyperlink = format!(r#"<hyperlink ref="D4" r:id="r0" location="{location}"/>"#);
+    let marks = marked(workbook(&cells.concat(), &hyperlink), &[]);
+    let expected = json!([
+        [3, "Ann", "solved", null],
+        [4, "Bo", "solved", null],
+        [5, "Cem", "solved", null],
+        [1_048_576, "Dana", "unread", "Nothing was handed in."],
+    ]);
+    assert_eq!(pick(&marks["solutions"], &["line", "name", "result", "why"]), expected);
+}
+
+#[test]
+fn files_that_are_not_read_are_named() {
+    let compound = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1".to_vec();
+    let stream = "EncryptedPackage".encode_utf16().flat_map(u16::to_le_bytes);
+    let wide: String = (1..300).map(|line| row(line, &[("XFD", "x")])).collect();
+    for (file, expected) in [
+        (compound.clone(), ".xls"),
+        (compound.into_iter().chain(stream).collect(), "encrypted"),
+        (archive(&[("content.xml", "")]), ".ods"),
+        (archive(&[("ann.txt", "")]), "unpack"),
+        (workbook("", "")[..200].to_vec(), "damaged"),
+        (workbook(&wide, ""), "4,000,000 cells"),
+    ] {
+        let (code, _, err) = mark(file, &[]);
+        assert!(code == 2 && err.contains(expected), "{expected}: {err}");
+    }
+}
+
+#[test]
+fn totals_count_each_task_once_per_student() {
+    let rows = [
+        ("José", "1", solution(0, 1, "Jose")),
+        ("José", "1", solution(0, 2, "Jose")),
+        ("jose", "1", solution(0, 2, "Jose")),
+        ("José", "1", solution(1, 2, "Jose")),
+        ("José", "2", solution(1, 2, "2")),
+        ("=Bo", "3", "sorry".to_owned()),
+    ];
+    let rows: String = rows.map(|(name, id, link)| format!("{name},{id},{link}\n")).concat();
+    let file = format!("Name,Student number,Solution\n{rows}");
+    let marks = marked(&file, &["--totals"]);
+    let expected =
+        json!([["José", "1", 2, 2, [1, 2]], ["José", "2", 1, 2, [2]], ["=Bo", "3", 0, 2, []]]);
+    assert_eq!(pick(&marks["totals"], &["name", "id", "solved", "of", "tasks"]), expected);
+    assert_eq!(marks["solutions"][2]["why"], Value::Null, "handing in twice is not copying");
+    assert!(marks["solutions"][5]["why"].as_str().is_some_and(|why| why.contains("no link")));
+    let csv = "\u{feff}name,id,solved,of,solved tasks\nJosé,1,2,2,1 2\nJosé,2,1,2,2\n'=Bo,3,0,2,\n";
+    assert_eq!(mark(&file, &["--totals", "--csv"]).1, csv);
+    assert!(mark(&file, &["--totals"]).1.contains("José  1   2       2   1 2\n"));
+}
+
+#[test]
+fn the_output_grows_linearly_with_equal_solutions() {
+    let row = format!("Ann,{}\n", solution(1, 2, ""));
+    let [few, many] = [300, 900].map(|rows| mark(row.repeat(rows), &["--json"]).1);
+    assert!(many.len() < few.len() * 31 / 10, "{} and {} bytes", few.len(), many.len());
+    let marks: Value = serde_json::from_str(&many).expect("it prints JSON");
+    assert_eq!(marks["tasks"][0]["solved"], 900);
+    let last = &marks["solutions"][899];
+    assert_eq!((&last["group"], &last["sameAs"][0]), (&json!(1), &json!(1)));
+}
+
+#[test]
+fn a_message_flood_fails_only_its_own_row() {
+    let link = |body: &str| {
+        let start = "def on_start():\n    propose(1)\n    send(me, \"tell\", [])\n";
+        format!("#v1/own?n=3&code={}", pack(&format!("{start}def on_tell(sender, load):\n{body}")))
+    };
+    let mut task = Question::task("Decide", "termination is holds");
+    if let Asks::Task(assignment) = &mut task.asks {
+        assignment.means.program = Some(Faults::default());
+    }
+    let task = task.in_link(&link("    pass\n")).expect("it is complete");
+    let flood = link("    decide(1)\n    send(everyone, \"tell\", [None] * 40000)\n");
+    let ways = [format!("{flood}&at=1"), format!("{flood}&at=5000"), link("    decide(1)\n")];
+    let links = ways.map(|way| Question::solution(&task, &way, "", "").expect("it is a task"));
+    let marks = marked(links.join("\n"), &[]);
+    assert_eq!(
+        pick(&marks["solutions"], &["result"]),
+        json!([["notSolved"], ["notSolved"], ["solved"]])
+    );
+    for row in 0..2 {
+        let why = marks["solutions"][row]["why"].to_string();
+        assert!(why.contains("memory limit") && why.contains("line 6"), "{why}");
+    }
+}
