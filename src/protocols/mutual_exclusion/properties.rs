@@ -24,7 +24,7 @@ pub struct Overtaken {
 
 impl Invariant<Member> for InOrder {
     const NAME: &'static str = "order";
-    const TITLE: Phrase = phrase!("first come, first served", "先来先得");
+    const TITLE: Phrase = phrase!("happened-before order", "遵守先于关系");
     type Breach = Overtaken;
 
     fn look(&mut self, step: u32, p: ProcessId, it: LocalState<'_, Member>) -> Option<Overtaken> {
