@@ -270,3 +270,90 @@ fn what_is_said_of_the_future_is_held_against_it() {
     }
     assert_eq!(count, 0);
 }
+
+#[test]
+fn each_blocked_process_gets_its_own_reason() {
+    for (link, others) in [
+        ("#v1/mutex?n=3&do=12:crash.0;recover.0&at=17", "Never at p1 and p2: it needs to hear"),
+        ("#v1/total-order?n=3&do=crash.0&at=20", "Never at p1 and p2: it needs to hear"),
+    ] {
+        says(link, "progress", ("Never at p0: it crashed", "p0 永远等不到：它崩溃后"), &[]);
+        says(link, "progress", (others, "p1 和 p2 永远等不到：它要等"), &[]);
+    }
+}
+
+#[test]
+fn a_lost_message_blocks_mutual_exclusion_among_many_processes() {
+    let link = "#v1/mutex?n=21&turns=0&do=ask.0.request;drop.0-1;ask.1.request&at=200";
+    let verdict = says(link, "progress", ("Never at p1", "p1 永远等不到"), &[]);
+    assert_eq!(verdict.status, Status::Impossible);
+}
+
+#[test]
+fn an_entry_that_no_running_server_has_executed_is_not_ascribed_to_some() {
+    for protocol in ["raft?clients=index", "multi-paxos?clients=log"] {
+        let run = format!("#v1/{protocol}&n=3&do=150:crash.0;crash.1;crash.2");
+        let why = ("no running server is that far now", "没有运行中的服务器执行到这里");
+        let down = says(&format!("{run}&at=152"), "agreement", why, &["Some"]);
+        assert_eq!(down.status, Status::Pending);
+        let amnesia =
+            format!("{run};recover.0;recover.1;recover.2&crashes=amnesia.lost.lost.lost&at=1200");
+        let why = ("lost from every remaining log", "从剩下的所有日志中丢失");
+        assert_eq!(says(&amnesia, "agreement", why, &["Some"]).status, Status::Impossible);
+    }
+}
+
+#[test]
+fn guarantees_of_the_correct_algorithm_are_not_claimed_for_an_injected_bug() {
+    let dls = "#v1/dls?n=3&crashes=stop.lost.kept.lost&do=mute.0;22:mute.1;crash.2;30:join";
+    for (link, bug, lane, guarantee) in [
+        (&*format!("{dls}&at=30"), "keeps-locks", "deadline", "will have decided"),
+        (&*format!("{dls}&at=10"), "keeps-locks", "deadline", "everybody decides"),
+        ("#v1/physical-clocks?n=3&at=1", "silent", "together", "is promised once"),
+        ("#v1/pbft?do=split.0-1&at=2", "quorum-off-by-one", "assumptions", "safety is promised"),
+        (
+            "#v1/pbft?crashes=stop&do=crash.1;crash.2&at=2",
+            "quorum-off-by-one",
+            "assumptions",
+            "still promised",
+        ),
+    ] {
+        says(link, lane, (guarantee, "。"), &["injected bug"]);
+        says(&format!("{link}&bug={bug}"), lane, ("injected bug", "引入了缺陷"), &[guarantee]);
+    }
+}
+
+#[test]
+fn timeliness_is_claimed_only_for_the_links_that_are_timely() {
+    let others = ("in time between the other replicas", "其余副本之间的消息按时到达");
+    says("#v1/pbft?do=2:cut.0-1;cut.1-0&at=10", "assumptions", others, &[]);
+    let replicas = ("in time between the replicas", "；副本之间的消息按时到达");
+    says("#v1/pbft?do=2:cut.4-1&at=10", "assumptions", replicas, &[]);
+    says("#v1/pbft?at=10", "assumptions", ("; messages arrive in time.", "；消息按时到达"), &[]);
+}
+
+#[test]
+fn a_property_that_needs_every_process_is_impossible_after_a_permanent_crash() {
+    for (protocol, lane) in [("physical-clocks", "together"), ("commit", "assumptions")] {
+        let link = format!("#v1/{protocol}?n=3&do=crash.1&at=4");
+        assert_eq!(verdicts(&link, lane)[0].status, Status::Pending);
+        let why = ("p1 crashed for good", "p1 已永久停止");
+        assert_eq!(
+            says(&format!("{link}&crashes=stop"), lane, why, &[]).status,
+            Status::Impossible
+        );
+    }
+}
+
+#[test]
+fn last_messages_of_a_crashed_process_keep_progress_pending_only_if_they_suffice() {
+    for (protocol, ask) in [("mutex?turns=0", "request"), ("total-order?operations=0", "write")] {
+        let run =
+            format!("#v1/{protocol}&n=2&crashes=stop.lost.kept.lost&do=ask.0.{ask};ask.1.{ask}");
+        // The timestamp 1.1 is later than p0's own, and 1.0 is earlier than p1's.
+        for (crashed, status) in [(1, Status::Pending), (0, Status::Impossible)] {
+            let link = format!("{run};crash.{crashed}&at=3");
+            assert_eq!(verdicts(&link, "progress")[0].status, status, "{link}");
+        }
+    }
+}

@@ -46,6 +46,15 @@ const MENDED: &[&str] = &[
     "#v1/multi-paxos?n=3&seed=3490938780&schedule=async&commands=4&do=30:crash.0;39:delay.2-11.137&at=60",
     "#v1/pbft?seed=186910530&storm=3&bug=no-forward-timer&do=drop.5-1&at=78",
     "#v1/raft?n=3&seed=1770256721&crashes=stable.kept.lost.kept&clients=lease&do=6:crashduring.0.0;22:crashduring.2.1;24:crash.1;26:recover.0;34:recover.2.nothing&at=47",
+    "#v1/raft?n=3&crashes=stop.lost.lost.lost&do=60:crash.1;crash.2;ask.0.command.7&at=100",
+    "#v1/mutex?n=3&do=12:crash.0;recover.0&at=17",
+    "#v1/total-order?n=3&do=crash.0&at=4",
+    "#v1/mutex?n=2&turns=0&crashes=stop.lost.kept.lost&do=ask.0.request;ask.1.request;crash.0&at=3",
+    "#v1/mutex?n=3&turns=0&do=ask.0.request;drop.0-1&at=4",
+    "#v1/raft?n=3&clients=index&crashes=amnesia.lost.lost.lost&do=150:crash.0;crash.1;crash.2;recover.0;recover.1;recover.2&at=200",
+    "#v1/dls?n=3&crashes=stop.lost.kept.lost&bug=keeps-locks&do=mute.0;22:mute.1;crash.2;30:join&at=60",
+    "#v1/pbft?do=2:cut.0-1;cut.1-0&at=10",
+    "#v1/physical-clocks?n=2&crashes=stop&do=crash.1&at=4",
 ];
 
 #[test]

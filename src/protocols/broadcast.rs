@@ -33,6 +33,12 @@ pub trait Delivers: Process {
     /// What it executed at an index; nothing if it no longer has that.
     fn entry(&self, index: u32) -> Option<Self::Entry>;
 
+    /// True if stable storage has an entry at this index, or a snapshot that covers it.
+    fn stores(stable: &Self::Stable, index: u32) -> bool;
+
+    /// True if a message may give its receiver an entry at this index.
+    fn carries(message: &Self::Message, index: u32) -> bool;
+
     /// The operation of a client in an entry.
     fn request(entry: Self::Entry) -> Option<Request>;
 
@@ -130,13 +136,23 @@ where
 struct Agreement {
     /// The most that any server ever executed.
     most: u32,
+    /// The server that first executed entry `most`, and the step.
+    first: Option<(ProcessId, u32)>,
+    /// True once entry `most` has vanished from all logs and messages. A later entry at its index is another one.
+    is_lost: bool,
     /// How far those are that have not crashed for good.
     upto: BTreeMap<ProcessId, u32>,
 }
 
+/// The index up to which a server has executed its log; 0 while it is down.
+fn executed<P: Delivers>(slot: LocalState<'_, P>) -> u32 {
+    if slot.status.is_down() { 0 } else { slot.process.delivered() }
+}
+
 impl Agreement {
     fn waiting(&self) -> ProcessSet {
-        self.upto.iter().filter(|(_, upto)| **upto < self.most).map(|(p, _)| *p).collect()
+        let lacking = self.upto.iter().filter(|(_, upto)| self.is_lost || **upto < self.most);
+        lacking.map(|(p, _)| *p).collect()
     }
 }
 
@@ -149,13 +165,25 @@ impl<P: Delivers> Monitor<P> for Agreement {
         phrase!("agreement", "一致性")
     }
 
-    fn state(&mut self, _: u32, p: ProcessId, slot: LocalState<'_, P>) {
-        let delivered = if slot.status.is_down() { 0 } else { slot.process.delivered() };
-        self.most = self.most.max(delivered);
+    fn state(&mut self, step: u32, p: ProcessId, slot: LocalState<'_, P>) {
+        let delivered = executed(slot);
+        if delivered > self.most && !self.is_lost {
+            (self.most, self.first) = (delivered, Some((p, step)));
+        }
         match slot.status != Life::Stopped && slot.process.takes_part(p) {
             true => self.upto.insert(p, delivered),
             false => self.upto.remove(&p),
         };
+    }
+
+    fn settled(&mut self, all: &dyn GlobalState<P>) {
+        let has_it = |p: ProcessId| {
+            let slot = all.slot(p);
+            slot.status != Life::Stopped
+                && (executed(slot) >= self.most || P::stores(slot.stable, self.most))
+        };
+        let is_in_flight = || all.messages().any(|(_, it)| P::carries(it.message, self.most));
+        self.is_lost = self.is_lost || self.most > 0 && !all.ids().any(has_it) && !is_in_flight();
     }
 
     fn heeds(&self, _: &[P::Output], _: LocalState<'_, P>) -> Option<u128> {
@@ -163,20 +191,40 @@ impl<P: Delivers> Monitor<P> for Agreement {
     }
 
     fn status(&self, _: &dyn GlobalState<P>) -> Status {
-        if self.waiting().is_empty() { Status::Holds } else { Status::Pending }
+        match self.waiting() {
+            waiting if waiting.is_empty() => Status::Holds,
+            _ if self.is_lost => Status::Impossible,
+            _ => Status::Pending,
+        }
     }
 
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
         let (who, most) = (list(language, self.waiting().iter()), self.most);
         let status = self.status(engine);
+        let Some((first, step)) = self.first else {
+            let why = say!(language, "Nothing has been executed yet.", "还没有执行过任何条目。");
+            return Verdict { status, why, witness: Vec::new() };
+        };
         let why = match status {
-            Status::Holds if most == 0 => {
-                say!(language, "Nothing has been executed yet.", "还没有执行过任何条目。")
-            }
+            Status::Holds if self.upto.is_empty() => say!(
+                language,
+                "No server is left that has to execute entry {most}.",
+                "已没有服务器需要执行条目 {most}。"
+            ),
             Status::Holds => say!(
                 language,
                 "All have executed everything up to entry {most}.",
                 "所有服务器都已执行到条目 {most}。"
+            ),
+            Status::Impossible if self.is_lost => say!(
+                language,
+                "{first} executed entry {most} at step {step}. That entry has since been lost from every remaining log, so {who} can never execute it.",
+                "{first} 在第 {step} 步执行了条目 {most}。此后该条目已从剩下的所有日志中丢失，{who} 再也无法执行它。"
+            ),
+            _ if engine.ids().all(|p| executed(engine.slot(p)) < most) => say!(
+                language,
+                "{first} executed entry {most} at step {step}, but no running server is that far now. Still to execute it: {who}.",
+                "{first} 在第 {step} 步执行了条目 {most}，但目前没有运行中的服务器执行到这里。还要执行它的有：{who}。"
             ),
             _ => say!(
                 language,
@@ -184,11 +232,12 @@ impl<P: Delivers> Monitor<P> for Agreement {
                 "有服务器已执行到条目 {most}，而 {who} 还没有。"
             ),
         };
-        Verdict { status, why, witness: Vec::new() }
+        let witness = if status == Status::Impossible { vec![step] } else { Vec::new() };
+        Verdict { status, why, witness }
     }
 
     fn memory(&self) -> u128 {
-        digest_of(&(self.most, &self.upto))
+        digest_of(&(self.most, self.is_lost, &self.upto))
     }
 
     fn boxed(&self) -> Box<dyn Monitor<P>> {

@@ -137,7 +137,8 @@ pub const FORGOTTEN: Phrase = phrase!(
     "它崩溃后忘记了一切，而论文没有给出恢复的办法"
 );
 
-/// With more processes than this, lost messages are not looked for: that takes a look at every message in every step.
+/// With more processes than this, lost messages are looked for only once the run is quiescent: that takes
+/// a look at every message in every step.
 const MANY: u32 = 20;
 
 /// Those from whom it may be in vain to wait.
@@ -146,7 +147,8 @@ pub fn suspects<P: Ordered>(all: &dyn GlobalState<P>) -> ProcessSet {
         let it = all.slot(*q);
         it.status.is_down() || it.process.peer().is_out
     };
-    all.ids().filter(|q| all.processes() <= MANY || is_gone(q)).collect()
+    let looks_for_losses = all.processes() <= MANY || all.is_quiescent();
+    all.ids().filter(|q| looks_for_losses || is_gone(q)).collect()
 }
 
 /// From whom the next message that counts is under way to each process.
@@ -161,18 +163,40 @@ pub fn coming<P: Ordered>(all: &dyn GlobalState<P>) -> Vec<ProcessSet> {
     coming
 }
 
-/// Why nothing that `q` sends can count at `p` any more, if that is so. `coming` is what [`coming`] says of `p`.
+/// The messages that `p` will process from `q` if all that are in flight arrive, in order.
+fn last_messages<P: Ordered>(
+    all: &dyn GlobalState<P>,
+    p: ProcessId,
+    q: ProcessId,
+) -> Vec<Message<P::Body>> {
+    let (mut peer, mut messages) = (all.slot(p).process.peer().clone(), Vec::new());
+    for (_, it) in all.messages().filter(|(_, it)| it.to == p && it.id.from == q) {
+        if let Arrival::Counts(next) = peer.receive(q, it.message) {
+            messages.extend(next);
+        }
+    }
+    messages
+}
+
+/// Why `p` can never get what it needs from `q`, if that is so. `coming` is what [`coming`] says of `p`, and `is_enough`
+/// tells whether the last messages of a crashed `q` suffice.
 pub fn silence<P: Ordered>(
     all: &dyn GlobalState<P>,
     (p, coming): (ProcessId, ProcessSet),
     q: ProcessId,
+    is_enough: impl Fn(&[Message<P::Body>]) -> bool,
 ) -> Option<Phrase> {
-    if coming.contains(q) {
-        return None;
-    }
     let (mine, sender) = (all.slot(p).process.peer(), all.slot(q));
     let theirs = sender.process.peer();
-    if sender.status.is_down() || theirs.is_out {
+    let is_gone = sender.status.is_down() || theirs.is_out;
+    if coming.contains(q) {
+        // Reading the last messages of a process takes another look at every message.
+        let is_readable = is_gone && mine.is_fifo && all.processes() <= MANY;
+        if !is_readable || is_enough(&last_messages(all, p, q)) {
+            return None;
+        }
+    }
+    if is_gone {
         return Some(phrase!(
             "it needs to hear from everybody, and somebody is gone",
             "它要等所有进程的消息，而有进程已经不在了"

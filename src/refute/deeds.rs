@@ -1,23 +1,25 @@
 //! Everything that a person can do to a run, drawn at random.
 
-use crate::run::{Intervention, Moment, Protocol};
+use crate::run::{InputForm, Intervention, Moment, Protocol};
 use crate::sim::{Dice, FailureModel, Process};
 
 /// How often something else is drawn where something is not possible.
 const TRIES: u32 = 8;
 
+/// The requests that processes accept under the settings of a run: for a program, its buttons.
+pub type Inputs = &'static [InputForm];
+
 /// Something that is possible now, as it stands in a link.
-pub fn any<P: Protocol>(moment: &Moment<P>, dice: &mut Dice) -> Option<String> {
+pub fn any<P: Protocol>(moment: &Moment<P>, inputs: Inputs, dice: &mut Dice) -> Option<String> {
     (0..TRIES).find_map(|_| {
-        let deed = drawn(moment, dice)?;
+        let deed = drawn(moment, inputs, dice)?;
         let action = read(moment.protocol(), &deed)?;
         moment.engine().possible(&action).is_ok().then_some(deed)
     })
 }
 
 /// Something that is asked of a process.
-pub fn question<P: Protocol>(protocol: &P, p: u32, dice: &mut Dice) -> Option<String> {
-    let inputs = protocol.about().inputs;
+pub fn question(inputs: Inputs, p: u32, dice: &mut Dice) -> Option<String> {
     let form = inputs.get(dice.below(inputs.len() as u32) as usize)?;
     let number = form.number.map(|_| format!(".{}", dice.below(form.high.min(9) + 1)));
     Some(format!("ask.{p}.{}{}", form.name, number.unwrap_or_default()))
@@ -32,7 +34,7 @@ pub fn read<P: Protocol>(
     action.try_map(|text| protocol.parse_input(&text)).ok()
 }
 
-fn drawn<P: Protocol>(moment: &Moment<P>, dice: &mut Dice) -> Option<String> {
+fn drawn<P: Protocol>(moment: &Moment<P>, inputs: Inputs, dice: &mut Dice) -> Option<String> {
     let engine = moment.engine();
     let configuration = engine.configuration();
     let n = configuration.processes();
@@ -58,7 +60,7 @@ fn drawn<P: Protocol>(moment: &Moment<P>, dice: &mut Dice) -> Option<String> {
             let timer = configuration.slot(crate::sim::ProcessId(p)).timers.first()?;
             format!("fire.{p}-{}", timer.nth)
         }
-        21..=23 => question(moment.protocol(), p, dice)?,
+        21..=23 => question(inputs, p, dice)?,
         24 => match number % 4 {
             0 => format!("cut.{p}-{q}"),
             1 => format!("heal.{p}-{q}"),

@@ -1,5 +1,6 @@
 //! What can still come: many ways on from where a run stands.
 
+use super::deeds::Inputs;
 use super::{Halt, Patience, Wrong, deeds};
 use crate::check::Status;
 use crate::explore::{Budget, Progress, Search};
@@ -10,6 +11,8 @@ use std::collections::BTreeMap;
 
 /// The lane that says what is awaited.
 const AWAITED: &str = "termination";
+/// The lane that compares the network with what an algorithm assumes.
+const ASSUMPTIONS: &str = "assumptions";
 
 /// How many ways on are tried where something is called pending: one that leads to it is enough, and at times few do.
 const WAYS: u32 = 2000;
@@ -40,13 +43,14 @@ const FAULTS: Budget = Budget { crashes: 1, timeouts: 1, duplicates: 1, lies: 0 
 pub struct Futures<'a> {
     /// Whether the algorithm is as its paper describes it.
     is_correct: bool,
+    inputs: Inputs,
     patience: Patience<'a>,
     before: BTreeMap<&'static str, Status>,
 }
 
 impl<'a> Futures<'a> {
-    pub fn new(is_correct: bool, patience: Patience<'a>) -> Self {
-        Self { is_correct, patience, before: BTreeMap::new() }
+    pub fn new(is_correct: bool, inputs: Inputs, patience: Patience<'a>) -> Self {
+        Self { is_correct, inputs, patience, before: BTreeMap::new() }
     }
 
     /// Tries to refute what is said at the present step of what will be.
@@ -81,7 +85,7 @@ impl<'a> Futures<'a> {
         }
         let now = machine.moment();
         let is = |lane, wanted| status(now, lane) == Some(wanted);
-        if is("assumptions", Status::Holds) && !is(AWAITED, Status::Holds) {
+        if is(ASSUMPTIONS, Status::Holds) && !is(AWAITED, Status::Holds) {
             let Some(mut moment) = only(now, AWAITED) else { return Ok(()) };
             let mut steps = 0;
             while steps < PATIENCE && !has_come(&moment) && moment.step() {
@@ -97,10 +101,21 @@ impl<'a> Futures<'a> {
         // Who is to crash within its next event is not counted out before.
         let engine = machine.engine();
         let is_doomed = engine.configuration().ids().any(|p| engine.doom(p).is_some());
-        let is_open = is(AWAITED, Status::Pending) && !is("assumptions", Status::Impossible);
-        if is_open && !is_doomed && self.find_way(now, AWAITED, 0..WAYS, true)?.is_none() {
-            let told = format!("{AWAITED} is pending, and on none of {WAYS} ways it came");
-            return Err(Wrong { claim: "pending", told }.into());
+        if is_doomed || is(ASSUMPTIONS, Status::Impossible) {
+            return Ok(());
+        }
+        self.check_pending(now, WAYS)
+    }
+
+    /// Checks that each pending property holds on at least one of so many continuations.
+    pub fn check_pending<P: Protocol>(&self, now: &Moment<P>, ways: u32) -> Result<(), Halt> {
+        // Timeliness can depend on the distances between processes, which no continuation here changes.
+        let is_pending = |(lane, status): &_| *status == Status::Pending && *lane != ASSUMPTIONS;
+        for (lane, _) in now.statuses().filter(is_pending) {
+            if self.find_way(now, lane, 0..ways, Status::Pending)?.is_none() {
+                let told = format!("{lane} is pending, and holds in none of {ways} continuations");
+                return Err(Wrong { claim: "pending", told }.into());
+            }
         }
         Ok(())
     }
@@ -124,7 +139,9 @@ impl<'a> Futures<'a> {
         }
         // A search asks nothing of processes, and some runs are too large for it.
         let ways = (0..FEW_WAYS).step_by(3);
-        let Some(way) = self.find_way(machine.moment(), lane, ways, false)? else { return Ok(()) };
+        let Some(way) = self.find_way(machine.moment(), lane, ways, Status::Impossible)? else {
+            return Ok(());
+        };
         let lanes = machine.lanes(Language::English);
         let why = lanes.into_iter().find(|it| it.name == lane).map(|it| it.verdict.why);
         let told = format!("{lane} is called impossible, and comes on way {way}: {why:?}");
@@ -137,12 +154,12 @@ impl<'a> Futures<'a> {
         now: &Moment<P>,
         lane: &str,
         ways: impl Iterator<Item = u32>,
-        may_fail: bool,
+        verdict: Status,
     ) -> Result<Option<u32>, Halt> {
         let Some(now) = only(now, lane) else { return Ok(None) };
         for way in ways {
             self.patience.check()?;
-            if try_way(&now, way, may_fail) {
+            if try_way(&now, self.inputs, way, verdict) {
                 return Ok(Some(way));
             }
         }
@@ -179,19 +196,26 @@ pub fn act<P: Protocol>(moment: &mut Moment<P>, deed: &str) {
 
 /// Goes a way on that the failure model allows; whether the only lane holds anywhere on it.
 ///
-/// Unless `may_fail`, nobody fails for good on the way: nothing is owed to them any more, and that would
-/// prove nothing. Where a protocol knows traitors, who forgets its disk is as good as one.
-fn try_way<P: Protocol>(now: &Moment<P>, way: u32, may_fail: bool) -> bool {
+/// For a pending `verdict` it is enough that each process that waits now is served, though others may wait by then.
+///
+/// Nobody fails for good on the way: nothing is owed to them any more, and that would prove nothing. Where a protocol
+/// knows traitors, who forgets its disk is as good as one.
+fn try_way<P: Protocol>(now: &Moment<P>, inputs: Inputs, way: u32, verdict: Status) -> bool {
     let mut moment = now.clone();
     let mut dice = Dice::keyed(u64::from(way), Part::Workload, 8, u64::from(now.engine().steps()));
     let before = failed(now);
-    let has_come = |moment: &Moment<P>| has_come(moment) && (may_fail || failed(moment) == before);
+    let waiting = |moment: &Moment<P>| moment.monitors()[0].waiting();
+    let mut unserved = Some(waiting(now)).filter(|it| verdict == Status::Pending && !it.is_empty());
+    let mut has_come = |moment: &Moment<P>| {
+        unserved = unserved.map(|it| it.and(waiting(moment)));
+        (has_come(moment) || unserved.is_some_and(|it| it.is_empty())) && failed(moment) == before
+    };
     if way / 8 % 2 == 1 {
         silence_dead(&mut moment);
     }
     let deeds = if way < GUIDED { 0 } else { dice.below(DEEDS) };
     for _ in 0..deeds {
-        let deed = deeds::any(&moment, &mut dice);
+        let deed = deeds::any(&moment, inputs, &mut dice);
         let engine = moment.engine();
         let mut all = engine.configuration().ids();
         let is_amnesia = all.any(|p| engine.crashes_of(p).recovery == Recovery::Amnesia);
@@ -221,8 +245,11 @@ fn try_way<P: Protocol>(now: &Moment<P>, way: u32, may_fail: bool) -> bool {
     // On every second way messages arrive before any timer fires, and on half of them all coins fall alike.
     let (is_prompt, coin) = (way % 2 == 1, Some(way / 4 % 2).filter(|_| way / 2 % 2 == 1));
     // Where nothing can be asked, more of the same seldom brings what is called impossible.
-    let rounds = if may_fail || !moment.protocol().about().inputs.is_empty() { ROUNDS } else { 1 };
+    let rounds = if verdict == Status::Impossible && inputs.is_empty() { 1 } else { ROUNDS };
     for round in 0..rounds {
+        if failed(&moment) > before {
+            return false;
+        }
         for step in 0..REST {
             if has_come(&moment) {
                 return true;
@@ -233,7 +260,7 @@ fn try_way<P: Protocol>(now: &Moment<P>, way: u32, may_fail: bool) -> bool {
             }
             // Who is asked for something simple again and again has no time for what it would do by itself.
             if [4, 9].contains(&(way % 16)) && step < INSISTING * (1 + way / 16 % 8) {
-                ask_most(&mut moment, way / 16, &mut dice);
+                ask_most(&mut moment, inputs, way / 16, &mut dice);
             }
             coin.iter().for_each(|side| toss(&mut moment, *side));
             let moved = is_prompt && deliver(&mut moment) || moment.step();
@@ -243,7 +270,7 @@ fn try_way<P: Protocol>(now: &Moment<P>, way: u32, may_fail: bool) -> bool {
         }
         if round + 1 < rounds {
             for p in moment.engine().configuration().ids() {
-                if let Some(question) = deeds::question(moment.protocol(), p.0, &mut dice) {
+                if let Some(question) = deeds::question(inputs, p.0, &mut dice) {
                     act(&mut moment, &question);
                 }
             }
@@ -253,8 +280,7 @@ fn try_way<P: Protocol>(now: &Moment<P>, way: u32, may_fail: bool) -> bool {
 }
 
 /// Asks almost everybody for the same thing.
-fn ask_most<P: Protocol>(moment: &mut Moment<P>, nth: u32, dice: &mut Dice) {
-    let inputs = moment.protocol().about().inputs;
+fn ask_most<P: Protocol>(moment: &mut Moment<P>, inputs: Inputs, nth: u32, dice: &mut Dice) {
     let Some(form) = inputs.get(nth as usize % inputs.len().max(1)) else { return };
     let number = form.number.map(|_| ".0").unwrap_or_default();
     for p in moment.engine().configuration().ids().filter(|_| dice.below(8) > 0) {
@@ -349,6 +375,8 @@ pub fn help<P: Protocol>(moment: &mut Moment<P>) {
     deeds.extend(["join", "link.all.0.0.0", "slow.all.0", "schedule.timed"].map(str::to_owned));
     deeds.extend(network.links.keys().map(|link| format!("link.{}.0.0.0", pair(link))));
     deeds.extend(network.slow_links.keys().map(|link| format!("slow.{}.0", pair(link))));
+    let drifting = engine.configuration().ids().filter(|p| engine.clock(*p).drift != 0);
+    deeds.extend(drifting.map(|p| format!("clock.{}.0.0", p.0)));
     let under_way = engine.configuration().buffer.iter();
     let held = under_way.filter(|(key, _)| engine.flight(*key).held);
     deeds.extend(held.map(|(_, envelope)| format!("release.{}", envelope.id)));

@@ -3,7 +3,8 @@
 //! A random run, in which everything is done that a person can do, is looked at step by step: what is said
 //! of it against what is so. `truth` computes again from states and inputs what safety properties say;
 //! `futures` tries many ways on from where something is called impossible, promised or still awaited;
-//! `reasons` holds against runs what verdicts argue from; `sentences` reads what is written. Protocols come
+//! `reasons` holds against runs what verdicts argue from; `statements` checks what a reason says of the processes
+//! that it names; `sentences` reads what is written. Protocols come
 //! from the registry, and a new one is tried without a word here. What is found is made as small as it can
 //! be, and is a scenario like any other.
 
@@ -11,12 +12,17 @@ mod deeds;
 mod futures;
 mod reasons;
 mod sentences;
+mod statements;
+#[cfg(test)]
+mod tests;
 mod truth;
 
 use crate::protocols::AnyProtocol;
 use crate::run::{Kind, Machine, Parameter, Protocol, Scenario, Tree, Words};
 use crate::sim::{Dice, Part};
+use crate::words::Language;
 use futures::Futures;
+use statements::Statements;
 use truth::Truth;
 
 /// Something that is said of a run and is not so.
@@ -125,11 +131,12 @@ fn draw<P: Protocol>(protocol: &P, dice: &mut Dice) -> Scenario {
     let Ok(mut tree) = Tree::new(protocol.clone(), scenario.clone(), Vec::new()) else {
         return scenario;
     };
+    let inputs = protocol.inputs(&scenario.settings);
     for _ in 0..dice.below(DEEDS) {
         if dice.chance(600) {
             let on = tree.machine().step() + 1 + dice.below(4);
             tree.machine_mut().seek(on);
-        } else if let Some(deed) = deeds::any(tree.machine().moment(), dice) {
+        } else if let Some(deed) = deeds::any(tree.machine().moment(), inputs, dice) {
             // What is possible can be done, unless the run is as long as a run may be.
             let _ = tree.intervene(&deed);
         }
@@ -161,7 +168,7 @@ fn value<P: Protocol>(protocol: &P, parameter: &Parameter, dice: &mut Dice) -> S
 fn is_correct<P: Protocol>(protocol: &P, scenario: &Scenario) -> bool {
     let has_variants =
         protocol.about().parameters.iter().any(|p| matches!(p.kind, Kind::Variant(_)));
-    has_variants && scenario.settings.broken().next().is_none()
+    has_variants && !scenario.settings.has_bug()
 }
 
 /// What is wrongly said of a run at any of its steps, and at which; or that there was no time to see.
@@ -172,14 +179,21 @@ fn wrong<P: Protocol + Words>(
 ) -> Result<(), (u32, Halt)> {
     let Ok(mut machine) = Machine::new(protocol.clone(), scenario) else { return Ok(()) };
     let mut truth = Truth::new(is_correct(protocol, scenario));
-    let mut futures = Futures::new(is_correct(protocol, scenario), patience);
+    let inputs = protocol.inputs(&scenario.settings);
+    let mut futures = Futures::new(is_correct(protocol, scenario), inputs, patience);
+    let mut statements = Statements::default();
     loop {
         let step = machine.step();
         let mut look = || {
             patience.check()?;
             truth.look(&machine)?;
+            statements.record(&machine);
             if step % READ_EVERY == 0 || step >= scenario.at {
-                sentences::read(&machine)?;
+                let lanes = machine.lanes(Language::English);
+                sentences::read(&machine, &lanes)?;
+                for lane in &lanes {
+                    statements.check_present(&machine, lane.name, &lane.verdict.why)?;
+                }
             }
             futures.look(&machine)
         };
@@ -187,7 +201,15 @@ fn wrong<P: Protocol + Words>(
         if step >= scenario.at || !machine.advance() {
             let end = || {
                 futures.end(&machine)?;
-                reasons::look(machine.moment(), patience)?;
+                reasons::look(machine.moment(), inputs, patience)?;
+                for lane in machine.lanes(Language::English) {
+                    statements::check_future(
+                        machine.moment(),
+                        lane.name,
+                        &lane.verdict.why,
+                        patience,
+                    )?;
+                }
                 Ok(sentences::read_page(scenario)?)
             };
             return end().map_err(|halt| (step, halt));

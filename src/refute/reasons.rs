@@ -1,6 +1,7 @@
 //! Whether the reasons of verdicts are so: what somebody waits for has to bring it further once it comes, and what an
 //! argument rests on has to stay so whatever fails.
 
+use super::deeds::Inputs;
 use super::futures::{act, help, only, revive};
 use super::{Halt, Patience, Wrong, deeds};
 use crate::check::{Claim, Status, Value};
@@ -19,18 +20,24 @@ const PAUSE: u32 = 30;
 const DEEDS: u32 = 12;
 
 /// Tries to refute what the reasons at this moment say of what is to come.
-pub fn look<P: Protocol + Words>(now: &Moment<P>, patience: Patience<'_>) -> Result<(), Halt> {
+pub fn look<P: Protocol + Words>(
+    now: &Moment<P>,
+    inputs: Inputs,
+    patience: Patience<'_>,
+) -> Result<(), Halt> {
     for monitor in now.monitors() {
         let lane = monitor.name();
         for claim in monitor.claims(now.engine()) {
             let Some(start) = only(now, lane) else { continue };
             let flaw = match claim {
-                Claim::Awaits { who, from, .. } => useless(&start, claim, who, from, patience)?,
+                Claim::Awaits { who, from, .. } => {
+                    useless(&start, claim, who, from, inputs, patience)?
+                }
                 Claim::Retries { who } => {
                     is_idle(&start, who).then(|| format!("{who} does nothing by itself"))
                 }
                 Claim::Stuck { who } => ends(&start, who, patience)?,
-                Claim::Binds { value } => other_value(&start, value, patience)?,
+                Claim::Binds { value } => other_value(&start, value, inputs, patience)?,
             };
             if let Some(flaw) = flaw {
                 let told = format!("{lane} says {claim:?}, but {flaw}");
@@ -47,6 +54,7 @@ fn useless<P: Protocol>(
     claim: Claim,
     who: ProcessId,
     from: ProcessSet,
+    inputs: Inputs,
     patience: Patience<'_>,
 ) -> Result<Option<String>, Halt> {
     let is_so = |moment: &Moment<P>| {
@@ -92,7 +100,7 @@ fn useless<P: Protocol>(
                 // Some wait until somebody asks.
                 _ => {
                     let p = dice.below(moment.engine().configuration().processes());
-                    let Some(question) = deeds::question(moment.protocol(), p, &mut dice) else {
+                    let Some(question) = deeds::question(inputs, p, &mut dice) else {
                         break;
                     };
                     act(&mut moment, &question);
@@ -152,6 +160,7 @@ fn ends<P: Protocol>(
 fn other_value<P: Protocol + Words>(
     start: &Moment<P>,
     value: Value,
+    inputs: Inputs,
     patience: Patience<'_>,
 ) -> Result<Option<String>, Halt> {
     let n = start.engine().configuration().processes();
@@ -160,7 +169,7 @@ fn other_value<P: Protocol + Words>(
         let mut dice = Dice::keyed(way.into(), Part::Workload, 10, 0);
         let mut moment = start.clone();
         for _ in 0..DEEDS {
-            let deed = deeds::any(&moment, &mut dice).filter(|deed| {
+            let deed = deeds::any(&moment, inputs, &mut dice).filter(|deed| {
                 let verbs = ["crashes", "fails", "turn", "forge", "flip", "recover"];
                 !verbs.iter().any(|verb| deed.starts_with(verb))
             });

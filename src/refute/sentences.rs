@@ -1,7 +1,7 @@
 //! Reads what is written: whether sentences are complete, and whether both languages say the same.
 
 use super::Wrong;
-use crate::run::{Machine, Protocol, Scenario, Words};
+use crate::run::{Lane, Machine, Protocol, Scenario, Words};
 use crate::session::{Link, arrive};
 use crate::words::Language;
 
@@ -12,8 +12,8 @@ const GAPS: [&str; 16] = [
 ];
 
 /// Reads how each property is explained at the present step.
-pub fn read<P: Protocol + Words>(machine: &Machine<P>) -> Result<(), Wrong> {
-    let (english, chinese) = (machine.lanes(Language::English), machine.lanes(Language::Chinese));
+pub fn read<P: Protocol + Words>(machine: &Machine<P>, english: &[Lane<'_>]) -> Result<(), Wrong> {
+    let chinese = machine.lanes(Language::Chinese);
     for (english, chinese) in english.iter().zip(&chinese) {
         let (here, there) = (&english.verdict.why, &chinese.verdict.why);
         let wrong = |what: &str, text: &str| {
@@ -93,7 +93,7 @@ fn number_differs(words: &[&str]) -> bool {
     let one_of_many = *subject == "1" && next.ends_with('s') && !singular.contains(next);
     let one_are = (*subject == "1" || is_name(subject) && !before.is_empty())
         && plural.contains(next)
-        && !["and", "or", "more"].contains(before);
+        && !["and", "or", "more", "from", "to"].contains(before);
     one_of_many || one_are
 }
 

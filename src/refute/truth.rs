@@ -51,6 +51,7 @@ impl Truth {
             let mut all = machine.moment().statuses();
             all.find(|(name, _)| *name == wanted).map(|(_, status)| status)
         };
+        // Where only liveness is lost, `statements` goes on checking the guarantee that the reason gives.
         if status("assumptions") == Some(Status::Impossible) {
             self.is_promised = false;
         }
@@ -83,12 +84,8 @@ impl Truth {
                 });
             }
         }
-        let mut lanes = machine.moment().statuses();
-        let convicted =
-            lanes.find(|(name, status)| *status == Status::Violated && !OTHER_LANES.contains(name));
-        let convicted = convicted.filter(|_| self.is_correct && self.is_promised);
-        match convicted.filter(|(lane, _)| !is_of_forgetting(machine, lane)) {
-            Some((lane, _)) => Err(Wrong {
+        match (self.is_correct && self.is_promised).then(|| violated_safety(machine)).flatten() {
+            Some(lane) => Err(Wrong {
                 claim: "the algorithm of the paper",
                 told: format!("{lane} is violated, though no rule is broken"),
             }),
@@ -191,6 +188,14 @@ impl Truth {
             }
         }
     }
+}
+
+/// The first violated safety property, unless a lost disk explains the violation.
+pub fn violated_safety<P: Protocol + Words>(machine: &Machine<P>) -> Option<&'static str> {
+    let mut lanes = machine.moment().statuses();
+    let (lane, _) =
+        lanes.find(|(name, status)| *status == Status::Violated && !OTHER_LANES.contains(name))?;
+    (!is_of_forgetting(machine, lane)).then_some(lane)
 }
 
 /// Whether the proof of a violation names the step at which somebody forgot everything.

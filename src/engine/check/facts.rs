@@ -280,6 +280,10 @@ impl<P: Process> Monitor<P> for Eventually<P> {
         Some(self.waiting.is_empty())
     }
 
+    fn waiting(&self) -> ProcessSet {
+        self.waiting
+    }
+
     fn status(&self, engine: &dyn GlobalState<P>) -> Status {
         match (self.waiting.is_empty(), self.obstacles(engine).is_empty()) {
             (true, _) => Status::Holds,
@@ -291,19 +295,15 @@ impl<P: Process> Monitor<P> for Eventually<P> {
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
         let obstacles = self.obstacles(engine);
         let who = list(language, self.waiting.iter());
-        let why = match (self.waiting.is_empty(), obstacles.first()) {
+        let why = match (self.waiting.is_empty(), obstacles.is_empty()) {
             (true, _) => say!(language, "Nobody waits any more.", "谁也不再等待。"),
-            (false, Some((_, why))) => {
-                let who = list(language, obstacles.iter().map(|(p, _)| *p));
-                let why = why.say(language);
-                say!(language, "Never at {who}: {why}.", "{who} 永远等不到：{why}。")
-            }
-            (false, None) if engine.is_quiescent() => say!(
+            (false, false) => describe_obstacles(&obstacles, language),
+            (false, true) if engine.is_quiescent() => say!(
                 language,
                 "Not yet at {who}, and nothing more happens by itself.",
                 "{who} 还在等，而且不会再自动发生什么。"
             ),
-            (false, None) => say!(language, "Not yet at {who}.", "{who} 还在等。"),
+            (false, true) => say!(language, "Not yet at {who}.", "{who} 还在等。"),
         };
         Verdict { status: self.status(engine), why, witness: Vec::new() }
     }
@@ -315,4 +315,20 @@ impl<P: Process> Monitor<P> for Eventually<P> {
     fn boxed(&self) -> Box<dyn Monitor<P>> {
         Box::new(Self { ..*self })
     }
+}
+
+/// Writes one sentence for each distinct obstacle, naming the processes that it blocks.
+fn describe_obstacles(obstacles: &[(ProcessId, Phrase)], language: Language) -> String {
+    let mut groups: Vec<(Phrase, Vec<ProcessId>)> = Vec::new();
+    for (p, why) in obstacles {
+        match groups.iter_mut().find(|(known, _)| known == why) {
+            Some((_, who)) => who.push(*p),
+            None => groups.push((*why, vec![*p])),
+        }
+    }
+    let sentences = groups.into_iter().map(|(why, who)| {
+        let (who, why) = (list(language, who), why.say(language));
+        say!(language, "Never at {who}: {why}.", "{who} 永远等不到：{why}。")
+    });
+    sentences.collect::<Vec<_>>().join(language.gap())
 }

@@ -121,6 +121,11 @@ pub trait Monitor<P: Process>: Send + Sync {
         None
     }
 
+    /// The processes that wait, if the property is a goal that each process reaches by itself. Empty otherwise.
+    fn waiting(&self) -> ProcessSet {
+        ProcessSet::default()
+    }
+
     /// True if timers were not on time where safety rests on that. A search has no time, and does not count such a run.
     /// `None` if this monitor does not judge it; else it has to follow from states alone.
     fn is_untimely(&self) -> Option<bool> {

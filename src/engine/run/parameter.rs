@@ -440,6 +440,11 @@ impl Settings {
         })
     }
 
+    /// True if a bug is injected.
+    pub fn has_bug(&self) -> bool {
+        self.broken().next().is_some()
+    }
+
     /// The parameters that break a rule: (name, value), as in a link.
     pub fn broken_by(&self) -> Vec<(String, String)> {
         self.broken().map(|(p, _)| (p.name.to_owned(), p.show(self.get(p)))).collect()

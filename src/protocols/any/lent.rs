@@ -126,6 +126,10 @@ where
         self.0.has_come()
     }
 
+    fn waiting(&self) -> ProcessSet {
+        self.0.waiting()
+    }
+
     fn is_untimely(&self) -> Option<bool> {
         self.0.is_untimely()
     }

@@ -134,12 +134,12 @@ impl Protocol for TwoPhaseCommit {
         Member::new(Rules { bug: settings.choice(&BUG, &BUGS), processes: n, can_commit })
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
+    fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
         vec![
             Box::new(Agreement::default()),
             Box::new(Unanimity::default()),
             Box::new(Termination::default()),
-            Box::new(Assumptions::default()),
+            Box::new(Assumptions::new(settings.has_bug())),
         ]
     }
 

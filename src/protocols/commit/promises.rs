@@ -231,11 +231,16 @@ fn because(at: u32, p: ProcessId, cause: Cause, language: Language) -> String {
 /// messages arrive, or else some have to wait.
 #[derive(Clone, Debug, Default)]
 pub struct Assumptions {
+    has_bug: bool,
     by_hand: ProcessSet,
     steps: Vec<u32>,
 }
 
 impl Assumptions {
+    pub fn new(has_bug: bool) -> Self {
+        Self { has_bug, ..Self::default() }
+    }
+
     /// Whether everybody is there and reached in time.
     fn is_calm(engine: &dyn GlobalState<Member>) -> bool {
         let is_up = |p: ProcessId| engine.slot(p).status == Life::Up && engine.doom(p).is_none();
@@ -263,6 +268,7 @@ impl Monitor<Member> for Assumptions {
     fn status(&self, engine: &dyn GlobalState<Member>) -> Status {
         match () {
             () if !self.by_hand.is_empty() || !engine.forgotten().is_empty() => Status::Impossible,
+            () if engine.left().len() < engine.processes() => Status::Impossible,
             () if Self::is_calm(engine) => Status::Holds,
             () => Status::Pending,
         }
@@ -278,6 +284,27 @@ impl Monitor<Member> for Assumptions {
                 "All take part, and messages arrive in time.",
                 "所有进程都在参与，消息按时到达。"
             ),
+            (Status::Impossible, true, true) => {
+                let gone = ProcessSet::first(engine.processes()).without(engine.left());
+                let gone = list(language, gone.iter());
+                let guarantee = match self.has_bug {
+                    true => say!(
+                        language,
+                        "With the injected bug, nothing is promised",
+                        "由于引入了缺陷，没有任何保证"
+                    ),
+                    false => say!(
+                        language,
+                        "Agreement is still promised, termination is not",
+                        "仍保证一致性，但不再保证可终止性"
+                    ),
+                };
+                say!(
+                    language,
+                    "{gone} crashed for good. {guarantee}.",
+                    "{gone} 已永久停止。{guarantee}。"
+                )
+            }
             (_, true, true) => say!(
                 language,
                 "Not everybody is reached in time: who has voted yes may have to wait.",

@@ -17,12 +17,20 @@ pub fn rounds(n: u32) -> u32 {
 /// could be lost or late, or somebody intervened.
 #[derive(Clone, Debug, Default)]
 pub struct Deadline {
+    /// True if a bug is injected, so that the paper's bound predicts nothing.
+    has_bug: bool,
     /// The first round from which all has been well, if all is well.
     stable_from: Option<u32>,
     /// After how many interventions, with which processes up, and whether messages were timed, when it was last looked.
     seen: Option<(u32, ProcessSet, bool)>,
     /// Who was in which round when it was over the deadline without a decision, and at which step.
     missed: Option<(ProcessId, u32, u32)>,
+}
+
+impl Deadline {
+    pub fn new(has_bug: bool) -> Self {
+        Self { has_bug, ..Self::default() }
+    }
 }
 
 fn is_well(engine: &dyn GlobalState<Member>, up: ProcessSet) -> bool {
@@ -91,6 +99,20 @@ impl Monitor<Member> for Deadline {
             _ if owing.is_empty() => {
                 say!(language, "All that are up have decided.", "正在运行的进程都已做出决定。")
             }
+            (None, Some(from)) if self.has_bug => {
+                let (who, last) = (list(language, &owing), from + within);
+                say!(
+                    language,
+                    "The paper's bound for {who} is round {last}, if messages go on arriving in time. With the injected bug it may be missed.",
+                    "如果消息继续按时送达，论文给 {who} 的期限是第 {last} 轮。由于引入了缺陷，可能会超过这个期限。"
+                )
+            }
+            (None, None) if self.has_bug => say!(
+                language,
+                "Messages can be lost or late now, or too many processes are down: no deadline runs. Once all is \
+                 well, the paper's bound is {within} rounds. With the injected bug it may be missed.",
+                "目前消息可能丢失或迟到，或者停掉的进程太多，期限还没有开始计算。等一切正常后，论文给出的上限是 {within} 轮。由于引入了缺陷，可能会超过这个上限。"
+            ),
             (None, Some(from)) => {
                 let (who, last) = (list(language, &owing), from + within);
                 say!(

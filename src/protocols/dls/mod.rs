@@ -128,8 +128,8 @@ impl Protocol for Dls {
         Member::new(Rules { bug: settings.choice(&BUG, &BUGS), proposal, round })
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
-        let deadline: Box<dyn Monitor<Member>> = Box::new(Deadline::default());
+    fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
+        let deadline: Box<dyn Monitor<Member>> = Box::new(Deadline::new(settings.has_bug()));
         consensus_monitors().into_iter().chain([deadline]).collect()
     }
 

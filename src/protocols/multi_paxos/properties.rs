@@ -25,6 +25,20 @@ impl Delivers for Server {
         Some(chosen.map_or(Content::Empty, |entry| entry.content))
     }
 
+    fn stores(disk: &Self::Stable, index: u32) -> bool {
+        disk.log.get(index).is_some()
+    }
+
+    fn carries(message: &Self::Message, index: u32) -> bool {
+        match message {
+            Self::Message::Accept { index: at, .. } => *at == index,
+            Self::Message::Promise { entries, .. } | Self::Message::Chosen { entries } => {
+                entries.iter().any(|(at, _)| *at == index)
+            }
+            _ => false,
+        }
+    }
+
     fn request(entry: Content) -> Option<Request> {
         if let Content::Request(request) = entry { Some(request) } else { None }
     }

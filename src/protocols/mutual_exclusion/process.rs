@@ -228,6 +228,23 @@ impl Member {
         }
     }
 
+    /// True if it may need nothing more from `q` after some of these messages from it.
+    fn is_served_by(&self, me: ProcessId, q: ProcessId, messages: &[Message]) -> bool {
+        let mut later = self.clone();
+        self.rules.bug == Bug::Scheduler
+            || messages.iter().any(|it| {
+                later.peer.hear(q, it.timestamp);
+                match it.body.kind {
+                    Kind::Request => {
+                        _ = later.queue.insert(Stamp { clock: it.timestamp, process: q })
+                    }
+                    Kind::Release => later.queue.retain(|other| other.process != q),
+                    Kind::Ack | Kind::Grant => {}
+                }
+                !later.needs(me, q)
+            })
+    }
+
     /// True if its waiting request needs something more from `q`.
     fn needs(&self, me: ProcessId, q: ProcessId) -> bool {
         let Some(&Request { stamp, .. }) = self.waiting() else { return false };
@@ -325,7 +342,9 @@ pub fn obstacles(all: &dyn GlobalState<Member>, waiting: ProcessSet) -> Vec<(Pro
             return None;
         }
         let mut others = suspects.iter().filter(|q| *q != p && process.needs(p, *q));
-        others.find_map(|q| silence(all, (p, coming[p.0 as usize]), q))
+        others.find_map(|q| {
+            silence(all, (p, coming[p.0 as usize]), q, |last| process.is_served_by(p, q, last))
+        })
     };
     waiting.iter().filter_map(|p| Some((p, why(p)?))).collect()
 }

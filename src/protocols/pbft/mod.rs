@@ -406,7 +406,7 @@ impl Protocol for Pbft {
         }
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Node>>> {
+    fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Node>>> {
         let [linearizable, sequential] = consistency_monitors();
         vec![
             Box::new(SameRequest::default()),
@@ -419,7 +419,7 @@ impl Protocol for Pbft {
             sequential,
             Box::new(Answered::default()),
             Box::new(Watch::over(BoundedLog)),
-            Box::new(Assumptions::default()),
+            Box::new(Assumptions::new(settings.has_bug())),
         ]
     }
 

@@ -137,8 +137,8 @@ impl Protocol for PhysicalClocks {
         is_neighbour(from, to)
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Node>>> {
-        vec![Box::new(Together::default()), invariant::<_, Forward>()]
+    fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Node>>> {
+        vec![Box::new(Together::new(settings.has_bug())), invariant::<_, Forward>()]
     }
 
     fn scenarios(&self) -> Vec<BuiltIn> {

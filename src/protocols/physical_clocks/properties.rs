@@ -2,9 +2,9 @@
 
 use super::process::{LEAST, Node, shows};
 use crate::check::{Invariant, Monitor, Status, Verdict};
-use crate::sim::{GlobalState, LocalState, ProcessId, Status as Life, Time, digest_of};
+use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Status as Life, Time, digest_of};
 use crate::wire::CurveView;
-use crate::words::{Language, Phrase};
+use crate::words::{Language, Phrase, list};
 use crate::{phrase, say};
 use std::collections::BTreeMap;
 
@@ -60,6 +60,8 @@ impl Network {
 /// promised while somebody is down, messages are lost or held, or a clock drifts more than it may.
 #[derive(Clone, Debug, Default)]
 pub struct Together {
+    /// True if a bug is injected, so that the theorem predicts nothing.
+    has_bug: bool,
     network: Network,
     /// The number of interventions at which it was computed.
     acts: Option<u32>,
@@ -104,6 +106,10 @@ impl Curve {
 }
 
 impl Together {
+    pub fn new(has_bug: bool) -> Self {
+        Self { has_bug, ..Self::default() }
+    }
+
     /// The difference of the first and the last of the clocks that run, with these corrections.
     fn spread(&self, all: &dyn GlobalState<Node>, corrections: &[i64]) -> u64 {
         let is_up = |p: &ProcessId| !all.slot(*p).status.is_down();
@@ -193,10 +199,11 @@ impl Monitor<Node> for Together {
         }
     }
 
-    fn status(&self, _: &dyn GlobalState<Node>) -> Status {
+    fn status(&self, all: &dyn GlobalState<Node>) -> Status {
         match (self.broken, self.is_promised) {
             (Some(_), _) => Status::Violated,
             (None, true) => Status::Holds,
+            (None, false) if all.left().len() < all.processes() => Status::Impossible,
             (None, false) => Status::Pending,
         }
     }
@@ -218,6 +225,21 @@ impl Monitor<Node> for Together {
                 language,
                 "The clocks differ by {apart} ms, and since the promise holds by {worst} ms at most. The bound is {bound} ms.",
                 "各时钟现在最多相差 {apart} 毫秒，保证生效以来最多相差 {worst} 毫秒；上界为 {bound} 毫秒。",
+            )
+        } else if status == Status::Impossible {
+            let gone =
+                list(language, ProcessSet::first(all.processes()).without(all.left()).iter());
+            say!(
+                language,
+                "The clocks differ by {apart} ms. The bound needs every process, and {gone} crashed for good.",
+                "各时钟现在最多相差 {apart} 毫秒。这个上界要求所有进程都在运行，而 {gone} 已永久停止。",
+            )
+        } else if self.is_calm(all) && self.has_bug {
+            let from = self.since + Time(self.network.round());
+            say!(
+                language,
+                "The clocks differ by {apart} ms. The paper's bound of {bound} ms is checked from {from} ms on. With the injected bug it may be exceeded.",
+                "各时钟现在最多相差 {apart} 毫秒。从 {from} 毫秒起检查论文给出的上界 {bound} 毫秒。由于引入了缺陷，可能会超过这个上界。",
             )
         } else if self.is_calm(all) {
             let from = self.since + Time(self.network.round());

@@ -33,6 +33,20 @@ impl Delivers for Server {
         self.disk.log.get(index)
     }
 
+    fn stores(disk: &Self::Stable, index: u32) -> bool {
+        disk.log.length() >= index
+    }
+
+    fn carries(message: &Self::Message, index: u32) -> bool {
+        match message {
+            Self::Message::Append { previous, entries, .. } => {
+                previous.index < index && index - previous.index <= entries.len() as u32
+            }
+            Self::Message::Install { last, .. } => last.index >= index,
+            _ => false,
+        }
+    }
+
     fn request(entry: Entry) -> Option<Request> {
         if let Content::Request(request) = entry.content { Some(request) } else { None }
     }

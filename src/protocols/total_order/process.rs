@@ -206,7 +206,11 @@ pub fn obstacles(all: &dyn GlobalState<Replica>, waiting: ProcessSet) -> Vec<(Pr
         }
         let stamp = process.own?;
         let mut awaited = suspects.iter().filter(|q| *q != p && !process.peer.is_past(*q, stamp));
-        awaited.find_map(|q| silence(all, (p, coming[p.0 as usize]), q))
+        awaited.find_map(|q| {
+            silence(all, (p, coming[p.0 as usize]), q, |last| {
+                last.iter().any(|it| Stamp { clock: it.timestamp, process: q } >= stamp)
+            })
+        })
     };
     waiting.iter().filter_map(|p| Some((p, why(p)?))).collect()
 }

@@ -22,6 +22,8 @@ const DELAYS: u64 = 3;
 /// lossy, messages that are held, or later than the timeouts.
 #[derive(Clone, Debug, Default)]
 pub struct Assumptions {
+    /// True if a bug is injected, so that the guarantees of the correct algorithm do not apply.
+    has_bug: bool,
     traitors: ProcessSet,
     /// Replicas that recovered without their stable storage. They may contradict themselves like Byzantine ones.
     forgetful: ProcessSet,
@@ -81,6 +83,10 @@ enum Breach {
 }
 
 impl Assumptions {
+    pub fn new(has_bug: bool) -> Self {
+        Self { has_bug, ..Self::default() }
+    }
+
     fn strike(&mut self, step: u32, p: ProcessId) {
         if !self.traitors.or(self.forgetful).contains(p) {
             self.steps.push(step);
@@ -240,8 +246,10 @@ impl<P: Replication> Monitor<P> for Assumptions {
                 figures += &say!(language, ", {title} {count}{who}", "，{title} {count} 个{who}");
             }
         }
-        let breach = self.breach(engine);
-        let consequence = consequence(breach, tolerance(engine), language);
+        let consequence = match self.breach(engine) {
+            None => timeliness(engine, faulty, language),
+            Some(breach) => consequence(breach, tolerance(engine), self.has_bug, language),
+        };
         let why = say!(language, "{figures}{consequence}.", "{figures}{consequence}。");
         let about = about(ProcessSet::first(n).without(faulty.untrue), faulty.untrue, language);
         let status = Monitor::<P>::status(self, engine);
@@ -257,56 +265,93 @@ impl<P: Replication> Monitor<P> for Assumptions {
     }
 }
 
+/// Says which links are timely, while no assumption is violated.
+fn timeliness<P: Replication>(
+    engine: &dyn GlobalState<P>,
+    faulty: &Faulty,
+    language: Language,
+) -> String {
+    let is_up = |p: &ProcessId| engine.slot(*p).status == Life::Up;
+    if !faulty.late.iter().any(|(from, to)| is_up(from) && is_up(to)) {
+        say!(language, "; messages arrive in time", "；消息按时到达")
+    } else if faulty.all().is_empty() {
+        say!(language, "; messages arrive in time between the replicas", "；副本之间的消息按时到达")
+    } else {
+        say!(
+            language,
+            "; messages arrive in time between the other replicas",
+            "；其余副本之间的消息按时到达",
+        )
+    }
+}
+
 /// The guarantees that hold, and those that do not.
-fn consequence(breach: Option<Breach>, tolerance: Tolerance, language: Language) -> String {
+fn consequence(breach: Breach, tolerance: Tolerance, has_bug: bool, language: Language) -> String {
     let Tolerance { faults: f, .. } = tolerance;
     let needed = 3 * f + 1;
+    let safety = match has_bug {
+        true => say!(
+            language,
+            "with the injected bug safety is not promised",
+            "由于引入了缺陷，不保证安全性"
+        ),
+        false => say!(language, "safety is promised", "保证安全性"),
+    };
     match breach {
-        None => say!(language, "; messages arrive in time", "；消息按时到达"),
-        Some(Breach::Few) => say!(
+        Breach::Few => say!(
             language,
             ". The guarantee is off: tolerating {f} takes at least {needed} replicas",
             "。保证已失效：容忍 {f} 个叛徒至少需要 {needed} 个副本",
         ),
-        Some(Breach::Untrue) => say!(
+        Breach::Untrue => say!(
             language,
             ". The guarantee is off: more replicas may be wrong than are tolerated",
             "。保证已失效：可能出错的副本多于能容忍的数目",
         ),
-        Some(Breach::Stopped) => say!(
+        Breach::Stopped if has_bug => say!(
+            language,
+            "; {safety}, and neither is progress: too few replicas are left",
+            "；{safety}，也不保证进展：剩下的副本太少",
+        ),
+        Breach::Answers if has_bug => say!(
+            language,
+            "; {safety}, and neither is progress: with fast reads, one faulty replica can keep a client waiting for ever",
+            "；{safety}，也不保证进展：启用快速读取时，一个故障副本就能让客户端永远等待",
+        ),
+        Breach::Stopped => say!(
             language,
             ". Safety is still promised, progress is not: too few replicas are left",
             "。仍保证安全性，但不再保证进展：剩下的副本太少",
         ),
-        Some(Breach::Answers) => say!(
+        Breach::Answers => say!(
             language,
             ". Safety is promised, progress is not: with fast reads, one faulty replica can keep a client waiting for ever",
             "。保证安全性，但不保证进展：启用快速读取时，一个故障副本就能让客户端永远等待",
         ),
-        Some(Breach::Asynchronous) => say!(
+        Breach::Asynchronous => say!(
             language,
-            "; asynchronous: safety is promised, progress is not until messages arrive in time",
-            "；异步：保证安全性；在消息按时到达之前不保证进展",
+            "; asynchronous: {safety}, progress is not until messages arrive in time",
+            "；异步：{safety}；在消息按时到达之前不保证进展",
         ),
-        Some(Breach::Away(1)) => say!(
+        Breach::Away(1) => say!(
             language,
-            "; safety is promised, progress is not until one more replica takes part",
-            "；保证安全性；在再有 1 个副本参与之前不保证进展",
+            "; {safety}, progress is not until one more replica takes part",
+            "；{safety}；在再有 1 个副本参与之前不保证进展",
         ),
-        Some(Breach::Away(more)) => say!(
+        Breach::Away(more) => say!(
             language,
-            "; safety is promised, progress is not until {more} more replicas take part",
-            "；保证安全性；在再有 {more} 个副本参与之前不保证进展",
+            "; {safety}, progress is not until {more} more replicas take part",
+            "；{safety}；在再有 {more} 个副本参与之前不保证进展",
         ),
-        Some(Breach::Gone(client)) => say!(
+        Breach::Gone(client) => say!(
             language,
-            "; safety is promised, progress is not until {client} is back",
-            "；保证安全性；在 {client} 恢复之前不保证进展",
+            "; {safety}, progress is not until {client} is back",
+            "；{safety}；在 {client} 恢复之前不保证进展",
         ),
-        Some(Breach::Client(client)) => say!(
+        Breach::Client(client) => say!(
             language,
-            "; safety is promised, progress is not while {client} reaches too few replicas in time",
-            "；保证安全性；在 {client} 无法按时联系足够多的副本期间不保证进展",
+            "; {safety}, progress is not while {client} reaches too few replicas in time",
+            "；{safety}；在 {client} 无法按时联系足够多的副本期间不保证进展",
         ),
     }
 }
