@@ -1,7 +1,8 @@
 //! The stage: processes in their places and messages on their way, as elements of a drawing.
 //!
-//! `picture` says where everything is at any moment of playback; `process`, `links`, `tokens`, `crowd` and
-//! `scale` draw it. The page adds what the pointer and the keys do; an exported page plays the same drawing.
+//! `picture` says where everything is at any moment of playback, and `spacing` keeps messages clickable; `process`,
+//! `links`, `tokens`, `crowd` and `scale` draw it. The page adds what the pointer and the keys do; an exported page
+//! plays the same drawing.
 
 mod crowd;
 mod element;
@@ -10,16 +11,18 @@ mod links;
 mod picture;
 mod process;
 mod scale;
+mod spacing;
 mod thing;
 mod tokens;
 
 pub use crowd::{crowd, points};
 pub use element::{Element, badge, pattern};
-pub use geometry::{Frame, Tenths, across, line, side, tenths};
+pub use geometry::{Frame, Rect, Tenths, across, line, side, tenths};
 pub use links::{links, quality_words, shown};
 pub use picture::{Drawn, Lane, Motion, Moved, Picture, Token, groups};
 pub use process::{looks_alike, process};
 pub use scale::{latencies, legend, scale};
+pub use spacing::HIT_RADIUS;
 pub use thing::Thing;
 pub use tokens::{Spots, small_token, spots, token, tracks};
 

@@ -4,7 +4,7 @@
 //! the step in which it arrives is played. Where single steps cannot be followed, messages flow: each
 //! goes on steadily, so as to arrive in its turn.
 
-use super::geometry::{Frame, Way};
+use super::geometry::{Frame, Rect, Way};
 use crate::draw::shape::{Point, length};
 use crate::wire::{MessageView, ProcessView, Shared, View};
 use std::collections::{BTreeMap, BTreeSet};
@@ -137,6 +137,8 @@ pub struct Picture {
     /// What is under way.
     pub lanes: Vec<Lane>,
     pub radius: f64,
+    /// Areas covered by the page's buttons, which messages avoid.
+    pub buttons: Vec<Rect>,
     /// How it moves; not at all for readers who want less motion.
     motion: Option<Motion>,
 }
@@ -161,8 +163,9 @@ impl Picture {
             THRONG.. => 4.5,
             _ => 6.0,
         };
+        let (lanes, buttons) = (Vec::new(), Vec::new());
         let mut picture =
-            Self { view: view.clone(), frame, points, lanes: Vec::new(), radius, motion };
+            Self { view: view.clone(), frame, points, lanes, radius, buttons, motion };
         picture.lanes = picture.fill_lanes(before);
         picture
     }
@@ -222,6 +225,12 @@ impl Picture {
         for lane in &self.lanes {
             self.place_lane(lane, playhead, &mut places);
         }
+        self.spread(&mut places);
+        for lane in &self.lanes {
+            for token in lane.tokens.iter().filter(|token| token.count == 0) {
+                places[token.place] = places[lane.tokens[token.leader].place];
+            }
+        }
         places
     }
 
@@ -240,9 +249,7 @@ impl Picture {
         let mut taken: Vec<(f64, f64)> = Vec::with_capacity(lane.tokens.len());
         for (nth, token) in lane.tokens.iter().enumerate() {
             if token.leader != nth {
-                let (part, aside) = taken[token.leader];
-                taken.push((part, aside));
-                places[token.place] = lane.track.beside(part, aside);
+                taken.push(taken[token.leader]);
                 continue;
             }
             let part = token.course.at(playhead);

@@ -8,6 +8,7 @@ use super::element::{
 use super::geometry::{Frame, Rect, line};
 use super::links::covered;
 use super::picture::{Lane, Picture, Token, text_width};
+use super::spacing::HIT_RADIUS;
 use super::thing::Thing;
 use crate::draw::shape::{Point, jagged};
 use crate::draw::words::{from_to, kind};
@@ -82,7 +83,7 @@ pub fn token(
     let jags = || figure(&jagged((0.0, 0.0), radius + 4.5), "jagged");
     let clasp = || path("clasp", "M-11 -15H-15V15H-11M11 -15H15V15H11");
     let count = || words("count", (13.0, -8.0), format!("×{}", token.count));
-    let reach = circle("body-of", 15.0)
+    let reach = circle("body-of", HIT_RADIUS)
         .with("role", "button")
         .with("aria-haspopup", "dialog")
         .with("aria-label", label)

@@ -42,9 +42,6 @@ const SLACK: f64 = 5.0;
 /// How near to the middle of another process one is put on it, in its radii.
 const ON: f64 = 1.3;
 
-/// How near to the middle of a painted message it is hit.
-const NEAR: f64 = 14.0;
-
 /// What the pointer pulls.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub enum Pull {
@@ -229,12 +226,15 @@ impl Hand {
 
     /// The painted message nearest to a point.
     fn painted(&self, at: Point) -> Option<String> {
-        if !self.picture.is_crowded() {
-            return None;
-        }
+        self.picture.is_crowded().then(|| self.message_at(at)).flatten()
+    }
+
+    /// Returns the message nearest to a point, if the point is within its click target.
+    fn message_at(&self, at: Point) -> Option<String> {
         let drawn = self.drawn.borrow();
-        let (place, _) = nearest(&drawn.places, at).filter(|(_, apart)| *apart < NEAR)?;
-        self.picture.view.messages.get(place).map(|message| message.id.clone())
+        let picture = drawn.picture.as_ref()?;
+        let index = picture.message_at(&drawn.places, at)?;
+        Some(picture.view.messages[index].id.clone())
     }
 
     /// The pointer goes up: what was pulled is done.
@@ -365,8 +365,8 @@ impl Hand {
         next(&all, |other| *other == link, by).copied().unwrap_or(link)
     }
 
-    /// What an event is about; of a painted crowd, what is painted where it happened. Processes that
-    /// stand close reach into each other: the nearest is meant.
+    /// What an event is about; of a painted crowd, what is painted where it happened. Processes or
+    /// messages that stand close reach into each other: the nearest is meant.
     fn target(&self, event: &Event, at: Point) -> Option<Target> {
         match target_of(event) {
             Some(Target::Thing(Thing::Process(id))) => {
@@ -374,7 +374,12 @@ impl Hand {
                 let id = nearest.map_or(id, |(place, _)| place as u32);
                 Some(Target::Thing(Thing::Process(id)))
             }
-            None => self.painted(at).map(|id| Target::Thing(Thing::Message(id))),
+            Some(Target::Thing(Thing::Message(id))) => {
+                Some(Target::Thing(Thing::Message(self.message_at(at).unwrap_or(id))))
+            }
+            under @ (None | Some(Target::Thing(Thing::Link(..)))) => {
+                self.painted(at).map(|id| Target::Thing(Thing::Message(id))).or(under)
+            }
             other => other,
         }
     }

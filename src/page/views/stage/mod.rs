@@ -16,8 +16,8 @@ use crate::outcome::PREMISES;
 use crate::state::{Hindrances, Lit, Place, Shared, Thing};
 use crate::{browser, icons, words};
 use common::draw::stage::{
-    Drawn, Frame, Marks, Picture, Scene, across, crowd, groups, latencies, legend, line, links,
-    pattern, scale, tenths,
+    Drawn, Frame, Marks, Picture, Rect, Scene, across, crowd, groups, latencies, legend, line,
+    links, pattern, scale, tenths,
 };
 use common::draw::{Point, Story};
 use common::wire::{Status, View};
@@ -78,8 +78,11 @@ pub fn Stage(props: &StageProps) -> Html {
     let frame = frame(size, &props.view.processes);
     let motion = page.session.motion();
     let flows = motion.map(|motion| motion.flows);
+    let buttons = use_memo((frame, page.language), |_| button_areas(&panel, frame.zoom));
     let picture = use_memo((props.view.clone(), frame, pull.moved(), flows), |(view, ..)| {
-        Picture::new(view, frame, pull.moved(), motion, &drawn.borrow())
+        let mut picture = Picture::new(view, frame, pull.moved(), motion, &drawn.borrow());
+        picture.buttons.clone_from(&buttons);
+        picture
     });
     let count = props.view.processes.len();
     let groups = use_memo((props.view.cuts.clone(), count), |_| groups(&props.view));
@@ -174,6 +177,19 @@ pub fn Stage(props: &StageProps) -> Html {
             { caption(&props.calm, page.language) }
         </section>
     }
+}
+
+/// Measures the buttons that lie over the drawing, in its coordinates.
+fn button_areas(panel: &NodeRef, zoom: f64) -> Vec<Rect> {
+    let Some(panel) = panel.cast::<Element>() else { return Vec::new() };
+    let origin = panel.get_bounding_client_rect();
+    let point = |x: f64, y: f64| ((x - origin.left()) / zoom, (y - origin.top()) / zoom);
+    let area = |button: &Element| {
+        let rect = button.get_bounding_client_rect();
+        Rect { least: point(rect.left(), rect.top()), most: point(rect.right(), rect.bottom()) }
+    };
+    let place = panel.closest(".place").ok().flatten().unwrap_or(panel);
+    motion::all(&place, ".stage-tools .chip, .alone-button").iter().map(area).collect()
 }
 
 /// What acts on no single thing: the network, and drawing a cut.

@@ -102,7 +102,7 @@ fn faces(drawing: &Element) -> BTreeMap<String, Element> {
     all(drawing, ".clock-face").into_iter().filter_map(named).collect()
 }
 
-fn all(within: &Element, selector: &str) -> Vec<Element> {
+pub fn all(within: &Element, selector: &str) -> Vec<Element> {
     let found = within.query_selector_all(selector).ok();
     let nodes = found.iter().flat_map(|list| (0..list.length()).filter_map(|nth| list.item(nth)));
     nodes.filter_map(|node| node.dyn_into().ok()).collect()
