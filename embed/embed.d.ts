@@ -193,6 +193,7 @@ export type Answer =
   | { file: File }
   | { judged: Array<Judgement> }
   | { attempted: Attempt }
+  | { checklist: Checklist }
   | { posed: Posed }
   | { outcome: Outcome }
   | { overlay: OverlayAnswer }
@@ -308,6 +309,27 @@ export interface ChapterView {
   title: string;
   /** Its lines. */
   lines: Array<LineView>;
+}
+
+/** One condition of a task. */
+export interface Check {
+  text: string;
+  /** `holds` if it is met, `pending` if it is not met yet, `violated` for a broken rule. */
+  status: VerdictName;
+  /** The current value of the quantity that it constrains, if any. */
+  current: number | null;
+}
+
+/** Every condition that a task checks, with its state in what is open. */
+export interface Checklist {
+  /** The clauses of the task's condition. */
+  goals: Array<Check>;
+  /** The restrictions on how the goals are reached. */
+  rules: Array<Check>;
+  /** True if the task is solved. Always false for a program task, which needs a search. */
+  solved: boolean;
+  /** An explanation of the first broken rule; null if there is none, and for a program task. */
+  refused: string | null;
 }
 
 /** Logical clocks that can be read at the events of any run. In a link: `lamport.vector.hidden`. */
@@ -426,6 +448,12 @@ export type Command =
   | { judge: { conditions: Array<string> } }
   | {
       attempt: {
+        /** The link, with its task. */
+        task: string;
+      };
+    }
+  | {
+      checklist: {
         /** The link, with its task. */
         task: string;
       };

@@ -110,6 +110,9 @@ impl Worker {
             Command::Attempt { task } => {
                 task::attempt(&task, self.opened()?, language).map(Answer::Attempted)
             }
+            Command::Checklist { task } => {
+                task::checklist(&task, self.opened()?, language).map(Answer::Checklist)
+            }
             Command::Pose { from } => task::pose(self.opened()?, from, language)
                 .map(|posed| Answer::Posed(Box::new(posed))),
             Command::Outcome { until } => {

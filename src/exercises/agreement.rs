@@ -51,12 +51,12 @@ pub const ALL: &[Exercise] = &[
         minutes: 15,
         title: phrase!("One late message", "一条迟到的消息"),
         text: phrase!(
-            "Each process waits for two of three values, its own included, and takes the most frequent. Get two different decisions. Nobody may crash, and you may do one thing only.",
-            "每个进程等到三个值中的两个（包括自己的），取出现最多的。让它们做出两个不同的决定。不许崩溃，而且你只能做一件事。"
+            "Each process waits for two of the three values, its own included, and decides the more frequent one, or the lower one in a tie. Get two different decisions. You may intervene once, and only to change the timing.",
+            "每个进程等到三个值中的两个（包括自己的），决定出现次数最多的值；次数相同时取较小的。让它们做出两个不同的决定。你只能干预一次，而且只能改变时序。"
         ),
         opens: "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out",
         asks: task(
-            "agreement is violated and down = 0",
+            "agreement is violated",
             Means { acts: Some(1), ..TIMING },
             phrase!(
                 "No failure is needed. Which message decides what p2 hears first?",
@@ -111,8 +111,8 @@ pub const ALL: &[Exercise] = &[
         minutes: 15,
         title: phrase!("A new coordinator is no help", "换个协调者也没用"),
         text: phrase!(
-            "Somebody proposes: if the coordinator is gone, let a survivor take over. Make a run after which the survivor p2 could only guess, while the others have already decided.",
-            "有人提议：协调者没了，就让幸存者接手。做出一次运行，使幸存的 p2 只能靠猜，而其他进程已经做出决定。"
+            "Somebody proposes: if the coordinator is gone, let a survivor take over. Make a run in which p0 and p1 have decided and crashed, while the survivor p2 is up but can never learn the outcome.",
+            "有人提议：协调者没了，就让幸存者接手。做出一次运行：p0 和 p1 已做出决定并崩溃，而幸存的 p2 仍在运行，却永远无法得知结果。"
         ),
         opens: "#v1/attempts?n=3&crashes=stop.lost.lost.lost&rule=two-phase&jitter=0",
         asks: task(

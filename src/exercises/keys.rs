@@ -94,8 +94,8 @@ pub const ALL: &[Exercise] = &[
         minutes: 15,
         title: phrase!("Four neighbours", "四个邻居"),
         text: phrase!(
-            "Pastry: each node knows the four closest on either side. Let as few nodes as possible fail, so that a lookup ends at the wrong node.",
-            "Pastry：每个节点认识两侧各四个最近的节点。让尽量少的节点失效，使一次查找到达错误的节点。"
+            "Pastry: each node knows the four closest on either side. Let at most four nodes fail, so that a lookup ends at the wrong node.",
+            "Pastry：每个节点认识两侧各四个最近的节点。让至多四个节点失效，使一次查找到达错误的节点。"
         ),
         opens: "#v1/pastry?l=8",
         asks: task(

@@ -11,8 +11,10 @@ mod paxos;
 mod programs;
 mod stores;
 mod time;
+mod versions;
 
 pub use check::check;
+pub use versions::{name_of, sheet_of_address};
 
 use crate::phrase;
 use crate::protocols::{AnyProtocol, own};
@@ -180,6 +182,7 @@ fn view(exercise: &Exercise, language: Language) -> ExerciseView {
         text: text.say(language).to_owned(),
         minutes: *minutes,
         is_task: matches!(exercise.asks, Kind::Task { .. } | Kind::Program { .. }),
+        previous_link: versions::previous_link(exercise, &opens, language),
         link: link.unwrap_or(opens),
     }
 }

@@ -175,7 +175,7 @@ pub const ALL: &[Exercise] = &[
         ),
         opens: "#v1/paxos?n=3&proposers=1&learn=off&do=1:split.2&at=11",
         asks: task(
-            "agreement is violated and down = 0",
+            "agreement is violated",
             FREE,
             phrase!(
                 "A crash alone harms nothing, as long as the disk is read again. Which process is in both majorities?",

@@ -28,8 +28,8 @@ pub const ALL: &[Exercise] = &[
         minutes: 15,
         title: phrase!("Everybody has to be in favour", "必须全体赞成"),
         text: phrase!(
-            "A transaction is committed (1) only if everybody votes for it, and aborted (0) otherwise. This program is too hasty. Correct it.",
-            "只有全体赞成，事务才能提交（1），否则中止（0）。这个程序太着急了，请改正。"
+            "A transaction is committed (1) only if everybody votes for it, and aborted (0) otherwise. Without failures, every process must decide, and only once. This program is too hasty. Correct it.",
+            "只有全体赞成，事务才能提交（1），否则中止（0）。没有故障时，每个进程都必须做出决定，且只决定一次。这个程序太着急了，请改正。"
         ),
         opens: "write-two-phase-commit",
         asks: program(
@@ -66,8 +66,8 @@ pub const ALL: &[Exercise] = &[
         minutes: 45,
         title: phrase!("One leader a term", "每个任期一个领导者"),
         text: phrase!(
-            "Raft's election: in each term there may be one leader at most, whoever crashes and comes back. This program breaks that. Correct it.",
-            "Raft 的选举：无论谁崩溃后恢复，每个任期最多只能有一个领导者。这个程序做不到，请改正。"
+            "Raft's election: in each term there may be one leader at most, whoever crashes and comes back. This program breaks that. Correct it. Without failures, a leader must still be elected.",
+            "Raft 的选举：无论谁崩溃后恢复，每个任期最多只能有一个领导者。这个程序做不到，请改正。没有故障时，仍须选出领导者。"
         ),
         opens: "write-raft-election",
         asks: program(
@@ -85,8 +85,8 @@ pub const ALL: &[Exercise] = &[
         minutes: 45,
         title: phrase!("Write the acceptor", "写出接受者"),
         text: phrase!(
-            "Paxos: once a majority has accepted a value, no other one may be chosen. This program accepts everything. Write what is missing.",
-            "Paxos：多数进程接受了一个值以后，就不能再选定别的值。这个程序什么都接受，请补上缺少的部分。"
+            "Paxos: once a majority has accepted a value, no other one may be chosen. This program accepts everything. Write what is missing. Without failures, every process must still decide a proposed value.",
+            "Paxos：多数进程接受了一个值以后，就不能再选定别的值。这个程序什么都接受，请补上缺少的部分。没有故障时，每个进程仍须决定一个被提出过的值。"
         ),
         opens: "write-paxos",
         asks: program(

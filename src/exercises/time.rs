@@ -118,7 +118,7 @@ pub const ALL: &[Exercise] = &[
         ),
         opens: "#v1/lamport?n=3&pattern=quiet",
         asks: task(
-            "clock(p0) = 2 and clock(p1) = 4 and clock(p2) = 5 and past(p2 of p2) = 0 and delivered(message) = 2 and step = 6",
+            "clock(p0) = 2 and clock(p1) = 4 and clock(p2) = 5 and past(p0 of p1) = 2 and past(p1 of p1) = 2 and past(p2 of p2) = 0 and delivered(message) = 2",
             FREE,
             phrase!(
                 "A number that skips one belongs to a receipt. Who has sent with the number just below it?",

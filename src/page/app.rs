@@ -28,7 +28,7 @@ use super::views::lessons::LessonList;
 use super::views::matrix::MessageMatrix;
 use super::views::note::NoteForm;
 use super::views::pending::Pending;
-use super::views::program::ProgramPanel;
+use super::views::program::{ProgramPanel, ProgramTask};
 use super::views::prompts::Prompts;
 use super::views::question::question;
 use super::views::ring::RingPage;
@@ -350,7 +350,16 @@ impl Room<'_> {
 
     fn program(&self) -> Option<Html> {
         let program = self.view.program.clone()?;
-        Some(html! { <ProgramPanel {program} /> })
+        let task = match self.state.asked.as_ref().filter(|asked| asked.allows_editing()) {
+            Some(asked) => match asked.start.as_ref().and_then(|start| start.program.clone()) {
+                Some(original) => Some(ProgramTask { link: asked.opened.clone(), original }),
+                // The view is still that of the previous run.
+                None => return Some(html! { <section class="panel lesson program" /> }),
+            },
+            None => None,
+        };
+        let key = task.as_ref().map(|task| task.link.clone()).unwrap_or_default();
+        Some(html! { <ProgramPanel {key} {program} {task} restarts={self.session.restarts()} /> })
     }
 
     /// The lesson that is open.

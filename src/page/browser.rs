@@ -70,10 +70,26 @@ pub fn print() {
 
 /// Keeps `value` under `key`, if the browser keeps anything.
 pub fn keep(key: &str, value: &str) {
+    // A full or forbidden storage costs a preference, never the page.
+    try_keep(key, value);
+}
+
+/// Stores `value` under `key`. Returns false if storage is full or unavailable.
+pub fn try_keep(key: &str, value: &str) -> bool {
+    storage().is_some_and(|storage| storage.set_item(key, value).is_ok())
+}
+
+/// Removes the value stored under `key`.
+pub fn forget(key: &str) {
     if let Some(storage) = storage() {
-        // A full or forbidden storage costs a preference, never the page.
-        let _ = storage.set_item(key, value);
+        let _ = storage.remove_item(key);
     }
+}
+
+/// Returns true if storage is available and not full.
+pub fn can_keep() -> bool {
+    // It stays: writing the same value again sends no event to other tabs.
+    try_keep("bivalent.storage", "available")
 }
 
 fn storage_here() -> Option<Storage> {
@@ -120,6 +136,19 @@ pub fn on<E: FromWasmAbi + 'static>(name: &str, hear: impl Fn(E) + 'static) {
         // A listener of this kind is never refused.
         let _ = window.add_event_listener_with_callback(name, hear.as_ref().unchecked_ref());
         hear.forget();
+    }
+}
+
+/// Listens to a window event until the returned function is called.
+pub fn listen(name: &'static str, hear: impl Fn(Event) + 'static) -> impl FnOnce() {
+    let hear = Closure::<dyn Fn(Event)>::new(hear);
+    if let Some(window) = window() {
+        let _ = window.add_event_listener_with_callback(name, hear.as_ref().unchecked_ref());
+    }
+    move || {
+        if let Some(window) = window() {
+            let _ = window.remove_event_listener_with_callback(name, hear.as_ref().unchecked_ref());
+        }
     }
 }
 

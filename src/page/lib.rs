@@ -12,7 +12,7 @@
 //! | the state of the page, its reducer, what components share | `state`, `context`, `overlay`, `outcome` |
 //! | requests to the engine, its responses, failures | `client`, `session/`, `log` |
 //! | what is open: links, files, kept runs, lessons | `session/opening`, `session/address`, `files`, `shelf`, `reader` |
-//! | a worksheet that is worked on | `worksheet` |
+//! | a worksheet that is worked on; stored solutions and drafts | `worksheet`, `progress` |
 //! | playback and keyboard shortcuts | `session/player`, `playback`, `keyboard` |
 //! | the parallel search for violations | `search` |
 //! | the search in the gallery | `finder` |
@@ -40,6 +40,7 @@ mod narrator;
 mod outcome;
 mod overlay;
 pub mod playback;
+mod progress;
 mod reader;
 mod script;
 mod search;

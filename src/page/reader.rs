@@ -2,9 +2,10 @@
 
 use super::session::Handle;
 use super::state::{Action, Reading, Shared};
-use super::{browser, words};
+use super::worksheet::import_sheet_entry;
+use super::{browser, progress, words};
 use common::phrase;
-use common::wire::{Exercises, Lesson, Lessons, Worksheet, unpack};
+use common::wire::{ExerciseView, Exercises, Lesson, Lessons, Worksheet, unpack};
 use common::words::{Language, Phrase};
 use serde::de::DeserializeOwned;
 use std::collections::{BTreeMap, BTreeSet};
@@ -158,15 +159,23 @@ pub fn asked_exercises() -> Option<String> {
 pub fn open_exercises(session: &Handle, names: &str, then: fn(&Handle)) {
     let (session, names, language) = (session.clone(), names.to_owned(), session.state().language);
     exercises(language, move |all| {
-        let all: Vec<_> =
-            all.into_iter().flat_map(|it| it.topics).flat_map(|it| it.exercises).collect();
-        let link = |name: &str| Some(all.iter().find(|one| one.name == name)?.link.clone());
-        let tasks: Vec<String> = names.split(',').filter_map(link).collect();
+        let all = all.unwrap_or_default();
+        let chosen: Vec<&ExerciseView> = names.split(',').filter_map(|it| all.named(it)).collect();
+        chosen.iter().copied().for_each(progress::follow);
+        let tasks: Vec<String> = chosen.iter().map(|it| it.link.clone()).collect();
         let is_complete = tasks.len() == names.split(',').filter(|name| !name.is_empty()).count();
-        let title = super::views::exercises::TITLE.say(language).to_owned();
-        let link = match &tasks[..] {
-            [only] => Some(only.clone()),
-            _ => Worksheet { title, tasks }.link(),
+        let default_title = super::views::exercises::TITLE.say(language).to_owned();
+        // Progress may be stored under the link that this address had before its exercises were revised.
+        let previous =
+            chosen.iter().map(|it| it.previous_link.as_ref().unwrap_or(&it.link).clone());
+        if let Some(link) =
+            (Worksheet { title: default_title.clone(), tasks: previous.collect() }).link()
+        {
+            import_sheet_entry(&link, &tasks);
+        }
+        let link = match (&tasks[..], browser::query("title")) {
+            ([only], None) => Some(only.clone()),
+            (_, title) => Worksheet { title: title.unwrap_or(default_title), tasks }.link(),
         };
         if let Some(link) = link.filter(|_| is_complete || !browser::is_embedded()) {
             session.open(&link, false);

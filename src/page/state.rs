@@ -211,13 +211,38 @@ pub struct Asked {
     pub typed: String,
     /// The link of the first run that solved the task.
     pub solved: Option<String>,
+    /// The link that was opened: `link`, or a solution of it.
+    pub opened: String,
+    /// The run of that link, once the engine has opened it.
+    pub start: Option<Start>,
+}
+
+/// The run at which a question begins.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Start {
+    pub step: u32,
+    pub program: Option<String>,
 }
 
 impl Asked {
-    /// What the link asks, before anything was done about it.
+    /// What the link asks, before anything was done about it. The link of a solution brings its answer.
     pub fn new(link: &str, question: Question) -> Self {
-        let (link, typed) = (link.to_owned(), String::new());
-        Self { link, question, answer: None, typed, solved: None }
+        let (mut answer, mut typed) = (None, String::new());
+        if let (Some(solution), Asks::Answers(answers)) = (&question.solution, &question.asks) {
+            answer = Some(answers.given(&solution.answer));
+            if answers.is_typed {
+                typed.clone_from(&solution.answer);
+            }
+        }
+        let opened = link.to_owned();
+        let unsolved = question.solution.as_ref().and_then(|_| Question::unsolved_link(link));
+        let link = unsolved.unwrap_or_else(|| opened.clone());
+        Self { link, question, answer, typed, solved: None, opened, start: None }
+    }
+
+    /// Whether the task lets its solver edit the program.
+    pub fn allows_editing(&self) -> bool {
+        matches!(&self.question.asks, Asks::Task(it) if it.means.program.is_some() || it.means.setup)
     }
 
     /// The answer as it is handed in.
@@ -379,6 +404,8 @@ pub enum Action {
     Answer(Option<usize>),
     /// The link asks this, or nothing any more.
     Ask(Option<Asked>),
+    /// The engine has opened this link of a question.
+    Started(String, Start),
     /// What the link asks was answered: the places of the answers, and what was typed.
     Reply(Vec<usize>, String),
     /// The task of a link was solved by a run.
@@ -388,6 +415,8 @@ pub enum Action {
     },
     /// A worksheet is worked on, or none any more.
     Work(Option<Working>),
+    /// Another tab has changed the stored progress.
+    ReloadProgress,
     Speak(Language),
     Dress(Theme),
 }
@@ -503,6 +532,12 @@ impl State {
                 Some(answer) => reading.answers.insert(reading.beat, answer),
                 None => reading.answers.remove(&reading.beat),
             };
+        }
+    }
+
+    fn start(&mut self, link: &str, start: Start) {
+        if let Some(asked) = self.asked.as_mut().filter(|asked| asked.opened == link) {
+            asked.start = Some(start);
         }
     }
 
@@ -678,6 +713,8 @@ impl Reducible for State {
             }
             Action::Answer(answer) => state.answer(answer),
             Action::Ask(asked) => state.asked = asked,
+            Action::Started(link, start) => state.start(&link, start),
+            Action::ReloadProgress => state.working.iter_mut().for_each(Working::reload),
             Action::Reply(chosen, typed) => state.reply(chosen, typed),
             Action::Solve { task, way } => state.solve(&task, way),
             Action::Work(working) => state.working = working,

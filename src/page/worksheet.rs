@@ -1,7 +1,9 @@
 //! A worksheet that somebody works on, and what is kept of how far they have come.
 
 use super::browser;
-use common::wire::{Question, Worksheet};
+use super::progress::{self, Done, digest};
+use common::wire::fragment::{Fragment, unpack};
+use common::wire::{Asks, Question, Worksheet, without_question};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -13,32 +15,52 @@ pub struct Working {
     pub place: usize,
     /// What is done, by place.
     pub done: BTreeMap<usize, Done>,
-    /// Where the browser keeps it.
+    /// The signature, if the sheet's link is one that was handed in.
+    pub handed_in_by: Option<String>,
+    /// The key under which this tab stores the index of the open task.
     key: String,
 }
 
-/// A task that was solved, or a question that was answered.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Done {
-    /// The link of the run that solves it.
-    pub way: String,
-    /// The answer that was given.
-    pub answer: String,
-}
-
 impl Working {
-    /// Begins the worksheet of a link, or goes on with it where the browser kept something.
+    /// Opens the worksheet of a link with the stored progress. Solutions in the link are added to that progress.
     pub fn begin(sheet: Worksheet, link: &str) -> Self {
-        let key = format!("bivalent.worksheet.{:016x}", digest(link));
-        let done = read(&browser::kept(&key).unwrap_or_default());
-        let mut working = Self { sheet: Rc::new(sheet), place: 0, done, key };
-        working.place = working.next().unwrap_or(0);
+        import_sheet_entry(link, &sheet.tasks);
+        let (mut done, mut handed_in_by) = (BTreeMap::new(), None);
+        for (index, link) in sheet.tasks.iter().enumerate() {
+            let Ok(Some(Question { solution: Some(signature), asks, .. })) =
+                Question::of_link(link)
+            else {
+                continue;
+            };
+            let solution =
+                Done { way: without_question(link).to_owned(), answer: signature.answer };
+            restore(link, &asks, &solution);
+            done.insert(index, solution);
+            handed_in_by = Some(signature.by);
+        }
+        let key = format!("bivalent.place.{}", digest(link));
+        let mut working = Self { sheet: Rc::new(sheet), place: 0, done, handed_in_by, key };
+        working.reload();
+        let last = browser::kept_here(&working.key).and_then(|index| index.parse().ok());
+        working.place = last.filter(|index| *index < working.sheet.tasks.len()).unwrap_or(0);
+        working.place = working.next().unwrap_or(working.place);
         working
     }
 
-    /// The same with another task open.
-    pub fn at(&self, place: usize) -> Self {
-        Self { place, ..self.clone() }
+    /// Merges in the stored solutions, which other tabs may have added to. A sheet that was handed in stays as it is.
+    pub fn reload(&mut self) {
+        if self.handed_in_by.is_none() {
+            let tasks = self.sheet.tasks.iter().enumerate();
+            self.done
+                .extend(tasks.filter_map(|(index, it)| Some((index, progress::solution(it)?))));
+        }
+    }
+
+    /// Makes another task the open one.
+    pub fn turn_to(&mut self, index: usize) {
+        self.place = index;
+        browser::keep_here(&self.key, &index.to_string());
+        self.reload();
     }
 
     /// The link of the task that is open.
@@ -53,24 +75,22 @@ impl Working {
         places.into_iter().find(|place| !self.done.contains_key(place))
     }
 
-    /// Remembers the solution of the task that is open, if it is this one.
+    /// Stores the solution of the open task, if `task` is its link.
     pub fn finish(&mut self, task: &str, way: &str, answer: String) {
+        // The link of a solution differs from that of its task, so looking at one stores nothing.
         if self.task() == task {
-            self.done.insert(self.place, Done { way: way.to_owned(), answer });
+            let done = Done { way: way.to_owned(), answer };
+            progress::save_solution(task, &done);
+            self.done.insert(self.place, done);
+            self.reload();
         }
-    }
-
-    /// Has the browser keep how far it is.
-    pub fn keep(&self) {
-        let line =
-            |(place, Done { way, answer }): (&usize, &Done)| format!("{place}\t{way}\t{answer}");
-        browser::keep(&self.key, &self.done.iter().map(line).collect::<Vec<_>>().join("\n"));
     }
 
     /// The link of all that is done, signed: it is handed in.
     pub fn solution(&self, by: &str) -> Option<String> {
         let solved = |(place, Done { way, answer }): (&usize, &Done)| {
-            Question::solution(self.sheet.tasks.get(*place)?, way, by, answer)
+            let task = Question::unsolved_link(self.sheet.tasks.get(*place)?)?;
+            Question::solution(&task, way, by, answer)
         };
         let tasks = self.done.iter().filter_map(solved).collect();
         Worksheet { title: self.sheet.title.clone(), tasks }.link()
@@ -122,20 +142,37 @@ impl Composed {
     }
 }
 
-fn read(kept: &str) -> BTreeMap<usize, Done> {
-    let done = |line: &str| {
-        let mut parts = line.split('\t').map(str::to_owned);
-        let place = parts.next()?.parse().ok()?;
-        Some((place, Done { way: parts.next()?, answer: parts.next()? }))
-    };
-    kept.lines().filter_map(done).collect()
+/// Stores a solution from a link, and its program as the draft, unless the browser has its own.
+fn restore(link: &str, asks: &Asks, solution: &Done) {
+    if progress::solution(link).is_none() {
+        progress::save_solution(link, solution);
+    }
+    if matches!(asks, Asks::Task(task) if task.means.program.is_some())
+        && let Some(task) = Question::unsolved_link(link).filter(|it| progress::draft(it).is_none())
+        && let Ok(fragment) = Fragment::read(link)
+        && let Some((_, code)) = fragment.fields().find(|(key, _)| *key == "code")
+        && let Ok(source) = unpack(code)
+    {
+        progress::save_draft(&task, &source);
+    }
 }
 
-/// FNV-1a of a text.
-fn digest(text: &str) -> u64 {
-    text.bytes().fold(0xcbf2_9ce4_8422_2325, |digest, byte| {
-        (digest ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
-    })
+/// Imports progress stored in the older format, one entry for the whole sheet of `link`, as solutions of `tasks`.
+pub fn import_sheet_entry(link: &str, tasks: &[String]) {
+    let entry = browser::kept(&format!("bivalent.worksheet.{}", digest(link))).unwrap_or_default();
+    for (index, done) in read(&entry) {
+        if let Some(task) = tasks.get(index).filter(|task| progress::solution(task).is_none()) {
+            progress::save_solution(task, &done);
+        }
+    }
+}
+
+fn read(kept: &str) -> BTreeMap<usize, Done> {
+    let done = |line: &str| {
+        let (place, done) = line.split_once('\t')?;
+        Some((place.parse().ok()?, Done::parse(done)?))
+    };
+    kept.lines().filter_map(done).collect()
 }
 
 #[cfg(test)]

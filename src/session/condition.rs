@@ -50,6 +50,8 @@
 //! delivery. All of it is about what is shown now. A comparison with something that there is
 //! not (the decision of a process that has not decided) does not hold.
 
+mod checklist;
+
 use super::rounds::fair_rounds;
 use crate::session::{Session, events_of};
 use crate::wire::overlay::OverlayView;
@@ -495,8 +497,15 @@ impl RunFacts {
         stamps.iter().enumerate().map(after).sum()
     }
 
+    /// Returns a filter for the events of a process. With logical clocks only those with a timestamp count, so that
+    /// dragging or pausing a process is no event of it.
+    fn is_event_of(&self, p: u32) -> impl Fn(&&EventView) -> bool {
+        let has_clocks = self.events.iter().any(|event| event.clock.is_some());
+        move |event| event.process == Some(p) && (event.clock.is_some() || !has_clocks)
+    }
+
     fn latest(&self, p: u32) -> Option<&EventView> {
-        self.events.iter().rev().find(|event| event.process == Some(p))
+        self.events.iter().rev().find(self.is_event_of(p))
     }
 
     fn clock(&self, p: u32) -> Option<u64> {
@@ -517,7 +526,7 @@ impl RunFacts {
             }
         }
         let theirs = past.iter().filter_map(|step| self.events.get(*step as usize));
-        theirs.filter(|event| event.process == Some(whose)).count()
+        theirs.filter(self.is_event_of(whose)).count()
     }
 
     fn counted(&self, what: Counted, is_such: impl Fn(&Passage) -> bool) -> usize {

@@ -1,7 +1,9 @@
 //! Finds links in a cell, and undoes what mail scanners, forms and editors did to them.
 
+use crate::exercises::sheet_of_address;
 use crate::session::task::Deeds;
 use crate::wire::{Question, Worksheet, without_question};
+use crate::words::Language;
 use base64ct::{Base64UrlUnpadded, Encoding};
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
@@ -35,7 +37,8 @@ pub struct Found {
 /// The distinct links in a text.
 pub fn find(text: &str) -> Vec<Found> {
     if !text.contains("v1") {
-        return Vec::new();
+        let sheet = sheet_of_address(text, Language::English);
+        return Vec::from_iter(sheet.map(|link| Found { link: link.into(), kind: Kind::Task }));
     }
     let text = BREAKS.iter().fold(without_entities(text), |text, it| text.replace(it, ""));
     let found = in_words(&text);

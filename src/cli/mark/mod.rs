@@ -26,6 +26,7 @@ use self::names::{Roster, Signer};
 use self::table::{Entry, Table};
 use self::totals::{Total, totals};
 use super::{Format, Outcome, Report, text};
+use crate::exercises;
 use crate::session::task::Deeds;
 use crate::wire::{Question, Worksheet, without_question};
 use crate::words::{Language, Phrase, clip, list};
@@ -230,6 +231,10 @@ fn bytes(file: &Path) -> io::Result<Vec<u8>> {
 
 /// What tells tasks apart: the question, and where it begins.
 fn key(question: &Question, start: &str) -> String {
+    // A built-in exercise is the same task in both languages and in its earlier versions.
+    if let Some(name) = exercises::name_of(question, start) {
+        return name.to_owned();
+    }
     let start = Deeds::of(start).map_or_else(|_| start.to_owned(), |deeds| format!("{deeds:?}"));
     format!("{question:?} {start}")
 }
@@ -240,7 +245,8 @@ fn set(
     language: Language,
 ) -> std::result::Result<Vec<(String, String)>, String> {
     let Some(link) = link else { return Ok(Vec::new()) };
-    let links = match Worksheet::of_link(link) {
+    let sheet = exercises::sheet_of_address(link, language);
+    let links = match Worksheet::of_link(sheet.as_deref().unwrap_or(link)) {
         Ok(Some(sheet)) => sheet.tasks,
         _ => vec![link.to_owned()],
     };

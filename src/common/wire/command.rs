@@ -105,6 +105,11 @@ pub enum Command {
         /// The link, with its task.
         task: String,
     },
+    /// Lists the conditions of the task that a link sets, and which of them hold. Runs no search.
+    Checklist {
+        /// The link, with its task.
+        task: String,
+    },
     /// Asks for the tasks of which what is open would be a solution.
     Pose {
         /// The step after which the task begins, or for an overlay the number of acts before it; null for the step
@@ -287,6 +292,7 @@ impl Command {
                 | Self::Fail { .. }
                 | Self::Judge { .. }
                 | Self::Attempt { .. }
+                | Self::Checklist { .. }
                 | Self::Pose { .. }
                 | Self::Outcome { .. }
                 | Self::Compare { .. }

@@ -46,7 +46,7 @@ pub use question::{
 };
 pub use shared::Shared;
 pub use status::{EventKind, FailureModel, ProcessStatus, Status, Turn};
-pub use task::{Aim, Attempt, Bounds, Outcome, Posed};
+pub use task::{Aim, Attempt, Bounds, Check, Checklist, Outcome, Posed};
 pub use text::{decode_lossy, read_text, utf16_text};
 pub use view::{
     Answer, Beside, BranchView, BrokenRule, Cell, Coming, Comparison, Content, EventView, Events,

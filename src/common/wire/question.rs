@@ -331,6 +331,13 @@ impl Question {
         Self { solution: Some(Signature { start, by, answer }), ..question }.in_link(way)
     }
 
+    /// Returns the link of the question that `link` asks or solves, without a solution.
+    pub fn unsolved_link(link: &str) -> Option<String> {
+        let mut question = Self::of_link(link).ok()??;
+        let solution = question.solution.take();
+        question.in_link(solution.as_ref().map_or(link, |solution| &solution.start))
+    }
+
     fn read(text: &str) -> Option<Self> {
         if text.len() > MAX_LENGTH {
             return None;
@@ -371,17 +378,45 @@ impl Question {
     }
 }
 
-/// A typed answer without what does not matter: spaces, separators of thousands, forms of digits and letters.
+/// Normalises a typed answer: case, full-width forms, spaces, a leading plus, a final full stop and thousands
+/// separators do not matter. A space between two numbers separates them as a comma does.
 fn plain(text: &str) -> String {
     let narrow = |c: char| match c {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(c as u32 - 0xfee0).unwrap_or(c),
+        '、' => ',',
         c => c,
     };
     let text: String = text.chars().map(narrow).flat_map(char::to_lowercase).collect();
-    let is_number =
-        text.chars().any(|c| c.is_ascii_digit()) && !text.chars().any(char::is_alphabetic);
-    let is_idle = |c: char| c.is_whitespace() || is_number && matches!(c, ',' | '\'' | '’' | '+');
-    text.trim_end_matches(['.', '。']).chars().filter(|c| !is_idle(*c)).collect()
+    let text = text.trim().trim_end_matches(['.', '。']);
+    let is_digit = |c: char| c.is_ascii_digit();
+    let text = text.strip_prefix('+').filter(|rest| rest.starts_with(is_digit)).unwrap_or(text);
+    let mut plain = String::new();
+    for word in ungrouped(text).as_deref().unwrap_or(text).split_whitespace() {
+        if plain.ends_with(is_digit) && word.starts_with(is_digit) {
+            plain.push(',');
+        }
+        plain.push_str(word);
+    }
+    plain
+}
+
+/// Removes the thousands separators from a text with a single number, such as `1,000 ms`.
+///
+/// Returns `None` for anything else, including lists such as `1,10,2` and `[1,000]`.
+fn ungrouped(text: &str) -> Option<String> {
+    let is_digit = |c: char| c.is_ascii_digit();
+    let (prefix, rest) = text.split_at(text.find(is_digit)?);
+    let (number, suffix) = rest.split_at(rest.rfind(is_digit)? + 1);
+    let (integer, fraction) = number.split_at(number.find('.').unwrap_or(number.len()));
+    let separator = integer.chars().find(|c| matches!(c, ',' | '\'' | '’') || c.is_whitespace())?;
+    let (first, groups) = integer.split_once(separator)?;
+    let is_number = !prefix.contains(['[', '(', '{', '<', '⟨', ','])
+        && first.len() <= 3
+        && !first.starts_with('0')
+        && first.chars().all(is_digit)
+        && groups.split(separator).all(|group| group.len() == 3 && group.chars().all(is_digit))
+        && fraction.chars().skip(1).all(is_digit);
+    is_number.then(|| format!("{prefix}{}{fraction}{suffix}", integer.replace(separator, "")))
 }
 
 /// A text that means nothing once it is cut: whole on one line, or nothing.
@@ -496,6 +531,7 @@ mod tests {
         let solution = Some(Signature { start, by, answer: String::new() });
         assert_eq!(Question::of_link(&handed), Ok(Some(Question { solution, ..question })));
         assert_eq!(without_question(&handed), "#v1/paxos?n=3&at=9");
+        assert_eq!(Question::unsolved_link(&handed), Some(link));
     }
 
     #[test]
@@ -513,6 +549,29 @@ mod tests {
         }
         assert_eq!(answers.typed("P1"), Some(1));
         assert_eq!(answers.typed("100"), None);
+    }
+
+    #[test]
+    fn typed_answer_keeps_separators_between_numbers() {
+        for (expected, typed, is_right) in [
+            ("[1,10,2]", "[11,0,2]", false),
+            ("[1,10,2]", "[1, 10, 2]", true),
+            ("[1,10,2]", "［1，10，2］", true),
+            ("1,10,2", "1 10 2", true),
+            ("1 10 2", "11 0 2", false),
+            ("1,10,2", "1102", false),
+            ("[1,100]", "[1100]", false),
+            ("(1,100,200)", "(1100,200)", false),
+            ("15", "1,5", false),
+            ("12", "1+2", false),
+            ("12", "+12", true),
+            ("1234567.5", "1,234,567.5", true),
+            ("1000 ms", "1 000ms", true),
+        ] {
+            let options = vec![choice(expected, true, "")];
+            let answers = Answers { options, is_typed: true, ..Answers::default() };
+            assert_eq!(answers.typed(typed).is_some(), is_right, "{typed} for {expected}");
+        }
     }
 
     #[test]

@@ -1,6 +1,32 @@
 //! How a run stands to the task of a link, and what an author can ask for.
 
+use super::Status;
 use serde::{Deserialize, Serialize};
+
+/// Every condition that a task checks, with its state in what is open.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Checklist {
+    /// The clauses of the task's condition.
+    pub goals: Vec<Check>,
+    /// The restrictions on how the goals are reached.
+    pub rules: Vec<Check>,
+    /// True if the task is solved. Always false for a program task, which needs a search.
+    pub solved: bool,
+    /// An explanation of the first broken rule; null if there is none, and for a program task.
+    pub refused: Option<String>,
+}
+
+/// One condition of a task.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Check {
+    pub text: String,
+    /// `holds` if it is met, `pending` if it is not met yet, `violated` for a broken rule.
+    pub status: Status,
+    /// The current value of the quantity that it constrains, if any.
+    pub current: Option<u32>,
+}
 
 /// How what is open stands to a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -9,7 +9,7 @@ use super::ledger::{AccountView, Gathering, LedgerView};
 use super::outlook::Outlook;
 use super::overlay::OverlayAnswer;
 use super::status::{EventKind, FailureModel, ProcessStatus, Status, Turn};
-use super::task::{Attempt, Outcome, Posed};
+use super::task::{Attempt, Checklist, Outcome, Posed};
 use crate::words::{Language, Phrase, percent};
 use crate::{phrase, say};
 use serde::{Deserialize, Serialize};
@@ -80,6 +80,8 @@ pub enum Answer {
     Judged(Vec<Judgement>),
     /// How what is open stands to a task.
     Attempted(Attempt),
+    /// The conditions of a task.
+    Checklist(Checklist),
     /// The tasks of which what is open would be a solution.
     Posed(Box<Posed>),
     /// What the run shows if it goes on by itself.

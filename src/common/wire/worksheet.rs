@@ -6,6 +6,7 @@
 
 use super::fragment::{Fragment, pack, unpack};
 use super::question::{BadQuestion, Question};
+use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 const NAME: &str = "sheet";
 /// The most tasks of a worksheet.
@@ -45,6 +46,24 @@ impl Worksheet {
             text.push('\n');
         }
         Some(format!("#v1/{NAME}?of={}", pack(&text)))
+    }
+
+    /// Writes the query that opens built-in exercises: `?exercise=a,b&title=...`. An empty title is left out.
+    pub fn query(names: &[&str], title: &str) -> String {
+        let query = format!("?exercise={}", names.join(","));
+        match title {
+            "" => query,
+            title => format!("{query}&title={}", utf8_percent_encode(title, NON_ALPHANUMERIC)),
+        }
+    }
+
+    /// Reads the names of built-in exercises from an address with such a query and without a fragment.
+    pub fn names_in_address(address: &str) -> Option<Vec<String>> {
+        let address = address.trim().trim_end_matches('#');
+        let (_, query) = address.split_once('?').filter(|_| !address.contains('#'))?;
+        let names = query.split('&').find_map(|field| field.strip_prefix("exercise="))?;
+        let names = percent_decode_str(names).decode_utf8().ok()?;
+        Some(names.split(',').filter(|name| !name.is_empty()).map(str::to_owned).collect())
     }
 
     fn checked(self) -> Option<Self> {

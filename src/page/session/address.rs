@@ -13,7 +13,8 @@ const ADDRESS_MS: i32 = 300;
 /// What an address says besides a run.
 const LESSON: &str = "lesson";
 const BEAT: &str = "beat";
-const NO_LESSON: [(&str, Option<&str>); 2] = [(LESSON, None), (BEAT, None)];
+const NO_LESSON: [(&str, Option<&str>); 4] =
+    [(LESSON, None), (BEAT, None), ("exercise", None), ("title", None)];
 
 /// What the page writes into the address bar and the browser's history.
 ///

@@ -36,6 +36,8 @@ pub struct Session {
     client: RefCell<Client>,
     /// Whether a timer is running that checks that the engine still answers.
     watching: Cell<bool>,
+    /// How often the worker was replaced after a failure.
+    restarts: Cell<u32>,
     player: RefCell<Player>,
     fetcher: RefCell<Fetcher>,
     address: Address,
@@ -70,6 +72,7 @@ impl Handle {
             state,
             client: RefCell::default(),
             watching: Cell::default(),
+            restarts: Cell::default(),
             player: RefCell::default(),
             fetcher: RefCell::default(),
             address: Address::default(),
@@ -95,6 +98,16 @@ impl Handle {
 
     pub fn dispatch(&self, action: Action) {
         self.state.dispatch(action);
+    }
+
+    /// Returns how often the worker was replaced after a failure.
+    pub fn restarts(&self) -> u32 {
+        self.restarts.get()
+    }
+
+    /// Returns true if the worker has answered every request.
+    pub fn is_idle(&self) -> bool {
+        !self.client.borrow().is_waiting()
     }
 
     fn connect(&self) {
@@ -222,6 +235,7 @@ impl Handle {
             | Answer::Link(_)
             | Answer::Judged(_)
             | Answer::Attempted(_)
+            | Answer::Checklist(_)
             | Answer::Posed(_)
             | Answer::Outcome(_)
             | Answer::Mistakes(_)

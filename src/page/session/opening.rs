@@ -1,10 +1,11 @@
 //! What is open: links, what was kept of runs, files, and what there is when none can be opened.
 
 use super::Handle;
-use crate::state::{Action, Asked};
+use crate::state::{Action, Asked, Start};
 use crate::worksheet::Working;
 use crate::{browser, reader, script};
 use common::phrase;
+use common::wire::fragment::{self, Form, Fragment};
 use common::wire::{Answer, Command, Question, Worksheet};
 use common::words::{Explain, Phrase};
 
@@ -22,10 +23,7 @@ impl Handle {
         self.begin_history();
         match &self.state().reading {
             Some(reading) => reader::begin(self, &reading.id, reading.beat),
-            None => match reader::asked_exercises() {
-                Some(names) => reader::open_exercises(self, &names, |_| {}),
-                None => self.open_kept(browser::fragment()),
-            },
+            None => self.open_kept(browser::fragment()),
         }
     }
 
@@ -43,8 +41,11 @@ impl Handle {
     }
 
     /// Opens the run of a fragment, with all that was done in it if that was kept; without a fragment the
-    /// first scenario.
+    /// exercises that the address names, or else the first scenario.
     pub(super) fn open_kept(&self, fragment: String) {
+        if let Some(names) = reader::asked_exercises() {
+            return reader::open_exercises(self, &names, |_| {});
+        }
         if fragment.len() <= 1 {
             return self.open(FIRST, false);
         }
@@ -110,6 +111,16 @@ impl Handle {
     /// Starts a new worker after one has ended, with what was kept, one step before the last seen.
     pub fn go_on(&self) {
         let last = self.state().view.as_ref().map(|view| (view.link.clone(), view.step));
+        let asked = self.state().asked.clone();
+        if let Some(asked) = asked {
+            // Nothing is put on the shelf while a question is open.
+            let (link, first) = (self.link(), asked.start.as_ref().map_or(0, |start| start.step));
+            self.revive_question(asked, link);
+            if let Some((_, step)) = last.filter(|(_, step)| *step > first) {
+                self.ask(Command::Seek { step: step - 1 });
+            }
+            return;
+        }
         let kept = self.shelf.borrow().latest().map(str::to_owned);
         self.revive();
         match (kept, last) {
@@ -124,6 +135,11 @@ impl Handle {
 
     /// Starts a new worker after one has ended, with the scenario from its beginning.
     pub fn begin_anew(&self) {
+        let asked = self.state().asked.clone();
+        if let Some(asked) = asked {
+            let link = asked.opened.clone();
+            return self.revive_question(asked, link);
+        }
         let link = self.beginning();
         self.revive();
         self.open(&link.unwrap_or_default(), false);
@@ -132,14 +148,34 @@ impl Handle {
     /// The link of the scenario that is open, before anything was done.
     fn beginning(&self) -> Option<String> {
         let state = self.state();
-        let (view, gallery) = (state.view.as_ref()?, state.gallery.as_ref()?);
+        let view = state.view.as_ref()?;
+        if view.program.is_some() {
+            // The program is one of the link's settings, which a built-in scenario would replace.
+            let link = Fragment::read(&view.link).ok()?;
+            let settings =
+                link.fields().filter(|(key, _)| !["do", "at", "d", "notes"].contains(key));
+            let settings: Vec<_> = settings.map(|(key, value)| format!("{key}={value}")).collect();
+            return Some(fragment::write(Form::Readable, link.name(), &settings));
+        }
+        let gallery = state.gallery.as_ref()?;
         let protocol = gallery.protocols.iter().find(|one| one.name == view.protocol)?;
         let scenario =
             protocol.scenarios.iter().find(|one| Some(&one.name) == view.scenario.as_ref());
         Some(scenario.map_or_else(|| format!("#v1/{}", view.protocol), |one| one.link.clone()))
     }
 
+    /// Starts a new worker with the run of `link`, and keeps the question with its answer or solution.
+    fn revive_question(&self, asked: Asked, link: String) {
+        self.revive();
+        if asked.start.is_none() && asked.allows_editing() {
+            return self.open_one(&asked.opened, false);
+        }
+        self.dispatch(Action::Ask(Some(asked)));
+        self.ask(Command::Mend { link });
+    }
+
     fn revive(&self) {
+        self.restarts.set(self.restarts.get() + 1);
         self.leave_run(false);
         self.player.borrow_mut().forget_requests();
         self.fetcher.borrow_mut().start_over();
@@ -189,11 +225,14 @@ impl Handle {
             self.ask(Command::Open { link: FIRST.to_owned() });
             return;
         }
-        let session = self.clone();
-        self.ask_for(Command::Mend { link: link.to_owned() }, move |answer| {
-            if matches!(answer, Answer::Error { .. }) {
-                session.open_default();
+        let (session, link) = (self.clone(), link.to_owned());
+        self.ask_for(Command::Mend { link: link.clone() }, move |answer| match answer {
+            Answer::View(view) => {
+                let program = view.program.as_ref().map(|program| program.source.clone());
+                session.dispatch(Action::Started(link, Start { step: view.step, program }));
             }
+            Answer::Error { .. } => session.open_default(),
+            _ => {}
         });
     }
 

@@ -1,11 +1,11 @@
 //! Exercises to solve, and a sheet of them to be given to others: chosen here, or added where a task is written.
 
-use super::paper::Paper;
+use super::paper::{Paper, short_address};
 use crate::components::{Fold, LinkField, Tool};
 use crate::context::{Page, use_page};
 use crate::state::{Action, Sheet};
 use crate::worksheet::Composed;
-use crate::{browser, icons, reader, words};
+use crate::{browser, icons, progress, reader, words};
 use common::phrase;
 use common::say;
 use common::wire::{ExerciseView, Exercises, MOST_TASKS, Question, Topic};
@@ -113,11 +113,12 @@ fn exercise(
 ) -> Html {
     let language = page.language;
     let ExerciseView { name, title, text, minutes, link, .. } = exercise;
-    let (session, opened) = (page.session.clone(), link.clone());
+    let (session, opened) = (page.session.clone(), exercise.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
+        progress::follow(&opened);
         browser::leave_dialog();
         session.dispatch(Action::Close);
-        session.go_to(&opened, false);
+        session.go_to(&opened.link, false);
     });
     let is_on = composed.tasks.contains(link);
     let ontick = {
@@ -178,6 +179,9 @@ fn YourSheet(props: &YourSheetProps) -> Html {
     };
     let title =
         if composed.title.trim().is_empty() { TITLE.say(language) } else { composed.title.trim() };
+    let short = short_address(all, &composed.tasks, composed.title.trim());
+    let address =
+        composed.link(title).map(|link| short.unwrap_or_else(|| browser::address() + &link));
     html! {
         <section class="your-sheet">
             <h3>{ YOUR_SHEET.say(language) }{ " " }<span class="quiet">{ count }</span></h3>
@@ -187,10 +191,10 @@ fn YourSheet(props: &YourSheetProps) -> Html {
                     value={composed.title.clone()} {oninput} />
             </label>
             <ol>{ for composed.tasks.iter().enumerate().map(task) }</ol>
-            if let Some(link) = composed.link(title) {
-                <LinkField title={title.to_owned()} address={browser::address() + &link} />
+            if let Some(address) = address {
+                <LinkField title={title.to_owned()} address={address.clone()} />
                 <Fold title={ON_PAPER.say(language)}>
-                    <Paper title={title.to_owned()} tasks={composed.tasks.clone()} {link} all={all.clone()} />
+                    <Paper title={title.to_owned()} tasks={composed.tasks.clone()} {address} all={all.clone()} />
                 </Fold>
             }
         </section>

@@ -3,7 +3,9 @@
 use crate::context::{Page, use_page};
 use crate::{browser, files};
 use common::phrase;
-use common::wire::{Answer, Asks, Choice, Command, Exercises, Figure, Question, without_question};
+use common::wire::{
+    Answer, Asks, Choice, Command, Exercises, Figure, Question, Worksheet, without_question,
+};
 use common::words::Phrase;
 use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::*;
@@ -13,6 +15,20 @@ const SCAN: Phrase = phrase!(
     "Scan this with a phone to solve them in a browser.",
     "用手机扫描，就能在浏览器里做题。"
 );
+const SCAN_EACH: Phrase = phrase!(
+    "Scan an exercise's code with a phone to solve it in a browser. The link of the whole sheet is too long for one code.",
+    "用手机扫描每道题的二维码，就能在浏览器里做题。整份练习的链接太长，放不进一个二维码。"
+);
+const TOO_LONG: Phrase = phrase!(
+    "The link of this exercise is too long for a QR code. Ask your teacher for the sheet's link.",
+    "这道题的链接太长，放不进二维码。请向老师索取这份练习的链接。"
+);
+/// The printed side of one module of a QR code, in millimetres. Phones need about 0.4.
+const MODULE_MM: f64 = 0.5;
+/// The blank margin that the QR standard requires, in modules.
+const QUIET_ZONE: i32 = 4;
+/// The longest address of a whole sheet that gets a code, which is then 45 mm wide or less.
+const MAX_SHEET_ADDRESS: usize = 640;
 /// What the links of histories begin with.
 const HISTORY: &str = "#v1/history";
 const ANSWER: Phrase = phrase!("Answer:", "答案：");
@@ -22,8 +38,8 @@ pub struct PaperProps {
     pub title: String,
     /// The links of the tasks.
     pub tasks: Vec<String>,
-    /// The link of the whole sheet.
-    pub link: String,
+    /// The address of the whole sheet.
+    pub address: String,
     /// The exercises that have short addresses.
     pub all: Exercises,
 }
@@ -32,19 +48,21 @@ pub struct PaperProps {
 pub fn Paper(props: &PaperProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    let PaperProps { title, tasks, link, all } = props;
-    let names: Vec<Option<&str>> = tasks.iter().map(|task| name(all, task)).collect();
-    let short = names.iter().copied().collect::<Option<Vec<_>>>().map(|names| address(&names));
-    let target = short.clone().unwrap_or_else(|| browser::address() + link);
+    let PaperProps { title, tasks, address, all } = props;
+    let sheet_code = (address.len() <= MAX_SHEET_ADDRESS).then(|| code(address)).flatten();
     let onprint = Callback::from(|_: MouseEvent| browser::print());
-    let task = |(task, name): (&String, &Option<&str>)| {
+    let task = |task: &String| {
         let Ok(Some(question)) = Question::of_link(task) else { return html! {} };
+        let short = short_address(all, std::slice::from_ref(task), "");
+        let code = code(&short.clone().unwrap_or_else(|| browser::address() + task));
         html! {
             <li key={task.clone()}>
+                { code.clone() }
                 <p>{ &question.text }</p>
                 if shows_something(task) { <Picture link={without_question(task).to_owned()} /> }
                 { answers(page, &question) }
-                if let Some(name) = name { <p class="paper-address">{ address(&[name]) }</p> }
+                if let Some(short) = short { <p class="paper-address">{ short }</p> }
+                if code.is_none() { <p>{ TOO_LONG.say(language) }</p> }
             </li>
         }
     };
@@ -54,24 +72,24 @@ pub fn Paper(props: &PaperProps) -> Html {
             <article class="paper">
                 <header>
                     <h2>{ title }</h2>
-                    if let Some(code) = code(&target) { { code }<p>{ SCAN.say(language) }</p> }
-                    if let Some(short) = short { <p class="paper-address">{ short }</p> }
+                    if let Some(code) = sheet_code {
+                        { code }<p>{ SCAN.say(language) }</p>
+                    } else {
+                        <p>{ SCAN_EACH.say(language) }</p>
+                    }
+                    if !address.contains('#') { <p class="paper-address">{ address }</p> }
                 </header>
-                <ol>{ for tasks.iter().zip(&names).map(task) }</ol>
+                <ol>{ for tasks.iter().map(task) }</ol>
             </article>
         </>
     }
 }
 
-/// The name of an exercise that comes with the page.
-fn name<'a>(all: &'a Exercises, task: &str) -> Option<&'a str> {
-    let mut all = all.topics.iter().flat_map(|topic| &topic.exercises);
-    all.find(|exercise| exercise.link == task).map(|exercise| exercise.name.as_str())
-}
-
-/// The short address of exercises that come with the page.
-fn address(names: &[&str]) -> String {
-    format!("{}?exercise={}", browser::address(), names.join(","))
+/// Returns the `?exercise=a,b` address of these tasks, if all of them are built-in exercises.
+pub fn short_address(all: &Exercises, tasks: &[String], title: &str) -> Option<String> {
+    let name = |task: &String| Some(all.with_link(task)?.name.as_str());
+    let names: Vec<&str> = tasks.iter().map(name).collect::<Option<_>>()?;
+    Some(browser::address() + &Worksheet::query(&names, title))
 }
 
 /// Whether there is something to see before anything is done.
@@ -98,8 +116,10 @@ fn code(address: &str) -> Option<Html> {
     let dark = |(x, y): (i32, i32)| code.get_module(x, y).then(|| format!("M{x} {y}h1v1h-1z"));
     let path: String =
         (0..size).flat_map(|y| (0..size).map(move |x| (x, y))).filter_map(dark).collect();
+    let side = size + 2 * QUIET_ZONE;
     Some(html! {
-        <svg class="paper-code" viewBox={format!("-2 -2 {0} {0}", size + 4)} role="img" aria-label={address.to_owned()}>
+        <svg class="paper-code" width={format!("{}mm", f64::from(side) * MODULE_MM)}
+            viewBox={format!("-{QUIET_ZONE} -{QUIET_ZONE} {side} {side}")} role="img" aria-label={address.to_owned()}>
             <path d={path} />
         </svg>
     })

@@ -1,19 +1,20 @@
 //! The program of a visitor's own protocol, beside the run that it makes: changed by typing, explained where it is
 //! wrong.
 
+mod editor;
+
+pub use self::editor::ProgramTask;
+use self::editor::{Editor, Edits};
 use super::trials::Trials;
-use crate::browser;
 use crate::components::Fold;
-use crate::context::{Page, use_page};
-use crate::words;
+use crate::context::use_page;
+use crate::{browser, progress, words};
 use common::phrase;
 use common::say;
-use common::wire::{Answer, Command, MistakeView, ProgramView};
+use common::wire::{MistakeView, ProgramView};
 use common::words::{Language, Phrase};
-use std::cell::RefCell;
-use std::rc::Rc;
 use wasm_bindgen::JsValue;
-use web_sys::{HtmlElement, HtmlTextAreaElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 const TITLE: Phrase = phrase!("What every process does", "每个进程都这样做");
@@ -22,23 +23,20 @@ const RUNS: Phrase = phrase!("It runs.", "程序在运行。");
 const OLD: Phrase =
     phrase!("The run shows the program as it was before this mistake.", "图中仍是出错之前的程序。");
 const WORDS: Phrase = phrase!("How to write one", "怎样写程序");
-
-/// How long nothing is typed before the program is read, in milliseconds.
-const PAUSE: i32 = 200;
-
-/// The key under which this tab keeps what was made of a program: the address may not have it yet.
-fn key(program: &str) -> String {
-    format!("bivalent.program.{program}")
-}
-
-fn draft(program: &str) -> Option<String> {
-    browser::kept_here(&key(program)).filter(|text| !text.is_empty())
-}
+const RESET: Phrase = phrase!("Restore the original program", "恢复题目原来的程序");
+const UNDO_RESET: Phrase = phrase!("Back to my program", "回到我的程序");
+const UNSAVED: Phrase = phrase!(
+    "Your program is not being saved: this browser's storage is full or blocked. Copy the text before you leave or reload the page.",
+    "你的程序没有被保存：浏览器的存储空间已满或被禁用。离开或重新加载页面之前，请先复制程序。"
+);
 
 /// What the [`ProgramPanel`] shows.
 #[derive(PartialEq, Properties)]
 pub struct ProgramPanelProps {
     pub program: ProgramView,
+    pub task: Option<ProgramTask>,
+    /// How often the worker was replaced.
+    pub restarts: u32,
 }
 
 /// The text and its mistakes. A small text field does; where the browser can, `www/editor.js` puts an editor with
@@ -49,49 +47,35 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
     let language = page.language;
     let program = &props.program;
     let field = use_node_ref();
-    // What the field had when it was last read: the run follows the field, and not the field the run.
-    let read_last = use_mut_ref(|| None::<String>);
     let mistakes = use_state_eq(|| None::<Vec<MistakeView>>);
-    // How often something was typed.
-    let latest = use_mut_ref(|| 0_u32);
-    let oninput = {
-        let (page, mistakes, field) = (page.clone(), mistakes.clone(), field.clone());
-        let read_last = read_last.clone();
-        let (base, latest) = (program.source.clone(), latest.clone());
-        Callback::from(move |()| {
-            *latest.borrow_mut() += 1;
-            let nth = *latest.borrow();
-            let (page, mistakes, field) = (page.clone(), mistakes.clone(), field.clone());
-            let (base, latest, read_last) = (base.clone(), latest.clone(), read_last.clone());
-            browser::after(PAUSE, move || {
-                let typed = field.cast::<HtmlTextAreaElement>().map(|field| field.value());
-                if let Some(source) = typed.filter(|_| *latest.borrow() == nth) {
-                    read_last.replace(Some(source.clone()));
-                    read(&page, source, base, read_last, mistakes);
-                }
-            });
-        })
+    let is_saved = use_state_eq(|| props.task.is_none() || progress::is_saved());
+    // The student's text, after the original was restored and until the next edit.
+    let replaced = use_state_eq(|| None::<String>);
+    let editor = Editor {
+        session: page.session.clone(),
+        field: field.clone(),
+        task: props.task.clone(),
+        edits: use_mut_ref(Edits::default),
+        mistakes: mistakes.setter(),
+        is_saved: is_saved.setter(),
     };
-    // Another program than the one that was typed into: another run was opened, or the change was taken back.
-    {
-        let (field, mistakes, oninput) = (field.clone(), mistakes.clone(), oninput.clone());
-        use_effect_with(program.source.clone(), move |source| {
-            mistakes.set(None);
-            let field = field.cast::<HtmlTextAreaElement>();
-            if let Some(field) = field.filter(|_| read_last.borrow().as_ref() != Some(source)) {
-                // A change that was taken back is over.
-                let draft = draft(source).filter(|text| read_last.borrow().as_ref() != Some(text));
-                if draft.is_none() {
-                    browser::keep_here(&key(source), "");
-                }
-                field.set_value(draft.as_ref().unwrap_or(source));
-                read_last.replace(Some(source.clone()));
-                if draft.is_some() {
-                    oninput.emit(());
-                }
+    let first_restarts = *use_memo((), |()| props.restarts);
+    use_effect_with(props.restarts, {
+        let editor = editor.clone();
+        move |restarts| {
+            if *restarts != first_restarts {
+                editor.resend();
             }
-        });
-    }
+        }
+    });
+    use_effect_with(program.source.clone(), {
+        let editor = editor.clone();
+        move |source| editor.follow(source)
+    });
+    use_effect_with((), {
+        let editor = editor.clone();
+        move |()| browser::listen("storage", move |_| editor.reload_draft())
+    });
     {
         let field = field.clone();
         use_effect_with((), move |()| {
@@ -105,7 +89,14 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
     let ran = ran.map(|(first, last)| format!("{first}-{last}"));
     let places = wrong.iter().map(|one| format!("{}:{}:{}", one.line, one.column, one.text));
     let places: String = places.collect::<Vec<_>>().join("\n");
-    let oninput = Callback::from(move |_: InputEvent| oninput.emit(()));
+    let reset = props.task.as_ref().and_then(|task| {
+        let is_edited = mistakes.is_some() || program.source != task.original;
+        (is_edited || replaced.is_some()).then(|| reset_button(&editor, task, &replaced, language))
+    });
+    let oninput = Callback::from(move |_: InputEvent| {
+        replaced.set(None);
+        editor.edited();
+    });
     html! {
         <section class="panel lesson program" aria-label={words::PROGRAM.say(language)}>
             <header class="lesson-head">
@@ -121,34 +112,30 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
                     { told(wrong, mistakes.is_some(), language) }
                     if wrong.is_empty() { { for program.warnings.iter().map(|it| warning(it, language)) } }
                 </div>
+                if !*is_saved { <div><p class="warning" role="alert">{ UNSAVED.say(language) }</p></div> }
                 if wrong.is_empty() { <Trials source={program.source.clone()} /> }
+                if let Some(reset) = reset { { reset } }
                 <Fold title={WORDS.say(language)}>{ manual(language) }</Fold>
             </div>
         </section>
     }
 }
 
-/// Reads what was typed: the run changes with it, or its mistakes are told.
-fn read(
-    page: &Page,
-    source: String,
-    base: String,
-    read_last: Rc<RefCell<Option<String>>>,
-    mistakes: UseStateHandle<Option<Vec<MistakeView>>>,
-) {
-    if source == base {
-        browser::keep_here(&key(&base), "");
-        mistakes.set(None);
-        return;
-    }
-    browser::keep_here(&key(&base), &source);
-    page.session.pause();
-    page.session.ask_for(Command::Program { source: source.clone() }, move |answer| match answer {
-        Answer::Mistakes(found) if read_last.borrow().as_ref() == Some(&source) => {
-            mistakes.set(Some(found.clone()));
-        }
-        _ => {}
+/// A button that restores the task's original program, and then offers the student's text again.
+fn reset_button(
+    editor: &Editor,
+    task: &ProgramTask,
+    replaced: &UseStateHandle<Option<String>>,
+    language: Language,
+) -> Html {
+    let label = if replaced.is_some() { UNDO_RESET } else { RESET };
+    let (editor, original, replaced) = (editor.clone(), task.original.clone(), replaced.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let (restored, current) = ((*replaced).clone(), editor.text());
+        editor.replace(restored.as_ref().unwrap_or(&original));
+        replaced.set(current.filter(|_| restored.is_none()));
     });
+    html! { <p><button type="button" class="text-link" {onclick}>{ label.say(language) }</button></p> }
 }
 
 fn told(wrong: &[MistakeView], is_typed: bool, language: Language) -> Html {

@@ -1,10 +1,10 @@
 //! The way through a worksheet: its tasks, which of them are done, the next one, and all solutions to be handed in.
 
-use crate::browser;
 use crate::components::{CopyField, Fold};
 use crate::context::use_page;
 use crate::state::{Action, State};
 use crate::worksheet::Working;
+use crate::{browser, progress};
 use common::phrase;
 use common::say;
 use common::wire::Question;
@@ -20,6 +20,14 @@ const SOLUTIONS: Phrase = phrase!("The link of your solutions", "你的解答的
 const SIGNATURE: Phrase = phrase!("Your name or number", "你的姓名或学号");
 const SIGN_FIRST: Phrase =
     phrase!("Fill this in, and the link to hand in appears.", "填写之后，就会出现要提交的链接。");
+const KEEP_LINK: Phrase = phrase!(
+    "Keep this link: opening it restores your solutions. Browsers may delete saved progress, Safari after seven days.",
+    "请保存这个链接：打开它即可恢复你的解答。浏览器可能会删除已保存的进度，Safari 七天后就会删除。"
+);
+const UNSAVED: Phrase = phrase!(
+    "Your progress is not being saved: this browser's storage is full or blocked. Copy the link under “Hand in” before you leave or reload the page.",
+    "你的进度没有被保存：浏览器的存储空间已满或被禁用。离开或重新加载页面之前，请先复制“提交”里的链接。"
+);
 
 /// The way through the worksheet that is open, if one is.
 pub fn steps(state: &State) -> Html {
@@ -36,11 +44,16 @@ struct StepsProps {
 fn Steps(props: &StepsProps) -> Html {
     let page = &use_page();
     let (language, working) = (page.language, &props.working);
-    use_effect_with(working.clone(), |working| working.keep());
+    use_effect_with(page.session.clone(), |session| {
+        let session = session.clone();
+        browser::listen("storage", move |_| session.dispatch(Action::ReloadProgress))
+    });
+    let is_saved = *use_memo(working.clone(), |_| browser::is_embedded() || progress::is_saved());
     let turn = |place: usize| {
         let (session, working) = (page.session.clone(), working.clone());
         Callback::from(move |_: MouseEvent| {
-            let working = working.at(place);
+            let mut working = working.clone();
+            working.turn_to(place);
             session.dispatch(Action::Work(Some(working.clone())));
             session.open_one(working.task(), false);
         })
@@ -67,12 +80,16 @@ fn Steps(props: &StepsProps) -> Html {
             <strong>{ &working.sheet.title }</strong>
             <nav aria-label={TASKS.say(language)}>{ for (0..count).map(step) }</nav>
             <span class="quiet">{ say!(language, "{done} of {count} done", "已完成 {done} / {count}") }</span>
+            if let Some(by) = working.handed_in_by.as_ref().filter(|by| !by.is_empty()) {
+                <span class="quiet">{ say!(language, "Signed: {by}", "署名：{by}") }</span>
+            }
             if let Some(next) = next.filter(|_| working.done.contains_key(&working.place)) {
                 <button type="button" class="deed primary" onclick={turn(next)}>{ NEXT.say(language) }</button>
             }
             if done > 0 {
                 <Fold title={HAND_IN.say(language)}><HandInAll working={working.clone()} /></Fold>
             }
+            if !is_saved { <p class="warning" role="alert">{ UNSAVED.say(language) }</p> }
         </div>
     }
 }
@@ -82,7 +99,10 @@ fn HandInAll(props: &StepsProps) -> Html {
     let language = use_page().language;
     let working = &props.working;
     let signed = working.sheet.tasks.iter().find_map(|task| Question::of_link(task).ok()??.signed);
-    let by = use_state_eq(|| browser::kept(browser::SIGNATURE).unwrap_or_default());
+    let by = use_state_eq(|| {
+        let kept = || browser::kept(browser::SIGNATURE);
+        working.handed_in_by.clone().or_else(kept).unwrap_or_default()
+    });
     let oninput = {
         let by = by.clone();
         Callback::from(move |event: InputEvent| {
@@ -103,6 +123,7 @@ fn HandInAll(props: &StepsProps) -> Html {
             </label>
             if let Some(solution) = solution {
                 <CopyField label={SOLUTIONS.say(language)} text={browser::address() + &solution} copy={COPY} />
+                <p class="quiet">{ KEEP_LINK.say(language) }</p>
             } else {
                 <p class="quiet">{ SIGN_FIRST.say(language) }</p>
             }

@@ -2,6 +2,7 @@
 //!
 //! | file | what it holds |
 //! |---|---|
+//! | `checklist` | the conditions of a task in words, each with its state |
 //! | `deeds` | what was done to a run, an overlay or a history, as text |
 //! | `pose` | the tasks of which what is open would be a solution |
 //! | `aims` | the conditions that can be asked for |
@@ -9,11 +10,13 @@
 //! | `outcome` | what a run shows if it goes on by itself |
 
 mod aims;
+mod checklist;
 mod deeds;
 mod outcome;
 mod pose;
 mod program;
 
+pub use checklist::checklist;
 pub use deeds::{Deeds, tally};
 pub use outcome::outcome;
 pub use pose::pose;
@@ -39,11 +42,17 @@ const BEFORE: Phrase = phrase!(
 /// # Errors
 /// If the link sets none, or one that cannot be read.
 pub fn attempt(task: &str, opened: &mut Opened, language: Language) -> Result<Attempt, String> {
+    let (set, start) = assignment(task, language)?;
+    judge(&set, &start, opened, language)
+}
+
+/// Reads the task that a link sets or solves, and the link at which it begins.
+fn assignment(task: &str, language: Language) -> Result<(Assignment, String), String> {
     let question = Question::of_link(task).map_err(|error| error.explain(language))?;
-    let Some(Question { asks: Asks::Task(set), .. }) = question else {
+    let Some(Question { asks: Asks::Task(set), solution, .. }) = question else {
         return Err(NO_TASK.say(language).to_owned());
     };
-    judge(&set, without_question(task), opened, language)
+    Ok((set, solution.map_or_else(|| without_question(task).to_owned(), |it| it.start)))
 }
 
 /// How what is open stands to a task that begins at the link `start`.
@@ -63,24 +72,34 @@ pub fn judge(
     }
     let read = |link: &str| Deeds::of(link).map_err(|error: OpenError| error.explain(language));
     let (begin, now) = (read(start)?, read(&opened.link(Form::Readable))?);
-    let own = now.since(&begin);
+    let judgement = condition.judge(&opened.facts(language));
+    Ok(judge_run(set.means, judgement, &begin, now, opened, language))
+}
+
+/// Combines the judgement of a task's condition with its restrictions on the means.
+fn judge_run(
+    means: Means,
+    Judgement { met, progress }: Judgement,
+    begin: &Deeds,
+    now: Deeds,
+    opened: &mut Opened,
+    language: Language,
+) -> Attempt {
+    let own = now.since(begin);
     let refused = match &own {
-        _ if begin.settings != now.settings && !set.means.setup => {
-            Some(SETTINGS.say(language).into())
-        }
+        _ if begin.settings != now.settings && !means.setup => Some(SETTINGS.say(language).into()),
         None if begin.settings == now.settings => Some(BEFORE.say(language).to_owned()),
-        own => excess(set.means, own.as_deref().unwrap_or(&now.acts), opened, language),
+        own => excess(means, own.as_deref().unwrap_or(&now.acts), opened, language),
     };
     let own = own.unwrap_or(now.acts);
-    let Judgement { met, progress } = condition.judge(&opened.facts(language));
-    Ok(Attempt {
+    Attempt {
         solved: met && refused.is_none(),
         progress,
         refused,
         acts: own.len() as u32,
         means: tally(&own, language),
         bounds: None,
-    })
+    }
 }
 
 /// What was done beyond the means that a task allows, in words.

@@ -26,7 +26,10 @@ pub struct HandInProps {
 pub fn HandIn(props: &HandInProps) -> Html {
     let language = use_page().language;
     let HandInProps { asked, way } = props;
-    let by = use_state_eq(|| browser::kept(browser::SIGNATURE).unwrap_or_default());
+    let by = use_state_eq(|| match &asked.question.solution {
+        Some(solution) => solution.by.clone(),
+        None => browser::kept(browser::SIGNATURE).unwrap_or_default(),
+    });
     let label = asked.question.signed.clone();
     let oninput = {
         let by = by.clone();

@@ -29,7 +29,7 @@ pub fn question(state: &State) -> Html {
     let Some(asked) = state.asked.clone() else { return html! {} };
     let is_under_way = state.overlay.as_ref().is_some_and(|overlay| overlay.view.work.is_some());
     let link = state.link().filter(|_| !is_under_way).cloned();
-    let key = asked.link.clone();
+    let key = asked.opened.clone();
     html! { <QuestionPanel {key} {asked} link={link.map(AttrValue::from)} steps={steps(state)} /> }
 }
 

@@ -1,21 +1,23 @@
 //! Something to bring about: by which means, how far it is, and once it is done the way to hand it in.
 
 use super::hand_in::HandIn;
-use crate::components::{goal, met};
+use crate::components::met;
 use crate::context::use_page;
+use crate::icons;
 use crate::state::{Action, Asked};
-use crate::words;
-use common::wire::{Answer, Assignment, Attempt, Command, Judgement, Means};
+use common::wire::{Answer, Assignment, Check, Checklist, Command, Status};
 use common::words::{Language, Phrase};
 use common::{phrase, say};
 use yew::prelude::*;
 
 const HINT: Phrase = phrase!("Hint", "提示");
 const UNDO: Phrase = phrase!("Undo", "撤销");
-const TIMING: Phrase =
-    phrase!("Only delays, pauses and another order are allowed. ", "只允许推迟、暂停和改变顺序。");
-const FIXED: Phrase = phrase!("The settings stay as they are. ", "设置保持不变。");
+const GOAL: Phrase = phrase!("Goal", "目标");
+const PROGRAM_GOAL: Phrase = phrase!("In an ordinary run", "在普通的运行中");
+const RULES: Phrase = phrase!("Rules", "规则");
 const NO_SEARCH: Phrase = phrase!("The search is off.", "搜索功能已关闭。");
+const EDIT: Phrase =
+    phrase!("Edit the program, then click “Is it right?”", "修改程序，然后点击“写对了吗？”。");
 
 #[derive(PartialEq, Properties)]
 pub struct TaskProps {
@@ -30,87 +32,94 @@ pub fn TaskPart(props: &TaskProps) -> Html {
     let page = &use_page();
     let language = page.language;
     let TaskProps { asked, task, link } = props;
-    // A program is judged when its writer asks.
     let is_program = task.means.program.is_some();
-    let attempt = use_attempt(&asked.link, link.clone().filter(|_| !is_program));
+    let Checklist { goals, rules, refused, .. } = use_checklist(&asked.link, link.clone());
     let has_hint = use_state_eq(|| false);
-    let Attempt { progress, refused, .. } = attempt;
-    let judgement = Judgement { met: false, progress };
     let (session, shown) = (page.session.clone(), has_hint.clone());
     let onundo = Callback::from(move |_: MouseEvent| session.carry_out(Command::Undo));
     let onhint = Callback::from(move |_: MouseEvent| shown.set(true));
+    let note = if is_program { Some(EDIT) } else { (!task.means.search).then_some(NO_SEARCH) };
     html! {
         <>
-            <p class="quiet">{ allowed(task.means, language) }</p>
             if let Some(way) = &asked.solved {
                 { met(language, true) }
                 <HandIn asked={asked.clone()} way={way.clone()} />
             } else {
+                { checks(if is_program { PROGRAM_GOAL } else { GOAL }, &goals, language) }
+                { checks(RULES, &rules, language) }
                 if let Some(refused) = refused {
                     <p class="warning" role="status">
                         { refused }{ " " }
                         <button type="button" class="text-link" onclick={onundo}>{ UNDO.say(language) }</button>
                     </p>
                 }
-                <ul class="plain goals">
-                    { goal(language, html! { words::YOUR_TURN.say(language) }, judgement) }
-                </ul>
-                if let Some(hint) = &task.hint {
-                    if *has_hint {
-                        <p class="quiet">{ hint }</p>
-                    } else {
-                        <button type="button" class="text-link" onclick={onhint}>{ HINT.say(language) }</button>
+                <p class="quiet">
+                    if let Some(note) = note { { note.say(language) }{ language.gap() } }
+                    if let Some(hint) = &task.hint {
+                        if *has_hint {
+                            { hint }
+                        } else {
+                            <button type="button" class="text-link" onclick={onhint}>{ HINT.say(language) }</button>
+                        }
                     }
-                }
+                </p>
             }
         </>
+    }
+}
+
+/// A titled list of conditions, each with its state.
+fn checks(title: Phrase, checks: &[Check], language: Language) -> Html {
+    let item = |Check { text, status, current }: &Check| {
+        let state = match status {
+            Status::Holds => phrase!("met", "已满足"),
+            Status::Violated => phrase!("broken", "已违反"),
+            _ => phrase!("not met yet", "尚未满足"),
+        };
+        html! {
+            <li class={classes!("goal", format!("verdict-{status}"))}>
+                <span role="img" aria-label={state.say(language)}>{ icons::verdict(*status) }</span>
+                <span>
+                    { text }
+                    if let Some(current) = current.filter(|_| *status != Status::Holds) {
+                        <span class="quiet">{ say!(language, " (now {current})", "（当前为 {current}）") }</span>
+                    }
+                </span>
+            </li>
+        }
+    };
+    html! {
+        if !checks.is_empty() {
+            <div class="checklist">
+                <b aria-hidden="true">{ title.say(language) }</b>
+                <ul class="plain" aria-label={title.say(language)}>{ for checks.iter().map(item) }</ul>
+            </div>
+        }
     }
 }
 
 /// How what is open stands to the task of a link, judged anew whenever it changes. The first way that solves it is
 /// kept, whatever becomes of the run.
 #[hook]
-fn use_attempt(task: &str, link: Option<AttrValue>) -> Attempt {
+fn use_checklist(task: &str, link: Option<AttrValue>) -> Checklist {
     let page = use_page();
-    let attempt = use_state_eq(Attempt::default);
-    use_effect_with((link, task.to_owned()), {
-        let (session, attempt) = (page.session, attempt.setter());
-        move |(link, task)| {
-            let Some(link) = link.clone() else { return };
+    let checklist = use_state_eq(Checklist::default);
+    use_effect_with((link, task.to_owned(), page.language, page.session.restarts()), {
+        let (session, checklist) = (page.session, checklist.setter());
+        move |(link, task, ..)| {
+            if link.is_none() {
+                return;
+            }
             let (asked, told) = (session.clone(), task.clone());
-            session.ask_for(Command::Attempt { task: task.clone() }, move |answer| {
-                if let Answer::Attempted(now) = answer {
-                    if now.solved {
-                        asked.dispatch(Action::Solve { task: told, way: link.to_string() });
-                    }
-                    attempt.set(now.clone());
+            session.ask_for(Command::Checklist { task: task.clone() }, move |answer| {
+                let Answer::Checklist(now) = answer else { return };
+                // Answers come in order, so the link shown now is that of the run that was judged.
+                if now.solved {
+                    asked.dispatch(Action::Solve { task: told, way: asked.link() });
                 }
+                checklist.set(now.clone());
             });
         }
     });
-    (*attempt).clone()
-}
-
-/// What may be done, in words.
-fn allowed(means: Means, language: Language) -> String {
-    let Means { only_timing, crashes, acts, setup, search, program } = means;
-    if let Some(faults) = program {
-        let within = faults.limits(language);
-        return say!(
-            language,
-            "Change the program, then press “Is it right?” An ordinary run has to reach the goal. Then a search tries to break it, {within}.",
-            "修改程序，然后按“写对了吗？”。普通的运行要达到目标，然后搜索会尝试破坏它（{within}）。"
-        );
-    }
-    let crashes = crashes.filter(|_| !only_timing);
-    let parts = [
-        only_timing.then(|| TIMING.say(language).to_owned()),
-        crashes.map(|most| say!(language, "Crashes: at most {most}. ", "崩溃：最多 {most} 次。")),
-        acts.map(|most| {
-            say!(language, "Interventions: at most {most}. ", "干预：最多 {most} 次。")
-        }),
-        (!setup).then(|| FIXED.say(language).to_owned()),
-        (!search).then(|| NO_SEARCH.say(language).to_owned()),
-    ];
-    parts.into_iter().flatten().collect::<String>().trim_end().to_owned()
+    (*checklist).clone()
 }
