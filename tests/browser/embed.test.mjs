@@ -367,7 +367,7 @@ for (const [name, options] of [["Chromium", {}], ["Firefox", inFirefox]]) {
         if (await inside.evaluate(centre, ".menu")) return true;
         await click('[data-process="1"] .body-of');
       }, "the menu");
-      await inside.evaluate(() => [...document.querySelectorAll(".menu button")].find((it) => /^Crash/.test(it.innerText)).click());
+      await inside.evaluate(() => [...document.querySelectorAll(".menu button")].find((it) => it.innerText.startsWith("Crash")).click());
       const status = () => document.querySelector("bivalent-run").view().then((view) => view.processes[1].status);
       await until(async () => (await page.evaluate(status)) === "crashed", "the crash");
     });
