@@ -36,4 +36,5 @@ fn mark_accepts_every_version_of_a_built_in_exercise() {
         assert_eq!(results(&handed_in, task), ["solved"; 4], "{task}");
     }
     assert_eq!(results(&handed_in, "?exercise=one-disk"), ["unread"; 4]);
+    assert_eq!(results(&format!("Student;Answer\nAda;{address}\n"), address), ["unread"; 2]);
 }

@@ -37,8 +37,7 @@ pub struct Found {
 /// The distinct links in a text.
 pub fn find(text: &str) -> Vec<Found> {
     if !text.contains("v1") {
-        let sheet = sheet_of_address(text, Language::English);
-        return Vec::from_iter(sheet.map(|link| Found { link: link.into(), kind: Kind::Task }));
+        return text.split_whitespace().find_map(built_in_sheet).into_iter().collect();
     }
     let text = BREAKS.iter().fold(without_entities(text), |text, it| text.replace(it, ""));
     let found = in_words(&text);
@@ -49,6 +48,12 @@ pub fn find(text: &str) -> Vec<Found> {
     let lines = text.lines().map(|line| line.trim_start_matches(['>', ' ']));
     let joined = in_words(&lines.flat_map(str::split_whitespace).collect::<String>());
     if joined.iter().any(is_intact) { joined } else { found }
+}
+
+/// Expands an address with `?exercise=a,b`. A word with a table's separator in it is several cells, not an address.
+fn built_in_sheet(word: &str) -> Option<Found> {
+    let link = sheet_of_address(word, Language::English).filter(|_| !word.contains([';', '|']))?;
+    Some(Found { link: link.into(), kind: Kind::Task })
 }
 
 /// True if a text has a solution.
