@@ -52,8 +52,14 @@ test("the page starts in WebKit, has its colours, and computes the native digest
   }));
   assert.deepEqual(style, { paper: "rgb(251, 250, 247)", select: "none" });
 
+  // WebKit's driver refuses to click SVG elements, so the mouse goes by coordinates.
+  const centre = await evaluate(() => {
+    const { x, y, width, height } = document.querySelector('[data-process="1"] .body-of').getBoundingClientRect();
+    return { x: Math.round(x + width / 2), y: Math.round(y + height / 2) };
+  });
+  const actions = [{ type: "pointerMove", ...centre }, { type: "pointerDown", button: 0 }, { type: "pointerUp", button: 0 }];
+  await send("actions", { actions: [{ type: "pointer", id: "mouse", actions }] });
   const element = async (using, value) => Object.values(await send("element", { using, value }))[0];
-  await send(`element/${await element("css selector", '[data-process="1"] .body-of')}/click`, {});
   const crash = () => element("xpath", '//*[contains(@class, "menu")]//button[starts-with(normalize-space(), "Crash")]');
   await send(`element/${await until(() => crash().catch(() => null), "the menu")}/click`, {});
   await until(() => evaluate(() => document.querySelector('[data-process="1"].status-crashed') !== null), "the crash");
