@@ -256,3 +256,15 @@ fn who_is_behind_catches_up() {
         is(link, "termination", Status::Holds, &[]);
     }
 }
+
+#[test]
+fn clients_are_never_answered_once_a_majority_has_crashed_for_good() {
+    for protocol in
+        ["raft?n=3&clients=log", "raft?n=3&clients=lease", "multi-paxos?n=3&clients=log"]
+    {
+        let link = |acts| format!("#v1/{protocol}&crashes=stop.lost.lost.lost&do={acts}&at=400");
+        is(&link("60:crash.1;crash.2"), "validity", Status::Impossible, &["p0", "too few"]);
+        let [with_majority, _] = verdicts(&link("60:crash.1"), "validity");
+        assert_ne!(with_majority.status, Status::Impossible, "{protocol}");
+    }
+}

@@ -9,7 +9,7 @@
 //! * **Total order**: all deliver the same, in the same order.
 
 use crate::blocks::Blocks;
-use crate::check::{Invariant, Monitor, Status, Verdict, always_eventually, invariant};
+use crate::check::{Invariant, Monitor, Status, Verdict, always_eventually_together, invariant};
 use crate::service::{Client, Request, Store};
 use crate::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, Status as Life, digest_of,
@@ -39,6 +39,17 @@ pub trait Delivers: Process {
     /// True if a message may give its receiver an entry at this index.
     fn carries(message: &Self::Message, index: u32) -> bool;
 
+    /// True if too few servers are left for any leader to execute another entry or to answer a client.
+    ///
+    /// May assume that no message of a server that crashed for good is in flight.
+    fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool;
+
+    /// True if `p` may still execute this index although there is no quorum.
+    fn may_catch_up(all: &dyn GlobalState<Self>, p: ProcessId, index: u32) -> bool;
+
+    /// True if a message ends a client's operation.
+    fn is_reply(message: &Self::Message) -> bool;
+
     /// The operation of a client in an entry.
     fn request(entry: Self::Entry) -> Option<Request>;
 
@@ -65,10 +76,36 @@ pub const TOO_FEW: Phrase = phrase!(
 pub fn broadcast_monitors<P: Delivers>() -> [Box<dyn Monitor<P>>; 3] {
     let is_answered = |it: LocalState<'_, P>| it.process.client().operation.is_none();
     [
-        always_eventually("validity", phrase!("validity", "有效性"), is_answered, |_, _| None),
+        always_eventually_together(
+            "validity",
+            phrase!("validity", "有效性"),
+            is_answered,
+            unanswered,
+        ),
         Box::new(Agreement::default()),
         invariant::<P, Integrity>(),
     ]
+}
+
+/// True if nothing new can ever be committed.
+fn is_stalled<P: Delivers>(all: &dyn GlobalState<P>) -> bool {
+    let left = all.left();
+    left.len() < all.processes()
+        && P::lacks_quorum(all)
+        && all.messages().all(|(_, one)| left.contains(one.id.from) || !left.contains(one.to))
+}
+
+/// The waiting clients that can never get a reply.
+fn unanswered<P: Delivers>(
+    all: &dyn GlobalState<P>,
+    waiting: ProcessSet,
+) -> Vec<(ProcessId, Phrase)> {
+    if !is_stalled(all) {
+        return Vec::new();
+    }
+    let replies = all.messages().filter(|(_, one)| P::is_reply(one.message));
+    let served: ProcessSet = replies.map(|(_, one)| one.to).collect();
+    waiting.without(served).iter().map(|p| (p, TOO_FEW)).collect()
 }
 
 /// No two servers execute different entries at one index.
@@ -154,6 +191,14 @@ impl Agreement {
         let lacking = self.upto.iter().filter(|(_, upto)| self.is_lost || **upto < self.most);
         lacking.map(|(p, _)| *p).collect()
     }
+
+    /// The waiting servers that can never execute entry `most`, because too few are left.
+    fn stuck<P: Delivers>(&self, all: &dyn GlobalState<P>) -> ProcessSet {
+        if !is_stalled(all) {
+            return ProcessSet::default();
+        }
+        self.waiting().iter().filter(|p| !P::may_catch_up(all, *p, self.most)).collect()
+    }
 }
 
 impl<P: Delivers> Monitor<P> for Agreement {
@@ -190,10 +235,10 @@ impl<P: Delivers> Monitor<P> for Agreement {
         None
     }
 
-    fn status(&self, _: &dyn GlobalState<P>) -> Status {
+    fn status(&self, all: &dyn GlobalState<P>) -> Status {
         match self.waiting() {
             waiting if waiting.is_empty() => Status::Holds,
-            _ if self.is_lost => Status::Impossible,
+            _ if self.is_lost || !self.stuck(all).is_empty() => Status::Impossible,
             _ => Status::Pending,
         }
     }
@@ -221,6 +266,10 @@ impl<P: Delivers> Monitor<P> for Agreement {
                 "{first} executed entry {most} at step {step}. That entry has since been lost from every remaining log, so {who} can never execute it.",
                 "{first} 在第 {step} 步执行了条目 {most}。此后该条目已从剩下的所有日志中丢失，{who} 再也无法执行它。"
             ),
+            Status::Impossible => {
+                let (who, why) = (list(language, self.stuck(engine).iter()), TOO_FEW.say(language));
+                say!(language, "Never at {who}: {why}.", "{who} 永远等不到：{why}。")
+            }
             _ if engine.ids().all(|p| executed(engine.slot(p)) < most) => say!(
                 language,
                 "{first} executed entry {most} at step {step}, but no running server is that far now. Still to execute it: {who}.",

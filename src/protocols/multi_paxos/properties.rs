@@ -1,7 +1,7 @@
 //! What is judged: Paxos' agreement at each index, and the order in which servers apply their logs.
 
 use super::messages::{Content, Entry, Message};
-use super::process::{Role, Server, majority};
+use super::process::{Bug, Role, Server, majority};
 use crate::broadcast::Delivers;
 use crate::check::Invariant;
 use crate::progress::{Replica, Replication};
@@ -37,6 +37,29 @@ impl Delivers for Server {
             }
             _ => false,
         }
+    }
+
+    fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool {
+        let (left, need) = (all.left(), majority(all.processes()));
+        let is_powerless = |server: &Server| match &server.role {
+            _ if server.rules.bug != Bug::None => false,
+            Role::Follower => true,
+            Role::Preparing { promises, .. } => promises.or(left).len() < need,
+            Role::Leading { votes, .. } => {
+                votes.values().all(|voters| voters.or(left).len() < need)
+                    && !is_known_chosen(all, server.applied + 1)
+            }
+        };
+        left.len() < need && left.iter().all(|p| is_powerless(all.slot(p).process))
+    }
+
+    fn may_catch_up(all: &dyn GlobalState<Self>, p: ProcessId, index: u32) -> bool {
+        let own = all.slot(p).stable.log.get(index).is_some_and(|entry| entry.is_chosen);
+        own || may_learn(all) && is_known_chosen(all, index)
+    }
+
+    fn is_reply(message: &Message) -> bool {
+        matches!(message, Message::Done { .. })
     }
 
     fn request(entry: Content) -> Option<Request> {
@@ -143,6 +166,23 @@ fn has_all_chosen(slot: LocalState<'_, Server>, target: u32) -> bool {
         false => slot.process.applied,
     };
     known >= target.max(1) && log.after(known).all(|(_, entry)| !entry.is_chosen)
+}
+
+/// True if a remaining server or a message in flight says that this index is chosen.
+fn is_known_chosen(all: &dyn GlobalState<Server>, index: u32) -> bool {
+    let knows = |slot: LocalState<'_, Server>| {
+        let logs = [&slot.process.disk.log, &slot.stable.log];
+        logs.iter().any(|log| log.get(index).is_some_and(|entry| entry.is_chosen))
+    };
+    let says = |message: &Message| match message {
+        Message::Accept { chosen, .. } | Message::Heartbeat { chosen, .. } => *chosen >= index,
+        Message::Promise { entries, .. } | Message::Chosen { entries } => {
+            entries.iter().any(|(at, entry)| *at == index && entry.is_chosen)
+        }
+        _ => false,
+    };
+    all.left().iter().any(|p| knows(all.slot(p)))
+        || all.messages().any(|(_, one)| says(one.message))
 }
 
 /// True if a minority may still learn of a chosen entry: from a leader, or by what stopped servers have sent.

@@ -44,6 +44,12 @@ pub struct Reading {
 }
 
 impl Reading {
+    /// The servers that have confirmed the oldest round that a waiting read or the lease depends on.
+    pub fn confirmers(&self) -> ProcessSet {
+        let rounds = self.waiting.iter().filter_map(|it| it.round).chain(self.lease);
+        rounds.min().map(|round| self.confirmed(round)).unwrap_or_default()
+    }
+
     /// Who has confirmed a round, or a later one.
     fn confirmed(&self, round: u32) -> ProcessSet {
         self.confirmed.iter().filter(|(_, it)| **it >= round).map(|(p, _)| *p).collect()

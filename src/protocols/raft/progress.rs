@@ -45,6 +45,40 @@ impl Replica for Server {
     }
 }
 
+/// True if no server can be elected, advance its commit index as leader, or confirm a read.
+pub fn lacks_quorum(all: &dyn GlobalState<Server>) -> bool {
+    let left = all.left();
+    let is_powerless = |p: ProcessId| {
+        let server = all.slot(p).process;
+        let members = server.members(all.processes());
+        let agree = |others: ProcessSet| members.agree(others.or(left));
+        match &server.role {
+            _ if !server.has(Bug::None) => false,
+            Role::Follower | Role::Asking { .. } => true,
+            Role::Candidate { votes, .. } => !agree(*votes),
+            Role::Leader { matched, .. } => {
+                let ahead = all.ids().filter(|q| matched[q.0 as usize] > server.commit);
+                let may_change = 2 * members.now.and(left).len() >= members.now.len();
+                !may_change && !agree(ahead.collect()) && !agree(server.duty.reading.confirmers())
+            }
+        }
+    };
+    left.iter().all(is_powerless) && !may_have_quorum(all, left)
+}
+
+/// True if `p` may learn that this index is committed: from its snapshot, a leader, or a message in flight.
+pub fn may_catch_up(all: &dyn GlobalState<Server>, p: ProcessId, index: u32) -> bool {
+    let tells = |server: &Server| server.leads() && server.commit >= index;
+    let informs = |message: &Message| match message {
+        Message::Append { commit, .. } => *commit >= index,
+        Message::Install { last, .. } => last.index >= index,
+        _ => false,
+    };
+    all.slot(p).stable.log.start().index >= index
+        || all.left().iter().any(|q| tells(all.slot(q).process))
+        || all.messages().any(|(_, one)| one.to == p && informs(one.message))
+}
+
 /// True if the receiver may be left with a log that is committed to its end.
 fn completes_log(message: &Message) -> bool {
     match message {

@@ -8,7 +8,7 @@ use crate::broadcast::Delivers;
 use crate::check::Invariant;
 use crate::run::MAX_PROCESSES;
 use crate::service::{Client, Request, Store};
-use crate::sim::{LocalState, ProcessId, digest_of};
+use crate::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use crate::words::{Language, Phrase};
 use crate::{phrase, say};
 use std::collections::BTreeMap;
@@ -45,6 +45,18 @@ impl Delivers for Server {
             Self::Message::Install { last, .. } => last.index >= index,
             _ => false,
         }
+    }
+
+    fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool {
+        super::progress::lacks_quorum(all)
+    }
+
+    fn may_catch_up(all: &dyn GlobalState<Self>, p: ProcessId, index: u32) -> bool {
+        super::progress::may_catch_up(all, p, index)
+    }
+
+    fn is_reply(message: &Self::Message) -> bool {
+        matches!(message, Self::Message::Done { .. })
     }
 
     fn request(entry: Entry) -> Option<Request> {
