@@ -217,7 +217,7 @@ impl<P: Protocol> Search<P> {
     }
 
     /// Stops searching, or computing reductions, once its states and messages take about so many bytes, or once a
-    /// user's program has executed [`MAX_OPERATIONS`] more.
+    /// user's program has executed `MAX_OPERATIONS` more.
     pub fn within(mut self, room: u64) -> Self {
         self.world.room = room;
         self.world.setting.max_operations = own::operations() + MAX_OPERATIONS;
