@@ -24,7 +24,7 @@ pub struct Arguments {
     /// What the operations are about [default: as the file tells]
     #[arg(long, value_name = "MODEL", value_parser = model())]
     model: Option<Model>,
-    /// What each register holds at first [default: as the file tells, or else nil; another value is assumed only if the answers need one]
+    /// Initial value of each register [default: the file's, or nil; another is assumed only if the history needs one]
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Option<String>,
     /// Also asks for sequential consistency: an order that keeps each client's own, and not real time

@@ -225,7 +225,7 @@ pub struct Start {
 }
 
 impl Asked {
-    /// What the link asks, before anything was done about it. The link of a solution brings its answer.
+    /// Creates the state of a link's question: unanswered, unless the link is a solution.
     pub fn new(link: &str, question: Question) -> Self {
         let (mut answer, mut typed) = (None, String::new());
         if let (Some(solution), Asks::Answers(answers)) = (&question.solution, &question.asks) {

@@ -41,7 +41,7 @@ pub trait Delivers: Process {
 
     /// True if too few servers are left for any leader to execute another entry or to answer a client.
     ///
-    /// May assume that no message of a server that crashed for good is in flight.
+    /// May assume that no message of a permanently crashed server is in flight.
     fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool;
 
     /// True if `p` may still execute this index although there is no quorum.

@@ -198,8 +198,8 @@ pub fn act<P: Protocol>(moment: &mut Moment<P>, deed: &str) {
 ///
 /// For a pending `verdict` it is enough that each process that waits now is served, though others may wait by then.
 ///
-/// Nobody fails for good on the way: nothing is owed to them any more, and that would prove nothing. Where a protocol
-/// knows traitors, who forgets its disk is as good as one.
+/// No process fails permanently in the continuation, since liveness would then hold for it vacuously. Where a protocol
+/// has Byzantine faults, losing the disk counts as one.
 fn try_way<P: Protocol>(now: &Moment<P>, inputs: Inputs, way: u32, verdict: Status) -> bool {
     let mut moment = now.clone();
     let mut dice = Dice::keyed(u64::from(way), Part::Workload, 8, u64::from(now.engine().steps()));

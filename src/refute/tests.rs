@@ -139,7 +139,7 @@ fn pending_must_be_reachable_without_excusing_a_waiting_process() {
         let now = progress.judged_by(Box::new(Optimistic(progress.monitors()[0].clone())));
         assert_eq!(Vec::from_iter(now.statuses()), [("progress", Status::Pending)]);
         let inputs = machine.protocol().inputs(&scenario.settings);
-        // Among these continuations are random ones that crash p0 for good.
+        // Among these continuations are random ones that crash p0 permanently.
         Futures::new(true, inputs, UNLIMITED).check_pending(&now, 32)
     };
     let link = "#v1/raft?n=3&do=60:crash.1;crash.2;ask.0.command.7&at=300";

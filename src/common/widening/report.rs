@@ -77,7 +77,7 @@ pub fn unreached(handlers: &[String], language: Language) -> String {
 }
 
 impl Widening {
-    /// What is excluded so far, and what was only tried.
+    /// Describes the bounds that were searched exhaustively so far, and the random rounds.
     pub fn told(&self, language: Language) -> String {
         let is_program = self.scope.is_program;
         let sentences: [&str; 6] = [

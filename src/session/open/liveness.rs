@@ -41,8 +41,8 @@ impl Session {
         })
     }
 
-    /// What else is worth knowing where no violation was found, as far as `most` configurations show: whether there was anything
-    /// to break, and whether a run can get stuck, with such a run.
+    /// Adds to a result without a counterexample, within `most` configurations: whether safety held only vacuously, and
+    /// whether a run can get stuck, with such a run.
     pub(super) fn besides(
         &self,
         (sought, faults): (Sought, Faults),

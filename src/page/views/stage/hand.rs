@@ -365,8 +365,8 @@ impl Hand {
         next(&all, |other| *other == link, by).copied().unwrap_or(link)
     }
 
-    /// What an event is about; of a painted crowd, what is painted where it happened. Processes or
-    /// messages that stand close reach into each other: the nearest is meant.
+    /// Returns the target of an event, also on a canvas. Where processes or messages overlap, it is
+    /// the nearest one.
     fn target(&self, event: &Event, at: Point) -> Option<Target> {
         match target_of(event) {
             Some(Target::Thing(Thing::Process(id))) => {
