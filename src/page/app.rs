@@ -1,46 +1,50 @@
 //! The page: the state, the session, and where each view has its place.
 
-use super::calm::{CALM_MS, use_calm};
-use super::components::{Dialog, Divider, Tabs, Tool};
-use super::context::{Page, use_page};
-use super::measure::use_narrow;
-use super::narrator::Narrator;
-use super::overlay::Overlay;
-use super::session::Handle;
-use super::state::{Action, Place, Shared, Sheet, State, Tab, Theme};
-use super::views::branches::Branches;
-use super::views::curve::Curve;
-use super::views::diagram::Diagram;
-use super::views::events::EventList;
-use super::views::exercises::{self, ExerciseList};
-use super::views::explore::ExploreForm;
-use super::views::failure::Failure;
-use super::views::failures::{self, Failures};
-use super::views::gallery::GalleryList;
-use super::views::header::{Header, Heading};
-use super::views::help::Help;
-use super::views::inspector::Inspector;
-use super::views::lab::{HISTORY, Lab};
-use super::views::lanes::Lanes;
-use super::views::ledger::LedgerPanel;
-use super::views::lesson::{Beside, LessonPanel, UnderStage};
-use super::views::lessons::LessonList;
-use super::views::matrix::MessageMatrix;
-use super::views::note::NoteForm;
-use super::views::pending::Pending;
-use super::views::program::{ProgramPanel, ProgramTask};
-use super::views::prompts::Prompts;
-use super::views::question::question;
-use super::views::ring::RingPage;
-use super::views::setup::Setup;
-use super::views::share::{Given, Share};
-use super::views::side_by_side::{self, SideBySide};
-use super::views::stage::Stage;
-use super::views::timeline::Timeline;
-use super::views::undecided::{Undecided, is_game};
-use super::views::until::UntilForm;
-use super::views::update::Update;
-use super::{browser, files, icons, keyboard, words};
+use crate::components::{Dialog, Divider, Tabs, Tool, icons};
+use crate::context::{Page, use_page};
+use crate::course::authoring::AskForm;
+use crate::course::exercises::ExerciseList;
+use crate::course::lesson::{Beside, LessonPanel, UnderStage};
+use crate::course::question::question;
+use crate::gallery::fault_tolerance::{self, Failures};
+use crate::gallery::lessons::LessonList;
+use crate::gallery::scenarios::GalleryList;
+use crate::history::{HISTORY, Lab};
+use crate::overlay::RingPage;
+use crate::platform::browser;
+use crate::platform::theme::Theme;
+use crate::platform::throttle::{CALM_MS, use_calm};
+use crate::platform::viewport::use_narrow;
+use crate::run::announcer::Narrator;
+use crate::run::branches::Branches;
+use crate::run::curve::Curve;
+use crate::run::diagram::Diagram;
+use crate::run::events::EventList;
+use crate::run::flp_game::{Undecided, is_game};
+use crate::run::inspector::Inspector;
+use crate::run::matrix::MessageMatrix;
+use crate::run::note::NoteForm;
+use crate::run::pending::Pending;
+use crate::run::program::{ProgramPanel, ProgramTask};
+use crate::run::properties::Lanes;
+use crate::run::replicated_log::LedgerPanel;
+use crate::run::side_by_side::{self, SideBySide};
+use crate::run::stage::Stage;
+use crate::run::suggestions::Prompts;
+use crate::run::timeline::Timeline;
+use crate::run::until::UntilForm;
+use crate::search::form::ExploreForm;
+use crate::session::{Handle, import, layout};
+use crate::share::{Given, Share};
+use crate::shell::engine_error::Failure;
+use crate::shell::header::{Header, Heading};
+use crate::shell::help::Help;
+use crate::shell::keyboard;
+use crate::shell::setup::Setup;
+use crate::shell::update::Update;
+use crate::state::overlay::Overlay;
+use crate::state::{Action, Place, Shared, Sheet, State, Tab};
+use crate::texts;
 use common::draw::Story;
 use common::phrase;
 use common::wire::{Command, ParameterView, View};
@@ -69,21 +73,21 @@ const PRESENT: Phrase = phrase!("Present: stage and explanation only", "演示�
 /// The views that take turns where there is no room for all. The first is there where a lesson has the place of the
 /// program, the last where the run has a ledger.
 const VIEWS: [(Sheet, Phrase); 7] = [
-    (Sheet::Program, words::PROGRAM),
-    (Sheet::Diagram, words::DIAGRAM_SHORT),
-    (Sheet::Inspector, words::INSPECTOR),
-    (Sheet::Events, words::EVENTS),
-    (Sheet::Next, words::NEXT),
-    (Sheet::Messages, words::MESSAGES),
-    (Sheet::Ledger, words::LEDGER),
+    (Sheet::Program, texts::PROGRAM),
+    (Sheet::Diagram, texts::DIAGRAM_SHORT),
+    (Sheet::Inspector, texts::INSPECTOR),
+    (Sheet::Events, texts::EVENTS),
+    (Sheet::Next, texts::NEXT),
+    (Sheet::Messages, texts::MESSAGES),
+    (Sheet::Ledger, texts::LEDGER),
 ];
 
 /// The tabs of the place that several views share; the last only where the run has a ledger.
 const TABS: [(Tab, Phrase); 4] = [
-    (Tab::Events, words::EVENTS),
-    (Tab::Next, words::NEXT),
-    (Tab::Messages, words::MESSAGES),
-    (Tab::Ledger, words::LEDGER),
+    (Tab::Events, texts::EVENTS),
+    (Tab::Next, texts::NEXT),
+    (Tab::Messages, texts::MESSAGES),
+    (Tab::Ledger, texts::LEDGER),
 ];
 
 #[component]
@@ -94,7 +98,7 @@ pub fn App() -> Html {
         Page { session: (*session).clone(), language: state.language, values: state.values() };
     use_effect_with(page.session.clone(), |session| {
         keyboard::listen(session);
-        files::listen(session);
+        import::listen(session);
         listen_to_address(session);
         listen_to_screen(session);
     });
@@ -173,7 +177,7 @@ fn heading(state: &State) -> Heading {
     match &state.reading {
         // What the run is called may answer the question.
         None if state.awaits_answer() => {
-            Heading::of_run(words::QUESTION.say(state.language), "", &[])
+            Heading::of_run(texts::QUESTION.say(state.language), "", &[])
         }
         Some(reading) => Heading::of_lesson(reading, of_run.rules, state.language),
         None => of_run,
@@ -197,7 +201,7 @@ fn Places(props: &PlacesProps) -> Html {
     let calm: [_; PARTS] = use_calm(latest, state.playing, CALM_MS);
     let Some(view) = &state.view else {
         return html! {
-            <main class="waiting"><p role="status">{ words::LOADING.say(state.language) }</p></main>
+            <main class="waiting"><p role="status">{ texts::LOADING.say(state.language) }</p></main>
         };
     };
     let [sayings, room, lists, time] = calm.each_ref().map(|(calm, log)| Room {
@@ -250,11 +254,11 @@ fn Places(props: &PlacesProps) -> Html {
         <>
             <main ref={places.clone()} {class} data-alone={state.alone.map(Place::name)}>
                 <div ref={pictures.clone()} class="pictures">
-                    { room.place(Place::Stage, words::STAGE, stage) }
+                    { room.place(Place::Stage, texts::STAGE, stage) }
                     if let Some(below) = below {
                         <Divider key={above} name="pictures" label={STAGE_AND_DIAGRAM.say(language)} upright={false}
                             usual={above} low={25} high={85} room={pictures} />
-                        { room.place(Place::Diagram, words::DIAGRAM, below) }
+                        { room.place(Place::Diagram, texts::DIAGRAM, below) }
                     }
                 </div>
                 if is_beside {
@@ -264,7 +268,7 @@ fn Places(props: &PlacesProps) -> Html {
                         class={classes!("reasons", lesson.is_some().then_some("reading"))}>
                         { lesson }
                         if inspector {
-                            { room.place(Place::Inspector, words::INSPECTOR, room.inspector()) }
+                            { room.place(Place::Inspector, texts::INSPECTOR, room.inspector()) }
                         }
                         if inspector && tabs {
                             <Divider name="reasons" label={INSPECTOR_AND_TABS.say(language)} upright={false}
@@ -318,12 +322,12 @@ impl Room<'_> {
         let (icon, label, key_hint) = match (is_alone, place) {
             (true, _) => (icons::together(), BACK_AMONG.say(language).to_owned(), Some("Esc")),
             (_, Place::Stage) => (icons::alone(), PRESENT.say(language).to_owned(), Some("F")),
-            _ => (icons::alone(), words::alone(language, title.say(language)), None),
+            _ => (icons::alone(), texts::alone(language, title.say(language)), None),
         };
         let session = self.session();
         let to = (!is_alone).then_some(place);
         let onclick = Callback::from(move |()| match place {
-            Place::Stage => keyboard::present(&session, to.is_some()),
+            Place::Stage => layout::present(&session, to.is_some()),
             _ => session.dispatch(Action::Alone(to)),
         });
         html! {
@@ -539,40 +543,43 @@ fn SheetOver(props: &PlacesProps) -> Html {
             let scenario = of_run.or_else(|| state.lab.as_ref()?.scenario.clone());
             let scenario = scenario.map(AttrValue::from);
             let theme = state.theme;
-            (words::GALLERY, html! { <GalleryList {theme} {gallery} {protocol} {scenario} /> })
+            (texts::GALLERY, html! { <GalleryList {theme} {gallery} {protocol} {scenario} /> })
         }
         (Some(Sheet::Lessons), ..) => {
-            (words::LESSONS, html! { <LessonList gallery={state.gallery.clone()} /> })
+            (texts::LESSONS, html! { <LessonList gallery={state.gallery.clone()} /> })
         }
-        (Some(Sheet::Exercises), ..) => (exercises::TITLE, html! { <ExerciseList /> }),
+        (Some(Sheet::Exercises), ..) => (texts::EXERCISES, html! { <ExerciseList /> }),
         (Some(Sheet::Failures), ..) => {
-            (failures::TITLE, html! { <Failures theme={state.theme} /> })
+            (fault_tolerance::TITLE, html! { <Failures theme={state.theme} /> })
         }
         (Some(Sheet::Setup), Some(view), _) => {
-            (words::SETUP, setup(session, state, words::SETUP_ABOUT, &view.parameters))
+            (texts::SETUP, setup(session, state, texts::SETUP_ABOUT, &view.parameters))
         }
         (Some(Sheet::Setup), None, _) => match &state.overlay {
             Some(overlay) => {
-                (words::SETUP, setup(session, state, SETUP_OVERLAY, &overlay.view.parameters))
+                (texts::SETUP, setup(session, state, SETUP_OVERLAY, &overlay.view.parameters))
             }
             None if state.lab.is_some() => {
-                (words::SETUP, setup(session, state, SETUP_HISTORY, &[]))
+                (texts::SETUP, setup(session, state, SETUP_HISTORY, &[]))
             }
             None => return toast(state),
         },
         (Some(Sheet::Share), ..) => match Given::of(state) {
-            Some(given) => (words::SHARE, html! { <Share theme={state.theme} {given} /> }),
+            Some(given) => {
+                let authoring = html! { <AskForm given={given.clone()} /> };
+                (texts::SHARE, html! { <Share theme={state.theme} {given} {authoring} /> })
+            }
             None => return toast(state),
         },
         (Some(Sheet::Branches), Some(view), _) => {
             let comparison = state.comparison.clone();
-            (words::BRANCHES, html! { <Branches {view} {comparison} /> })
+            (texts::BRANCHES, html! { <Branches {view} {comparison} /> })
         }
         (Some(Sheet::SideBySide), Some(_), _) => (side_by_side::TITLE, html! { <SideBySide /> }),
-        (Some(Sheet::Until), Some(view), _) => (words::UNTIL, html! { <UntilForm {view} /> }),
-        (Some(Sheet::Explore), Some(view), _) => (words::EXPLORE, html! { <ExploreForm {view} /> }),
-        (Some(Sheet::Note), Some(view), _) => (words::NOTE, html! { <NoteForm {view} /> }),
-        (Some(Sheet::Help), ..) => (words::HELP, html! { <Help shortcuts={state.shortcuts} /> }),
+        (Some(Sheet::Until), Some(view), _) => (texts::UNTIL, html! { <UntilForm {view} /> }),
+        (Some(Sheet::Explore), Some(view), _) => (texts::EXPLORE, html! { <ExploreForm {view} /> }),
+        (Some(Sheet::Note), Some(view), _) => (texts::NOTE, html! { <NoteForm {view} /> }),
+        (Some(Sheet::Help), ..) => (texts::HELP, html! { <Help shortcuts={state.shortcuts} /> }),
         _ if is_covered(state) => return toast(state),
         _ => return html! {},
     };
@@ -641,7 +648,7 @@ fn Toast(props: &ToastProps) -> Html {
     html! {
         <div class="toast" role="alert">
             <p>{ &props.message }</p>
-            <Tool icon={icons::close()} label={words::CLOSE.say(page.language)} {onclick} />
+            <Tool icon={icons::close()} label={texts::CLOSE.say(page.language)} {onclick} />
         </div>
     }
 }
@@ -675,7 +682,7 @@ fn listen_to_screen(session: &Handle) {
 pub(super) fn language() -> Language {
     let asked = browser::query("lang").or_else(|| browser::kept("bivalent.language"));
     let asked = asked.into_iter().chain(browser::languages());
-    asked.filter_map(|name| words::language(&name)).next().unwrap_or_default()
+    asked.filter_map(|name| texts::language(&name)).next().unwrap_or_default()
 }
 
 fn theme() -> Theme {
@@ -686,7 +693,7 @@ fn theme() -> Theme {
 pub(super) fn dress(language: Language, theme: Theme) {
     if let Some(root) = browser::root() {
         // Both attributes can always be set.
-        let _ = root.set_attribute("lang", words::code(language));
+        let _ = root.set_attribute("lang", texts::code(language));
         let _ = root.set_attribute("data-theme", theme.name());
     }
 }

@@ -1,6 +1,6 @@
 //! What every component finds in its context.
 
-use super::session::Handle;
+use crate::session::Handle;
 use common::words::Language;
 use yew::prelude::*;
 

@@ -4,21 +4,24 @@
 //! The page around it says by the address how it is to be: `embed/embed.js` writes that address.
 //! Nothing plays that is out of view.
 
-use super::app::{dress, language};
-use super::components::{Tool, play, scrubber, speed, strip};
-use super::context::Page;
-use super::measure::{use_in_view, use_size};
-use super::overlay::Overlay;
-use super::session::Handle;
-use super::state::{Action, Shared, State, Theme};
-use super::views::broken::BrokenRules;
-use super::views::failure::Failure;
-use super::views::lab::Lab;
-use super::views::lanes::Lanes;
-use super::views::question::question;
-use super::views::ring::embedded::{self, StillRing};
-use super::views::stage::Stage;
-use super::{browser, icons, keyboard, script, words};
+use crate::app::{dress, language};
+use crate::components::{Tool, icons, play, scrubber, speed, strip};
+use crate::context::Page;
+use crate::course::question::question;
+use crate::history::Lab;
+use crate::overlay::embedded::{self, StillRing};
+use crate::platform::browser;
+use crate::platform::theme::Theme;
+use crate::platform::viewport::{use_in_view, use_size};
+use crate::run::properties::Lanes;
+use crate::run::stage::Stage;
+use crate::session::Handle;
+use crate::shell::engine_error::Failure;
+use crate::shell::keyboard;
+use crate::shell::seeded_bugs::BrokenRules;
+use crate::state::overlay::Overlay;
+use crate::state::{Action, Shared, State};
+use crate::{script, texts};
 use common::phrase;
 use common::wire::{BrokenRule, Command, LabView, Lane, View};
 use common::words::{Language, Phrase};
@@ -151,7 +154,7 @@ pub fn Embed() -> Html {
                 } else if let Some(lab) = &state.lab {
                     { of_lab(&state, lab, wishes).show(&state, wishes) }
                 } else if !settled {
-                    <p class="waiting" role="status">{ words::LOADING.say(state.language) }</p>
+                    <p class="waiting" role="status">{ texts::LOADING.say(state.language) }</p>
                 }
                 if let Some((_, message)) = &state.toast {
                     <p class="embed-error" role="alert">{ message }</p>
@@ -190,7 +193,7 @@ impl Parts {
                 { self.happened }
                 { for self.warnings.iter().map(|warning| html! { <p class="warning">{ warning }</p> }) }
                 { self.lanes }
-                <footer class="embed-bar" role="group" aria-label={words::TIMELINE.say(language)}>
+                <footer class="embed-bar" role="group" aria-label={texts::TIMELINE.say(language)}>
                     { self.controls }
                     <a class="tool in-full" href={browser::address() + &self.link} target="_blank" rel="noopener">
                         { icons::alone() }<span class="tool-word">{ IN_FULL.say(language) }</span>
@@ -232,7 +235,7 @@ fn of_run(page: &Page, state: &State, view: &Shared<View>, wishes: Wishes) -> Pa
         happened: html! {
             <>
                 <p class="embed-happened">
-                    <span class="quiet">{ words::time(page.language, view.now) }</span>
+                    <span class="quiet">{ texts::time(page.language, view.now) }</span>
                     { " " }{ &view.happened }
                 </p>
                 { for notes.map(|note| html! { <p class="note">{ &note.text }</p> }) }
@@ -283,20 +286,20 @@ fn controls(page: &Page, state: &State, view: &View, wishes: Wishes) -> Html {
             { track(&page.session, language, view) }
             <div class="transport">
                 if is_full {
-                    { button(icons::start(), words::TO_START, Command::Seek { step: 0 }, is_first) }
+                    { button(icons::start(), texts::TO_START, Command::Seek { step: 0 }, is_first) }
                 }
-                { button(icons::back(), words::BACK, Command::Back { steps: 1 }, is_first) }
+                { button(icons::back(), texts::BACK, Command::Back { steps: 1 }, is_first) }
                 { play(&page.session, language, view, state.playing) }
-                { button(icons::step(), words::STEP, Command::Step { steps: 1 }, view.quiescent) }
+                { button(icons::step(), texts::STEP, Command::Step { steps: 1 }, view.quiescent) }
                 if is_full {
-                    { button(icons::end(), words::TO_END, Command::Seek { step: view.steps }, is_last) }
+                    { button(icons::end(), texts::TO_END, Command::Seek { step: view.steps }, is_last) }
                 }
                 if is_full && !wishes.readonly {
-                    { button(icons::undo(), words::UNDO, Command::Undo, !view.can_undo) }
-                    { button(icons::redo(), words::REDO, Command::Redo, !view.can_redo) }
+                    { button(icons::undo(), texts::UNDO, Command::Undo, !view.can_undo) }
+                    { button(icons::redo(), texts::REDO, Command::Redo, !view.can_redo) }
                 }
             </div>
-            <p class="where">{ words::step_of(language, view.step, view.steps) }</p>
+            <p class="where">{ texts::step_of(language, view.step, view.steps) }</p>
             if is_full { { speed(&page.session, language, state.speed) } }
         </>
     }

@@ -4,54 +4,49 @@
 //! Data flows one way: `session` sends commands to the engine's worker and reduces the responses into `state`, from
 //! which every component renders.
 //!
-//! | look for | in |
+//! A module imports only from those above it in this table; `tests/layers.rs` checks that.
+//!
+//! | module | content |
 //! |---|---|
-//! | the layout, and the place of each view | `app`; `embed` for embeds |
-//! | a panel, dialog, menu or drawing | `views/`, whose module comment lists them |
-//! | buttons, dialogs, tabs and other widgets | `components/`, `icons` |
-//! | the state of the page, its reducer, what components share | `state`, `context`, `overlay`, `outcome` |
-//! | requests to the engine, its responses, failures | `client`, `session/`, `log` |
-//! | what is open: links, files, kept runs, lessons | `session/opening`, `session/address`, `files`, `shelf`, `reader` |
-//! | a worksheet that is worked on; stored solutions and drafts | `worksheet`, `progress` |
-//! | playback and keyboard shortcuts | `session/player`, `playback`, `keyboard` |
-//! | the parallel search for violations | `search` |
-//! | the search in the gallery | `finder` |
-//! | screen-reader announcements | `narrator` |
-//! | the API for scripts | `script` |
-//! | canvases, viewport sizes, throttling, snapshots of the stage | `canvas`, `measure`, `calm`, `snapshot` |
-//! | browser APIs | `browser` |
-//! | texts of the interface that several views use | `words` |
+//! | `texts` | interface texts that several views use |
+//! | `platform` | browser APIs, the connection to a worker |
+//! | `state` | the state of the page and its reducer; stored progress |
+//! | `script` | events sent to scripts |
+//! | `session` | requests and responses, playback, the address bar, opening links, files and lessons |
+//! | `context` | the context that every component can read |
+//! | `components` | buttons, dialogs, tabs, icons and other widgets |
+//! | `gallery` | lists of scenarios, lessons and papers; the fault-tolerance table |
+//! | `search` | the search for counterexamples |
+//! | `run` | the views of a simulation run |
+//! | `history` | the editor for histories of operations |
+//! | `share` | links, embed snippets, exported files |
+//! | `course` | lessons, questions, exercises, worksheets |
+//! | `overlay` | the views of an overlay network |
+//! | `shell` | header, layout, dialogs, keyboard shortcuts |
+//! | `app` | the root component of the page |
+//! | `embed` | the root component of an embed |
 
 mod app;
-mod browser;
-mod calm;
-mod canvas;
-mod client;
 mod components;
 mod context;
+mod course;
 mod embed;
-mod files;
-mod finder;
-mod icons;
-mod keyboard;
-mod log;
-mod measure;
-mod narrator;
-mod outcome;
+mod gallery;
+mod history;
 mod overlay;
-pub mod playback;
-mod progress;
-mod reader;
+mod platform;
+mod run;
 mod script;
 mod search;
 mod session;
-mod shelf;
-mod snapshot;
+mod share;
+mod shell;
 mod state;
-mod views;
-mod words;
-mod worksheet;
+mod texts;
 
+pub use state::pacing;
+
+use platform::browser;
 use yew::BaseComponent;
 
 pub fn start() {

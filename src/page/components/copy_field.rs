@@ -1,7 +1,7 @@
 //! A text that is there to be copied.
 
-use crate::browser;
 use crate::context::use_page;
+use crate::platform::browser;
 use common::phrase;
 use common::words::Phrase;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};

@@ -1,8 +1,8 @@
 //! What lies over the page until it is closed.
 
-use super::Tool;
+use super::{Tool, icons};
 use crate::context::use_page;
-use crate::{icons, words};
+use crate::texts;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
@@ -52,7 +52,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
             <div class="sheet-body">
                 <header class="sheet-head">
                     <h2>{ &props.title }</h2>
-                    <Tool icon={icons::close()} label={words::CLOSE.say(page.language)}
+                    <Tool icon={icons::close()} label={texts::CLOSE.say(page.language)}
                         key_hint="Esc" onclick={props.onclose.clone()} />
                 </header>
                 { props.children.clone() }

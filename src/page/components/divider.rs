@@ -1,6 +1,6 @@
 //! A line between two places, which can be moved.
 
-use crate::browser;
+use crate::platform::browser;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use super::Mark;
 use crate::context::use_page;
-use crate::words;
+use crate::texts;
 use common::phrase;
 use common::wire::Field;
 use common::words::{Language, Phrase};
@@ -22,7 +22,7 @@ pub struct FieldsProps {
 pub fn Fields(props: &FieldsProps) -> Html {
     let page = &use_page();
     if props.fields.is_empty() {
-        return html! { <p class="quiet">{ words::NOTHING_THERE.say(page.language) }</p> };
+        return html! { <p class="quiet">{ texts::NOTHING_THERE.say(page.language) }</p> };
     }
     html! {
         <dl class="fields">
@@ -45,7 +45,7 @@ fn row(field: &Field, language: Language) -> Html {
                 if let Some(value) = field.mark { <Mark {value} /> }
                 <span>{ &field.value }</span>
                 if field.changed && field.was.is_none() {
-                    <span class="changed-word">{ words::CHANGED.say(language) }</span>
+                    <span class="changed-word">{ texts::CHANGED.say(language) }</span>
                 }
             </dd>
         </div>

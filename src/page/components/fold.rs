@@ -1,6 +1,6 @@
 //! A part that is opened when it is wanted.
 
-use crate::browser;
+use crate::platform::browser;
 use web_sys::Element;
 use yew::prelude::*;
 

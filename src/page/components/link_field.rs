@@ -2,7 +2,8 @@
 
 use super::CopyField;
 use crate::context::use_page;
-use crate::{browser, words};
+use crate::platform::browser;
+use crate::texts;
 use common::phrase;
 use common::words::Phrase;
 use yew::prelude::*;
@@ -29,7 +30,7 @@ pub fn LinkField(props: &LinkFieldProps) -> Html {
         Callback::from(move |_: MouseEvent| browser::hand_over(&title, &address))
     };
     html! {
-        <CopyField label={words::LINK.say(language)} text={address.clone()} copy={COPY}>
+        <CopyField label={texts::LINK.say(language)} text={address.clone()} copy={COPY}>
             if browser::can_hand_over() {
                 <button type="button" class="deed" onclick={hand_over}>{ HAND_OVER.say(language) }</button>
             }

@@ -1,7 +1,7 @@
 //! Answers to choose from, and what is to be brought about: in lessons, and in questions of a link.
 
+use super::icons;
 use crate::context::use_page;
-use crate::icons;
 use common::phrase;
 use common::say;
 use common::wire::{Answer, Command, Judgement, Status};

@@ -1,6 +1,6 @@
 //! A lane drawn as a thin strip: where it held, where it did not.
 
-use crate::components::tenths;
+use super::tenths;
 use common::wire::{Lane, Status};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Tabs: several views share a place, one at a time.
 
-use crate::browser;
+use crate::platform::browser;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! What moves the present: play, the speed, and the way to any step; of the page and of embeds.
 
-use super::Tool;
-use crate::playback::SPEEDS;
+use super::{Tool, icons};
 use crate::session::Handle;
 use crate::state::Action;
-use crate::{icons, words};
+use crate::state::pacing::SPEEDS;
+use crate::texts;
 use common::wire::View;
 use common::words::{Language, Phrase};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -15,11 +15,11 @@ pub fn play(session: &Handle, language: Language, view: &View, playing: bool) ->
     let session = session.clone();
     let onclick = Callback::from(move |()| session.toggle());
     let (icon, word) = match playing {
-        true => (icons::pause(), words::PAUSE),
-        false => (icons::play(), words::PLAY),
+        true => (icons::pause(), texts::PAUSE),
+        false => (icons::play(), texts::PLAY),
     };
     html! {
-        <Tool class="primary" {icon} label={word.say(language)} key_hint={words::KEY_SPACE.say(language)}
+        <Tool class="primary" {icon} label={word.say(language)} key_hint={texts::KEY_SPACE.say(language)}
             disabled={view.quiescent && view.step == 0} {onclick} />
     }
 }
@@ -40,8 +40,8 @@ pub fn speed(session: &Handle, language: Language, speed: usize) -> Html {
     };
     html! {
         <label class="speed">
-            <span class="hidden">{ words::SPEED.say(language) }</span>
-            <select {onchange} title={words::SPEED.say(language)}>
+            <span class="hidden">{ texts::SPEED.say(language) }</span>
+            <select {onchange} title={texts::SPEED.say(language)}>
                 { for SPEEDS.iter().enumerate().map(option) }
             </select>
         </label>
@@ -59,7 +59,7 @@ pub fn scrubber(session: &Handle, language: Language, view: &View) -> Html {
     });
     html! {
         <input class="scrubber" type="range" min="0" max={view.steps.to_string()} step="1"
-            value={view.step.to_string()} {oninput} aria-label={words::TIMELINE.say(language)}
-            aria-valuetext={words::step_of(language, view.step, view.steps)} />
+            value={view.step.to_string()} {oninput} aria-label={texts::TIMELINE.say(language)}
+            aria-valuetext={texts::step_of(language, view.step, view.steps)} />
     }
 }

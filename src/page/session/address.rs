@@ -1,9 +1,10 @@
 //! The address of the page, which is the run's link or the lesson's name, what is kept of the run under it,
 //! and the way back from one address to the one before.
 
-use super::Handle;
+use super::{Handle, layout, lesson};
+use crate::platform::browser;
+use crate::state::reading::asked;
 use crate::state::{Action, Reading};
-use crate::{browser, keyboard, reader};
 use common::wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 
@@ -184,7 +185,7 @@ impl Handle {
             return self.open_address();
         }
         let is_back = now < before;
-        if is_back && !keyboard::close_top(self) {
+        if is_back && !layout::close_top(self) {
             return browser::go_back();
         }
         // It is the same run, in which more was done than this entry knows.
@@ -196,10 +197,10 @@ impl Handle {
     /// Opens what the address says, if that is not open already.
     fn open_address(&self) {
         let state = self.state();
-        if let Some(Reading { id, beat, .. }) = reader::asked() {
+        if let Some(Reading { id, beat, .. }) = asked() {
             let open = state.reading.as_ref().map(|reading| (&reading.id, reading.beat));
             if open != Some((&id, beat)) {
-                reader::begin(self, &id, beat);
+                lesson::begin(self, &id, beat);
             }
             return;
         }

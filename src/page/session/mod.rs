@@ -4,18 +4,25 @@
 //! connection to the worker, playback, fetching, the address bar.
 
 mod address;
+mod api;
+pub mod import;
+pub mod layout;
+pub mod lesson;
 mod opening;
+mod overlay;
 mod player;
+mod saved_runs;
 
 use self::address::Address;
+use self::overlay::Driver;
 pub use self::player::Mover;
 use self::player::Player;
-use super::client::{Client, Listener, Pending};
-use super::log::{Consumer, Fetcher};
-use super::overlay::Driver;
-use super::shelf::Shelf;
-use super::state::{Action, EngineFailure, Place, Shared, Sheet, State, Thing};
-use super::{browser, reader, script, words};
+use self::saved_runs::Shelf;
+use crate::platform::browser;
+use crate::platform::client::{Client, Listener, Pending};
+use crate::state::event_log::{Consumer, Fetcher};
+use crate::state::{Action, EngineFailure, Place, Shared, Sheet, State, Thing};
+use crate::{script, texts};
 use common::wire::{Answer, Clocks, Command, LabView, News, Response, View};
 use common::words::Language;
 use std::cell::{Cell, RefCell};
@@ -23,7 +30,7 @@ use std::rc::Rc;
 use yew::UseReducerHandle;
 
 /// The event by which www/boot.js is told that the first picture is there.
-pub(super) const SHOWN: &str = "bivalent-shown";
+const SHOWN: &str = "bivalent-shown";
 
 /// How long a complaint stays.
 const TOAST_MS: i32 = 8000;
@@ -43,7 +50,7 @@ pub struct Session {
     address: Address,
     /// What is kept of runs, the open one among them.
     shelf: RefCell<Shelf>,
-    pub(super) driver: Driver,
+    driver: Driver,
 }
 
 /// A session, compared by where it lies.
@@ -84,7 +91,7 @@ impl Handle {
         if browser::is_embedded() {
             session.open_embedded();
         } else {
-            script::offer(&session);
+            api::offer(&session);
             session.open_first();
         }
         session.ask(Command::List);
@@ -135,7 +142,7 @@ impl Handle {
     fn send(&self, command: Command, listener: Option<Listener>) -> u32 {
         let state = self.state();
         let command = if state.tells_answer(&command) {
-            self.report_error(words::ANSWER_FIRST.say(state.language).to_owned());
+            self.report_error(texts::ANSWER_FIRST.say(state.language).to_owned());
             Command::Look
         } else {
             command
@@ -398,15 +405,15 @@ impl Handle {
 
     /// Speaks another language from now on.
     pub fn speak(&self, language: Language) {
-        browser::keep("bivalent.language", words::code(language));
+        browser::keep("bivalent.language", texts::code(language));
         if browser::query("lang").is_some() {
-            self.write_query("lang", words::code(language));
+            self.write_query("lang", texts::code(language));
         }
         self.dispatch(Action::Speak(language));
         self.ask(Command::Speak { language });
         self.ask(Command::List);
         if let Some(reading) = &self.state().reading {
-            reader::translate(self, language, &reading.id);
+            lesson::translate(self, language, &reading.id);
         }
     }
 

@@ -1,9 +1,9 @@
 //! What is open: links, what was kept of runs, files, and what there is when none can be opened.
 
-use super::Handle;
+use super::{Handle, api, lesson};
+use crate::platform::browser;
+use crate::state::worksheet::Working;
 use crate::state::{Action, Asked, Start};
-use crate::worksheet::Working;
-use crate::{browser, reader, script};
 use common::phrase;
 use common::wire::fragment::{self, Form, Fragment};
 use common::wire::{Answer, Command, Question, Worksheet};
@@ -22,17 +22,17 @@ impl Handle {
     pub(super) fn open_first(&self) {
         self.begin_history();
         match &self.state().reading {
-            Some(reading) => reader::begin(self, &reading.id, reading.beat),
+            Some(reading) => lesson::begin(self, &reading.id, reading.beat),
             None => self.open_kept(browser::fragment()),
         }
     }
 
     /// Opens what an embed's address asks for, or reports why it cannot; then lets scripts call.
     pub(super) fn open_embedded(&self) {
-        if let Some(names) = reader::asked_exercises() {
-            return reader::open_exercises(self, &names, script::offer);
+        if let Some(names) = lesson::asked_exercises() {
+            return lesson::open_exercises(self, &names, api::offer);
         }
-        script::offer(self);
+        api::offer(self);
         let fragment = browser::fragment();
         if fragment.len() <= 1 && browser::query("lesson").is_some() {
             return self.report_error(NO_EMBEDDED_LESSON.say(self.state().language).to_owned());
@@ -43,8 +43,8 @@ impl Handle {
     /// Opens the run of a fragment, with all that was done in it if that was kept; without a fragment the
     /// exercises that the address names, or else the first scenario.
     pub(super) fn open_kept(&self, fragment: String) {
-        if let Some(names) = reader::asked_exercises() {
-            return reader::open_exercises(self, &names, |_| {});
+        if let Some(names) = lesson::asked_exercises() {
+            return lesson::open_exercises(self, &names, |_| {});
         }
         if fragment.len() <= 1 {
             return self.open(FIRST, false);

@@ -1,10 +1,11 @@
 //! Where the run is: playing, standing still, going to a step or to where something holds.
 
 use super::Handle;
-use crate::client::Pending;
-use crate::playback::{Playback, Wish};
+use crate::platform::browser;
+use crate::platform::client::Pending;
+use crate::state::pacing::{Playback, Wish};
 use crate::state::{Action, Lit, Thing};
-use crate::{browser, words};
+use crate::texts;
 use common::draw::Motion;
 use common::wire::{Command, News, Response, Status, Until, View};
 use std::rc::Rc;
@@ -231,7 +232,7 @@ impl Handle {
         }
         self.stop_search();
         if !met {
-            let told = words::NEVER_HELD.say(state.language);
+            let told = texts::NEVER_HELD.say(state.language);
             self.dispatch(Action::Complain(told.to_owned()));
         }
     }

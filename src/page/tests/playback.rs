@@ -4,7 +4,7 @@ use bivalent::session;
 use bivalent::wire::{Answer, Coming, Command, Request, Until, View};
 use bivalent::words::Language;
 use bivalent::worker::Worker;
-use bivalent_page::playback::{NORMAL, Playback, SPEEDS, Wish};
+use bivalent_page::pacing::{NORMAL, Playback, SPEEDS, Wish};
 use std::fs;
 use std::path::Path;
 

@@ -1,0 +1,204 @@
+//! A question about what happens next: its answers, what is said of each, and what the run shows of them.
+
+use super::{OPTIONAL, result, signature, text_field, tick, typing};
+use crate::context::{Page, use_page};
+use crate::share::Given;
+use common::phrase;
+use common::say;
+use common::wire::{
+    ANSWERS, Answer, Answers, Asks, Choice, Command, MOST_ASKED, Outcome, Question,
+};
+use common::words::{Language, Phrase};
+use yew::prelude::*;
+
+const ABOUT: Phrase = phrase!(
+    "Whoever opens the link sees the question first. The run stands at the present step and goes on once an answer is given.",
+    "打开链接的人首先看到问题。运行停在当前这一步，回答之后才会继续。"
+);
+const TEXT: Phrase = phrase!("Question", "问题");
+const TEXT_LIKE: Phrase = phrase!("Which value will p2 decide?", "p2 会决定哪个值？");
+const TITLE: Phrase = phrase!("Answers: mark each that is right", "答案：标出所有正确的");
+const TYPED: Phrase = phrase!("The answer is typed, not chosen", "答案由读者输入，而不是选择");
+const REMARK: Phrase = phrase!("what those read who choose it", "选了它的人会读到的话");
+const MORE: Phrase = phrase!("One more answer", "再加一个答案");
+const UNTIL: Phrase = phrase!("Then the run plays on to step", "然后运行播放到第几步");
+const END: Phrase = phrase!("its end", "结束");
+const LOOKUPS: Phrase = phrase!("Then make 2,000 lookups", "然后进行 2000 次查找");
+const INCOMPLETE: Phrase = phrase!(
+    "The link appears here once there are a question, two answers, and a mark at each that is right.",
+    "写好问题和至少两个答案，并标出正确的答案，链接就会出现在这里。"
+);
+
+/// How many answers are shown at first.
+const SHOWN: usize = 4;
+
+fn right(language: Language, number: usize) -> String {
+    say!(language, "Answer {number} is right", "答案 {number} 正确")
+}
+
+fn answer(language: Language, number: usize) -> String {
+    say!(language, "Answer {number}", "答案 {number}")
+}
+
+fn remark(language: Language, number: usize) -> String {
+    say!(language, "Remark on answer {number}", "对答案 {number} 的说明")
+}
+
+/// What has been written so far.
+#[derive(Clone, Default, PartialEq)]
+struct Draft {
+    text: String,
+    options: Vec<Choice>,
+    is_typed: bool,
+    until: Option<u32>,
+    has_lookups: bool,
+    signed: Option<String>,
+}
+
+impl Draft {
+    /// The question, with all that is written of it.
+    fn question(&self) -> Question {
+        let is_written = |option: &&Choice| !option.text.trim().is_empty();
+        let answers = Answers {
+            options: self.options.iter().filter(is_written).cloned().collect(),
+            is_typed: self.is_typed,
+            until: self.until,
+            does: self.has_lookups.then(|| "lookups.2000".to_owned()),
+        };
+        let question = Question::new(&self.text, Asks::Answers(answers));
+        Question { signed: self.signed.clone(), ..question }
+    }
+
+    /// What speaks against the marked answers, if the run goes on like this.
+    fn doubt(&self, outcome: &Outcome, language: Language) -> Option<String> {
+        let same = |option: &&Choice, fact: &String| option.text.trim() == fact;
+        let mut facts = [&outcome.decided, &outcome.first].into_iter().flatten();
+        let is_missed = |fact: &&String| {
+            let named = self.options.iter().find(|option| same(option, fact));
+            named.is_some_and(|option| !option.right) && self.options.iter().any(|it| it.right)
+        };
+        let fact = facts.find(is_missed)?;
+        Some(match outcome.decided.as_ref() == Some(fact) {
+            true => say!(
+                language,
+                "The run decides {fact}, and that answer is not marked as right. Is that meant?",
+                "运行决定的是 {fact}，而这个答案没有标为正确。这是有意的吗？"
+            ),
+            false => say!(
+                language,
+                "{fact} is the first to decide, and that answer is not marked as right. Is that meant?",
+                "最先做出决定的是 {fact}，而这个答案没有标为正确。这是有意的吗？"
+            ),
+        })
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct AnswersFormProps {
+    pub given: Given,
+}
+
+#[component]
+pub fn AnswersForm(props: &AnswersFormProps) -> Html {
+    let page = &use_page();
+    let (language, given) = (page.language, &props.given);
+    // What has been seen of the run already is where the answer shows.
+    let known = given.run.as_ref().filter(|view| view.steps > view.step).map(|view| view.steps);
+    let draft = use_state_eq(|| Draft {
+        options: vec![Choice::default(); SHOWN],
+        until: known,
+        ..Draft::default()
+    });
+    let outcome = use_state_eq(|| None::<Outcome>);
+    use_effect_with((given.link.clone(), draft.until, given.run.is_some()), {
+        let (session, outcome) = (page.session.clone(), outcome.setter());
+        move |(_, until, is_run)| {
+            if *is_run {
+                session.ask_for(Command::Outcome { until: *until }, move |answer| {
+                    if let Answer::Outcome(told) = answer {
+                        outcome.set(Some(told.clone()));
+                    }
+                });
+            }
+        }
+    });
+    let doubt = outcome.as_ref().and_then(|outcome| draft.doubt(outcome, language));
+    let ontext = change(&draft, |draft, text| draft.text = text);
+    let ontyped = change(&draft, |draft, is_typed| draft.is_typed = is_typed);
+    let onlookups = change(&draft, |draft, has_lookups| draft.has_lookups = has_lookups);
+    let onsign = change(&draft, |draft, signed| draft.signed = signed);
+    let onuntil = change(&draft, |draft, text: String| draft.until = text.trim().parse().ok());
+    let onmore = change(&draft, |draft, _: MouseEvent| draft.options.push(Choice::default()));
+    let is_overlay = given.run.is_none() && !given.has_history;
+    html! {
+        <>
+            <p class="quiet">{ ABOUT.say(language) }</p>
+            { text_field(TEXT.say(language), TEXT_LIKE.say(language), ontext) }
+            <fieldset>
+                <legend>{ TITLE.say(language) }</legend>
+                { for (0..draft.options.len()).map(|place| row(page, &draft, place)) }
+                if draft.options.len() < ANSWERS.1 {
+                    <button type="button" class="text-link" onclick={onmore}>{ MORE.say(language) }</button>
+                }
+            </fieldset>
+            { tick(TYPED.say(language), draft.is_typed, ontyped) }
+            if given.run.is_some() {
+                <label class="ask-aim">
+                    { UNTIL.say(language) }
+                    <input type="number" min="0" placeholder={END.say(language)}
+                        value={draft.until.map(|step| step.to_string())} oninput={typing(onuntil)} />
+                </label>
+            } else if is_overlay {
+                { tick(LOOKUPS.say(language), draft.has_lookups, onlookups) }
+            }
+            if let Some(Outcome { step, told, .. }) = &*outcome {
+                <p class="quiet">{ say!(language, "Step {step} of the run: {told}", "运行的第 {step} 步：{told}") }</p>
+            }
+            { signature(language, draft.signed.as_ref(), onsign) }
+            if let Some(doubt) = doubt { <p class="warning" role="status">{ doubt }</p> }
+            { result(given, draft.question(), &given.link, INCOMPLETE.say(language)) }
+        </>
+    }
+}
+
+/// Changes the draft by what was entered.
+fn change<T: 'static>(
+    draft: &UseStateHandle<Draft>,
+    set: impl Fn(&mut Draft, T) + 'static,
+) -> Callback<T> {
+    let draft = draft.clone();
+    Callback::from(move |value| {
+        let mut changed = (*draft).clone();
+        set(&mut changed, value);
+        draft.set(changed);
+    })
+}
+
+/// An answer, the mark that says that it is right, and a remark on it.
+fn row(page: &Page, draft: &UseStateHandle<Draft>, place: usize) -> Html {
+    let (language, number) = (page.language, place + 1);
+    let Choice { text, right: is_right, reveal } = &draft.options[place];
+    let onmark = change(draft, move |draft, _: Event| {
+        let option = &mut draft.options[place];
+        option.right = !option.right;
+    });
+    let ontext = change(draft, move |draft, text| draft.options[place].text = text);
+    let onremark = change(draft, move |draft, text| draft.options[place].reveal = text);
+    let hint = (place >= ANSWERS.0).then(|| OPTIONAL.say(language));
+    html! {
+        <div class="ask-answer">
+            <label class="choice">
+                <input type="checkbox" checked={*is_right} aria-label={right(language, number)} onchange={onmark} />
+            </label>
+            <div>
+                <input type="text" maxlength={MOST_ASKED.to_string()} placeholder={hint} value={text.clone()}
+                    aria-label={answer(language, number)} oninput={typing(ontext)} />
+                if !text.trim().is_empty() {
+                    <input type="text" class="ask-remark" maxlength={MOST_ASKED.to_string()} value={reveal.clone()}
+                        placeholder={REMARK.say(language)} aria-label={remark(language, number)}
+                        oninput={typing(onremark)} />
+                }
+            </div>
+        </div>
+    }
+}

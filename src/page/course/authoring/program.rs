@@ -1,0 +1,213 @@
+//! A program to be written. What is open is where its writers begin; the author's own solution is tried out before the
+//! link appears, and is no part of it.
+
+use super::{HINT, OPTIONAL, TASK, result, signature, text_field, tick, typing};
+use crate::context::use_page;
+use crate::platform::client::Connection;
+use crate::run::program::checks::FAULTS;
+use crate::share::Given;
+use common::wire::{
+    Answer, Asks, Assignment, Attempt, Command, Faults, Means, Question, Status, View,
+};
+use common::words::{Language, Phrase};
+use common::{phrase, say};
+use yew::prelude::*;
+
+const ABOUT: Phrase = phrase!(
+    "Others begin with the program that is open now. Write it yourself first: the link of your solution is tried out, and stays with you.",
+    "别人从现在打开的程序开始写。请先自己完成：你的解答会被检验，但不会给出去。"
+);
+const TASK_LIKE: Phrase = phrase!("Commit only if everybody votes for it.", "全体赞成才能提交。");
+const SOLUTION: Phrase = phrase!("The link of your solution", "你的解答的链接");
+const BEARS: Phrase = phrase!("What it has to bear", "它要经受");
+const TRYING: Phrase = phrase!("Your solution is being tried out.", "正在检验你的解答。");
+const ALREADY: Phrase = phrase!(
+    "This program solves the task already. Take an idea out of the one that is open, and share that.",
+    "这个程序已经完成了任务。请从打开的程序里去掉一个想法，再分享。"
+);
+const INCOMPLETE: Phrase = phrase!(
+    "The link appears here once there are a task and a solution.",
+    "写好任务并给出解答，链接就会出现在这里。"
+);
+
+/// An ordinary run of the solution goes on for so many steps, to see what it keeps.
+const STEPS: u32 = 300;
+
+#[derive(Clone, Default, PartialEq)]
+struct Draft {
+    text: String,
+    hint: String,
+    solution: String,
+    /// Which of [`FAULTS`] it has to bear.
+    bears: [bool; 3],
+    signed: Option<String>,
+}
+
+impl Draft {
+    fn faults(&self) -> Faults {
+        let chosen = FAULTS.iter().zip(self.bears).filter(|(_, is_on)| *is_on);
+        chosen.fold(Faults::default(), |all, ((_, one), _)| Faults {
+            crashes: all.crashes.max(one.crashes),
+            timeouts: all.timeouts.max(one.timeouts),
+            duplicates: all.duplicates.max(one.duplicates),
+            lies: all.lies,
+        })
+    }
+
+    fn question(&self, condition: String) -> Question {
+        let means = Means { program: Some(self.faults()), ..Means::default() };
+        let hint = Some(self.hint.clone()).filter(|hint| !hint.trim().is_empty());
+        let question = Question::new(&self.text, Asks::Task(Assignment { condition, means, hint }));
+        Question { signed: self.signed.clone(), ..question }
+    }
+}
+
+/// The condition that a run keeps everything it promises, or what it does not keep.
+fn kept(view: &View, language: Language) -> Result<String, String> {
+    if let Some(lane) = view.lanes.iter().find(|lane| lane.verdict != Status::Holds) {
+        let (title, why) = (&lane.title, &lane.why);
+        return Err(say!(
+            language,
+            "An ordinary run of your solution does not keep {title}: {why}",
+            "你的解答在普通的运行中没有做到{title}：{why}"
+        ));
+    }
+    let lanes = view.lanes.iter().map(|lane| format!("{} is holds", lane.name));
+    Ok(lanes.collect::<Vec<_>>().join(" and "))
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ProgramFormProps {
+    pub given: Given,
+}
+
+#[component]
+pub fn ProgramForm(props: &ProgramFormProps) -> Html {
+    let language = use_page().language;
+    let given = &props.given;
+    let draft = use_state_eq(Draft::default);
+    let solution = Some(draft.solution.trim().to_owned()).filter(|link| !link.is_empty());
+    let goal = use_goal(solution.clone(), language);
+    let refused = goal.as_ref().and_then(|goal| goal.clone().err());
+    let task = goal.and_then(Result::ok).and_then(|goal| {
+        // The words of the task do not matter here.
+        let question = Draft { text: "-".to_owned(), ..(*draft).clone() }.question(goal.clone());
+        Some((goal, question.in_link(&given.link)?))
+    });
+    let link = task.as_ref().map(|(_, link)| link.clone());
+    let solved = use_judged(solution, link.clone(), language);
+    let begun = use_judged(Some(given.link.to_string()), link, language);
+    let change = |set: fn(&mut Draft, String)| {
+        let draft = draft.clone();
+        Callback::from(move |text: String| {
+            let mut changed = (*draft).clone();
+            set(&mut changed, text);
+            draft.set(changed);
+        })
+    };
+    let bears = |(nth, (title, _)): (usize, &(Phrase, Faults))| {
+        let draft = draft.clone();
+        let is_on = draft.bears[nth];
+        let onset = Callback::from(move |is_on: bool| {
+            let mut changed = (*draft).clone();
+            changed.bears[nth] = is_on;
+            draft.set(changed);
+        });
+        tick(title.say(language), is_on, onset)
+    };
+    let onsign = {
+        let draft = draft.clone();
+        Callback::from(move |signed| draft.set(Draft { signed, ..(*draft).clone() }))
+    };
+    html! {
+        <>
+            <p class="quiet">{ ABOUT.say(language) }</p>
+            { text_field(TASK.say(language), TASK_LIKE.say(language), change(|draft, text| draft.text = text)) }
+            <label class="ask-text">
+                { SOLUTION.say(language) }
+                <input type="text" placeholder="#v1/own?code=…" oninput={typing(change(|draft, text| draft.solution = text))} />
+            </label>
+            <fieldset class="ask-ticks">
+                <legend>{ BEARS.say(language) }</legend>
+                { for FAULTS.iter().enumerate().map(bears) }
+            </fieldset>
+            <label class="ask-text">
+                { HINT.say(language) }
+                <input type="text" maxlength="300" placeholder={OPTIONAL.say(language)}
+                    oninput={typing(change(|draft, text| draft.hint = text))} />
+            </label>
+            { signature(language, draft.signed.as_ref(), onsign) }
+            { match (&task, solved, begun) {
+                _ if draft.solution.trim().is_empty() => told(INCOMPLETE.say(language)),
+                _ if refused.is_some() => html! { <p class="warning" role="status">{ refused }</p> },
+                (Some(_), Some(Err(why)), _) => html! { <p class="warning" role="status">{ why }</p> },
+                (Some(_), Some(Ok(())), Some(Ok(()))) => {
+                    html! { <p class="warning" role="status">{ ALREADY.say(language) }</p> }
+                }
+                (Some((goal, _)), Some(Ok(())), Some(Err(_))) => {
+                    result(given, draft.question(goal.clone()), &given.link, INCOMPLETE.say(language))
+                }
+                _ => told(TRYING.say(language)),
+            } }
+        </>
+    }
+}
+
+fn told(text: &'static str) -> Html {
+    html! { <p class="quiet" role="status">{ text }</p> }
+}
+
+/// What an ordinary run of a solution keeps, as a condition: the task asks for it. Or what it does not keep.
+#[hook]
+fn use_goal(solution: Option<String>, language: Language) -> Option<Result<String, String>> {
+    let goal = use_state_eq(|| None::<Result<String, String>>);
+    let work = use_mut_ref(|| None::<Connection>);
+    use_effect_with((solution, language), {
+        let goal = goal.setter();
+        move |&(ref solution, language)| {
+            goal.set(None);
+            let engine = solution.clone().and_then(|link| {
+                let commands = vec![Command::Open { link }, Command::Seek { step: STEPS }];
+                Connection::for_commands(language, commands, move |answer| match answer {
+                    Ok(Answer::View(view)) => goal.set(Some(kept(&view, language))),
+                    Ok(_) => {}
+                    Err(why) => goal.set(Some(Err(why))),
+                })
+            });
+            work.replace(engine);
+        }
+    });
+    (*goal).clone()
+}
+
+/// Whether the program of a link solves a task, or why not; nothing until it is known.
+#[hook]
+fn use_judged(
+    program: Option<String>,
+    task: Option<String>,
+    language: Language,
+) -> Option<Result<(), String>> {
+    let judged = use_state_eq(|| None::<Result<(), String>>);
+    let work = use_mut_ref(|| None::<Connection>);
+    use_effect_with((program.zip(task), language), {
+        let judged = judged.setter();
+        move |(asked, language)| {
+            judged.set(None);
+            let engine = asked.clone().and_then(|(link, task)| {
+                let commands = vec![Command::Open { link }, Command::Attempt { task }];
+                Connection::for_commands(*language, commands, move |answer| {
+                    judged.set(match answer {
+                        Ok(Answer::Attempted(Attempt { solved: true, .. })) => Some(Ok(())),
+                        Ok(Answer::Attempted(attempt)) => {
+                            Some(Err(attempt.refused.unwrap_or_default()))
+                        }
+                        Ok(_) => None,
+                        Err(why) => Some(Err(why)),
+                    });
+                })
+            });
+            work.replace(engine);
+        }
+    });
+    (*judged).clone()
+}

@@ -1,0 +1,195 @@
+//! Something to bring about. Its author has done it: what is open is the solution, so that it is known to be possible.
+
+use super::program::ProgramForm;
+use super::{HINT, OPTIONAL, TASK, result, signature, text_field, tick, typing};
+use crate::context::use_page;
+use crate::share::Given;
+use common::phrase;
+use common::say;
+use common::wire::{Aim, Answer, Asks, Assignment, Command, Means, Posed, Question};
+use common::words::Phrase;
+use std::collections::BTreeSet;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+const ABOUT: Phrase = phrase!(
+    "Solve the task yourself first: what is open now is its solution. Then choose what of it counts.",
+    "先自己完成任务：现在打开的就是它的解答。然后选择其中哪些算数。"
+);
+const NOTHING_DONE: Phrase = phrase!(
+    "Nothing was done here yet. Close this, bring about what others are to bring about, and come back.",
+    "这里还没有做过任何事。请关闭此窗口，先自己做到要布置的事，再回来。"
+);
+const TASK_LIKE: Phrase =
+    phrase!("Make two processes decide different values.", "让两个进程决定不同的值。");
+const DONE_WHEN: Phrase =
+    phrase!("It is done when all of this holds", "以下各项全部成立时，任务完成");
+const BEGINS: Phrase = phrase!("It begins", "任务开始于");
+const MEANS: Phrase = phrase!("What is allowed", "允许的手段");
+const TIMING: Phrase =
+    phrase!("only delays, pauses and another order", "只允许推迟、暂停和改变顺序");
+const SETUP: Phrase = phrase!("other settings", "改动设置");
+const SEARCH: Phrase = phrase!("the search", "使用搜索");
+const ALREADY: Phrase = phrase!(
+    "All that is ticked holds when the task begins: there would be nothing to do. Tick what you have brought about.",
+    "所选各项在任务开始时就已成立，没有什么可做的。请勾选你做到的事。"
+);
+const BY_ITSELF: Phrase = phrase!(
+    "This also comes about when nobody does anything but play the run.",
+    "什么都不做，只播放运行，也会出现这种情况。"
+);
+const INCOMPLETE: Phrase =
+    phrase!("The link appears here once there is a task.", "写好任务，链接就会出现在这里。");
+
+/// What has been written so far.
+#[derive(Clone, Default, PartialEq)]
+struct Draft {
+    text: String,
+    hint: String,
+    /// The conditions that were ticked; before anything was, what was brought about first.
+    aims: Option<BTreeSet<String>>,
+    means: Means,
+    from: Option<u32>,
+    signed: Option<String>,
+}
+
+impl Draft {
+    fn has(&self, posed: &Posed, aim: &Aim) -> bool {
+        match &self.aims {
+            Some(aims) => aims.contains(&aim.condition),
+            None => posed.aims.iter().find(|it| !it.by_itself) == Some(aim),
+        }
+    }
+
+    fn question(&self, chosen: &[&Aim]) -> Question {
+        let conditions: Vec<&str> = chosen.iter().map(|aim| aim.condition.as_str()).collect();
+        let hint = Some(self.hint.clone()).filter(|hint| !hint.trim().is_empty());
+        let task = Assignment { condition: conditions.join(" and "), means: self.means, hint };
+        let question = Question::new(&self.text, Asks::Task(task));
+        Question { signed: self.signed.clone(), ..question }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct TaskFormProps {
+    pub given: Given,
+}
+
+#[component]
+pub fn TaskForm(props: &TaskFormProps) -> Html {
+    let page = &use_page();
+    let (language, given) = (page.language, &props.given);
+    let draft = use_state_eq(Draft::default);
+    let posed = use_state_eq(|| None::<Posed>);
+    use_effect_with((given.link.clone(), draft.from, language), {
+        let (session, posed) = (page.session.clone(), posed.setter());
+        move |(_, from, _)| {
+            session.ask_for(Command::Pose { from: *from }, move |answer| {
+                if let Answer::Posed(now) = answer {
+                    posed.set(Some((**now).clone()));
+                }
+            });
+        }
+    });
+    let Some(posed) = &*posed else { return html! {} };
+    if posed.acts == 0 && given.run.as_ref().is_some_and(|run| run.program.is_some()) {
+        return html! { <ProgramForm given={given.clone()} /> };
+    }
+    if posed.acts == 0 {
+        return html! {
+            <><p class="quiet">{ ABOUT.say(language) }</p><p role="status">{ NOTHING_DONE.say(language) }</p></>
+        };
+    }
+    let change = |set: fn(&mut Draft, String)| {
+        let draft = draft.clone();
+        Callback::from(move |text: String| {
+            let mut changed = (*draft).clone();
+            set(&mut changed, text);
+            draft.set(changed);
+        })
+    };
+    let allow = |title: &str, is_on: bool, set: fn(&mut Means, bool, &Posed)| {
+        let (draft, posed) = (draft.clone(), posed.clone());
+        let onset = Callback::from(move |is_on: bool| {
+            let mut changed = (*draft).clone();
+            set(&mut changed.means, is_on, &posed);
+            draft.set(changed);
+        });
+        tick(title, is_on, onset)
+    };
+    let chosen: Vec<&Aim> = posed.aims.iter().filter(|aim| draft.has(posed, aim)).collect();
+    let is_met = chosen.iter().all(|aim| aim.at_start);
+    let is_idle = !is_met && chosen.iter().all(|aim| aim.by_itself);
+    let aim = |aim: &Aim| {
+        let now: BTreeSet<String> = chosen.iter().map(|aim| aim.condition.clone()).collect();
+        let (draft, condition) = (draft.clone(), aim.condition.clone());
+        let is_on = now.contains(&condition);
+        let onset = Callback::from(move |is_on: bool| {
+            let mut aims = now.clone();
+            if is_on {
+                aims.insert(condition.clone())
+            } else {
+                aims.remove(&condition)
+            };
+            draft.set(Draft { aims: Some(aims), ..(*draft).clone() });
+        });
+        tick(&aim.title, is_on, onset)
+    };
+    let onbegin = {
+        let draft = draft.clone();
+        Callback::from(move |event: Event| {
+            let from =
+                event.target_dyn_into::<HtmlSelectElement>().and_then(|it| it.value().parse().ok());
+            draft.set(Draft { from, ..(*draft).clone() });
+        })
+    };
+    let begin = |(from, words): &(u32, String)| {
+        html! { <option value={from.to_string()} selected={*from == posed.from}>{ words }</option> }
+    };
+    let onsign = {
+        let draft = draft.clone();
+        Callback::from(move |signed| draft.set(Draft { signed, ..(*draft).clone() }))
+    };
+    let Means { only_timing, crashes, acts, setup, search, .. } = draft.means;
+    let (crashed, done) = (posed.crashes, posed.acts);
+    let most_crashes = say!(language, "crashes: at most {crashed}", "崩溃：最多 {crashed} 次");
+    let most_acts = say!(language, "interventions: at most {done}", "干预：最多 {done} 次");
+    let missing = if is_met { ALREADY } else { INCOMPLETE };
+    let text = if is_met { Question::task("", "") } else { draft.question(&chosen) };
+    html! {
+        <>
+            <p class="quiet">{ ABOUT.say(language) }</p>
+            { text_field(TASK.say(language), TASK_LIKE.say(language), change(|draft, text| draft.text = text)) }
+            <label class="ask-aim">
+                { BEGINS.say(language) }
+                <select onchange={onbegin}>{ for posed.begins.iter().map(begin) }</select>
+            </label>
+            <fieldset class="ask-ticks">
+                <legend>{ DONE_WHEN.say(language) }</legend>
+                { for posed.aims.iter().map(aim) }
+            </fieldset>
+            <fieldset class="ask-ticks">
+                <legend>{ MEANS.say(language) }</legend>
+                if posed.only_timing {
+                    { allow(TIMING.say(language), only_timing, |means, is_on, _| means.only_timing = is_on) }
+                }
+                { allow(&most_crashes, crashes.is_some(), |means, is_on, posed| {
+                    means.crashes = is_on.then_some(posed.crashes);
+                }) }
+                { allow(&most_acts, acts.is_some(), |means, is_on, posed| {
+                    means.acts = is_on.then_some(posed.acts);
+                }) }
+                { allow(SETUP.say(language), setup, |means, is_on, _| means.setup = is_on) }
+                { allow(SEARCH.say(language), search, |means, is_on, _| means.search = is_on) }
+            </fieldset>
+            <label class="ask-text">
+                { HINT.say(language) }
+                <input type="text" maxlength="300" placeholder={OPTIONAL.say(language)}
+                    oninput={typing(change(|draft, text| draft.hint = text))} />
+            </label>
+            { signature(language, draft.signed.as_ref(), onsign) }
+            if is_idle { <p class="warning" role="status">{ BY_ITSELF.say(language) }</p> }
+            { result(given, text, &posed.start, missing.say(language)) }
+        </>
+    }
+}

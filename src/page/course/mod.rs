@@ -1,0 +1,10 @@
+//! Teaching: lessons, questions, exercises and worksheets.
+//!
+//! `authoring/` has the forms in which a teacher writes a question; `question/` shows it to a student.
+
+pub mod authoring;
+pub mod exercises;
+pub mod lesson;
+mod print;
+pub mod question;
+mod worksheet;

@@ -1,0 +1,153 @@
+//! A worksheet on paper: each task with its picture and its answers, and the way from the paper to the page.
+
+use crate::context::{Page, use_page};
+use crate::platform::{browser, files};
+use common::phrase;
+use common::wire::{
+    Answer, Asks, Choice, Command, Exercises, Figure, Question, Worksheet, without_question,
+};
+use common::words::Phrase;
+use qrcodegen::{QrCode, QrCodeEcc};
+use yew::prelude::*;
+
+const PRINT: Phrase = phrase!("Print", "打印");
+const SCAN: Phrase = phrase!(
+    "Scan this with a phone to solve them in a browser.",
+    "用手机扫描，就能在浏览器里做题。"
+);
+const SCAN_EACH: Phrase = phrase!(
+    "Scan an exercise's code with a phone to solve it in a browser. The link of the whole sheet is too long for one code.",
+    "用手机扫描每道题的二维码，就能在浏览器里做题。整份练习的链接太长，放不进一个二维码。"
+);
+const TOO_LONG: Phrase = phrase!(
+    "The link of this exercise is too long for a QR code. Ask your teacher for the sheet's link.",
+    "这道题的链接太长，放不进二维码。请向老师索取这份练习的链接。"
+);
+/// The printed side of one module of a QR code, in millimetres. Phones need about 0.4.
+const MODULE_MM: f64 = 0.5;
+/// The blank margin that the QR standard requires, in modules.
+const QUIET_ZONE: i32 = 4;
+/// The longest address of a whole sheet that gets a code, which is then 45 mm wide or less.
+const MAX_SHEET_ADDRESS: usize = 640;
+/// What the links of histories begin with.
+const HISTORY: &str = "#v1/history";
+const ANSWER: Phrase = phrase!("Answer:", "答案：");
+
+#[derive(PartialEq, Properties)]
+pub struct PaperProps {
+    pub title: String,
+    /// The links of the tasks.
+    pub tasks: Vec<String>,
+    /// The address of the whole sheet.
+    pub address: String,
+    /// The exercises that have short addresses.
+    pub all: Exercises,
+}
+
+#[component]
+pub fn Paper(props: &PaperProps) -> Html {
+    let page = &use_page();
+    let language = page.language;
+    let PaperProps { title, tasks, address, all } = props;
+    let sheet_code = (address.len() <= MAX_SHEET_ADDRESS).then(|| code(address)).flatten();
+    let onprint = Callback::from(|_: MouseEvent| browser::print());
+    let task = |task: &String| {
+        let Ok(Some(question)) = Question::of_link(task) else { return html! {} };
+        let short = short_address(all, std::slice::from_ref(task), "");
+        let code = code(&short.clone().unwrap_or_else(|| browser::address() + task));
+        html! {
+            <li key={task.clone()}>
+                { code.clone() }
+                <p>{ &question.text }</p>
+                if shows_something(task) { <Picture link={without_question(task).to_owned()} /> }
+                { answers(page, &question) }
+                if let Some(short) = short { <p class="paper-address">{ short }</p> }
+                if code.is_none() { <p>{ TOO_LONG.say(language) }</p> }
+            </li>
+        }
+    };
+    html! {
+        <>
+            <button type="button" class="deed primary" onclick={onprint}>{ PRINT.say(language) }</button>
+            <article class="paper">
+                <header>
+                    <h2>{ title }</h2>
+                    if let Some(code) = sheet_code {
+                        { code }<p>{ SCAN.say(language) }</p>
+                    } else {
+                        <p>{ SCAN_EACH.say(language) }</p>
+                    }
+                    if !address.contains('#') { <p class="paper-address">{ address }</p> }
+                </header>
+                <ol>{ for tasks.iter().map(task) }</ol>
+            </article>
+        </>
+    }
+}
+
+/// Returns the `?exercise=a,b` address of these tasks, if all of them are built-in exercises.
+pub fn short_address(all: &Exercises, tasks: &[String], title: &str) -> Option<String> {
+    let name = |task: &String| Some(all.with_link(task)?.name.as_str());
+    let names: Vec<&str> = tasks.iter().map(name).collect::<Option<_>>()?;
+    Some(browser::address() + &Worksheet::query(&names, title))
+}
+
+/// Whether there is something to see before anything is done.
+fn shows_something(link: &str) -> bool {
+    let link = without_question(link);
+    link.starts_with(HISTORY) || link.contains("at=") && !link.ends_with("at=0")
+}
+
+fn answers(page: &Page, question: &Question) -> Html {
+    match &question.asks {
+        Asks::Answers(answers) if !answers.is_typed => {
+            let option = |Choice { text, .. }: &Choice| html! { <li>{ text }</li> };
+            html! { <ol class="paper-answers">{ for answers.options.iter().map(option) }</ol> }
+        }
+        Asks::Answers(_) => html! { <p class="paper-line">{ ANSWER.say(page.language) }</p> },
+        Asks::Task(_) => html! {},
+    }
+}
+
+/// An address as a picture that phones read; nothing if it is too long for one.
+fn code(address: &str) -> Option<Html> {
+    let code = QrCode::encode_text(address, QrCodeEcc::Low).ok()?;
+    let size = code.size();
+    let dark = |(x, y): (i32, i32)| code.get_module(x, y).then(|| format!("M{x} {y}h1v1h-1z"));
+    let path: String =
+        (0..size).flat_map(|y| (0..size).map(move |x| (x, y))).filter_map(dark).collect();
+    let side = size + 2 * QUIET_ZONE;
+    Some(html! {
+        <svg class="paper-code" width={format!("{}mm", f64::from(side) * MODULE_MM)}
+            viewBox={format!("-{QUIET_ZONE} -{QUIET_ZONE} {side} {side}")} role="img" aria-label={address.to_owned()}>
+            <path d={path} />
+        </svg>
+    })
+}
+
+#[derive(PartialEq, Properties)]
+struct PictureProps {
+    link: String,
+}
+
+/// The run as it stands when the task begins.
+#[component]
+fn Picture(props: &PictureProps) -> Html {
+    let page = use_page();
+    let source = use_state_eq(|| None::<AttrValue>);
+    use_effect_with(props.link.clone(), {
+        let (session, source) = (page.session, source.setter());
+        move |link| {
+            // Below a history stands what it satisfies, which the question may ask.
+            let small = link.starts_with(HISTORY);
+            let figure = Figure { small, ..Figure::default() };
+            let command = Command::Draw { link: Some(link.clone()), step: None, figure };
+            session.ask_for(command, move |answer| {
+                if let Answer::Drawing(picture) = answer {
+                    source.set(Some(files::drawing(picture).into()));
+                }
+            });
+        }
+    });
+    html! { if let Some(source) = &*source { <img src={source.clone()} alt="" /> } }
+}

@@ -1,0 +1,206 @@
+//! Answers to choose or to type; once one is given, which is right, why, and the run goes on.
+
+use super::submission::HandIn;
+use crate::components::{Answers as OneOf, icons};
+use crate::context::{Page, use_page};
+use crate::platform::browser;
+use crate::session::Handle;
+use crate::state::{Action, Asked};
+use common::wire::{Answers, Choice, Status};
+use common::words::{Phrase, list};
+use common::{phrase, say};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+const FIRST: Phrase = phrase!(
+    "The run goes on once you have answered. Until then you can look at everything in it.",
+    "回答之后，运行才会继续。在此之前，你可以随意查看它的现状。"
+);
+const ALL: Phrase = phrase!("Choose all that are right.", "选出所有正确的答案。");
+const CHECK: Phrase = phrase!("Check", "检查");
+const ANSWER: Phrase = phrase!("Your answer", "你的答案");
+const WATCH: Phrase = phrase!("Play on and see why", "继续播放，看看为什么");
+const RIGHT: Phrase = phrase!("Correct. ", "正确。");
+const WRONG: Phrase = phrase!("Not quite. ", "不太对。");
+
+#[derive(PartialEq, Properties)]
+pub struct AnswersProps {
+    pub asked: Asked,
+    pub answers: Answers,
+}
+
+#[component]
+pub fn AnswersPart(props: &AnswersProps) -> Html {
+    let page = &use_page();
+    let AnswersProps { asked, answers } = props;
+    let language = page.language;
+    let reply = {
+        let (session, answers) = (page.session.clone(), answers.clone());
+        Callback::from(move |(chosen, typed): (Vec<usize>, String)| {
+            session.dispatch(Action::Reply(chosen, typed));
+            go_on_soon(&session, &answers);
+        })
+    };
+    let choices = match (&asked.answer, answers.is_typed) {
+        (None, true) => html! { <Typed {reply} answers={answers.clone()} /> },
+        (Some(_), true) => html! {},
+        _ if answers.has_several() => {
+            html! { <AllOf {reply} answers={answers.clone()} chosen={asked.answer.clone()} /> }
+        }
+        _ => {
+            let chosen = asked.answer.as_ref().and_then(|chosen| chosen.first().copied());
+            let options =
+                answers.options.iter().map(|option| (html! { &option.text }, option.right));
+            let onchoose = reply.reform(|place| (vec![place], String::new()));
+            html! { <OneOf answers={options.collect::<Vec<_>>()} {chosen} {onchoose} /> }
+        }
+    };
+    let session = page.session.clone();
+    let watched = answers.clone();
+    let onplay = Callback::from(move |_: MouseEvent| go_on(&session, &watched));
+    html! {
+        <>
+            <div class="question-answers">{ choices }</div>
+            if let Some(chosen) = &asked.answer {
+                { remarks(page, answers, chosen, &asked.typed) }
+                if page.session.state().view.is_some() {
+                    <button type="button" class="deed primary" onclick={onplay}>{ WATCH.say(language) }</button>
+                }
+                if asked.question.signed.is_some() {
+                    <HandIn asked={asked.clone()} way={asked.link.clone()} />
+                }
+            } else {
+                <p class="quiet">{ FIRST.say(language) }</p>
+            }
+        </>
+    }
+}
+
+/// Lets the run go on once the page knows that an answer was given.
+fn go_on_soon(session: &Handle, answers: &Answers) {
+    let (session, answers) = (session.clone(), answers.clone());
+    browser::next_frame(move |_| go_on(&session, &answers));
+}
+
+/// Lets the run go on to where the answer shows, or does what the question has to be done.
+fn go_on(session: &Handle, answers: &Answers) {
+    let state = session.state();
+    if state.view.is_none() {
+        let is_done =
+            |acts: &&String| state.link().is_some_and(|link| link.ends_with(acts.as_str()));
+        if let Some(acts) = answers.does.as_ref().filter(|acts| !is_done(acts)) {
+            acts.split(';').for_each(|act| session.act(act));
+        }
+        return;
+    }
+    match answers.until {
+        Some(step) => session.play_to(step),
+        None => session.play(),
+    }
+}
+
+/// Whether the answer was right, and what its author says of it; of a wrong one also which would have been.
+fn remarks(page: &Page, answers: &Answers, chosen: &[usize], typed: &str) -> Html {
+    let language = page.language;
+    let is_right = answers.is_right(chosen);
+    let chosen = chosen.iter().filter_map(|place| answers.options.get(*place));
+    let reveals = chosen.map(|choice| choice.reveal.as_str()).filter(|reveal| !reveal.is_empty());
+    let reveals = reveals.collect::<Vec<_>>().join(" ");
+    let said = if is_right { RIGHT } else { WRONG }.say(language);
+    let verdict = if is_right { Status::Holds } else { Status::Violated };
+    let right = || answers.options.iter().filter(|option| option.right);
+    let why: Vec<&str> = right().map(|it| it.reveal.as_str()).filter(|it| !it.is_empty()).collect();
+    let why = why.join(" ");
+    let texts = list(language, right().map(|Choice { text, .. }| text));
+    html! {
+        <div role="status" class="question-remark">
+            <p class={classes!("answer-mark", format!("verdict-{verdict}"))}>
+                { icons::verdict(verdict) }
+                <span>
+                    if answers.is_typed && !typed.is_empty() { <strong>{ typed }</strong>{ ": " } }
+                    { said }{ reveals }
+                </span>
+            </p>
+            if !is_right {
+                <p>{ say!(language, "Right: {texts}. {why}", "正确答案：{texts}。{why}") }</p>
+            }
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct PartProps {
+    answers: Answers,
+    /// Those that were chosen, once that is settled.
+    #[prop_or_default]
+    chosen: Option<Vec<usize>>,
+    reply: Callback<(Vec<usize>, String)>,
+}
+
+/// Answers of which several are right: all of them are to be chosen.
+#[component]
+fn AllOf(props: &PartProps) -> Html {
+    let language = use_page().language;
+    let ticked = use_state_eq(Vec::<usize>::new);
+    let is_over = props.chosen.is_some();
+    let option = |(place, option): (usize, &Choice)| {
+        let is_on = props.chosen.as_ref().unwrap_or(&ticked).contains(&place);
+        let ticked = ticked.clone();
+        let onchange = Callback::from(move |_: Event| {
+            let mut now: Vec<usize> = ticked.iter().copied().filter(|it| *it != place).collect();
+            now.extend((!ticked.contains(&place)).then_some(place));
+            ticked.set(now);
+        });
+        let mark = (is_over && (option.right || is_on)).then(|| {
+            let verdict = if option.right { Status::Holds } else { Status::Violated };
+            html! { <span class={format!("answer-mark verdict-{verdict}")}>{ icons::verdict(verdict) }</span> }
+        });
+        html! {
+            <label class="answer several">
+                <input type="checkbox" checked={is_on} disabled={is_over} {onchange} />
+                <span>{ &option.text }</span>{ mark }
+            </label>
+        }
+    };
+    let (reply, chosen) = (props.reply.clone(), (*ticked).clone());
+    let onclick = Callback::from(move |_: MouseEvent| reply.emit((chosen.clone(), String::new())));
+    html! {
+        <>
+            { for props.answers.options.iter().enumerate().map(option) }
+            if !is_over {
+                <p class="all-answers">
+                    { ALL.say(language) }{ " " }
+                    <button type="button" class="deed primary" disabled={ticked.is_empty()} {onclick}>
+                        { CHECK.say(language) }
+                    </button>
+                </p>
+            }
+        </>
+    }
+}
+
+/// A field for the answer.
+#[component]
+fn Typed(props: &PartProps) -> Html {
+    let language = use_page().language;
+    let field = use_node_ref();
+    let onsubmit = {
+        let (field, reply, answers) = (field.clone(), props.reply.clone(), props.answers.clone());
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            let text =
+                field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+            if !text.trim().is_empty() {
+                reply.emit((answers.typed(&text).into_iter().collect(), text.trim().to_owned()));
+            }
+        })
+    };
+    let is_number = props.answers.options.iter().all(|option| option.text.parse::<f64>().is_ok());
+    html! {
+        <form class="link-row" {onsubmit}>
+            <input ref={field} type="text" maxlength="100" autocomplete="off" aria-label={ANSWER.say(language)}
+                placeholder={ANSWER.say(language)} inputmode={is_number.then_some("decimal")} />
+            <button class="deed primary">{ CHECK.say(language) }</button>
+        </form>
+    }
+}

@@ -1,0 +1,80 @@
+//! What the link asks of whoever opened it. It stands above everything else, and the run waits for the answer.
+//!
+//! | file | what it holds |
+//! |---|---|
+//! | `answers` | answers to choose or to type, and what is said of each |
+//! | `task` | something to bring about: what is allowed, how far it is, a hint |
+//! | `hand_in` | the link of a solution, to be handed in |
+
+mod answers;
+mod submission;
+mod task;
+
+use self::answers::AnswersPart;
+use self::task::TaskPart;
+use super::worksheet::steps;
+use crate::context::{Page, use_page};
+use crate::state::{Asked, State};
+use crate::texts;
+use common::phrase;
+use common::wire::Asks;
+use common::words::Phrase;
+use yew::prelude::*;
+
+const AGAIN: Phrase = phrase!("Start again", "重新开始");
+const CLOSE: Phrase = phrase!("Close the question", "关闭问题");
+
+/// What the link asks, if it asks something.
+pub fn question(state: &State) -> Html {
+    let Some(asked) = state.asked.clone() else { return html! {} };
+    let is_under_way = state.overlay.as_ref().is_some_and(|overlay| overlay.view.work.is_some());
+    let link = state.link().filter(|_| !is_under_way).cloned();
+    let key = asked.opened.clone();
+    html! { <QuestionPanel {key} {asked} link={link.map(AttrValue::from)} steps={steps(state)} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct QuestionProps {
+    asked: Asked,
+    /// The link of what is shown, if something is and nothing is under way in it.
+    link: Option<AttrValue>,
+    /// The way through the worksheet to which the question belongs, if there is one.
+    steps: Html,
+}
+
+#[component]
+fn QuestionPanel(props: &QuestionProps) -> Html {
+    let page = &use_page();
+    let asked = &props.asked;
+    let content = match &asked.question.asks {
+        Asks::Answers(answers) => {
+            html! { <AnswersPart asked={asked.clone()} answers={answers.clone()} /> }
+        }
+        Asks::Task(task) => {
+            html! { <TaskPart asked={asked.clone()} task={task.clone()} link={props.link.clone()} /> }
+        }
+    };
+    let class = classes!("question", (!asked.waits()).then_some("answered"));
+    html! {
+        <section {class} aria-label={texts::QUESTION.say(page.language)}>
+            { props.steps.clone() }
+            <h2>{ &asked.question.text }</h2>
+            { content }
+            if !asked.waits() { { ways_on(page, asked) } }
+        </section>
+    }
+}
+
+/// The way back to the question as it was asked, and the one to the run alone.
+fn ways_on(page: &Page, asked: &Asked) -> Html {
+    let (session, link) = (page.session.clone(), asked.link.clone());
+    let onagain = Callback::from(move |_: MouseEvent| session.open_one(&link, false));
+    let session = page.session.clone();
+    let onclose = Callback::from(move |_: MouseEvent| session.close_question());
+    html! {
+        <p class="ways-out">
+            <button type="button" class="text-link" onclick={onagain}>{ AGAIN.say(page.language) }</button>
+            <button type="button" class="text-link" onclick={onclose}>{ CLOSE.say(page.language) }</button>
+        </p>
+    }
+}

@@ -1,0 +1,62 @@
+//! The link of a solution, to be handed in. Nothing leaves the browser unless somebody sends it.
+
+use crate::components::CopyField;
+use crate::context::use_page;
+use crate::platform::browser;
+use crate::state::Asked;
+use common::phrase;
+use common::wire::Question;
+use common::words::Phrase;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+const COPY: Phrase = phrase!("Copy my solution", "复制我的解答");
+const SOLUTION: Phrase = phrase!("The link of your solution", "你的解答的链接");
+const SIGN_FIRST: Phrase =
+    phrase!("Fill this in, and the link to hand in appears.", "填写之后，就会出现要提交的链接。");
+
+#[derive(PartialEq, Properties)]
+pub struct HandInProps {
+    pub asked: Asked,
+    /// The link of the run that solves it.
+    pub way: AttrValue,
+}
+
+#[component]
+pub fn HandIn(props: &HandInProps) -> Html {
+    let language = use_page().language;
+    let HandInProps { asked, way } = props;
+    let by = use_state_eq(|| match &asked.question.solution {
+        Some(solution) => solution.by.clone(),
+        None => browser::kept(browser::SIGNATURE).unwrap_or_default(),
+    });
+    let label = asked.question.signed.clone();
+    let oninput = {
+        let by = by.clone();
+        Callback::from(move |event: InputEvent| {
+            if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+                browser::keep(browser::SIGNATURE, &field.value());
+                by.set(field.value());
+            }
+        })
+    };
+    let signature = if label.is_some() { by.trim() } else { "" };
+    let is_signed = label.is_none() || !signature.is_empty();
+    let solution = Question::solution(&asked.link, way, signature, &asked.given());
+    let solution = solution.filter(|_| is_signed);
+    html! {
+        <div class="hand-in">
+            if let Some(label) = label {
+                <label class="ask-text">
+                    { label }
+                    <input type="text" maxlength="100" value={(*by).clone()} {oninput} />
+                </label>
+            }
+            if let Some(solution) = solution {
+                <CopyField label={SOLUTION.say(language)} text={browser::address() + &solution} copy={COPY} />
+            } else {
+                <p class="quiet">{ SIGN_FIRST.say(language) }</p>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,124 @@
+//! Something to bring about: by which means, how far it is, and once it is done the way to hand it in.
+
+use super::submission::HandIn;
+use crate::components::{icons, met};
+use crate::context::use_page;
+use crate::state::{Action, Asked};
+use common::wire::{Answer, Assignment, Check, Checklist, Command, Status};
+use common::words::{Language, Phrase};
+use common::{phrase, say};
+use yew::prelude::*;
+
+const HINT: Phrase = phrase!("Hint", "提示");
+const UNDO: Phrase = phrase!("Undo", "撤销");
+const GOAL: Phrase = phrase!("Goal", "目标");
+const PROGRAM_GOAL: Phrase = phrase!("In an ordinary run", "在普通的运行中");
+const RULES: Phrase = phrase!("Rules", "规则");
+const NO_SEARCH: Phrase = phrase!("The search is off.", "搜索功能已关闭。");
+const EDIT: Phrase =
+    phrase!("Edit the program, then click “Is it right?”", "修改程序，然后点击“写对了吗？”。");
+
+#[derive(PartialEq, Properties)]
+pub struct TaskProps {
+    pub asked: Asked,
+    pub task: Assignment,
+    /// The link of what is shown, if nothing is under way in it.
+    pub link: Option<AttrValue>,
+}
+
+#[component]
+pub fn TaskPart(props: &TaskProps) -> Html {
+    let page = &use_page();
+    let language = page.language;
+    let TaskProps { asked, task, link } = props;
+    let is_program = task.means.program.is_some();
+    let Checklist { goals, rules, refused, .. } = use_checklist(&asked.link, link.clone());
+    let has_hint = use_state_eq(|| false);
+    let (session, shown) = (page.session.clone(), has_hint.clone());
+    let onundo = Callback::from(move |_: MouseEvent| session.carry_out(Command::Undo));
+    let onhint = Callback::from(move |_: MouseEvent| shown.set(true));
+    let note = if is_program { Some(EDIT) } else { (!task.means.search).then_some(NO_SEARCH) };
+    html! {
+        <>
+            if let Some(way) = &asked.solved {
+                { met(language, true) }
+                <HandIn asked={asked.clone()} way={way.clone()} />
+            } else {
+                { checks(if is_program { PROGRAM_GOAL } else { GOAL }, &goals, language) }
+                { checks(RULES, &rules, language) }
+                if let Some(refused) = refused {
+                    <p class="warning" role="status">
+                        { refused }{ " " }
+                        <button type="button" class="text-link" onclick={onundo}>{ UNDO.say(language) }</button>
+                    </p>
+                }
+                <p class="quiet">
+                    if let Some(note) = note { { note.say(language) }{ language.gap() } }
+                    if let Some(hint) = &task.hint {
+                        if *has_hint {
+                            { hint }
+                        } else {
+                            <button type="button" class="text-link" onclick={onhint}>{ HINT.say(language) }</button>
+                        }
+                    }
+                </p>
+            }
+        </>
+    }
+}
+
+/// A titled list of conditions, each with its state.
+fn checks(title: Phrase, checks: &[Check], language: Language) -> Html {
+    let item = |Check { text, status, current }: &Check| {
+        let state = match status {
+            Status::Holds => phrase!("met", "已满足"),
+            Status::Violated => phrase!("broken", "已违反"),
+            _ => phrase!("not met yet", "尚未满足"),
+        };
+        html! {
+            <li class={classes!("goal", format!("verdict-{status}"))}>
+                <span role="img" aria-label={state.say(language)}>{ icons::verdict(*status) }</span>
+                <span>
+                    { text }
+                    if let Some(current) = current.filter(|_| *status != Status::Holds) {
+                        <span class="quiet">{ say!(language, " (now {current})", "（当前为 {current}）") }</span>
+                    }
+                </span>
+            </li>
+        }
+    };
+    html! {
+        if !checks.is_empty() {
+            <div class="checklist">
+                <b aria-hidden="true">{ title.say(language) }</b>
+                <ul class="plain" aria-label={title.say(language)}>{ for checks.iter().map(item) }</ul>
+            </div>
+        }
+    }
+}
+
+/// How what is open stands to the task of a link, judged anew whenever it changes. The first way that solves it is
+/// kept, whatever becomes of the run.
+#[hook]
+fn use_checklist(task: &str, link: Option<AttrValue>) -> Checklist {
+    let page = use_page();
+    let checklist = use_state_eq(Checklist::default);
+    use_effect_with((link, task.to_owned(), page.language, page.session.restarts()), {
+        let (session, checklist) = (page.session, checklist.setter());
+        move |(link, task, ..)| {
+            if link.is_none() {
+                return;
+            }
+            let (asked, told) = (session.clone(), task.clone());
+            session.ask_for(Command::Checklist { task: task.clone() }, move |answer| {
+                let Answer::Checklist(now) = answer else { return };
+                // Answers come in order, so the link shown now is that of the run that was judged.
+                if now.solved {
+                    asked.dispatch(Action::Solve { task: told, way: asked.link() });
+                }
+                checklist.set(now.clone());
+            });
+        }
+    });
+    (*checklist).clone()
+}

@@ -1,0 +1,132 @@
+//! The way through a worksheet: its tasks, which of them are done, the next one, and all solutions to be handed in.
+
+use crate::components::{CopyField, Fold};
+use crate::context::use_page;
+use crate::platform::browser;
+use crate::state::worksheet::Working;
+use crate::state::{Action, State, progress};
+use common::phrase;
+use common::say;
+use common::wire::Question;
+use common::words::Phrase;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+const TASKS: Phrase = phrase!("Exercises of this sheet", "这份练习的题目");
+const NEXT: Phrase = phrase!("Next exercise", "下一题");
+const HAND_IN: Phrase = phrase!("Hand in", "提交");
+const COPY: Phrase = phrase!("Copy my solutions", "复制我的全部解答");
+const SOLUTIONS: Phrase = phrase!("The link of your solutions", "你的解答的链接");
+const SIGNATURE: Phrase = phrase!("Your name or number", "你的姓名或学号");
+const SIGN_FIRST: Phrase =
+    phrase!("Fill this in, and the link to hand in appears.", "填写之后，就会出现要提交的链接。");
+const KEEP_LINK: Phrase = phrase!(
+    "Keep this link: opening it restores your solutions. Browsers may delete saved progress, Safari after seven days.",
+    "请保存这个链接：打开它即可恢复你的解答。浏览器可能会删除已保存的进度，Safari 七天后就会删除。"
+);
+const UNSAVED: Phrase = phrase!(
+    "Your progress is not being saved: this browser's storage is full or blocked. Copy the link under “Hand in” before you leave or reload the page.",
+    "你的进度没有被保存：浏览器的存储空间已满或被禁用。离开或重新加载页面之前，请先复制“提交”里的链接。"
+);
+
+/// The way through the worksheet that is open, if one is.
+pub fn steps(state: &State) -> Html {
+    let Some(working) = state.working.clone() else { return html! {} };
+    html! { <Steps {working} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct StepsProps {
+    working: Working,
+}
+
+#[component]
+fn Steps(props: &StepsProps) -> Html {
+    let page = &use_page();
+    let (language, working) = (page.language, &props.working);
+    use_effect_with(page.session.clone(), |session| {
+        let session = session.clone();
+        browser::listen("storage", move |_| session.dispatch(Action::ReloadProgress))
+    });
+    let is_saved = *use_memo(working.clone(), |_| browser::is_embedded() || progress::is_saved());
+    let turn = |place: usize| {
+        let (session, working) = (page.session.clone(), working.clone());
+        Callback::from(move |_: MouseEvent| {
+            let mut working = working.clone();
+            working.turn_to(place);
+            session.dispatch(Action::Work(Some(working.clone())));
+            session.open_one(working.task(), false);
+        })
+    };
+    let (count, done) = (working.sheet.tasks.len(), working.done.len());
+    let step = |place: usize| {
+        let number = place + 1;
+        let is_done = working.done.contains_key(&place);
+        let label = match is_done {
+            true => say!(language, "Exercise {number}, done", "第 {number} 题，已完成"),
+            false => say!(language, "Exercise {number}", "第 {number} 题"),
+        };
+        let current = (place == working.place).then_some("step");
+        html! {
+            <button type="button" class={classes!("worksheet-step", is_done.then_some("done"))}
+                aria-label={label} aria-current={current} onclick={turn(place)}>
+                { number }{ if is_done { " ✓" } else { "" } }
+            </button>
+        }
+    };
+    let next = working.next().filter(|next| *next != working.place);
+    html! {
+        <div class="worksheet">
+            <strong>{ &working.sheet.title }</strong>
+            <nav aria-label={TASKS.say(language)}>{ for (0..count).map(step) }</nav>
+            <span class="quiet">{ say!(language, "{done} of {count} done", "已完成 {done} / {count}") }</span>
+            if let Some(by) = working.handed_in_by.as_ref().filter(|by| !by.is_empty()) {
+                <span class="quiet">{ say!(language, "Signed: {by}", "署名：{by}") }</span>
+            }
+            if let Some(next) = next.filter(|_| working.done.contains_key(&working.place)) {
+                <button type="button" class="deed primary" onclick={turn(next)}>{ NEXT.say(language) }</button>
+            }
+            if done > 0 {
+                <Fold title={HAND_IN.say(language)}><HandInAll working={working.clone()} /></Fold>
+            }
+            if !is_saved { <p class="warning" role="alert">{ UNSAVED.say(language) }</p> }
+        </div>
+    }
+}
+
+#[component]
+fn HandInAll(props: &StepsProps) -> Html {
+    let language = use_page().language;
+    let working = &props.working;
+    let signed = working.sheet.tasks.iter().find_map(|task| Question::of_link(task).ok()??.signed);
+    let by = use_state_eq(|| {
+        let kept = || browser::kept(browser::SIGNATURE);
+        working.handed_in_by.clone().or_else(kept).unwrap_or_default()
+    });
+    let oninput = {
+        let by = by.clone();
+        Callback::from(move |event: InputEvent| {
+            if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+                browser::keep(browser::SIGNATURE, &field.value());
+                by.set(field.value());
+            }
+        })
+    };
+    let is_signed = signed.is_none() || !by.trim().is_empty();
+    let label = signed.unwrap_or_else(|| SIGNATURE.say(language).to_owned());
+    let solution = working.solution(by.trim()).filter(|_| is_signed);
+    html! {
+        <div class="hand-in">
+            <label class="ask-text">
+                { label }
+                <input type="text" maxlength="100" value={(*by).clone()} {oninput} />
+            </label>
+            if let Some(solution) = solution {
+                <CopyField label={SOLUTIONS.say(language)} text={browser::address() + &solution} copy={COPY} />
+                <p class="quiet">{ KEEP_LINK.say(language) }</p>
+            } else {
+                <p class="quiet">{ SIGN_FIRST.say(language) }</p>
+            }
+        </div>
+    }
+}

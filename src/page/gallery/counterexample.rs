@@ -1,0 +1,36 @@
+//! The scenario that exposes a seeded bug, and the button that opens it.
+
+use super::scenarios;
+use crate::context::Page;
+use common::say;
+use common::wire::{Gallery, ParameterView, ScenarioView, Status};
+use yew::prelude::*;
+
+/// The scenario that shows what becomes of the algorithm without the rule that is broken.
+pub fn conviction<'a>(
+    gallery: &'a Gallery,
+    protocol: &str,
+    parameter: &ParameterView,
+) -> Option<&'a ScenarioView> {
+    let protocol = gallery.all().find(|one| one.name == protocol)?;
+    protocol.scenarios.iter().find(|scenario| {
+        let mut broken = scenario.broken.iter();
+        broken.any(|(name, value)| (name, value) == (&parameter.name, &parameter.value))
+            && scenario.expect.iter().any(|expected| expected.verdict != Status::Holds)
+    })
+}
+
+/// What it takes for a broken rule to do harm, and the way to see it.
+pub fn provoked(page: &Page, scenario: &ScenarioView) -> Html {
+    let (session, link) = (page.session.clone(), scenario.link.clone());
+    let onclick = Callback::from(move |_: MouseEvent| scenarios::show(&session, &link));
+    let ScenarioView { title, about, .. } = scenario;
+    html! {
+        <div class="provoked">
+            <p>{ say!(page.language, "What provokes it: {about}", "怎样才会出错：{about}") }</p>
+            <button type="button" class="deed" {onclick}>
+                { say!(page.language, "Open “{title}”", "打开“{title}”") }
+            </button>
+        </div>
+    }
+}

@@ -1,0 +1,204 @@
+//! Which protocol survives which way to fail: a table that is computed while one looks, with a run behind each cell.
+
+use super::scenarios::{Plate, show};
+use crate::components::icons;
+use crate::context::{Page, use_page};
+use crate::platform::browser;
+use crate::platform::theme::Theme;
+use crate::platform::viewport::use_shade;
+use crate::state::{Action, Sheet};
+use common::phrase;
+use common::wire::{Answer, Command, FailureCell, FailureRow, Shade, Status};
+use common::words::Phrase;
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+pub const TITLE: Phrase = phrase!("Which protocol survives what?", "哪种协议能容忍哪种故障？");
+const ABOUT: Phrase = phrase!(
+    "One process of each protocol fails, in many runs, from the hardest way to the easiest. Press a sign to see such a run, or a protocol to see all of its runs side by side.",
+    "让每个协议的一个进程以各种方式失效，从最难对付的到最容易的，各运行多次。点一个符号，就能看到这样的运行；点一个协议，就能并排看到它的全部运行。"
+);
+const SHORT: Phrase = phrase!(
+    "Seven protocols and eight ways to fail in one table, with a run behind every sign.",
+    "一张表看七种协议和八种故障，每个符号背后都有一次运行。"
+);
+const NEEDED: Phrase = phrase!("needed", "至少需要");
+const SOURCE: Phrase = phrase!(
+    "Needed: how many processes there have to be in theory, if one fails so and messages are in time in the end (Dwork, Lynch, Stockmeyer 1988). A process that forgets may say the opposite of what it said before: whoever reckons with lies survives that too.",
+    "至少需要：如果有一个进程这样失效，而消息最终能及时到达，理论上需要多少个进程（Dwork、Lynch、Stockmeyer，1988）。忘了一切的进程可能说出与之前相反的话：能对付说谎的协议，也能对付它。"
+);
+const WELL: Phrase = phrase!("survives", "能容忍");
+const WAITS: Phrase = phrase!("the others may wait for ever", "其余进程可能永远等待");
+const BREAKS: Phrase = phrase!("a promise can be broken", "可能违反承诺");
+const UNMADE: Phrase = phrase!("not made for it", "不考虑这种故障");
+
+/// What asks for one row after the other, until nobody looks any more.
+#[derive(Clone)]
+struct Survey {
+    page: Page,
+    is_wanted: Rc<Cell<bool>>,
+    rows: UseStateSetter<Vec<FailureRow>>,
+}
+
+impl Survey {
+    fn go_on(self, mut known: Vec<FailureRow>) {
+        self.rows.set(known.clone());
+        let fail = Command::Fail { row: known.len() as u32 };
+        self.page.session.clone().ask_for(fail, move |answer| {
+            if let Answer::Failures(Some(row)) = answer
+                && self.is_wanted.get()
+            {
+                known.push(row.clone());
+                self.go_on(known);
+            }
+        });
+    }
+}
+
+/// So many steps of each run stand side by side.
+const STEPS: u32 = 30;
+
+/// What [`Failures`] shows.
+#[derive(PartialEq, Properties)]
+pub struct FailuresProps {
+    pub theme: Theme,
+}
+
+/// The table, row by row as it is computed.
+#[component]
+pub fn Failures(props: &FailuresProps) -> Html {
+    let page = &use_page();
+    let shade = use_shade(props.theme);
+    let language = page.language;
+    let rows = use_state_eq(Vec::new);
+    let chosen = use_state_eq(|| None::<usize>);
+    use_effect_with((), {
+        let is_wanted = Rc::new(Cell::new(true));
+        let survey =
+            Survey { page: page.clone(), is_wanted: is_wanted.clone(), rows: rows.setter() };
+        move |()| {
+            survey.go_on(Vec::new());
+            move || is_wanted.set(false)
+        }
+    });
+    html! {
+        <section class="failures">
+            <p class="quiet">{ ABOUT.say(language) }</p>
+            { table(page, &rows, &chosen) }
+            { legend(page) }
+            { for chosen.map(|column| side_by_side((page, shade), &rows, column)) }
+            <p class="quiet">{ SOURCE.say(language) }</p>
+        </section>
+    }
+}
+
+/// What leads to the table from elsewhere.
+pub fn entry(page: &Page) -> Html {
+    let session = page.session.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        session.dispatch(Action::Open(Sheet::Failures));
+    });
+    html! {
+        <button type="button" class="scenario to-failures" {onclick}>
+            <span class="scenario-title">{ TITLE.say(page.language) }</span>
+            <span class="scenario-about">{ SHORT.say(page.language) }</span>
+        </button>
+    }
+}
+
+fn table(page: &Page, rows: &[FailureRow], chosen: &UseStateHandle<Option<usize>>) -> Html {
+    let names = rows.first().map(|row| row.cells.as_slice()).unwrap_or_default();
+    let name = |(column, cell): (usize, &FailureCell)| {
+        let is_chosen = **chosen == Some(column);
+        let setter = chosen.setter();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            setter.set((!is_chosen).then_some(column));
+            browser::next_frame(|_| browser::reveal_part(".side-by-side", ".sheet"));
+        });
+        html! {
+            <th scope="col">
+                <button type="button" class="name" aria-pressed={is_chosen.to_string()} {onclick}>
+                    { &cell.protocol }
+                </button>
+            </th>
+        }
+    };
+    html! {
+        <table aria-busy={rows.is_empty().to_string()}>
+            <thead>
+                <tr>
+                    <td></td>
+                    { for names.iter().enumerate().map(name) }
+                    if !rows.is_empty() { <th scope="col">{ NEEDED.say(page.language) }</th> }
+                </tr>
+            </thead>
+            <tbody>{ for rows.iter().map(|row| line(page, row)) }</tbody>
+        </table>
+    }
+}
+
+/// The runs of one protocol, each with another way to fail.
+fn side_by_side((page, shade): (&Page, Shade), rows: &[FailureRow], column: usize) -> Html {
+    let run = |row: &FailureRow| {
+        let cell = &row.cells[column];
+        let fate = cell.fate?;
+        let (session, link) = (page.session.clone(), cell.link.clone());
+        let onclick = Callback::from(move |_: MouseEvent| show(&session, &link));
+        Some(html! {
+            <li key={cell.link.clone()}>
+                <button type="button" class="scenario" {onclick}>
+                    <Plate {shade} link={cell.link.clone()} step={STEPS} />
+                    <span class="scenario-title">{ icons::verdict(fate) }{ " " }{ &row.title }</span>
+                    <span class="scenario-about">{ &cell.told }</span>
+                </button>
+            </li>
+        })
+    };
+    let protocol = rows.first().map(|row| row.cells[column].protocol.clone());
+    html! {
+        <section class="side-by-side">
+            <h3>{ protocol }</h3>
+            <ul class="plain figures">{ for rows.iter().filter_map(run) }</ul>
+        </section>
+    }
+}
+
+fn line(page: &Page, row: &FailureRow) -> Html {
+    html! {
+        <tr key={row.title.clone()}>
+            <th scope="row">
+                { &row.title }
+                <span class="quiet">{ &row.about }</span>
+            </th>
+            { for row.cells.iter().map(|cell| html! { <td>{ sign(page, cell) }</td> }) }
+            <td class="quiet">{ if row.needed.is_empty() { "–" } else { &row.needed } }</td>
+        </tr>
+    }
+}
+
+fn sign(page: &Page, cell: &FailureCell) -> Html {
+    let Some(fate) = cell.fate else {
+        return html! { <span class="quiet" title={cell.told.clone()}>{ "–" }</span> };
+    };
+    let (session, link) = (page.session.clone(), cell.link.clone());
+    let onclick = Callback::from(move |_: MouseEvent| show(&session, &link));
+    let label = format!("{}: {}", cell.protocol, cell.told);
+    html! {
+        <button type="button" class="tool" aria-label={label} title={cell.told.clone()} {onclick}>
+            { icons::verdict(fate) }
+        </button>
+    }
+}
+
+fn legend(page: &Page) -> Html {
+    let signs = [(Status::Holds, WELL), (Status::Pending, WAITS), (Status::Violated, BREAKS)];
+    html! {
+        <p class="legend">
+            { for signs.map(|(status, words)| html! {
+                <span>{ icons::verdict(status) }{ " " }{ words.say(page.language) }</span>
+            }) }
+            <span>{ "– " }{ UNMADE.say(page.language) }</span>
+        </p>
+    }
+}

@@ -1,0 +1,8 @@
+//! The catalogues: scenarios, lessons, papers and the fault-tolerance table.
+
+pub mod counterexample;
+pub mod fault_tolerance;
+mod filter;
+pub mod lessons;
+mod papers;
+pub mod scenarios;

@@ -1,0 +1,53 @@
+//! The field paper by paper, from the first clock to the overlays: each with something to play.
+
+use super::scenarios::show;
+use crate::context::{Page, use_page};
+use crate::platform::browser;
+use crate::session::lesson;
+use crate::state::Shared;
+use common::phrase;
+use common::wire::{Gallery, MilestoneView, Play};
+use common::words::Phrase;
+use yew::prelude::*;
+
+const TITLE: Phrase = phrase!("The field, paper by paper", "从论文看这个领域的历史");
+
+#[derive(PartialEq, Properties)]
+pub struct TourProps {
+    pub gallery: Shared<Gallery>,
+}
+
+/// The papers in order of time, each with a lesson or a run.
+#[component]
+pub fn Tour(props: &TourProps) -> Html {
+    let page = &use_page();
+    let mut stops: Vec<_> = props.gallery.all().flat_map(|one| &one.milestones).collect();
+    stops.sort_by_key(|stop| stop.year);
+    html! {
+        <section class="tour">
+            <h3>{ TITLE.say(page.language) }</h3>
+            <ol class="plain lesson-list">{ for stops.into_iter().map(|stop| entry(page, stop)) }</ol>
+        </section>
+    }
+}
+
+fn entry(page: &Page, stop: &MilestoneView) -> Html {
+    let MilestoneView { year, idea, paper, play } = stop.clone();
+    let session = page.session.clone();
+    let onclick = Callback::from(move |_: MouseEvent| match &play {
+        Play::Lesson(name) => {
+            browser::leave_dialog();
+            lesson::begin(&session, name, 0);
+        }
+        Play::Link(link) => show(&session, link),
+    });
+    html! {
+        <li key={paper.clone()}>
+            <button type="button" class="scenario" {onclick}>
+                <span class="scenario-title">{ year }</span>
+                <span class="scenario-about">{ idea }</span>
+                <span class="scenario-expect" lang="en">{ paper }</span>
+            </button>
+        </li>
+    }
+}

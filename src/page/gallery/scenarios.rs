@@ -1,0 +1,275 @@
+//! The gallery: what to see first, the scenarios of one algorithm by idea, and a search among all.
+
+use super::filter::{Found, find};
+use super::lessons::{lesson_entry, use_lessons};
+use crate::components::{Tabs, icons};
+use crate::context::{Page, use_page};
+use crate::platform::theme::Theme;
+use crate::platform::viewport::{use_seen, use_shade};
+use crate::platform::{browser, files};
+use crate::session::Handle;
+use crate::state::outcome::PREMISES;
+use crate::state::{Action, Shared};
+use crate::texts;
+use common::phrase;
+use common::say;
+use common::wire::{
+    Answer, Command, Expectation, Figure, Gallery, ProtocolView, ScenarioView, Shade, Status,
+};
+use common::words::{Phrase, list};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+const WRITE: Phrase = phrase!("Write this yourself", "自己动手写");
+const SEARCH: Phrase = phrase!("Search lessons and scenarios", "搜索课程和场景");
+const START: Phrase = phrase!("Start here", "从这里开始");
+const ALGORITHMS: Phrase = phrase!("All scenarios by algorithm", "按算法浏览全部场景");
+
+/// What the [`GalleryList`] shows.
+#[derive(PartialEq, Properties)]
+pub struct GalleryProps {
+    pub theme: Theme,
+    pub gallery: Shared<Gallery>,
+    /// The algorithm of what is open.
+    pub protocol: AttrValue,
+    /// The scenario that is open.
+    pub scenario: Option<AttrValue>,
+}
+
+/// What to see first and one algorithm's scenarios, or else what was searched for.
+#[component]
+pub fn GalleryList(props: &GalleryProps) -> Html {
+    let page = &use_page();
+    let list = &List { page, props, shade: use_shade(props.theme) };
+    let sought = use_state_eq(String::new);
+    let chosen = use_state_eq(|| {
+        let open = props.gallery.all().position(|protocol| *protocol.name == *props.protocol);
+        open.unwrap_or(0)
+    });
+    let oninput = {
+        let sought = sought.setter();
+        move |event: InputEvent| {
+            if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+                sought.set(field.value());
+            }
+        }
+    };
+    let lessons = use_lessons(page.language);
+    let lessons =
+        lessons.iter().flatten().flat_map(|all| &all.lessons).cloned().collect::<Vec<_>>();
+    let found = find(&props.gallery, &lessons, &sought);
+    let label = SEARCH.say(page.language);
+    html! {
+        <div class="gallery">
+            <input type="search" class="gallery-search" aria-label={label} placeholder={label}
+                maxlength="100" {oninput} />
+            <p class="quiet found" role="status">
+                if let Some(found) = &found { { how_many(page, &sought, found) } }
+            </p>
+            if let Some(found) = found {
+                if !found.lessons.is_empty() {
+                    <h3>{ texts::LESSONS.say(page.language) }</h3>
+                    <ul class="plain lesson-list">
+                        { for found.lessons.into_iter().map(|lesson| lesson_entry(page, lesson)) }
+                    </ul>
+                }
+                { for found.runs.into_iter().map(|(protocol, scenarios)| html! {
+                    <section key={protocol.name.clone()}>
+                        <h3>{ &protocol.title }</h3>
+                        { list.figures(protocol, scenarios) }
+                    </section>
+                }) }
+            } else {
+                { list.start() }
+                { list.algorithms(*chosen, &chosen.setter()) }
+            }
+        </div>
+    }
+}
+
+fn how_many(page: &Page, sought: &str, found: &Found<'_>) -> String {
+    let (language, sought) = (page.language, sought.trim());
+    let runs = match found.runs.iter().map(|(_, scenarios)| scenarios.len()).sum::<usize>() {
+        0 => None,
+        1 => Some(say!(language, "1 scenario", "1 个场景")),
+        count => Some(say!(language, "{count} scenarios", "{count} 个场景")),
+    };
+    let lessons = match found.lessons.len() {
+        0 => None,
+        1 => Some(say!(language, "1 lesson", "1 课")),
+        count => Some(say!(language, "{count} lessons", "{count} 课")),
+    };
+    let all: Vec<String> = lessons.into_iter().chain(runs).collect();
+    if all.is_empty() {
+        return say!(
+            language,
+            "Nothing found for “{sought}”. Try another word, or the name of an algorithm.",
+            "没有找到“{sought}”。请换一个词，或输入算法的名称。"
+        );
+    }
+    let all = list(language, all);
+    match found.missing {
+        Some(missing) => missing.to_owned(),
+        None => say!(language, "{all} found", "找到 {all}"),
+    }
+}
+
+/// What all parts of the gallery need.
+struct List<'a> {
+    page: &'a Page,
+    props: &'a GalleryProps,
+    shade: Shade,
+}
+
+impl List<'_> {
+    /// What a newcomer should see first.
+    fn start(&self) -> Html {
+        let gallery = &self.props.gallery;
+        let find = |(protocol, name): &(String, String)| {
+            let protocol = gallery.all().find(|one| one.name == *protocol)?;
+            let scenario = protocol.scenarios.iter().find(|one| one.name == *name)?;
+            Some(self.entry(protocol, scenario, true))
+        };
+        html! {
+            <section>
+                <h3>{ START.say(self.page.language) }</h3>
+                <ul class="plain figures first">{ for gallery.start.iter().filter_map(find) }</ul>
+            </section>
+        }
+    }
+
+    /// The algorithms to choose from, and the scenarios of the chosen one by idea.
+    fn algorithms(&self, chosen: usize, choose: &UseStateSetter<usize>) -> Html {
+        let all: Vec<&ProtocolView> = self.props.gallery.all().collect();
+        let Some(protocol) = all.get(chosen) else { return html! {} };
+        let choose = choose.clone();
+        let onopen = Callback::from(move |place| choose.set(place));
+        let names: Vec<AttrValue> = all.iter().map(|one| one.title.clone().into()).collect();
+        let mut ideas: Vec<&str> = Vec::new();
+        for scenario in &protocol.scenarios {
+            if !ideas.contains(&scenario.idea.as_str()) {
+                ideas.push(&scenario.idea);
+            }
+        }
+        let group = |idea: &&str| {
+            let scenarios = protocol.scenarios.iter().filter(|scenario| scenario.idea == *idea);
+            html! { <><h4>{ *idea }</h4>{ self.figures(protocol, scenarios.collect()) }</> }
+        };
+        let label = ALGORITHMS.say(self.page.language);
+        html! {
+            <section class="algorithms">
+                <h3>{ label }</h3>
+                <Tabs {label} words={names} open={chosen} {onopen} />
+                <div role="tabpanel" aria-label={protocol.title.clone()} key={protocol.name.clone()}>
+                    <p class="quiet">{ &protocol.about }{ " " }<cite>{ &protocol.paper }</cite></p>
+                    { exercise(self.page, protocol) }
+                    { for ideas.iter().map(group) }
+                </div>
+            </section>
+        }
+    }
+
+    fn figures(&self, protocol: &ProtocolView, scenarios: Vec<&ScenarioView>) -> Html {
+        let entries = scenarios.into_iter().map(|scenario| self.entry(protocol, scenario, false));
+        html! { <ul class="plain figures">{ for entries }</ul> }
+    }
+
+    /// A scenario, `alone` if it does not stand among others of its algorithm.
+    fn entry(&self, protocol: &ProtocolView, scenario: &ScenarioView, alone: bool) -> Html {
+        let (session, link) = (self.page.session.clone(), scenario.link.clone());
+        let onclick = Callback::from(move |_: MouseEvent| show(&session, &link));
+        let open = *protocol.name == *self.props.protocol
+            && self.props.scenario.as_deref() == Some(&*scenario.name);
+        html! {
+            <li key={scenario.link.clone()}>
+                <button type="button" class="scenario" {onclick} aria-current={open.then_some("true")}>
+                    <Plate shade={self.shade} link={scenario.link.clone()} step={scenario.until} />
+                    <span class="scenario-title">{ &scenario.title }</span>
+                    if alone { <span class="scenario-of">{ &protocol.title }</span> }
+                    <span class="scenario-about">{ &scenario.about }</span>
+                    <span class="scenario-expect">{ expectations(self.page, scenario) }</span>
+                </button>
+            </li>
+        }
+    }
+}
+
+/// Opens the program to finish that does what an algorithm does, if there is one.
+pub fn exercise(page: &Page, protocol: &ProtocolView) -> Html {
+    let Some(link) = protocol.exercise.clone() else { return html! {} };
+    let session = page.session.clone();
+    let onclick = Callback::from(move |_: MouseEvent| show(&session, &link));
+    html! {
+        <p><button type="button" class="deed" {onclick}>{ WRITE.say(page.language) }</button></p>
+    }
+}
+
+/// Leaves the sheet that is open for a scenario.
+pub fn show(session: &Handle, link: &str) {
+    browser::leave_dialog();
+    session.dispatch(Action::Close);
+    session.go_to(link, true);
+}
+
+/// What a scenario is expected to show: only what does not simply hold, since that is the news.
+fn expectations(page: &Page, scenario: &ScenarioView) -> Html {
+    let language = page.language;
+    let tag = |verdict: Status, words: String| {
+        html! { <span class="expected">{ icons::verdict(verdict) }{ words }</span> }
+    };
+    let mut news =
+        scenario.expect.iter().filter(|expected| expected.verdict != Status::Holds).peekable();
+    if news.peek().is_none() {
+        return tag(Status::Holds, texts::EVERYTHING_HOLDS.say(language).to_owned());
+    }
+    let named = |Expectation { lane, title, verdict }: &Expectation| {
+        let word = verdict.title_on(lane).say(language);
+        let said = match verdict {
+            Status::Impossible if lane != PREMISES => {
+                say!(language, "{title}: {word}", "{title}：已无法实现")
+            }
+            _ => say!(language, "{title}: {word}", "{title}：{word}"),
+        };
+        tag(*verdict, said)
+    };
+    html! { <>{ for news.map(named) }</> }
+}
+
+/// What a [`Plate`] shows.
+#[derive(PartialEq, Properties)]
+pub struct PlateProps {
+    pub shade: Shade,
+    pub link: AttrValue,
+    pub step: u32,
+}
+
+/// The picture of a scenario, drawn when it comes into view. Its words stand beside it.
+#[component]
+pub fn Plate(props: &PlateProps) -> Html {
+    let page = &use_page();
+    let node = use_node_ref();
+    let seen = use_seen(&node);
+    let source = use_state_eq(|| None::<AttrValue>);
+    let told = source.setter();
+    use_effect_with((seen, props.shade, page.language), {
+        let (session, link, step) = (page.session.clone(), props.link.to_string(), props.step);
+        move |(seen, shade, _)| {
+            let figure = Figure { shade: *shade, small: true, ..Figure::default() };
+            let command = Command::Draw { link: Some(link), step: Some(step), figure };
+            if *seen {
+                session.ask_for(command, move |answer| {
+                    if let Answer::Drawing(picture) = answer {
+                        told.set(Some(files::drawing(picture).into()));
+                    }
+                });
+            }
+        }
+    });
+    html! {
+        <span ref={node} class="figure">
+            if let Some(source) = &*source {
+                <img class="figure-drawing" src={source.clone()} alt="" width="336" height="168" />
+            }
+        </span>
+    }
+}

@@ -1,0 +1,267 @@
+//! The lab: what clients did with the objects that they share, as bars on a line for each client. They can be dragged, and
+//! the page says at once which order explains them.
+
+mod bars;
+mod form;
+
+use self::bars::{Held, Latest, Line, item};
+use self::form::{OperationForm, adding, sharing};
+use crate::components::{Tool, icons};
+use crate::context::{Page, use_page};
+use crate::platform::browser;
+use crate::state::Shared;
+use crate::texts;
+use common::wire::{Command, Item, LabView, Object, OperationView, OrderView, Status, ZoneView};
+use common::words::{Language, Phrase};
+use common::{phrase, say};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// The name of a history in links.
+pub const HISTORY: &str = "history";
+
+const OPERATIONS: Phrase = phrase!("Operations", "操作");
+const YES: Phrase = phrase!("yes", "是");
+const NO: Phrase = phrase!("no", "否");
+const WEAKER: Phrase = phrase!(
+    "Weaker promises: causal consistency and session guarantees",
+    "更弱的保证：因果一致性与会话保证"
+);
+const CURRENT: Phrase = phrase!("must be", "此时的值必为");
+const PROPOSE: Phrase = phrase!("Propose an order", "自己排一个顺序");
+const HANDS: Phrase = phrase!(
+    "Drag an operation, or one of its ends. Press it to change it.",
+    "拖动一个操作或它的一端；点一下可以修改它。"
+);
+const PICK: Phrase = phrase!(
+    "Press the operations in the order in which you think they took effect.",
+    "按你认为的生效顺序依次点击各个操作。"
+);
+const NUMBERS: Phrase = phrase!("The numbers are such an order.", "编号就是这样一种顺序。");
+const ANSWERS: Phrase = phrase!(
+    "The numbers are such an order. Below an answer are those that are linearizable.",
+    "编号就是这样一种顺序。返回值的下方，是符合线性一致性的返回值。"
+);
+const GUILTY: Phrase =
+    phrase!("The marked operations contradict each other.", "标出的操作互相矛盾。");
+
+/// The name of the lane that judges the reader's own order.
+const PROPOSED: &str = "proposed";
+
+/// What [`Lab`] shows.
+#[derive(PartialEq, Properties)]
+pub struct LabProps {
+    pub view: Shared<LabView>,
+    /// Whether the link's question waits for its answer, which the verdicts would give away.
+    pub waits: bool,
+}
+
+/// The history with everything that can be done to it, and the verdicts.
+#[component]
+pub fn Lab(props: &LabProps) -> Html {
+    let page = &use_page();
+    let (language, view) = (page.language, &props.view);
+    let chosen = use_state_eq(|| None::<usize>);
+    let asked = use_state_eq(|| None::<String>);
+    let latest = use_state_eq(|| None::<u32>);
+    let picks = use_state_eq(|| !props.view.proposed.is_empty());
+    let held = use_mut_ref(|| None::<Held>);
+    // While something is dragged the scale stays, or the operation would run away from the pointer.
+    let latest = Latest { now: latest.unwrap_or_else(|| latest_of(view)), keep: latest.setter() };
+    let room = use_node_ref();
+    use_effect_with((view.clone(), latest.now), {
+        let room = room.clone();
+        move |(view, latest)| lay_out(&room, view, *latest)
+    });
+    let is_picking = *picks || !view.proposed.is_empty();
+    let all = || view.lanes.iter().chain(&view.weaker);
+    let named = |name: &str| all().find(|lane| lane.name == name);
+    let violated = || all().find(|lane| lane.status == Status::Violated);
+    let lane = match is_picking {
+        true => named(PROPOSED),
+        false => asked.as_deref().and_then(named).or_else(violated).or(view.lanes.first()),
+    };
+    let lane = lane.filter(|_| !props.waits);
+    let clients = view.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
+    let choose = chosen.setter();
+    let line = Line {
+        page,
+        latest: &latest,
+        held: &held,
+        chosen: &choose,
+        lane,
+        proposed: is_picking.then_some(&view.proposed),
+        has_objects: view.operations.iter().any(|it| it.of > 0),
+    };
+    let bar = |(place, operation): (usize, &OperationView)| {
+        line.bar(place, operation, *chosen == Some(place))
+    };
+    let row = |client: u32| {
+        let all = view.operations.iter().enumerate().filter(|(_, it)| it.client == client);
+        let name = view.clients.get(client as usize).cloned().unwrap_or(client.to_string());
+        html! {
+            <div class="lab-row" key={client}>
+                <span class="lab-client">{ say!(language, "client {name}", "客户端 {name}") }</span>
+                <div class="lab-track">{ for all.map(bar) }</div>
+            </div>
+        }
+    };
+    let zone = |(nth, zone): (usize, &ZoneView)| {
+        html! {
+            <li key={nth} data-zone={nth.to_string()}>
+                <span class="hidden">{ &zone.told }</span>
+                <span aria-hidden="true">{ item(&zone.value) }</span>
+            </li>
+        }
+    };
+    let card = |one: &OrderView| {
+        let (asked, name) = (asked.setter(), one.name.clone());
+        let onclick = Callback::from(move |_: MouseEvent| asked.set(Some(name.clone())));
+        verdict(page, view, one, lane.is_some_and(|lane| lane.name == one.name), onclick)
+    };
+    let propose = {
+        let (session, picks, has_order) =
+            (page.session.clone(), picks.setter(), !view.proposed.is_empty());
+        Callback::from(move |_: MouseEvent| {
+            if has_order {
+                session.act("order.".to_owned());
+            }
+            picks.set(!is_picking);
+        })
+    };
+    let judged = html! {
+        if !props.waits {
+            <ul class="plain lab-lanes">{ for view.lanes.iter().map(card) }</ul>
+            if !view.weaker.is_empty() {
+                <details class="lab-weaker">
+                    <summary>{ WEAKER.say(language) }</summary>
+                    <ul class="plain lab-lanes">{ for view.weaker.iter().map(card) }</ul>
+                </details>
+            }
+        }
+    };
+    if !view.is_drawn {
+        return html! {
+            <div class="lab">
+                { judged }
+                <ul class="plain lab-listed">{ for view.listed.iter().map(|told| html! { <li>{ told }</li> }) }</ul>
+            </div>
+        };
+    }
+    let operation = chosen.and_then(|place| Some((place, view.operations.get(place)?.clone())));
+    html! {
+        <div class="lab">
+            <section ref={room} class="lab-room" aria-label={OPERATIONS.say(language)}>
+                { for (0..clients).map(row) }
+                if !view.zones.is_empty() && !props.waits {
+                    <div class="lab-row lab-zones">
+                        <span class="lab-client">{ CURRENT.say(language) }</span>
+                        <ul class="plain lab-track">{ for view.zones.iter().enumerate().map(zone) }</ul>
+                    </div>
+                }
+            </section>
+            <div class="lab-tools">
+                { sharing(page, view) }
+                { for view.object.deeds()[..2].iter().map(|deed| adding(page, view, &choose, *deed)) }
+                <button type="button" class="deed" aria-pressed={is_picking.to_string()} onclick={propose}>
+                    { PROPOSE.say(language) }
+                </button>
+                <span class="lab-undo">
+                    { tool(page, icons::undo(), texts::UNDO, Command::Undo, view.can_undo) }
+                    { tool(page, icons::redo(), texts::REDO, Command::Redo, view.can_redo) }
+                </span>
+            </div>
+            if let Some((place, operation)) = operation.filter(|_| !is_picking) {
+                <OperationForm {place} {operation} onremove={move |()| choose.set(None)} />
+            } else {
+                <p class="quiet lab-about">
+                    if is_picking { { PICK.say(language) } } else { { at_first(view, language) }{ HANDS.say(language) } }
+                </p>
+            }
+            { judged }
+        </div>
+    }
+}
+
+/// What the shared object is like before anybody does anything.
+fn at_first(view: &LabView, language: Language) -> String {
+    match (view.object, &view.initial) {
+        // A file seldom tells the first value.
+        (Object::Register, Item::Nothing) if !view.clients.is_empty() => String::new(),
+        (Object::Register, Item::Nothing) => {
+            say!(language, "The register is empty at first. ", "寄存器最初为空。")
+        }
+        (Object::Register, value) => {
+            say!(language, "The register holds {value} at first. ", "寄存器最初是 {value}。")
+        }
+        (Object::Queue, _) => say!(language, "The queue is empty at first. ", "队列最初为空。"),
+        (Object::Lock, _) => say!(language, "The lock is free at first. ", "锁最初是空闲的。"),
+    }
+}
+
+/// Puts every bar where its times are. The page's policy allows no styles in HTML.
+fn lay_out(room: &NodeRef, view: &LabView, latest: u32) {
+    let Some(room) = room.cast::<Element>() else { return };
+    let part = |time: u32| format!("{:.2}%", f64::from(time) * 100.0 / f64::from(latest));
+    let place = |what: &str, nth: usize, start: u32, end: u32| {
+        let bar = room.query_selector(&format!("[data-{what}=\"{nth}\"]"));
+        if let Some(bar) = bar.ok().flatten().and_then(|bar| bar.dyn_into::<HtmlElement>().ok()) {
+            browser::style(&bar, "left", &part(start));
+            browser::style(&bar, "width", &part(end.saturating_sub(start)));
+        }
+    };
+    for (nth, OperationView { start, end, .. }) in view.operations.iter().enumerate() {
+        place("place", nth, *start, end.unwrap_or(latest));
+    }
+    for (nth, ZoneView { from, to, .. }) in view.zones.iter().enumerate() {
+        place("zone", nth, *from, *to);
+    }
+}
+
+fn latest_of(view: &LabView) -> u32 {
+    let times = view.operations.iter().map(|it| it.end.unwrap_or(it.start));
+    let latest = times.max().unwrap_or(0);
+    // There is room behind the last one, also for an end that is unknown.
+    (latest + latest / 8).max(20).next_multiple_of(5)
+}
+
+fn verdict(
+    page: &Page,
+    view: &LabView,
+    lane: &OrderView,
+    is_shown: bool,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    let language = page.language;
+    let has_answers = view.operations.iter().any(|it| !it.may_return.is_empty());
+    let (word, legend) = match lane.status {
+        Status::Holds if lane.name == PROPOSED => (YES, None),
+        Status::Violated if lane.name == PROPOSED => (NO, None),
+        Status::Holds if lane.order.is_empty() => (YES, None),
+        Status::Holds => (YES, Some(if has_answers { ANSWERS } else { NUMBERS })),
+        // One operation alone contradicts nobody.
+        Status::Violated => (NO, (lane.conflict.len() > 1).then_some(GUILTY)),
+        status => (status.title(), None),
+    };
+    html! {
+        <li class={classes!("lab-lane", is_shown.then_some("lit"))} key={lane.name.clone()}>
+            <button type="button" class="lane-head" aria-pressed={is_shown.to_string()} {onclick}>
+                { icons::verdict(lane.status) }
+                <b>{ &lane.title }</b>
+                <span class={classes!("verdict-word", format!("verdict-{}", lane.status))}>{ word.say(language) }</span>
+            </button>
+            <p>{ &lane.why }
+                if let Some(legend) = legend.filter(|_| is_shown) {
+                    <span class="quiet">{ " " }{ legend.say(language) }</span>
+                }
+            </p>
+        </li>
+    }
+}
+
+fn tool(page: &Page, icon: Html, word: Phrase, command: Command, is_possible: bool) -> Html {
+    let session = page.session.clone();
+    let onclick = Callback::from(move |()| session.carry_out(command.clone()));
+    html! { <Tool {icon} label={word.say(page.language)} disabled={!is_possible} {onclick} /> }
+}

@@ -1,0 +1,130 @@
+//! One lookup, hop by hop: who sent it on, by which rule, and how much of the key matches.
+
+use super::units::{compared, thousandths};
+use crate::context::{Page, use_page};
+use crate::state::Shared;
+use common::phrase;
+use common::say;
+use common::wire::overlay::{HopView, OverlayView, RouteView};
+use common::words::{Language, Phrase};
+use yew::prelude::*;
+
+const NONE_YET: Phrase = phrase!(
+    "Choose a node, then a point on the ring as the key: the lookup goes from the node to the key, hop by hop.",
+    "先点一个节点，再点环上的某处作为键：查找会从该节点一跳一跳地走向这个键。"
+);
+const AGAIN: Phrase = phrase!("From the start", "从头看");
+const NEXT: Phrase = phrase!("Next hop", "下一跳");
+const ALL: Phrase = phrase!("All hops", "所有跳");
+const WHY: Phrase = phrase!("The hops", "每一跳");
+
+/// What the [`RoutePanel`] shows.
+#[derive(PartialEq, Properties)]
+pub struct RouteProps {
+    pub view: Shared<OverlayView>,
+    /// Hops that are shown.
+    pub hops: usize,
+    /// So many are to be shown.
+    pub onhops: Callback<usize>,
+    /// A node is to be shown.
+    pub onnode: Callback<u32>,
+}
+
+/// The lookup that was made last by hand.
+#[component]
+pub fn RoutePanel(props: &RouteProps) -> Html {
+    let page = &use_page();
+    let language = page.language;
+    let Some(route) = &props.view.route else {
+        return html! { <p class="quiet">{ NONE_YET.say(language) }</p> };
+    };
+    let shown = props.hops.min(route.hops.len());
+    let button = |word: Phrase, to: usize, possible: bool| {
+        let onhops = props.onhops.clone();
+        let onclick = Callback::from(move |_: MouseEvent| onhops.emit(to));
+        html! {
+            <button type="button" class="chip" disabled={!possible} {onclick}>{ word.say(language) }</button>
+        }
+    };
+    html! {
+        <section class="route" aria-label={WHY.say(language)}>
+            <p class="route-head">{ asked(language, route) }</p>
+            <p class={if route.right { "quiet" } else { "warning" }}>{ &route.outcome }</p>
+            <p class="jumps">
+                { button(AGAIN, 0, shown > 0) }
+                { button(NEXT, shown + 1, shown < route.hops.len()) }
+                { button(ALL, route.hops.len(), shown < route.hops.len()) }
+            </p>
+            <ol class="plain hops">
+                { for route.hops.iter().enumerate().map(|(nth, hop)| row(page, props, route, nth, hop)) }
+            </ol>
+            <p class="quiet">{ distances(language, route) }</p>
+        </section>
+    }
+}
+
+pub(super) fn asked(language: Language, route: &RouteView) -> String {
+    let (from, key) = (route.from, short(&route.key));
+    // The hops compare other digits than those by which the key is known.
+    if let Some(bits) = route.bits.filter(|bits| *bits != 4) {
+        let [_, next, rest] = compared(&route.key, bits, 0);
+        let digits: String = (next + &rest).chars().take(8).collect();
+        let base = 1_u32 << bits;
+        return say!(
+            language,
+            "From node #{from} for key {key}, in base {base} {digits}…",
+            "从节点 #{from} 查找键 {key}（{base} 进制为 {digits}…）"
+        );
+    }
+    say!(language, "From node #{from} for key {key}", "从节点 #{from} 查找键 {key}")
+}
+
+/// The first digits of an identifier.
+fn short(id: &str) -> String {
+    let first: String = id.chars().take(8).collect();
+    if id.chars().count() > 8 { first + "…" } else { first }
+}
+
+fn row(page: &Page, props: &RouteProps, route: &RouteView, nth: usize, hop: &HopView) -> Html {
+    let language = page.language;
+    let (onhops, onnode, to) = (props.onhops.clone(), props.onnode.clone(), hop.to);
+    let onclick = Callback::from(move |_: MouseEvent| {
+        onhops.emit(nth + 1);
+        onnode.emit(to);
+    });
+    let shown = nth < props.hops;
+    // Where no digits are compared the key is what it is.
+    let digits = match route.bits {
+        Some(bits) => {
+            let [matched, next, rest] = compared(&route.key, bits, hop.shared);
+            html! { <><b>{ matched }</b>{ next }{ rest }</> }
+        }
+        None => html! { short(&route.key) },
+    };
+    html! {
+        <li class={classes!("hop", shown.then_some("shown"))} key={nth}>
+            <button type="button" class="row" {onclick} aria-current={(nth + 1 == props.hops).then_some("step")}>
+                <span class="hop-number">{ nth + 1 }</span>
+                <span class="hop-node">{ say!(language, "to #{to}", "到 #{to}") }</span>
+                <code class="hop-digits">{ digits }</code>
+            </button>
+            <p class="quiet">{ &hop.why }</p>
+        </li>
+    }
+}
+
+fn distances(language: Language, route: &RouteView) -> String {
+    let (travelled, direct) = (thousandths(route.travelled), thousandths(route.direct));
+    let (messages, timeouts) = (route.messages, route.timeouts);
+    let sent = if messages == 1 { "message" } else { "messages" };
+    let waits = match timeouts {
+        0 => say!(language, "no timeouts", "没有超时"),
+        1 => say!(language, "1 timeout", "1 次超时"),
+        _ => say!(language, "{timeouts} timeouts", "{timeouts} 次超时"),
+    };
+    say!(
+        language,
+        "{travelled} units travelled, {direct} in a straight line; {messages} {sent}, {waits}",
+        "共走 {travelled} 个单位，直线距离 {direct}；{messages} 条消息，{waits}",
+    )
+}

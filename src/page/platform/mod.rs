@@ -1,0 +1,10 @@
+//! Wrappers of browser APIs, and the connection to a worker.
+
+pub mod browser;
+pub mod canvas;
+pub mod client;
+pub mod files;
+pub mod keys;
+pub mod theme;
+pub mod throttle;
+pub mod viewport;

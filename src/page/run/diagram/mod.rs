@@ -1,0 +1,286 @@
+//! The space-time diagram: a line for each process, an arrow for each message, time to the right.
+//!
+//! It is painted on a canvas by a [`Scene`], which the pointer, the wheel and the keys move; what
+//! stands around it (buttons, the caption, the menu of an arrow) is ordinary page.
+
+mod arrow;
+mod caption;
+mod scene;
+
+use self::arrow::ArrowMenu;
+use self::caption::Caption;
+use self::scene::{Scene, Shown};
+use crate::components::{Tool, icons};
+use crate::context::{Page, use_page};
+use crate::platform::theme::Theme;
+use crate::platform::viewport::{use_shade, use_size};
+use crate::state::{Lit, Shared};
+use crate::texts;
+use common::draw::{Cone, Cut, Delivery, Index, Run, Severed, Story, Timestamps};
+use common::phrase;
+use common::say;
+use common::wire::{Axis, Clocks, View};
+use common::words::{Language, Phrase};
+use yew::prelude::*;
+
+const BY_LAMPORT: Phrase = phrase!("Lamport", "Lamport");
+const ABOUT_ORDER: Phrase = phrase!(
+    "In the order of the steps: every cause stands left of its effect",
+    "按步骤顺序：每个原因都在其结果的左边"
+);
+const ABOUT_LAMPORT: Phrase = phrase!(
+    "By Lamport time: one more than the latest of its causes",
+    "按 Lamport 时间：比它所有原因的最大时间多一"
+);
+const ABOUT_TIME: Phrase = phrase!("By the virtual time of the run", "按运行的虚拟时间");
+const STAMPS: Phrase = phrase!("Timestamps and cut", "时间戳与割线");
+const LAMPORT_CLOCK: Phrase = phrase!("Lamport clock", "Lamport 时钟");
+const ABOUT_LAMPORT_CLOCK: Phrase = phrase!(
+    "Writes at each event one more than the greatest number it knows of",
+    "在每个事件旁写下比它所知最大的数多一的数"
+);
+const VECTOR_CLOCK: Phrase = phrase!("Vector clock", "向量时钟");
+const ABOUT_VECTOR_CLOCK: Phrase = phrase!(
+    "Writes at each event how many events of each process it knows of",
+    "在每个事件旁写下它知道每个进程的多少个事件"
+);
+const HYBRID_CLOCK: Phrase = phrase!("Hybrid clock", "混合时钟");
+const ABOUT_HYBRID_CLOCK: Phrase = phrase!(
+    "Writes at each event the latest time in ms on a process's clock that it knows of, and counts on where that stands still",
+    "在每个事件旁写下它所知进程时钟的最晚读数（毫秒）；读数不前进时就接着计数"
+);
+const HIDE: Phrase = phrase!("Hide timestamps", "隐藏时间戳");
+const ABOUT_HIDE: Phrase = phrase!(
+    "Work them out yourself, and point at an event to see whether you were right",
+    "先自己推算，再点事件核对答案"
+);
+const SHOW: Phrase = phrase!("Show timestamps", "显示时间戳");
+const ABOUT_SHOW: Phrase = phrase!("Shows the timestamp of every event", "显示每个事件的时间戳");
+const CUT: Phrase = phrase!("Cut", "割线");
+const ABOUT_CUT: Phrase = phrase!(
+    "Drag it at each process: could there have been such a moment?",
+    "在每个进程上拖动它：可能有过这样的时刻吗？"
+);
+const BEND: Phrase = phrase!("Bend it straight", "把割线拉直");
+const BACK: Phrase = phrase!("Back to the run", "回到原来的运行");
+const STRAIGHT: Phrase = phrase!(
+    "Every event has slid along its own line, and now this is a moment. No process can tell this run from the real one.",
+    "每个事件都沿自己的线滑动，割线成了一个时刻。没有哪个进程能看出这与真实运行的区别。"
+);
+const NEARER: Phrase = phrase!("Zoom in", "放大");
+const FARTHER: Phrase = phrase!("Zoom out", "缩小");
+const FIT: Phrase = phrase!("Show all", "显示全部");
+const HOW: Phrase = phrase!(
+    "Arrow keys move from event to event, Enter goes to its step, M changes when its message arrives, X has a cut pass behind it, plus, minus and 0 zoom. In a diagram by hand D and then the numbers of two processes draw a message from the first to the second.",
+    "方向键在事件之间移动，回车键转到该步，M 键改变其消息的到达时间，X 键让割线从它之后穿过，加号、减号和 0 缩放。在手绘时空图中，按 D 键再按两个进程的编号，就画出一条从前者到后者的消息。"
+);
+
+/// How much nearer or farther a press of a button goes.
+const ZOOM: f64 = 1.4;
+
+/// What the [`Diagram`] shows.
+#[derive(PartialEq, Properties)]
+pub struct DiagramProps {
+    pub theme: Theme,
+    pub view: Shared<View>,
+    pub log: Shared<Story>,
+    /// The step under the pointer.
+    pub pointed: Option<u32>,
+    /// The lane whose witness is lit.
+    pub lit: Option<Lit>,
+}
+
+#[component]
+pub fn Diagram(props: &DiagramProps) -> Html {
+    let page = &use_page();
+    let language = page.language;
+    let (room, canvas, menu) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let (size, shade) = (use_size(&room), use_shade(props.theme));
+    let axis = use_state_eq(Axis::default);
+    let chosen = use_state_eq(|| None::<String>);
+    let events = props.log.clone();
+    let index =
+        use_memo((props.view.clone(), events.clone()), |(view, events)| Index::new(view, events));
+    let cone = use_memo((events.clone(), props.pointed), |(events, pointed)| {
+        let step = pointed.filter(|step| events.contains_key(step))?;
+        Some(Cone::new(events, step))
+    });
+    // What was pressed counts at once: the next press may come before the answer.
+    let clocks = use_state_eq(|| props.view.clocks);
+    use_effect_with(props.view.clocks, {
+        let clocks = clocks.setter();
+        move |told| clocks.set(*told)
+    });
+    let rows = props.view.processes.len();
+    let timestamps = use_memo((events.clone(), rows, *clocks), |(events, rows, clocks)| {
+        Timestamps::new(events, *rows, *clocks)
+    });
+    let (cut, is_straight) = (use_state_eq(|| None::<Cut>), use_state_eq(|| false));
+    let scene = use_memo((), |()| {
+        let (choose, bend, straighten) = (chosen.setter(), cut.setter(), is_straight.setter());
+        let bend = Callback::from(move |cut| {
+            straighten.set(false);
+            bend.set(Some(cut));
+        });
+        let choose = Callback::from(move |message| choose.set(message));
+        Scene::new(page.session.clone(), canvas.clone(), menu.clone(), choose, bend)
+    });
+    let scene = (*scene).clone();
+    let run = Run { view: &props.view, story: &events, index: &index, slide: None };
+    let delivery = chosen.as_ref().and_then(|message| Delivery::of(run, message));
+    let severed = cut.as_ref().map(|cut| cut.severed(run));
+    let can_bend = severed.as_ref().is_some_and(Severed::is_consistent);
+    let is_bent = can_bend && *is_straight;
+    let told = severed.map(|severed| match is_bent {
+        true => STRAIGHT.say(language).to_owned(),
+        false => severed.told(run, language),
+    });
+    let deps = (props.view.clone(), events.clone(), (*cut).clone(), is_bent);
+    let straight = use_memo(deps, |(_, _, cut, is_bent)| {
+        cut.as_ref().filter(|_| *is_bent).map(|cut| cut.straighten(run))
+    });
+    let bend = {
+        let (axis, straighten, next) = (axis.setter(), is_straight.setter(), !is_bent);
+        let onclick = Callback::from(move |_: MouseEvent| {
+            axis.set(Axis::Order);
+            straighten.set(next);
+        });
+        let word = if is_bent { BACK } else { BEND };
+        can_bend.then_some((word, onclick))
+    };
+    let shown = Shown {
+        language,
+        shade,
+        size,
+        axis: *axis,
+        view: props.view.clone(),
+        known: events.clone(),
+        index,
+        cone: cone.clone(),
+        lit: props.lit.as_ref().map(|lit| lit.witness.clone()).unwrap_or_default(),
+        chosen: (*chosen).clone(),
+        clocks: timestamps.clone(),
+        cut: (*cut).clone(),
+        straight,
+        slid: 1.0,
+    };
+    let behind = Cut::behind(props.view.step, rows);
+    let showing = scene.clone();
+    use_effect(move || showing.show(shown));
+    let summary = summary(language, &props.view, events.len());
+    html! {
+        <section class="panel diagram" aria-label={texts::DIAGRAM.say(language)}>
+            <header class="panel-head">
+                <h2>{ texts::DIAGRAM.say(language) }</h2>
+                { axes(language, &axis) }
+                { stamps(page, &clocks, &cut, behind) }
+                { zooms(language, &scene) }
+            </header>
+            <div ref={room} class="diagram-room" tabindex="0" role="application"
+                aria-label={texts::DIAGRAM.say(language)} aria-describedby="diagram-how diagram-caption"
+                onkeydown={scene.keys()}>
+                <p id="diagram-how" class="hidden">{ HOW.say(language) }</p>
+                <canvas ref={canvas} class="diagram-drawing" role="img" aria-label={summary}
+                    onpointerdown={scene.pointer(Scene::press)} onpointermove={scene.pointer(Scene::move_to)}
+                    onpointerup={scene.pointer(Scene::lift)} onpointercancel={scene.pointer(Scene::cancel)}
+                    onpointerleave={scene.pointer(Scene::leave)} onwheel={scene.wheel()} />
+                if let Some(delivery) = delivery {
+                    <ArrowMenu node={menu} {delivery} last={props.view.steps}
+                        onclose={scene.closing()} />
+                }
+            </div>
+            <Caption view={props.view.clone()} events={events.clone()} {cone} {timestamps} cut={told} {bend} go={scene.going()}
+                carry={scene.carrying()} />
+        </section>
+    }
+}
+
+/// What the diagram shows, for who cannot see it.
+fn summary(language: Language, view: &View, events: usize) -> String {
+    let (processes, step) = (view.processes.len(), view.step);
+    say!(
+        language,
+        "Space-time diagram of {events} events at {processes} processes, at step {step}; the list of events says the same in words",
+        "时空图：{processes} 个进程，{events} 个事件，当前为第 {step} 步；事件列表以文字给出相同内容"
+    )
+}
+
+fn axes(language: Language, axis: &UseStateHandle<Axis>) -> Html {
+    let choice = |(value, word, about): (Axis, Phrase, Phrase)| {
+        let set = axis.setter();
+        let onclick = Callback::from(move |_: MouseEvent| set.set(value));
+        html! {
+            <button type="button" class="chip" aria-pressed={(**axis == value).to_string()}
+                title={about.say(language)} {onclick}>
+                { word.say(language) }
+            </button>
+        }
+    };
+    let all = [
+        (Axis::Order, texts::BY_ORDER, ABOUT_ORDER),
+        (Axis::Lamport, BY_LAMPORT, ABOUT_LAMPORT),
+        (Axis::Time, texts::BY_TIME, ABOUT_TIME),
+    ];
+    html! {
+        <div class="axes" role="group" aria-label={texts::AXIS.say(language)}>
+            { for all.into_iter().map(choice) }
+        </div>
+    }
+}
+
+/// The clocks whose timestamps can stand at the events, whether one works them out first, and a cut.
+fn stamps(
+    page: &Page,
+    clocks: &UseStateHandle<Clocks>,
+    cut: &UseStateHandle<Option<Cut>>,
+    behind: Cut,
+) -> Html {
+    let language = page.language;
+    let chip = |is_on: bool, word: Phrase, about: Phrase, onclick: Callback<MouseEvent>| {
+        html! {
+            <button type="button" class="chip" aria-pressed={is_on.to_string()}
+                title={about.say(language)} {onclick}>
+                { word.say(language) }
+            </button>
+        }
+    };
+    let now = **clocks;
+    let (hide, about_hide) = if now.hidden { (SHOW, ABOUT_SHOW) } else { (HIDE, ABOUT_HIDE) };
+    let set = |next: Clocks| {
+        let (session, clocks) = (page.session.clone(), clocks.setter());
+        Callback::from(move |_: MouseEvent| {
+            clocks.set(next);
+            session.show_clocks(next);
+        })
+    };
+    let sever = {
+        let (cut, next) = (cut.setter(), cut.is_none().then_some(behind));
+        Callback::from(move |_: MouseEvent| cut.set(next.clone()))
+    };
+    html! {
+        <div class="axes" role="group" aria-label={STAMPS.say(language)}>
+            { chip(now.lamport, LAMPORT_CLOCK, ABOUT_LAMPORT_CLOCK, set(Clocks { lamport: !now.lamport, ..now })) }
+            { chip(now.vector, VECTOR_CLOCK, ABOUT_VECTOR_CLOCK, set(Clocks { vector: !now.vector, ..now })) }
+            { chip(now.hybrid, HYBRID_CLOCK, ABOUT_HYBRID_CLOCK, set(Clocks { hybrid: !now.hybrid, ..now })) }
+            if now.any() {
+                { chip(false, hide, about_hide, set(Clocks { hidden: !now.hidden, ..now })) }
+            }
+            { chip(cut.is_some(), CUT, ABOUT_CUT, sever) }
+        </div>
+    }
+}
+
+fn zooms(language: Language, scene: &Scene) -> Html {
+    let tool = |icon: Html, word: Phrase, key_hint: &'static str, deed: fn(&Scene)| {
+        let scene = scene.clone();
+        let onclick = Callback::from(move |()| deed(&scene));
+        html! { <Tool {icon} label={word.say(language)} {key_hint} {onclick} /> }
+    };
+    html! {
+        <div class="zooms">
+            { tool(icons::farther(), FARTHER, "−", |scene| scene.zoom(1.0 / ZOOM)) }
+            { tool(icons::fit(), FIT, "0", Scene::fit) }
+            { tool(icons::nearer(), NEARER, "+", |scene| scene.zoom(ZOOM)) }
+        </div>
+    }
+}

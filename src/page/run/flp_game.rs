@@ -1,0 +1,410 @@
+//! FLP as a game: the reader chooses who is slow, and keeps the others from deciding.
+
+use crate::components::{LinkField, Mark};
+use crate::context::{Page, use_page};
+use crate::platform::browser;
+use crate::search::form::ExploreForm;
+use crate::state::Shared;
+use crate::texts;
+use common::wire::{Answer, Command, Future, Outlook, Question, Sought, View};
+use common::words::{Language, Phrase};
+use common::{phrase, say};
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The scenario that is played so.
+const GAME: &str = "undecided";
+/// Its link.
+pub const GAME_LINK: &str = "#v1/paxos?name=undecided&n=3&jitter=0";
+
+/// Where the browser keeps the most rounds that were reached.
+const BEST: &str = "bivalent.rounds";
+
+/// How long the computer thinks, so that one can see what it chooses.
+const PAUSE_MS: i32 = 700;
+
+const WHO: Phrase = phrase!("Who shall be slow?", "让谁慢下来？");
+const NOBODY: Phrase = phrase!("nobody", "都不慢");
+const AGAIN: Phrase = phrase!("Start again", "从头再来");
+const UNDO: Phrase = phrase!("Take the last choice back", "撤回上一次选择");
+const COMPUTER: Phrase = phrase!("Let the computer play", "让计算机来玩");
+const HINT: Phrase = phrase!("Hint", "提示");
+const STOP: Phrase = phrase!("Stop the computer", "让计算机停下");
+const OTHER: Phrase = phrase!("Is another value still possible?", "还可能决定别的值吗？");
+const CHALLENGE: Phrase =
+    phrase!("Challenge somebody to last longer:", "向别人发起挑战，看谁拖得更久：");
+const ROUND: Phrase = phrase!(
+    "A round is over when everything that was on its way has arrived and everybody has taken a step.",
+    "在途的消息全部到达，并且每个进程都走过一步，一轮才算结束。"
+);
+
+/// Whether the run is one in which the reader plays against the processes.
+pub fn is_game(view: &View) -> bool {
+    view.scenario.as_deref() == Some(GAME)
+}
+
+/// What [`Undecided`] shows.
+#[derive(PartialEq, Properties)]
+pub struct UndecidedProps {
+    pub view: Shared<View>,
+    pub playing: bool,
+}
+
+/// What a run may still come to, asked for at every step. `choose_too` says whether the computer makes the choice.
+#[hook]
+fn use_outlook(view: &Shared<View>, choose_too: bool) -> Outlook {
+    let page = &use_page();
+    let outlook = use_state_eq(Outlook::default);
+    use_effect_with((view.clone(), page.language, choose_too), {
+        let (page, outlook) = (page.clone(), outlook.setter());
+        move |_| {
+            let is_wanted = Rc::new(Cell::new(true));
+            let wanted = is_wanted.clone();
+            page.session.clone().ask_for(Command::Foresee { advise: choose_too }, move |answer| {
+                let Answer::Outlook(found) = answer else { return };
+                outlook.set(found.clone());
+                let advice = found.advice.and_then(|place| found.futures.get(place as usize));
+                if let Some(future) = advice.cloned() {
+                    let until = found.until;
+                    browser::after(PAUSE_MS, move || {
+                        if wanted.get() {
+                            choose(&page, &future, until);
+                        }
+                    });
+                }
+            });
+            move || is_wanted.set(false)
+        }
+    });
+    (*outlook).clone()
+}
+
+/// The outlook of a run that is no game, beside what is said of its termination.
+#[component]
+pub fn Outcomes(props: &OutcomesProps) -> Html {
+    let page = &use_page();
+    let outlook = use_outlook(&props.view, false);
+    html! {
+        if outlook.futures.iter().any(|future| future.value.is_some()) {
+            <div class="undecided">
+                { choices(page, &props.view, &outlook) }
+                <p class="told">{ told(&props.view, &outlook, page.language).concat() }</p>
+                if let Some(value) = only_value(&outlook).filter(|_| !outlook.is_answer) {
+                    <details>
+                        <summary>{ OTHER.say(page.language) }</summary>
+                        <ExploreForm view={props.view.clone()} sought={Sought::DecisionOtherThan(value)} />
+                    </details>
+                }
+            </div>
+        }
+    }
+}
+
+/// What [`Outcomes`] shows.
+#[derive(PartialEq, Properties)]
+pub struct OutcomesProps {
+    pub view: Shared<View>,
+}
+
+/// What is decided for each choice of who is slow; pressed, the choice is made and the run goes on until the next.
+#[component]
+pub fn Undecided(props: &UndecidedProps) -> Html {
+    let page = &use_page();
+    let computer = use_state_eq(|| false);
+    let outlook = use_outlook(&props.view, *computer && !props.playing);
+    let (language, view) = (page.language, &props.view);
+    let is_decided = decided(view).is_some();
+    let [now, change] = told(view, &outlook, language);
+    // What would change the outcome is the next move: it is told on demand, and each time anew.
+    let hinted = use_state_eq(|| None::<u32>);
+    let hint = {
+        let (hinted, step) = (hinted.setter(), view.step);
+        Callback::from(move |_: MouseEvent| hinted.set(Some(step)))
+    };
+    let toggle = {
+        let (session, computer) = (page.session.clone(), computer.clone());
+        Callback::from(move |_: MouseEvent| {
+            session.pause();
+            computer.set(!*computer);
+        })
+    };
+    html! {
+        <section class="undecided" aria-label={WHO.say(language)}>
+            if !is_decided {
+                { choices(page, view, &outlook) }
+            }
+            <p class="told">
+                <span role="status">
+                    { now }
+                    if *hinted == Some(view.step) { { &change } }
+                </span>
+                if !change.is_empty() && *hinted != Some(view.step) {
+                    <button type="button" class="text-link" onclick={hint}>{ HINT.say(language) }</button>
+                }
+                if !is_decided {
+                    <span class="quiet" title={ROUND.say(language)}>{ score(view, outlook.rounds, language) }</span>
+                    <button type="button" class="text-link" onclick={toggle}>
+                        { if *computer { STOP } else { COMPUTER }.say(language) }
+                    </button>
+                }
+            </p>
+            if is_decided {
+                { over(page, view, outlook.rounds) }
+            }
+        </section>
+    }
+}
+
+fn choices(page: &Page, view: &View, outlook: &Outlook) -> Html {
+    let who = WHO.say(page.language);
+    html! {
+        <div class="futures" role="group" aria-label={who}>
+            <b>{ who }</b>
+            { for outlook.futures.iter().map(|future| button(page, view, future, outlook)) }
+        </div>
+    }
+}
+
+fn button(page: &Page, view: &View, future: &Future, outlook: &Outlook) -> Html {
+    let (language, until) = (page.language, outlook.until);
+    let onclick = {
+        let (page, future) = (page.clone(), future.clone());
+        Callback::from(move |_: MouseEvent| choose(&page, &future, until))
+    };
+    let who = future.silent.map_or_else(|| NOBODY.say(language).to_owned(), |id| view.name(id));
+    html! {
+        <button type="button" class="slow-one" aria-pressed={future.act.is_none().to_string()} {onclick}>
+            <span class="hidden">{ foretold(&who, future.value.map(|value| texts::value(&view.values, value)), outlook.is_answer, language) }</span>
+            <span class="unsaid" aria-hidden="true">
+                <span>{ who }</span>
+                if let Some(value) = future.value { <Mark {value} /> } else { <span>{ "?" }</span> }
+            </span>
+        </button>
+    }
+}
+
+/// Makes a choice, and lets the run go on until the next one: up to step `until` if nothing has to be done for it.
+fn choose(page: &Page, future: &Future, until: u32) {
+    let session = page.session.clone();
+    session.pause();
+    let Some(act) = future.act.clone() else { return session.play_to(until) };
+    session.act(act);
+    session.clone().ask_for(Command::Foresee { advise: false }, move |answer| {
+        if let Answer::Outlook(outlook) = answer {
+            session.play_to(outlook.until);
+        }
+    });
+}
+
+/// What to do once somebody has decided, and a challenge.
+fn over(page: &Page, view: &View, rounds: u32) -> Html {
+    let language = page.language;
+    let session = page.session.clone();
+    let undo = Callback::from(move |_: MouseEvent| session.carry_out(Command::Undo));
+    let session = page.session.clone();
+    let again = Callback::from(move |_: MouseEvent| session.open(GAME_LINK, false));
+    html! {
+        <>
+            <div class="futures">
+                if view.can_undo {
+                    <button type="button" class="prompt" onclick={undo}>{ UNDO.say(language) }</button>
+                }
+                <button type="button" class="prompt" onclick={again}>{ AGAIN.say(language) }</button>
+            </div>
+            if let Some(link) = challenge(rounds, language) {
+                <details>
+                    <summary>{ CHALLENGE.say(language) }</summary>
+                    <LinkField title={view.title.clone()} address={browser::address() + &link} />
+                </details>
+            }
+        </>
+    }
+}
+
+/// The game as a task: to last for a round more.
+fn challenge(rounds: u32, language: Language) -> Option<String> {
+    let more = rounds + 1;
+    let text = say!(
+        language,
+        "Keep them from deciding for {more} fair rounds. Nobody may crash, and every message has to arrive.",
+        "让它们在 {more} 个公平轮次内都做不出决定。不许崩溃，每条消息都必须到达。"
+    );
+    let condition = format!("rounds >= {more}");
+    Question::task(&text, &condition).in_link(GAME_LINK)
+}
+
+/// What was decided first.
+fn decided(view: &View) -> Option<u32> {
+    view.processes.iter().find_map(|process| process.decided)
+}
+
+/// The value that is decided whoever is silent, if it is always the same.
+fn only_value(outlook: &Outlook) -> Option<u32> {
+    let first = outlook.futures.first()?.value?;
+    outlook.futures.iter().all(|future| future.value == Some(first)).then_some(first)
+}
+
+fn foretold(who: &str, value: Option<String>, is_answer: bool, language: Language) -> String {
+    let slow = say!(language, "Slow from now on: {who}.", "从现在起慢下来的：{who}。");
+    let then = match value {
+        Some(value) if is_answer => {
+            say!(language, " Then the next answer is {value}.", "那么下一个返回值是 {value}。")
+        }
+        Some(value) => say!(language, " Then {value} is decided.", "那么决定的是 {value}。"),
+        None if is_answer => {
+            say!(language, " Then nobody gets an answer for long.", "那么很久都不会有返回值。")
+        }
+        None => say!(language, " Then nobody decides for long.", "那么很久都不会有决定。"),
+    };
+    slow + &then
+}
+
+fn score(view: &View, rounds: u32, language: Language) -> String {
+    // It is harder with fewer.
+    let name = format!("{BEST}.{}", view.processes.len());
+    let best = browser::kept(&name).and_then(|best| best.parse().ok()).unwrap_or(0);
+    if rounds > best {
+        browser::keep(&name, &rounds.to_string());
+    }
+    let best = rounds.max(best);
+    let rounds_in_words = match rounds {
+        1 => say!(language, "1 fair round", "1 个公平轮次"),
+        _ => say!(language, "{rounds} fair rounds", "{rounds} 个公平轮次"),
+    };
+    match best {
+        0 => rounds_in_words,
+        _ => say!(
+            language,
+            "{rounds_in_words} (best: {best})",
+            "{rounds_in_words}（最好成绩：{best}）"
+        ),
+    }
+}
+
+/// How open it is what will be decided, in a sentence, and what would change that.
+fn told(view: &View, outlook: &Outlook, language: Language) -> [String; 2] {
+    let name = |value| texts::value(&view.values, value);
+    if let Some(value) = decided(view).map(name) {
+        let rounds = outlook.rounds;
+        let decided = match rounds {
+            1 => say!(
+                language,
+                "They decided {value} after 1 fair round.",
+                "1 个公平轮次之后，它们决定了 {value}。"
+            ),
+            _ => say!(
+                language,
+                "They decided {value} after {rounds} fair rounds.",
+                "{rounds} 个公平轮次之后，它们决定了 {value}。"
+            ),
+        };
+        return [decided, String::new()];
+    }
+    let Some(now) = outlook.futures.iter().find(|future| future.act.is_none()) else {
+        return <[String; 2]>::default();
+    };
+    let is_answer = outlook.is_answer;
+    let Some(value) = now.value else {
+        let blocked = match is_answer {
+            true => say!(
+                language,
+                "As things stand, nobody gets an answer for long.",
+                "照现在这样，很久都不会有返回值。"
+            ),
+            false => say!(
+                language,
+                "As things stand, nobody decides for long.",
+                "照现在这样，很久都不会有决定。"
+            ),
+        };
+        return [blocked, String::new()];
+    };
+    let is_other = |future: &&Future| future.value.is_some_and(|other| other != value);
+    let other = outlook.futures.iter().find(is_other).map(|future| future.silent);
+    let value = name(value);
+    let blocking = outlook.futures.iter().find(|future| future.value.is_none());
+    let blocking = blocking.and_then(|future| future.silent);
+    if other.is_none() && blocking.is_none() {
+        let settled = match is_answer {
+            true => say!(
+                language,
+                "The next answer is {value}, whoever is slow.",
+                "无论谁慢下来，下一个返回值都是 {value}。"
+            ),
+            false => say!(
+                language,
+                "They decide {value} now, whoever is slow.",
+                "现在无论谁慢下来，它们都会决定 {value}。"
+            ),
+        };
+        return [settled, String::new()];
+    }
+    let now = match is_answer {
+        true => say!(
+            language,
+            "As things stand, the next answer is {value}.",
+            "照现在这样，下一个返回值是 {value}。"
+        ),
+        false => say!(
+            language,
+            "As things stand, they decide {value}.",
+            "照现在这样，它们会决定 {value}。"
+        ),
+    };
+    let change = match (other, blocking) {
+        (Some(Some(id)), _) => {
+            let who = view.name(id);
+            say!(language, " That changes if {who} is slow.", "如果 {who} 慢下来，结果就会改变。")
+        }
+        (None, Some(id)) => {
+            let who = view.name(id);
+            match is_answer {
+                true => say!(
+                    language,
+                    " If {who} is slow, nobody gets an answer for long.",
+                    "如果 {who} 慢下来，很久都不会有返回值。"
+                ),
+                false => say!(
+                    language,
+                    " If {who} is slow, nobody decides for long.",
+                    "如果 {who} 慢下来，很久都不会有决定。"
+                ),
+            }
+        }
+        _ => say!(language, " That changes if nobody is slow.", "如果都不慢，结果就会改变。"),
+    };
+    [now, change]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use common::wire::ProcessView;
+
+    fn said(values: [Option<u32>; 4], decided: Option<u32>) -> String {
+        let silent = [None, Some(0), Some(1), Some(2)];
+        let future = |(silent, value): (Option<u32>, _)| {
+            let act = silent.map(|id| format!("pause.{id}"));
+            Future { silent, value, act }
+        };
+        let futures = silent.into_iter().zip(values).map(future).collect();
+        let process =
+            |id| ProcessView { id, name: format!("p{id}"), decided, ..ProcessView::default() };
+        let view = View { processes: (0..3).map(process).collect(), ..View::default() };
+        told(&view, &Outlook { futures, rounds: 7, ..Outlook::default() }, Language::English)
+            .concat()
+    }
+
+    #[test]
+    fn who_plays_is_told_what_would_change_the_outcome() {
+        let (one, two) = (Some(1), Some(2));
+        let open = "As things stand, they decide 2. That changes if p1 is slow.";
+        assert_eq!(said([two, two, one, two], None), open);
+        assert_eq!(said([two; 4], None), "They decide 2 now, whoever is slow.");
+        let blocked = "As things stand, they decide 2. If p1 is slow, nobody decides for long.";
+        assert_eq!(said([two, two, None, two], None), blocked);
+        assert_eq!(said([None, one, two, two], None), "As things stand, nobody decides for long.");
+        assert_eq!(said([None; 4], two), "They decided 2 after 7 fair rounds.");
+    }
+}

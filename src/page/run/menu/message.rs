@@ -1,0 +1,87 @@
+//! What can be done to a message.
+
+use super::{Deed, MenuProps, Numbered, byzantine, deed};
+use crate::components::Mark;
+use crate::context::Page;
+use crate::state::{Action, Thing};
+use crate::texts;
+use common::phrase;
+use common::wire::MessageView;
+use common::words::Phrase;
+use yew::prelude::*;
+
+const DELIVER: Phrase = phrase!("Deliver now", "立即送达");
+const DUPLICATE: Phrase = phrase!("Duplicate", "复制");
+const BY: Phrase = phrase!("change its arrival by (ms)", "改变送达时间（毫秒）");
+const DELAY: Phrase = phrase!("Later", "推迟");
+const HURRY: Phrase = phrase!("Earlier", "提前");
+const BESIDE: Phrase = phrase!("On the same link", "同一链路上的消息");
+
+/// The longest delay, in milliseconds.
+const LONGEST: i64 = 3_600_000;
+
+/// What is done by a single press.
+pub fn all(message: &MessageView) -> Vec<Deed> {
+    let id = &message.id;
+    let hold = Deed::new(texts::HOLD, format!("hold.{id}"), "H");
+    let release = Deed::new(texts::RELEASE, format!("release.{id}"), "H");
+    let (first, last) = if message.held { (release, hold) } else { (hold, release) };
+    vec![
+        first,
+        Deed::new(texts::DROP, format!("drop.{id}"), "D"),
+        Deed::new(DUPLICATE, format!("dup.{id}"), "U"),
+        Deed::new(DELIVER, format!("next.{id}"), "N"),
+        last,
+    ]
+}
+
+/// Its way, what can be done to it, and what else is on the same way.
+pub fn deeds(page: &Page, props: &MenuProps, message: &MessageView) -> Html {
+    let (id, language) = (message.id.clone(), page.language);
+    let (from, to) = (props.name(message.from), props.name(message.to));
+    let by = |verb: &'static str| {
+        let id = id.clone();
+        props.doing_with(page, move |by| format!("{verb}.{id}.{by}"))
+    };
+    let deeds =
+        vec![(DELAY.say(language).into(), by("delay")), (HURRY.say(language).into(), by("hurry"))];
+    html! {
+        <>
+            <p class="menu-about">
+                if let Some(value) = message.mark { <Mark {value} /> }
+                { texts::from_to(language, &from, &to) }
+            </p>
+            <Numbered label={BY.say(language)} low={1} high={LONGEST} value={20} {deeds} />
+            <div class="deeds">{ for all(message).iter().map(|one| deed(page, props, one)) }</div>
+            { byzantine::of_message(page, props, message) }
+            { beside(page, props, message) }
+        </>
+    }
+}
+
+/// The other messages on the same way, some of which may lie behind this one.
+fn beside(page: &Page, props: &MenuProps, message: &MessageView) -> Html {
+    let is_beside = |other: &&MessageView| {
+        (other.from, other.to) == (message.from, message.to) && other.id != message.id
+    };
+    let mut others = props.view.messages.iter().filter(is_beside).peekable();
+    if others.peek().is_none() {
+        return html! {};
+    }
+    let choose = |other: &MessageView| {
+        let (session, thing) = (page.session.clone(), Thing::Message(other.id.clone()));
+        let onclick = move |_: MouseEvent| session.dispatch(Action::Choose(thing.clone()));
+        html! {
+            <button key={other.id.clone()} type="button" class="row" {onclick}>
+                if let Some(value) = other.mark { <Mark {value} /> }
+                <span>{ format!("{} {}", other.title, other.text) }</span>
+            </button>
+        }
+    };
+    html! {
+        <div class="beside">
+            <h3>{ BESIDE.say(page.language) }</h3>
+            { for others.map(choose) }
+        </div>
+    }
+}

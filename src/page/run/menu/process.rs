@@ -1,0 +1,312 @@
+//! What can be done to a process.
+
+use super::{Deed, MenuProps, Numbered, byzantine, deed, group, leave};
+use crate::context::{Page, use_page};
+use crate::state::{Action, Thing};
+use crate::texts;
+use common::phrase;
+use common::wire::{
+    FailureModel, InputView, LedgerView, ProcessStatus, ProcessView, TimerView, View,
+};
+use common::words::Phrase;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+const CRASH: Phrase = phrase!("Crash", "崩溃");
+const RECOVER: Phrase = phrase!("Recover with its disk", "重启（磁盘数据还在）");
+const RECOVER_NOTHING: Phrase = phrase!("Recover with an empty disk", "重启（数据全丢）");
+const PAUSE: Phrase = phrase!("Pause", "暂停");
+const RESUME: Phrase = phrase!("Resume", "继续");
+const ISOLATE: Phrase = phrase!("Isolate from all others", "与其他进程隔离");
+const ASK: Phrase = phrase!("Ask it to do something", "让它做一件事");
+const CRASH_DURING: Phrase = phrase!("Crash in the middle of its next step", "在下一步中途崩溃");
+const DOOM: Phrase = phrase!("Crash", "崩溃");
+const AFTER: Phrase = phrase!("after this many actions", "在多少个动作之后");
+const TIMERS: Phrase = phrase!("Fire a timer now", "立即触发定时器");
+const CLOCK: Phrase = phrase!("Set its clock", "设置它的时钟");
+const AHEAD: Phrase = phrase!("ahead by (ms)", "快多少毫秒");
+const DRIFT: Phrase = phrase!("drift (ppm)", "漂移（ppm）");
+const SET: Phrase = phrase!("Set", "设置");
+const LINKS: Phrase = phrase!("Its links", "它的链路");
+const LINK_TO: Phrase = phrase!("The link to", "通往");
+const MUTE: Phrase = phrase!("Cut all links from it", "切断从它发出的所有链路");
+const DEAFEN: Phrase = phrase!("Cut all links to it", "切断通往它的所有链路");
+const FAILS: Phrase = phrase!("How it may fail", "故障模型");
+const OPEN: Phrase = phrase!("Open", "打开");
+
+/// The greatest drift of a clock, in parts per million.
+const DRIFTS: i64 = 500_000;
+
+/// Up to so many things that a protocol offers are shown at once.
+const FEW: usize = 3;
+
+/// Up to so many links, or receivers, have a button each.
+const BUTTONS: usize = 12;
+
+/// What people do to a process that stands as this one does, and what else there is.
+fn common(process: &ProcessView) -> (Vec<Deed>, Vec<Deed>) {
+    let id = process.id;
+    let crash = Deed::new(CRASH, format!("crash.{id}"), "C");
+    let recover = Deed::new(RECOVER, format!("recover.{id}"), "R");
+    let forget = Deed::new(RECOVER_NOTHING, format!("recover.{id}.nothing"), "F");
+    let pause = Deed::new(PAUSE, format!("pause.{id}"), "P");
+    let resume = Deed::new(RESUME, format!("resume.{id}"), "P");
+    let isolate = Deed::new(ISOLATE, format!("split.{id}"), "I");
+    match process.status {
+        ProcessStatus::Up => (vec![crash, pause, isolate], vec![recover, forget, resume]),
+        ProcessStatus::Paused => (vec![resume, isolate], vec![crash, recover, forget]),
+        _ => (vec![recover, forget, isolate], vec![crash, pause, resume]),
+    }
+}
+
+fn asking(id: u32, input: &InputView) -> String {
+    let number = input.number.as_ref().map_or("", |_| ".1");
+    format!("ask.{id}.{}{number}", input.name)
+}
+
+/// The interventions whose possibility is asked for.
+pub fn asked(view: &View, process: &ProcessView) -> Vec<String> {
+    let (first, rest) = common(process);
+    let deeds = first.into_iter().chain(rest).map(|deed| deed.act);
+    let inputs = view.inputs.first().map(|input| asking(process.id, input));
+    let fails = format!("fails.{}.any", process.id);
+    deeds.chain(inputs).chain([fails]).chain(byzantine::asked(view, process)).collect()
+}
+
+/// What the protocol offers, then what can be done to any process, then the rest in groups, and last what
+/// is not possible now.
+pub fn deeds(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+    let (first, rest) = common(process);
+    html! {
+        <>
+            { choices(page, props, process) }
+            { inputs(page, props, process) }
+            <div class="deeds">{ for first.iter().map(|one| deed(page, props, one)) }</div>
+            { byzantine::of_process(page, props, process) }
+            { crash_during(page, props, process) }
+            { timers(page, props, process) }
+            { clock(page, props, process) }
+            { links(page, props, process) }
+            { failures(page, props, process) }
+            <div class="deeds rest">{ for rest.iter().map(|one| deed(page, props, one)) }</div>
+        </>
+    }
+}
+
+/// How the random choice can fall that the process makes next.
+fn choices(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+    if process.choices.is_empty() {
+        return html! {};
+    }
+    let choice = |(option, words): (usize, &String)| {
+        let doing = props.doing(page, vec![format!("choose.{}.{option}", process.id)]);
+        html! {
+            <button type="button" class="deed" onclick={doing.reform(|_: MouseEvent| ())}>{ words }</button>
+        }
+    };
+    html! { <div class="deeds">{ for process.choices.iter().enumerate().map(choice) }</div> }
+}
+
+/// A reason in place of what it forbids.
+fn unless_hindered(props: &MenuProps, act: &str, content: impl FnOnce() -> Html) -> Html {
+    match props.hindrance(act) {
+        Some(reason) => html! { <p class="reason">{ reason.to_owned() }</p> },
+        None => content(),
+    }
+}
+
+fn inputs(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+    let (id, language) = (process.id, page.language);
+    // Where clients are processes of their own, they are asked, and not who keeps the log.
+    let has_clients = |it: &&LedgerView| it.holders.len() < props.view.processes.len();
+    let ledger = props.view.ledger.as_ref().filter(has_clients);
+    let serves = ledger.is_some_and(|it| it.holders.iter().any(|holder| holder.process == id));
+    let first = props.view.inputs.first().filter(|_| !serves);
+    let Some(first) = first else { return html! {} };
+    let all =
+        || html! { <>{ for props.view.inputs.iter().map(|input| ask(page, props, id, input)) }</> };
+    let content = unless_hindered(props, &asking(id, first), all);
+    match props.view.inputs.len() {
+        ..=FEW => html! { <div class="offers">{ content }</div> },
+        _ => group(ASK.say(language).to_owned(), content),
+    }
+}
+
+fn ask(page: &Page, props: &MenuProps, id: u32, input: &InputView) -> Html {
+    let act = format!("ask.{id}.{}", input.name);
+    let Some(number) = &input.number else {
+        let doing = props.doing(page, vec![act]);
+        return html! {
+            <div class="ask">
+                <button type="button" class="deed" onclick={doing.reform(|_: MouseEvent| ())}>
+                    { &input.title }
+                </button>
+            </div>
+        };
+    };
+    if input.is_process {
+        let to = |other: &ProcessView| {
+            let doing = props.doing(page, vec![format!("{act}.{}", other.id)]);
+            html! {
+                <button type="button" class="chip" onclick={doing.reform(|_: MouseEvent| ())}>
+                    { props.name(other.id) }
+                </button>
+            }
+        };
+        let others = props.view.processes.iter().filter(|other| other.id != id).take(BUTTONS);
+        return html! {
+            <div class="chips" role="group" aria-label={input.title.clone()}>
+                <span>{ &input.title }</span>
+                { for others.map(to) }
+            </div>
+        };
+    }
+    let deeds = vec![(
+        input.title.clone().into(),
+        props.doing_with(page, move |number| format!("{act}.{number}")),
+    )];
+    html! {
+        <Numbered key={input.name.clone()} label={number.clone()} high={i64::from(input.high)} value={1}
+            {deeds} />
+    }
+}
+
+fn crash_during(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+    let (id, language) = (process.id, page.language);
+    let deeds = vec![(
+        DOOM.say(language).into(),
+        props.doing_with(page, move |after| format!("crashduring.{id}.{after}")),
+    )];
+    let form = || html! { <Numbered label={AFTER.say(language)} high={99} value={1} {deeds} /> };
+    let form = unless_hindered(props, &format!("crash.{id}"), form);
+    group(CRASH_DURING.say(language).to_owned(), form)
+}
+
+fn timers(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+    if process.timers.is_empty() {
+        return html! {};
+    }
+    let timer = |timer: &TimerView| {
+        let doing = props.doing(page, vec![format!("fire.{}", timer.id)]);
+        html! {
+            <button type="button" class="deed" onclick={doing.reform(|_: MouseEvent| ())}>
+                <span>{ &timer.title }</span>
+                <span class="quiet">{ texts::time(page.language, timer.due) }</span>
+            </button>
+        }
+    };
+    let content = html! { <div class="deeds">{ for process.timers.iter().map(timer) }</div> };
+    group(TIMERS.say(page.language).to_owned(), content)
+}
+
+fn clock(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+    let (id, language) = (process.id, page.language);
+    let (offset, drift) = (process.clock_offset / 1000, process.clock_drift);
+    let set = |act: Callback<String>| vec![(SET.say(language).into(), act)];
+    let ahead = set(props.doing_with(page, move |offset| format!("clock.{id}.{offset}.{drift}")));
+    let drifts = set(props.doing_with(page, move |drift| format!("clock.{id}.{offset}.{drift}")));
+    let content = html! {
+        <>
+            <Numbered label={AHEAD.say(language)} low={-3_600_000} high={3_600_000} value={offset}
+                deeds={ahead} />
+            <Numbered label={DRIFT.say(language)} low={-DRIFTS} high={DRIFTS}
+                value={i64::from(drift)} deeds={drifts} />
+        </>
+    };
+    group(CLOCK.say(language).to_owned(), content)
+}
+
+fn links(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+    let id = process.id;
+    let others: Vec<u32> = props
+        .view
+        .processes
+        .iter()
+        .map(|process| process.id)
+        .filter(|other| *other != id)
+        .collect();
+    if others.is_empty() {
+        return html! {};
+    }
+    let omission = |(title, verb): (Phrase, &str)| {
+        let doing = props.doing(page, vec![format!("{verb}.{id}")]);
+        html! {
+            <button type="button" class="deed" onclick={doing.reform(|_: MouseEvent| ())}>
+                { title.say(page.language) }
+            </button>
+        }
+    };
+    let omissions = [(MUTE, "mute"), (DEAFEN, "deafen")].map(omission);
+    let one_by_one = if others.len() <= BUTTONS {
+        let button = |other: &u32| {
+            let (session, thing) = (page.session.clone(), Thing::link(id, *other));
+            let onclick = move |_: MouseEvent| session.dispatch(Action::Choose(thing.clone()));
+            html! {
+                <button type="button" class="chip" {onclick}>
+                    { format!("{} — {}", props.name(id), props.name(*other)) }
+                </button>
+            }
+        };
+        html! { <div class="chips">{ for others.iter().map(button) }</div> }
+    } else {
+        html! { <LinkTo menu={props.clone()} {id} {others} /> }
+    };
+    let content = html! { <><div class="deeds">{ for omissions }</div>{ one_by_one }</> };
+    group(LINKS.say(page.language).to_owned(), content)
+}
+
+/// The failure models to choose from. What the one in force forbids stands at the menu's end, with this as the reason.
+fn failures(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+    let act = |model: FailureModel| format!("fails.{}.{}", process.id, model.name());
+    let model = |model: FailureModel| {
+        let doing = props.doing(page, vec![act(model)]);
+        let is_now = (model == process.fails).to_string();
+        html! {
+            <button type="button" class="deed" aria-pressed={is_now} onclick={doing.reform(|_: MouseEvent| ())}>
+                { model.title().say(page.language) }
+            </button>
+        }
+    };
+    let all = || html! { <div class="deeds">{ for FailureModel::ALL.map(model) }</div> };
+    let content = unless_hindered(props, &act(FailureModel::Any), all);
+    group(FAILS.say(page.language).to_owned(), content)
+}
+
+#[derive(PartialEq, Properties)]
+struct LinkToProps {
+    menu: MenuProps,
+    id: u32,
+    others: Vec<u32>,
+}
+
+/// One link of many.
+#[component]
+fn LinkTo(props: &LinkToProps) -> Html {
+    let page = use_page();
+    let other = use_node_ref();
+    let onclick = {
+        let (session, other, id) = (page.session.clone(), other.clone(), props.id);
+        Callback::from(move |_: MouseEvent| {
+            let other =
+                other.cast::<HtmlSelectElement>().and_then(|other| other.value().parse().ok());
+            match other {
+                Some(other) => session.dispatch(Action::Choose(Thing::link(id, other))),
+                None => leave(&session, &Thing::Process(id)),
+            }
+        })
+    };
+    let language = page.language;
+    html! {
+        <div class="ask">
+            <label>
+                <span>{ LINK_TO.say(language) }</span>
+                <select ref={other}>
+                    { for props.others.iter().map(|other| html! {
+                        <option value={other.to_string()}>{ props.menu.name(*other) }</option>
+                    }) }
+                </select>
+            </label>
+            <button type="button" class="deed" {onclick}>{ OPEN.say(language) }</button>
+        </div>
+    }
+}

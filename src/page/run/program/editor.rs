@@ -1,0 +1,179 @@
+//! Keeps the text field, the running program and the stored draft in step.
+
+use crate::platform::browser;
+use crate::session::Handle;
+use crate::state::progress;
+use common::wire::{Answer, Command, MistakeView};
+use std::cell::RefCell;
+use std::rc::Rc;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// The pause in typing after which the program is run, in milliseconds.
+const PAUSE_MS: i32 = 200;
+
+/// The longest chain of per-tab drafts that is followed.
+const MAX_CHAIN: usize = 1000;
+
+/// The task for which a program is written.
+#[derive(Clone, PartialEq)]
+pub struct ProgramTask {
+    /// The link that was opened.
+    pub link: String,
+    /// The program that this link contains.
+    pub original: String,
+}
+
+#[derive(Default)]
+pub struct Edits {
+    /// The program that runs.
+    running: String,
+    /// The text last sent to the engine or put into the field.
+    last: Option<String>,
+    /// The number of edits so far.
+    count: u32,
+    /// True from an edit until the engine has answered it. Until then the field is newer than the run.
+    is_pending: bool,
+}
+
+#[derive(Clone)]
+pub struct Editor {
+    pub session: Handle,
+    pub field: NodeRef,
+    pub task: Option<ProgramTask>,
+    pub edits: Rc<RefCell<Edits>>,
+    /// The errors in the typed text, if it cannot be run.
+    pub mistakes: UseStateSetter<Option<Vec<MistakeView>>>,
+    pub is_saved: UseStateSetter<bool>,
+}
+
+impl Editor {
+    pub fn text(&self) -> Option<String> {
+        self.field.cast::<HtmlTextAreaElement>().map(|field| field.value())
+    }
+
+    /// Stores the field's text at once, and runs it after a pause.
+    pub fn edited(&self) {
+        if let Some((task, text)) = self.task.as_ref().zip(self.text()) {
+            self.is_saved.set(progress::save_draft(&task.link, &text));
+        }
+        self.run_later(PAUSE_MS, false);
+    }
+
+    /// Replaces the text as if it had been typed.
+    pub fn replace(&self, text: &str) {
+        self.show(text);
+        self.edited();
+    }
+
+    /// Shows the draft that another tab has stored.
+    pub fn reload_draft(&self) {
+        let draft = self.task.as_ref().and_then(|task| progress::draft(&task.link));
+        if let Some(draft) = draft.filter(|draft| self.text().as_ref() != Some(draft)) {
+            self.show(&draft);
+            self.run_later(PAUSE_MS, false);
+        }
+    }
+
+    /// Sends the text to a new worker, which may have started from another program.
+    pub fn resend(&self) {
+        if !self.session.state().awaits_answer() {
+            self.run_later(0, true);
+        }
+    }
+
+    /// Updates the field after the running program changed: at first, by an undo, or with another run.
+    pub fn follow(&self, source: &str) {
+        let last = {
+            let mut edits = self.edits.borrow_mut();
+            source.clone_into(&mut edits.running);
+            if edits.is_pending {
+                return;
+            }
+            edits.last.replace(source.to_owned())
+        };
+        self.mistakes.set(None);
+        if last.as_deref() == Some(source) {
+            return;
+        }
+        let draft = match &self.task {
+            Some(_) if last.is_some() => None,
+            Some(task) => progress::draft(&task.link).or_else(|| adopt_tab_draft(task)),
+            // A change that was undone is over.
+            None => tab_draft(source).filter(|draft| last.as_ref() != Some(draft)),
+        };
+        self.show(draft.as_deref().unwrap_or(source));
+        match draft {
+            Some(_) => self.run_later(0, false),
+            None if self.task.is_none() => browser::keep_here(&tab_key(source), ""),
+            None => {}
+        }
+    }
+
+    fn show(&self, text: &str) {
+        let Some(field) = self.field.cast::<HtmlTextAreaElement>() else { return };
+        field.set_value(text);
+        // `www/editor.js` rereads the field whenever this attribute is written.
+        let source = field.get_attribute("data-source").unwrap_or_default();
+        let _ = field.set_attribute("data-source", &source);
+    }
+
+    fn run_later(&self, delay_ms: i32, is_forced: bool) {
+        let count = {
+            let mut edits = self.edits.borrow_mut();
+            edits.count += 1;
+            edits.is_pending = true;
+            edits.count
+        };
+        let editor = self.clone();
+        browser::after(delay_ms, move || {
+            if editor.edits.borrow().count == count {
+                editor.run(count, is_forced);
+            }
+        });
+    }
+
+    fn run(self, count: u32, is_forced: bool) {
+        let Some(source) = self.text() else { return };
+        let mut edits = self.edits.borrow_mut();
+        let last = edits.last.replace(source.clone());
+        let is_running = source == edits.running;
+        if self.task.is_none() {
+            browser::keep_here(&tab_key(&edits.running), if is_running { "" } else { &source });
+        }
+        // An earlier edit may still be on its way to replace the running program.
+        let is_settled = last.as_ref() == Some(&source) || self.session.is_idle();
+        if is_running && is_settled && !is_forced {
+            edits.is_pending = false;
+            return self.mistakes.set(None);
+        }
+        drop(edits);
+        self.session.pause();
+        self.session.clone().ask_for(Command::Program { source }, move |answer| {
+            if self.edits.borrow().count == count {
+                self.edits.borrow_mut().is_pending = false;
+                self.mistakes.set(match answer {
+                    Answer::Mistakes(found) => Some(found.clone()),
+                    _ => None,
+                });
+            }
+        });
+    }
+}
+
+/// The key under which this tab keeps the edit of a program outside a task, until the address has it.
+fn tab_key(program: &str) -> String {
+    format!("bivalent.program.{program}")
+}
+
+fn tab_draft(program: &str) -> Option<String> {
+    browser::kept_here(&tab_key(program)).filter(|text| !text.is_empty())
+}
+
+/// Stores the last of this tab's successive edits of the task's program as its draft.
+fn adopt_tab_draft(task: &ProgramTask) -> Option<String> {
+    let chain = std::iter::successors(tab_draft(&task.original), |text| tab_draft(text));
+    let draft = chain.take(MAX_CHAIN).last()?;
+    progress::save_draft(&task.link, &draft);
+    Some(draft)
+}

@@ -1,0 +1,266 @@
+//! The program of a visitor's own protocol, beside the run that it makes: changed by typing, explained where it is
+//! wrong.
+
+pub mod checks;
+mod editor;
+
+use self::checks::Trials;
+pub use self::editor::ProgramTask;
+use self::editor::{Editor, Edits};
+use crate::components::Fold;
+use crate::context::use_page;
+use crate::platform::browser;
+use crate::state::progress;
+use crate::texts;
+use common::phrase;
+use common::say;
+use common::wire::{MistakeView, ProgramView};
+use common::words::{Language, Phrase};
+use wasm_bindgen::JsValue;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+const TITLE: Phrase = phrase!("What every process does", "每个进程都这样做");
+
+const RUNS: Phrase = phrase!("It runs.", "程序在运行。");
+const OLD: Phrase =
+    phrase!("The run shows the program as it was before this mistake.", "图中仍是出错之前的程序。");
+const WORDS: Phrase = phrase!("How to write one", "怎样写程序");
+const RESET: Phrase = phrase!("Restore the original program", "恢复题目原来的程序");
+const UNDO_RESET: Phrase = phrase!("Back to my program", "回到我的程序");
+const UNSAVED: Phrase = phrase!(
+    "Your program is not being saved: this browser's storage is full or blocked. Copy the text before you leave or reload the page.",
+    "你的程序没有被保存：浏览器的存储空间已满或被禁用。离开或重新加载页面之前，请先复制程序。"
+);
+
+/// What the [`ProgramPanel`] shows.
+#[derive(PartialEq, Properties)]
+pub struct ProgramPanelProps {
+    pub program: ProgramView,
+    pub task: Option<ProgramTask>,
+    /// How often the worker was replaced.
+    pub restarts: u32,
+}
+
+/// The text and its mistakes. A small text field does; where the browser can, `www/editor.js` puts an editor with
+/// numbered lines in its place, and keeps the field's text up to date.
+#[component]
+pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
+    let page = &use_page();
+    let language = page.language;
+    let program = &props.program;
+    let field = use_node_ref();
+    let mistakes = use_state_eq(|| None::<Vec<MistakeView>>);
+    let is_saved = use_state_eq(|| props.task.is_none() || progress::is_saved());
+    // The student's text, after the original was restored and until the next edit.
+    let replaced = use_state_eq(|| None::<String>);
+    let editor = Editor {
+        session: page.session.clone(),
+        field: field.clone(),
+        task: props.task.clone(),
+        edits: use_mut_ref(Edits::default),
+        mistakes: mistakes.setter(),
+        is_saved: is_saved.setter(),
+    };
+    let first_restarts = *use_memo((), |()| props.restarts);
+    use_effect_with(props.restarts, {
+        let editor = editor.clone();
+        move |restarts| {
+            if *restarts != first_restarts {
+                editor.resend();
+            }
+        }
+    });
+    use_effect_with(program.source.clone(), {
+        let editor = editor.clone();
+        move |source| editor.follow(source)
+    });
+    use_effect_with((), {
+        let editor = editor.clone();
+        move |()| browser::listen("storage", move |_| editor.reload_draft())
+    });
+    {
+        let field = field.clone();
+        use_effect_with((), move |()| {
+            if let Some(field) = field.cast::<HtmlElement>() {
+                browser::boot("edit", &[JsValue::from(field)]);
+            }
+        });
+    }
+    let wrong = mistakes.as_ref().unwrap_or(&program.mistakes);
+    let ran = program.ran.filter(|_| wrong.is_empty());
+    let ran = ran.map(|(first, last)| format!("{first}-{last}"));
+    let places = wrong.iter().map(|one| format!("{}:{}:{}", one.line, one.column, one.text));
+    let places: String = places.collect::<Vec<_>>().join("\n");
+    let reset = props.task.as_ref().and_then(|task| {
+        let is_edited = mistakes.is_some() || program.source != task.original;
+        (is_edited || replaced.is_some()).then(|| reset_button(&editor, task, &replaced, language))
+    });
+    let oninput = Callback::from(move |_: InputEvent| {
+        replaced.set(None);
+        editor.edited();
+    });
+    html! {
+        <section class="panel lesson program" aria-label={texts::PROGRAM.say(language)}>
+            <header class="lesson-head">
+                <p><span class="lesson-name">{ TITLE.say(language) }</span></p>
+            </header>
+            <div class="lesson-beat">
+                <div class="program-text">
+                    <textarea ref={field} aria-label={texts::PROGRAM.say(language)} spellcheck="false"
+                        autocapitalize="off" autocomplete="off" wrap="off" aria-describedby="program-mistakes"
+                        data-ran={ran} data-mistakes={places} data-source={program.source.clone()} {oninput} />
+                </div>
+                <div id="program-mistakes" class="program-mistakes" role="status">
+                    { told(wrong, mistakes.is_some(), language) }
+                    if wrong.is_empty() { { for program.warnings.iter().map(|it| warning(it, language)) } }
+                </div>
+                if !*is_saved { <div><p class="warning" role="alert">{ UNSAVED.say(language) }</p></div> }
+                if wrong.is_empty() { <Trials source={program.source.clone()} /> }
+                if let Some(reset) = reset { { reset } }
+                <Fold title={WORDS.say(language)}>{ manual(language) }</Fold>
+            </div>
+        </section>
+    }
+}
+
+/// A button that restores the task's original program, and then offers the student's text again.
+fn reset_button(
+    editor: &Editor,
+    task: &ProgramTask,
+    replaced: &UseStateHandle<Option<String>>,
+    language: Language,
+) -> Html {
+    let label = if replaced.is_some() { UNDO_RESET } else { RESET };
+    let (editor, original, replaced) = (editor.clone(), task.original.clone(), replaced.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let (restored, current) = ((*replaced).clone(), editor.text());
+        editor.replace(restored.as_ref().unwrap_or(&original));
+        replaced.set(current.filter(|_| restored.is_none()));
+    });
+    html! { <p><button type="button" class="text-link" {onclick}>{ label.say(language) }</button></p> }
+}
+
+fn told(wrong: &[MistakeView], is_typed: bool, language: Language) -> Html {
+    if wrong.is_empty() {
+        return html! { <p class="quiet">{ RUNS.say(language) }</p> };
+    }
+    let row = |mistake: &MistakeView| {
+        let (line, text) = (mistake.line, &mistake.text);
+        let place = say!(language, "Line {line}: ", "第 {line} 行：");
+        html! { <li><b>{ place }</b>{ text }</li> }
+    };
+    html! {
+        <>
+            <ul class="plain">{ for wrong.iter().map(row) }</ul>
+            if is_typed { <p class="quiet">{ OLD.say(language) }</p> }
+        </>
+    }
+}
+
+fn warning(MistakeView { line, text, .. }: &MistakeView, language: Language) -> Html {
+    let label = say!(language, "Warning, line {line}: ", "警告，第 {line} 行：");
+    html! { <p><b>{ label }</b>{ text }</p> }
+}
+
+/// What can be written, and what it is for.
+const MANUAL: [(&str, Phrase); 19] = [
+    (
+        "def on_start():",
+        phrase!("runs when a process starts, also after a crash", "进程启动时运行，崩溃后重启也算"),
+    ),
+    (
+        "send(to, \"ask\", 7)",
+        phrase!(
+            "sends a message to a process or to several: everyone, others",
+            "向一个或多个进程发消息：everyone、others"
+        ),
+    ),
+    ("def on_ask(sender, value):", phrase!("runs when that message arrives", "收到这种消息时运行")),
+    (
+        "set_timer(\"retry\", 100, 200)",
+        phrase!("calls on_retry after 100 to 200 milliseconds", "100 到 200 毫秒后调用 on_retry"),
+    ),
+    (
+        "def on_tell(value):",
+        phrase!(
+            "nobody sends this: it becomes a button at each process",
+            "没有进程发送它：它成为每个进程上的一个按钮"
+        ),
+    ),
+    (
+        "votes = set()",
+        phrase!(
+            "at the top: a variable of each process, lost in a crash",
+            "写在最上面：每个进程各有一个变量，崩溃后丢失"
+        ),
+    ),
+    ("promised: disk = 0", phrase!("the same, but it survives a crash", "同上，但崩溃后仍在")),
+    (
+        "patience: setting = 100",
+        phrase!("a number that can be set beside the run", "可以在运行旁边设置的数"),
+    ),
+    (
+        "me, n, everyone, others, majority",
+        phrase!(
+            "its own number from 0, how many there are, who they are, and more than half",
+            "自己的编号（从 0 起）、进程总数、有哪些进程、过半数"
+        ),
+    ),
+    (
+        "propose(v), decide(v)",
+        phrase!(
+            "for consensus: agreement, validity and termination are checked",
+            "用于共识：会检查一致性、有效性和可终止性"
+        ),
+    ),
+    (
+        "deliver(m)",
+        phrase!(
+            "for a broadcast: all have to deliver in the same order",
+            "用于广播：所有进程的交付顺序必须相同"
+        ),
+    ),
+    (
+        "stamp(clock)",
+        phrase!(
+            "gives this event its timestamp, which is checked",
+            "给这个事件打上时间戳，并加以检查"
+        ),
+    ),
+    (
+        "def never_two_leaders(processes):",
+        phrase!(
+            "your own promise: broken if it ever returns True",
+            "你自己的承诺：一旦返回 True 就算违反"
+        ),
+    ),
+    (
+        "def always_...  def eventually_...",
+        phrase!("has to be True in every step, or in the end", "每一步都要为 True，或最终为 True"),
+    ),
+    ("if, elif, else, for x in list, return, pass", phrase!("as in Python", "与 Python 相同")),
+    (
+        "[a, b]  {a, b}  {key: value}  (a, b)",
+        phrase!(
+            "lists, sets, dicts and tuples, also [x for x in all if x > 2]",
+            "列表、集合、字典和元组，也可以写 [x for x in all if x > 2]"
+        ),
+    ),
+    ("len min max sum any all sorted range", phrase!("as in Python", "与 Python 相同")),
+    ("choice(others)", phrase!("picks one at random", "随机选一个")),
+    (
+        "ignore(\"why\"), log(\"text\")",
+        phrase!(
+            "says in the list of events why nothing was done, or anything else",
+            "在事件列表中说明为什么没有反应，或写下任何话"
+        ),
+    ),
+];
+
+fn manual(language: Language) -> Html {
+    let row = |(code, what): &(&str, Phrase)| {
+        html! { <><dt><code>{ *code }</code></dt><dd>{ what.say(language) }</dd></> }
+    };
+    html! { <dl class="program-manual">{ for MANUAL.iter().map(row) }</dl> }
+}

@@ -1,0 +1,70 @@
+//! One story under two protocols: their logs beside each other, scene by scene.
+
+use super::log_table;
+use crate::components::Tabs;
+use crate::context::{Page, use_page};
+use crate::platform::browser;
+use crate::state::Action;
+use common::wire::{Answer, Command, SceneView, Telling};
+use common::words::Phrase;
+use common::{phrase, say};
+use yew::prelude::*;
+
+pub const TITLE: Phrase = phrase!("The same story, side by side", "同一个故事，并排对照");
+const SCENES: Phrase = phrase!("Scenes", "各幕");
+const OPEN: Phrase = phrase!("Go on from here", "从这里继续");
+
+/// The story of the run that is open.
+#[component]
+pub fn SideBySide() -> Html {
+    let page = &use_page();
+    let language = page.language;
+    let (tellings, open) = (use_state_eq(Vec::<Telling>::new), use_state_eq(|| 0));
+    use_effect_with(language, {
+        let (session, tellings) = (page.session.clone(), tellings.setter());
+        move |_| {
+            session.pause();
+            session.ask_for(Command::SideBySide, move |answer| {
+                if let Answer::SideBySide(both) = answer {
+                    tellings.set(both.clone());
+                }
+            });
+        }
+    });
+    let count = tellings.first().map_or(0, |telling| telling.scenes.len());
+    let word = |nth| AttrValue::from(say!(language, "Scene {nth}", "第 {nth} 幕"));
+    let words: Vec<AttrValue> = (1..=count).map(word).collect();
+    let onopen = {
+        let open = open.setter();
+        Callback::from(move |nth: usize| open.set(nth))
+    };
+    let sides = tellings.iter().filter_map(|it| Some(side(page, &it.title, it.scenes.get(*open)?)));
+    html! {
+        <>
+            if count > 1 { <Tabs label={SCENES.say(language)} {words} open={*open} {onopen} /> }
+            <div class="tellings ledger" role={(count > 1).then_some("tabpanel")}>{ for sides }</div>
+        </>
+    }
+}
+
+fn side(page: &Page, title: &str, SceneView { about, link, ledger }: &SceneView) -> Html {
+    let (session, link, language) = (page.session.clone(), link.clone(), page.language);
+    let onclick = Callback::from(move |_: MouseEvent| {
+        browser::leave_dialog();
+        session.dispatch(Action::Close);
+        session.go_to(&link, false);
+    });
+    html! {
+        <div class="telling">
+            <h3>{ title }</h3>
+            <div class="ledger-room" tabindex="0" role="region" aria-label={title.to_owned()}>
+                { log_table::table(ledger, &|process| html! { format!("p{process}") }, language) }
+            </div>
+            <p aria-live="polite">{ about }</p>
+            <button type="button" class="chip" {onclick}>
+                { OPEN.say(language) }<span class="hidden">{ " (" }{ title }{ ")" }</span>
+            </button>
+            <p class="quiet">{ log_table::about(ledger, language) }</p>
+        </div>
+    }
+}

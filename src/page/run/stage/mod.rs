@@ -1,0 +1,378 @@
+//! The stage: processes in their places, messages on their way, and what can be done to them.
+//!
+//! How it looks is said in `draw::stage`. `parts` draws anew what changed, `motion` moves it with the playhead,
+//! and `hand` turns gestures into interventions.
+
+mod motion;
+mod parts;
+mod pointer;
+
+use self::parts::{Node, Tokens};
+use self::pointer::{Hand, Pull, Roving, sides};
+pub use self::pointer::{STAGE_KEYS, acts_of_key, split};
+use super::menu::Menu;
+use super::network::summary;
+use crate::components::{Drawing, drawing, icons};
+use crate::context::{Page, use_page};
+use crate::platform::browser;
+use crate::platform::viewport::use_size;
+use crate::state::outcome::PREMISES;
+use crate::state::{Hindrances, Lit, Place, Shared, Thing};
+use crate::texts;
+use common::draw::stage::{
+    Drawn, Frame, Marks, Picture, Rect, Scene, across, crowd, groups, latencies, legend, line,
+    links, pattern, scale, tenths,
+};
+use common::draw::{Point, Story};
+use common::wire::{Status, View};
+use common::words::{Language, Phrase, list};
+use common::{phrase, say};
+use std::cell::Cell;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+const NETWORK: Phrase = phrase!("Network", "网络");
+const DRAW: Phrase = phrase!("Draw a cut", "画线切断");
+const DRAW_HINT: Phrase = phrase!(
+    "Draw a line between the processes that you want to separate.",
+    "在要隔开的进程之间画一条线。"
+);
+const ONE_SIDE: Phrase =
+    phrase!("All processes are on one side of the line.", "所有进程都在线的同一侧。");
+
+/// What the [`Stage`] shows.
+#[derive(PartialEq, Properties)]
+pub struct StageProps {
+    pub view: Shared<View>,
+    /// The run as it can be read: while it goes on, no newer than can be followed.
+    pub calm: Shared<View>,
+    pub log: Shared<Story>,
+    pub chosen: Option<Thing>,
+    /// Whether the menu of what was chosen is open.
+    pub menu: bool,
+    /// Why interventions are not possible now.
+    pub hindrances: Hindrances,
+    /// The step under the pointer.
+    pub pointed: Option<u32>,
+    /// The lane whose proof is lit.
+    pub lit: Option<Lit>,
+    /// The number of the last complaint.
+    pub complaint: Option<u32>,
+}
+
+#[component]
+pub fn Stage(props: &StageProps) -> Html {
+    let page = &use_page();
+    let (panel, drawn_on, throng) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let size = use_size(&panel);
+    let pull = use_state_eq(Pull::default);
+    let armed = use_state_eq(|| false);
+    let drag = use_mut_ref(|| None);
+    let (spans, drawn) = (use_mut_ref(motion::Spans::new), use_mut_ref(Drawn::default));
+    let (roving, roving_link) = (use_state_eq(|| None), use_state_eq(|| None));
+    let (focused, takes_focus) =
+        (use_mut_ref(|| None::<Thing>), use_memo((), |()| Cell::new(false)));
+    let is_presented = page.session.state().alone == Some(Place::Stage);
+    let frame = if is_presented { Frame::presented } else { Frame::new };
+    let frame = frame(size, &props.view.processes);
+    let motion = page.session.motion();
+    let flows = motion.map(|motion| motion.flows);
+    let buttons = use_memo((frame, page.language), |_| button_areas(&panel, frame.zoom));
+    let picture = use_memo((props.view.clone(), frame, pull.moved(), flows), |(view, ..)| {
+        let mut picture = Picture::new(view, frame, pull.moved(), motion, &drawn.borrow());
+        picture.buttons.clone_from(&buttons);
+        picture
+    });
+    let count = props.view.processes.len();
+    let groups = use_memo((props.view.cuts.clone(), count), |_| groups(&props.view));
+
+    let (held, back) = (drag.clone(), pull.setter());
+    use_effect_with((props.view.clone(), props.complaint), move |_| {
+        if !pointer::is_pulling(&held) {
+            back.set(Pull::Nothing);
+        }
+    });
+    {
+        let (session, drawn) = (page.session.clone(), drawn.clone());
+        let (drawn_on, throng) = (drawn_on.clone(), throng.clone());
+        use_effect_with((picture.clone(), (*roving).clone()), move |(picture, _)| {
+            if let Some(drawing) = drawn_on.cast::<Element>() {
+                let (crowd, spans) = (throng.cast::<Element>(), &mut spans.borrow_mut());
+                session.set_mover(motion::mover(&drawing, crowd, picture.clone(), spans, drawn));
+            }
+        });
+    }
+    {
+        let takes_focus = takes_focus.clone();
+        use_effect_with((*roving).clone(), move |message| {
+            if let Some(id) = message.clone().filter(|_| takes_focus.replace(false)) {
+                browser::focus(&Thing::Message(id).handle());
+            }
+        });
+    }
+    {
+        let focused = focused.clone();
+        use_effect_with(props.view.clone(), move |view| keep_focus(view, &focused));
+    }
+
+    let hand = Hand {
+        session: page.session.clone(),
+        picture: picture.clone(),
+        drawn: drawn.clone(),
+        groups: groups.clone(),
+        armed: *armed,
+        drawing: drawn_on.clone(),
+        drag,
+        pull: pull.setter(),
+        roving: Roving { message: roving.setter(), takes_focus, link: roving_link.setter() },
+    };
+    let onfocusin = Callback::from(move |event: FocusEvent| {
+        *focused.borrow_mut() = pointer::thing_of(&event);
+    });
+    let up = {
+        let (armed, done) = (armed.setter(), hand.up());
+        Callback::from(move |event: PointerEvent| {
+            armed.set(false);
+            done.emit(event);
+        })
+    };
+    let here = Here { page, props, picture: &picture, pull: *pull };
+    let marks = Rc::new(here.marks(*roving_link));
+    let scene = Scene { picture: &picture, language: page.language, marks: &marks };
+    let view_box = format!("0 0 {} {}", tenths(frame.width), tenths(frame.height));
+    let around = [scale(&scene), Some(legend(&scene)), latencies(&scene, pull.moved())];
+    let class = classes!("stage-drawing", armed.then_some("armed"));
+    html! {
+        <section class="panel stage" aria-label={texts::STAGE.say(page.language)}>
+            <div class="stage-room" ref={panel}>
+                if size.0 > 0.0 {
+                    if picture.is_crowded() {
+                        <svg ref={throng} class="crowd" viewBox={view_box.clone()} aria-hidden="true">
+                            { drawing(&crowd(&picture, &picture.places(picture.start()))) }
+                        </svg>
+                    }
+                    <svg ref={drawn_on} {class} role="group"
+                        aria-label={texts::STAGE.say(page.language)} viewBox={view_box}
+                        onpointerdown={hand.down()} onpointermove={hand.travel()}
+                        onpointerup={up} onpointercancel={hand.cancel()}
+                        onclick={hand.click()} onkeydown={hand.key()} {onfocusin}>
+                        <Drawing element={pattern()} />
+                        <Drawing element={links(&scene)} />
+                        { for around.iter().flatten().map(drawing) }
+                        { here.line() }
+                        <g>
+                            { for props.view.processes.iter().map(|process| html! {
+                                <Node key={process.id} id={process.id} picture={picture.clone()}
+                                    marks={marks.clone()} />
+                            }) }
+                        </g>
+                        <Tokens picture={picture.clone()} marks={marks.clone()} roving={(*roving).clone()} />
+                    </svg>
+                }
+                { here.cut_words(*armed) }
+                { tools(page, props, &armed) }
+                if props.menu { { here.menu(&drawn.borrow().places) } }
+            </div>
+            { caption(&props.calm, page.language) }
+        </section>
+    }
+}
+
+/// Measures the buttons that lie over the drawing, in its coordinates.
+fn button_areas(panel: &NodeRef, zoom: f64) -> Vec<Rect> {
+    let Some(panel) = panel.cast::<Element>() else { return Vec::new() };
+    let origin = panel.get_bounding_client_rect();
+    let point = |x: f64, y: f64| ((x - origin.left()) / zoom, (y - origin.top()) / zoom);
+    let area = |button: &Element| {
+        let rect = button.get_bounding_client_rect();
+        Rect { least: point(rect.left(), rect.top()), most: point(rect.right(), rect.bottom()) }
+    };
+    let place = panel.closest(".place").ok().flatten().unwrap_or(panel);
+    motion::all(&place, ".stage-tools .chip, .alone-button").iter().map(area).collect()
+}
+
+/// What acts on no single thing: the network, and drawing a cut.
+fn tools(page: &Page, props: &StageProps, armed: &UseStateHandle<bool>) -> Html {
+    let session = page.session.clone();
+    let open = Callback::from(move |_: MouseEvent| session.choose(Thing::Network));
+    let (arm, now) = (armed.setter(), **armed);
+    let arm = Callback::from(move |_: MouseEvent| arm.set(!now));
+    let summary = summary(&props.view, page.language);
+    html! {
+        <div class="stage-tools">
+            <span data-network="">
+                <button type="button" class="chip network-button" role="button" aria-haspopup="dialog"
+                    onclick={open}>
+                    { icons::network() }<b>{ NETWORK.say(page.language) }</b>
+                    if !summary.is_empty() { <span class="network-summary">{ summary }</span> }
+                </button>
+            </span>
+            <button type="button" class="chip" aria-pressed={now.to_string()} onclick={arm}
+                title={DRAW_HINT.say(page.language)}>
+                { icons::cut() }<span>{ DRAW.say(page.language) }</span>
+            </button>
+        </div>
+    }
+}
+
+/// If what had the focus is gone, the focus goes to what is next of its kind, or to the process that
+/// sent it, rather than to the top of the page.
+fn keep_focus(view: &View, focused: &std::cell::RefCell<Option<Thing>>) {
+    let Some(Thing::Message(id)) = focused.borrow().clone() else { return };
+    if view.message(&id).is_some() || !browser::is_focus_lost() {
+        return;
+    }
+    focused.take();
+    let sender = id.split('-').next().and_then(|id| id.parse().ok()).unwrap_or(0);
+    browser::focus(".token [role=button][tabindex=\"0\"]");
+    if browser::is_focus_lost() {
+        browser::focus(&Thing::Process(sender).handle());
+    }
+}
+
+/// What happened in this step, and what else there is to say about it.
+fn caption(view: &View, language: Language) -> Html {
+    html! {
+        <div class="caption">
+            <p class="happened">
+                <span class="quiet">{ texts::time(language, view.now) }</span>{ " " }
+                { &view.happened }
+                if view.quiescent {
+                    <span class="quiet">{ language.gap() }{ texts::OVER.say(language) }</span>
+                }
+            </p>
+            { for view.notes.iter().filter(|note| note.step == view.step).map(|note| html! {
+                <p class="note">
+                    <b>{ texts::NOTE.say(language) }</b>{ " " }{ &note.text }
+                </p>
+            }) }
+            if let Some(told) = texts::unlisted(language, view) { <p class="quiet">{ told }</p> }
+            { premises(view) }
+            { for view.warnings.iter().map(|warning| html! { <p class="warning">{ warning }</p> }) }
+        </div>
+    }
+}
+
+/// The assumptions in force, and whether they hold, where a run names them.
+fn premises(view: &View) -> Html {
+    let Some(lane) = view.lanes.iter().find(|lane| lane.name == PREMISES) else { return html! {} };
+    let is_off = lane.verdict == Status::Impossible;
+    html! {
+        <p class={classes!("premises", if is_off { "warning" } else { "quiet" })}>
+            { icons::verdict(lane.verdict) }<span>{ &lane.why }</span>
+        </p>
+    }
+}
+
+/// The stage as it is being drawn.
+struct Here<'a> {
+    page: &'a Page,
+    props: &'a StageProps,
+    picture: &'a Picture,
+    pull: Pull,
+}
+
+impl Here<'_> {
+    fn marks(&self, link: Option<(u32, u32)>) -> Marks {
+        Marks {
+            chosen: self.props.chosen.clone(),
+            pointed: self.pointed(),
+            proves: self.proving(),
+            off: self.sides().map(|(off, _)| off),
+            link,
+        }
+    }
+
+    /// The processes whose steps prove the lit verdict: those that disagree, and who stands behind each.
+    fn proving(&self) -> BTreeSet<u32> {
+        let steps = self.props.lit.iter().flat_map(|lit| &lit.witness);
+        steps.filter_map(|step| self.props.log.get(step)?.process).collect()
+    }
+
+    /// The process at which the event under the pointer happened.
+    fn pointed(&self) -> Option<u32> {
+        let step = self.props.pointed?;
+        self.props.log.get(&step)?.process
+    }
+
+    /// The two sides of the line that is being drawn.
+    fn sides(&self) -> Option<(Vec<u32>, Vec<u32>)> {
+        match self.pull {
+            Pull::Line(from, to) => Some(sides(self.picture, from, to)),
+            _ => None,
+        }
+    }
+
+    /// The line that is being drawn, and how far it reaches; or the message.
+    fn line(&self) -> Html {
+        if let Pull::Message(from, to) = self.pull {
+            let Some(way) = self.picture.way(from, to) else { return html! {} };
+            return html! {
+                <g class="drawn-message" aria-hidden="true">
+                    <path d={line(way.from, way.to)} /><path class="head" d={way.head(12.0)} />
+                </g>
+            };
+        }
+        let Pull::Line(from, to) = self.pull else { return html! {} };
+        let frame = &self.picture.frame;
+        let (start, end) = across(from, to, (frame.width, frame.height));
+        html! {
+            <g class="cut-line" aria-hidden="true">
+                <path class="reaches" d={line(start, end)} />
+                <path class="drawn" d={line(from, to)} />
+            </g>
+        }
+    }
+
+    /// Who is cut off from whom by the line that is being drawn.
+    fn cut_words(&self, armed: bool) -> Html {
+        let (language, view) = (self.page.language, &self.props.view);
+        let words = match self.sides() {
+            _ if let Pull::Message(from, to) = self.pull => {
+                texts::sends(language, &view.name(from), &view.name(to))
+            }
+            Some((off, rest)) if !off.is_empty() && !rest.is_empty() => {
+                let who = |ids: &[u32]| list(language, ids.iter().map(|id| view.name(*id)));
+                let (off, rest) = (who(&off), who(&rest));
+                say!(language, "Cuts {off} off from {rest}", "将 {off} 与 {rest} 隔离")
+            }
+            Some(_) => ONE_SIDE.say(language).to_owned(),
+            None if armed => DRAW_HINT.say(language).to_owned(),
+            None => return html! {},
+        };
+        html! { <p class="cut-words" role="status">{ words }</p> }
+    }
+
+    fn menu(&self, places: &[Point]) -> Html {
+        let Some(thing) = self.props.chosen.clone() else { return html! {} };
+        let Some(at) = self.place_of(&thing, places) else { return html! {} };
+        let key = thing.selector();
+        let Frame { width, height, zoom, .. } = self.picture.frame;
+        let [at, room] = [at, (width, height)].map(|(x, y)| (x * zoom, y * zoom));
+        html! {
+            <Menu {key} view={self.props.view.clone()} hindrances={self.props.hindrances.clone()}
+                {thing} {at} {room} />
+        }
+    }
+
+    /// Where the menu of something belongs; what is not drawn has it in a corner.
+    fn place_of(&self, thing: &Thing, places: &[Point]) -> Option<Point> {
+        let view = &self.props.view;
+        let corner = (0.0, self.picture.frame.height);
+        match thing {
+            Thing::Process(id) => view.process(*id).and_then(|_| self.picture.at(*id)),
+            Thing::Message(id) => {
+                let place = view.messages.iter().position(|message| message.id == *id)?;
+                Some(places.get(place).copied().unwrap_or(corner))
+            }
+            Thing::Link(a, b) => {
+                let (a, b) = (self.picture.at(*a)?, self.picture.at(*b)?);
+                Some((f64::midpoint(a.0, b.0), f64::midpoint(a.1, b.1)))
+            }
+            Thing::Network => Some(corner),
+            Thing::Event(_) => None,
+        }
+    }
+}

@@ -1,0 +1,244 @@
+//! What a reader can do next with a run, as buttons: before anything was done, after, and once a
+//! property is violated.
+
+use super::flp_game::GAME_LINK;
+use crate::context::{Page, use_page};
+use crate::session::lesson;
+use crate::state::outcome::Outcome;
+use crate::state::{Action, Shared, Sheet};
+use common::phrase;
+use common::say;
+use common::wire::{Clocks, Command, MessageView, ProcessStatus, ProcessView, View};
+use common::words::{Language, Phrase};
+use yew::prelude::*;
+
+const LESSON: Phrase = phrase!("Start the lesson", "开始课程");
+const FLIP_A_BIT: Phrase = phrase!("Flip a bit in p1's memory", "让 p1 内存中的一位翻转");
+const DELAY: Phrase = phrase!("Delay a message", "扣住一条消息");
+const PLAY: Phrase = phrase!("Now play", "现在播放");
+const UNDO: Phrase = phrase!("Undo", "撤销");
+const BACK: Phrase = phrase!("Back to my run", "回到我的运行");
+const AGAIN: Phrase = phrase!("Start again", "从头再来");
+const REVEAL: Phrase = phrase!("Show timestamps", "显示时间戳");
+const WATCH: Phrase = phrase!("Watch that moment again", "重看这一刻");
+const SEARCH: Phrase = phrase!("Let the computer try", "让计算机找反例");
+const STALL: Phrase = phrase!("Keep them from deciding", "别让它们做出决定");
+const HARDER: Phrase = phrase!("Is there a rule you cannot break?", "有没有破坏不了的规则？");
+
+/// The protocol whose every rule can be broken, and a run of one whose rules cannot.
+const BREAKABLE: &str = "attempts";
+const UNBREAKABLE: &str = "#v1/paxos?name=two-proposers";
+
+/// The protocol whose rules hold, and which need never decide.
+const PAXOS: &str = "paxos";
+
+/// The protocol whose processes are to be hurt, and how: a bit of the second one's memory flips.
+const MEMORY: &str = "memory";
+const FLIP: &str = "ask.1.flip.6";
+
+/// The properties that a search looks for first of all.
+const SEARCHED: [&str; 4] = ["agreement", "linearizable", "state-machine-safety", "one-value"];
+
+/// How many steps before a violation it is watched from.
+const LEAD: u32 = 3;
+
+/// Something to do next.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Prompt {
+    /// To hold back a message, by its name.
+    Hold(String),
+    Crash(u32),
+    /// To flip a bit in a memory.
+    Flip,
+    /// To see the timestamps that were to be worked out.
+    Reveal,
+    /// To read the lesson of this name.
+    Learn(String),
+    Play,
+    Undo,
+    /// To go back to the run as it was before a search played what it found.
+    Back,
+    /// To go back to where the run stood when it was opened.
+    Begin(u32),
+    /// To play from this step on.
+    Watch(u32),
+    /// To have a run searched for that breaks.
+    Search,
+    /// To open a run that is harder to break.
+    Harder,
+    /// To open the run whose processes are only to be kept from deciding.
+    Stall,
+    /// To see the story of the run beside that of the protocol with this title.
+    Compare(String),
+}
+
+impl Prompt {
+    /// What there is to do, the most obvious first. `is_found` says whether a search found this run.
+    fn all(view: &View, is_found: bool) -> Vec<Self> {
+        if is_found {
+            let watch = match Outcome::of(view) {
+                Outcome::Broken(_, step) => Some(Self::Watch(step.saturating_sub(LEAD))),
+                _ => None,
+            };
+            return [Self::Back].into_iter().chain(watch).collect();
+        }
+        if view.clocks.any() && view.clocks.hidden {
+            return [Self::Reveal].into_iter().chain(Self::learn(view)).collect();
+        }
+        if let Some(beside) = view.beside.as_ref().filter(|_| !view.can_undo) {
+            let compare = Self::Compare(beside.protocol.clone());
+            return [compare, Self::Search].into_iter().chain(Self::learn(view)).collect();
+        }
+        let begin = if view.target < view.step { view.target } else { 0 };
+        if view.program.is_some() {
+            let go_on = if view.quiescent { Self::Begin(0) } else { Self::Play };
+            match Outcome::of(view) {
+                Outcome::Broken(..) => {}
+                Outcome::Open | Outcome::Over => {
+                    return [Self::Search, go_on].into_iter().chain(Self::learn(view)).collect();
+                }
+            }
+        }
+        match (Outcome::of(view), view.can_undo) {
+            // What is wrong in one process is on its way to the next.
+            (Outcome::Broken(lane, _), _)
+                if ["no-fault", "no-error"].contains(&lane.name.as_str()) =>
+            {
+                vec![Self::Play, Self::Undo]
+            }
+            (Outcome::Broken(_, step), _) => {
+                let next =
+                    if view.protocol == BREAKABLE { Self::Harder } else { Self::Begin(begin) };
+                vec![next, Self::Watch(step.saturating_sub(LEAD))]
+            }
+            (Outcome::Over, true) => {
+                let search = can_search(view).then_some(Self::Search);
+                let other = if view.protocol == PAXOS { Some(Self::Stall) } else { search };
+                [Self::Undo, Self::Begin(begin)].into_iter().chain(other).collect()
+            }
+            (Outcome::Over, false) => {
+                let stall = (view.protocol == PAXOS).then_some(Self::Stall);
+                // Of what has not gone on there is nothing to begin again.
+                let again = (view.step > begin).then_some(Self::Begin(begin));
+                again.into_iter().chain(stall).chain(Self::learn(view)).collect()
+            }
+            // Who has just broken a rule wants to see what it was for.
+            (Outcome::Open, true) if view.step == 0 && !view.broken_rules.is_empty() => {
+                vec![Self::Search, Self::Play, Self::Undo]
+            }
+            (Outcome::Open, true) => vec![Self::Play, Self::Undo],
+            (Outcome::Open, false) => {
+                let is_up = |one: &ProcessView| one.status == ProcessStatus::Up;
+                let matters = |one: &&MessageView| {
+                    let is_heard = view.process(one.to).is_some_and(is_up);
+                    one.from != one.to && !one.held && is_heard
+                };
+                let message = view.messages.iter().find(matters);
+                let process = view.processes.iter().find(|one| is_up(one));
+                if view.protocol == MEMORY {
+                    return [Self::Flip, Self::Play].into_iter().chain(Self::learn(view)).collect();
+                }
+                let hold = message.map(|message| Self::Hold(message.id.clone()));
+                // What is hard to break by hand is easier to begin with.
+                let is_hard = view.protocol != BREAKABLE && can_search(view);
+                let crash = process.map(|process| Self::Crash(process.id));
+                let second = if is_hard { Some(Self::Search) } else { crash };
+                hold.into_iter().chain(second).chain(Self::learn(view)).collect()
+            }
+        }
+    }
+
+    fn learn(view: &View) -> Option<Self> {
+        view.lesson.clone().map(Self::Learn)
+    }
+
+    fn say(&self, view: &View, language: Language) -> String {
+        let phrase = match self {
+            Self::Hold(id) => {
+                let ends = view.message(id).map(|one| (view.name(one.from), view.name(one.to)));
+                let (from, to) = ends.unwrap_or_default();
+                return say!(
+                    language,
+                    "Delay {from}'s message to {to}",
+                    "扣住 {from} 发给 {to} 的消息"
+                );
+            }
+            Self::Crash(id) => {
+                let process = view.name(*id);
+                return say!(language, "Crash {process}", "让 {process} 崩溃");
+            }
+            Self::Compare(other) => {
+                return say!(language, "Compare with {other}", "与 {other} 对照");
+            }
+            Self::Flip => FLIP_A_BIT,
+            Self::Reveal => REVEAL,
+            Self::Learn(_) => LESSON,
+            Self::Play => PLAY,
+            Self::Undo => UNDO,
+            Self::Back => BACK,
+            Self::Begin(_) => AGAIN,
+            Self::Watch(_) => WATCH,
+            Self::Search => SEARCH,
+            Self::Harder => HARDER,
+            Self::Stall => STALL,
+        };
+        phrase.say(language).to_owned()
+    }
+
+    fn follow(&self, Page { session, .. }: &Page) {
+        match self {
+            Self::Hold(id) => session.act(format!("hold.{id}")),
+            Self::Crash(id) => session.act(format!("crash.{id}")),
+            Self::Flip => session.act(FLIP),
+            Self::Reveal => {
+                if let Some(view) = &session.state().view {
+                    session.show_clocks(Clocks { hidden: false, ..view.clocks });
+                }
+            }
+            Self::Learn(lesson) => lesson::begin(session, lesson, 0),
+            Self::Play => session.play(),
+            Self::Undo | Self::Back => session.carry_out(Command::Undo),
+            Self::Begin(step) => session.seek(*step),
+            Self::Watch(step) => session.play_from(Some(*step)),
+            Self::Search => {
+                // The search begins where the reader was when they asked for it.
+                session.pause();
+                session.dispatch(Action::Open(Sheet::Explore));
+            }
+            Self::Compare(_) => session.dispatch(Action::Open(Sheet::SideBySide)),
+            Self::Harder => session.go_to(UNBREAKABLE, true),
+            Self::Stall => session.go_to(GAME_LINK, false),
+        }
+    }
+}
+
+/// Whether the run has a property that a search can find violated.
+fn can_search(view: &View) -> bool {
+    view.lanes.iter().any(|lane| SEARCHED.contains(&lane.name.as_str()))
+}
+
+/// What [`Prompts`] shows.
+#[derive(PartialEq, Properties)]
+pub struct PromptsProps {
+    pub view: Shared<View>,
+    /// Whether a search found this run.
+    pub is_found: bool,
+    pub playing: bool,
+}
+
+/// A few buttons, of which the first stands out.
+#[component]
+pub fn Prompts(props: &PromptsProps) -> Html {
+    let page = &use_page();
+    let button = |prompt: Prompt| {
+        let said = match prompt {
+            // Which one it is changes faster than it can be read.
+            Prompt::Hold(_) if props.playing => DELAY.say(page.language).to_owned(),
+            _ => prompt.say(&props.view, page.language),
+        };
+        let page = page.clone();
+        let onclick = Callback::from(move |_: MouseEvent| prompt.follow(&page));
+        html! { <button type="button" class="prompt" {onclick}>{ said }</button> }
+    };
+    html! { <div class="prompts">{ for Prompt::all(&props.view, props.is_found).into_iter().map(button) }</div> }
+}

@@ -1,0 +1,165 @@
+//! The timeline: play, step, go back, run until, scrub, speed, undo, and the lanes as strips over it.
+
+use super::branches::strip::Twigs;
+use super::branches::told_count;
+use crate::components::{Tool, icons, play, scrubber, speed, strip, tenths};
+use crate::context::{Page, use_page};
+use crate::state::{Action, Place, Shared, Sheet};
+use crate::texts;
+use common::phrase;
+use common::say;
+use common::wire::{Command, Lane, Note, Status, View};
+use common::words::Phrase;
+use yew::prelude::*;
+
+const STOP: Phrase = phrase!("Stop here", "停在这里");
+const PANELS: Phrase = phrase!("Panels", "面板");
+const PANEL_WORDS: [(Place, Phrase); 3] = [
+    (Place::Diagram, texts::DIAGRAM_SHORT),
+    (Place::Inspector, texts::INSPECTOR),
+    (Place::Tabs, texts::EVENTS),
+];
+
+/// What the [`Timeline`] shows.
+#[derive(PartialEq, Properties)]
+pub struct TimelineProps {
+    pub view: Shared<View>,
+    /// Whether it goes on by itself.
+    pub playing: bool,
+    pub speed: usize,
+    /// The step from which on it is taken to something, while it is.
+    pub searching: Option<u32>,
+    /// The panels that are open, where they can be opened.
+    pub panels: Option<Vec<Place>>,
+}
+
+/// The controls, always in the same place.
+#[component]
+pub fn Timeline(props: &TimelineProps) -> Html {
+    let page = &use_page();
+    let view = &props.view;
+    let language = page.language;
+    html! {
+        <footer class="timeline" aria-label={texts::TIMELINE.say(language)} role="group">
+            <div class="transport">
+                { command(page, "ends", icons::start(), texts::TO_START, "Home", Command::Seek { step: 0 }, view.step == 0) }
+                { command(page, "", icons::back(), texts::BACK, "←", Command::Back { steps: 1 }, view.step == 0) }
+                { play(&page.session, page.language, &props.view, props.playing) }
+                { command(page, "", icons::step(), texts::STEP, "→", Command::Step { steps: 1 }, view.quiescent) }
+                { command(page, "ends", icons::end(), texts::TO_END, "End", Command::Seek { step: view.steps },
+                    view.step == view.steps) }
+                { sheet(page, "more", icons::until(), texts::UNTIL.say(language).into(), "U", Sheet::Until) }
+                { sheet(page, "more", icons::explore(), texts::EXPLORE.say(language).into(), "E", Sheet::Explore) }
+            </div>
+            <div class="history">
+                { command(page, "", icons::undo(), texts::UNDO, "Ctrl+Z", Command::Undo, !view.can_undo) }
+                { command(page, "more", icons::redo(), texts::REDO, "Ctrl+Y", Command::Redo, !view.can_redo) }
+                { sheet(page, "more", icons::branches(), told_count(language, view.branches.len()).into(), "B",
+                    Sheet::Branches) }
+                { sheet(page, "more", icons::note(), texts::NOTE.say(language).into(), "N", Sheet::Note) }
+            </div>
+            { speed(&page.session, page.language, props.speed) }
+            <div class="track-room">
+                if view.branches.len() > 1 {
+                    <Twigs view={view.clone()} />
+                }
+                { strips(view) }
+                { scrubber(&page.session, page.language, &props.view) }
+            </div>
+            if let Some(from) = props.searching {
+                { progress(page, props, from) }
+            } else {
+                <p class="where">{ texts::step_of(language, view.step, view.steps) }</p>
+            }
+            if let Some(open) = &props.panels { { panels(page, open) } }
+        </footer>
+    }
+}
+
+/// What opens the panels beside the stage.
+fn panels(page: &Page, open: &[Place]) -> Html {
+    let button = |(panel, word): (Place, Phrase)| {
+        let (session, is_open) = (page.session.clone(), open.contains(&panel));
+        let onclick =
+            Callback::from(move |_: MouseEvent| session.dispatch(Action::Panel(panel, !is_open)));
+        html! {
+            <button type="button" class="panel-button" aria-pressed={is_open.to_string()} {onclick}>
+                { word.say(page.language) }
+            </button>
+        }
+    };
+    html! {
+        <div class="panel-buttons" role="group" aria-label={PANELS.say(page.language)}>
+            { for PANEL_WORDS.into_iter().map(button) }
+        </div>
+    }
+}
+
+fn command(
+    page: &Page,
+    class: &'static str,
+    icon: Html,
+    word: Phrase,
+    key: &'static str,
+    command: Command,
+    disabled: bool,
+) -> Html {
+    let session = page.session.clone();
+    let onclick = Callback::from(move |()| session.carry_out(command.clone()));
+    html! { <Tool {class} {icon} label={word.say(page.language)} key_hint={key} {disabled} {onclick} /> }
+}
+
+/// A button that opens a sheet.
+fn sheet(
+    page: &Page,
+    class: &'static str,
+    icon: Html,
+    label: AttrValue,
+    key: &'static str,
+    sheet: Sheet,
+) -> Html {
+    let session = page.session.clone();
+    let onclick = Callback::from(move |()| {
+        session.pause();
+        session.dispatch(Action::Open(sheet));
+    });
+    html! { <Tool {class} {icon} {label} key_hint={key} {onclick} /> }
+}
+
+/// How far the run was taken on its way to something, and the way to stop it.
+fn progress(page: &Page, props: &TimelineProps, from: u32) -> Html {
+    let session = page.session.clone();
+    let onclick = Callback::from(move |_: MouseEvent| session.stop_search());
+    let taken = props.view.step.saturating_sub(from);
+    let told = say!(page.language, "{taken} steps taken", "已走 {taken} 步");
+    html! {
+        <p class="where searching" role="status">
+            { told }
+            <button type="button" class="chip" {onclick}>{ STOP.say(page.language) }</button>
+        </p>
+    }
+}
+
+/// Each lane as a thin strip, the present step across them, and what was noted over them.
+fn strips(view: &View) -> Html {
+    let height = view.lanes.len() * 6;
+    let x = |step: u32| f64::from(step) * 1000.0 / f64::from(view.steps.max(1));
+    let note = |note: &Note| {
+        html! {
+            <path class="noted" d={format!("M{} 0V{height}", tenths(x(note.step)))} />
+        }
+    };
+    let lane = |(row, lane): (usize, &Lane)| strip(row, lane, view.steps);
+    let violated = |(step, _): &(u32, Status)| {
+        html! { <path class="violated" d={format!("M{} 0V{height}", tenths(x(*step)))} /> }
+    };
+    html! {
+        <svg class="strips" viewBox={format!("0 0 1000 {height}")} preserveAspectRatio="none"
+            aria-hidden="true">
+            { for view.lanes.iter().enumerate().map(lane) }
+            { for view.lanes.iter().flat_map(|lane| &lane.strip).filter(|(_, is)| *is == Status::Violated).map(violated) }
+            { for view.notes.iter().map(note) }
+            <path class="here" d={format!("M{} 0V{height}", tenths(x(view.step)))} />
+        </svg>
+    }
+}

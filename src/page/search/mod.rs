@@ -1,0 +1,4 @@
+//! The search for counterexamples: its form and its pool of workers.
+
+pub mod form;
+pub mod pool;

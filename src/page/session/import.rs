@@ -1,0 +1,90 @@
+//! Imports runs and histories from a file picker, drag and drop, or the clipboard.
+
+use super::Handle;
+use crate::platform::browser;
+use crate::state::Action;
+use common::phrase;
+use common::wire;
+use common::words::Phrase;
+use js_sys::Uint8Array;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{ClipboardEvent, DragEvent, Element, File};
+
+/// The largest file that is read, in bytes; the worker reads no larger one either.
+const MOST: f64 = 32.0 * 1024.0 * 1024.0;
+
+const TOO_LARGE: Phrase = phrase!(
+    "This file is too large for a run, which has at most 32 MiB.",
+    "文件过大：一次运行最多 32 MiB。"
+);
+const UNREADABLE: Phrase = phrase!("This file could not be read.", "无法读取这个文件。");
+
+/// Opens an exported run from a file; `refused` is told why, if it cannot be.
+pub fn open(session: &Handle, file: File, refused: impl FnOnce(&str) + 'static) {
+    let (session, language) = (session.clone(), session.state().language);
+    if file.size() > MOST {
+        return refused(TOO_LARGE.say(language));
+    }
+    spawn_local(async move {
+        let bytes = JsFuture::from(file.array_buffer()).await.ok();
+        let text = bytes.map(|bytes| wire::decode_lossy(Uint8Array::new(&bytes).to_vec()));
+        match text {
+            Some(text) => session.import(text, refused),
+            None => refused(UNREADABLE.say(language)),
+        }
+    });
+}
+
+/// Listens for files that are dropped on the page and for runs that are pasted outside of fields.
+pub fn listen(session: &Handle) {
+    browser::on("dragover", |event: DragEvent| {
+        if has_files(&event) {
+            event.prevent_default();
+        }
+    });
+    let dropping = session.clone();
+    browser::on("drop", move |event: DragEvent| {
+        if !has_files(&event) {
+            return;
+        }
+        event.prevent_default();
+        let files = event.data_transfer().and_then(|transfer| transfer.files());
+        if let Some(file) = files.and_then(|files| files.get(0)) {
+            let session = dropping.clone();
+            open(&dropping, file, move |why| complain_of(&session, why));
+        }
+    });
+    let pasting = session.clone();
+    browser::on("paste", move |event: ClipboardEvent| {
+        let field = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        let in_field =
+            field.is_some_and(|it| it.closest("input, textarea").is_ok_and(|it| it.is_some()));
+        let text = event.clipboard_data().and_then(|data| data.get_data("text/plain").ok());
+        let text = text.filter(|text| !in_field && is_a_run(text));
+        if let Some(text) = text {
+            event.prevent_default();
+            pasting.import(text, |_| {});
+        }
+    });
+}
+
+/// The worker's own complaints are shown by themselves; this is for the others.
+fn complain_of(session: &Handle, why: &str) {
+    let language = session.state().language;
+    if [TOO_LARGE, UNREADABLE].iter().any(|phrase| phrase.say(language) == why) {
+        session.dispatch(Action::Complain(why.to_owned()));
+    }
+}
+
+/// Whether a text means to be a run or a recorded history, so that pasting anything else does nothing.
+fn is_a_run(text: &str) -> bool {
+    let signs = ["\"bivalent-", "\"operations\"", ":process", "\"process\"", ":invoke"];
+    signs.iter().any(|sign| text.contains(sign))
+        || text.trim().lines().count() == 1 && (text.contains("#v1/") || text.contains("#v1z/"))
+}
+
+fn has_files(event: &DragEvent) -> bool {
+    let types = event.data_transfer().map(|transfer| transfer.types());
+    types.is_some_and(|types| types.includes(&JsValue::from_str("Files"), 0))
+}

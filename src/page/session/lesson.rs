@@ -1,0 +1,229 @@
+//! Reading a lesson: fetching it, turning to a beat, and what is kept of how far one has come.
+
+use super::Handle;
+use crate::platform::browser;
+use crate::state::worksheet::import_sheet_entry;
+use crate::state::{Action, Reading, Shared, progress};
+use crate::texts;
+use common::phrase;
+use common::wire::{ExerciseView, Exercises, Lesson, Lessons, Worksheet, unpack};
+use common::words::{Language, Phrase};
+use serde::de::DeserializeOwned;
+use std::collections::{BTreeMap, BTreeSet};
+
+const NO_LESSON: Phrase = phrase!(
+    "This lesson could not be loaded. Check the connection and try again.",
+    "无法加载这一课。请检查网络连接后重试。"
+);
+
+const NO_EXERCISE: Phrase = phrase!(
+    "There is no exercise of this name, or it could not be loaded. Lessons, Exercises has all there are.",
+    "没有这个名称的练习，或者无法加载。全部练习在“课程”的“练习”里。"
+);
+
+/// How far somebody has come in a lesson, as the browser keeps it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Progress {
+    /// The beat that was open last, from 0; nothing if the lesson was never opened.
+    pub at: Option<usize>,
+    /// The beats that were finished, by their names.
+    pub done: BTreeSet<String>,
+    /// The answers that were given, by the names of their beats: places in the lists of options.
+    answers: BTreeMap<String, usize>,
+}
+
+impl Progress {
+    /// What is kept of a lesson.
+    pub fn of(lesson: &str) -> Self {
+        browser::kept(&key(lesson)).map_or_else(Self::default, |text| Self::read(&text))
+    }
+
+    fn read(text: &str) -> Self {
+        let mut parts = text.split(';');
+        let mut next = || parts.next().unwrap_or_default();
+        let (at, done, answers) = (next(), next(), next());
+        let done = done.split(',').filter(|name| !name.is_empty()).map(str::to_owned);
+        let answer = |text: &str| {
+            let (beat, answer) = text.split_once('=')?;
+            Some((beat.to_owned(), answer.parse().ok()?))
+        };
+        let answers = answers.split(',').filter_map(answer);
+        Self { at: at.parse().ok(), done: done.collect(), answers: answers.collect() }
+    }
+
+    fn write(&self) -> String {
+        let done: Vec<&str> = self.done.iter().map(String::as_str).collect();
+        let answer = |(beat, answer): (&String, &usize)| format!("{beat}={answer}");
+        let answers: Vec<String> = self.answers.iter().map(answer).collect();
+        format!("{};{};{}", self.at.unwrap_or(0), done.join(","), answers.join(","))
+    }
+
+    fn keep(&self, lesson: &str) {
+        browser::keep(&key(lesson), &self.write());
+    }
+
+    /// Keeps that a beat is finished.
+    pub fn finish(lesson: &str, beat: &str) {
+        let mut progress = Self::of(lesson);
+        if progress.done.insert(beat.to_owned()) {
+            progress.keep(lesson);
+        }
+    }
+
+    /// The answers to the questions of a lesson, by the places of their beats.
+    fn answers_in(&self, lesson: &Lesson) -> BTreeMap<usize, usize> {
+        let beats = lesson.beats.iter().enumerate();
+        beats.filter_map(|(place, beat)| Some((place, *self.answers.get(&beat.id)?))).collect()
+    }
+}
+
+/// Answers the question of a beat, or has it asked again.
+pub fn answer(session: &Handle, lesson: &Lesson, beat: usize, answer: Option<usize>) {
+    let mut progress = Progress::of(&lesson.id);
+    let name = lesson.beats[beat].id.clone();
+    match answer {
+        Some(answer) => progress.answers.insert(name, answer),
+        None => progress.answers.remove(&name),
+    };
+    progress.keep(&lesson.id);
+    session.dispatch(Action::Answer(answer));
+}
+
+fn key(lesson: &str) -> String {
+    format!("bivalent.lesson.{lesson}")
+}
+
+/// Opens a lesson at a beat.
+pub fn begin(session: &Handle, id: &str, beat: usize) {
+    session.write_beat(id, beat);
+    session.dispatch(Action::Read(Some(Reading::new(id.to_owned(), beat))));
+    fetch(session, session.state().language, id, Some(beat));
+}
+
+/// Fetches the lesson that is open in another language; the run goes on.
+pub fn translate(session: &Handle, language: Language, id: &str) {
+    fetch(session, language, id, None);
+}
+
+/// Fetches a lesson, and opens the run of a beat if one is named.
+fn fetch(session: &Handle, language: Language, id: &str, beat: Option<usize>) {
+    let session = session.clone();
+    file(language, id, move |lesson: Option<Lesson>| {
+        let lesson = lesson.filter(|lesson| !lesson.beats.is_empty());
+        let Some(lesson) = lesson else {
+            session.dispatch(Action::Read(None));
+            session.report_error(NO_LESSON.say(language).to_owned());
+            return session.open_default();
+        };
+        let lesson = Shared::new(lesson);
+        let answers = Progress::of(&lesson.id).answers_in(&lesson);
+        session.dispatch(Action::Lesson(lesson.clone(), answers));
+        if let Some(beat) = beat {
+            open(&session, &lesson, beat);
+        }
+    });
+}
+
+/// Fetches the list of lessons.
+pub fn list(language: Language, then: impl FnOnce(Option<Lessons>) + 'static) {
+    file(language, "index", then);
+}
+
+/// Fetches the exercises.
+pub fn exercises(language: Language, then: impl FnOnce(Option<Exercises>) + 'static) {
+    file(language, "exercises", then);
+}
+
+/// The exercises that the address asks for, by their names.
+pub fn asked_exercises() -> Option<String> {
+    let names = browser::query("exercise")?;
+    (browser::fragment().len() <= 1).then_some(names)
+}
+
+/// Opens exercises by their names, with commas between them: several are a worksheet. Calls `then` once the
+/// worker was asked to open them, or the error was reported.
+pub fn open_exercises(session: &Handle, names: &str, then: fn(&Handle)) {
+    let (session, names, language) = (session.clone(), names.to_owned(), session.state().language);
+    exercises(language, move |all| {
+        let all = all.unwrap_or_default();
+        let chosen: Vec<&ExerciseView> = names.split(',').filter_map(|it| all.named(it)).collect();
+        chosen.iter().copied().for_each(progress::follow);
+        let tasks: Vec<String> = chosen.iter().map(|it| it.link.clone()).collect();
+        let is_complete = tasks.len() == names.split(',').filter(|name| !name.is_empty()).count();
+        let default_title = texts::EXERCISES.say(language).to_owned();
+        // Progress may be stored under the link that this address had before its exercises were revised.
+        let previous =
+            chosen.iter().map(|it| it.previous_link.as_ref().unwrap_or(&it.link).clone());
+        if let Some(link) =
+            (Worksheet { title: default_title.clone(), tasks: previous.collect() }).link()
+        {
+            import_sheet_entry(&link, &tasks);
+        }
+        let link = match (&tasks[..], browser::query("title")) {
+            ([only], None) => Some(only.clone()),
+            (_, title) => Worksheet { title: title.unwrap_or(default_title), tasks }.link(),
+        };
+        if let Some(link) = link.filter(|_| is_complete || !browser::is_embedded()) {
+            session.open(&link, false);
+        } else {
+            session.report_error(NO_EXERCISE.say(language).to_owned());
+            session.open_default();
+        }
+        then(&session);
+    });
+}
+
+fn file<T: DeserializeOwned>(
+    language: Language,
+    name: &str,
+    then: impl FnOnce(Option<T>) + 'static,
+) {
+    let code = texts::code(language);
+    let version = browser::version();
+    browser::fetch(&format!("lessons/{name}.{code}.bin?{version}"), move |bytes| {
+        then(bytes.and_then(|bytes| unpack(&bytes)));
+    });
+}
+
+/// Turns to a beat of the lesson that is open.
+pub fn turn(session: &Handle, lesson: &Shared<Lesson>, beat: usize) {
+    session.dispatch(Action::Turn(beat));
+    open(session, lesson, beat);
+}
+
+/// Opens a beat's run, at the step at which the beat begins.
+pub fn open(session: &Handle, lesson: &Lesson, beat: usize) {
+    let beat = beat.min(lesson.beats.len().saturating_sub(1));
+    let runs = lesson.beats.iter().take(beat + 1).rev();
+    if let Some(run) = runs.filter_map(|beat| beat.run.as_ref()).next() {
+        session.open(run, false);
+    }
+    let progress = Progress { at: Some(beat), ..Progress::of(&lesson.id) };
+    progress.keep(&lesson.id);
+    session.write_beat(&lesson.id, beat);
+}
+
+/// Closes the lesson, if one is open; the run stays, and the address is the run's again.
+pub fn leave(session: &Handle) {
+    if session.state().reading.is_none() {
+        return;
+    }
+    session.dispatch(Action::Read(None));
+    session.write_run();
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_kept_is_read_again() {
+        let done = ["two", "message"].map(str::to_owned).into();
+        let answers = [("two".to_owned(), 1)].into();
+        let progress = Progress { at: Some(4), done, answers };
+        assert_eq!(Progress::read(&progress.write()), progress);
+        let before = Progress { answers: BTreeMap::new(), ..progress };
+        assert_eq!(Progress::read("4;message,two"), before, "as it was kept without answers");
+        assert_eq!(Progress::read("nonsense"), Progress::default());
+    }
+}

@@ -1,0 +1,281 @@
+//! What is open, a run or an overlay, to be given away: as a link, in another page, as a file; and the
+//! way to open a file.
+
+mod exports;
+mod snapshot;
+mod snippet;
+
+use self::exports::Exports;
+use self::snippet::Snippet;
+use crate::components::{Fold, LinkField, use_entry};
+use crate::context::use_page;
+use crate::history::HISTORY;
+use crate::platform::browser;
+use crate::platform::theme::Theme;
+use crate::session::import;
+use crate::state::outcome::boast;
+use crate::state::{Shared, State};
+use crate::texts;
+use common::phrase;
+use common::wire::overlay::LaneView;
+use common::wire::{Answer, Command, Lane, OrderView, Status, View};
+use common::words::{Language, Phrase};
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+const ABOUT: Phrase = phrase!(
+    "Anyone who opens this link sees exactly what is shown now.",
+    "打开链接的人会看到与现在完全相同的内容。"
+);
+const READABLE: Phrase = phrase!("Readable", "可读");
+const PACKED: Phrase = phrase!("Packed", "压缩");
+const FORM: Phrase = phrase!("Form of the link", "链接形式");
+const LONG: Phrase = phrase!(
+    "Some chat programs cut off links longer than 2,000 characters. Send a file instead.",
+    "有些聊天软件会截断超过 2000 个字符的链接：可改为发送文件。"
+);
+const NOTE_SAVED: Phrase = phrase!("The note is now part of the link.", "备注已加入链接。");
+const SAVE_NOTE: Phrase = phrase!("Save the note", "保存备注");
+const NOTE: Phrase = phrase!("Add a note", "添加备注");
+const ASK: Phrase = phrase!("Make this a question", "把它变成一道题");
+const EMBED: Phrase = phrase!("Put it into your own page", "嵌入你的网页");
+const FILE: Phrase = phrase!("Download a file", "下载文件");
+const OPEN: Phrase = phrase!("Open a file", "打开文件");
+const OPEN_ABOUT: Phrase = phrase!(
+    "Choose a run exported as JSON, or a history of operations that Jepsen or another test recorded. You can also drop the file anywhere on the page, or paste its text or a link.",
+    "选择以 JSON 导出的运行，或者 Jepsen 等测试记录的操作历史；也可以把文件拖放到页面任意处，或粘贴其内容或链接。"
+);
+const CHOOSE: Phrase = phrase!("Choose a file", "选择文件");
+const PREVIEW: Phrase = phrase!("Link-preview page", "带图片的链接");
+/// Links longer than this do not survive every channel.
+const MANY: usize = 2000;
+/// The most characters of a note that a link carries.
+const MOST_NOTE: &str = "500";
+
+fn note_at(language: Language, step: u32) -> String {
+    common::say!(
+        language,
+        "Note at step {step}, shown to anyone who opens the link",
+        "第 {step} 步的备注，打开链接的人会在这一步看到",
+    )
+}
+
+/// What is open and is given away: a run, an overlay or a history of operations.
+#[derive(Clone, PartialEq)]
+pub struct Given {
+    pub title: AttrValue,
+    /// The link of exactly what is shown: the fragment, `#` included.
+    pub link: AttrValue,
+    /// The properties: the name of each in conditions, its title, and how it stands.
+    pub lanes: Vec<(String, String, Status)>,
+    /// The run; nothing if it is something else.
+    pub run: Option<Shared<View>>,
+    /// Whether it has operations of clients.
+    pub has_history: bool,
+    /// The built-in scenario that it is, with what it belongs to: its page with a picture has that name.
+    pub scenario: Option<String>,
+}
+
+impl Given {
+    /// What is open, if anything is.
+    pub fn of(state: &State) -> Option<Self> {
+        let shared = |text: &str| AttrValue::from(text.to_owned());
+        if let Some(view) = &state.view {
+            let lane = |lane: &Lane| (lane.name.clone(), lane.title.clone(), lane.verdict);
+            return Some(Self {
+                title: shared(&view.title),
+                link: shared(&view.link),
+                lanes: view.lanes.iter().map(lane).collect(),
+                run: Some(view.clone()),
+                has_history: view.lanes.iter().any(|lane| lane.history.is_some()),
+                scenario: view.scenario.as_ref().map(|it| format!("{}-{it}", view.protocol)),
+            });
+        }
+        if let Some(lab) = &state.lab {
+            let lane = |lane: &OrderView| (lane.name.clone(), lane.title.clone(), lane.status);
+            return Some(Self {
+                title: shared(&lab.title),
+                link: shared(&lab.link),
+                lanes: lab.lanes.iter().map(lane).collect(),
+                run: None,
+                has_history: true,
+                scenario: lab.scenario.as_ref().map(|it| format!("{HISTORY}-{it}")),
+            });
+        }
+        let view = &state.overlay.as_ref()?.view;
+        let lane = |lane: &LaneView| (lane.name.clone(), lane.title.clone(), lane.status);
+        Some(Self {
+            title: shared(&view.title),
+            link: shared(&view.link),
+            lanes: view.lanes.iter().map(lane).collect(),
+            run: None,
+            has_history: false,
+            scenario: None,
+        })
+    }
+}
+
+/// What [`Share`] shows.
+#[derive(PartialEq, Properties)]
+pub struct ShareProps {
+    pub theme: Theme,
+    pub given: Given,
+    /// The form that turns the document into a question.
+    pub authoring: Html,
+}
+
+/// The link first; what else can be given away, and the way to open a file, on demand.
+#[component]
+pub fn Share(props: &ShareProps) -> Html {
+    let ShareProps { theme, given, authoring } = props;
+    let language = use_page().language;
+    html! {
+        <div class="share">
+            <TheLink given={given.clone()} />
+            if let Some(view) = &given.run {
+                <Fold title={NOTE.say(language)}><NoteHere view={view.clone()} /></Fold>
+            }
+            <Fold title={ASK.say(language)}>{ authoring.clone() }</Fold>
+            <Fold title={EMBED.say(language)}><Snippet given={given.clone()} /></Fold>
+            <Fold title={FILE.say(language)}><Exports theme={*theme} given={given.clone()} /></Fold>
+            <Fold title={OPEN.say(language)}><Opening /></Fold>
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct LinkProps {
+    given: Given,
+}
+
+/// The link in the form that is chosen, and what is to be known of it.
+#[component]
+fn TheLink(props: &LinkProps) -> Html {
+    let page = &use_page();
+    let (language, given) = (page.language, &props.given);
+    // The link of what is open is readable unless that is long.
+    let packed = use_state_eq(|| given.link.starts_with("#v1z/"));
+    let link = use_state_eq(|| given.link.clone());
+    use_effect_with((given.link.clone(), *packed), {
+        let (session, link) = (page.session.clone(), link.setter());
+        move |(_, packed)| {
+            session.ask_for(Command::Link { packed: *packed }, move |answer| {
+                if let Answer::Link(text) = answer {
+                    link.set(text.clone().into());
+                }
+            });
+        }
+    });
+    let address = AttrValue::from(browser::address() + &link);
+    let form = |word: Phrase, value: bool| {
+        let setter = packed.setter();
+        let onclick = Callback::from(move |_: MouseEvent| setter.set(value));
+        html! {
+            <button type="button" class="chip" aria-pressed={(*packed == value).to_string()} {onclick}>
+                { word.say(language) }
+            </button>
+        }
+    };
+    let characters = address.chars().count();
+    let boast = given.run.as_ref().and_then(|view| boast(view, language));
+    let title = boast.map_or_else(|| given.title.clone(), AttrValue::from);
+    html! {
+        <section>
+            <p>{ ABOUT.say(language) }</p>
+            <LinkField {title} {address} />
+            <div class="share-facts">
+                <span class="chips" role="group" aria-label={FORM.say(language)}>
+                    { form(READABLE, false) }{ form(PACKED, true) }
+                </span>
+                <span class="quiet share-length">{ texts::length(language, characters) }</span>
+                if let Some(view) = &given.run {
+                    <span class="quiet">{ texts::DIGEST.say(language) }{ " " }
+                        <code class="digest">{ &view.digest }</code></span>
+                }
+            </div>
+            if let Some(scenario) = &given.scenario {
+                <p><a target="_blank" href={preview(scenario, language)}>
+                    { PREVIEW.say(language) }
+                </a></p>
+            }
+            if characters > MANY {
+                <p class="warning">{ LONG.say(language) }</p>
+            }
+        </section>
+    }
+}
+
+/// Where the build put the page of a scenario; `src/cli/previews.rs` makes them.
+fn preview(scenario: &str, language: Language) -> String {
+    format!("previews/{scenario}.{}.html", texts::code(language))
+}
+
+#[derive(PartialEq, Properties)]
+struct NoteProps {
+    view: Shared<View>,
+}
+
+/// The note at the present step.
+#[component]
+fn NoteHere(props: &NoteProps) -> Html {
+    let page = &use_page();
+    let (language, view) = (page.language, &props.view);
+    let saved = use_state_eq(|| false);
+    let here = view.notes.iter().find(|note| note.step == view.step);
+    let text = use_entry(here.map_or_else(String::new, |note| note.text.clone()));
+    let onsubmit = {
+        let (session, text, saved) = (page.session.clone(), text.clone(), saved.setter());
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            if let Some(field) = text.cast::<HtmlTextAreaElement>() {
+                session.note(&field.value());
+                saved.set(true);
+            }
+        })
+    };
+    html! {
+        <form class="note-form" {onsubmit}>
+            <label for="share-note">{ note_at(language, view.step) }</label>
+            <textarea id="share-note" ref={text} rows="2" maxlength={MOST_NOTE} />
+            <div class="deeds">
+                <button class="deed">{ SAVE_NOTE.say(language) }</button>
+                <p role="status">{ saved.then(|| NOTE_SAVED.say(language)) }</p>
+            </div>
+        </form>
+    }
+}
+
+/// The way to open a run that was exported.
+#[component]
+fn Opening() -> Html {
+    let page = &use_page();
+    let language = page.language;
+    let trouble = use_state_eq(|| None::<AttrValue>);
+    let onchange = {
+        let (session, trouble) = (page.session.clone(), trouble.setter());
+        Callback::from(move |event: Event| {
+            let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
+            let file = field.files().and_then(|files| files.get(0));
+            trouble.set(None);
+            if let Some(file) = file {
+                let trouble = trouble.clone();
+                import::open(&session, file, move |why| trouble.set(Some(why.to_owned().into())));
+            }
+            // The same file can be chosen again, once it is right.
+            field.set_value("");
+        })
+    };
+    html! {
+        <section>
+            <p class="quiet" id="share-open-about">{ OPEN_ABOUT.say(language) }</p>
+            <label class="deed file">
+                { CHOOSE.say(language) }
+                <input type="file" class="hidden" accept=".json,.edn,.txt,.log,application/json,text/plain,application/octet-stream" {onchange}
+                    aria-describedby="share-open-about" />
+            </label>
+            if let Some(trouble) = &*trouble {
+                <p class="warning" role="alert">{ trouble }</p>
+            }
+        </section>
+    }
+}

@@ -1,0 +1,200 @@
+//! The lines of HTML that put what is open into somebody else's page.
+
+use super::Given;
+use super::exports::use_file;
+use crate::components::CopyField;
+use crate::context::{Page, use_page};
+use crate::platform::{browser, files};
+use crate::texts;
+use common::phrase;
+use common::say;
+use common::wire::{Content, File, Format, Shade};
+use common::words::{Language, Phrase};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+const ABOUT: Phrase = phrase!(
+    "Paste these lines into your page, for example a blog post. Readers can play and change what they see there.",
+    "把下面几行粘贴到你的网页里，例如博客文章。读者可以直接在文中播放和操作。"
+);
+const CODE: Phrase = phrase!("Lines for your page", "嵌入代码");
+const COPY: Phrase = phrase!("Copy the lines", "复制代码");
+const WIDTH: Phrase = phrase!("Width", "宽度");
+const THEME: Phrase = phrase!("Colours", "配色");
+const LANGUAGE: Phrase = phrase!("Language", "语言");
+const SAVE: Phrase = phrase!("Download the picture", "下载图片");
+
+const WIDTHS: [(&str, Phrase); 3] = [
+    ("", phrase!("as wide as the text", "与正文同宽")),
+    ("640", phrase!("at most 640 pixels", "最宽 640 像素")),
+    ("480", phrase!("at most 480 pixels", "最宽 480 像素")),
+];
+const THEMES: [(&str, Phrase); 3] = [
+    ("auto", phrase!("light or dark, like the reader's system", "跟随读者的系统")),
+    ("light", phrase!("light", "浅色")),
+    ("dark", phrase!("dark", "深色")),
+];
+const LANGUAGES: [(&str, Phrase); 2] =
+    [("en", phrase!("English", "English")), ("zh-Hans", phrase!("中文", "中文"))];
+
+fn picture_about(language: Language, name: &str) -> String {
+    say!(
+        language,
+        "Save the picture {name} beside your page. It is shown until the run has loaded, in feed readers, and where scripts are off.",
+        "把图片 {name} 保存到你的网页旁边。运行加载完成之前、在订阅阅读器里、以及禁用脚本时，显示的都是它。"
+    )
+}
+
+/// How the embed is to be, as its attributes say it.
+#[derive(Clone, Copy, PartialEq)]
+struct Look {
+    width: &'static str,
+    theme: &'static str,
+    language: &'static str,
+}
+
+/// What the [`Snippet`] shows.
+#[derive(PartialEq, Properties)]
+pub struct SnippetProps {
+    pub given: Given,
+}
+
+/// The lines, how the embed is to be, and the picture that is shown in its place until it is there.
+#[component]
+pub fn Snippet(props: &SnippetProps) -> Html {
+    let page = &use_page();
+    let (language, given) = (page.language, &props.given);
+    let look = use_state_eq(|| Look { width: "", theme: "auto", language: texts::code(language) });
+    let shade = if look.theme == "dark" { Shade::Dark } else { Shade::Light };
+    let file = use_file(given, Some(Format::Svg), shade);
+    let picture = file.as_ref().and_then(|made| made.as_ref().ok());
+    let text = snippet(&browser::folder(), given, *look, picture);
+    let set = |change: fn(Look, &'static str) -> Look| {
+        let look = look.clone();
+        Callback::from(move |value| look.set(change(*look, value)))
+    };
+    html! {
+        <section class="snippet">
+            <p>{ ABOUT.say(language) }</p>
+            <div class="snippet-look">
+                { choice(page, WIDTH, &WIDTHS, look.width, set(|look, width| Look { width, ..look })) }
+                { choice(page, THEME, &THEMES, look.theme, set(|look, theme| Look { theme, ..look })) }
+                { choice(page, LANGUAGE, &LANGUAGES, look.language,
+                    set(|look, language| Look { language, ..look })) }
+            </div>
+            <CopyField label={CODE.say(language)} {text} copy={COPY} rows={6} />
+            { of_picture(language, file.as_ref()) }
+        </section>
+    }
+}
+
+/// A value to be chosen from a few.
+fn choice(
+    page: &Page,
+    title: Phrase,
+    values: &'static [(&'static str, Phrase)],
+    chosen: &'static str,
+    onchoose: Callback<&'static str>,
+) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        let place = event.target_dyn_into::<HtmlSelectElement>().map(|it| it.selected_index());
+        let place = place.and_then(|place| usize::try_from(place).ok());
+        if let Some((value, _)) = place.and_then(|place| values.get(place)) {
+            onchoose.emit(value);
+        }
+    });
+    let option = |(value, word): &(&'static str, Phrase)| {
+        html! { <option selected={*value == chosen}>{ word.say(page.language) }</option> }
+    };
+    html! {
+        <label>
+            { title.say(page.language) }
+            <select {onchange}>{ for values.iter().map(option) }</select>
+        </label>
+    }
+}
+
+/// What is to be done with the picture, or why there is none.
+fn of_picture(language: Language, made: Option<&Result<File, String>>) -> Html {
+    match made {
+        None => html! {},
+        Some(Err(trouble)) => html! { <p class="quiet">{ trouble }</p> },
+        Some(Ok(file)) => {
+            let about = picture_about(language, &file.name);
+            let file = file.clone();
+            let onclick = Callback::from(move |_: MouseEvent| files::save(&file));
+            html! {
+                <>
+                    <p>{ about }</p>
+                    <button type="button" class="deed" {onclick}>{ SAVE.say(language) }</button>
+                </>
+            }
+        }
+    }
+}
+
+/// The lines, for a Bivalent that is served in the folder `home`.
+fn snippet(home: &str, given: &Given, look: Look, picture: Option<&File>) -> String {
+    let (title, link) = (attribute(&given.title), attribute(&given.link));
+    let Look { width, theme, language } = look;
+    let width = if width.is_empty() { String::new() } else { format!(" width=\"{width}\"") };
+    let picture = picture.map(|file| {
+        let (wide, high) = size(&file.content).unwrap_or_default();
+        let name = attribute(&file.name);
+        format!("\n  <img src=\"{name}\" width=\"{wide}\" height=\"{high}\" alt=\"{title}\">\n")
+    });
+    format!(
+        "<script src=\"{home}embed.js\" async></script>\n\n\
+         <bivalent-run src=\"{link}\" label=\"{title}\" lang=\"{language}\" theme=\"{theme}\"{width}>\
+         {}</bivalent-run>",
+        picture.unwrap_or_default()
+    )
+}
+
+/// A text between the quotation marks of an attribute.
+fn attribute(text: &str) -> String {
+    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;")
+}
+
+/// Width and height of a drawing in whole pixels, as it says them itself.
+fn size(content: &Content) -> Option<(u32, u32)> {
+    let Content::Text(svg) = content else { return None };
+    let of = |name: &str| {
+        let (_, rest) = svg.split_once(&format!(" {name}=\""))?;
+        Some(rest.split_once('"')?.0.parse::<f64>().ok()?.round() as u32)
+    };
+    Some((of("width")?, of("height")?))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_snippet_has_all_that_a_page_needs_and_nothing_leaves_its_attribute() {
+        let given = Given {
+            title: "\"Duel\" <b>".into(),
+            link: "#v1/paxos?n=3&notes=4:x".into(),
+            lanes: Vec::new(),
+            run: None,
+            has_history: false,
+            scenario: None,
+        };
+        let look = Look { width: "640", theme: "dark", language: "zh-Hans" };
+        let svg = "<svg viewBox=\"0 0 640.4 320\" width=\"640.4\" height=\"320\">";
+        let file = File {
+            name: "duel.svg".to_owned(),
+            media: String::new(),
+            content: Content::Text(svg.to_owned()),
+            remark: None,
+        };
+        let text = snippet("https://bivalent.example/", &given, look, Some(&file));
+        let expected = "\
+<script src=\"https://bivalent.example/embed.js\" async></script>
+
+<bivalent-run src=\"#v1/paxos?n=3&amp;notes=4:x\" label=\"&quot;Duel&quot; &lt;b&gt;\" lang=\"zh-Hans\" theme=\"dark\" width=\"640\">
+  <img src=\"duel.svg\" width=\"640\" height=\"320\" alt=\"&quot;Duel&quot; &lt;b&gt;\">
+</bivalent-run>";
+        assert_eq!(text, expected);
+    }
+}

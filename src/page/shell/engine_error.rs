@@ -1,0 +1,76 @@
+//! What the page says when its engine has ended or is silent, and the ways to go on.
+
+use crate::components::LinkField;
+use crate::context::use_page;
+use crate::platform::browser;
+use crate::state::EngineFailure;
+use crate::texts;
+use common::phrase;
+use common::words::Phrase;
+use yew::prelude::*;
+
+const FAILED: Phrase = phrase!("The simulator stopped", "模拟器停止了");
+const ABOUT: Phrase = phrase!(
+    "This is our bug, and you have lost nothing. The link below reproduces it, which is how we can find the cause.",
+    "这是我们的程序错误，你的内容没有丢失。下面的链接能重现它，有助于我们找到原因。"
+);
+const SILENT: Phrase =
+    phrase!("The simulator has not answered for ten seconds", "模拟器已经十秒没有回应");
+const ABOUT_SILENT: Phrase = phrase!(
+    "It may be busy with a long run; this message disappears as soon as it answers. You can also restart it: your run is kept.",
+    "它可能正忙于一次很长的运行，一旦有回应，此消息就会消失。也可以重新启动它，你的运行会保留。"
+);
+const GO_ON: Phrase = phrase!("Continue from one step earlier", "从上一步继续");
+const BEGIN_ANEW: Phrase = phrase!("Restart this scenario", "重新开始此场景");
+const LAST_WORDS: Phrase = phrase!("The simulator's last message", "模拟器最后的信息");
+
+/// What the [`Failure`] panel shows.
+#[derive(PartialEq, Properties)]
+pub struct FailureProps {
+    pub failure: EngineFailure,
+    /// The link of the run that was open.
+    pub link: AttrValue,
+}
+
+/// What is wrong, the link that leads there again, and the ways to go on.
+#[component]
+pub fn Failure(props: &FailureProps) -> Html {
+    let page = &use_page();
+    let first = use_node_ref();
+    use_effect_with(first.clone(), |first| {
+        if let Some(first) = first.cast::<web_sys::Element>() {
+            browser::focus_on(&first);
+        }
+    });
+    let address = browser::address() + &props.link;
+    let language = page.language;
+    let (session, other) = (page.session.clone(), page.session.clone());
+    let (title, about, last_words) = match &props.failure {
+        EngineFailure::Stopped(words) => (FAILED.say(language), ABOUT, Some(words)),
+        EngineFailure::Silent => (SILENT.say(language), ABOUT_SILENT, None),
+    };
+    html! {
+        <section class="failure" role="alertdialog" aria-label={title}>
+            <h2>{ title }</h2>
+            <p>{ about.say(language) }</p>
+            <p class="failure-ways">
+                <button ref={first} type="button" class="deed" onclick={move |_: MouseEvent| session.go_on()}>
+                    { GO_ON.say(language) }
+                </button>
+                <button type="button" class="deed" onclick={move |_: MouseEvent| other.begin_anew()}>
+                    { BEGIN_ANEW.say(language) }
+                </button>
+                <button type="button" class="deed" onclick={|_: MouseEvent| browser::reload()}>
+                    { texts::RELOAD.say(language) }
+                </button>
+            </p>
+            <LinkField {title} {address} />
+            if let Some(words) = last_words {
+                <details>
+                    <summary>{ LAST_WORDS.say(language) }</summary>
+                    <pre tabindex="0">{ words }</pre>
+                </details>
+            }
+        </section>
+    }
+}

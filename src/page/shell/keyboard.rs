@@ -1,0 +1,190 @@
+//! The keys that work wherever the focus is, except in a field.
+
+use crate::platform::browser;
+use crate::platform::keys::{PRESSED_BY_SPACE, is_taken, within};
+use crate::session::Handle;
+use crate::session::layout::{escape, present};
+use crate::state::{Action, Place, Sheet, State, Tab};
+use common::phrase;
+use common::wire::Command;
+use common::words::Phrase;
+use web_sys::KeyboardEvent;
+
+/// What the keys do, for the help.
+pub const KEYS: [(Phrase, Phrase); 16] = [
+    (phrase!("Space", "空格"), phrase!("play or pause", "播放或暂停")),
+    (phrase!("← →", "← →"), phrase!("one step back or forward", "后退或前进一步")),
+    (phrase!("Shift + ← →", "Shift + ← →"), phrase!("ten steps", "十步")),
+    (phrase!("Home, End", "Home、End"), phrase!("first step, latest step", "回到开头，到最新一步")),
+    (phrase!("U", "U"), phrase!("run until something happens", "运行到某件事发生")),
+    (phrase!("Ctrl + Z, Ctrl + Y", "Ctrl + Z、Ctrl + Y"), phrase!("undo, redo", "撤销，重做")),
+    (phrase!("B", "B"), phrase!("branches, and how they differ", "分支，以及它们的区别")),
+    (phrase!("N", "N"), phrase!("write a note at this step", "在这一步写备注")),
+    (phrase!("/", "/"), phrase!("search the events", "搜索事件")),
+    (
+        phrase!("X, M", "X、M"),
+        phrase!("what may happen next, the message matrix", "待处理的事件，消息矩阵"),
+    ),
+    (phrase!("L", "L"), phrase!("the log, if the run has one", "日志（如果有）")),
+    (
+        phrase!("F", "F"),
+        phrase!(
+            "present: the stage fills the screen, and a presenter's remote takes the steps",
+            "演示：舞台占满屏幕，可用翻页笔前进后退"
+        ),
+    ),
+    (
+        phrase!("B, full stop", "B、句点"),
+        phrase!("while presenting: a black screen, and back", "演示时：黑屏，再按恢复"),
+    ),
+    (phrase!("G, S", "G、S"), phrase!("gallery, share", "示例，分享")),
+    (phrase!("?", "?"), phrase!("this help", "本帮助")),
+    (
+        phrase!("Esc", "Esc"),
+        phrase!("close what is open, restore all views", "关闭打开的内容，还原所有视图"),
+    ),
+];
+
+/// Listens for as long as the page lives.
+pub fn listen(session: &Handle) {
+    listen_by(session, press);
+}
+
+/// Listens only for the keys that move the run through time.
+pub fn listen_for_time(session: &Handle) {
+    listen_by(session, |session, event| {
+        let other = event.alt_key() || event.ctrl_key() || event.meta_key();
+        let state = session.state();
+        !other && !state.is_timeless() && !is_taken(event) && travel(session, &state, event)
+    });
+}
+
+fn listen_by(session: &Handle, press: fn(&Handle, &KeyboardEvent) -> bool) {
+    let session = session.clone();
+    browser::on("keydown", move |event: KeyboardEvent| {
+        if !event.default_prevented() && press(&session, &event) {
+            event.prevent_default();
+        }
+    });
+}
+
+/// Carries out what a key means, and tells whether it means anything.
+fn press(session: &Handle, event: &KeyboardEvent) -> bool {
+    let state = session.state();
+    if state.black {
+        session.dispatch(Action::Black(false));
+        return true;
+    }
+    if event.key() == "Escape" {
+        return escape(session, &state);
+    }
+    let covered = state.sheet.is_some_and(|sheet| !sheet.is_view());
+    if covered || event.alt_key() || is_taken(event) {
+        return false;
+    }
+    if event.ctrl_key() || event.meta_key() {
+        return with_control(session, event);
+    }
+    state.shortcuts
+        && match state.is_timeless() {
+            true => about(session, event.key().as_str()),
+            false => alone(session, &state, event),
+        }
+}
+
+/// A key pressed without any other.
+fn alone(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
+    let is_presented = state.alone == Some(Place::Stage);
+    match event.key().as_str() {
+        // What a presenter's remote sends for a black screen.
+        "b" | "B" | "." if is_presented => session.dispatch(Action::Black(true)),
+        "f" | "F" => present(session, !is_presented),
+        "/" => show(session, Tab::Events, Sheet::Events, ".event-search"),
+        "x" | "X" => show(session, Tab::Next, Sheet::Next, ".pending button"),
+        "m" | "M" => show(session, Tab::Messages, Sheet::Messages, ".matrix select"),
+        "l" | "L" if state.view.as_ref().is_some_and(|view| view.ledger.is_some()) => {
+            show(session, Tab::Ledger, Sheet::Ledger, ".ledger button");
+        }
+        key => return travel(session, state, event) || of_run(session, key) || about(session, key),
+    }
+    true
+}
+
+/// A key that moves the run through time.
+fn travel(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
+    let is_presented = state.alone == Some(Place::Stage);
+    match event.key().as_str() {
+        " " if within(event, PRESSED_BY_SPACE) => return false,
+        " " => session.toggle(),
+        "ArrowRight" => session.carry_out(Command::Step { steps: stride(event) }),
+        "ArrowLeft" => session.carry_out(Command::Back { steps: stride(event) }),
+        // A presenter's remote turns pages.
+        "PageDown" if is_presented => session.carry_out(Command::Step { steps: 1 }),
+        "PageUp" if is_presented => session.carry_out(Command::Back { steps: 1 }),
+        "Home" => session.carry_out(Command::Seek { step: 0 }),
+        "End" => {
+            let end = state.view.as_ref().map_or(0, |view| view.steps);
+            session.carry_out(Command::Seek { step: end });
+        }
+        _ => return false,
+    }
+    true
+}
+
+/// Opens the sheet of a run that a key stands for, if it stands for one.
+fn of_run(session: &Handle, key: &str) -> bool {
+    let sheet = match key {
+        "u" | "U" => Sheet::Until,
+        "e" | "E" => Sheet::Explore,
+        "b" | "B" => Sheet::Branches,
+        "n" | "N" => Sheet::Note,
+        _ => return false,
+    };
+    open(session, sheet)
+}
+
+/// Opens the sheet that a key stands for whatever is on the page, if it stands for one.
+fn about(session: &Handle, key: &str) -> bool {
+    let sheet = match key {
+        "?" => Sheet::Help,
+        "g" | "G" => Sheet::Gallery,
+        "s" | "S" => Sheet::Share,
+        _ => return false,
+    };
+    open(session, sheet)
+}
+
+fn open(session: &Handle, sheet: Sheet) -> bool {
+    session.pause();
+    session.dispatch(Action::Open(sheet));
+    true
+}
+
+/// Shows a view wherever it has its place, and moves the focus into it.
+fn show(session: &Handle, tab: Tab, sheet: Sheet, focus: &'static str) {
+    session.dispatch(Action::Alone(None));
+    session.dispatch(Action::Show(tab));
+    if browser::narrow() || session.state().reading.is_some() {
+        session.dispatch(Action::Open(sheet));
+    }
+    // At once where the view is drawn already: what is typed next goes there.
+    if browser::has(focus) {
+        browser::focus(focus);
+    } else {
+        browser::next_frame(move |_| browser::focus(focus));
+    }
+}
+
+fn with_control(session: &Handle, event: &KeyboardEvent) -> bool {
+    let back = match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
+        ("z", false) => true,
+        ("y", _) | ("z", true) => false,
+        _ => return false,
+    };
+    session.carry_out(if back { Command::Undo } else { Command::Redo });
+    true
+}
+
+fn stride(event: &KeyboardEvent) -> u32 {
+    if event.shift_key() { 10 } else { 1 }
+}

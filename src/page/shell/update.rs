@@ -1,0 +1,53 @@
+//! A new version of the page announces itself and waits to be let in.
+
+use crate::context::use_page;
+use crate::platform::browser;
+use common::phrase;
+use common::words::Phrase;
+use wasm_bindgen::{JsCast, closure::Closure};
+use yew::prelude::*;
+
+const READY: Phrase = phrase!(
+    "A new version is ready. This page keeps the old one until you reload it.",
+    "新版本已就绪。重新加载之前，此页面继续使用旧版本。"
+);
+const LET_IN: Phrase = phrase!("Reload", "重新加载");
+
+/// The event by which www/boot.js says that a new version waits.
+const EVENT: &str = "bivalent-update";
+
+/// A bar, once a new version waits.
+#[component]
+pub fn Update() -> Html {
+    let page = &use_page();
+    let waits = use_state_eq(browser::is_update_waiting);
+    let (tell, waits_now) = (waits.setter(), waits.setter());
+    use_effect_with((), move |()| {
+        let hear = Closure::<dyn Fn()>::new(move || tell.set(true));
+        let window = browser::window();
+        let listener = hear.as_ref().unchecked_ref();
+        if let Some(window) = &window {
+            // A listener of this kind is never refused.
+            let _ = window.add_event_listener_with_callback(EVENT, listener);
+        }
+        // It may have come between the first look and the listener.
+        waits_now.set(browser::is_update_waiting());
+        move || {
+            if let Some(window) = window {
+                let _ = window
+                    .remove_event_listener_with_callback(EVENT, hear.as_ref().unchecked_ref());
+            }
+        }
+    });
+    if !*waits {
+        return html! {};
+    }
+    html! {
+        <div class="update" role="status">
+            <p>{ READY.say(page.language) }</p>
+            <button type="button" class="deed" onclick={|_: MouseEvent| browser::let_update_in()}>
+                { LET_IN.say(page.language) }
+            </button>
+        </div>
+    }
+}

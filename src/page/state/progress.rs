@@ -1,0 +1,102 @@
+//! A student's work in `localStorage`: one solution and one program draft per task.
+//!
+//! Each entry has its own key, so tabs never overwrite each other's solutions. What cannot be stored is held in
+//! memory until the page is closed.
+
+use crate::platform::browser;
+use common::wire::{ExerciseView, Question};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+thread_local! {
+    /// Entries that the browser refused to store.
+    static UNSAVED: RefCell<BTreeMap<String, String>> = const { RefCell::new(BTreeMap::new()) };
+}
+
+/// A task that was solved, or a question that was answered.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Done {
+    /// The link of the run that solves it.
+    pub way: String,
+    /// The answer that was given.
+    pub answer: String,
+}
+
+impl Done {
+    /// Parses `way TAB answer`.
+    pub fn parse(text: &str) -> Option<Self> {
+        let (way, answer) = text.split_once('\t')?;
+        Some(Self { way: way.to_owned(), answer: answer.to_owned() })
+    }
+}
+
+/// Returns the stored solution of the task that a link asks or solves.
+pub fn solution(task: &str) -> Option<Done> {
+    Done::parse(&load(&solution_key(task))?)
+}
+
+pub fn save_solution(task: &str, Done { way, answer }: &Done) {
+    save(&solution_key(task), &format!("{way}\t{answer}"));
+}
+
+fn solution_key(task: &str) -> String {
+    let unsolved = Question::unsolved_link(task);
+    format!("bivalent.solution.{}", digest(unsolved.as_deref().unwrap_or(task)))
+}
+
+/// Returns the program last typed for the task of a link.
+pub fn draft(task: &str) -> Option<String> {
+    load(&draft_key(task))
+}
+
+/// Stores the program typed for the task of a link. Returns false if the browser refuses.
+pub fn save_draft(task: &str, source: &str) -> bool {
+    save(&draft_key(task), source)
+}
+
+fn draft_key(task: &str) -> String {
+    format!("bivalent.draft.{}", digest(task))
+}
+
+/// Carries the work on a built-in exercise over to its current link, which depends on the language and the version.
+pub fn follow(exercise: &ExerciseView) {
+    let (key, link) = (format!("bivalent.exercise.{}", exercise.name), digest(&exercise.link));
+    if let Some(before) = load(&key).filter(|before| *before != link) {
+        for kind in ["solution", "draft"] {
+            let [from, to] = [&before, &link].map(|link| format!("bivalent.{kind}.{link}"));
+            if load(&to).is_none() && load(&from).is_some_and(|value| save(&to, &value)) {
+                browser::forget(&from);
+            }
+        }
+    }
+    save(&key, &link);
+}
+
+/// Returns true if all work so far is stored and more can be.
+pub fn is_saved() -> bool {
+    UNSAVED.with_borrow_mut(|unsaved| {
+        unsaved.retain(|key, value| !browser::try_keep(key, value));
+        unsaved.is_empty() && browser::can_keep()
+    })
+}
+
+fn load(key: &str) -> Option<String> {
+    UNSAVED.with_borrow(|unsaved| unsaved.get(key).cloned()).or_else(|| browser::kept(key))
+}
+
+fn save(key: &str, value: &str) -> bool {
+    let is_saved = browser::try_keep(key, value);
+    UNSAVED.with_borrow_mut(|unsaved| match is_saved {
+        true => unsaved.remove(key),
+        false => unsaved.insert(key.to_owned(), value.to_owned()),
+    });
+    is_saved
+}
+
+/// FNV-1a of a text, in hexadecimal.
+pub fn digest(text: &str) -> String {
+    let digest = text.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |digest, byte| {
+        (digest ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+    });
+    format!("{digest:016x}")
+}

@@ -1,0 +1,57 @@
+//! The open lesson and the position in it.
+
+use crate::platform::browser;
+use common::wire::{Lesson, Shared};
+use std::collections::BTreeMap;
+
+/// A lesson that is open.
+#[derive(Clone, PartialEq)]
+pub struct Reading {
+    pub id: String,
+    /// The beat, from 0.
+    pub beat: usize,
+    /// The lesson, once it has come.
+    pub lesson: Option<Shared<Lesson>>,
+    /// The answer given to each beat's question: places in its list of options.
+    pub answers: BTreeMap<usize, usize>,
+}
+
+impl Reading {
+    /// A lesson that is still to come, opened at a beat.
+    pub fn new(id: String, beat: usize) -> Self {
+        Self { id, beat, lesson: None, answers: BTreeMap::new() }
+    }
+
+    /// The answer given to the question of the beat that is open.
+    pub fn answer(&self) -> Option<usize> {
+        self.answers.get(&self.beat).copied()
+    }
+}
+
+/// The lesson and the beat that the address asks for. A beat is written from 1.
+pub fn asked() -> Option<Reading> {
+    if browser::is_embedded() {
+        return None;
+    }
+    let id = browser::query("lesson").filter(|id| is_name(id))?;
+    let beat = browser::query("beat").and_then(|beat| beat.parse::<usize>().ok()).unwrap_or(1);
+    Some(Reading::new(id, beat.saturating_sub(1)))
+}
+
+fn is_name(id: &str) -> bool {
+    let plain = |c: char| c.is_ascii_alphanumeric() || c == '-';
+    (1..=40).contains(&id.len()) && id.chars().all(plain)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lesson_of_the_address_is_a_plain_name() {
+        assert!(is_name("what-consensus-asks"));
+        for bad in ["", "../index", "a/b", "a%2fb", "a.en", &"a".repeat(41)] {
+            assert!(!is_name(bad), "{bad}");
+        }
+    }
+}
