@@ -3,7 +3,7 @@
 //   import "bivalent-run";
 //   import type { BivalentRun } from "bivalent-run";
 //
-// Generated from element.d.ts and the Rust types of src/common/wire/.
+// Generated from element.d.ts and the Rust types of src/wire/.
 
 /** The controls that readers get: none; play, step and track; all of them. */
 export type Controls = "none" | "min" | "full";

@@ -99,8 +99,10 @@ pub mod refute;
 pub mod session;
 pub mod worker;
 
+pub use bivalent_draw as draw;
 pub use bivalent_engine::{check, run, sim};
 pub use bivalent_history as history;
 pub use bivalent_overlay as overlay;
 pub use bivalent_protocols as protocols;
-pub use common::{draw, phrase, say, widening, wire, words};
+pub use bivalent_wire as wire;
+pub use bivalent_wire::{phrase, say, widening, words};

@@ -1,8 +1,9 @@
 //! Lamport's clock condition over whole runs, against happened-before computed from causes alone.
 
-use bivalent::draw::{Cone, Hybrid, Relation, Story, Timestamps};
+use bivalent::draw::{Cone, Relation, Story, Timestamps, hybrid_timestamps};
 use bivalent::session::{Session, open};
 use bivalent::sim::{Dice, LocalClock, Time};
+use bivalent::wire::Hybrid;
 use bivalent::wire::{Clocks, EventView, Lane, Status};
 use bivalent::words::Language::English;
 use std::rc::Rc;
@@ -91,7 +92,7 @@ fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
         let events = || story.values().filter(|event| event.process.is_some());
 
         session.set("event-clocks", "hybrid").expect("there are such clocks");
-        let stamps = Hybrid::of(&story, Hybrid::TICK);
+        let stamps = hybrid_timestamps(&story, Hybrid::TICK);
         let first_highest = |of: &dyn Fn(Hybrid, u64) -> u64| {
             let value = |it: &EventView| of(stamps[it.step as usize], reading(it) / Hybrid::TICK);
             let highest = events().map(|it| value(it)).max().filter(|highest| *highest > 0);
@@ -127,7 +128,7 @@ fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
 
         let tick = own.unwrap_or_default() * 99 / 100;
         for tick in [1, 1000, tick].into_iter().filter(|tick| *tick > 0) {
-            let stamps = Hybrid::of(&story, tick);
+            let stamps = hybrid_timestamps(&story, tick);
             let stamp = |event: &EventView| stamps[event.step as usize];
             for f in events() {
                 let (cone, Hybrid { reading: l, count: c }) = (Cone::new(&story, f.step), stamp(f));
@@ -187,7 +188,7 @@ fn clocks_that_are_set_back_leave_the_hybrid_ones_ahead() {
 fn a_clock_that_ticks_is_read_wrong_by_up_to_half_a_tick() {
     let story: Story = run("#v1/lamport?n=3", 300).0.into_iter().collect();
     for tick in [100, 1000, 10_000] {
-        let stamps = Hybrid::of(&story, tick);
+        let stamps = hybrid_timestamps(&story, tick);
         let shown = |event: &EventView| stamps[event.step as usize].reading * tick + tick / 2;
         let events = story.values().filter(|event| event.process.is_some());
         let worst = events.map(|event| shown(event).abs_diff(event.time)).max().unwrap_or_default();

@@ -10,5 +10,3 @@
 pub mod check;
 pub mod run;
 pub mod sim;
-
-use common::{phrase, say, wire, words};

@@ -9,7 +9,7 @@
 //! |---|---|
 //! | `setting` | what stays the same throughout a search: how processes may fail, and which links there are |
 //! | `lies`, `requests` | what a search has processes forge, and what it asks of them |
-//! | `world` | the transition system that [`bivalent_search`] explores: each process reacts by its own code, once to each stimulus |
+//! | `world` | the transition system that [`bivalent_statespace`] explores: each process reacts by its own code, once to each stimulus |
 //! | `numbered` | gives equal states and messages the same id |
 //! | `blocs` | lets many processes behave like three, for beams and walks |
 //! | `trial` | a run without tables, in which moves are tried quickly |
@@ -33,9 +33,9 @@ mod shortening;
 mod trial;
 mod world;
 
-pub use bivalent_search::{Beam, Budget, End, Progress, Step, Wandered};
+pub use bivalent_statespace::{Beam, Budget, End, Progress, Step, Wandered};
 #[cfg(feature = "cluster")]
-pub use bivalent_search::{Seen, Visit};
+pub use bivalent_statespace::{Seen, Visit};
 pub use episodes::{Episodes, Guide};
 
 /// The most times that a random search presses buttons at one process.
@@ -47,7 +47,7 @@ use crate::run::{InputForm, Intervention, Moment, Protocol, gesture};
 use crate::say;
 use crate::sim::{Action, Process, ProcessId};
 use crate::words::{Language, Phrase};
-use bivalent_search::{Beginning, Tables, Walk};
+use bivalent_statespace::{Beginning, Tables, Walk};
 use blocs::Blocs;
 use moves::Move;
 use requests::Requests;

@@ -1,7 +1,7 @@
 //! An interner: equal values get the same id.
 
 use crate::sim::Digest;
-use bivalent_search::Id;
+use bivalent_statespace::Id;
 use std::collections::BTreeMap;
 use std::hash::Hash;
 use std::sync::Arc;

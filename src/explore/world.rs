@@ -11,7 +11,7 @@ use crate::check::Monitor;
 use crate::run::{Moment, Protocol};
 use crate::sim::{Effect, Keep, Process, ProcessId, Slot, Status, Stimulus, digest_of};
 use crate::words::Phrase;
-use bivalent_search::{Budget, Id, Model, Outcome, Step, Tables};
+use bivalent_statespace::{Budget, Id, Model, Outcome, Step, Tables};
 use std::collections::BTreeMap;
 use std::hash::Hash;
 use std::rc::Rc;

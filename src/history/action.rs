@@ -2,12 +2,12 @@
 
 use super::form::Form;
 use super::{Model, Operations};
-use crate::phrase;
-use crate::words::Phrase;
 use bivalent_consistency::{
     Bag, History, Lock, LockAction, Object, OwnedLock, PutAnswer, Queue, QueueAction, Register,
     RegisterAction, Set, SetAction, Value, Versioned, VersionedAction,
 };
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use std::borrow::Cow;
 use std::sync::Arc;
 

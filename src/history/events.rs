@@ -4,8 +4,8 @@ use super::BadHistory;
 use super::action::Written;
 use super::form::{Form, Map};
 use super::source::{Clients, Entry, Source, overlap, wrong};
-use crate::phrase;
-use crate::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 

@@ -3,9 +3,9 @@
 use super::failure::{Failure, FailureKind};
 use super::tell::{quoted, shown};
 use super::{Operations, Record};
-use crate::say;
-use crate::words::Language;
 use bivalent_consistency::{Operation, QueueAction, RegisterAction, Value};
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
 
 /// The largest conflict for which writes are looked up. Each lookup scans the history.

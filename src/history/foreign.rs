@@ -1,8 +1,8 @@
 //! Recognizes files that were given to the wrong reader, so that an error can name them.
 
 use super::log;
-use crate::words::{Explain, Language, Phrase};
-use crate::{phrase, say};
+use bivalent_wire::words::{Explain, Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::fmt;
 
 /// The number of bytes at the start of a file that are searched for signs of its kind.

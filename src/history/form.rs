@@ -6,8 +6,8 @@
 //! brackets and quotes alone, without which nobody knows where something ends.
 
 use super::{BadHistory, number};
-use crate::phrase;
-use crate::words::{Phrase, clip};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Phrase, clip};
 use std::borrow::Cow;
 
 /// How deep lists and maps may stand in one another.

@@ -46,8 +46,8 @@ use bivalent_consistency::{
     Bag, Exclusions, History, Lock, Operation, OwnedLock, Queue, Register, RegisterAction, Set,
     Value, Versioned, flaw, linearizable, sequential,
 };
-use common::words::{Explain, Language, Phrase};
-use common::{phrase, say, wire, words};
+use bivalent_wire::words::{Explain, Language, Phrase};
+use bivalent_wire::{phrase, say};
 
 /// The longest file that is read, in bytes: more than a million operations.
 const MAX_FILE: usize = 256 * 1024 * 1024;

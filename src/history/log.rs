@@ -13,7 +13,7 @@
 use super::BadHistory;
 use super::events::{Event, Kind, Pairing};
 use super::form::{Form, line as forms, number};
-use crate::phrase;
+use bivalent_wire::phrase;
 use std::borrow::Cow;
 
 /// The loggers of operations in older and newer versions of Jepsen.

@@ -2,10 +2,10 @@
 
 use super::{Operations, Record, Verdict};
 
-use crate::wire::{OrderView, Status};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
 use bivalent_consistency::{Conflict, Kept, Operation, Promise, Reason, RegisterAction};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{OrderView, Status};
+use bivalent_wire::{phrase, say};
 
 /// A consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

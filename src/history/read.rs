@@ -6,10 +6,10 @@ use super::failure::{self, Failure, FailureKind};
 use super::form::{Form, each_map};
 use super::source::{Entry, Own, Source, wrong};
 use super::{BadHistory, Events, FileKind, MAX_FILE, Model, Record, log};
-use crate::phrase;
 use bivalent_consistency::{
     Bag, History, Lock, Operation, OwnedLock, Queue, Register, Set, Versioned,
 };
+use bivalent_wire::phrase;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -161,7 +161,7 @@ fn guess(entries: &[Entry]) -> Result<Model, BadHistory> {
     });
     let unknown = entries.iter().find(|entry| arity(&entry.written.name).is_none());
     if let Some(Entry { line, written, .. }) = unknown {
-        const ALL: crate::words::Phrase = phrase!(
+        const ALL: bivalent_wire::words::Phrase = phrase!(
             "read, write, cas, add, get, put, append, enqueue, dequeue, drain, acquire or release",
             " read、write、cas、add、get、put、append、enqueue、dequeue、drain、acquire 或 release"
         );

@@ -3,8 +3,8 @@
 use super::BadHistory;
 use super::action::{self, Written};
 use super::form::{Form, Map};
-use crate::phrase;
-use crate::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use std::collections::BTreeMap;
 
 /// The operations of a file.

@@ -2,13 +2,13 @@
 
 use super::evidence::Access;
 use super::{Events, Operations, Record, Verdict, with};
-use crate::say;
-use crate::words::{Language, clip, list};
 use bivalent_consistency::{
     Bag, Conflict, History, Lock, LockAction, Object, Operation, OwnedLock, PutAnswer, Queue,
     QueueAction, Reason, Register, RegisterAction, Set, SetAction, Value, Versioned,
     VersionedAction,
 };
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, clip, list};
 
 /// An object whose actions have words.
 pub trait Told: Object {

@@ -1,7 +1,7 @@
 //! The programs that come with the language: to run, to change, and to finish.
 
-use common::phrase;
-use common::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
 
 /// A program that comes with the language. Its comments are in both languages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

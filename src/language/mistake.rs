@@ -1,7 +1,7 @@
 //! What is wrong with a program, where, in both languages.
 
-use common::say;
-use common::words::{Explain, Language};
+use bivalent_wire::say;
+use bivalent_wire::words::{Explain, Language};
 use std::fmt;
 
 /// A place in a program. Lines and columns count from 1.
@@ -66,8 +66,8 @@ macro_rules! mistake {
     ($at:expr, $en:literal, $zh:literal $(, $name:ident = $phrase:expr)* $(,)?) => {
         $crate::mistake::Mistake::new(
             $at,
-            format_args!($en $(, $name = $phrase.say(common::words::Language::English))*),
-            format_args!($zh $(, $name = $phrase.say(common::words::Language::Chinese))*),
+            format_args!($en $(, $name = $phrase.say(bivalent_wire::words::Language::English))*),
+            format_args!($zh $(, $name = $phrase.say(bivalent_wire::words::Language::Chinese))*),
         )
     };
 }

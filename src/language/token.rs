@@ -1,8 +1,8 @@
 //! The lexer: splits a program into words, numbers and signs, and marks where blocks begin and end.
 
 use crate::mistake::{Mistake, Spot, mistake};
-use common::phrase;
-use common::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Token<'a> {

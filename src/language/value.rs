@@ -1,7 +1,7 @@
 //! The values of the language. They are never shared: after `b = a`, changing `b` leaves `a` alone.
 
-use common::phrase;
-use common::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use std::cmp::Ordering;
 use std::fmt::{self, Write};
 use std::hash::{Hash, Hasher};

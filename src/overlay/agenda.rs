@@ -1,7 +1,7 @@
 //! What is due when: a queue in which nothing depends on how it came about.
 
 use super::churn::Churn;
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 

@@ -6,7 +6,7 @@
 //! be given exactly the arrivals and departures that One-Hop had: they depend on the seed, the node
 //! and how often it has changed, and on nothing that an overlay does.
 
-use crate::sim::{Dice, Part, Time};
+use bivalent_engine::sim::{Dice, Part, Time};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 

@@ -4,7 +4,7 @@
 //! apart that agree in the first 128, and among a million nodes the closest two agree in about 40:
 //! every comparison, bucket and route is that of the longer identifiers.
 
-use crate::sim::Dice;
+use bivalent_engine::sim::Dice;
 use std::fmt;
 
 /// An identifier of a node or a key.

@@ -42,9 +42,6 @@ pub mod population;
 pub mod post;
 pub mod tables;
 
-use bivalent_engine::{run, sim};
-use common::{phrase, say, wire, words};
-
 /// The number of a node: its position in the [`population`].
 pub type Node = u32;
 

@@ -1,7 +1,7 @@
 //! Places in the plane, which say how long a message takes.
 
 use super::{NOBODY, Node};
-use crate::sim::{Dice, Time};
+use bivalent_engine::sim::{Dice, Time};
 
 /// A place in the square of 1000 by 1000 units, in thousandths of a unit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

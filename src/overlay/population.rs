@@ -4,7 +4,7 @@
 use super::id::Id;
 use super::plane::Spot;
 use super::{NOBODY, Node};
-use crate::sim::{Dice, Part};
+use bivalent_engine::sim::{Dice, Part};
 
 /// What is drawn of a node is keyed by this and its number.
 const IDENTITY: u64 = 0x6964;

@@ -5,7 +5,7 @@
 //! acknowledgement, and its absence is all that a node ever learns of a failure.
 
 use super::Node;
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 

@@ -45,10 +45,10 @@ use crate::shell::update::Update;
 use crate::state::overlay::Overlay;
 use crate::state::{Action, Place, Shared, Sheet, State, Tab};
 use crate::texts;
-use common::draw::Story;
-use common::phrase;
-use common::wire::{Command, ParameterView, View};
-use common::words::{Language, Phrase};
+use bivalent_draw::Story;
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Command, ParameterView, View};
 use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! What every component finds in its context.
 
 use crate::session::Handle;
-use common::words::Language;
+use bivalent_wire::words::Language;
 use yew::prelude::*;
 
 /// The page that a component belongs to.

@@ -22,9 +22,9 @@ use crate::shell::seeded_bugs::BrokenRules;
 use crate::state::overlay::Overlay;
 use crate::state::{Action, Shared, State};
 use crate::{script, texts};
-use common::phrase;
-use common::wire::{BrokenRule, Command, LabView, Lane, View};
-use common::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{BrokenRule, Command, LabView, Lane, View};
 use yew::prelude::*;
 
 const IN_FULL: Phrase = phrase!("Open full version", "打开完整版");

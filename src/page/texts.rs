@@ -1,11 +1,11 @@
 //! The interface's own words.  What a run says about itself comes from the worker in words already.
 
-use common::phrase;
-use common::say;
-use common::wire::View;
-use common::words::{Language, Phrase};
+use bivalent_wire::View;
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
 
-pub use common::draw::words::{
+pub use bivalent_draw::words::{
     TRAITOR, decided, doomed, from_to, gathered, kind, time, traitor, value,
 };
 

@@ -1,10 +1,10 @@
 //! How processes read and write what they share: what they are asked, what they tell, and what they do by themselves.
 
-use crate::check::{Event, Key, Moment, Value};
-use crate::run::{BadInput, Entry, InputForm, Parameter, Settings};
-use crate::sim::{Context, Effects, Process, ProcessId, Time};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::check::{Event, Key, Moment, Value};
+use bivalent_engine::run::{BadInput, Entry, InputForm, Parameter, Settings};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 

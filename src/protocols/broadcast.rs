@@ -9,13 +9,15 @@
 //! * **Total order**: all deliver the same, in the same order.
 
 use crate::blocks::Blocks;
-use crate::check::{Invariant, Monitor, Status, Verdict, always_eventually_together, invariant};
 use crate::service::{Client, Request, Store};
-use crate::sim::{
+use bivalent_engine::check::{
+    Invariant, Monitor, Status, Verdict, always_eventually_together, invariant,
+};
+use bivalent_engine::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, Status as Life, digest_of,
 };
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::hash::Hash;

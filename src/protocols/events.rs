@@ -1,7 +1,7 @@
 //! What people ask of processes in protocols that are about the order of events alone.
 
-use crate::phrase;
-use crate::run::{InputForm, MAX_PROCESSES};
+use bivalent_engine::run::{InputForm, MAX_PROCESSES};
+use bivalent_wire::phrase;
 
 pub const INPUTS: [InputForm; 2] = [
     InputForm {

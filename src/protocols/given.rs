@@ -1,10 +1,10 @@
 //! Logs that a run begins with: `1112/113` are the numbers of the entries of p0 and of p1. Exams begin like this.
 
-use crate::check::Value;
-use crate::run::{MAX_PROCESSES, TextError};
-use crate::say;
-use crate::sim::ProcessId;
-use crate::words::{Language, clip, or_dash};
+use bivalent_engine::check::Value;
+use bivalent_engine::run::{MAX_PROCESSES, TextError};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, clip, or_dash};
 
 /// The most entries of a log that is given.
 const MOST: usize = 99;

@@ -36,19 +36,17 @@ pub mod ring;
 pub mod service;
 pub mod total_order;
 
-use crate::check::{Monitor, Value};
-use crate::run::{
+use any::{Held, Inline, Lends, Lent, OTHER, Through, one_of, parts, words};
+use bivalent_engine::check::{Monitor, Value};
+use bivalent_engine::run::{
     About, BadInput, BuiltIn, InputForm, Portrait, Protocol, Scenario, Settings, Tariff, Words,
 };
-use crate::sim::{
+use bivalent_engine::sim::{
     Context, Editable, Effect, Effects, GlobalState, LocalClock, Process, ProcessId, ProcessSet,
     Unforgeable,
 };
-use crate::wire::{AccountView, LedgerView, ProgramView};
-use crate::words::{Language, Phrase};
-use any::{Held, Inline, Lends, Lent, OTHER, Through, one_of, parts, words};
-use bivalent_engine::{check, run, sim};
-use common::{phrase, say, wire, words};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{AccountView, LedgerView, ProgramView};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::fmt;

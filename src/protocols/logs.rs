@@ -1,12 +1,12 @@
 //! The picture of logs that can part: a row for each server, a box for each entry.
 
-use crate::check::Value;
-use crate::phrase;
-use crate::sim::ProcessId;
-use crate::wire::{
+use bivalent_engine::check::Value;
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase, or_dash};
+use bivalent_wire::{
     AccountView, ChapterView, HolderView, HoldingView, LedgerView, LineView, RowView,
 };
-use crate::words::{Language, Phrase, or_dash};
 
 /// The most places that are shown.
 pub const MOST: u32 = 16;

@@ -5,9 +5,9 @@
 //! number on its channel, and one that comes too early is kept until its turn. Nobody sends a lost one again: whoever
 //! waits for it waits for ever, and nothing wrong is done.
 
-use crate::phrase;
-use crate::sim::{Effects, GlobalState, Process, ProcessId, ProcessSet};
-use crate::words::Phrase;
+use bivalent_engine::sim::{Effects, GlobalState, Process, ProcessId, ProcessSet};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use std::collections::BTreeMap;
 use std::fmt;
 

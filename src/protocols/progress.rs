@@ -1,12 +1,12 @@
 //! The liveness property of a replicated log: every member commits its whole log, and all that others have committed.
 
 use crate::broadcast::TOO_FEW;
-use crate::check::{Monitor, Status, Verdict};
-use crate::sim::{
+use bivalent_engine::check::{Monitor, Status, Verdict};
+use bivalent_engine::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, Status as Life, digest_of,
 };
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 
 /// The part of a server's state that progress depends on.
 #[derive(Clone, Copy, Debug, Hash)]

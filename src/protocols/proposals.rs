@@ -1,10 +1,10 @@
 //! What processes propose, as scenarios of consensus say it.
 
-use crate::phrase;
-use crate::run::{Choice, Parameter};
-use crate::sim::ProcessId;
-use crate::wire::Group;
-use crate::words::Phrase;
+use bivalent_engine::run::{Choice, Parameter};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::Group;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 /// What each process proposes.
 pub type Proposal = fn(ProcessId) -> u32;

@@ -4,11 +4,11 @@
 //! each client and its answer, so that one that is in the log twice is executed once.
 
 use crate::access::{self, Habit, Of, Output, would_write, written};
-use crate::check::{Event, Key, Moment, Value};
-use crate::run::{Entry, InputForm};
-use crate::sim::{Context, Effects, Process, ProcessId, Time};
-use crate::words::{Language, or_dash};
-use crate::{phrase, say};
+use bivalent_engine::check::{Event, Key, Moment, Value};
+use bivalent_engine::run::{Entry, InputForm};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
+use bivalent_wire::words::{Language, or_dash};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// An operation of a client. It has the same number whenever the client repeats it.

@@ -3,11 +3,11 @@
 use super::replication::{KEYS, Key};
 use super::verdict::Verdict;
 use crate::sim::{ProcessId, digest_of};
-use crate::wire::{Deed, Item, OperationView, Status};
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
 use bivalent_consistency::{Incremental, Operation, Order, RegisterAction, Value};
 use bivalent_history::{self as history, Record};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{Deed, Item, OperationView, Status};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// The budget of the checker, in stored numbers: a base, and an increment for each operation.

@@ -2,9 +2,9 @@
 
 use super::verdict::{Monitor, Verdict};
 use crate::sim::{GlobalState, LocalState, MessageId, Process, ProcessId, digest_of};
-use crate::wire::Status;
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_wire::Status;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

@@ -7,8 +7,8 @@ use crate::check::{Monitor, Status, Verdict};
 use crate::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, Status as Life, digest_of,
 };
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 use std::hash::Hash;
 use std::marker::PhantomData;
 

@@ -11,9 +11,9 @@
 
 use super::{Monitor, Status, Verdict};
 use crate::sim::{GlobalState, MessageId, Process, ProcessId};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
-use common::draw::Hybrid;
+use bivalent_wire::Hybrid;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

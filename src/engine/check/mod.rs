@@ -15,8 +15,8 @@ mod shared_register;
 mod verdict;
 mod waits;
 
-pub use crate::wire::Status;
 pub use answers::Event;
+pub use bivalent_wire::Status;
 pub use clock_condition::{ClockCondition, Local, LogicalClock, Stamp};
 pub use consensus::{
     Agreement, Ballot, Consensus, Integrity, Missing, Notice, Obstacle, Prospect, Termination,

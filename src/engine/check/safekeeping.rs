@@ -2,9 +2,9 @@
 
 use super::verdict::{Monitor, Verdict};
 use crate::sim::{GlobalState, LocalState, Process, ProcessId, Status as Life, digest_of};
-use crate::wire::Status;
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_wire::Status;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 
 /// An event of the memory model: a deposit, a flipped bit, a repair, a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

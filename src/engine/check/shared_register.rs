@@ -8,10 +8,10 @@ use super::waits::Wait;
 use crate::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, Recovery, Status as Life, digest_of,
 };
-use crate::wire::{OperationView, Status};
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
 use bivalent_consistency::{Order, RegisterAction};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{OperationView, Status};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// The invocation or the response of an operation. A process has one at a time.

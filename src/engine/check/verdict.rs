@@ -1,10 +1,10 @@
 //! Verdicts and monitors.
 
 use super::consensus::Value;
-use crate::say;
 use crate::sim::{GlobalState, LocalState, MessageId, Process, ProcessId, ProcessSet, digest_of};
-use crate::wire::{CurveView, OperationView, Status};
-use crate::words::{Language, Phrase, list};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{CurveView, OperationView, Status};
 
 /// The status of a property, with the evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,8 +3,8 @@
 use super::replication::Sequence;
 use super::verdict::Claim;
 use crate::sim::{GlobalState, PARTS_PER_THOUSAND, Process, ProcessId, ProcessSet, Status as Life};
-use crate::words::{Language, Phrase, list, one_of, spaced};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list, one_of, spaced};
+use bivalent_wire::{phrase, say};
 
 /// What a process waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! The title of a run that began as a built-in scenario and was changed.
 
-use crate::say;
-use crate::wire::ParameterView;
-use crate::words::{Language, Phrase};
+use bivalent_wire::ParameterView;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
 
 /// How many changes are listed.
 const TOLD: usize = 3;

@@ -5,8 +5,8 @@ use super::{
     BadInput, BadIntervention, BadScenario, BadSetting, MAX_INTERVENTIONS, MAX_STEPS, RunError,
 };
 use crate::sim::Refusal;
-use crate::wire::Clocks;
-use crate::words::Explain;
+use bivalent_wire::Clocks;
+use bivalent_wire::words::Explain;
 
 impl Explain for Refusal {
     fn chinese(&self) -> String {

@@ -7,8 +7,8 @@ use crate::sim::{
     Action, CrashSemantics, FailureModel, HONEST, Keep, LinkQuality, LocalClock, Memory, MessageId,
     Place, Process, ProcessId, Recovery, Schedule, Time, TimerId,
 };
-use crate::words::{Language, clip, list, percent};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, clip, list, percent};
+use bivalent_wire::{phrase, say};
 use std::fmt;
 use std::str::FromStr;
 

@@ -1,8 +1,8 @@
 //! The message for a run that has reached a memory limit.
 
-use crate::say;
 use crate::sim::{Exceeded, MAX_MEMORY};
-use crate::words::{Language, grouped};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, grouped};
 
 /// Says which limit ended a run at `step`, and what to change.
 pub(super) fn describe(exceeded: Exceeded, step: u32, language: Language) -> String {

@@ -7,13 +7,13 @@ use super::protocol::{BadInput, Protocol};
 use super::scenario::Scenario;
 use super::storm::storm;
 use crate::check::{Monitor, Status, Verdict, hybrid_monitors};
-use crate::say;
 use crate::sim::{
     Action, Engine, EngineSettings, Event, LocalClock, MessageId, Observer, Performed, Process,
     ProcessId, Time, TimerId,
 };
-use crate::wire::OperationView;
-use crate::words::{Language, Phrase};
+use bivalent_wire::OperationView;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 

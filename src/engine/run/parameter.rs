@@ -1,9 +1,9 @@
 //! Parameters of protocols.
 
 use super::MAX_PROCESSES;
-use crate::wire::{BrokenRule, Group, ParameterView};
-use crate::words::{Language, Phrase, clip};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, clip};
+use bivalent_wire::{BrokenRule, Group, ParameterView};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

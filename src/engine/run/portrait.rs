@@ -3,10 +3,10 @@
 use super::parameter::Settings;
 use super::protocol::Protocol;
 use crate::check::Value;
-use crate::say;
 use crate::sim::{GlobalState, Process, ProcessId};
-use crate::wire::{AccountView, Gathering, LedgerView, ProgramView};
-use crate::words::{Language, Phrase};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{AccountView, Gathering, LedgerView, ProgramView};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {

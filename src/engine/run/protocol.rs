@@ -5,7 +5,7 @@ use super::parameter::{BadSetting, Parameter, Settings};
 use super::scenario::Scenario;
 use crate::check::{Monitor, Status};
 use crate::sim::{LocalClock, Process, ProcessId};
-use crate::words::Phrase;
+use bivalent_wire::words::Phrase;
 use std::collections::BTreeMap;
 
 /// The metadata of a protocol, for galleries, menus and links.

@@ -6,8 +6,8 @@ use crate::sim::{
     Action, CrashSemantics, EngineSettings, LinkQuality, Network, PARTS_PER_THOUSAND, Place,
     ProcessId, Schedule, Time,
 };
-use crate::wire::Clocks;
-use crate::words::clip;
+use bivalent_wire::Clocks;
+use bivalent_wire::words::clip;
 use std::collections::BTreeMap;
 
 /// The maximum number of processes.

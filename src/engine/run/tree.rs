@@ -6,7 +6,7 @@ use super::machine::{MAX_STEPS, Machine};
 use super::protocol::{BadInput, Protocol};
 use super::scenario::{BadScenario, MAX_INTERVENTIONS, Scenario};
 use crate::sim::{Action, Event, MessageId, Process, ProcessId, Refusal};
-use crate::wire::Clocks;
+use bivalent_wire::Clocks;
 use std::fmt;
 
 /// The maximum number of branches. The oldest one that is neither shown nor an ancestor is dropped first.

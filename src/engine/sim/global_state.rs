@@ -6,7 +6,7 @@ use super::engine::{Engine, Surroundings};
 use super::process::{Process, ProcessId, ProcessSet};
 use super::semantics::Recovery;
 use super::slot::Slot;
-use crate::wire::{FailureModel, ProcessStatus as Status};
+use bivalent_wire::{FailureModel, ProcessStatus as Status};
 use std::collections::BTreeSet;
 use std::ops::Deref;
 

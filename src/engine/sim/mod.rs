@@ -27,7 +27,7 @@ mod signature;
 mod slot;
 mod traitor;
 
-pub use crate::wire::{FailureModel, ProcessStatus as Status};
+pub use bivalent_wire::{FailureModel, ProcessStatus as Status};
 pub use clock::{LocalClock, Time};
 pub use configuration::{Buffer, Configuration, Envelope};
 pub use dice::{Dice, Part};

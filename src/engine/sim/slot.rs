@@ -4,7 +4,7 @@ use super::clock::Time;
 use super::process::{Context, Effect, Effects, Process, ProcessId, ProcessSet};
 use super::semantics::{Keep, Memory};
 use super::traitor::Treason;
-use crate::wire::ProcessStatus as Status;
+use bivalent_wire::ProcessStatus as Status;
 use std::hash::{Hash, Hasher};
 
 /// A timer that is set and has not fired.

@@ -2,11 +2,11 @@
 
 use super::{INITIAL, NAME, Sheet, operation};
 use crate::Question;
-use crate::phrase;
-use crate::wire::{
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{
     Expectation, MilestoneView, OperationView, Play, ProtocolView, ScenarioView, Status,
 };
-use crate::words::{Language, Phrase};
 
 pub struct BuiltIn {
     /// Its name in links.

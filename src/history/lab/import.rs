@@ -2,11 +2,11 @@
 //! are on all of it.
 
 use super::{INITIAL, MOST_OPERATIONS, Sheet};
-use crate::say;
-use crate::wire::{Deed, Item, MOST_CLIENTS, MOST_OBJECTS, OperationView, OrderView};
-use crate::words::{Language, grouped};
 use crate::{Evidence, Operations, Question, Record, Verdict};
 use bivalent_consistency::{LockAction, Operation, QueueAction, RegisterAction, Value};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, grouped};
+use bivalent_wire::{Deed, Item, MOST_CLIENTS, MOST_OBJECTS, OperationView, OrderView};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

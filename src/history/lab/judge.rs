@@ -1,14 +1,14 @@
 //! What the checkers say of a drawn history.
 
 use super::Sheet;
-use crate::wire::{Deed, Item, Object, OperationView, OrderView, Status, ZoneView, object_name};
-use crate::words::{Language, Phrase};
 use crate::{Flaw, Operations, Question, Record, Verdict};
-use crate::{phrase, say};
 use bivalent_consistency::{
     History, Lock, LockAction, Operation, Queue, QueueAction, Register, RegisterAction, Value,
     Zone, zones,
 };
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Deed, Item, Object, OperationView, OrderView, Status, ZoneView, object_name};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 
 /// So many configurations are visited for a verdict, so that the page keeps up with a drag.

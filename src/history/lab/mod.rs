@@ -25,11 +25,11 @@ mod judge;
 pub use crate::{Record, is_history};
 pub use gallery::gallery;
 
-use crate::wire::fragment::{BadFragment, Form, Fragment, READ_IN_PART, offer, write};
-use crate::wire::{Deed, Item, LabView, Object, OperationView, OrderView, Status};
-use crate::words::{Explain, Language, Phrase, clip};
 use crate::{BadHistory, read};
-use crate::{phrase, say};
+use bivalent_wire::fragment::{BadFragment, Form, Fragment, READ_IN_PART, offer, write};
+use bivalent_wire::words::{Explain, Language, Phrase, clip};
+use bivalent_wire::{Deed, Item, LabView, Object, OperationView, OrderView, Status};
+use bivalent_wire::{phrase, say};
 use gallery::{BuiltIn, built_in};
 use import::Imported;
 
@@ -208,7 +208,7 @@ impl Lab {
         let (mut name, mut operations, mut initial, mut order) = (None, None, INITIAL, Vec::new());
         for (key, value) in fragment.fields() {
             match key {
-                "name" => name = Some(crate::wire::fragment::scenario_name(value)?),
+                "name" => name = Some(bivalent_wire::fragment::scenario_name(value)?),
                 "ops" => {
                     let all = value.split(';').filter(|text| !text.is_empty());
                     operations = Some(all.map(operation).collect::<Result<Vec<_>, _>>()?);

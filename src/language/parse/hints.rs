@@ -1,7 +1,7 @@
 //! What people write who know Python, or another language, and what to write here.
 
-use common::phrase;
-use common::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 /// Statements of Python that are missing here, by their first word.
 pub const FOREIGN: [(&[&str], Phrase); 13] = [

@@ -2,7 +2,7 @@
 
 use crate::world::{body, told};
 use bivalent_language::{EXAMPLES, MEMORY, Message, Process, Program, Stimulus, Value, read};
-use common::words::Language;
+use bivalent_wire::words::Language;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};

@@ -1,7 +1,7 @@
 //! What beginners write, and what they are told: where, and in words that help.
 
 use crate::world::{body, mistakes, told};
-use common::words::{Explain, Language};
+use bivalent_wire::words::{Explain, Language};
 
 /// Lines of a function. They begin in line 2, and in column 5.
 const LINES: &[(&str, &str)] = &[];

@@ -2,7 +2,7 @@
 
 use crate::world::{World, exercise, source};
 use bivalent_language::{EXAMPLES, Process, Quorum, Stimulus};
-use common::words::Language;
+use bivalent_wire::words::Language;
 
 #[test]
 fn paxos_agrees_whatever_happens_unless_it_forgets_its_promises() {

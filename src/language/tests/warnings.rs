@@ -1,7 +1,7 @@
 //! Warnings about properties that check nothing.
 
 use bivalent_language::{EXAMPLES, read};
-use common::words::Language;
+use bivalent_wire::words::Language;
 
 fn warnings(source: &str) -> String {
     let program = read(source).expect("a warning does not reject the program");

@@ -3,7 +3,7 @@
 use bivalent_language::{
     EXAMPLES, Effect, Example, Message, Mistake, Process, Stimulus, Value, read,
 };
-use common::words::Language;
+use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
 //! How evenly keys fall on nodes, with and without virtual nodes.
 
 use crate::id::Id;
-use crate::sim::Dice;
+use bivalent_engine::sim::Dice;
 
 /// Keys per node: mean, extremes and percentiles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

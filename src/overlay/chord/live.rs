@@ -12,7 +12,7 @@ use crate::measure::Findings;
 use crate::plane::Spot;
 use crate::population::Population;
 use crate::post::{HEADER, NAMED};
-use crate::sim::{Dice, Part, Time};
+use bivalent_engine::sim::{Dice, Part, Time};
 
 /// A node that has not answered after this time is taken for dead.
 const TIMEOUT: Time = Time::millis(500);

@@ -209,7 +209,7 @@ fn at_or_after(ids: &[Id], place: Id) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::Dice;
+    use bivalent_engine::sim::Dice;
 
     fn ring(nodes: u32, seed: u64) -> (Ring, Dice) {
         let mut dice = Dice::new(seed, 1);

@@ -7,10 +7,10 @@ use crate::open::digits::entry;
 use crate::open::link::OverlayLink;
 use crate::open::overlay::Place;
 use crate::open::static_overlay::StaticTables;
-use crate::phrase;
-use crate::say;
-use crate::wire::overlay::{EntryView, PublishedView, TableRowView, TableView};
-use crate::words::Language;
+use bivalent_wire::overlay::{EntryView, PublishedView, TableRowView, TableView};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 
 /// The tables in the order in which they are shown.
 const FINGERS: u32 = 0;

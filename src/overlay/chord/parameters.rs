@@ -1,8 +1,8 @@
 //! What a link may set of Chord.
 
 pub use crate::open::parameters::NODES;
-use crate::phrase;
-use crate::run::Parameter;
+use bivalent_engine::run::Parameter;
+use bivalent_wire::phrase;
 
 /// All of them, in the order in which they are shown.
 pub const ALL: [Parameter; 3] = [NODES, LIST, VARIANT];

@@ -6,8 +6,8 @@ use crate::kademlia::Forest;
 use crate::measure::Finding;
 use crate::pastry::{self, End, Ideal, Job, Pastry};
 use crate::population::Population;
-use crate::sim::{Dice, Part};
 use crate::{Node, Progress};
+use bivalent_engine::sim::{Dice, Part};
 
 /// What one lookup did.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

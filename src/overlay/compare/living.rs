@@ -7,8 +7,8 @@ use crate::one_hop::{self, OneHop};
 use crate::pastry::{self, Ideal, Job, Life, LifeSettings, Pastry, Step};
 use crate::population::{NodeSet, Population};
 use crate::post::{HEADER, NAMED};
-use crate::sim::Time;
 use crate::{Node, Progress, chord, kademlia};
+use bivalent_engine::sim::Time;
 
 /// An overlay that lives: what all four have in common.
 ///

@@ -18,7 +18,7 @@ use super::id::Id;
 use super::measure::{Findings, Histogram};
 use super::population::NodeSet;
 use super::{Node, Progress, Work};
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 use moving::Moving;
 use still::Still;
 

@@ -6,8 +6,8 @@ use crate::churn::{Churn, half};
 use crate::id::Id;
 use crate::measure::{ratio, table_sizes};
 use crate::population::NodeSet;
-use crate::sim::{Dice, Part, Time};
 use crate::{Node, Progress, Work};
+use bivalent_engine::sim::{Dice, Part, Time};
 
 /// Overlays alive, on one pool of nodes that come and go.
 pub(super) struct Moving {

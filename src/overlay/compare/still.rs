@@ -6,8 +6,8 @@ use crate::chord::{Ring, Variant};
 use crate::id::Id;
 use crate::measure::table_sizes;
 use crate::population::{NodeSet, Population};
-use crate::sim::{Dice, Part};
 use crate::{Node, Progress, Work};
+use bivalent_engine::sim::{Dice, Part};
 
 /// Overlays at rest, on one population.
 pub(super) struct Still {

@@ -10,8 +10,8 @@ use crate::measure::{Findings, Histogram};
 use crate::plane::Spot;
 use crate::population::Population;
 use crate::post::{Arrival, HEADER, Letter, NAMED, Post, Traffic};
-use crate::sim::{Dice, Part, Time};
 use crate::{NOBODY, Node, Progress};
+use bivalent_engine::sim::{Dice, Part, Time};
 use std::collections::BTreeMap;
 
 /// Who has not answered after this time is taken for silent.

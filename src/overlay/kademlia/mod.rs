@@ -22,7 +22,7 @@ pub use live::{Counts, Live, Settings};
 
 use super::id::Id;
 use super::tables::Tables;
-use crate::sim::Dice;
+use bivalent_engine::sim::Dice;
 use std::ops::Range;
 
 /// The bucket of `own` in which `other` belongs: its distance lies between two to this power and the

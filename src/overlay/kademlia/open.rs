@@ -8,10 +8,10 @@ use crate::open::digits::entry;
 use crate::open::link::OverlayLink;
 use crate::open::overlay::Place;
 use crate::open::static_overlay::StaticTables;
-use crate::phrase;
-use crate::say;
-use crate::wire::overlay::{TableRowView, TableView};
-use crate::words::Language;
+use bivalent_wire::overlay::{TableRowView, TableView};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 
 impl StaticTables for KademliaAtRest {
     const BITS: Option<u32> = Some(1);

@@ -1,6 +1,6 @@
 //! What everybody will have heard: the events, and who said them first.
 
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 
 /// No event, no node.
 pub const NONE: u32 = u32::MAX;

@@ -2,7 +2,7 @@
 
 use super::{Do, Kind, NONE, OneHop};
 use crate::id::Id;
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 
 /// A lookup is given up after this time.
 const PATIENCE: Time = Time::millis(4_000);

@@ -57,7 +57,7 @@ use super::churn::{Churn, half};
 use super::id::Id;
 use super::plane::Spot;
 use super::population::Population;
-use crate::sim::{Dice, Part, Time};
+use bivalent_engine::sim::{Dice, Part, Time};
 use slice::Slice;
 use std::collections::BTreeSet;
 use unit::Unit;

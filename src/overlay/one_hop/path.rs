@@ -1,7 +1,7 @@
 //! One event on its way: who told whom, and when.
 
 use super::{Kind, OneHop, Wave};
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 
 /// A message that carried events.
 #[derive(Clone, Debug, PartialEq, Eq)]

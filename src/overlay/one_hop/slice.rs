@@ -2,7 +2,7 @@
 
 use super::unit::Unit;
 use super::{Do, Kind, NONE, OneHop, Settings, Variant};
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 use std::collections::VecDeque;
 
 /// How long the sender waits for an acknowledgement before it tries again.

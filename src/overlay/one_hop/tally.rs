@@ -1,7 +1,7 @@
 //! Bytes by role and by kind, and the formula to hold against them.
 
 use super::Settings;
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 
 /// What a node is at a moment. A slice leader that leads a unit too counts as slice leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

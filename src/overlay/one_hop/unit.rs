@@ -2,7 +2,7 @@
 
 use super::slice::Sum;
 use super::{Kind, NONE, OneHop, Role, Variant};
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 use std::collections::VecDeque;
 
 /// A node that a wave has reached, or will if nobody dies on the way.

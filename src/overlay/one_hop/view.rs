@@ -1,7 +1,7 @@
 //! What one node believes: the shared history, less what it has not heard yet.
 
 use super::{NONE, OneHop};
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 
 impl OneHop {
     /// Whether `node` believes that `other` is up.

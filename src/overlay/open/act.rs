@@ -3,7 +3,7 @@
 use crate::Node;
 use crate::id::Id;
 use crate::plane::Spot;
-use crate::words::clip;
+use bivalent_wire::words::clip;
 use std::fmt;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

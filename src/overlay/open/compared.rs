@@ -3,11 +3,11 @@
 use crate::compare::{Coming, Comparison, Plan, Summary};
 use crate::id::Id;
 use crate::open::Kind;
-use crate::phrase;
-use crate::sim::Time;
-use crate::wire::overlay::{ComparedView, OverlayAnswer, WorkView};
-use crate::words::Language;
 use crate::{Node, Progress, Work};
+use bivalent_engine::sim::Time;
+use bivalent_wire::overlay::{ComparedView, OverlayAnswer, WorkView};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Language;
 
 /// A comparison under way, or done.
 pub struct Compared {

@@ -2,7 +2,7 @@
 
 use crate::Node;
 use crate::id::Id;
-use crate::wire::overlay::EntryView;
+use bivalent_wire::overlay::EntryView;
 
 /// How many digits are shown after the first one that differs.
 const REST: u32 = 4;

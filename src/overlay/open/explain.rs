@@ -2,7 +2,7 @@
 
 use crate::open::act::BadAct;
 use crate::open::link::{MOST_ACTS, OverlayError};
-use crate::words::Explain;
+use bivalent_wire::words::Explain;
 
 impl Explain for BadAct {
     fn chinese(&self) -> String {

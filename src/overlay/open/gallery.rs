@@ -3,11 +3,11 @@
 use crate::open::link::OverlayLink;
 use crate::open::parameters::{self, Kind};
 use crate::open::properties;
-use crate::phrase;
-use crate::run::{reset, retitled};
-use crate::say;
-use crate::wire::{Expectation, MilestoneView, Play, ProtocolView, ScenarioView, Status};
-use crate::words::{Language, Phrase};
+use bivalent_engine::run::{reset, retitled};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Expectation, MilestoneView, Play, ProtocolView, ScenarioView, Status};
 
 /// A scenario that an overlay comes with.
 struct BuiltIn {

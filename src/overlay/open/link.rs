@@ -10,9 +10,9 @@
 
 use crate::open::act::{Act, BadAct};
 use crate::open::parameters::{self, Kind, NODES};
-use crate::run::{BadSetting, SEED, Settings};
-use crate::wire::fragment::{self, BadFragment, Form, Fragment};
-use crate::words::clip;
+use bivalent_engine::run::{BadSetting, SEED, Settings};
+use bivalent_wire::fragment::{self, BadFragment, Form, Fragment};
+use bivalent_wire::words::clip;
 
 /// The most acts of a link.
 pub const MOST_ACTS: usize = 4000;

@@ -4,11 +4,11 @@ use crate::id::Id;
 use crate::open::act::{Act, BadAct, write_key};
 use crate::open::samples::Sample;
 use crate::population::{NodeSet, Population};
-use crate::say;
-use crate::sim::Time;
-use crate::wire::overlay::{OverlayView, RouteView, TableView};
-use crate::words::{Language, Phrase};
 use crate::{Node, Progress};
+use bivalent_engine::sim::Time;
+use bivalent_wire::overlay::{OverlayView, RouteView, TableView};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
 
 /// A place in a node's tables: the table, the row, the column.
 pub type Place = (u32, u32, u32);

@@ -1,12 +1,12 @@
 //! What the link of an overlay may set, and how large an overlay may be.
 
 use crate::open::link::{OverlayError, OverlayLink};
-use crate::phrase;
-use crate::run::{Parameter, seed};
-use crate::wire::fragment::Fragment;
-use crate::wire::{Group, ParameterView};
-use crate::words::{Language, Phrase};
 use crate::{chord, kademlia, one_hop, pastry};
+use bivalent_engine::run::{Parameter, seed};
+use bivalent_wire::fragment::Fragment;
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Group, ParameterView};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {

@@ -1,11 +1,11 @@
 //! The properties that each overlay guarantees. The page shows each as a lane with a verdict.
 
 use crate::open::parameters::Kind;
-use crate::phrase;
-use crate::say;
-use crate::wire::Status;
-use crate::wire::overlay::LaneView;
-use crate::words::{Language, Phrase, grouped};
+use bivalent_wire::Status;
+use bivalent_wire::overlay::LaneView;
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase, grouped};
 
 /// The properties of an overlay: the name in code, and the sentence.
 pub fn of(kind: Kind) -> &'static [(&'static str, Phrase)] {

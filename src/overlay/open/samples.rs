@@ -2,7 +2,7 @@
 //! limited.
 
 use crate::measure::ratio;
-use crate::wire::overlay::SampleView;
+use bivalent_wire::overlay::SampleView;
 
 /// The measurements of one interval.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

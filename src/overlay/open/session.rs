@@ -16,12 +16,12 @@ use crate::open::overlay::Overlay;
 use crate::open::parameters::{self, Kind};
 use crate::open::simulation::Simulation;
 use crate::open::static_overlay::StaticOverlay;
-use crate::phrase;
-use crate::say;
-use crate::wire::fragment::{self, BadFragment, without_end};
-use crate::wire::overlay::{OutlineView, OverlayAnswer, OverlayCommand, OverlayView, WorkView};
-use crate::words::Language;
 use crate::{Node, one_hop, pastry};
+use bivalent_wire::fragment::{self, BadFragment, without_end};
+use bivalent_wire::overlay::{OutlineView, OverlayAnswer, OverlayCommand, OverlayView, WorkView};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 
 /// The steps that are taken before a command is answered, so that short jobs are done by then.
 const AT_ONCE: u64 = 2000;

@@ -6,12 +6,12 @@
 use crate::open::act::Act;
 use crate::open::overlay::Overlay;
 use crate::open::samples::Samples;
-use crate::phrase;
 use crate::population::NodeSet;
-use crate::sim::{Dice, Part, Time};
-use crate::wire::overlay::{NodeView, OverlayView, WorkView};
-use crate::words::Language;
 use crate::{Node, Progress};
+use bivalent_engine::sim::{Dice, Part, Time};
+use bivalent_wire::overlay::{NodeView, OverlayView, WorkView};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Language;
 
 #[derive(Clone)]
 pub struct Simulation {

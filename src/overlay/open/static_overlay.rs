@@ -8,15 +8,15 @@ use crate::open::act::Act;
 use crate::open::link::OverlayLink;
 use crate::open::overlay::{self, Overlay, Place};
 use crate::open::properties;
-use crate::phrase;
 use crate::population::{NodeSet, Population};
-use crate::say;
-use crate::sim::{Dice, Part};
-use crate::wire::overlay::{
+use crate::{Node, Progress};
+use bivalent_engine::sim::{Dice, Part};
+use bivalent_wire::overlay::{
     HopView, LaneView, MeasureView, OverlayView, PublishedView, RouteView, TableView,
 };
-use crate::words::{Language, Phrase, grouped};
-use crate::{Node, Progress};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase, grouped};
 
 /// What Chord and Kademlia each supply.
 pub trait StaticTables: AtRest + Clone + 'static {

@@ -17,8 +17,8 @@ use super::tables::Side;
 use super::{Job, Pastry};
 use crate::population::NodeSet;
 use crate::post::Letter;
-use crate::sim::{Dice, Part, Time};
 use crate::{Node, Progress};
+use bivalent_engine::sim::{Dice, Part, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

@@ -5,8 +5,8 @@ use super::route::Step;
 use super::{Job, Pastry};
 use crate::churn::{Churn, exponential};
 use crate::id::Id;
-use crate::sim::{Dice, Part, Time};
 use crate::{Node, Progress};
+use bivalent_engine::sim::{Dice, Part, Time};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LifeSettings {

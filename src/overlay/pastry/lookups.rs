@@ -4,8 +4,8 @@ use super::route::{Aim, End, Step, Walk};
 use super::{Job, Pastry};
 use crate::id::Id;
 use crate::measure::{Histogram, ratio};
-use crate::sim::{Dice, Part};
 use crate::{Node, Progress};
+use bivalent_engine::sim::{Dice, Part};
 use std::collections::VecDeque;
 
 /// Which keys are looked up.

@@ -50,8 +50,8 @@ use crate::id::Id;
 use crate::plane::Spot;
 use crate::population::{NodeSet, Population};
 use crate::post::{Arrival, Post, Traffic};
-use crate::sim::Time;
 use crate::{NOBODY, Node, Progress};
+use bivalent_engine::sim::Time;
 use join::Newcomer;
 use std::collections::{BTreeMap, BTreeSet};
 

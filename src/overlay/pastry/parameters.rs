@@ -1,9 +1,9 @@
 //! What a link may set of Pastry.
 
 pub use crate::open::parameters::{ABSENCE, NODES, RATE, SESSION};
-use crate::phrase;
-use crate::run::Parameter;
-use crate::wire::Group;
+use bivalent_engine::run::Parameter;
+use bivalent_wire::Group;
+use bivalent_wire::phrase;
 
 /// All of them, in the order in which they are shown.
 pub const ALL: [Parameter; 18] = [

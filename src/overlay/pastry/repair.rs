@@ -11,8 +11,8 @@ use super::join::Newcomer;
 use super::messages::{Message, Search, Why, kind};
 use super::tables::Side;
 use super::{Job, NOBODY, Pastry};
-use crate::sim::Time;
 use crate::{Node, Progress};
+use bivalent_engine::sim::Time;
 
 /// Requests that mended tables, by table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

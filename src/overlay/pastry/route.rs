@@ -4,7 +4,7 @@ use super::Pastry;
 use super::tables::Side;
 use crate::Node;
 use crate::id::Id;
-use crate::sim::{Dice, Part};
+use bivalent_engine::sim::{Dice, Part};
 
 /// By which rule a message went on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,8 +2,8 @@
 
 use crate::context::use_page;
 use crate::platform::browser;
-use common::phrase;
-use common::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! A part of a drawing, as elements of the page.
 
-use common::draw::stage::{self, Element};
+use bivalent_draw::stage::{self, Element};
 use yew::prelude::*;
 use yew::virtual_dom::{Key, VNode, VTag, VText};
 

@@ -3,9 +3,9 @@
 use super::Mark;
 use crate::context::use_page;
 use crate::texts;
-use common::phrase;
-use common::wire::Field;
-use common::words::{Language, Phrase};
+use bivalent_wire::Field;
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
 
 const BEFORE: Phrase = phrase!("before:", "之前：");

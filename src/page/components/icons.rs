@@ -1,6 +1,6 @@
 //! A small set of icons, drawn by hand on a grid of 20 with one stroke width.
 
-use common::wire::Status;
+use bivalent_wire::Status;
 use yew::prelude::*;
 
 /// A stroked path on the grid.

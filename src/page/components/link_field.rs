@@ -4,8 +4,8 @@ use super::CopyField;
 use crate::context::use_page;
 use crate::platform::browser;
 use crate::texts;
-use common::phrase;
-use common::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
 const COPY: Phrase = phrase!("Copy the link", "复制链接");

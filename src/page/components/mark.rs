@@ -2,7 +2,7 @@
 
 use super::drawing;
 use crate::context::use_page;
-use common::draw::stage::badge;
+use bivalent_draw::stage::badge;
 use yew::prelude::*;
 
 /// Which value a [`Mark`] shows.

@@ -2,10 +2,10 @@
 
 use super::icons;
 use crate::context::use_page;
-use common::phrase;
-use common::say;
-use common::wire::{Answer, Command, Judgement, Status};
-use common::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Answer, Command, Judgement, Status};
 use yew::prelude::*;
 
 const RIGHT: Phrase = phrase!("Correct", "正确");

@@ -1,7 +1,7 @@
 //! A lane drawn as a thin strip: where it held, where it did not.
 
 use super::tenths;
-use common::wire::{Lane, Status};
+use bivalent_wire::{Lane, Status};
 use yew::prelude::*;
 
 /// How high a strip is, with the room to the next.

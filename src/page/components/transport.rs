@@ -5,8 +5,8 @@ use crate::session::Handle;
 use crate::state::Action;
 use crate::state::pacing::SPEEDS;
 use crate::texts;
-use common::wire::View;
-use common::words::{Language, Phrase};
+use bivalent_wire::View;
+use bivalent_wire::words::{Language, Phrase};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

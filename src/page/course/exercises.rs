@@ -8,10 +8,10 @@ use crate::session::lesson;
 use crate::state::worksheet::Composed;
 use crate::state::{Action, progress};
 use crate::texts;
-use common::phrase;
-use common::say;
-use common::wire::{ExerciseView, Exercises, MOST_TASKS, Question, Topic};
-use common::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ExerciseView, Exercises, MOST_TASKS, Question, Topic};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

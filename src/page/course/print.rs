@@ -2,11 +2,11 @@
 
 use crate::context::{Page, use_page};
 use crate::platform::{browser, files};
-use common::phrase;
-use common::wire::{
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{
     Answer, Asks, Choice, Command, Exercises, Figure, Question, Worksheet, without_question,
 };
-use common::words::Phrase;
 use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::*;
 

@@ -5,10 +5,10 @@ use crate::context::use_page;
 use crate::platform::browser;
 use crate::state::worksheet::Working;
 use crate::state::{Action, State, progress};
-use common::phrase;
-use common::say;
-use common::wire::Question;
-use common::words::Phrase;
+use bivalent_wire::Question;
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::Phrase;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

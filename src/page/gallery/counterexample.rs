@@ -2,8 +2,8 @@
 
 use super::scenarios;
 use crate::context::Page;
-use common::say;
-use common::wire::{Gallery, ParameterView, ScenarioView, Status};
+use bivalent_wire::say;
+use bivalent_wire::{Gallery, ParameterView, ScenarioView, Status};
 use yew::prelude::*;
 
 /// The scenario that shows what becomes of the algorithm without the rule that is broken.

@@ -1,6 +1,6 @@
 //! What the gallery finds for a reader's words. It knows no browser.
 
-use common::wire::{Gallery, LessonEntry, ProtocolView, ScenarioView, Subject};
+use bivalent_wire::{Gallery, LessonEntry, ProtocolView, ScenarioView, Subject};
 
 /// What was found.
 #[derive(Debug, Default, PartialEq)]
@@ -76,10 +76,10 @@ fn is_called(name: &str, sought: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use common::words::Language::{Chinese, English};
+    use bivalent_wire::words::Language::{Chinese, English};
 
     /// What is found in the real gallery: whether it is said to be missing, and all runs.
-    fn found(language: common::words::Language, sought: &str) -> (bool, Vec<String>) {
+    fn found(language: bivalent_wire::words::Language, sought: &str) -> (bool, Vec<String>) {
         let gallery = bivalent::session::gallery(language);
         let lessons =
             ["paxos", "log", "liars", "adversary", "registers", "keys", "clocks", "failures"];

@@ -7,10 +7,10 @@ use crate::platform::browser;
 use crate::session::lesson::{self, Progress};
 use crate::state::{Action, Shared, Sheet};
 use crate::texts;
-use common::phrase;
-use common::say;
-use common::wire::{Gallery, LessonEntry, Lessons};
-use common::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Gallery, LessonEntry, Lessons};
 use yew::prelude::*;
 
 const LOADING: Phrase = phrase!("Loading the lessons", "正在加载课程");

@@ -5,9 +5,9 @@ use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::session::lesson;
 use crate::state::Shared;
-use common::phrase;
-use common::wire::{Gallery, MilestoneView, Play};
-use common::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Gallery, MilestoneView, Play};
 use yew::prelude::*;
 
 const TITLE: Phrase = phrase!("The field, paper by paper", "从论文看这个领域的历史");

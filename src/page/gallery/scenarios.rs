@@ -11,12 +11,12 @@ use crate::session::Handle;
 use crate::state::outcome::PREMISES;
 use crate::state::{Action, Shared};
 use crate::texts;
-use common::phrase;
-use common::say;
-use common::wire::{
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Phrase, list};
+use bivalent_wire::{
     Answer, Command, Expectation, Figure, Gallery, ProtocolView, ScenarioView, Shade, Status,
 };
-use common::words::{Phrase, list};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

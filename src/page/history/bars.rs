@@ -4,7 +4,7 @@
 use super::form::name;
 use crate::components::Mark;
 use crate::context::Page;
-use common::wire::{Item, MOST_CLIENTS, OperationView, OrderView, object_name};
+use bivalent_wire::{Item, MOST_CLIENTS, OperationView, OrderView, object_name};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Element;

@@ -3,9 +3,9 @@
 use crate::components::use_entry;
 use crate::context::{Page, use_page};
 use crate::session::Handle;
-use common::phrase;
-use common::wire::{Deed, Item, LabView, MOST_OBJECTS, Object, OperationView, object_name};
-use common::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Deed, Item, LabView, MOST_OBJECTS, Object, OperationView, object_name};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

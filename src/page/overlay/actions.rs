@@ -2,9 +2,9 @@
 
 use crate::context::use_page;
 use crate::state::Shared;
-use common::phrase;
-use common::wire::overlay::OverlayView;
-use common::words::Phrase;
+use bivalent_wire::overlay::OverlayView;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

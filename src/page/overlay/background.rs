@@ -8,7 +8,7 @@ use super::bitmap::Dots;
 use super::brush::Brush;
 use super::camera::{Look, TURN};
 use super::scene::{EDGE, Kind, Scene, name};
-use common::draw::{Ink, Point};
+use bivalent_draw::{Ink, Point};
 use std::f64::consts::TAU;
 
 /// Up to so many nodes in view are painted one by one.

@@ -3,7 +3,7 @@
 //! Thousands of strokes are more than a browser draws between two pictures. These are sums over bytes,
 //! and the canvas gets all of them at once.
 
-use common::draw::Point;
+use bivalent_draw::Point;
 use wasm_bindgen::Clamped;
 use web_sys::ImageData;
 

@@ -1,8 +1,8 @@
 //! What is drawn stroke by stroke: lines, circles, arrows and words on a canvas.
 
 use super::bitmap::{Colour, Dots};
-use common::draw::{Ink, Point};
-use common::wire::Shade;
+use bivalent_draw::{Ink, Point};
+use bivalent_wire::Shade;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsValue;
 use web_sys::CanvasRenderingContext2d;

@@ -1,6 +1,6 @@
 //! Where things of a picture lie on the screen: how near one is, and what is in the middle.
 
-use common::draw::Point;
+use bivalent_draw::Point;
 use std::f64::consts::TAU;
 
 /// The ends of the zoom: everything with a margin, and a hundred thousand nodes far apart.

@@ -1,7 +1,7 @@
 //! Small charts: how many lookups took how many hops, and what happened while time went by.
 
 use crate::components::tenths;
-use common::wire::overlay::{PublishedView, SampleView};
+use bivalent_wire::overlay::{PublishedView, SampleView};
 use yew::prelude::*;
 
 /// The measures of a chart, in its own units.

@@ -11,9 +11,9 @@ use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_shade;
 use crate::state::overlay::Overlay;
-use common::phrase;
-use common::wire::overlay::{LaneView, OverlayView};
-use common::words::{Language, Phrase};
+use bivalent_wire::overlay::{LaneView, OverlayView};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
 
 const ANOTHER: Phrase = phrase!("Look up another key", "查找另一个键");

@@ -3,8 +3,8 @@
 use super::brush::Brush;
 use super::camera::{Look, on_ring};
 use super::scene::{Kind, Scene, name};
-use common::draw::Ink;
-use common::wire::overlay::{NodeView, RouteView, WaveView};
+use bivalent_draw::Ink;
+use bivalent_wire::overlay::{NodeView, RouteView, WaveView};
 
 impl Scene {
     /// Paints what lies over it: the chosen node and whom it knows, the route, the key, the event.

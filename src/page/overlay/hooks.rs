@@ -7,9 +7,9 @@ use crate::platform::browser;
 use crate::session::Handle;
 use crate::state::Shared;
 use crate::state::overlay::Overlay;
-use common::say;
-use common::wire::overlay::{LaneView, OverlayCommand, OverlayView, RouteView};
-use common::words::Language;
+use bivalent_wire::overlay::{LaneView, OverlayCommand, OverlayView, RouteView};
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -7,9 +7,9 @@ use super::units::compared;
 use crate::context::use_page;
 use crate::platform::viewport::use_narrow;
 use crate::state::Shared;
-use common::phrase;
-use common::wire::overlay::{HandView, HopView, NodeView, RouteView};
-use common::words::{Language, Phrase};
+use bivalent_wire::overlay::{HandView, HopView, NodeView, RouteView};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
 
 const MATCHED: Phrase = phrase!("the digits that match so far", "目前匹配的位数");

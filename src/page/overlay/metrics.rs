@@ -7,12 +7,12 @@ use crate::components::use_entry;
 use crate::context::use_page;
 use crate::state::Shared;
 use crate::state::overlay::Compared;
-use common::phrase;
-use common::say;
-use common::wire::overlay::{
+use bivalent_wire::overlay::{
     ComparedView, MeasureView, OverlayCommand, OverlayView, RateView, SampleView, TrafficView,
 };
-use common::words::{Language, Phrase, grouped};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase, grouped};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

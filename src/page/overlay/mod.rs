@@ -44,9 +44,9 @@ use crate::session::Handle;
 use crate::state::Reading;
 use crate::state::overlay::{Overlay, is_set};
 use crate::texts;
-use common::wire::overlay::{LaneView, OverlayView};
-use common::words::{Language, Phrase};
-use common::{phrase, say};
+use bivalent_wire::overlay::{LaneView, OverlayView};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
 const PANELS: Phrase = phrase!("Panels beside the pictures", "图旁的面板");

@@ -3,10 +3,10 @@
 use crate::components::use_entry;
 use crate::context::{Page, use_page};
 use crate::state::Shared;
-use common::phrase;
-use common::say;
-use common::wire::overlay::{EntryView, NodeView, OverlayView, TableView};
-use common::words::{Language, Phrase};
+use bivalent_wire::overlay::{EntryView, NodeView, OverlayView, TableView};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -128,11 +128,11 @@ pub fn tables_of(language: Language, node: &NodeView, onnode: &Callback<u32>) ->
 type Hearing<'a> = (Language, &'a Callback<u32>);
 
 fn table_of(props: Hearing<'_>, table: &TableView) -> Html {
-    let filled = |row: &&common::wire::overlay::TableRowView| {
+    let filled = |row: &&bivalent_wire::overlay::TableRowView| {
         row.entries.iter().any(|entry| entry.node.is_some())
     };
     let rows = table.rows.iter().filter(filled).take(ROWS);
-    let row = |row: &common::wire::overlay::TableRowView| {
+    let row = |row: &bivalent_wire::overlay::TableRowView| {
         html! {
             <tr>
                 <th scope="row">{ &row.title }</th>

@@ -3,10 +3,10 @@
 use super::units::{compared, thousandths};
 use crate::context::{Page, use_page};
 use crate::state::Shared;
-use common::phrase;
-use common::say;
-use common::wire::overlay::{HopView, OverlayView, RouteView};
-use common::words::{Language, Phrase};
+use bivalent_wire::overlay::{HopView, OverlayView, RouteView};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
 
 const NONE_YET: Phrase = phrase!(

@@ -3,9 +3,9 @@
 use super::camera::{Look, TURN, on_ring, top_of, turn_of};
 use crate::state::Shared;
 use crate::state::overlay::is_set;
-use common::draw::Point;
-use common::wire::Shade;
-use common::wire::overlay::{NodeView, OutlineView, OverlayView, RouteView};
+use bivalent_draw::Point;
+use bivalent_wire::Shade;
+use bivalent_wire::overlay::{NodeView, OutlineView, OverlayView, RouteView};
 use std::ops::Range;
 use std::rc::Rc;
 

@@ -3,10 +3,10 @@
 use crate::components::{Tool, icons};
 use crate::session::Handle;
 use crate::texts;
-use common::wire::Command;
-use common::wire::overlay::{OverlayCommand, OverlayView, WorkView};
-use common::words::{Language, Phrase, grouped};
-use common::{phrase, say};
+use bivalent_wire::Command;
+use bivalent_wire::overlay::{OverlayCommand, OverlayView, WorkView};
+use bivalent_wire::words::{Language, Phrase, grouped};
+use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
 pub const CANCEL: Phrase = phrase!("Stop", "停止");

@@ -1,7 +1,7 @@
 //! Numbers as people read them.
 
-use common::say;
-use common::words::Language;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 
 /// Thousandths, with two digits after the point.
 pub fn thousandths(value: u64) -> String {

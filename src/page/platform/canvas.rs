@@ -1,7 +1,7 @@
 //! Shapes painted on a canvas.
 
-use common::draw::{Anchor, Form, Point, Shape, Style, style};
-use common::wire::Shade;
+use bivalent_draw::{Anchor, Form, Point, Shape, Style, style};
+use bivalent_wire::Shade;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 

@@ -1,8 +1,8 @@
 //! The connection to the engine's worker, and the pending requests.
 
 use super::browser;
-use common::wire::{Answer, Command, Request, Response, pack, unpack};
-use common::words::Language;
+use bivalent_wire::words::Language;
+use bivalent_wire::{Answer, Command, Request, Response, pack, unpack};
 use js_sys::{Array, Uint8Array};
 use std::collections::BTreeMap;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};

@@ -2,8 +2,8 @@
 
 use super::browser;
 use base64ct::{Base64, Encoding};
-use common::wire;
-use common::words::Language;
+use bivalent_wire as wire;
+use bivalent_wire::words::Language;
 use js_sys::{Array, Uint8Array};
 use wasm_bindgen::JsCast;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
@@ -46,7 +46,7 @@ pub fn picture(media: &str, bytes: &[u8]) -> String {
 /// What a language calls a number of bytes.
 pub fn size(language: Language, bytes: usize) -> String {
     match bytes {
-        0..1000 => common::say!(language, "{bytes} bytes", "{bytes} 字节"),
+        0..1000 => bivalent_wire::say!(language, "{bytes} bytes", "{bytes} 字节"),
         _ => {
             let (whole, tenth) = (bytes / 1000, bytes % 1000 / 100);
             format!("{whole}.{tenth} kB")

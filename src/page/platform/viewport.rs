@@ -2,7 +2,7 @@
 
 use super::browser;
 use super::theme::Theme;
-use common::wire::Shade;
+use bivalent_wire::Shade;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, closure::Closure};

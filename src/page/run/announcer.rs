@@ -5,9 +5,9 @@ use crate::context::use_page;
 use crate::platform::browser;
 use crate::state::pacing::is_followable;
 use crate::state::{Shared, branch};
-use common::say;
-use common::wire::{Lane, Status, View};
-use common::words::Language;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
+use bivalent_wire::{Lane, Status, View};
 use yew::prelude::*;
 
 /// How long a sentence waits before it is read aloud: the one after it may be there by then.
@@ -127,7 +127,7 @@ fn wake(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use common::wire::BranchView;
+    use bivalent_wire::BranchView;
 
     fn view(happened: &str, verdict: Status) -> View {
         let lane = Lane {

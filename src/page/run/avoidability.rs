@@ -3,9 +3,9 @@
 use crate::components::tenths;
 use crate::context::{Page, use_page};
 use crate::texts;
-use common::wire::{Answer, Command};
-use common::words::{Language, Phrase};
-use common::{phrase, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Answer, Command};
+use bivalent_wire::{phrase, say};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;

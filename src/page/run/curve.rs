@@ -2,9 +2,9 @@
 
 use crate::components::tenths;
 use crate::context::use_page;
-use common::say;
-use common::wire::CurveView;
-use common::words::Language;
+use bivalent_wire::CurveView;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 use yew::prelude::*;
 
 /// The size of the picture, in its own units.

@@ -8,10 +8,10 @@ use crate::session::Handle;
 use crate::state::event_log::{Consumer, MOST_WANTED, cone};
 use crate::state::{Action, Lit, Shared};
 use crate::texts;
-use common::draw::Story;
-use common::wire::{EventKind, EventView, View};
-use common::words::{Language, Phrase};
-use common::{phrase, say};
+use bivalent_draw::Story;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{EventKind, EventView, View};
+use bivalent_wire::{phrase, say};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -419,7 +419,7 @@ fn filters(page: &Page, props: &EventListProps, filter: &UseStateHandle<Filter>)
         let chosen = filter.what == value;
         option(value, title, chosen)
     };
-    let process = |process: &common::wire::ProcessView| {
+    let process = |process: &bivalent_wire::ProcessView| {
         option(process.id.to_string(), &process.name, filter.process == Some(process.id))
     };
     html! {

@@ -6,9 +6,9 @@ use crate::platform::browser;
 use crate::search::form::ExploreForm;
 use crate::state::Shared;
 use crate::texts;
-use common::wire::{Answer, Command, Future, Outlook, Question, Sought, View};
-use common::words::{Language, Phrase};
-use common::{phrase, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Answer, Command, Future, Outlook, Question, Sought, View};
+use bivalent_wire::{phrase, say};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -380,7 +380,7 @@ fn told(view: &View, outlook: &Outlook, language: Language) -> [String; 2] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use common::wire::ProcessView;
+    use bivalent_wire::ProcessView;
 
     fn said(values: [Option<u32>; 4], decided: Option<u32>) -> String {
         let silent = [None, Some(0), Some(1), Some(2)];

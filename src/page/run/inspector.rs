@@ -5,10 +5,10 @@ use crate::context::{Page, use_page};
 use crate::state::event_log::Consumer;
 use crate::state::{Action, Shared, Thing};
 use crate::texts;
-use common::draw;
-use common::wire::{EventView, MessageView, Passage, ProcessView, TimerView, View};
-use common::words::{Language, Phrase};
-use common::{phrase, say};
+use bivalent_draw as draw;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{EventView, MessageView, Passage, ProcessView, TimerView, View};
+use bivalent_wire::{phrase, say};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

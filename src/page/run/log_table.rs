@@ -3,10 +3,10 @@
 use super::replicated_log::{LedgerProps, story, who};
 use crate::components::Mark;
 use crate::context::Page;
-use common::phrase;
-use common::say;
-use common::wire::{Beside, HolderView, HoldingView, LedgerView, RowView};
-use common::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Beside, HolderView, HoldingView, LedgerView, RowView};
 use yew::prelude::*;
 
 const BESIDE: Phrase = phrase!("The same story under other rules: ", "同样的故事，换一种规则：");

@@ -7,11 +7,11 @@ use crate::components::{Ticked, tick, use_entry};
 use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::state::{Action, Shared, Thing};
-use common::draw::quality_words;
-use common::phrase;
-use common::say;
-use common::wire::{Command, ParameterView, View};
-use common::words::{Language, Phrase};
+use bivalent_draw::quality_words;
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Command, ParameterView, View};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -4,9 +4,9 @@ use crate::components::use_entry;
 use crate::context::{Page, use_page};
 use crate::state::{Action, Shared};
 use crate::texts;
-use common::phrase;
-use common::wire::{Note, View};
-use common::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Note, View};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

@@ -4,9 +4,9 @@ use crate::components::Mark;
 use crate::context::{Page, use_page};
 use crate::state::{Action, Shared, Thing};
 use crate::texts;
-use common::wire::{MessageView, ProcessView, TimerView, View};
-use common::words::{Language, Phrase};
-use common::{phrase, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{MessageView, ProcessView, TimerView, View};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use yew::prelude::*;
 

@@ -6,9 +6,9 @@ use crate::components::icons;
 use crate::context::{Page, use_page};
 use crate::state::{Action, Lit, Shared, branch};
 use crate::texts;
-use common::phrase;
-use common::wire::{Lane, Status, View};
-use common::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Lane, Status, View};
 use yew::prelude::*;
 
 const HISTORY: Phrase =

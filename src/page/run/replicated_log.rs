@@ -6,13 +6,13 @@ use crate::components::{Mark, icons};
 use crate::context::{Page, use_page};
 use crate::state::{Action, Shared, Thing};
 use crate::texts;
-use common::phrase;
-use common::say;
-use common::wire::{
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{
     AccountView, ChapterView, Gathering, HolderView, HoldingView, LedgerView, LineView, RowView,
     View,
 };
-use common::words::{Language, Phrase, list};
 use yew::prelude::*;
 
 const BEFORE: Phrase = phrase!("Previous sequence number", "上一个序号");

@@ -5,9 +5,9 @@ use crate::components::Tabs;
 use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::state::Action;
-use common::wire::{Answer, Command, SceneView, Telling};
-use common::words::Phrase;
-use common::{phrase, say};
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Answer, Command, SceneView, Telling};
+use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
 pub const TITLE: Phrase = phrase!("The same story, side by side", "同一个故事，并排对照");

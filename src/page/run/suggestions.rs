@@ -6,10 +6,10 @@ use crate::context::{Page, use_page};
 use crate::session::lesson;
 use crate::state::outcome::Outcome;
 use crate::state::{Action, Shared, Sheet};
-use common::phrase;
-use common::say;
-use common::wire::{Clocks, Command, MessageView, ProcessStatus, ProcessView, View};
-use common::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Clocks, Command, MessageView, ProcessStatus, ProcessView, View};
 use yew::prelude::*;
 
 const LESSON: Phrase = phrase!("Start the lesson", "开始课程");

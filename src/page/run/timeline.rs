@@ -6,10 +6,10 @@ use crate::components::{Tool, icons, play, scrubber, speed, strip, tenths};
 use crate::context::{Page, use_page};
 use crate::state::{Action, Place, Shared, Sheet};
 use crate::texts;
-use common::phrase;
-use common::say;
-use common::wire::{Command, Lane, Note, Status, View};
-use common::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Command, Lane, Note, Status, View};
 use yew::prelude::*;
 
 const STOP: Phrase = phrase!("Stop here", "停在这里");

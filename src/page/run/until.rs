@@ -3,9 +3,9 @@
 use crate::context::use_page;
 use crate::state::{Action, Shared};
 use crate::texts;
-use common::phrase;
-use common::wire::{Until, View};
-use common::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Until, View};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -135,7 +135,7 @@ fn whose_field(language: Language, view: &View, whose: &UseStateHandle<u32>) -> 
             setter.set(id);
         }
     });
-    let option = |process: &common::wire::ProcessView| {
+    let option = |process: &bivalent_wire::ProcessView| {
         html! {
             <option value={process.id.to_string()} selected={process.id == **whose}>
                 { &process.name }

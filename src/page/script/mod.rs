@@ -6,7 +6,7 @@ mod news;
 
 use self::news::{News, news};
 use crate::platform::browser;
-use common::wire::{Lane, Status, View};
+use bivalent_wire::{Lane, Status, View};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 

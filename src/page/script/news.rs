@@ -1,6 +1,6 @@
 //! What is new in a view.
 
-use common::wire::{Lane, Status, View};
+use bivalent_wire::{Lane, Status, View};
 
 /// Something that scripts are told.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,7 +44,7 @@ fn decisions<'a>(before: Option<&'a View>, after: &'a View) -> impl Iterator<Ite
 #[cfg(test)]
 mod tests {
     use super::*;
-    use common::wire::ProcessView;
+    use bivalent_wire::ProcessView;
 
     fn view(step: u32, verdict: Status, decided: [Option<u32>; 2]) -> View {
         let lane = Lane { name: "termination".to_owned(), verdict, ..Lane::default() };

@@ -5,11 +5,11 @@ use crate::context::{Page, use_page};
 use crate::gallery::counterexample::{conviction, provoked};
 use crate::session::Handle;
 use crate::state::{Action, Asked, Shared, Sheet, branch};
-use common::wire::{
+use bivalent_wire::words::{Language, Phrase, grouped};
+use bivalent_wire::{
     Answer, Assumed, Command, Faults, Finding, ParameterView, Sought, Status, View,
 };
-use common::words::{Language, Phrase, grouped};
-use common::{phrase, say};
+use bivalent_wire::{phrase, say};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;

@@ -2,9 +2,9 @@
 
 use crate::platform::browser;
 use crate::platform::client::Connection;
-use common::widening::Widening;
-use common::wire::{Answer, Assumed, Command, Faults, Request, Response, Sought};
-use common::words::Language;
+use bivalent_wire::widening::Widening;
+use bivalent_wire::words::Language;
+use bivalent_wire::{Answer, Assumed, Command, Faults, Request, Response, Sought};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use yew::Callback;

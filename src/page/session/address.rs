@@ -5,7 +5,7 @@ use super::{Handle, layout, lesson};
 use crate::platform::browser;
 use crate::state::reading::asked;
 use crate::state::{Action, Reading};
-use common::wire::{Answer, Command};
+use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 
 /// How long the address bar waits for the run to come to rest.

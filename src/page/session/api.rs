@@ -3,7 +3,7 @@
 use super::Handle;
 use crate::platform::browser;
 use crate::script::{Moment, SETTINGS, to_script};
-use common::wire::{Answer, Command};
+use bivalent_wire::{Answer, Command};
 use js_sys::Function;
 use wasm_bindgen::{JsValue, closure::Closure};
 

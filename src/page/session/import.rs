@@ -3,9 +3,9 @@
 use super::Handle;
 use crate::platform::browser;
 use crate::state::Action;
-use common::phrase;
-use common::wire;
-use common::words::Phrase;
+use bivalent_wire as wire;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use js_sys::Uint8Array;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};

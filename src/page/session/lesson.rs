@@ -5,9 +5,9 @@ use crate::platform::browser;
 use crate::state::worksheet::import_sheet_entry;
 use crate::state::{Action, Reading, Shared, progress};
 use crate::texts;
-use common::phrase;
-use common::wire::{ExerciseView, Exercises, Lesson, Lessons, Worksheet, unpack};
-use common::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ExerciseView, Exercises, Lesson, Lessons, Worksheet, unpack};
 use serde::de::DeserializeOwned;
 use std::collections::{BTreeMap, BTreeSet};
 

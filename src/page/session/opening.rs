@@ -4,10 +4,10 @@ use super::{Handle, api, lesson};
 use crate::platform::browser;
 use crate::state::worksheet::Working;
 use crate::state::{Action, Asked, Start};
-use common::phrase;
-use common::wire::fragment::{self, Form, Fragment};
-use common::wire::{Answer, Command, Question, Worksheet};
-use common::words::{Explain, Phrase};
+use bivalent_wire::fragment::{self, Form, Fragment};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Explain, Phrase};
+use bivalent_wire::{Answer, Command, Question, Worksheet};
 
 /// The run for who asked for none, as the worker reads it.
 pub(super) const FIRST: &str = "";

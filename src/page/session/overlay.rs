@@ -7,8 +7,8 @@
 use super::{Handle, SHOWN};
 use crate::platform::browser;
 use crate::state::Action;
-use common::wire::Command;
-use common::wire::overlay::{OverlayAnswer, OverlayCommand};
+use bivalent_wire::Command;
+use bivalent_wire::overlay::{OverlayAnswer, OverlayCommand};
 use std::cell::Cell;
 
 /// A piece of work is to take about this long, in milliseconds: long enough that drawing how far it

@@ -6,8 +6,8 @@ use crate::platform::client::Pending;
 use crate::state::pacing::{Playback, Wish};
 use crate::state::{Action, Lit, Thing};
 use crate::texts;
-use common::draw::Motion;
-use common::wire::{Command, News, Response, Status, Until, View};
+use bivalent_draw::Motion;
+use bivalent_wire::{Command, News, Response, Status, Until, View};
 use std::rc::Rc;
 
 /// How many steps are taken at once while the run is taken to something: few enough that it can be

@@ -16,10 +16,10 @@ use crate::session::import;
 use crate::state::outcome::boast;
 use crate::state::{Shared, State};
 use crate::texts;
-use common::phrase;
-use common::wire::overlay::LaneView;
-use common::wire::{Answer, Command, Lane, OrderView, Status, View};
-use common::words::{Language, Phrase};
+use bivalent_wire::overlay::LaneView;
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Answer, Command, Lane, OrderView, Status, View};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -53,7 +53,7 @@ const MANY: usize = 2000;
 const MOST_NOTE: &str = "500";
 
 fn note_at(language: Language, step: u32) -> String {
-    common::say!(
+    bivalent_wire::say!(
         language,
         "Note at step {step}, shown to anyone who opens the link",
         "第 {step} 步的备注，打开链接的人会在这一步看到",

@@ -2,7 +2,7 @@
 
 use crate::platform::{browser, files};
 use base64ct::{Base64, Encoding};
-use common::wire::{Content, File};
+use bivalent_wire::{Content, File};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{

@@ -6,10 +6,10 @@ use crate::components::CopyField;
 use crate::context::{Page, use_page};
 use crate::platform::{browser, files};
 use crate::texts;
-use common::phrase;
-use common::say;
-use common::wire::{Content, File, Format, Shade};
-use common::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Content, File, Format, Shade};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

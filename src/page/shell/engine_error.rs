@@ -5,8 +5,8 @@ use crate::context::use_page;
 use crate::platform::browser;
 use crate::state::EngineFailure;
 use crate::texts;
-use common::phrase;
-use common::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
 const FAILED: Phrase = phrase!("The simulator stopped", "模拟器停止了");

@@ -10,9 +10,9 @@ use crate::session::Handle;
 use crate::state::outcome::Outcome;
 use crate::state::{Action, Lit, Reading, Sheet};
 use crate::texts;
-use common::say;
-use common::wire::{BrokenRule, Finding, View};
-use common::words::Language;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
+use bivalent_wire::{BrokenRule, Finding, View};
 use yew::prelude::*;
 
 /// What is open, in words.
@@ -85,7 +85,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     let page = &use_page();
     let (language, Heading { title, about, rules, is_lesson, is_finding }) =
         (page.language, &props.heading);
-    let sheet = |icon: Html, word: common::words::Phrase, sheet: Sheet| {
+    let sheet = |icon: Html, word: bivalent_wire::words::Phrase, sheet: Sheet| {
         let session = page.session.clone();
         let onclick = Callback::from(move |()| session.dispatch(Action::Open(sheet)));
         html! { <Tool {icon} label={word.say(language)} worded={true} {onclick} /> }

@@ -8,9 +8,9 @@ use crate::platform::browser;
 use crate::run::stage::STAGE_KEYS;
 use crate::state::{Action, SHORTCUTS};
 use crate::texts;
-use common::phrase;
-use common::wire::{ProcessStatus, Status};
-use common::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ProcessStatus, Status};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -5,9 +5,9 @@ use crate::platform::keys::{PRESSED_BY_SPACE, is_taken, within};
 use crate::session::Handle;
 use crate::session::layout::{escape, present};
 use crate::state::{Action, Place, Sheet, State, Tab};
-use common::phrase;
-use common::wire::Command;
-use common::words::Phrase;
+use bivalent_wire::Command;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use web_sys::KeyboardEvent;
 
 /// What the keys do, for the help.

@@ -1,9 +1,9 @@
 //! The rules of the algorithm that are broken in a run: who does not know would blame the algorithm.
 
 use crate::context::use_page;
-use common::phrase;
-use common::wire::{BrokenRule, Command};
-use common::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{BrokenRule, Command};
 use yew::prelude::*;
 
 const RESTORE: Phrase = phrase!("Restore", "恢复");

@@ -3,8 +3,8 @@
 //! A response to a command that moves the run brings the events around the present step. What else a
 //! view shows is fetched piece by piece.
 
-use common::draw::{CHUNK, Cone, MOST_STEPS, Relation, Story};
-use common::wire::Events;
+use bivalent_draw::{CHUNK, Cone, MOST_STEPS, Relation, Story};
+use bivalent_wire::Events;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most steps whose events one view may want.
@@ -82,7 +82,7 @@ pub fn cone(known: &Story, step: u32) -> (BTreeSet<u32>, BTreeSet<u32>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use common::wire::EventView;
+    use bivalent_wire::EventView;
 
     fn events(from: u32, to: u32) -> Events {
         let event = |step| EventView { step, ..EventView::default() };

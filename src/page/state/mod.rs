@@ -13,19 +13,19 @@ pub use self::reading::Reading;
 use self::worksheet::Working;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use common::draw::Story;
-use common::wire::overlay::OverlayAnswer;
-use common::wire::{
+use bivalent_draw::Story;
+use bivalent_wire::overlay::OverlayAnswer;
+use bivalent_wire::words::Language;
+use bivalent_wire::{
     Asks, BranchView, Command, Comparison, Events, Finding, Gallery, LabView, Lesson, Matrix, News,
     Question, Until, View,
 };
-use common::words::Language;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use yew::Reducible;
 
-pub use common::draw::Thing;
-pub use common::wire::Shared;
+pub use bivalent_draw::Thing;
+pub use bivalent_wire::Shared;
 
 /// Where it is kept whether single keys do something.
 pub const SHORTCUTS: &str = "bivalent.shortcuts";

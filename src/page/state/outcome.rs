@@ -1,8 +1,8 @@
 //! What became of a run for somebody who tries to break it. It knows no browser.
 
-use common::wire::{Lane, MessageView, ProcessView, Status, View};
-use common::words::{Language, Phrase};
-use common::{phrase, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Lane, MessageView, ProcessView, Status, View};
+use bivalent_wire::{phrase, say};
 
 /// The lane that judges nothing, and says what everything else rests on.
 pub const PREMISES: &str = "assumptions";
@@ -115,7 +115,7 @@ fn missed(view: &View, language: Language) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use common::wire::ProcessStatus;
+    use bivalent_wire::ProcessStatus;
 
     fn lane(name: &str, verdict: Status, since: u32) -> Lane {
         let (name, why) = (name.to_owned(), format!("why {name}"));

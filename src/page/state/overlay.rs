@@ -1,7 +1,7 @@
 //! What the page knows of an overlay.
 
 use super::Shared;
-use common::wire::overlay::{
+use bivalent_wire::overlay::{
     ComparedView, NodeView, OutlineView, OverlayAnswer, OverlayView, WorkView,
 };
 

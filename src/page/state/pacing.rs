@@ -3,10 +3,10 @@
 //! It is paced by events, not by virtual time, so that a reader can follow runs in which everything
 //! happens at one moment. It is a function of time and view and knows no browser.
 
-use common::draw::Motion;
-use common::phrase;
-use common::wire::View;
-use common::words::Phrase;
+use bivalent_draw::Motion;
+use bivalent_wire::View;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 /// The speeds offered, and how many times as fast as normal each is.
 pub const SPEEDS: [(Phrase, f64); 5] = [
@@ -113,7 +113,7 @@ fn factor(speed: usize) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use common::wire::Coming;
+    use bivalent_wire::Coming;
 
     fn view(step: u32) -> View {
         let coming = Coming { matters: true, process: Some(0), ..Coming::default() };

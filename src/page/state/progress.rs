@@ -4,7 +4,7 @@
 //! memory until the page is closed.
 
 use crate::platform::browser;
-use common::wire::{ExerciseView, Question};
+use bivalent_wire::{ExerciseView, Question};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 

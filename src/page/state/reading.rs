@@ -1,7 +1,7 @@
 //! The open lesson and the position in it.
 
 use crate::platform::browser;
-use common::wire::{Lesson, Shared};
+use bivalent_wire::{Lesson, Shared};
 use std::collections::BTreeMap;
 
 /// A lesson that is open.

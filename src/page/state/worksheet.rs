@@ -2,8 +2,8 @@
 
 use super::progress::{self, Done, digest};
 use crate::platform::browser;
-use common::wire::fragment::{Fragment, unpack};
-use common::wire::{Asks, Question, Worksheet, without_question};
+use bivalent_wire::fragment::{Fragment, unpack};
+use bivalent_wire::{Asks, Question, Worksheet, without_question};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

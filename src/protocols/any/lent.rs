@@ -1,12 +1,12 @@
 //! Monitors of one protocol over a run whose type does not tell which protocol it is of.
 
-use crate::check::{Claim, Monitor, Status, Verdict};
-use crate::sim::{
+use crate::{AnyMessage, AnyOutput, AnyProcess, AnyStable, AnyTimer};
+use bivalent_engine::check::{Claim, Monitor, Status, Verdict};
+use bivalent_engine::sim::{
     Envelope, GlobalState, LocalState, MessageId, Process, ProcessId, ProcessSet, Surroundings,
 };
-use crate::wire::{CurveView, OperationView};
-use crate::words::{Language, Phrase};
-use crate::{AnyMessage, AnyOutput, AnyProcess, AnyStable, AnyTimer};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{CurveView, OperationView};
 
 /// Lends what is inside the parts of the open protocol, which is that of process `P`.
 ///

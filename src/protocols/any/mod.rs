@@ -18,7 +18,7 @@ pub(super) use lent::{Lends, Lent, Through};
 pub(super) use parts::{Inline, OTHER, one_of, parts};
 pub(super) use words::words;
 
-use crate::sim::{Effects, Process};
+use bivalent_engine::sim::{Effects, Process};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 

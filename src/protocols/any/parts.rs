@@ -173,7 +173,7 @@ macro_rules! parts {
                 }
             }
 
-            fn size(&self) -> crate::sim::StateSize {
+            fn size(&self) -> bivalent_engine::sim::StateSize {
                 match self { $(Self::$Protocol(it) => it.process.size(),)* }
             }
 

@@ -1,7 +1,7 @@
 //! What the processes send, are asked and tell, and what is on their disks.
 
-use crate::check::{Notice, Value};
-use crate::sim::{ProcessId, ProcessSet};
+use bivalent_engine::check::{Notice, Value};
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 use std::collections::BTreeMap;
 
 /// What the processes send each other.

@@ -47,16 +47,16 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::check::{Monitor, Notice, Value, consensus_monitors};
 use crate::proposals::{self, DISTINCT, Proposal, SAME};
-use crate::run::{
+use bivalent_engine::check::{Monitor, Notice, Value, consensus_monitors};
+use bivalent_engine::run::{
     self, About, BadInput, BuiltIn, Choice, Entry, InputForm, Parameter, Portrait, Protocol,
     Settings, Words, named,
 };
-use crate::sim::ProcessId;
-use crate::wire::{Gathering, Group};
-use crate::words::{Language, Phrase, list, or_dash};
-use crate::{phrase, say};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::words::{Language, Phrase, list, or_dash};
+use bivalent_wire::{Gathering, Group};
+use bivalent_wire::{phrase, say};
 use messages::{Input, Memory, Message, Reason, Timer};
 use process::{ABORT, COMMIT, Novice, Pick, Rule, Rules};
 
@@ -136,7 +136,7 @@ const PROPOSERS: Parameter = Parameter::processes(
         "How many processes propose a value when they start. In two-phase commit they vote 1, and the others 0.",
         "启动时有多少个进程提出值。在两阶段提交中，它们投 1，其余的投 0。",
     ),
-    crate::run::MAX_PROCESSES,
+    bivalent_engine::run::MAX_PROCESSES,
 )
 .of(Group::Basics);
 

@@ -2,10 +2,12 @@
 
 use super::messages::{Memory, Message};
 use super::process::{APPOINTED, COMMIT, Novice, Rule, majority};
-use crate::check::{Consensus, Missing, Notice, Obstacle, Prospect, Value, Wait, under_way};
-use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Status};
-use crate::words::{Language, list};
-use crate::{phrase, say};
+use bivalent_engine::check::{
+    Consensus, Missing, Notice, Obstacle, Prospect, Value, Wait, under_way,
+};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Status};
+use bivalent_wire::words::{Language, list};
+use bivalent_wire::{phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What may still reach a process that has not decided.

@@ -1,8 +1,8 @@
 //! A process that tries to agree in one of the ways that come to mind first.
 
 use super::messages::{Input, Memory, Message, Output, Reason, Timer};
-use crate::check::{Ballot, Notice, Value};
-use crate::sim::{Context, Effects, Process, ProcessId, ProcessSet};
+use bivalent_engine::check::{Ballot, Notice, Value};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet};
 
 /// How the processes try to agree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

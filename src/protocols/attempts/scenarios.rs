@@ -1,10 +1,10 @@
 //! A run for each attempt that shows what is wrong with it, and a few in which all goes well.
 
 use super::Attempts;
-use crate::check::Status::{self, Holds, Impossible, Pending, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{self, Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const WELL: Phrase = phrase!("It often goes well", "多数时候没事");
 const BLOCKED: Phrase = phrase!("Nobody decides", "谁也做不出决定");

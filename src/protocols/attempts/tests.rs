@@ -3,9 +3,9 @@
 use super::Attempts;
 use super::messages::{Input, Memory, Message, Reason};
 use super::process::{ABORT, COMMIT, CONSTANT, Novice};
-use crate::check::{Notice, Value};
-use crate::run::Protocol;
-use crate::sim::{Context, Effect, Effects, Process, ProcessId};
+use bivalent_engine::check::{Notice, Value};
+use bivalent_engine::run::Protocol;
+use bivalent_engine::sim::{Context, Effect, Effects, Process, ProcessId};
 
 const ME: ProcessId = ProcessId(1);
 fn cx() -> Context {

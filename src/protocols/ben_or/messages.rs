@@ -1,7 +1,7 @@
 //! What the processes send, are asked and tell, and what is on their disks.
 
-use crate::check::Value;
-use crate::sim::ProcessId;
+use bivalent_engine::check::Value;
+use bivalent_engine::sim::ProcessId;
 use std::collections::BTreeMap;
 
 /// The two phases of a round.

@@ -25,15 +25,15 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::check::{Monitor, Notice, Value, consensus_monitors};
 use crate::proposals::{self, MIXED, Proposal, SAME};
-use crate::run::{
+use bivalent_engine::check::{Monitor, Notice, Value, consensus_monitors};
+use bivalent_engine::run::{
     self, About, BuiltIn, Choice, Entry, Milestone, Parameter, Portrait, Protocol, Settings, Words,
     named,
 };
-use crate::sim::ProcessId;
-use crate::words::{Language, Phrase, or_dash};
-use crate::{phrase, say};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::words::{Language, Phrase, or_dash};
+use bivalent_wire::{phrase, say};
 use messages::{Again, Memory, Message, Phase, Reason, Stage};
 use process::{Bug, Member, Rules, quorum};
 

@@ -1,13 +1,15 @@
 //! A process that flips a coin when the others are of no help.
 
 use super::messages::{Again, Input, Memory, Message, Phase, Reason, Stage};
-use crate::check::{
+use bivalent_engine::check::{
     Ballot, Consensus, Missing, Notice, Obstacle, Prospect, Terms, Value, Wait, too_few_left,
     under_way,
 };
-use crate::phrase;
-use crate::sim::{Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time};
-use crate::words::Language;
+use bivalent_engine::sim::{
+    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
+};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Language;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How long it waits for answers before it asks again.

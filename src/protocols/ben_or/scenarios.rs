@@ -1,10 +1,10 @@
 //! Coins that fall alike in the end, and what happens where a rule is left out.
 
 use super::BenOr;
-use crate::check::Status::{Holds, Impossible, Pending, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const COINS: Phrase = phrase!("Coins decide", "硬币来决定");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");

@@ -1,8 +1,8 @@
 //! What coins are good for.
 
 use super::BenOr;
-use crate::check::Status;
-use crate::run::{Machine, Protocol};
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Machine, Protocol};
 
 /// Runs until everybody has decided; in which round somebody did so first.
 fn first_round(seed: u32, set: &[(&str, &str)]) -> u32 {

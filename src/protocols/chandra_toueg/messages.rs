@@ -1,7 +1,7 @@
 //! What the processes send, are asked and tell, and what is on their disks.
 
-use crate::check::Value;
-use crate::sim::{ProcessId, ProcessSet};
+use bivalent_engine::check::Value;
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 use std::collections::BTreeMap;
 
 /// What a process would decide, and in which round it took that over from a coordinator: 0 if from nobody.

@@ -27,16 +27,16 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::check::{Monitor, Notice, Value, consensus_monitors};
 use crate::proposals::{self, DISTINCT, Proposal, SAME};
-use crate::run::{
+use bivalent_engine::check::{Monitor, Notice, Value, consensus_monitors};
+use bivalent_engine::run::{
     self, About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait,
     Protocol, Settings, Words, named,
 };
-use crate::sim::ProcessId;
-use crate::wire::{Gathering, Group};
-use crate::words::{Language, Phrase, list, or_dash};
-use crate::{phrase, say};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::words::{Language, Phrase, list, or_dash};
+use bivalent_wire::{Gathering, Group};
+use bivalent_wire::{phrase, say};
 use messages::{Estimate, Input, Memory, Message, Reason, Task, Timer};
 use process::{Bug, Member, Rules, coordinator, majority};
 

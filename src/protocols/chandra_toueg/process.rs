@@ -1,13 +1,15 @@
 //! A process that follows the coordinator of each round, or suspects it.
 
 use super::messages::{Estimate, Input, Memory, Message, Reason, Task, Timer};
-use crate::check::{
+use bivalent_engine::check::{
     Ballot, Consensus, Missing, Notice, Obstacle, Prospect, Terms, Value, Wait, too_few_left,
     under_way,
 };
-use crate::phrase;
-use crate::sim::{Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time};
-use crate::words::Language;
+use bivalent_engine::sim::{
+    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
+};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Language;
 
 /// How often it says again what nobody answered.
 const AGAIN: Time = Time::millis(200);

@@ -1,10 +1,10 @@
 //! Suspicions that are right, wrong and provoked, and what happens where a rule is left out.
 
 use super::ChandraToueg;
-use crate::check::Status::{Holds, Impossible, Pending, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const SUSPICIONS: Phrase = phrase!("Right and wrong suspicions", "怀疑对了，怀疑错了");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");

@@ -1,9 +1,9 @@
 //! What wrong suspicions may cost, and what they may not.
 
 use super::ChandraToueg;
-use crate::check::Status;
-use crate::run::{Machine, Protocol};
-use crate::sim::ProcessId;
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Machine, Protocol};
+use bivalent_engine::sim::ProcessId;
 
 /// How the promises stand at the end of a run, and in which round the first coordinator decided.
 fn end(seed: u32, set: &[(&str, &str)]) -> (Vec<(&'static str, Status)>, u32) {

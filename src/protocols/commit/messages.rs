@@ -1,6 +1,6 @@
 //! What the processes send, are asked and tell, and what is on their disks.
 
-use crate::check::Value;
+use bivalent_engine::check::Value;
 
 /// How a transaction ends, everywhere.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -23,16 +23,16 @@ mod scenarios;
 mod tests;
 mod waiting;
 
-use crate::check::{Monitor, Termination, Value};
-use crate::phrase;
-use crate::run::{
+use bivalent_engine::check::{Monitor, Termination, Value};
+use bivalent_engine::run::{
     self, About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait,
     Protocol, Settings, Words, named,
 };
-use crate::say;
-use crate::sim::{ProcessId, ProcessSet};
-use crate::wire::Group;
-use crate::words::{Language, Phrase, list, or_dash};
+use bivalent_engine::sim::{ProcessId, ProcessSet};
+use bivalent_wire::Group;
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use messages::{Cause, End, Message, Notice, Outcome, Reason, Record, Stage, Timeout};
 use process::{Bug, Member, Rules};
 use promises::{Agreement, Assumptions, Unanimity, outcome};

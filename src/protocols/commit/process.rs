@@ -1,7 +1,7 @@
 //! The coordinator and the participants.
 
 use super::messages::{Cause, End, Message, Notice, Outcome, Reason, Record, Stage, Timeout};
-use crate::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 
 /// How long a process waits before it gives up, or asks again.
 pub const PATIENCE: Time = Time::millis(400);

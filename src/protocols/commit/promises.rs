@@ -2,12 +2,12 @@
 
 use super::messages::{Cause, Notice, Outcome, Record, Stage};
 use super::process::{COORDINATOR, Member, PATIENCE};
-use crate::check::{Monitor, Status, Verdict};
-use crate::sim::{
+use bivalent_engine::check::{Monitor, Status, Verdict};
+use bivalent_engine::sim::{
     GlobalState, LocalState, ProcessId, ProcessSet, Schedule, Status as Life, digest_of,
 };
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 
 pub fn outcome(record: &Record) -> Option<Outcome> {
     match record.stage {

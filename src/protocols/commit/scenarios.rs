@@ -1,10 +1,10 @@
 //! Votes, silence, operators, and what each rule is for.
 
 use super::TwoPhaseCommit;
-use crate::check::Status::{Holds, Impossible, Pending, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const VOTES: Phrase = phrase!("All or nothing", "要么全部，要么全不");
 const SILENCE: Phrase = phrase!("The coordinator crashes", "协调者崩溃");

@@ -1,9 +1,9 @@
 //! Atomic commitment, rule by rule.
 
 use super::TwoPhaseCommit;
-use crate::check::Status;
-use crate::run::{Machine, Protocol};
-use crate::words::Language;
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Machine, Protocol};
+use bivalent_wire::words::Language;
 
 /// How the lanes stand in the end, and the outcome at each process.
 fn end(set: &[(&str, &str)], acts: &str) -> (Vec<(&'static str, Status)>, Vec<Option<u32>>) {

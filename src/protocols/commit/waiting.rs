@@ -3,10 +3,12 @@
 use super::messages::{Message, Notice, Outcome, Stage};
 use super::process::{COORDINATOR, Member};
 use super::promises::{can_tell, outcome};
-use crate::check::{self, Consensus, Missing, Obstacle, Prospect, Value, Wait, under_way};
-use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Recovery};
-use crate::words::{Language, list};
-use crate::{phrase, say};
+use bivalent_engine::check::{
+    self, Consensus, Missing, Obstacle, Prospect, Value, Wait, under_way,
+};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Recovery};
+use bivalent_wire::words::{Language, list};
+use bivalent_wire::{phrase, say};
 
 impl Consensus for Member {
     /// Nobody is bound by a vote alone.

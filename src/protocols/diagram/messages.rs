@@ -1,6 +1,6 @@
 //! Messages without content, and what a process can be asked for.
 
-use crate::sim::ProcessId;
+use bivalent_engine::sim::ProcessId;
 
 /// A message without content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

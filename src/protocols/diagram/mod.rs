@@ -19,12 +19,14 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::check::Monitor;
 use crate::events::INPUTS;
-use crate::run::{About, BadInput, BuiltIn, InputForm, Portrait, Protocol, Settings, Words};
-use crate::sim::ProcessId;
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::check::Monitor;
+use bivalent_engine::run::{
+    About, BadInput, BuiltIn, InputForm, Portrait, Protocol, Settings, Words,
+};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use messages::{Input, Message, NotAnother};
 pub use process::Line;
 

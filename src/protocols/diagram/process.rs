@@ -1,7 +1,7 @@
 //! A process that does what it is asked to, and nothing else.
 
 use super::messages::{Input, Message, NotAnother};
-use crate::sim::{Context, Effects, Process, ProcessId};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId};
 
 /// A process: a line of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,9 +1,9 @@
 //! An empty diagram, and one whose timestamps are to be worked out.
 
 use super::Diagram;
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol};
-use crate::words::Phrase;
+use bivalent_engine::run::{BuiltIn, Protocol};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const DIAGRAMS: Phrase = phrase!("Diagrams by hand", "手绘时空图");
 

@@ -1,8 +1,8 @@
 //! A drawing is changed anywhere, and all of it stays but what was changed.
 
 use super::Diagram;
-use crate::run::{Protocol, Tree};
-use crate::sim::{Dice, Event, MessageId, ProcessId};
+use bivalent_engine::run::{Protocol, Tree};
+use bivalent_engine::sim::{Dice, Event, MessageId, ProcessId};
 
 fn tree() -> Tree<Diagram> {
     let scenario = Diagram.arranged(&[("n", "4")], "", 0);
@@ -14,7 +14,9 @@ fn told(tree: &Tree<Diagram>) -> Vec<String> {
     let log = tree.machine().log();
     let event = |step: u32| match &log.record(step).expect("it is known").event {
         Event::Act(_) => log.done(step).iter().find_map(|done| match done {
-            crate::run::Happening::Sent { id, to, .. } => Some(format!("{}>{}", id.from.0, to.0)),
+            bivalent_engine::run::Happening::Sent { id, to, .. } => {
+                Some(format!("{}>{}", id.from.0, to.0))
+            }
             _ => None,
         }),
         Event::Deliver { id, to, .. } => Some(format!("{}<{}", to.0, id.from.0)),

@@ -1,10 +1,10 @@
 //! The paper's promise: once messages arrive in time, all decide within so many rounds.
 
 use super::process::{Member, ROUNDS, tolerated};
-use crate::check::{Monitor, Status, Verdict};
-use crate::sim::{GlobalState, ProcessId, ProcessSet, Status as Life, Time, digest_of};
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
+use bivalent_engine::check::{Monitor, Status, Verdict};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Status as Life, Time, digest_of};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 
 /// How many rounds after stabilisation all have decided: 4(N + 1).
 pub fn rounds(n: u32) -> u32 {

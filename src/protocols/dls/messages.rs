@@ -1,7 +1,7 @@
 //! What the processes send and tell, and what is on their disks.
 
-use crate::check::Value;
-use crate::sim::ProcessId;
+use bivalent_engine::check::Value;
+use bivalent_engine::sim::ProcessId;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What a process says in a round.

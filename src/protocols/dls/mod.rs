@@ -21,16 +21,16 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::check::{Ballot, Monitor, Notice, Value, consensus_monitors};
 use crate::proposals::{self, DISTINCT, MIXED, Proposal, SAME};
-use crate::run::{
+use bivalent_engine::check::{Ballot, Monitor, Notice, Value, consensus_monitors};
+use bivalent_engine::run::{
     self, About, BuiltIn, Choice, Entry, Milestone, Parameter, Portrait, Protocol, Settings, Words,
     named,
 };
-use crate::sim::{ProcessId, Time};
-use crate::wire::{Gathering, Group};
-use crate::words::{Language, Phrase, list, or_dash};
-use crate::{phrase, say};
+use bivalent_engine::sim::{ProcessId, Time};
+use bivalent_wire::words::{Language, Phrase, list, or_dash};
+use bivalent_wire::{Gathering, Group};
+use bivalent_wire::{phrase, say};
 use deadline::Deadline;
 use messages::{Memory, Message, Reason, RoundOver, Says};
 use process::{Bug, Member, Part, Rules, coordinator, part, tolerated};

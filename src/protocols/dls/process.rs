@@ -1,14 +1,16 @@
 //! A process that goes from round to round by its clock.
 
 use super::messages::{Input, Memory, Message, Reason, RoundOver, Says};
-use crate::check::{
+use bivalent_engine::check::{
     Ballot, Consensus, Missing, Notice, Obstacle, Prospect, Terms, Value, Wait, last_words,
     too_few_left, under_way,
 };
 
-use crate::sim::{Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::sim::{
+    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
+};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A phase is so many rounds.

@@ -1,10 +1,10 @@
 //! Before and after messages arrive in time, and what each rule is for.
 
 use super::Dls;
-use crate::check::Status::{Holds, Impossible, Pending, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const TIMES: Phrase = phrase!("Before and after messages are in time", "消息按时送达之前和之后");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");

@@ -1,8 +1,8 @@
 //! Nothing goes wrong before messages arrive in time, and afterwards the deadline is kept.
 
 use super::Dls;
-use crate::check::Status;
-use crate::run::{Machine, Protocol};
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Machine, Protocol};
 
 /// How the promises stand after many steps.
 fn end(seed: u32, set: &[(&str, &str)]) -> Vec<(&'static str, Status)> {

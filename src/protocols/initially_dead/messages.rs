@@ -1,7 +1,7 @@
 //! What the processes send and tell, and what is on their disks.
 
-use crate::check::Value;
-use crate::sim::{ProcessId, ProcessSet};
+use bivalent_engine::check::Value;
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,12 +1,14 @@
 //! A process that asks who is alive, and then who heard of whom.
 
 use super::messages::{Again, Input, Memory, Message, Reason, Told};
-use crate::check::{
+use bivalent_engine::check::{
     Ballot, Consensus, Missing, Notice, Obstacle, Prospect, Value, Wait, under_way,
 };
-use crate::sim::{Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time};
-use crate::words::{Language, list};
-use crate::{phrase, say};
+use bivalent_engine::sim::{
+    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
+};
+use bivalent_wire::words::{Language, list};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// How long it waits for others before it asks them again.

@@ -1,10 +1,10 @@
 //! The dead from the beginning, and those who die on the way.
 
 use super::InitiallyDead;
-use crate::check::Status::{Holds, Impossible, Pending, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const DEATHS: Phrase = phrase!("Dead from the beginning, or not", "从未启动，或中途崩溃");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");

@@ -1,8 +1,8 @@
 //! It always ends if the dead are dead from the beginning.
 
 use super::InitiallyDead;
-use crate::check::Status;
-use crate::run::{Machine, Protocol};
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Machine, Protocol};
 
 fn end(set: &[(&str, &str)], acts: &str) -> (Vec<(&'static str, Status)>, u32) {
     let scenario = InitiallyDead.arranged(set, acts, 0);

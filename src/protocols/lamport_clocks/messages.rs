@@ -1,7 +1,7 @@
 //! What the processes send, are asked and tell.
 
-use crate::check::Stamp;
-use crate::sim::ProcessId;
+use bivalent_engine::check::Stamp;
+use bivalent_engine::sim::ProcessId;
 
 /// A message: it carries the timestamp of its sending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -26,16 +26,16 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::check::{ClockCondition, LogicalClock, Monitor};
 use crate::events::INPUTS;
-use crate::run::{
+use bivalent_engine::check::{ClockCondition, LogicalClock, Monitor};
+use bivalent_engine::run::{
     About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait, Protocol,
     Settings, Words, named,
 };
-use crate::sim::ProcessId;
-use crate::wire::Group;
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::Group;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use messages::{Input, Stamped, Tick};
 use process::{Bug, Clock, Pattern};
 
@@ -190,13 +190,13 @@ impl Words for LamportClocks {
         let clock = stamped.0.clock;
         let number = p.0;
         Some(match stamped.0.event {
-            crate::check::Local::Internal => {
+            bivalent_engine::check::Local::Internal => {
                 say!(language, "an internal event, {clock}.{number}", "内部事件，{clock}.{number}")
             }
-            crate::check::Local::Send => {
+            bivalent_engine::check::Local::Send => {
                 say!(language, "a send, {clock}.{number}", "发送事件，{clock}.{number}")
             }
-            crate::check::Local::Receive => {
+            bivalent_engine::check::Local::Receive => {
                 say!(language, "a receipt, {clock}.{number}", "接收事件，{clock}.{number}")
             }
         })

@@ -1,8 +1,8 @@
 //! A process with a logical clock.
 
 use super::messages::{Input, Message, Reason, Stamped, Tick};
-use crate::check::{Local, LogicalClock, Stamp};
-use crate::sim::{Context, Effects, Process, ProcessId, Time};
+use bivalent_engine::check::{Local, LogicalClock, Stamp};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 
 /// A rule of the paper that is broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,10 +1,10 @@
 //! Runs that show what logical clocks promise, and what becomes of it without a rule.
 
 use super::LamportClocks;
-use crate::check::Status;
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const IDEA: Phrase = phrase!("What happened before", "先后顺序");
 const BROKEN: Phrase = phrase!("Clocks with a rule missing", "缺少一条规则的时钟");

@@ -2,8 +2,8 @@
 
 use super::messages::Message;
 use super::process::{Bug, Clock, Pattern};
-use crate::check::LogicalClock;
-use crate::sim::{Context, Effects, Process, ProcessId};
+use bivalent_engine::check::LogicalClock;
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId};
 
 fn receive(bug: Option<Bug>, timestamps: &[u64]) -> Vec<u64> {
     let mut process = Clock::new(bug, Pattern::Quiet, 1);

@@ -1,7 +1,7 @@
 //! What the processes send, are asked and tell.
 
-use crate::check::Incident;
-use crate::sim::ProcessId;
+use bivalent_engine::check::Incident;
+use bivalent_engine::sim::ProcessId;
 
 /// The balance, with the number of deposits that are in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -24,15 +24,15 @@ mod scenarios;
 mod tests;
 pub mod word;
 
-use crate::check::{Incident, Monitor, Value, safekeeping_monitors};
-use crate::run::{
+use bivalent_engine::check::{Incident, Monitor, Value, safekeeping_monitors};
+use bivalent_engine::run::{
     About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait, Protocol,
     Settings, Words, named,
 };
-use crate::sim::ProcessId;
-use crate::wire::Group;
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::Group;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use messages::{Input, Message, Output, Reason, Report};
 use process::{Copy, Keeper};
 use word::{Protection, Reading};

@@ -2,8 +2,8 @@
 
 use super::messages::{Input, Message, Output, Reason, Report};
 use super::word::{Protection, Reading};
-use crate::check::{Held, Incident, Safekeeping};
-use crate::sim::{Context, Effects, Process, ProcessId, Time};
+use bivalent_engine::check::{Held, Incident, Safekeeping};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 
 /// Who takes deposits.
 const FIRST: ProcessId = ProcessId(0);

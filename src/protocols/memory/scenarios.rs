@@ -1,10 +1,10 @@
 //! A flipped bit on its way, and what can stop it.
 
 use super::Memories;
-use crate::check::Status::{Holds, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{Holds, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const FREE: Phrase = phrase!("Nothing stops it", "没有什么阻止它");
 const STOPPED: Phrase = phrase!("Stopped in time", "及时拦住");

@@ -7,7 +7,7 @@
 
 use super::messages::{Ballot, Content, Disk, Entry};
 use super::process::{Server, majority};
-use crate::sim::{GlobalState, ProcessId, ProcessSet};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {

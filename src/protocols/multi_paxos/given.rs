@@ -3,9 +3,9 @@
 use super::messages::{Ballot, Content, Disk, Entry};
 use super::process::majority;
 use crate::given;
-use crate::phrase;
-use crate::run::TextForm;
-use crate::sim::ProcessId;
+use bivalent_engine::run::TextForm;
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::phrase;
 
 pub const FORM: TextForm = TextForm {
     expected: phrase!(

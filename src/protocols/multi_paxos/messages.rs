@@ -2,10 +2,10 @@
 
 use crate::access;
 use crate::blocks::Blocks;
-use crate::check::Value;
 pub use crate::service::Notice;
 use crate::service::{Refusal, Request};
-use crate::sim::{Context, ProcessId};
+use bivalent_engine::check::Value;
+use bivalent_engine::sim::{Context, ProcessId};
 use std::sync::Arc;
 
 /// The number of a ballot; 0 is before the first. Server p of n has p + 1, p + 1 + n, p + 1 + 2n, ..., so that no two

@@ -30,11 +30,13 @@ mod words;
 
 use crate::access;
 use crate::broadcast::{TotalOrder, broadcast_monitors};
-use crate::check::{Monitor, Value, consistency_monitors, invariant};
-use crate::phrase;
-use crate::run::{About, BadInput, BuiltIn, InputForm, Milestone, Parameter, Protocol, Settings};
 use crate::service;
-use crate::sim::ProcessId;
+use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant};
+use bivalent_engine::run::{
+    About, BadInput, BuiltIn, InputForm, Milestone, Parameter, Protocol, Settings,
+};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::phrase;
 use messages::Input;
 use process::Server;
 use properties::OneValue;

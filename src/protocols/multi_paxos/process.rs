@@ -4,9 +4,9 @@ use super::messages::{
     Ballot, Content, Disk, Entry, Input, Message, Notice, Reason, Timer, ballot_above,
 };
 use crate::access::{Habit, Output};
-use crate::check::{Event, Key, Registers, Value};
 use crate::service::{Client, Hosts, Refusal, Request, Store};
-use crate::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
+use bivalent_engine::check::{Event, Key, Registers, Value};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -468,9 +468,12 @@ impl Process for Server {
     type Output = Notice;
     type Reason = Reason;
 
-    fn size(&self) -> crate::sim::StateSize {
+    fn size(&self) -> bivalent_engine::sim::StateSize {
         const ENTRY_BYTES: u64 = 32;
-        crate::sim::StateSize { log: ENTRY_BYTES * u64::from(self.disk.log.length()), variables: 0 }
+        bivalent_engine::sim::StateSize {
+            log: ENTRY_BYTES * u64::from(self.disk.log.length()),
+            variables: 0,
+        }
     }
 
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>) {

@@ -3,12 +3,12 @@
 use super::messages::{Content, Entry, Message};
 use super::process::{Bug, Role, Server, majority};
 use crate::broadcast::Delivers;
-use crate::check::Invariant;
 use crate::progress::{Replica, Replication};
 use crate::service::{Client, Request, Store};
-use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::check::Invariant;
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 impl Delivers for Server {

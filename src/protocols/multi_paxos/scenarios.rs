@@ -1,10 +1,10 @@
 //! How a log is agreed on place by place, and what each rule is for.
 
 use super::MultiPaxos;
-use crate::check::Status::{self, Holds, Impossible, Pending, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{self, Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const LEADERS: Phrase = phrase!("Who leads", "谁来领导");
 const PLACES: Phrase = phrase!("Place by place", "逐处达成一致");

@@ -5,10 +5,10 @@ use super::fate::{Fate, Outlook};
 use super::messages::{Content, Entry, Message};
 use super::process::Server;
 use super::scenarios::BY_HAND;
-use crate::check::Status;
-use crate::check::Value;
-use crate::run::{Machine, Protocol, Words};
-use crate::words::Language;
+use bivalent_engine::check::Status;
+use bivalent_engine::check::Value;
+use bivalent_engine::run::{Machine, Protocol, Words};
+use bivalent_wire::words::Language;
 
 fn run(set: &[(&str, &str)], acts: &str, steps: u32) -> Machine<MultiPaxos> {
     let scenario = MultiPaxos.arranged(set, acts, 0);

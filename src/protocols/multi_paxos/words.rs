@@ -6,15 +6,15 @@ use super::messages::{Content, Disk, Input, Log, Message, Notice, Reason, Timer}
 use super::process::{Role, Server, majority};
 use super::settings::LOGS;
 use crate::access;
-use crate::check::Value;
 use crate::given;
 use crate::logs::{self, Cell};
-use crate::run::{self, Entry as Field, Portrait, Settings, Words};
 use crate::service;
-use crate::sim::{GlobalState, ProcessId};
-use crate::wire::{AccountView, LedgerView, LineView};
-use crate::words::{Language, Phrase, list, or_dash, spaced};
-use crate::{phrase, say};
+use bivalent_engine::check::Value;
+use bivalent_engine::run::{self, Entry as Field, Portrait, Settings, Words};
+use bivalent_engine::sim::{GlobalState, ProcessId};
+use bivalent_wire::words::{Language, Phrase, list, or_dash, spaced};
+use bivalent_wire::{AccountView, LedgerView, LineView};
+use bivalent_wire::{phrase, say};
 
 const DIFFERS: Phrase =
     phrase!("not the entry of the server that leads or led last", "与现任或最近的领导者不同");

@@ -31,16 +31,16 @@ mod scenarios;
 mod tests;
 
 use crate::access::Habit;
-use crate::check::{Monitor, always, always_eventually_together, at_most_one, invariant};
 use crate::ordering::FORGOTTEN;
-use crate::run::{
+use bivalent_engine::check::{Monitor, always, always_eventually_together, at_most_one, invariant};
+use bivalent_engine::run::{
     About, BadInput, BuiltIn, Choice, Entry, InputForm, Parameter, Portrait, Price, Protocol,
     Settings, Tariff, Words, gathering, named,
 };
-use crate::sim::{GlobalState, ProcessId, Time};
-use crate::wire::Group;
-use crate::words::{Language, Phrase, or_dash};
-use crate::{phrase, say};
+use bivalent_engine::sim::{GlobalState, ProcessId, Time};
+use bivalent_wire::Group;
+use bivalent_wire::words::{Language, Phrase, or_dash};
+use bivalent_wire::{phrase, say};
 use messages::{Ask, Kind, Message, Notice, Reason, Timer};
 use process::{Bug, Member, Rules, is_content, obstacles};
 use properties::InOrder;

@@ -3,8 +3,10 @@
 use super::messages::{Ask, Body, Kind, Message, Notice, Past, Reason, Timer};
 use crate::access::Habit;
 use crate::ordering::{Arrival, FORGOTTEN, Ordered, Peer, Stamp, coming, silence, suspects};
-use crate::sim::{Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time};
-use crate::words::Phrase;
+use bivalent_engine::sim::{
+    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
+};
+use bivalent_wire::words::Phrase;
 use std::collections::BTreeSet;
 
 /// A rule that is broken.

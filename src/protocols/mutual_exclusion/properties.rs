@@ -1,10 +1,10 @@
 //! The order of the grants.
 
 use super::process::{Member, Phase, Request};
-use crate::check::Invariant;
-use crate::sim::{LocalState, ProcessId, digest_of};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::check::Invariant;
+use bivalent_engine::sim::{LocalState, ProcessId, digest_of};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// The paper's second condition: requests are granted in the order in which they are made. Only happened-before counts as

@@ -1,10 +1,10 @@
 //! Whose turn it is, and what each rule is for.
 
 use super::MutualExclusion;
-use crate::check::Status::{Holds, Impossible, Pending, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const TURNS: Phrase = phrase!("One at a time", "一次一个");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");

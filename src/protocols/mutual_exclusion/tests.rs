@@ -3,10 +3,10 @@
 use super::MutualExclusion;
 use super::messages::Notice;
 use super::process::{Bug, Member};
-use crate::check::Status;
 use crate::ordering::Stamp;
-use crate::run::{Happening, Machine, Protocol};
-use crate::sim::{Event, ProcessId};
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Happening, Machine, Protocol};
+use bivalent_engine::sim::{Event, ProcessId};
 
 /// A run to its end.
 fn ended(set: &[(&str, &str)], acts: &str) -> Machine<MutualExclusion> {

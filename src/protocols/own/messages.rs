@@ -1,6 +1,6 @@
 //! What the processes of a visitor's program send, are asked and tell, and the names in it.
 
-use crate::check::{Notice, Stamp};
+use bivalent_engine::check::{Notice, Stamp};
 use bivalent_language::{self as language, Mistake, Value};
 use std::collections::BTreeSet;
 use std::fmt;

@@ -27,17 +27,17 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::check::{ClockCondition, Monitor, Value, consensus_monitors};
-use crate::run::{
+use bivalent_engine::check::{ClockCondition, Monitor, Value, consensus_monitors};
+use bivalent_engine::run::{
     self, About, BadInput, BuiltIn, Entry, InputForm, Parameter, Portrait, Protocol, Scenario,
     Settings, TextForm, Words,
 };
-use crate::sim::{GlobalState, ProcessId};
-use crate::wire::fragment::unpack;
-use crate::wire::{MistakeView, ProgramView};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_language::{self as language, Quorum, Storage};
+use bivalent_wire::fragment::unpack;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{MistakeView, ProgramView};
+use bivalent_wire::{phrase, say};
 use messages::{Message, Name, Output, Reason, Request};
 use process::{Disk, Script};
 use program::{program, title};
@@ -106,7 +106,7 @@ impl Protocol for Own {
     }
 
     fn logical_clock(&self, script: &Script) -> Option<u64> {
-        script.program().stamps.then(|| crate::check::LogicalClock::clock(script))
+        script.program().stamps.then(|| bivalent_engine::check::LogicalClock::clock(script))
     }
 
     fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Script>>> {
@@ -241,7 +241,10 @@ impl Words for Own {
             stable: stable.collect(),
             gathering,
             decided: script.inner.decision().map(Value),
-            clock: script.program().stamps.then(|| crate::check::LogicalClock::clock(script)),
+            clock: script
+                .program()
+                .stamps
+                .then(|| bivalent_engine::check::LogicalClock::clock(script)),
         }
     }
 

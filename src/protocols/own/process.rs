@@ -2,16 +2,16 @@
 
 use super::messages::{Message, Name, Output, Reason, Request};
 use super::program::Described;
-use crate::check::{
+use bivalent_engine::check::{
     Ballot, Consensus, Local, LogicalClock, Missing, Notice, Obstacle, Prospect, Stamp, Value,
 };
-use crate::run::Settings;
-use crate::sim::{
+use bivalent_engine::run::Settings;
+use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Source, StateSize,
     Time,
 };
-use crate::words::Language;
 use bivalent_language::{self as language, Effect, Program, Reaction, Stimulus};
+use bivalent_wire::words::Language;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 

@@ -1,12 +1,12 @@
 //! The program in a link: unpacked, read, and described as the protocols of the playground describe themselves.
 
 use super::messages::Name;
-use crate::phrase;
-use crate::run::{InputForm, Parameter};
-use crate::wire::Group;
-use crate::wire::fragment::unpack;
-use crate::words::Phrase;
+use bivalent_engine::run::{InputForm, Parameter};
 use bivalent_language::{self as language, Mistake, Program, Value};
+use bivalent_wire::Group;
+use bivalent_wire::fragment::unpack;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// The highest number that a setting takes, or that a person can give to a process.

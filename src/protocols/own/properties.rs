@@ -4,11 +4,11 @@ use super::messages::{Name, Output};
 use super::process::Script;
 use super::program::title;
 use crate::blocks::Blocks;
-use crate::check::{Monitor, Status, Verdict};
-use crate::sim::{GlobalState, LocalState, ProcessId, digest_of};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::check::{Monitor, Status, Verdict};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use bivalent_language::{Demand, Mistake, Process, Program, Promise, Value};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::sync::Arc;
 
 /// `line 12: ...`

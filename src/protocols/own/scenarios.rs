@@ -1,12 +1,12 @@
 //! The programs that come with the page: to run, to change, and to finish.
 
 use super::{CODE, Own};
-use crate::check::Status;
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::wire::fragment::pack;
-use crate::words::{Language, Phrase};
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
 use bivalent_language::{EXAMPLES, Example};
+use bivalent_wire::fragment::pack;
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
 use std::sync::OnceLock;
 
 const RUN: Phrase = phrase!("Programs to run and to change", "可以运行和修改的程序");

@@ -1,9 +1,9 @@
 //! Programs as protocols.
 
 use super::{CODE, Own};
-use crate::check::Status;
-use crate::run::{Machine, Protocol, Scenario};
-use crate::wire::fragment::pack;
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Machine, Protocol, Scenario};
+use bivalent_wire::fragment::pack;
 
 fn run(source: &str, steps: u32) -> Machine<Own> {
     let mut scenario = Own.plain();

@@ -1,7 +1,7 @@
 //! The three conditions on sets of ballots (Part-Time Parliament, section 2.1).
 
-use crate::check::Value;
-use crate::sim::{ProcessId, ProcessSet};
+use bivalent_engine::check::Value;
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 
 /// A ballot as the paper draws it: its number, its value, its quorum, and who of it voted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

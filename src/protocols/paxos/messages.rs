@@ -1,7 +1,7 @@
 //! What the processes send, are asked and tell, and what is on their disks.
 
-use crate::check::{Ballot, Notice, Value};
-use crate::sim::ProcessSet;
+use bivalent_engine::check::{Ballot, Notice, Value};
+use bivalent_engine::sim::ProcessSet;
 
 /// A vote: the latest proposal that an acceptor accepted (`prevVote`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

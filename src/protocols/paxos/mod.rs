@@ -41,16 +41,16 @@ mod scenarios;
 mod tests;
 pub mod variants;
 
-use crate::check::{Monitor, Notice, Value, consensus_monitors};
 use crate::proposals::{self, DISTINCT, Proposal, SAME};
-use crate::run::{
+use bivalent_engine::check::{Monitor, Notice, Value, consensus_monitors};
+use bivalent_engine::run::{
     self, About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait,
     Protocol, Settings, Words, named,
 };
-use crate::sim::{ProcessId, ProcessSet};
-use crate::wire::{Gathering, Group};
-use crate::words::{Language, Phrase, list, or_dash};
-use crate::{phrase, say};
+use bivalent_engine::sim::{ProcessId, ProcessSet};
+use bivalent_wire::words::{Language, Phrase, list, or_dash};
+use bivalent_wire::{Gathering, Group};
+use bivalent_wire::{phrase, say};
 use messages::{Disk, Input, Message, Reason, Timer, Vote};
 use process::{Attempt, Priest, Rules};
 use variants::VARIANTS;

@@ -2,15 +2,15 @@
 
 use super::messages::{Disk, Input, Message, Output, Reason, Timer, Vote};
 use super::variants::Variant;
-use crate::check::{
+use bivalent_engine::check::{
     Ballot, Consensus, Missing, Notice, Obstacle, Prospect, Terms, Value, Wait, too_few_left,
     under_way,
 };
-use crate::phrase;
-use crate::sim::{
+use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Status, Time,
 };
-use crate::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
 
 /// What a process is told once for all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,10 +1,10 @@
 //! Runs that show Paxos at work, and what becomes of it without a rule.
 
 use super::Paxos;
-use crate::check::Status;
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const WORKING: Phrase = phrase!("Agreeing on one value", "就一个值达成共识");
 const STUCK: Phrase = phrase!("Safe, but not live", "安全，却没有进展");

@@ -4,9 +4,9 @@ use super::Paxos;
 use super::ballots::{Breach, Held, check, priests};
 use super::messages::{Disk, Input, Message, Reason, Vote};
 use super::process::{Attempt, Priest};
-use crate::check::{Ballot, Notice, Value};
-use crate::run::Protocol;
-use crate::sim::{Context, Effect, Effects, Process, ProcessId, ProcessSet};
+use bivalent_engine::check::{Ballot, Notice, Value};
+use bivalent_engine::run::Protocol;
+use bivalent_engine::sim::{Context, Effect, Effects, Process, ProcessId, ProcessSet};
 
 const ME: ProcessId = ProcessId(0);
 

@@ -4,9 +4,9 @@
 //! its [`Variant`], and the answer is that of the paper unless exactly this rule is broken.
 
 use super::messages::{Disk, Vote};
-use crate::check::Ballot;
-use crate::phrase;
-use crate::run::Choice;
+use bivalent_engine::check::Ballot;
+use bivalent_engine::run::Choice;
+use bivalent_wire::phrase;
 
 /// A rule that is broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -4,8 +4,8 @@ use super::digest::Digest;
 use super::memory::State;
 use super::messages::{Checkpoint, Lack, Message, Output, Progress, Reason, SignedRequest};
 use super::replica::{Step, log_signed};
-use crate::check::{Deed, Sequence};
-use crate::sim::{ProcessId, Signed};
+use bivalent_engine::check::{Deed, Sequence};
+use bivalent_engine::sim::{ProcessId, Signed};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

@@ -12,8 +12,8 @@ use super::process::{Disk, Node};
 use super::replica::log_signed;
 use super::rules::Rules;
 use super::traitor::Conduct;
-use crate::check::{Asks, Deed, KEYS, Key, Operation, RequestId};
-use crate::sim::{Context, Effects, ProcessId, ProcessSet, Signed};
+use bivalent_engine::check::{Asks, Deed, KEYS, Key, Operation, RequestId};
+use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed};
 use std::sync::Arc;
 
 /// A request that is not answered yet.

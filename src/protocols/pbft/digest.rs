@@ -2,8 +2,8 @@
 
 use super::memory::State;
 use super::messages::Request;
-use crate::check::Operation;
-use crate::sim::{ProcessId, Signed};
+use bivalent_engine::check::Operation;
+use bivalent_engine::sim::{ProcessId, Signed};
 use sha2::{Digest as _, Sha256};
 use std::fmt;
 

@@ -4,8 +4,8 @@ use super::digest::Digest;
 use super::memory::{Ahead, LastReply, State};
 use super::messages::{Message, Outcome, Output, Reply, SignedRequest};
 use super::replica::Step;
-use crate::check::{Deed, RequestId, Sequence};
-use crate::sim::ProcessId;
+use bivalent_engine::check::{Deed, RequestId, Sequence};
+use bivalent_engine::sim::ProcessId;
 use std::sync::Arc;
 
 impl Step<'_> {

@@ -8,8 +8,8 @@ use super::messages::{
     ViewChange, Vote,
 };
 use super::traitor::corrupt;
-use crate::check::{KEYS, Key, Operation};
-use crate::sim::{Context, Editable, ProcessId, Signed, Unforgeable};
+use bivalent_engine::check::{KEYS, Key, Operation};
+use bivalent_engine::sim::{Context, Editable, ProcessId, Signed, Unforgeable};
 use std::sync::Arc;
 
 /// The signer of a message's signed part.

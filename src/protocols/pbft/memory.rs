@@ -3,8 +3,8 @@
 use super::digest::Digest;
 use super::messages::{Checkpoint, NewView, Prepared, SignedRequest, View, ViewChange, Vote};
 use super::rules::Rules;
-use crate::check::{RequestId, Sequence, Store};
-use crate::sim::{ProcessId, Signed};
+use bivalent_engine::check::{RequestId, Sequence, Store};
+use bivalent_engine::sim::{ProcessId, Signed};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

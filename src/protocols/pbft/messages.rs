@@ -2,8 +2,8 @@
 
 use super::digest::Digest;
 use super::memory::State;
-use crate::check::{Deed, Operation, Sequence};
-use crate::sim::{ProcessId, ProcessSet, Signed};
+use bivalent_engine::check::{Deed, Operation, Sequence};
+use bivalent_engine::sim::{ProcessId, ProcessSet, Signed};
 use std::sync::Arc;
 
 /// A view: a time in which one replica is the primary.

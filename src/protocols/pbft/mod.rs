@@ -89,17 +89,17 @@ pub mod traitor;
 pub mod view_change;
 mod words;
 
-use crate::check::{
+use bivalent_engine::check::{
     Answered, Assumptions, BoundedLog, ExactlyOnce, Key, Monitor, OneExecution, Operation,
     Requested, SameRequest, TotalOrder, Watch, consistency_monitors,
 };
-use crate::phrase;
-use crate::run::{
+use bivalent_engine::run::{
     About, BadInput, BuiltIn, Choice, InputForm, Milestone, Parameter, Protocol, Settings, named,
 };
-use crate::sim::ProcessId;
-use crate::wire::Group;
-use crate::words::Phrase;
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::Group;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use messages::Input;
 use process::Node;
 use rules::{Bug, Quorum, Rules};

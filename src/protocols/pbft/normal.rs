@@ -7,8 +7,8 @@ use super::messages::{
 };
 use super::replica::{Step, log_signed, matches};
 use super::traitor::Conduct;
-use crate::check::{Deed, RequestId, Sequence};
-use crate::sim::{ProcessId, Signed};
+use bivalent_engine::check::{Deed, RequestId, Sequence};
+use bivalent_engine::sim::{ProcessId, Signed};
 use std::sync::Arc;
 
 /// The most votes kept for a view to come.

@@ -7,8 +7,8 @@ use super::messages::{Message, Phase, Vote};
 use super::process::{Disk, Node};
 use super::replica::signers;
 use super::rules::Rules;
-use crate::check::{RequestId, Sequence};
-use crate::sim::{GlobalState, ProcessId, ProcessSet, Signed, Status};
+use bivalent_engine::check::{RequestId, Sequence};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed, Status};
 
 /// The replicas that have not crashed for good.
 pub fn left(configuration: &dyn GlobalState<Node>, rules: &Rules) -> ProcessSet {

@@ -8,14 +8,14 @@ use super::replica::{Replica, signers};
 use super::rules::Rules;
 use super::view_change::{Ground, beginning, grounds};
 use super::words::mark;
-use crate::check::{RequestId, Sequence};
-use crate::run::{Price, Tariff, gathering};
-use crate::sim::{GlobalState, ProcessId, ProcessSet, Signed};
-use crate::wire::{
+use bivalent_engine::check::{RequestId, Sequence};
+use bivalent_engine::run::{Price, Tariff, gathering};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
+use bivalent_wire::words::{Language, Phrase, list, spaced};
+use bivalent_wire::{
     AccountView, ChapterView, Gathering, HolderView, HoldingView, LedgerView, LineView, RowView,
 };
-use crate::words::{Language, Phrase, list, spaced};
-use crate::{phrase, say};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

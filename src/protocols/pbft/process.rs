@@ -8,15 +8,15 @@ use super::outlook;
 use super::replica::{Replica, Step};
 use super::rules::Rules;
 use super::traitor::{self, Conduct};
-use crate::check::{
+use bivalent_engine::check::{
     Asks, Deed, Event, Key, Registers, Replication, RequestId, Tolerance, Wait, faulty_by,
 };
-use crate::sim::{
+use bivalent_engine::sim::{
     Context, Editable, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
     Unforgeable,
 };
-use crate::words::{Language, list};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, list};
+use bivalent_wire::{phrase, say};
 use std::sync::Arc;
 
 /// A replica or a client.

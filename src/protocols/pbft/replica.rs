@@ -5,9 +5,9 @@ use super::messages::{Message, Output, Reason, Vote};
 use super::process::{Disk, Node};
 use super::rules::Rules;
 use super::traitor::Treachery;
-use crate::check::{Deed, Sequence, Wait};
-use crate::phrase;
-use crate::sim::{Context, Effects, ProcessId, ProcessSet, Signed};
+use bivalent_engine::check::{Deed, Sequence, Wait};
+use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed};
+use bivalent_wire::phrase;
 use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

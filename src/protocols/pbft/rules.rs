@@ -1,7 +1,7 @@
 //! What every process is told once for all: sizes, options, and which rule is broken.
 
-use crate::run::Settings;
-use crate::sim::{ProcessId, Time};
+use bivalent_engine::run::Settings;
+use bivalent_engine::sim::{ProcessId, Time};
 
 /// A rule of the paper that is broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

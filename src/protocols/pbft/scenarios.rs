@@ -1,10 +1,10 @@
 //! Runs that show PBFT at work, what its traitors achieve, and what becomes of it without a rule.
 
 use super::Pbft;
-use crate::check::Status;
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const WORKING: Phrase = phrase!("Agreeing among liars", "在说谎者中达成一致");
 const TRAITORS: Phrase = phrase!("Traitors, within f", "不超过 f 个叛徒");

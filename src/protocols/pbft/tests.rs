@@ -13,10 +13,12 @@ use super::replica::Replica;
 use super::rules::{Bug, Rules};
 use super::traitor::Conduct;
 use super::view_change::{Beginning, beginning, is_valid};
-use crate::check::{Deed, Key, Operation, Status};
-use crate::run::{Machine, Protocol};
-use crate::sim::{Context, Effect, Effects, Process, ProcessId, ProcessSet, Signed, Unforgeable};
-use crate::words::Language;
+use bivalent_engine::check::{Deed, Key, Operation, Status};
+use bivalent_engine::run::{Machine, Protocol};
+use bivalent_engine::sim::{
+    Context, Effect, Effects, Process, ProcessId, ProcessSet, Signed, Unforgeable,
+};
+use bivalent_wire::words::Language;
 use std::sync::Arc;
 
 /// Four replicas and two clients, p4 and p5.

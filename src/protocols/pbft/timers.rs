@@ -2,7 +2,7 @@
 
 use super::messages::Timer;
 use super::replica::Step;
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 
 impl Step<'_> {
     /// Sets and cancels timers: a backup waits for the first request in its queue, and whoever lacks

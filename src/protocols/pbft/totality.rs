@@ -5,10 +5,10 @@ use super::memory::Memory;
 use super::messages::Message;
 use super::outlook::{can_reach, memory};
 use super::process::Node;
-use crate::check::{Monitor, Sequence, Status, Verdict};
-use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Status as Life};
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
+use bivalent_engine::check::{Monitor, Sequence, Status, Verdict};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Status as Life};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 
 /// It has no state of its own: how far a replica got stands on its disk, even if it has crashed for good.
 #[derive(Clone, Copy, Debug)]

@@ -10,7 +10,7 @@ use super::messages::{Checkpoint, Message, Outcome, Phase, Prepared, Reply, Time
 use super::process::Node;
 use super::replica::Step;
 use super::rules::Rules;
-use crate::sim::{Context, Effects, ProcessId, ProcessSet, Signed, Time};
+use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed, Time};
 use std::sync::Arc;
 
 /// A way to misbehave.

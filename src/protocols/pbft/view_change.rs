@@ -7,8 +7,8 @@ use super::messages::{
 };
 use super::replica::{Step, signers};
 use super::rules::Rules;
-use crate::check::Sequence;
-use crate::sim::{ProcessSet, Signed};
+use bivalent_engine::check::Sequence;
+use bivalent_engine::sim::{ProcessSet, Signed};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

@@ -10,12 +10,12 @@ use super::messages::{
 use super::pages::{self, STAGES};
 use super::process::{Disk, Node};
 use super::replica::Replica;
-use crate::check::{Deed, KEYS, Operation, RequestId, Value};
-use crate::run::{self, Entry, Portrait, Tariff, Words};
-use crate::sim::{GlobalState, ProcessId, ProcessSet, Signed};
-use crate::wire::{AccountView, Gathering, LedgerView};
-use crate::words::{Language, Phrase, list, or_dash, row};
-use crate::{phrase, say};
+use bivalent_engine::check::{Deed, KEYS, Operation, RequestId, Value};
+use bivalent_engine::run::{self, Entry, Portrait, Tariff, Words};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
+use bivalent_wire::words::{Language, Phrase, list, or_dash, row};
+use bivalent_wire::{AccountView, Gathering, LedgerView};
+use bivalent_wire::{phrase, say};
 
 pub(super) fn mark(digest: Digest) -> Option<Value> {
     (digest != Digest::NULL).then(|| Value(digest.mark()))

@@ -21,14 +21,14 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::check::{Monitor, invariant};
-use crate::run::{
+use bivalent_engine::check::{Monitor, invariant};
+use bivalent_engine::run::{
     About, BuiltIn, Choice, Entry, Parameter, Portrait, Protocol, Settings, Words, named,
 };
-use crate::sim::{LocalClock, ProcessId, Time};
-use crate::wire::Group;
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::sim::{LocalClock, ProcessId, Time};
+use bivalent_wire::Group;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use messages::{Ask, Message, NotBehind, Set, Tell};
 use process::{Bug, Node, Rules, is_neighbour};
 use properties::{Forward, Together};

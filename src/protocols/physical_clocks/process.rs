@@ -1,7 +1,7 @@
 //! A process whose clock is never quite right.
 
 use super::messages::{Ask, Message, NotBehind, Set, Tell};
-use crate::sim::{Context, Effects, Process, ProcessId, Time};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 
 /// The least time that a message takes, as everybody knows: μ in the paper.
 pub const LEAST: Time = Time::millis(2);

@@ -1,11 +1,13 @@
 //! How far the clocks are apart, and how far they may be.
 
 use super::process::{LEAST, Node, shows};
-use crate::check::{Invariant, Monitor, Status, Verdict};
-use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Status as Life, Time, digest_of};
-use crate::wire::CurveView;
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
+use bivalent_engine::check::{Invariant, Monitor, Status, Verdict};
+use bivalent_engine::sim::{
+    GlobalState, LocalState, ProcessId, ProcessSet, Status as Life, Time, digest_of,
+};
+use bivalent_wire::CurveView;
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 const MILLION: u64 = 1_000_000;

@@ -1,10 +1,10 @@
 //! How far clocks can be apart, and when the promise begins.
 
 use super::PhysicalClocks;
-use crate::check::Status::{Holds, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{Holds, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const TOGETHER: Phrase = phrase!("Who is right about now", "现在几点，谁说了算");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");

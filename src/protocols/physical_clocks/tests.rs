@@ -3,9 +3,9 @@
 use super::PhysicalClocks;
 use super::process::{LEAST, shows};
 use super::properties::Network;
-use crate::check::Status;
-use crate::run::{Machine, Protocol};
-use crate::sim::{ProcessId, Time};
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Machine, Protocol};
+use bivalent_engine::sim::{ProcessId, Time};
 
 fn machine(set: &[(&str, &str)]) -> Machine<PhysicalClocks> {
     let scenario = PhysicalClocks.arranged(set, "", 0);

@@ -1,7 +1,7 @@
 //! What the processes send, are asked and tell.
 
 use crate::access::KEYS;
-use crate::check::{Key, Value};
+use bivalent_engine::check::{Key, Value};
 
 /// The whole store after so many writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

@@ -24,15 +24,15 @@ mod scenarios;
 mod tests;
 
 use super::access::{self, Habit, INPUTS, Input, Output, mark};
-use crate::check::{Monitor, Value, register_monitors};
-use crate::run::{
+use bivalent_engine::check::{Monitor, Value, register_monitors};
+use bivalent_engine::run::{
     About, BadInput, BuiltIn, Choice, Entry, Milestone, Parameter, Portrait, Protocol, Settings,
     Words, named,
 };
-use crate::sim::ProcessId;
-use crate::wire::Group;
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::Group;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use messages::{Message, Reason, State, Timer, Wish};
 use process::{Bug, Disk, Member, Rules};
 

@@ -2,14 +2,14 @@
 
 use super::messages::{Message, Reason, State, Timer, Wish};
 use crate::access::{Habit, Input, Of, Output, would_write, written};
-use crate::check::{
+use bivalent_engine::check::{
     Event, Key, Moment, Obstacle, Registers, SharedRegister, Value, Wait, under_way,
 };
-use crate::sim::{
+use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Status, Time,
 };
-use crate::words::{Language, list};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, list};
+use bivalent_wire::{phrase, say};
 
 /// How long it waits for an answer before it asks again, in milliseconds.
 const PATIENCE: Time = Time::millis(400);

@@ -1,10 +1,10 @@
 //! What readers see of asynchronous replication, and what waiting for every backup costs.
 
 use super::PrimaryBackup;
-use crate::check::Status::{Holds, Impossible, Pending, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const ASKED: Phrase = phrase!("Whom a read asks", "向谁读取");
 const WAITED: Phrase = phrase!("For whom a write waits", "写入要等谁");

@@ -1,8 +1,8 @@
 //! What the module's essay says, under many seeds, crashes and lost messages.
 
 use super::PrimaryBackup;
-use crate::check::Status;
-use crate::run::{Machine, Protocol};
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Machine, Protocol};
 
 /// In how many of 60 stormy runs each lane is violated.
 fn violated(set: &[(&str, &str)]) -> [u32; 2] {

@@ -6,9 +6,9 @@
 use super::messages::{Content, Message, Notice, Reason, Timer};
 use super::process::{Bug, Server};
 use crate::access::{Habit, Output};
-use crate::check::{Event, Key, Registers};
 use crate::service::{Client, Hosts, Refusal, Request};
-use crate::sim::{Context, Effects, ProcessId, ProcessSet, Time};
+use bivalent_engine::check::{Event, Key, Registers};
+use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Time};
 use std::collections::BTreeMap;
 
 /// How clients read.

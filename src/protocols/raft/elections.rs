@@ -4,7 +4,7 @@
 
 use super::messages::{Content, Entry, Message, Notice, Position, Reason, Timer};
 use super::process::{Bug, Duty, Role, Server};
-use crate::sim::{Context, Effects, ProcessId, ProcessSet, Time};
+use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Time};
 
 impl Server {
     pub fn wait(&self, fx: &mut Effects<Self>) {

@@ -16,7 +16,7 @@
 use super::log::Log;
 use super::messages::{Disk, Entry, Message, Position};
 use super::process::{Role, Server};
-use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {

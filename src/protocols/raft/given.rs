@@ -3,10 +3,10 @@
 use super::log::Log;
 use super::messages::{Content, Disk, Entry, Position};
 use crate::given;
-use crate::run::{TextError, TextForm};
-use crate::sim::ProcessId;
-use crate::words::{Language, list};
-use crate::{phrase, say};
+use bivalent_engine::run::{TextError, TextForm};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::words::{Language, list};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 pub const FORM: TextForm = TextForm {

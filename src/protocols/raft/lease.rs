@@ -1,11 +1,11 @@
 //! What reads within a lease rest on: clocks that run alike, timers on time, and disks that are kept.
 
 use super::process::{Role, Server};
-use crate::check::{Monitor, Status, Verdict};
-use crate::phrase;
-use crate::say;
-use crate::sim::{GlobalState, LocalState, ProcessId, digest_of};
-use crate::words::{Language, Phrase};
+use bivalent_engine::check::{Monitor, Status, Verdict};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
 use std::collections::BTreeMap;
 
 /// Nobody is elected as long as another server holds a lease.

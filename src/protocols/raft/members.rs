@@ -7,7 +7,7 @@
 
 use super::messages::{Content, Entry, Notice, Reason};
 use super::process::{Bug, Server};
-use crate::sim::{Context, Effects, ProcessId, ProcessSet};
+use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Change {

@@ -4,10 +4,10 @@ use super::log::Log;
 use super::members::Change;
 use super::snapshots::Snapshot;
 use crate::access;
-use crate::check::Value;
 pub use crate::service::Notice;
 use crate::service::{Refusal, Request};
-use crate::sim::ProcessId;
+use bivalent_engine::check::Value;
+use bivalent_engine::sim::ProcessId;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 

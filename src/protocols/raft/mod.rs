@@ -42,14 +42,14 @@ mod words;
 
 use crate::access;
 use crate::broadcast::{TotalOrder, broadcast_monitors};
-use crate::check::{Monitor, Value, consistency_monitors, invariant};
-use crate::phrase;
-use crate::run::{
+use crate::service;
+use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant};
+use bivalent_engine::run::{
     About, BadInput, BuiltIn, InputForm, MAX_PROCESSES, Milestone, Parameter, Protocol, Settings,
 };
-use crate::service;
-use crate::sim::ProcessId;
-use crate::words::Phrase;
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use clients::Reads;
 use messages::Input;
 use process::Server;

@@ -12,7 +12,7 @@ use super::members::Change;
 use super::messages::{Content, Disk, Entry, Input, Message, Notice, Reason, Timer};
 use crate::access::Habit;
 use crate::service::{Client, Hosts, Store};
-use crate::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet};
+use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet};
 
 /// A rule that is broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -189,9 +189,9 @@ impl Process for Server {
     type Output = Notice;
     type Reason = Reason;
 
-    fn size(&self) -> crate::sim::StateSize {
+    fn size(&self) -> bivalent_engine::sim::StateSize {
         const ENTRY_BYTES: u64 = 24;
-        crate::sim::StateSize {
+        bivalent_engine::sim::StateSize {
             log: ENTRY_BYTES * u64::from(self.disk.log.length() - self.disk.log.start().index),
             variables: 0,
         }

@@ -4,7 +4,7 @@ use super::members::Members;
 use super::messages::{Answer, Message};
 use super::process::{Bug, Role, Server};
 use crate::progress::{Replica, Replication};
-use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 
 impl Replica for Server {
     fn replication(state: LocalState<'_, Self>) -> Replication {

@@ -5,12 +5,12 @@ use super::messages::{Content, Entry};
 use super::process::Server;
 use crate::blocks::Blocks;
 use crate::broadcast::Delivers;
-use crate::check::Invariant;
-use crate::run::MAX_PROCESSES;
 use crate::service::{Client, Request, Store};
-use crate::sim::{GlobalState, LocalState, ProcessId, digest_of};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::check::Invariant;
+use bivalent_engine::run::MAX_PROCESSES;
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// What matters of a server: whether it leads which term, its log, and up to where it has applied it.

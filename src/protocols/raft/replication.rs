@@ -2,8 +2,8 @@
 
 use super::messages::{Answer, Content, Entry, Message, Notice, Position, Reason, Timer};
 use super::process::{Bug, Role, Server};
-use crate::check::Value;
-use crate::sim::{Context, Effects, ProcessId, ProcessSet, Time};
+use bivalent_engine::check::Value;
+use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Time};
 use std::sync::Arc;
 
 impl Server {

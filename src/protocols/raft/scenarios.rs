@@ -1,10 +1,10 @@
 //! Elections, logs that part, and what each rule is for.
 
 use super::Raft;
-use crate::check::Status::{self, Holds, Impossible, Pending, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{self, Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const LEADERS: Phrase = phrase!("Who leads", "谁来领导");
 const LOGS: Phrase = phrase!("Logs that part, and meet again", "日志分岔，又合到一起");

@@ -4,9 +4,9 @@ use super::clients::Reads;
 use super::given;
 use super::process::{Bug, Rules};
 use crate::access::Habit;
-use crate::phrase;
-use crate::run::{Choice, Parameter, Settings, named};
-use crate::wire::Group;
+use bivalent_engine::run::{Choice, Parameter, Settings, named};
+use bivalent_wire::Group;
+use bivalent_wire::phrase;
 
 pub const BUGS: [Choice<Bug>; 28] = [
     (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),

@@ -5,7 +5,7 @@ use super::members::Members;
 use super::messages::{Answer, Message, Position, Reason};
 use super::process::{Bug, Server};
 use crate::service::Store;
-use crate::sim::{Context, Effects, ProcessId};
+use bivalent_engine::sim::{Context, Effects, ProcessId};
 use std::sync::Arc;
 
 /// What the entries came to that a log has no more. Its last index is where the log starts.

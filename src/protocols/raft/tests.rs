@@ -6,10 +6,10 @@ use super::given;
 use super::messages::{Disk, Entry};
 use super::process::{Role, Server, voters};
 use super::scenarios::BY_HAND;
-use crate::check::Status;
-use crate::run::{Machine, Protocol, Words};
-use crate::sim::ProcessId;
-use crate::words::Language;
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Machine, Protocol, Words};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
 
 fn run(set: &[(&str, &str)], acts: &str, steps: u32) -> Machine<Raft> {

@@ -11,15 +11,15 @@ use super::messages::{
 use super::process::{Role, Server, voters};
 use super::settings::{LOGS, rules};
 use crate::access;
-use crate::check::Value;
 use crate::given;
 use crate::logs::{self, Cell, Log};
-use crate::run::{self, Entry as Field, Portrait, Settings, Words};
 use crate::service;
-use crate::sim::{GlobalState, ProcessId};
-use crate::wire::{AccountView, LedgerView, LineView};
-use crate::words::{Language, Phrase, list, or_dash, row, spaced};
-use crate::{phrase, say};
+use bivalent_engine::check::Value;
+use bivalent_engine::run::{self, Entry as Field, Portrait, Settings, Words};
+use bivalent_engine::sim::{GlobalState, ProcessId};
+use bivalent_wire::words::{Language, Phrase, list, or_dash, row, spaced};
+use bivalent_wire::{AccountView, LedgerView, LineView};
+use bivalent_wire::{phrase, say};
 
 /// The terms of a log's last entries: `1 1 2`.
 fn terms(log: &log::Log) -> String {

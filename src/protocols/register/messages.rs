@@ -1,8 +1,8 @@
 //! What the processes send, are asked and tell.
 
 use crate::access::{KEYS, Of};
-use crate::check::Value;
-use crate::sim::ProcessId;
+use bivalent_engine::check::Value;
+use bivalent_engine::sim::ProcessId;
 
 /// What a process keeps of each register. If there is only one it is the first.
 pub type Copies = [Version; KEYS];

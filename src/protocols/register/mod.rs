@@ -32,15 +32,15 @@ mod scenarios;
 mod tests;
 
 use super::access::{self, Habit, INPUTS, Input, Of, Output, mark};
-use crate::check::{Monitor, Value, register_monitors};
-use crate::run::{
+use bivalent_engine::check::{Monitor, Value, register_monitors};
+use bivalent_engine::run::{
     self, About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait,
     Protocol, Settings, Words, named,
 };
-use crate::sim::ProcessId;
-use crate::wire::Group;
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::Group;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use messages::{Body, Copies, Message, Reason, Timer, Version};
 use process::{Bug, Member, Operation, Phase, Rules};
 

@@ -1,10 +1,10 @@
 //! What a majority is good for, and what readers see where a rule is left out for speed.
 
 use super::Register;
-use crate::check::Status::{Holds, Impossible, Pending, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const MAJORITIES: Phrase = phrase!("Like a single copy", "宛如只有一个副本");
 const FASTER: Phrase = phrase!("Faster, and no longer the same", "更快，但不再一样");

@@ -1,8 +1,8 @@
 //! What the algorithm promises, under many seeds, crashes and lost messages.
 
 use super::Register;
-use crate::check::Status;
-use crate::run::{Machine, Protocol, Scenario};
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Machine, Protocol, Scenario};
 
 fn at_the_end(scenario: &Scenario) -> Vec<(&'static str, Status)> {
     let mut machine = Machine::new(Register, scenario).expect("it is a run of a register");

@@ -22,15 +22,15 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::check::{Monitor, Value, always, at_most_one, eventually};
-use crate::run::{
+use bivalent_engine::check::{Monitor, Value, always, at_most_one, eventually};
+use bivalent_engine::run::{
     About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait, Protocol,
     Settings, Words, named,
 };
-use crate::sim::ProcessId;
-use crate::wire::Group;
-use crate::words::{Language, Phrase, or_dash};
-use crate::{phrase, say};
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::Group;
+use bivalent_wire::words::{Language, Phrase, or_dash};
+use bivalent_wire::{phrase, say};
 use messages::{Begin, Message, Notice, Reason};
 use process::{Bug, Member, Rules, next, obstacle};
 
@@ -77,7 +77,7 @@ const BEGINNERS: Parameter = Parameter::processes(
         "How many processes begin an election when they start.",
         "启动时有多少个进程发起选举。"
     ),
-    crate::run::MAX_PROCESSES,
+    bivalent_engine::run::MAX_PROCESSES,
 )
 .of(Group::Basics);
 

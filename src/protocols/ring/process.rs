@@ -1,9 +1,9 @@
 //! A process of the ring.
 
 use super::messages::{Begin, Message, Notice, Reason};
-use crate::phrase;
-use crate::sim::{Context, Effects, GlobalState, Process, ProcessId, Status};
-use crate::words::Phrase;
+use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, Status};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 /// A rule that is broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

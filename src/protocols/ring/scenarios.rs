@@ -1,10 +1,10 @@
 //! How numbers go round, and what happens if they do not.
 
 use super::Ring;
-use crate::check::Status::{Holds, Impossible, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{Holds, Impossible, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const ROUNDS: Phrase = phrase!("Once round the ring", "绕环一周");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");

@@ -1,9 +1,9 @@
 //! Elections in a ring, against the numbers of the paper.
 
 use super::Ring;
-use crate::check::Status;
-use crate::run::{Happening, Machine, Protocol};
-use crate::sim::ProcessId;
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Happening, Machine, Protocol};
+use bivalent_engine::sim::ProcessId;
 
 /// A run to its end.
 fn ended(set: &[(&str, &str)], acts: &str) -> Machine<Ring> {

@@ -1,8 +1,8 @@
 //! Messages, timers, requests and outputs.
 
 use crate::access::{Input, Output};
-use crate::check::Value;
 use crate::ordering::{self, Stamp};
+use bivalent_engine::check::Value;
 
 pub type Message = ordering::Message<Body>;
 

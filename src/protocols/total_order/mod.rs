@@ -24,16 +24,18 @@ mod scenarios;
 mod tests;
 
 use crate::access::{self, Habit, INPUTS, mark};
-use crate::check::{Monitor, Value, always_eventually_together, consistency_monitors, invariant};
 use crate::ordering::FORGOTTEN;
-use crate::run::{
+use bivalent_engine::check::{
+    Monitor, Value, always_eventually_together, consistency_monitors, invariant,
+};
+use bivalent_engine::run::{
     About, BadInput, BuiltIn, Choice, Entry, InputForm, Parameter, Portrait, Price, Protocol,
     Settings, Tariff, Words, gathering, named,
 };
-use crate::sim::{GlobalState, ProcessId};
-use crate::wire::{Group, HolderView, HoldingView, LedgerView, RowView};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::sim::{GlobalState, ProcessId};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Group, HolderView, HoldingView, LedgerView, RowView};
+use bivalent_wire::{phrase, say};
 use messages::{Ask, Body, Call, Command, Message, Next, Notice, Reason};
 use process::{Bug, Replica, Rules, is_content, obstacles};
 use properties::{SameOrder, Telephone};

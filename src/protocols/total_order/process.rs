@@ -2,10 +2,12 @@
 
 use super::messages::{Ask, Body, Call, Command, Message, Next, Notice, Reason};
 use crate::access::{Habit, Input, Of, Output, would_write, written};
-use crate::check::{Event, Key, Moment, Registers, Value};
 use crate::ordering::{Arrival, FORGOTTEN, Ordered, Peer, Stamp, coming, silence, suspects};
-use crate::sim::{Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet};
-use crate::words::Phrase;
+use bivalent_engine::check::{Event, Key, Moment, Registers, Value};
+use bivalent_engine::sim::{
+    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet,
+};
+use bivalent_wire::words::Phrase;
 
 /// A rule that is broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

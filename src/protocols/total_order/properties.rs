@@ -2,11 +2,11 @@
 
 use super::messages::Notice;
 use super::process::Replica;
-use crate::check::{Invariant, Monitor, Status, Verdict};
 use crate::ordering::Stamp;
-use crate::sim::{GlobalState, LocalState, ProcessId, digest_of};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::check::{Invariant, Monitor, Status, Verdict};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// All replicas execute the same commands in the same order.

@@ -1,10 +1,10 @@
 //! One order for everybody, what it cannot know, and what each rule is for.
 
 use super::TotalOrder;
-use crate::check::Status::{Holds, Impossible, Violated};
-use crate::phrase;
-use crate::run::{BuiltIn, Protocol, Scenario};
-use crate::words::Phrase;
+use bivalent_engine::check::Status::{Holds, Impossible, Violated};
+use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 
 const ORDER: Phrase = phrase!("One order for everybody", "所有进程，同一个次序");
 const TELEPHONE: Phrase = phrase!("The telephone call", "一通电话");

@@ -3,9 +3,9 @@
 use super::TotalOrder;
 use super::messages::Notice;
 use super::process::Replica;
-use crate::check::Status;
-use crate::run::{Happening, Machine, Protocol};
-use crate::sim::ProcessId;
+use bivalent_engine::check::Status;
+use bivalent_engine::run::{Happening, Machine, Protocol};
+use bivalent_engine::sim::ProcessId;
 
 /// A run to its end.
 fn ended(set: &[(&str, &str)], acts: &str) -> Machine<TotalOrder> {

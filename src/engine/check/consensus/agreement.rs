@@ -5,8 +5,8 @@ use super::{Ballot, Consensus, Notice, Value};
 use crate::check::verdict::lost_disks;
 use crate::check::{Claim, Monitor, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// Uniform agreement: no two processes decide differently, even if they crash later.

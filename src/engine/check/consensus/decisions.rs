@@ -1,9 +1,9 @@
 //! Decisions and their reasons.
 
 use super::{Ballot, Consensus, Notice, Value};
-use crate::say;
 use crate::sim::{LocalState, ProcessId, ProcessSet, digest_of};
-use crate::words::{Language, list};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, list};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// One decision, and when.

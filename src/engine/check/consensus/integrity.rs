@@ -5,8 +5,8 @@ use super::decisions::{Announced, Decision, heeded};
 use crate::check::verdict::lost_disks;
 use crate::check::{Monitor, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// Integrity: a process decides at most once. Reporting the same decision again is allowed.

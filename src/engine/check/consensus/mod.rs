@@ -16,8 +16,8 @@ pub use validity::Validity;
 
 use crate::check::{Monitor, Wait};
 use crate::sim::{GlobalState, LocalState, Process, ProcessId, ProcessSet};
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 use std::fmt;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

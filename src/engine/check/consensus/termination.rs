@@ -4,8 +4,8 @@ use super::{Consensus, Missing, Notice, Obstacle, Prospect, Value};
 use crate::check::waits::{can_help, hindered};
 use crate::check::{Claim, Monitor, Status, Verdict, Wait};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Status as Life, digest_of};
-use crate::words::{Language, Phrase, list, one_of};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list, one_of};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// The number of processes whose waits are listed; the rest is counted.

@@ -4,8 +4,8 @@ use super::decisions::{Announced, Decision, heeded};
 use super::{Consensus, Notice, Value};
 use crate::check::{Monitor, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, digest_of};
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// Validity: every decision was proposed. So if all processes propose the same value, that is decided.

@@ -3,8 +3,8 @@
 use super::{Deed, Replication, RequestId, Tolerance, tolerance};
 use crate::check::{Claim, Monitor, Status, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Status as Life, digest_of};
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Termination: every request of a correct client is answered eventually.

@@ -3,8 +3,8 @@
 use super::{Deed, Replication, Tolerance, tolerance};
 use crate::check::{Monitor, Status, Verdict};
 use crate::sim::{GlobalState, ProcessId, ProcessSet, Schedule, Status as Life, Time, digest_of};
-use crate::words::{Language, Phrase, list};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -2,8 +2,8 @@
 
 use super::{Deed, Rule, Sequence};
 use crate::sim::{ProcessId, ProcessSet};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 
 /// Bounded log: a correct replica assigns no sequence number above its high water mark. Otherwise a faulty primary
 /// could exhaust the numbers.

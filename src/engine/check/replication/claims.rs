@@ -2,7 +2,7 @@
 
 use super::{RequestId, Sequence};
 use crate::sim::{ProcessId, ProcessSet, digest_of};
-use crate::words::{Language, list};
+use bivalent_wire::words::{Language, list};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A statement about a sequence number.

@@ -2,8 +2,8 @@
 
 use super::{Deed, RequestId, Rule};
 use crate::sim::{ProcessId, ProcessSet};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// Exactly-once execution: no correct replica executes a request twice.

@@ -27,9 +27,9 @@ pub use total_order::TotalOrder;
 pub use watch::{Rule, Watch};
 
 use crate::check::{Status, Verdict, Wait};
-use crate::say;
 use crate::sim::{GlobalState, LocalState, Process, ProcessId, ProcessSet, Time, digest_of};
-use crate::words::{Language, list};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, list};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 

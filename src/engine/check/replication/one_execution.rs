@@ -3,8 +3,8 @@
 use super::{Deed, Operation, Replication, RequestId, Sequence, Store, blaming, heeded};
 use crate::check::{Monitor, Status, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// A result that a correct client accepted.

@@ -4,8 +4,8 @@ use super::claims::{Claim, Claims, who};
 use super::{Deed, Replication, blaming, heeded};
 use crate::check::{Monitor, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId};
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 
 /// Agreement: no two correct replicas commit different requests with the same sequence number.
 #[derive(Clone, Debug, Default)]

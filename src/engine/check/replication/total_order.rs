@@ -4,8 +4,8 @@ use super::claims::{Claim, Claims, who};
 use super::{Deed, Replication, Sequence, blaming, heeded};
 use crate::check::{Monitor, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, digest_of};
-use crate::words::{Language, Phrase, spaced};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, spaced};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// Total order: correct replicas execute requests by sequence number, without gaps, and have the same state after

@@ -3,7 +3,7 @@
 use super::{Deed, Replication, blaming, heeded};
 use crate::check::{Monitor, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
-use crate::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase};
 use std::fmt::Debug;
 use std::hash::Hash;
 

@@ -3,7 +3,7 @@
 use super::{AVOIDED, Do, Live, Purpose, Search, TIMEOUT};
 use crate::chord::{NONE, strictly_within, within};
 use crate::measure::Finding;
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 
 /// A maintenance lookup that met so many dead nodes is left to the next round.
 const TRIES: u32 = 8;

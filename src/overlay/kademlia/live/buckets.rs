@@ -4,7 +4,7 @@ use super::{Live, Mail, Purpose};
 use crate::Node;
 use crate::id::Id;
 use crate::kademlia::{bucket, fill};
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 
 impl Live {
     pub(super) fn fill_buckets(&mut self) {

@@ -3,7 +3,7 @@
 use super::{Held, Live, Mail, Purpose, Search, State};
 use crate::Node;
 use crate::id::Id;
-use crate::sim::Time;
+use bivalent_engine::sim::Time;
 
 impl Live {
     /// Nodes look after their values at times of their own, so that of those who store one the first

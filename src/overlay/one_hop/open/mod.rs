@@ -10,11 +10,11 @@ use crate::open::link::OverlayLink;
 use crate::open::overlay::Overlay;
 use crate::open::samples::Sample;
 use crate::open::simulation::SECOND;
-use crate::phrase;
 use crate::population::{NodeSet, Population};
-use crate::sim::{Dice, Part, Time};
-use crate::wire::overlay::{OverlayView, TableView};
-use crate::words::{Language, Phrase};
+use bivalent_engine::sim::{Dice, Part, Time};
+use bivalent_wire::overlay::{OverlayView, TableView};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
 
 #[derive(Clone)]
 pub struct OneHopOverlay {

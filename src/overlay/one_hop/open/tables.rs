@@ -4,11 +4,11 @@ use super::OneHopOverlay;
 use crate::Node;
 use crate::one_hop::{Layout, NONE, OneHop, Role};
 use crate::open::digits::entry;
-use crate::phrase;
-use crate::say;
-use crate::sim::Time;
-use crate::wire::overlay::{ColumnView, EntryView, TableRowView, TableView};
-use crate::words::Language;
+use bivalent_engine::sim::Time;
+use bivalent_wire::overlay::{ColumnView, EntryView, TableRowView, TableView};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 
 /// The most rows of a table.
 const MOST_ROWS: usize = 64;

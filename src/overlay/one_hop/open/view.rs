@@ -9,14 +9,14 @@ use crate::open::overlay::{self, after_silence};
 use crate::open::parameters::Kind;
 use crate::open::properties;
 use crate::open::simulation::SECOND;
-use crate::phrase;
-use crate::say;
-use crate::sim::Time;
-use crate::wire::Status;
-use crate::wire::overlay::{
+use bivalent_engine::sim::Time;
+use bivalent_wire::Status;
+use bivalent_wire::overlay::{
     ArcView, HopView, LaneView, MeasureView, RateView, RouteView, TrafficView, WaveView,
 };
-use crate::words::{Language, Phrase, grouped};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase, grouped};
 
 pub fn lanes(open: &OneHopOverlay, language: Language) -> Vec<LaneView> {
     vec![owner(open, language), first_try(open, language), once(open, language)]

@@ -7,9 +7,9 @@ use crate::open::act::BadAct;
 use crate::open::digits::digit;
 use crate::open::overlay::{Place, route};
 use crate::pastry::{Hop, Pastry, Rule};
-use crate::say;
-use crate::wire::overlay::{HandView, HopView, RouteView};
-use crate::words::Language;
+use bivalent_wire::overlay::{HandView, HopView, RouteView};
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 
 #[derive(Clone, Debug)]
 pub struct ManualLookup {

@@ -14,13 +14,13 @@ use crate::pastry::{
     Aim, Fallback, Heuristic, Hop, Ideal, Job, JoinMode, Keys, Life, LifeSettings, Lookups,
     Misdelivery, Pastry, Settings, Step, Variant, Walk, parameters,
 };
-use crate::phrase;
 use crate::population::{NodeSet, Population};
-use crate::run::Parameter;
-use crate::sim::Time;
-use crate::wire::overlay::{OverlayView, TableView};
-use crate::words::{Language, Phrase};
 use crate::{Node, Progress};
+use bivalent_engine::run::Parameter;
+use bivalent_engine::sim::Time;
+use bivalent_wire::overlay::{OverlayView, TableView};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
 use manual::ManualLookup;
 
 #[derive(Clone, Debug)]

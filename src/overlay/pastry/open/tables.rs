@@ -4,10 +4,10 @@ use crate::Node;
 use crate::open::digits::{digit, entry};
 use crate::open::overlay::Place;
 use crate::pastry::{Hop, Look, Pastry};
-use crate::phrase;
-use crate::say;
-use crate::wire::overlay::{ColumnView, EntryView, TableRowView, TableView};
-use crate::words::Language;
+use bivalent_wire::overlay::{ColumnView, EntryView, TableRowView, TableView};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 
 /// The tables in the order in which they are shown.
 const LEAF_SET: u32 = 0;

@@ -9,10 +9,12 @@ use crate::open::overlay::{self, Place, after_silence};
 use crate::open::parameters::Kind;
 use crate::open::properties;
 use crate::pastry::{End, Hop, Misdelivery, Outcome, Pastry, Rule, parameters};
-use crate::phrase;
-use crate::say;
-use crate::wire::overlay::{HopView, LaneView, MeasureView, PublishedView, RouteView, TrafficView};
-use crate::words::{Language, Phrase, grouped};
+use bivalent_wire::overlay::{
+    HopView, LaneView, MeasureView, PublishedView, RouteView, TrafficView,
+};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase, grouped};
 
 /// Whether lookups are delivered at the closest live node.
 pub fn lane(open: &PastryOverlay, language: Language) -> LaneView {

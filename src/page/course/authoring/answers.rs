@@ -3,12 +3,12 @@
 use super::{OPTIONAL, result, signature, text_field, tick, typing};
 use crate::context::{Page, use_page};
 use crate::share::Given;
-use common::phrase;
-use common::say;
-use common::wire::{
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{
     ANSWERS, Answer, Answers, Asks, Choice, Command, MOST_ASKED, Outcome, Question,
 };
-use common::words::{Language, Phrase};
 use yew::prelude::*;
 
 const ABOUT: Phrase = phrase!(

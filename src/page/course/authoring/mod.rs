@@ -17,9 +17,9 @@ use crate::components::LinkField;
 use crate::context::use_page;
 use crate::platform::browser;
 use crate::share::Given;
-use common::phrase;
-use common::wire::{MOST_ASKED, Question};
-use common::words::{Language, Phrase};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{MOST_ASKED, Question};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

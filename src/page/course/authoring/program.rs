@@ -6,11 +6,11 @@ use crate::context::use_page;
 use crate::platform::client::Connection;
 use crate::run::program::checks::FAULTS;
 use crate::share::Given;
-use common::wire::{
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{
     Answer, Asks, Assignment, Attempt, Command, Faults, Means, Question, Status, View,
 };
-use common::words::{Language, Phrase};
-use common::{phrase, say};
+use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
 const ABOUT: Phrase = phrase!(

@@ -6,9 +6,9 @@ use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::session::Handle;
 use crate::state::{Action, Asked};
-use common::wire::{Answers, Choice, Status};
-use common::words::{Phrase, list};
-use common::{phrase, say};
+use bivalent_wire::words::{Phrase, list};
+use bivalent_wire::{Answers, Choice, Status};
+use bivalent_wire::{phrase, say};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -16,9 +16,9 @@ use super::worksheet::steps;
 use crate::context::{Page, use_page};
 use crate::state::{Asked, State};
 use crate::texts;
-use common::phrase;
-use common::wire::Asks;
-use common::words::Phrase;
+use bivalent_wire::Asks;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
 const AGAIN: Phrase = phrase!("Start again", "重新开始");

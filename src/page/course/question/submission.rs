@@ -4,9 +4,9 @@ use crate::components::CopyField;
 use crate::context::use_page;
 use crate::platform::browser;
 use crate::state::Asked;
-use common::phrase;
-use common::wire::Question;
-use common::words::Phrase;
+use bivalent_wire::Question;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

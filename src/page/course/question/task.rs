@@ -4,9 +4,9 @@ use super::submission::HandIn;
 use crate::components::{icons, met};
 use crate::context::use_page;
 use crate::state::{Action, Asked};
-use common::wire::{Answer, Assignment, Check, Checklist, Command, Status};
-use common::words::{Language, Phrase};
-use common::{phrase, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Answer, Assignment, Check, Checklist, Command, Status};
+use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
 const HINT: Phrase = phrase!("Hint", "提示");

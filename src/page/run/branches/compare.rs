@@ -4,9 +4,9 @@ use crate::components::{Mark, Strip, icons};
 use crate::context::{Page, use_page};
 use crate::state::{Action, Shared};
 use crate::texts;
-use common::wire::{Command, Comparison, Lane, Side};
-use common::words::{Language, Phrase, list};
-use common::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{Command, Comparison, Lane, Side};
+use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
 const COMPARISON: Phrase = phrase!("How the two runs differ", "两次运行有何不同");
@@ -189,7 +189,7 @@ fn go(page: &Page, side: &Side, parting: u32) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use common::wire::{BranchView, Status};
+    use bivalent_wire::{BranchView, Status};
 
     fn side(verdict: Status, parts_with: Option<&str>) -> Side {
         let branch = BranchView {

@@ -8,9 +8,9 @@ use crate::context::{Page, use_page};
 use crate::platform::viewport::{use_narrow, use_size};
 use crate::state::{Action, Shared};
 use crate::texts;
-use common::wire::{BranchView, Command, Comparison, View};
-use common::words::{Language, Phrase};
-use common::{phrase, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{BranchView, Command, Comparison, View};
+use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
 /// How high a branch's row is, in pixels: a finger's width; where there is little room, two, since

@@ -6,7 +6,7 @@ use crate::components::tenths;
 use crate::context::use_page;
 use crate::state::Shared;
 use crate::texts;
-use common::wire::{BranchView, Command, View};
+use bivalent_wire::{BranchView, Command, View};
 use yew::prelude::*;
 
 /// The most lines: there is no room for more above the timeline.

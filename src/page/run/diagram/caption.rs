@@ -3,11 +3,11 @@
 use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::state::Shared;
-use common::draw::{Cone, Relation, Story, Timestamps};
-use common::phrase;
-use common::say;
-use common::wire::{InputView, View};
-use common::words::{Language, Phrase};
+use bivalent_draw::{Cone, Relation, Story, Timestamps};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{InputView, View};
 use std::rc::Rc;
 use yew::prelude::*;
 

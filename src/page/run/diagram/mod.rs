@@ -16,11 +16,11 @@ use crate::platform::theme::Theme;
 use crate::platform::viewport::{use_shade, use_size};
 use crate::state::{Lit, Shared};
 use crate::texts;
-use common::draw::{Cone, Cut, Delivery, Index, Run, Severed, Story, Timestamps};
-use common::phrase;
-use common::say;
-use common::wire::{Axis, Clocks, View};
-use common::words::{Language, Phrase};
+use bivalent_draw::{Cone, Cut, Delivery, Index, Run, Severed, Story, Timestamps};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Axis, Clocks, View};
 use yew::prelude::*;
 
 const BY_LAMPORT: Phrase = phrase!("Lamport", "Lamport");

@@ -3,10 +3,10 @@
 use super::{MenuProps, Numbered, group};
 use crate::components::{Mark, Ticked, icons, tick};
 use crate::context::{Page, use_page};
-use common::phrase;
-use common::say;
-use common::wire::{Memento, MessageView, Part, ProcessView, View};
-use common::words::{Language, Phrase, list, or_dash};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase, list, or_dash};
+use bivalent_wire::{Memento, MessageView, Part, ProcessView, View};
 use std::collections::{BTreeMap, BTreeSet};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

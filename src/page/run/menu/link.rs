@@ -4,11 +4,11 @@ use super::{MenuProps, leave};
 use crate::components::use_entry;
 use crate::context::{Page, use_page};
 use crate::state::Thing;
-use common::draw::quality_words;
-use common::phrase;
-use common::say;
-use common::wire::{QualityView, View};
-use common::words::{Language, Phrase, percent};
+use bivalent_draw::quality_words;
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase, percent};
+use bivalent_wire::{QualityView, View};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

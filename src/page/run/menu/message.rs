@@ -5,9 +5,9 @@ use crate::components::Mark;
 use crate::context::Page;
 use crate::state::{Action, Thing};
 use crate::texts;
-use common::phrase;
-use common::wire::MessageView;
-use common::words::Phrase;
+use bivalent_wire::MessageView;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
 const DELIVER: Phrase = phrase!("Deliver now", "立即送达");

@@ -16,9 +16,9 @@ use crate::platform::{browser, keys};
 use crate::session::Handle;
 use crate::state::{Action, Hindrances, Shared, Thing};
 use crate::texts;
-use common::phrase;
-use common::wire::View;
-use common::words::Phrase;
+use bivalent_wire::View;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 

@@ -4,11 +4,11 @@ use super::{Deed, MenuProps, Numbered, byzantine, deed, group, leave};
 use crate::context::{Page, use_page};
 use crate::state::{Action, Thing};
 use crate::texts;
-use common::phrase;
-use common::wire::{
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{
     FailureModel, InputView, LedgerView, ProcessStatus, ProcessView, TimerView, View,
 };
-use common::words::Phrase;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

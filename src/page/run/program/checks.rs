@@ -7,12 +7,12 @@ use crate::platform::client::Connection;
 use crate::search::form;
 use crate::search::pool::{Crew, Progress, Quest};
 use crate::state::{Action, State};
-use common::widening::{PROGRAM_ROUNDS, TASK_ROUNDS, Widening};
-use common::wire::{
+use bivalent_wire::widening::{PROGRAM_ROUNDS, TASK_ROUNDS, Widening};
+use bivalent_wire::words::{Language, Phrase, grouped};
+use bivalent_wire::{
     Answer, Asks, Assumed, Attempt, Bounds, Command, Faults, Finding, Sought, Status, View,
 };
-use common::words::{Language, Phrase, grouped};
-use common::{phrase, say};
+use bivalent_wire::{phrase, say};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 use crate::platform::browser;
 use crate::session::Handle;
 use crate::state::progress;
-use common::wire::{Answer, Command, MistakeView};
+use bivalent_wire::{Answer, Command, MistakeView};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;

@@ -19,14 +19,14 @@ use crate::platform::viewport::use_size;
 use crate::state::outcome::PREMISES;
 use crate::state::{Hindrances, Lit, Place, Shared, Thing};
 use crate::texts;
-use common::draw::stage::{
+use bivalent_draw::stage::{
     Drawn, Frame, Marks, Picture, Rect, Scene, across, crowd, groups, latencies, legend, line,
     links, pattern, scale, tenths,
 };
-use common::draw::{Point, Story};
-use common::wire::{Status, View};
-use common::words::{Language, Phrase, list};
-use common::{phrase, say};
+use bivalent_draw::{Point, Story};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{Status, View};
+use bivalent_wire::{phrase, say};
 use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 //! hands of timers.
 
 use crate::session::Mover;
-use common::draw::stage::{Drawn, Picture, points, tenths};
+use bivalent_draw::stage::{Drawn, Picture, points, tenths};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;

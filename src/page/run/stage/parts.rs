@@ -2,10 +2,10 @@
 
 use crate::components::drawing;
 use crate::context::use_page;
-use common::draw::stage::{
+use bivalent_draw::stage::{
     Marks, Picture, Scene, Spots, Token, looks_alike, process, spots, token, tracks,
 };
-use common::words::Language;
+use bivalent_wire::words::Language;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,11 +3,11 @@
 use crate::platform::browser;
 use crate::session::Handle;
 use crate::state::{Action, Thing};
-use common::draw::Point;
-use common::draw::stage::{Drawn, Moved, Picture, shown, side};
-use common::phrase;
-use common::wire::{InputView, ProcessStatus, View};
-use common::words::Phrase;
+use bivalent_draw::Point;
+use bivalent_draw::stage::{Drawn, Moved, Picture, shown, side};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{InputView, ProcessStatus, View};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

@@ -2,7 +2,7 @@
 
 use super::Scene;
 use crate::state::{Action, Thing};
-use common::draw::{Way, neighbour};
+use bivalent_draw::{Way, neighbour};
 use yew::prelude::*;
 
 /// How much nearer or farther a key goes.

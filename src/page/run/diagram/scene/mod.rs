@@ -11,12 +11,12 @@ use crate::platform::{browser, canvas};
 use crate::session::Handle;
 use crate::state::event_log::Consumer;
 use crate::state::{Action, Shared, Thing, branch};
-use common::draw::{
+use bivalent_draw::{
     Camera, Cone, Cut, Delivery, Extent, Ghost, Index, Marks, Point, Run, Story, Straight,
     Timestamps, diagram,
 };
-use common::wire::{Axis, Shade, View};
-use common::words::Language;
+use bivalent_wire::words::Language;
+use bivalent_wire::{Axis, Shade, View};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};

@@ -4,10 +4,10 @@ use super::{Scene, Stage};
 use crate::platform::browser;
 use crate::state::{Action, Thing};
 use crate::texts;
-use common::draw::{Cut, Delivery, Ghost, Hindrance, Hit, Layout, Point, hit};
-use common::say;
-use common::wire::{Axis, InputView, View};
-use common::words::Language;
+use bivalent_draw::{Cut, Delivery, Ghost, Hindrance, Hit, Layout, Point, hit};
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
+use bivalent_wire::{Axis, InputView, View};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 

@@ -1,0 +1,267 @@
+//! The timestamps that logical clocks give to the events of a run, whatever protocol it is of.
+//!
+//! A vector clock (Fidge 1988, Mattern 1988) counts for each process how many of its events are known: an event knows
+//! what its causes knew, and itself. A hybrid clock (Kulkarni, Demirbas, Madeppa, Avva, Leone 2014) stays as near to the
+//! physical clocks as they are to each other.
+
+use super::diagram::SMALL;
+use super::story::{Relation, Story};
+use super::wrap::width;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Clocks, EventView, Hybrid};
+use bivalent_wire::{phrase, say};
+use std::collections::BTreeSet;
+
+/// What stands between the timestamps of several clocks.
+const BETWEEN: &str = " · ";
+
+const LAMPORT: Phrase = phrase!("Lamport", "Lamport");
+const HYBRID: Phrase = phrase!("Hybrid", "混合");
+
+/// The timestamps of a run's events, as far as its beginning is known.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Timestamps {
+    clocks: Clocks,
+    /// The steps that the protocol's own Lamport clocks do not count as events.
+    uncounted: BTreeSet<u32>,
+    /// By step.
+    vectors: Vec<Vec<u32>>,
+    hybrids: Vec<Hybrid>,
+    /// The width of a usual one.
+    width: f64,
+}
+
+/// The timestamps of a run's events by step, as far as its beginning is known. Physical clocks count in ticks of so
+/// many microseconds.
+pub fn hybrid_timestamps(story: &Story, tick: u64) -> Vec<Hybrid> {
+    let mut stamps: Vec<Hybrid> = Vec::new();
+    for (step, event) in story.range(..) {
+        if step as usize != stamps.len() {
+            break;
+        }
+        let known = event.causes.iter().filter_map(|cause| stamps.get(*cause as usize));
+        let latest = known.max().copied().unwrap_or_default();
+        let own = event.reading.unwrap_or(event.time) / tick;
+        // A copy that the network or a hand made is as old as the original.
+        stamps.push(if event.process.is_some() { latest.next(own) } else { latest });
+    }
+    stamps
+}
+
+impl Timestamps {
+    pub fn new(story: &Story, processes: usize, clocks: Clocks) -> Self {
+        let logical = story.values().filter(|_| clocks.lamport || clocks.vector);
+        let uncounted: BTreeSet<u32> =
+            logical.filter(|event| !ticks(story, event)).map(|event| event.step).collect();
+        let mut vectors: Vec<Vec<u32>> = Vec::new();
+        let events = story.range(..).filter(|_| clocks.vector);
+        for (step, event) in events {
+            if step as usize != vectors.len() {
+                break;
+            }
+            let mut vector = vec![0; processes];
+            for known in event.causes.iter().filter_map(|cause| vectors.get(*cause as usize)) {
+                vector.iter_mut().zip(known).for_each(|(own, other)| *own = (*own).max(*other));
+            }
+            if let Some(own) = event.process.and_then(|p| vector.get_mut(p as usize)) {
+                *own += u32::from(!uncounted.contains(&step));
+            }
+            vectors.push(vector);
+        }
+        let hybrids =
+            if clocks.hybrid { hybrid_timestamps(story, Hybrid::TICK) } else { Vec::new() };
+        let sample = [
+            clocks.lamport.then(|| "10".to_owned()),
+            clocks.vector.then(|| written(&vec![1; processes])),
+            clocks.hybrid.then(|| "100+1".to_owned()),
+        ];
+        let sample: Vec<String> = sample.into_iter().flatten().collect();
+        Self { clocks, uncounted, vectors, hybrids, width: width(&sample.join(BETWEEN), SMALL) }
+    }
+
+    /// The distance of two steps at which most timestamps have room, above the line or below it.
+    pub fn spacing(&self) -> f64 {
+        self.width * 0.6
+    }
+
+    /// The timestamp of an event as it is written at it; nothing if no clock is chosen.
+    pub fn text(&self, event: &EventView) -> Option<String> {
+        event.process?;
+        let counts = !self.uncounted.contains(&event.step);
+        let lamport = (counts && self.clocks.lamport).then(|| event.lamport.to_string());
+        let vector = self.vectors.get(event.step as usize).filter(|_| counts);
+        let vector = vector.map(|vector| written(vector));
+        let hybrid = self.hybrids.get(event.step as usize).map(Hybrid::to_string);
+        let all: Vec<String> = lamport.into_iter().chain(vector).chain(hybrid).collect();
+        (!all.is_empty()).then(|| all.join(BETWEEN))
+    }
+
+    /// How each clock tells which of two events happened before the other, or that it cannot tell.
+    pub fn compared(
+        &self,
+        [one, other]: [&EventView; 2],
+        relation: Relation,
+        language: Language,
+    ) -> Vec<String> {
+        if one.process.is_none() || other.process.is_none() || relation == Relation::Same {
+            return Vec::new();
+        }
+        let is_concurrent = relation == Relation::Apart;
+        let rank = |event: &EventView| if is_concurrent { event.lamport } else { event.step };
+        let [first, second] = if rank(one) <= rank(other) { [one, other] } else { [other, one] };
+        let counts = [one, other].iter().all(|event| !self.uncounted.contains(&event.step));
+        let lamport = (counts && self.clocks.lamport).then(|| {
+            let [a, b] = [first.lamport, second.lamport];
+            match is_concurrent || a < b {
+                true => ordered(LAMPORT, [a.to_string(), b.to_string()], language),
+                false => say!(
+                    language,
+                    "Lamport: the event with {a} happened before the one with {b}, but its timestamp is not smaller.",
+                    "Lamport：时间戳为 {a} 的事件先于时间戳为 {b} 的事件发生，但它的时间戳并不更小。"
+                ),
+            }
+        });
+        let vector = |event: &EventView| self.vectors.get(event.step as usize).filter(|_| counts);
+        let vectors = vector(first).zip(vector(second)).map(|(a, b)| {
+            let is_before = a.iter().zip(b).all(|(a, b)| a <= b);
+            let (a, b) = (written(a), written(b));
+            match is_before {
+                true => say!(
+                    language,
+                    "Vectors: no number of {a} is greater than in {b}, so one led to the other.",
+                    "向量：{a} 的每个数都不大于 {b}，所以一个先于另一个。"
+                ),
+                false => say!(
+                    language,
+                    "Vectors: {a} and {b} are each greater somewhere, so they are concurrent.",
+                    "向量：{a} 和 {b} 各有较大的数，所以二者并发。"
+                ),
+            }
+        });
+        let hybrid = |event: &EventView| self.hybrids.get(event.step as usize);
+        let hybrids = hybrid(first)
+            .zip(hybrid(second))
+            .map(|(a, b)| ordered(HYBRID, [a.min(b), a.max(b)].map(Hybrid::to_string), language));
+        lamport.into_iter().chain(vectors).chain(hybrids).collect()
+    }
+}
+
+/// Returns true if a step has a timestamp of its own: its process stamped it or advanced its Lamport clock.
+fn ticks(story: &Story, event: &EventView) -> bool {
+    let mut causes = event.causes.iter().filter_map(|cause| story.get(cause));
+    let previous = causes.rfind(|cause| cause.process == event.process);
+    event.clock.is_some() || event.lamport > previous.map_or(0, |previous| previous.lamport)
+}
+
+/// What two timestamps tell of which only the order counts, the lower first.
+fn ordered(clock: Phrase, [a, b]: [String; 2], language: Language) -> String {
+    let clock = clock.say(language);
+    match a == b {
+        true => say!(
+            language,
+            "{clock}: {a} = {b}, so neither led to the other.",
+            "{clock}：{a} = {b}，所以互不先于对方。"
+        ),
+        false => say!(
+            language,
+            "{clock}: {a} < {b}, which does not tell whether one led to the other.",
+            "{clock}：{a} < {b}，看不出一个是否先于另一个。"
+        ),
+    }
+}
+
+fn written(vector: &[u32]) -> String {
+    let all: Vec<String> = vector.iter().map(u32::to_string).collect();
+    format!("({})", all.join(","))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Nine messages between four nodes, from an exercise of Cambridge's course on distributed systems, with the order of
+    /// events at each node: a message that is sent, or received if it is negative.
+    const ORDER: [(u32, &[i32]); 4] = [
+        (0, &[1, 2, 3, -7, 8]),
+        (1, &[-1, 4, 5, -8, -9]),
+        (2, &[-2, -5, 6, 7, 9]),
+        (3, &[-3, -4, -6]),
+    ];
+
+    /// The timestamps at which each message is received, as in the model answer: Lamport's, and the vector.
+    const RECEIVED: [(u32, [u32; 4]); 9] = [
+        (2, [1, 1, 0, 0]),
+        (3, [2, 0, 1, 0]),
+        (4, [3, 0, 0, 1]),
+        (5, [3, 2, 0, 2]),
+        (5, [2, 3, 2, 0]),
+        (7, [3, 3, 3, 3]),
+        (8, [4, 3, 4, 0]),
+        (10, [5, 4, 4, 0]),
+        (11, [5, 5, 5, 0]),
+    ];
+
+    /// Plays the exercise: whoever can takes its next step.
+    fn exercise() -> (Story, Vec<u32>) {
+        let (mut story, mut sent, mut received) = (Story::default(), [0_u32; 10], vec![0; 9]);
+        story.insert(EventView::default());
+        let (mut next, mut last, mut step) = ([0; 4], [0_u32; 4], 0);
+        while next.iter().zip(ORDER).any(|(next, (_, all))| *next < all.len()) {
+            for (p, all) in ORDER {
+                let at = p as usize;
+                let Some(message) = all.get(next[at]) else { continue };
+                let origin = sent[message.unsigned_abs() as usize];
+                if *message < 0 && origin == 0 {
+                    continue;
+                }
+                (step, next[at]) = (step + 1, next[at] + 1);
+                let mut causes = vec![last[at]];
+                if *message < 0 {
+                    causes.push(origin);
+                    received[message.unsigned_abs() as usize - 1] = step;
+                } else {
+                    sent[*message as usize] = step;
+                }
+                last[at] = step;
+                let before = causes.iter().filter_map(|cause| story.get(cause));
+                let lamport = 1 + before.map(|event| event.lamport).max().unwrap_or(0);
+                story.insert(EventView {
+                    step,
+                    process: Some(p),
+                    causes,
+                    lamport,
+                    ..EventView::default()
+                });
+            }
+        }
+        (story, received)
+    }
+
+    #[test]
+    fn the_timestamps_of_an_exercise_are_those_of_its_model_answer() {
+        let (story, received) = exercise();
+        let both =
+            Timestamps::new(&story, 4, Clocks { lamport: true, vector: true, ..Clocks::default() });
+        for (step, (lamport, vector)) in received.iter().zip(RECEIVED) {
+            let event = story.get(step).expect("it is known");
+            let expected = format!("{lamport} · {}", written(&vector));
+            assert_eq!(both.text(event), Some(expected), "step {step}");
+        }
+    }
+
+    #[test]
+    fn vectors_tell_what_happened_before_and_lamports_numbers_do_not() {
+        let (story, _) = exercise();
+        let both =
+            Timestamps::new(&story, 4, Clocks { lamport: true, vector: true, ..Clocks::default() });
+        for one in story.values() {
+            let cone = super::super::Cone::new(&story, one.step);
+            for other in story.values() {
+                let relation = cone.of(other.step);
+                let told = both.compared([one, other], relation, Language::English);
+                let Some(told) = told.get(1) else { continue };
+                assert_eq!(told.contains("concurrent"), relation == Relation::Apart, "{told}");
+            }
+        }
+    }
+}

@@ -1,0 +1,382 @@
+//! The links: how well each works, which are cut, and who can still talk to whom.
+
+use super::Scene;
+use super::element::{Element, group, path, words};
+use super::geometry::{Frame, Rect, Way, bar, encloses, hull, line, off, tenths, tree};
+use super::picture::{groups, is_parted, text_width};
+use super::process::standing;
+use super::thing::Thing;
+use crate::shape::{Point, length};
+use bivalent_wire::words::{Language, Phrase, list, percent};
+use bivalent_wire::{LinkView, QualityView, View};
+use bivalent_wire::{phrase, say};
+use std::collections::BTreeSet;
+
+const LINK_HINT: Phrase = phrase!(
+    "Enter opens the menu; the arrow keys go to the other links.",
+    "回车键打开菜单；方向键选择其他链路。"
+);
+const CUT: Phrase = phrase!("cut", "已切断");
+const WORKS: Phrase = phrase!("works", "正常");
+
+/// The most links of a quality of their own that are named in words.
+const NAMED: usize = 12;
+
+/// Links of a protocol are drawn among however many processes, if each sends to no more than so many.
+const SPARSE: usize = 2;
+
+/// Up to so many processes of a group are named.
+const MEMBERS: usize = 6;
+
+/// The size of a link's words.
+const LABEL_SIZE: f64 = 11.0;
+
+/// The parts of its way beside which a link's words may stand, the best first.
+const ALONG: [f64; 5] = [0.3, 0.4, 0.22, 0.5, 0.6];
+
+/// The size of a region's name.
+const NAME_SIZE: f64 = 12.0;
+
+/// In a panel lower than this the name of a region stands only where no message passes.
+const HIGH: f64 = 300.0;
+
+/// How far a region reaches around its processes: around their votes, and not to their words.
+const MARGIN: f64 = 15.0;
+
+/// How far beside a link its messages reach.
+const PASSING: f64 = 18.0;
+
+/// How high the buttons of the stage are, and the space around them.
+const TOOLS: f64 = 52.0;
+
+/// One direction of a link.
+#[derive(Clone, Copy)]
+struct Direction {
+    from: u32,
+    to: u32,
+    /// Whether the protocol sends anything there.
+    used: bool,
+    cut: bool,
+    quality: QualityView,
+    /// Whether it differs from the other links.
+    own: bool,
+}
+
+/// What the links are drawn from.
+struct Drawing<'a> {
+    scene: &'a Scene<'a>,
+    view: &'a View,
+    /// The groups that a partition leaves.
+    groups: Vec<Vec<u32>>,
+    labels: Vec<Label>,
+}
+
+/// All links of the stage, below everything else, and the regions that a partition leaves.
+pub fn links(scene: &Scene<'_>) -> Element {
+    let Scene { picture, language, marks } = *scene;
+    let view = &*picture.view;
+    let groups = groups(view);
+    let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
+    let pairs = shown(view, picture.is_mesh(), &groups);
+    let entry = marks.link.filter(|entry| pairs.contains(entry)).or(pairs.first().copied());
+    // The words of links stand where those of the processes leave room.
+    let is_worded = !view.links.is_empty() || !groups.is_empty();
+    let still = || standing(view, language, &picture.frame, &picture.points);
+    let mut taken = if is_worded { still() } else { Vec::new() };
+    let labels = labels((view, language), (&picture.frame, &picture.points), &taken);
+    taken.extend(labels.iter().map(|label| label.cover));
+    let drawing = Drawing { scene, view, groups, labels };
+    let pair = |&(a, b): &(u32, u32)| {
+        let there = direction(view, &cuts, a, b);
+        let back = direction(view, &cuts, b, a);
+        drawing.pair(there, back, entry == Some((a, b)))
+    };
+    let regions = (!drawing.groups.is_empty()).then(|| {
+        let regions = drawing.groups.iter().map(|group| drawing.region(group, &taken));
+        group("regions").holding(regions)
+    });
+    let links = group("links").holding(pairs.iter().filter_map(pair));
+    group("").keyed("links").holding(regions).holding([links])
+}
+
+impl Drawing<'_> {
+    /// A link, both ways: one line if both are the same, two lanes if not.
+    fn pair(&self, there: Direction, back: Direction, entry: bool) -> Option<Element> {
+        let picture = self.scene.picture;
+        let (from, to) = (picture.at(there.from)?, picture.at(there.to)?);
+        let parted = there.cut && back.cut && is_parted(&self.groups, there.from, there.to);
+        let thing = Thing::Link(there.from, there.to);
+        let is_one_way = there.used != back.used;
+        let plain = !is_one_way && !there.cut && !back.cut && !there.own && !back.own;
+        let ways = [there, back].into_iter().filter(|way| way.used || !is_one_way);
+        let ways = ways.map(|direction| {
+            let ends = if direction.from == there.from { (from, to) } else { (to, from) };
+            lane(direction, &Way::new(ends.0, ends.1, picture.frame.radius))
+        });
+        let whole = plain.then(|| path("link", line(from, to)).class(style(&there.quality)));
+        let reach = path("link-reach", line(from, to))
+            .with("role", "button")
+            .with("aria-haspopup", "dialog")
+            .with("tabindex", if entry { 0 } else { -1 })
+            .with("aria-label", self.described(there, back));
+        let labels = self.labels.iter().filter(|label| label.is_of(&there, &back));
+        let name = format!("{}-{}", there.from, there.to);
+        let link = group("link-of")
+            .keyed(&name)
+            .class_if(parted, "parted")
+            .class_if(self.scene.marks.chosen == Some(thing), "chosen")
+            .with("data-link", name)
+            .holding(whole)
+            .holding(ways.filter(|_| !plain && !parted))
+            .holding([reach])
+            .holding(labels.map(Label::draw));
+        Some(link)
+    }
+
+    fn described(&self, there: Direction, back: Direction) -> String {
+        let language = self.scene.language;
+        let one = |direction: Direction| {
+            let (from, to) = (self.view.name(direction.from), self.view.name(direction.to));
+            let quality = quality_words(language, &direction.quality);
+            let state = match (direction.cut, quality.is_empty()) {
+                (true, _) => CUT.say(language),
+                (false, true) => WORKS.say(language),
+                (false, false) => &quality,
+            };
+            say!(language, "link from {from} to {to}: {state}", "从 {from} 到 {to} 的链路：{state}")
+        };
+        let used = [there, back].into_iter().filter(|way| way.used || there.used == back.used);
+        let said = used.map(one).collect::<Vec<_>>().join(say!(language, "; ", "；").as_str());
+        let stop = say!(language, ". ", "。");
+        format!("{said}{stop}{}", LINK_HINT.say(language))
+    }
+
+    /// A soft region around a group that can still talk among itself, with its name.
+    fn region(&self, ids: &[u32], taken: &[Rect]) -> Element {
+        let picture = self.scene.picture;
+        let points = members(&picture.points, ids);
+        let wide = 2.0 * (picture.frame.radius + MARGIN);
+        let shape = outline(&picture.points, ids, &points, wide / 2.0);
+        let name = region_words(self.view, self.scene.language, ids);
+        let place = name_place(&picture.frame, &points, &name, taken);
+        group("region")
+            .holding([
+                path("region-edge", &shape).with("stroke-width", tenths(wide + 2.5)),
+                path("region-inside", &shape).with("stroke-width", tenths(wide)),
+            ])
+            .holding(place.map(|place| words("region-name", place, name)))
+    }
+}
+
+/// One direction: its line, how well it works, and whether it is cut.
+fn lane(direction: Direction, way: &Way) -> Element {
+    let (from, to) = (way.from, way.to);
+    let shape = match direction.cut {
+        true => line(from, way.at(0.46)) + &line(way.at(0.54), to),
+        false => line(from, to),
+    };
+    let cut = direction.cut.then(|| path("cut", bar(from, way.at(0.46), 5.5)));
+    let is_plain = !direction.cut && !direction.own;
+    group("")
+        .unsaid()
+        .holding([
+            path("link", shape).class(style(&direction.quality)).class_if(!is_plain, "one-way"),
+            path("link-head", way.head(6.0)).class_if(is_plain, "plain"),
+        ])
+        .holding(cut)
+}
+
+/// The links that are drawn: of a few processes, or if each uses few, all that the protocol uses, and
+/// those on which something is wrong.
+pub fn shown(view: &View, mesh: bool, groups: &[Vec<u32>]) -> Vec<(u32, u32)> {
+    let count = view.processes.len() as u32;
+    let is_sparse = view.topology.len() <= SPARSE * view.processes.len();
+    let used: Vec<(u32, u32)> = match view.topology.as_slice() {
+        [] if mesh => (0..count).flat_map(|a| (a + 1..count).map(move |b| (a, b))).collect(),
+        used if mesh || is_sparse => used.to_vec(),
+        _ => Vec::new(),
+    };
+    let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
+    let own = view.links.iter().map(|link| (link.from, link.to));
+    let torn =
+        cuts.iter().copied().filter(|&(a, b)| !(cuts.contains(&(b, a)) && is_parted(groups, a, b)));
+    let pairs = used.into_iter().chain(own).chain(torn);
+    let pairs: BTreeSet<(u32, u32)> = pairs.map(|(a, b)| (a.min(b), a.max(b))).collect();
+    pairs.into_iter().collect()
+}
+
+fn direction(view: &View, cuts: &BTreeSet<(u32, u32)>, from: u32, to: u32) -> Direction {
+    let own = view.links.iter().find(|link| (link.from, link.to) == (from, to));
+    let quality = own.map_or(view.quality, |link| link.quality);
+    let own = quality != view.quality;
+    let used = view.topology.is_empty() || view.topology.contains(&(from, to));
+    Direction { from, to, used, cut: cuts.contains(&(from, to)), quality, own }
+}
+
+/// Dots for a link that loses, dashes for one that is slow.
+fn style(quality: &QualityView) -> &'static str {
+    match (quality.loss > 0, quality.slow > 0) {
+        (true, true) => "lossy slow",
+        (true, false) => "lossy",
+        (false, true) => "slow",
+        (false, false) => "",
+    }
+}
+
+/// How well one direction of a link works, in words beside it.
+struct Label {
+    from: u32,
+    to: u32,
+    words: String,
+    at: Point,
+    cover: Rect,
+}
+
+impl Label {
+    fn is_of(&self, there: &Direction, back: &Direction) -> bool {
+        [there, back].iter().any(|way| (way.from, way.to) == (self.from, self.to))
+    }
+
+    fn draw(&self) -> Element {
+        words("link-label", self.at, &self.words).with("dy", "0.36em").unsaid()
+    }
+}
+
+/// The words of the links that differ from the others, if those are few: each near its sender, where
+/// it covers nothing of what is `taken`, if there is such a place.
+fn labels(
+    (view, language): (&View, Language),
+    (frame, points): (&Frame, &[Point]),
+    taken: &[Rect],
+) -> Vec<Label> {
+    let own = view.links.iter().filter(|link| link.quality != view.quality);
+    let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
+    let open = own.filter(|link| !cuts.contains(&(link.from, link.to)));
+    let label = |link: &LinkView| {
+        let at = |id: u32| points.get(id as usize).copied();
+        let way = Way::new(at(link.from)?, at(link.to)?, frame.radius);
+        let words = quality_words(language, &link.quality);
+        let half = text_width(&words, LABEL_SIZE) / 2.0 + 3.0;
+        let (dx, dy) = ((way.to.0 - way.from.0).abs(), (way.to.1 - way.from.1).abs());
+        let aside = (half * dy + 8.0 * dx) / length((dx, dy)).max(1.0);
+        let cover = |part: f64| Rect::around(way.beside(part, aside), half, 8.0);
+        let is_free = |part: &f64| !taken.iter().any(|other| other.meets(&cover(*part)));
+        let part = ALONG.into_iter().find(is_free).unwrap_or(ALONG[0]);
+        let (at, cover) = (way.beside(part, aside), cover(part));
+        Some(Label { from: link.from, to: link.to, words, at, cover })
+    };
+    if view.links.len() > NAMED { Vec::new() } else { open.filter_map(label).collect() }
+}
+
+/// How well a link works, in a few words: `10% lost, +20 ms`.
+pub fn quality_words(language: Language, quality: &QualityView) -> String {
+    let QualityView { loss, duplicate, reorder, slow } = *quality;
+    let mut words = Vec::new();
+    if loss > 0 {
+        let part = percent(loss);
+        words.push(say!(language, "{part}% lost", "丢失 {part}%"));
+    }
+    if duplicate > 0 {
+        let part = percent(duplicate);
+        words.push(say!(language, "{part}% duplicated", "重复 {part}%"));
+    }
+    if reorder > 0 {
+        let part = percent(reorder);
+        words.push(say!(language, "{part}% reordered", "乱序 {part}%"));
+    }
+    if slow > 0 {
+        words.push(say!(language, "+{slow} ms", "+{slow} 毫秒"));
+    }
+    words.join(match language {
+        Language::English => ", ",
+        Language::Chinese => "，",
+    })
+}
+
+fn members(points: &[Point], group: &[u32]) -> Vec<Point> {
+    group.iter().filter_map(|id| points.get(*id as usize).copied()).collect()
+}
+
+/// What is covered by all that stands still: the processes with their words, the words of links and
+/// the names of the regions.
+pub fn covered(view: &View, language: Language, frame: &Frame, points: &[Point]) -> Vec<Rect> {
+    let mut taken = standing(view, language, frame, points);
+    let labels = labels((view, language), (frame, points), &taken);
+    taken.extend(labels.iter().map(|label| label.cover));
+    let name = |group: &Vec<u32>| {
+        let words = region_words(view, language, group);
+        let place = name_place(frame, &members(points, group), &words, &taken)?;
+        Some(name_cover(place, &words))
+    };
+    let names: Vec<Rect> = groups(view).iter().filter_map(name).collect();
+    taken.extend(names);
+    taken
+}
+
+fn name_cover((x, y): Point, words: &str) -> Rect {
+    Rect::around((x, y - 4.0), text_width(words, NAME_SIZE) / 2.0, 8.0)
+}
+
+/// Where the name of a region stands: below its lowest process, around its middle or above its highest
+/// one, wherever it covers nothing, and best where no message of its processes passes; nowhere if there is
+/// no such place, for the region itself says who is in it.
+fn name_place(frame: &Frame, points: &[Point], words: &str, taken: &[Rect]) -> Option<Point> {
+    let reach = frame.radius + MARGIN;
+    let low = points.iter().copied().max_by(|a, b| a.1.total_cmp(&b.1))?;
+    let high = points.iter().copied().min_by(|a, b| a.1.total_cmp(&b.1))?;
+    let count = points.len() as f64;
+    let sum = points.iter().fold((0.0, 0.0), |sum, point| (sum.0 + point.0, sum.1 + point.1));
+    let middle = (sum.0 / count, sum.1 / count + 4.0);
+    let around = [0.0, -20.0, 20.0, -40.0, 40.0].map(|by| (middle.0, middle.1 + by));
+    let between = points.iter().enumerate().flat_map(|(nth, a)| {
+        let half = move |b: &Point| (f64::midpoint(a.0, b.0), f64::midpoint(a.1, b.1));
+        points[nth + 1..].iter().map(half)
+    });
+    let below = (low.0, low.1 + reach - 3.0);
+    let above = (high.0, high.1 - reach + 12.0);
+    let places = [below].into_iter().chain(around).chain([above]).chain(between);
+    let bottom = frame.height - if frame.roomy { TOOLS } else { 0.0 };
+    let room = Rect { least: (0.0, 0.0), most: (frame.width, bottom) };
+    let is_free = |place: &Point| {
+        let name = name_cover(*place, words);
+        room.holds(&name) && !taken.iter().any(|other| other.meets(&name))
+    };
+    let free: Vec<Point> = places.filter(is_free).collect();
+    let is_passed = |&&(x, y): &&Point| {
+        let part = text_width(words, NAME_SIZE) * 0.35;
+        let name = [x - part, x, x + part].map(|x| (x, y - 4.0));
+        let mut ways = points
+            .iter()
+            .enumerate()
+            .flat_map(|(nth, a)| points[nth + 1..].iter().map(move |b| (*a, *b)));
+        ways.any(|(a, b)| name.iter().any(|at| off(a, b, *at) < PASSING))
+    };
+    let passed = free.first().filter(|_| frame.height >= HIGH);
+    free.iter().find(|place| !is_passed(place)).or(passed).copied()
+}
+
+/// The shape around a group, to be drawn with a broad round stroke: convex if nobody else is within,
+/// otherwise a tree.
+fn outline(all: &[Point], group: &[u32], points: &[Point], near: f64) -> String {
+    let corners = hull(points);
+    let mut others = (0..).zip(all).filter(|(id, _)| !group.contains(id));
+    if others.any(|(_, at)| encloses(&corners, *at, near)) {
+        let joined = tree(points).into_iter().map(|(a, b)| line(points[a], points[b]));
+        return joined.collect();
+    }
+    let corner = |point: &Point| format!("{} {}", tenths(point.0), tenths(point.1));
+    // A lone point needs a line of no length to be drawn at all.
+    format!("M{}z", corners.iter().map(corner).collect::<Vec<_>>().join("L"))
+}
+
+fn region_words(view: &View, language: Language, group: &[u32]) -> String {
+    if group.len() > MEMBERS {
+        let count = group.len();
+        return say!(language, "{count} together", "{count} 个进程自成一组");
+    }
+    let who = list(language, group.iter().map(|id| view.name(*id)));
+    match group.len() {
+        1 => say!(language, "{who} alone", "{who} 独自一组"),
+        _ => say!(language, "{who} together", "{who} 自成一组"),
+    }
+}

@@ -1,0 +1,81 @@
+//! Keeps messages clickable: apart from each other, inside the panel, and clear of processes and buttons.
+
+use super::geometry::{Rect, Way, around};
+use super::picture::{Picture, Token};
+use crate::shape::{Point, length};
+
+/// The radius of a message's click target.
+pub const HIT_RADIUS: f64 = 15.0;
+
+/// The least distance from the centre of a message to the edge of the panel or to a button.
+const MARGIN: f64 = 5.0;
+
+/// The farthest a message moves perpendicular to its link, in pixels.
+const MAX_SIDESTEP: u32 = 40;
+
+/// The fallback search for a free point: the number of rings, their spacing, and the points on each.
+const RINGS: (u32, f64, u32) = (30, 6.0, 24);
+
+impl Picture {
+    /// Moves each message that could not be clicked to the nearest free point.
+    ///
+    /// Older messages keep their position. A crowd has no room to spread out; there, [`Self::message_at`] picks the
+    /// message nearest to the pointer.
+    pub(super) fn spread(&self, places: &mut [Point]) {
+        let mut tokens: Vec<(&Way, &Token)> = Vec::with_capacity(places.len());
+        for lane in &self.lanes {
+            let drawn = lane.tokens.iter().filter(|token| token.count > 0);
+            tokens.extend(drawn.map(|token| (&lane.way, token)));
+        }
+        // Circles that no centre of a message may lie in.
+        let mut taken: Vec<(Point, f64)> = Vec::new();
+        if !self.is_crowded() {
+            tokens.sort_by_key(|(_, it)| (self.view.messages[it.place].sent_step, it.place));
+            taken.extend(self.points.iter().map(|at| (*at, self.frame.radius + 1.0)));
+        }
+        let gap = (2.0 * self.radius).max(HIT_RADIUS + 1.0);
+        let panel = Rect { least: (0.0, 0.0), most: (self.frame.width, self.frame.height) };
+        for (way, token) in tokens {
+            let is_free = |at: &Point| {
+                let core = Rect::around(*at, MARGIN, MARGIN);
+                panel.holds(&core)
+                    && !self.buttons.iter().any(|button| button.meets(&core))
+                    && taken.iter().all(|(centre, radius)| distance(*at, *centre) >= *radius)
+            };
+            let wanted = places[token.place];
+            let at = candidates(way, wanted).find(is_free).unwrap_or(wanted);
+            places[token.place] = at;
+            if !self.is_crowded() {
+                taken.push((at, gap));
+            }
+        }
+    }
+
+    /// Returns the index of the drawn message nearest to `at`, if `at` is within its click target.
+    pub fn message_at(&self, places: &[Point], at: Point) -> Option<usize> {
+        let drawn = self.lanes.iter().flat_map(|lane| &lane.tokens).filter(|token| token.count > 0);
+        let distances =
+            drawn.filter_map(|it| Some((it.place, distance(at, *places.get(it.place)?))));
+        let (index, nearest) = distances.min_by(|a, b| a.1.total_cmp(&b.1))?;
+        (nearest <= HIT_RADIUS).then_some(index)
+    }
+}
+
+fn distance(a: Point, b: Point) -> f64 {
+    length((a.0 - b.0, a.1 - b.1))
+}
+
+/// Lists positions for a message, best first. Steps of one pixel across the link keep its motion smooth.
+fn candidates(way: &Way, (x, y): Point) -> impl Iterator<Item = Point> {
+    let size = way.length().max(0.1);
+    let (dx, dy) = ((way.from.1 - way.to.1) / size, (way.to.0 - way.from.0) / size);
+    let offsets = (0..=MAX_SIDESTEP).map(f64::from).flat_map(|offset| [offset, -offset]);
+    let (rings, spacing, points) = RINGS;
+    let on_ring = move |nth: u32| {
+        let radius = f64::from(1 + nth / points) * spacing;
+        let (dx, dy) = around(f64::from(nth % points) / f64::from(points));
+        (x + dx * radius, y + dy * radius)
+    };
+    let across = offsets.map(move |offset| (x + dx * offset, y + dy * offset));
+    across.chain((0..rings * points).map(on_ring))
+}

@@ -1,0 +1,431 @@
+//! A search that widens by itself: which of its rounds comes next, and what all of them come to.
+//!
+//! It begins without any fault and allows ever more of them. Exhaustive rounds exclude what they have visited; searches
+//! at random between them reach deeper. Any number of workers can share the rounds: the result is the shortest run that
+//! the first round by number to find one, or a few after it, came to, whoever was quicker.
+
+mod report;
+
+pub use report::{NO_BYZANTINE, scope_notes, unchecked, unreached};
+
+use crate::words::{Language, Phrase, list};
+use crate::{Faults, Finding, Method, Round, Scope, Searched, Sought};
+use crate::{phrase, say};
+use std::cmp::Ordering;
+use std::collections::BTreeSet;
+
+/// The most that may go wrong in searches at random, unless somebody says otherwise.
+const WIDEST: Faults = Faults { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
+
+/// How many faults exhaustive rounds allow in all, and how many configurations they visit at most. More would take more
+/// memory than a phone has.
+const EXHAUSTIVE: [(u8, u32); 4] = [(1, 20_000), (2, 100_000), (1, 1_000_000), (3, 1_000_000)];
+
+/// The methods of the rounds at random, in turn. Episodes find the most.
+const METHODS: [Method; 8] = {
+    use Method::{Beam, Episodes, Walks};
+    [Episodes, Beam, Episodes, Episodes, Episodes, Walks, Episodes, Episodes]
+};
+
+/// The work of a round at random: little, since a find waits for the rounds around it.
+const WORK: u32 = 100_000;
+
+/// An exhaustive round of `most` configurations comes after `most / BETWEEN` rounds at random, rounded up.
+const BETWEEN: u32 = 25_000;
+
+/// A run that is longer was hardly ever found in its shortest form: so many more rounds look for a shorter one.
+const LONG: u32 = 12;
+const SHORTENING: u32 = 3;
+
+/// As many faults of a kind as there may be.
+const ANY: u8 = u8::MAX;
+
+const CRASHES: Phrase = phrase!("crashes", "崩溃");
+const TIMEOUTS: Phrase = phrase!("timeouts", "超时");
+const DUPLICATES: Phrase = phrase!("duplicated messages", "重复的消息");
+const LIES: Phrase = phrase!("lies", "谎言");
+
+/// After so many rounds nobody waits any more.
+const LAST: u32 = 1_000_000;
+
+/// The rounds in which a program task is judged, in the page and for marks.
+pub const TASK_ROUNDS: u32 = 40;
+
+/// The rounds in which the page checks a program without a task.
+pub const PROGRAM_ROUNDS: u32 = 120;
+
+/// A search in rounds.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Widening {
+    sought: Sought,
+    exhaustive: Vec<(Faults, u32)>,
+    limits: Faults,
+    /// True if the limits were given, and allow lies.
+    wants_lies: bool,
+    /// The last round, unless something is found before.
+    last_round: u32,
+    next: u32,
+    /// The rounds that somebody is at.
+    open: BTreeSet<u32>,
+    /// The most that may go wrong without anything breaking, as exhaustive rounds have proven.
+    excluded: Vec<Faults>,
+    /// True if that holds only for runs without further requests.
+    omits_requests: bool,
+    /// True once an exhaustive round has run out of memory.
+    was_full: bool,
+    /// What was found, with the number of the round.
+    findings: Vec<(u32, Finding)>,
+    configurations: u64,
+    samples: u64,
+    properties: String,
+    scope: Scope,
+    /// The fault budget of the random rounds, without the faults that cannot occur.
+    sampled: Option<Faults>,
+    /// The handlers that no round has run; `None` before the first round.
+    unreached: Option<Vec<String>>,
+    /// What else exhaustive rounds had to say, each with what it excluded.
+    remarks: Vec<(Faults, String)>,
+    /// That a run gets stuck, in words, and the way there.
+    stuck: Option<(String, String)>,
+}
+
+impl Faults {
+    /// How many faults there are, but for those that change nothing.
+    fn sum(self) -> u8 {
+        let counts = [self.crashes, self.timeouts, self.duplicates, self.lies];
+        counts.into_iter().filter(|count| *count < ANY).fold(0, u8::saturating_add)
+    }
+
+    /// Whether nothing is allowed that `other` does not allow.
+    fn is_within(self, other: Self) -> bool {
+        self.crashes <= other.crashes
+            && self.timeouts <= other.timeouts
+            && self.duplicates <= other.duplicates
+            && self.lies <= other.lies
+    }
+
+    /// How much may go wrong, in words: `with at most 2 timeouts`. What changes nothing is left out.
+    pub fn limits(self, language: Language) -> String {
+        let Self { crashes, timeouts, duplicates, lies } = self;
+        let kinds = [
+            (
+                crashes,
+                CRASHES,
+                say!(language, "one crash", "一次崩溃"),
+                say!(language, "{crashes} crashes", "{crashes} 次崩溃"),
+            ),
+            (
+                timeouts,
+                TIMEOUTS,
+                say!(language, "one timeout", "一次超时"),
+                say!(language, "{timeouts} timeouts", "{timeouts} 次超时"),
+            ),
+            (
+                duplicates,
+                DUPLICATES,
+                say!(language, "one duplicated message", "一条重复的消息"),
+                say!(language, "{duplicates} duplicated messages", "{duplicates} 条重复的消息"),
+            ),
+            (
+                lies,
+                LIES,
+                say!(language, "one lie", "一次谎言"),
+                say!(language, "{lies} lies of one process", "同一进程的 {lies} 次谎言"),
+            ),
+        ];
+        let possible = || kinds.iter().filter(|(count, ..)| *count < ANY);
+        let some = possible().filter(|(count, ..)| *count > 0);
+        let some: Vec<&str> =
+            some.map(|(count, _, one, more)| if *count == 1 { &**one } else { &**more }).collect();
+        if some.is_empty() {
+            let none = list(language, possible().map(|(_, kind, ..)| kind.say(language)));
+            return match none.is_empty() {
+                true => none,
+                false => say!(language, "without {none}", "没有{none}"),
+            };
+        }
+        let some = list(language, some);
+        say!(language, "with at most {some}", "最多有{some}")
+    }
+
+    /// All ways of allowing so many faults within limits, few before many.
+    fn up_to(most: u8, limits: Self) -> Vec<Self> {
+        let counts = |limit: u8| (0..=limit.min(most)).rev();
+        let mut all: Vec<Self> = counts(limits.timeouts)
+            .flat_map(|timeouts| counts(limits.crashes).map(move |crashes| (timeouts, crashes)))
+            .flat_map(|so_far| {
+                counts(limits.duplicates).map(move |duplicates| (so_far, duplicates))
+            })
+            .flat_map(|so_far| counts(limits.lies).map(move |lies| (so_far, lies)))
+            .map(|(((timeouts, crashes), duplicates), lies)| Self {
+                crashes,
+                timeouts,
+                duplicates,
+                lies,
+            })
+            .filter(|faults| faults.sum() <= most)
+            .collect();
+        all.sort_by_key(|faults| faults.sum());
+        all
+    }
+}
+
+impl Widening {
+    /// A search within limits; without them it goes on until somebody has enough.
+    pub fn new(sought: Sought, limits: Option<Faults>) -> Self {
+        let within = limits.unwrap_or(WIDEST);
+        let up_to = |(faults, most): (u8, u32)| {
+            Faults::up_to(faults, within).into_iter().map(move |faults| (faults, most))
+        };
+        let mut exhaustive: Vec<(Faults, u32)> = EXHAUSTIVE.into_iter().flat_map(up_to).collect();
+        // In a small system everything can be excluded at once, and the search ends early.
+        let (few, small) = EXHAUSTIVE[0];
+        exhaustive.insert(Faults::up_to(few, within).len(), (within, small));
+        if limits.is_some() && within.sum() > EXHAUSTIVE[3].0 {
+            exhaustive.push((within, EXHAUSTIVE[3].1));
+        }
+        let wants_lies = limits.is_some_and(|limits| limits.lies > 0);
+        Self { exhaustive, limits: within, wants_lies, last_round: LAST, sought, ..Self::default() }
+    }
+
+    /// Cuts the search off after so many rounds. Rounds are measured in work, so the verdict is deterministic.
+    pub fn with_rounds(self, rounds: u32) -> Self {
+        Self { last_round: rounds.saturating_sub(1), ..self }
+    }
+
+    /// The rounds that are done or skipped, and the most that there will be.
+    pub fn progress(&self) -> (u32, u32) {
+        (self.open.first().copied().unwrap_or(self.next), self.last_round + 1)
+    }
+
+    /// The round of this number.
+    fn round(&self, nth: u32) -> Round {
+        let (mut turn, mut drawn) = (0, nth);
+        for (place, &(faults, most)) in self.exhaustive.iter().enumerate() {
+            if place > 0 {
+                turn += 1 + most.div_ceil(BETWEEN);
+            }
+            match turn.cmp(&nth) {
+                Ordering::Less => drawn -= 1,
+                Ordering::Equal => return Round::Exhaustive { faults, most },
+                Ordering::Greater => break,
+            }
+        }
+        let method = METHODS[drawn as usize % METHODS.len()];
+        Round::Random { method, limits: self.limits, from: u64::from(nth) << 16, work: WORK }
+    }
+
+    /// Whether it is known that nothing breaks within these faults.
+    fn is_excluded(&self, faults: Faults) -> bool {
+        self.excluded.iter().any(|known| faults.is_within(*known))
+    }
+
+    /// Whether an exhaustive round was there before, but for faults that change nothing.
+    fn is_repeated(&self, faults: Faults, most: u32) -> bool {
+        let matters = |count: u8, kind: fn(&Faults) -> u8| {
+            if self.excluded.iter().any(|known| kind(known) == ANY) { 0 } else { count }
+        };
+        let same = Faults {
+            crashes: matters(faults.crashes, |it| it.crashes),
+            timeouts: matters(faults.timeouts, |it| it.timeouts),
+            duplicates: matters(faults.duplicates, |it| it.duplicates),
+            lies: matters(faults.lies, |it| it.lies),
+        };
+        same != faults && self.exhaustive.contains(&(same, most))
+    }
+
+    /// Whether it is known that a round finds nothing.
+    fn is_futile(&self, round: Round) -> bool {
+        match round {
+            Round::Exhaustive { faults, most } => {
+                self.is_excluded(faults) || self.is_repeated(faults, most)
+            }
+            Round::Random { limits, .. } => self.is_excluded(limits) && !self.scope.has_buttons,
+        }
+    }
+
+    /// The last round that counts.
+    fn last(&self) -> u32 {
+        let first = self.findings.iter().min_by_key(|(nth, _)| nth);
+        let last = first.map(|(nth, it)| nth + if it.steps > LONG { SHORTENING } else { 0 });
+        last.unwrap_or(LAST).min(self.last_round)
+    }
+
+    /// A round for whoever has nothing to do, with its number; nothing if there is none.
+    pub fn hand_out(&mut self) -> Option<(u32, Round)> {
+        while self.next <= self.last() && !self.is_exhausted() {
+            let nth = self.next;
+            self.next += 1;
+            let round = self.round(nth);
+            if !self.is_futile(round) {
+                self.open.insert(nth);
+                return Some((nth, round));
+            }
+        }
+        None
+    }
+
+    /// Hears what came of a round.
+    pub fn hear(&mut self, nth: u32, searched: Searched) {
+        self.open.remove(&nth);
+        self.configurations += searched.configurations;
+        if let Some(faults) = searched.excluded
+            && !self.is_excluded(faults)
+        {
+            self.excluded.retain(|known| !known.is_within(faults));
+            self.excluded.push(faults);
+        }
+        self.omits_requests |= searched.omits_requests;
+        self.scope = searched.scope;
+        self.sampled = self.sampled.or(searched.sampled);
+        let unreached = self.unreached.get_or_insert_with(|| searched.unreached.clone());
+        unreached.retain(|handler| searched.unreached.contains(handler));
+        self.was_full |= searched.is_full;
+        self.samples += u64::from(searched.samples);
+        if !searched.properties.is_empty() {
+            self.properties = searched.properties;
+        }
+        match searched.stuck {
+            Some(way) => _ = self.stuck.get_or_insert((searched.besides, way)),
+            None => self.remarks.extend(searched.excluded.map(|faults| (faults, searched.besides))),
+        }
+        self.findings.extend(searched.finding.map(|finding| (nth, finding)));
+    }
+
+    /// The shortest run that was found so far, of the rounds that count.
+    pub fn finding(&self) -> Option<&Finding> {
+        let last = self.last();
+        let all = self.findings.iter().filter(|(nth, _)| *nth <= last);
+        all.min_by_key(|(nth, finding)| (finding.steps, *nth)).map(|(_, finding)| finding)
+    }
+
+    /// Whether everything is excluded that was to be searched. The smallest rounds are only first tries.
+    pub fn is_exhausted(&self) -> bool {
+        let is_due = |(_, most): &&(Faults, u32)| *most > EXHAUSTIVE[0].1;
+        !self.scope.has_buttons
+            && self.exhaustive.iter().filter(is_due).all(|(faults, _)| self.is_excluded(*faults))
+    }
+
+    /// Whether nothing more will come of it.
+    pub fn is_over(&self) -> bool {
+        let last = self.last();
+        let is_at_end = self.is_exhausted() || self.next > last;
+        is_at_end && self.open.first().is_none_or(|open| *open > last)
+    }
+
+    /// How many configurations were visited.
+    pub fn configurations(&self) -> u64 {
+        self.configurations
+    }
+
+    /// How many searches at random were made.
+    pub fn samples(&self) -> u64 {
+        self.samples
+    }
+
+    /// The properties that are looked at, as a list.
+    pub fn properties(&self) -> &str {
+        &self.properties
+    }
+
+    /// The interventions that lead to a run that gets stuck, if one was seen.
+    pub fn stuck(&self) -> Option<&str> {
+        self.stuck.as_ref().map(|(_, way)| way.as_str())
+    }
+}
+
+impl Finding {
+    /// That the broken rule would have prevented it, if it would.
+    pub fn prevented(&self, language: Language) -> Option<String> {
+        self.is_rule_at_fault.then(|| {
+            say!(
+                language,
+                "With that rule kept, the same steps break nothing, as far as they can be taken.",
+                "若遵守这条规则，同样的步骤只要还能执行，就不会破坏任何性质。"
+            )
+        })
+    }
+
+    /// All of it in words: what breaks, why, what has to go wrong, and what would have prevented it.
+    pub fn explained(&self, language: Language) -> String {
+        let Self { told, why, faults, .. } = self;
+        let faults = match &faults[..] {
+            [] => say!(
+                language,
+                " Nothing has to go wrong: it is enough that messages are late.",
+                "不需要任何故障：消息迟到就够了。"
+            ),
+            faults => faults.iter().map(|fault| format!(" {fault}")).collect(),
+        };
+        let rule = self.prevented(language).map(|rule| format!(" {rule}")).unwrap_or_default();
+        format!("{told} {why}{faults}{rule}")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Has so many workers share a search in which some rounds find something; which finding is the result.
+    fn result(workers: usize, finds: impl Fn(u32) -> bool) -> Option<String> {
+        let mut search = Widening::new(Sought::Violation, None);
+        let mut at = Vec::new();
+        while !search.is_over() {
+            while at.len() < workers {
+                let Some((nth, _)) = search.hand_out() else { break };
+                at.push(nth);
+            }
+            // The last to begin is the first to end.
+            let nth = at.pop()?;
+            let steps = if nth.is_multiple_of(7) { 20 } else { 30 };
+            let finding = Finding { told: nth.to_string(), steps, ..Finding::default() };
+            let finding = Some(finding).filter(|_| finds(nth));
+            search.hear(nth, Searched { finding, ..Searched::default() });
+        }
+        search.finding().map(|finding| finding.told.clone())
+    }
+
+    #[test]
+    fn the_result_does_not_depend_on_how_many_work() {
+        for (first, shortest) in [(0, 0), (4, 7), (18, 21)] {
+            let results = [1, 2, 3, 8].map(|workers| result(workers, |nth| nth >= first));
+            assert_eq!(results, [0; 4].map(|_| Some(shortest.to_string())));
+        }
+    }
+
+    #[test]
+    fn a_remark_is_made_only_while_it_is_true_of_all_that_is_excluded() {
+        let mut search = Widening::new(Sought::Violation, None);
+        let mut is_made = |crashes, timeouts, besides: &str| {
+            let excluded = Some(Faults { crashes, timeouts, ..Faults::default() });
+            search.hear(0, Searched { excluded, besides: besides.into(), ..Searched::default() });
+            search.told(Language::English).contains("Nobody leads.")
+        };
+        assert!(is_made(0, 0, "Nobody leads."));
+        assert!(!is_made(0, 1, ""));
+        assert!(!is_made(1, 0, "Nobody leads."));
+    }
+
+    #[test]
+    fn it_ends_when_everything_that_was_asked_for_is_excluded_and_says_so() {
+        let limits = Faults { crashes: 1, timeouts: 2, ..Faults::default() };
+        let mut search = Widening::new(Sought::Violation, Some(limits));
+        let mut work = 0;
+        while let Some((nth, round)) = search.hand_out() {
+            let excluded = match round {
+                Round::Exhaustive { faults, most } if most > 20_000 => Some(faults),
+                _ => None,
+            };
+            let properties = "agreement".to_owned();
+            search.hear(nth, Searched { excluded, properties, ..Searched::default() });
+            if let Round::Random { work: more, .. } = round {
+                work += more;
+            }
+        }
+        assert!(search.is_over() && search.finding().is_none() && work < 39_000_000, "{work}");
+        let told = search.told(Language::English);
+        let expected = "No run with at most one crash and 2 timeouts breaks agreement";
+        assert!(told.starts_with(expected), "{told}");
+        assert!(!told.contains("random"), "{told}");
+    }
+}

@@ -1,0 +1,208 @@
+//! The result of a widening search without a counterexample, in words and with its bounds.
+
+use super::{ANY, Widening};
+use crate::words::{Language, Phrase, grouped, list, one_of};
+use crate::{Bounds, Scope, Sought};
+use crate::{phrase, say};
+
+/// The most fault budgets that are listed as exhaustively searched.
+const MAX_LISTED: usize = 3;
+
+const UNASKED: Phrase =
+    phrase!(", as long as nobody makes another request", "只要没有人再发出新的请求，");
+const UNPRESSED: Phrase = phrase!(", as long as no button is pressed", "只要不按任何按钮，");
+const LOSSY: Phrase =
+    phrase!("however late messages are and whichever get lost", "无论消息多晚到达、丢失哪些");
+const LOSSLESS: Phrase = phrase!("however late messages are", "无论消息多晚到达");
+
+const FULL: Phrase = phrase!(
+    "Where the memory did not suffice to visit everything, it went on at random.",
+    "内存不够逐一检查的部分，改用了随机搜索。",
+);
+const PRESSED: Phrase = phrase!(
+    "Random searches pressed buttons up to three times at each process.",
+    "随机搜索在每个进程上最多按了三次按钮。",
+);
+const NO_LOSS: Phrase =
+    phrase!("Not searched: lost messages on FIFO links.", "未搜索：FIFO 链路上的消息丢失。");
+const UNMODELLED: Phrase = phrase!(
+    "Not covered: Byzantine processes, and crashes in the middle of a step.",
+    "未覆盖：拜占庭进程，以及一步执行到中途时的崩溃。",
+);
+
+/// The warning for a search that allows lies where there can be none.
+pub const NO_BYZANTINE: Phrase = phrase!(
+    "Warning: no process can be Byzantine here, so no lies were searched.",
+    "警告：这里没有进程能成为拜占庭进程，所以没有搜索任何谎言。",
+);
+
+/// Joins the sentences that are not empty.
+fn join(sentences: &[&str], language: Language) -> String {
+    let all = sentences.iter().map(|it| it.trim()).filter(|it| !it.is_empty());
+    all.collect::<Vec<_>>().join(language.gap())
+}
+
+fn when(condition: bool, sentence: Phrase, language: Language) -> &'static str {
+    if condition { sentence.say(language) } else { "" }
+}
+
+/// Names the kinds of runs that a search leaves out, whatever its fault budget.
+pub fn scope_notes(scope: &Scope, language: Language) -> String {
+    let notes = [(scope.is_lossless, NO_LOSS), (scope.is_program, UNMODELLED)];
+    join(&notes.map(|(applies, note)| when(applies, note, language)), language)
+}
+
+/// Names the properties that a search for a violation does not check, if there are any.
+pub fn unchecked(scope: &Scope, language: Language) -> String {
+    match scope.unchecked.as_str() {
+        "" => String::new(),
+        titles => say!(
+            language,
+            "The search for counterexamples does not check {titles}.",
+            "反例搜索不检查{titles}。"
+        ),
+    }
+}
+
+/// Warns about the handlers that a search never ran, if there are any.
+pub fn unreached(handlers: &[String], language: Language) -> String {
+    match list(language, handlers.iter().map(|name| format!("`{name}`"))) {
+        names if names.is_empty() => names,
+        names => say!(
+            language,
+            "Warning: the search never reached {names}.",
+            "警告：搜索从未执行到 {names}。"
+        ),
+    }
+}
+
+impl Widening {
+    /// Describes the bounds that were searched exhaustively so far, and the random rounds.
+    pub fn told(&self, language: Language) -> String {
+        let is_program = self.scope.is_program;
+        let sentences: [&str; 6] = [
+            &self.excluded_runs(language),
+            if is_program { "" } else { self.besides() },
+            &self.sampled_runs(language),
+            when(self.was_full && !self.is_exhausted(), FULL, language),
+            &self.notes(language),
+            &if is_program { self.liveness(language) } else { String::new() },
+        ];
+        join(&sentences, language)
+    }
+
+    /// The result for a program's safety properties, once the search has ended or was stopped.
+    pub fn safety(&self, language: Language) -> String {
+        let (excluded, notes) = (self.excluded_runs(language), self.notes(language));
+        join(&[&self.cut_off(language), &excluded, &notes], language)
+    }
+
+    /// The result for a program's other properties; empty if it has none.
+    pub fn liveness(&self, language: Language) -> String {
+        join(&[&unchecked(&self.scope, language), self.besides()], language)
+    }
+
+    /// A short form of the result, for a row of marks.
+    pub fn bounds(&self, language: Language) -> Bounds {
+        let is_complete = self.is_exhausted();
+        let result =
+            if is_complete { self.excluded_runs(language) } else { self.cut_off(language) };
+        let (notes, others) =
+            (scope_notes(&self.scope, language), unchecked(&self.scope, language));
+        Bounds { told: join(&[&result, &notes, &others], language), is_complete }
+    }
+
+    /// States that the search is incomplete, if it is.
+    pub fn cut_off(&self, language: Language) -> String {
+        if self.is_exhausted() {
+            return String::new();
+        }
+        let (count, limits) = (grouped(self.configurations), self.sampled_limits(language));
+        say!(
+            language,
+            "No counterexample within {count} configurations{limits}. The search was cut off, so this is not a proof.",
+            "在 {count} 个配置内没有发现反例{limits}。搜索没有完成，所以这不是证明。"
+        )
+    }
+
+    /// That a run gets stuck, or else what is true of all runs that are excluded.
+    fn besides(&self) -> &str {
+        if let Some((told, _)) = &self.stuck {
+            return told;
+        }
+        let mut all = self.remarks.iter().filter(|(faults, _)| self.excluded.contains(faults));
+        let first = all.next().map_or("", |(_, remark)| remark);
+        if all.all(|(_, remark)| remark == first) { first } else { "" }
+    }
+
+    /// The result of the exhaustive rounds that were completed.
+    fn excluded_runs(&self, language: Language) -> String {
+        if self.excluded.is_empty() {
+            return String::new();
+        }
+        let properties = &self.properties;
+        let mut excluded = self.excluded.clone();
+        excluded.sort_by_key(|faults| std::cmp::Reverse(faults.sum()));
+        let all = excluded.iter().take(MAX_LISTED).map(|faults| faults.limits(language));
+        let all = one_of(language, all.filter(|told| !told.is_empty()));
+        let all = match (all.is_empty(), language) {
+            (true, _) => all,
+            (false, Language::English) => format!(" {all}"),
+            (false, Language::Chinese) => format!("{all}时，"),
+        };
+        let unasked = if self.scope.is_program { UNPRESSED } else { UNASKED };
+        let unasked = when(self.omits_requests, unasked, language);
+        let links = if self.scope.is_lossless { LOSSLESS } else { LOSSY }.say(language);
+        match self.sought {
+            Sought::Violation => say!(
+                language,
+                "No run{all} breaks {properties}, {links}{unasked}.",
+                "{unasked}{all}{links}，任何运行都不会破坏{properties}。"
+            ),
+            Sought::DecisionOtherThan(value) => say!(
+                language,
+                "In no run{all} is another value than {value} decided, {links}{unasked}.",
+                "{unasked}{all}{links}，都只可能决定 {value}。"
+            ),
+        }
+    }
+
+    /// The result of the random rounds, unless exhaustive rounds make it irrelevant.
+    fn sampled_runs(&self, language: Language) -> String {
+        let (samples, limits) = (grouped(self.samples), self.sampled_limits(language));
+        match self.excluded.is_empty() {
+            _ if self.samples == 0 || self.is_exhausted() => String::new(),
+            true => say!(
+                language,
+                "Nothing was found in {samples} random searches{limits}. That proves nothing: there may be runs that none of them took.",
+                "{samples} 次随机搜索{limits}没有发现问题。这并不能证明什么：可能还有它们没有走到的运行。"
+            ),
+            false => say!(
+                language,
+                "Beyond that, {samples} random searches{limits} found nothing, which proves nothing.",
+                "除此之外，{samples} 次随机搜索{limits}没有发现问题，但这并不能证明什么。"
+            ),
+        }
+    }
+
+    /// The fault budget of the random rounds in parentheses; empty before the first of them.
+    fn sampled_limits(&self, language: Language) -> String {
+        match self.sampled.map(|faults| faults.limits(language)) {
+            Some(limits) => say!(language, " ({limits})", "（{limits}）"),
+            None => String::new(),
+        }
+    }
+
+    fn notes(&self, language: Language) -> String {
+        let cannot_lie = self.excluded.iter().chain(&self.sampled).any(|it| it.lies == ANY);
+        let is_ending = self.is_over() || self.samples > 0;
+        let handlers = self.unreached.as_deref().filter(|_| is_ending).unwrap_or_default();
+        let sentences: [&str; 4] = [
+            when(self.scope.has_buttons && self.samples > 0, PRESSED, language),
+            &scope_notes(&self.scope, language),
+            when(self.wants_lies && cannot_lie, NO_BYZANTINE, language),
+            &unreached(handlers, language),
+        ];
+        join(&sentences, language)
+    }
+}
