@@ -1,7 +1,7 @@
 //! FLP's adversary: it keeps correct consensus from deciding, and says truly how an attempt escapes it.
 
-use bivalent::adversary::{Ending, Game, Outlook, Proof, advice, go_on, silence};
 use bivalent::check::Value;
+use bivalent::flp::{Ending, Game, Outlook, Proof, advice, go_on, silence};
 use bivalent::protocols::attempts::Attempts;
 use bivalent::protocols::ben_or::BenOr;
 use bivalent::protocols::chandra_toueg::ChandraToueg;

@@ -113,3 +113,30 @@ fn every_crate_is_packaged_with_the_licences() {
         }
     }
 }
+
+#[test]
+fn every_folder_is_a_crate_that_uses_only_crates_above_it_in_the_map() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let head = fs::read_to_string(root.join("lib.rs")).expect("the map can be read");
+    let rows = head.lines().filter_map(|line| line.strip_prefix("//! | `")?.split_once("/` |"));
+    let map: Vec<&str> = rows.map(|(folder, _)| folder).collect();
+
+    let entries = fs::read_dir(&root).expect("the sources can be read");
+    let folders = entries.filter_map(|entry| Some(entry.ok()?.path())).filter(|it| it.is_dir());
+    let mut folders: Vec<String> = folders.map(|folder| name(&folder)).collect();
+    let mut listed = map.clone();
+    folders.sort();
+    listed.sort_unstable();
+    assert_eq!(folders, listed, "the folders of src/ and the map in src/lib.rs");
+
+    for (row, folder) in map.iter().enumerate() {
+        let manifest = fs::read_to_string(root.join(folder).join("Cargo.toml"));
+        let manifest = manifest.unwrap_or_else(|_| panic!("src/{folder} is not a crate"));
+        let lines = manifest.lines().take_while(|line| *line != "[dev-dependencies]");
+        for used in lines.filter_map(|it| it.strip_prefix("bivalent-")?.split(['.', ' ']).next()) {
+            assert!(map[..row].contains(&used), "{folder} uses {used}, which is not above it");
+            let is_allowed = *folder != "page" || ["wire", "draw"].contains(&used);
+            assert!(is_allowed, "the page uses {used}");
+        }
+    }
+}

@@ -1,10 +1,10 @@
 //! `adversary`: plays against a protocol as the proof of FLP's theorem does.
 
 use super::{Format, Outcome, Report, text};
-use crate::say;
-use crate::session::{Link, arrive};
-use crate::wire::Resisted;
-use crate::words::{Language, list};
+use bivalent_playground::{Link, arrive};
+use bivalent_wire::Resisted;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, list};
 use serde_json::json;
 
 #[derive(clap::Args)]

@@ -1,12 +1,12 @@
 //! `check`: whether a history of operations is consistent.
 
 use super::{Format, Outcome, Report, UNKNOWN, VIOLATED, import, text};
-use crate::history::{Evidence, Model, Question, Record, USUAL_LIMIT, read};
-use crate::session::Opened;
-use crate::wire::fragment::Fragment;
-use crate::wire::{OrderView, Status};
-use crate::words::{Explain, Language, grouped};
-use crate::{phrase, say};
+use bivalent_history::{Evidence, Model, Question, Record, USUAL_LIMIT, read};
+use bivalent_playground::Opened;
+use bivalent_wire::fragment::Fragment;
+use bivalent_wire::words::{Explain, Language, grouped};
+use bivalent_wire::{OrderView, Status};
+use bivalent_wire::{phrase, say};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use serde_json::{Map, Value, json};
 use std::path::{Path, PathBuf};

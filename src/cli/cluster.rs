@@ -3,10 +3,10 @@
 //! Each configuration is visited by the worker that its fingerprint falls to. All of them go on to the next step
 //! together, so that what is found first is a shortest way.
 
-use crate::say;
-use crate::session::{Link, Seen, Session, Shared, Visit, arrive};
-use crate::wire::{Explored, Faults};
-use crate::words::{Language, grouped};
+use bivalent_playground::{Link, Seen, Session, Shared, Visit, arrive};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, grouped};
+use bivalent_wire::{Explored, Faults};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

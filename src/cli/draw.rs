@@ -2,11 +2,11 @@
 
 use super::run::{STEPS, named_step};
 use super::{Outcome, Report, text};
-use crate::export::figure;
-use crate::say;
-use crate::session::{Link, start};
-use crate::wire::{Axis, Clocks, Figure, Shade};
-use crate::words::Language;
+use bivalent_playground::export::figure;
+use bivalent_playground::{Link, start};
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
+use bivalent_wire::{Axis, Clocks, Figure, Shade};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use std::fs;
 use std::path::PathBuf;

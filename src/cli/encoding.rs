@@ -1,6 +1,6 @@
 //! Detects the character encoding of a text file.
 
-use crate::wire::{decode_lossy, utf16_text};
+use bivalent_wire::{decode_lossy, utf16_text};
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 
 /// The number of bytes from which an encoding is guessed.
@@ -21,7 +21,7 @@ pub fn decode(bytes: Vec<u8>) -> String {
 pub fn decode_input(bytes: Vec<u8>) -> String {
     let head = decode_lossy(bytes[..bytes.len().min(MAX_SAMPLE)].to_vec());
     let is_mixed = head.contains("jepsen.") || head.contains('\0');
-    match is_mixed || crate::history::FileKind::by_signature(&head).is_some() {
+    match is_mixed || bivalent_history::FileKind::by_signature(&head).is_some() {
         true => decode_lossy(bytes),
         false => decode(bytes),
     }

@@ -1,11 +1,11 @@
 //! `explain`: a link in plain words, field by field.
 
 use super::{Outcome, Report, text};
-use crate::say;
-use crate::session::{Link, LinkError, Session, start};
-use crate::wire::fragment::{Form, Fragment};
-use crate::wire::{ParameterView, View};
-use crate::words::Language;
+use bivalent_playground::{Link, LinkError, Session, start};
+use bivalent_wire::fragment::{Form, Fragment};
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
+use bivalent_wire::{ParameterView, View};
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -155,7 +155,7 @@ fn notes(view: &View, language: Language) -> String {
     if view.notes.is_empty() {
         return say!(language, "notes: none\n", "注释：无\n");
     }
-    let row = |note: &crate::wire::Note| {
+    let row = |note: &bivalent_wire::Note| {
         let step = note.step;
         vec![say!(language, "step {step}", "第 {step} 步"), text::printable(&note.text)]
     };

@@ -3,11 +3,11 @@
 use super::draw::{axis, shade};
 use super::run::{STEPS, named_step};
 use super::{Outcome, Report, text};
-use crate::export::{export as file_of, raster};
-use crate::say;
-use crate::session::{Link, start};
-use crate::wire::{Axis, Content, Figure, Format, Shade};
-use crate::words::Language;
+use bivalent_playground::export::{export as file_of, raster};
+use bivalent_playground::{Link, start};
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
+use bivalent_wire::{Axis, Content, Figure, Format, Shade};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use std::fs;
 use std::path::PathBuf;

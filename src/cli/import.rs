@@ -1,8 +1,8 @@
 //! `import`: a run that was exported as JSON.
 
 use super::{Format, Outcome, encoding, run};
-use crate::session::import as read;
-use crate::words::{Explain, Language};
+use bivalent_playground::import as read;
+use bivalent_wire::words::{Explain, Language};
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};

@@ -1,10 +1,10 @@
 //! `lessons`: the lessons of a folder, checked, and written as the page reads them.
 
 use super::{Outcome, Report};
-use crate::exercises::{self, exercises};
-use crate::lesson::{Draft, check, read};
-use crate::wire::{Lesson, LessonEntry, Lessons, pack};
-use crate::words::Language;
+use bivalent_playground::exercises::{self, exercises};
+use bivalent_playground::lesson::{Draft, check, read};
+use bivalent_wire::words::Language;
+use bivalent_wire::{Lesson, LessonEntry, Lessons, pack};
 use serde::Serialize;
 use std::error::Error;
 use std::fs;

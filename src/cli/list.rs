@@ -1,11 +1,11 @@
 //! `list`: the gallery as text.
 
 use super::{Format, Outcome, Report, text};
-use crate::exercises::exercises;
-use crate::say;
-use crate::session::gallery;
-use crate::wire::{ExerciseView, Exercises, ProtocolView, ScenarioView, Topic};
-use crate::words::{Language, clip};
+use bivalent_playground::exercises::exercises;
+use bivalent_playground::gallery;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, clip};
+use bivalent_wire::{ExerciseView, Exercises, ProtocolView, ScenarioView, Topic};
 
 /// The name under which exercises are listed.
 const EXERCISES: &str = "exercises";

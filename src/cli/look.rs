@@ -2,12 +2,12 @@
 
 use super::overlay::{decimal, drive};
 use super::{Format, Outcome, Report, text};
-use crate::overlay::Progress;
-use crate::say;
-use crate::session::Opened;
-use crate::wire::overlay::{LaneView, MeasureView, OverlayView, RouteView};
-use crate::wire::{LabView, OperationView, OrderView};
-use crate::words::{Language, grouped};
+use bivalent_overlay::Progress;
+use bivalent_playground::Opened;
+use bivalent_wire::overlay::{LaneView, MeasureView, OverlayView, RouteView};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, grouped};
+use bivalent_wire::{LabView, OperationView, OrderView};
 
 /// What such a link opens, once all that it asks for is done.
 pub fn look(mut opened: Opened, format: &Format, language: Language) -> Outcome {

@@ -4,7 +4,7 @@ use super::explore::Searched;
 use super::seeds::Seeds;
 use super::sweep::Swept;
 use super::{Format, Outcome};
-use crate::words::Language;
+use bivalent_wire::words::Language;
 use serde::Deserialize;
 use std::fs;
 use std::path::PathBuf;

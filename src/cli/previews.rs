@@ -3,12 +3,12 @@
 //! itself shows them nothing but its name; such a page opens the playground for everybody else.
 
 use super::{Outcome, Report, lessons};
-use crate::draw::outline;
-use crate::export::{of_link, raster};
-use crate::phrase;
-use crate::session::{first_link, gallery, open};
-use crate::wire::{Figure, Shade};
-use crate::words::{Language, Phrase};
+use bivalent_draw::outline;
+use bivalent_playground::export::{of_link, raster};
+use bivalent_playground::{first_link, gallery, open};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Figure, Shade};
 use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -102,7 +102,7 @@ fn scenarios() -> Vec<Preview> {
 }
 
 fn of_lessons(folder: &Path) -> Result<Vec<Preview>, Box<dyn Error>> {
-    let preview = |drafts: [crate::lesson::Draft; 2]| {
+    let preview = |drafts: [bivalent_playground::lesson::Draft; 2]| {
         let [english, chinese] = drafts.map(|draft| draft.lesson);
         let beats = english.beats.iter();
         let run = beats

@@ -1,14 +1,14 @@
 //! `program`: a protocol of one's own, from a file to a link.
 
 use super::{BAD_INPUT, Format, Outcome, Report, import, text};
-use crate::history::FileKind;
-use crate::protocols::own::{ABOUT, CODE, mistakes, warnings};
-use crate::run::Scenario;
-use crate::say;
-use crate::session::link_of;
-use crate::wire::MistakeView;
-use crate::wire::fragment::pack;
-use crate::words::{Explain, Language};
+use bivalent_engine::run::Scenario;
+use bivalent_history::FileKind;
+use bivalent_playground::link_of;
+use bivalent_protocols::own::{ABOUT, CODE, mistakes, warnings};
+use bivalent_wire::MistakeView;
+use bivalent_wire::fragment::pack;
+use bivalent_wire::say;
+use bivalent_wire::words::{Explain, Language};
 use serde_json::json;
 use std::path::PathBuf;
 

@@ -6,10 +6,10 @@
 
 use super::seeds::{interruption, name_the_seed_in_panics, under};
 use super::{Format, Outcome, Report, VIOLATED, remark, text};
-use crate::refute::{Refutation, examine, refute_until};
-use crate::say;
-use crate::session::Link;
-use crate::words::Language;
+use bivalent_playground::Link;
+use bivalent_validation::refute::{Refutation, examine, refute_until};
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
 use std::collections::BTreeMap;

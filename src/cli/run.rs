@@ -2,11 +2,11 @@
 
 use super::look::look;
 use super::{Format, Outcome, Report, text};
-use crate::say;
-use crate::session::{Link, LinkError, MAX_STEPS, Opened, start};
-use crate::wire::fragment::Fragment;
-use crate::wire::{ChapterView, Field, Lane, LineView, ProcessView, View};
-use crate::words::Language;
+use bivalent_playground::{Link, LinkError, MAX_STEPS, Opened, start};
+use bivalent_wire::fragment::Fragment;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
+use bivalent_wire::{ChapterView, Field, Lane, LineView, ProcessView, View};
 
 /// How far a run goes if neither the link nor the caller says.
 pub const STEPS: u32 = 1000;

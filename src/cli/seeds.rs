@@ -1,8 +1,8 @@
 //! Many seeds: which ones, run on all processors, and in parts that other machines can take.
 
 use super::remark;
-use crate::words::{Language, grouped};
-use crate::{phrase, say};
+use bivalent_wire::words::{Language, grouped};
+use bivalent_wire::{phrase, say};
 use indicatif::{ProgressBar, ProgressStyle};
 use serde::{Deserialize, Serialize};
 use signal_hook::consts::SIGINT;

@@ -8,11 +8,11 @@
 use super::merge::Part;
 use super::seeds::{Seeds, Shard};
 use super::{Format, Outcome, Report, VIOLATED, text};
-use crate::check::Status;
-use crate::session::{Link, MAX_STEPS, OpenError, start};
-use crate::wire::{Lane, View};
-use crate::words::{Language, Phrase, grouped};
-use crate::{phrase, say};
+use bivalent_engine::check::Status;
+use bivalent_playground::{Link, MAX_STEPS, OpenError, start};
+use bivalent_wire::words::{Language, Phrase, grouped};
+use bivalent_wire::{Lane, View};
+use bivalent_wire::{phrase, say};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;

@@ -7,10 +7,10 @@
 
 use super::remark;
 use super::seeds::interruption;
-use crate::session::{Link, Session, arrive};
-use crate::widening::Widening;
-use crate::wire::Sought;
-use crate::words::{Language, Phrase};
+use bivalent_playground::{Link, Session, arrive};
+use bivalent_wire::Sought;
+use bivalent_wire::widening::Widening;
+use bivalent_wire::words::{Language, Phrase};
 use std::error::Error;
 use std::num::NonZero;
 use std::sync::atomic::Ordering;

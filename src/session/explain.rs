@@ -1,11 +1,11 @@
 //! What is wrong with a link or a file, in Chinese.
 
-use super::OpenError;
+use super::LoadError;
 use super::file::BadFile;
 use super::kept::BadKept;
 use super::link::{LinkError, known};
-use crate::history::lab;
-use crate::words::Explain;
+use bivalent_history::lab;
+use bivalent_wire::words::Explain;
 
 impl Explain for LinkError {
     fn chinese(&self) -> String {
@@ -69,15 +69,13 @@ impl Explain for BadFile {
     }
 }
 
-impl Explain for OpenError {
+impl Explain for LoadError {
     fn chinese(&self) -> String {
         match self {
-            OpenError::Link(error) => error.chinese(),
-            OpenError::Input(error) => error.chinese(),
-            OpenError::Kept(error) => error.chinese(),
-            OpenError::File(error) => error.chinese(),
-            OpenError::Overlay(error) => error.chinese(),
-            OpenError::Lab(error) => error.chinese(),
+            LoadError::Link(error) => error.chinese(),
+            LoadError::Input(error) => error.chinese(),
+            LoadError::Kept(error) => error.chinese(),
+            LoadError::File(error) => error.chinese(),
         }
     }
 }

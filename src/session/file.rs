@@ -31,13 +31,13 @@
 //!
 //! A file is hostile input: it is bounded, never evaluated, and never panics.
 
-use crate::history::FileKind;
-use crate::protocols::own;
-use crate::session::link::{Link, LinkError};
-use crate::session::{OpenError, Session, arrive};
-use crate::wire::fragment::BadFragment;
-use crate::wire::{EventView, Lane, Note, View};
-use crate::words::Language;
+use crate::link::{Link, LinkError};
+use crate::{LoadError, Session, arrive};
+use bivalent_history::FileKind;
+use bivalent_protocols::own;
+use bivalent_wire::fragment::BadFragment;
+use bivalent_wire::words::Language;
+use bivalent_wire::{EventView, Lane, Note, View};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -146,7 +146,7 @@ pub fn events_of(session: &Session, most: u32, language: Language) -> Vec<EventV
 ///
 /// # Errors
 /// What is wrong, and what is expected; nothing is opened then.
-pub fn import(text: &str) -> Result<Box<Session>, OpenError> {
+pub fn import(text: &str) -> Result<Box<Session>, LoadError> {
     let text = text.trim_start_matches('\u{feff}').trim();
     if text.is_empty() {
         return Err(BadFile::Empty.into());
@@ -157,7 +157,7 @@ pub fn import(text: &str) -> Result<Box<Session>, OpenError> {
     let body = unwrapped(text);
     let is_json = body.trim_start().starts_with('{');
     let link = match is_json {
-        true => read(&body).map_err(OpenError::from),
+        true => read(&body).map_err(LoadError::from),
         false => Link::read(&body).map_err(|error| {
             if error == BadFragment::NotALink.into() { no_json(text) } else { error.into() }
         }),
@@ -190,7 +190,7 @@ fn unwrapped(text: &str) -> Cow<'_, str> {
 }
 
 /// What is wrong with a text that is neither a link nor the beginning of a file.
-fn no_json(text: &str) -> OpenError {
+fn no_json(text: &str) -> LoadError {
     let error = serde_json::from_str::<serde::de::IgnoredAny>(text).err();
     error.map_or(BadFile::NotARun, |error| not_json(&error)).into()
 }

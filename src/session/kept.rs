@@ -10,8 +10,8 @@
 //! Branches stand in the order in which they were made, parents first. It is read as carefully as a
 //! link: whoever keeps it may have changed it.
 
-use crate::run::{Branch, Departure, MAX_STEPS, Protocol, Tree};
-use crate::session::link::{Link, LinkError};
+use crate::link::{Link, LinkError};
+use bivalent_engine::run::{Branch, Departure, MAX_STEPS, Protocol, Tree};
 
 /// The longest text that is read, in bytes.
 const MAX_LENGTH: usize = 4 * 1024 * 1024;

@@ -22,15 +22,15 @@
 //!
 //! [`Fragment`] reads the text around the fields.
 
-use crate::history::lab;
-use crate::overlay::open::Kind;
-use crate::protocols::AnyProtocol;
-use crate::run::{
-    BadIntervention, BadScenario, Intervention, MAX_INTERVENTIONS, MAX_STEPS, Protocol, Scenario,
-    letter_of, verb_of,
+use bivalent_engine::run::{
+    BadIntervention, BadScenario, BuiltIn, Intervention, MAX_INTERVENTIONS, MAX_STEPS, Protocol,
+    Scenario, letter_of, verb_of,
 };
-use crate::wire::fragment::{self, BadFragment, Form, Fragment};
-use crate::words::clip;
+use bivalent_history::lab;
+use bivalent_protocols::{AnyProtocol, own};
+use bivalent_wire::fragment::{self, BadFragment, Form, Fragment};
+use bivalent_wire::overlay::OVERLAY_NAMES;
+use bivalent_wire::words::{Language, clip};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 /// The most notes in a link, and the most characters in each.
@@ -53,7 +53,7 @@ pub struct Link {
 /// Whatever a link may open: the protocols, the overlays, and a history of operations.
 pub(super) fn known() -> Vec<&'static str> {
     let protocols = AnyProtocol::ALL.iter().map(|one| one.about().name);
-    protocols.chain(Kind::ALL.map(Kind::name)).chain([lab::NAME]).collect()
+    protocols.chain(OVERLAY_NAMES).chain([lab::NAME]).collect()
 }
 
 /// Why a link cannot be read. Each says what is wrong and what is expected.
@@ -246,8 +246,8 @@ fn assemble<'a>(
 
 /// The plain scenario of a protocol.
 pub(super) fn plain(name: &str) -> Result<Link, LinkError> {
-    let unknown = || match Kind::named(name) {
-        Some(kind) => LinkError::Overlay { name: kind.name() },
+    let unknown = || match OVERLAY_NAMES.into_iter().find(|it| *it == name) {
+        Some(name) => LinkError::Overlay { name },
         None if name == lab::NAME => LinkError::History,
         None => LinkError::Protocol { name: clip(name) },
     };
@@ -330,4 +330,16 @@ fn step(field: &'static str, text: &str) -> Result<u32, LinkError> {
     let high = MAX_STEPS;
     let bad = || LinkError::Number { field, text: clip(text), high };
     text.parse().ok().filter(|&step| step <= high).ok_or_else(bad)
+}
+
+/// The link of a scenario, at its beginning.
+pub fn built_in_link(built_in: &BuiltIn, language: Language) -> String {
+    let scenario = own::in_language(&built_in.scenario, language);
+    built_in_link_at(&BuiltIn { scenario, ..built_in.clone() }, 0)
+}
+
+pub fn built_in_link_at(built_in: &BuiltIn, at: u32) -> String {
+    let name = Some(built_in.name.to_owned());
+    let scenario = Scenario { name, at, ..built_in.scenario.clone() };
+    Link { scenario, checks: Vec::new() }.write()
 }

@@ -3,17 +3,17 @@
 //! A link that somebody sent is worth more than an error: what stands before the damage is a run, the
 //! very one that was meant as far as it goes.
 
-use crate::run::{MAX_INTERVENTIONS, MAX_STEPS};
-use crate::session::link::{Link, LinkError, plain, read_act, set};
-use crate::session::{OpenError, Session, begin};
-use crate::wire::fragment::{BadFragment, Form, Fragment, without_end};
+use crate::link::{Link, LinkError, plain, read_act, set};
+use crate::{LoadError, Session, begin};
+use bivalent_engine::run::{MAX_INTERVENTIONS, MAX_STEPS};
+use bivalent_wire::fragment::{BadFragment, Form, Fragment, without_end};
 
 /// Opens a link as far as it can be read, at the step that it looks at or the last one before the
 /// damage. The run warns of what is wrong.
 ///
 /// # Errors
 /// What is wrong, if nothing can be shown.
-pub fn mend(text: &str) -> Result<Box<Session>, OpenError> {
+pub fn mend(text: &str) -> Result<Box<Session>, LoadError> {
     let error = match Link::read(text) {
         Ok(link) => match begin(link.clone(), None) {
             Ok(mut session) => {

@@ -1,6 +1,6 @@
 //! Fairness, counted: nobody is kept waiting for ever.
 
-use crate::wire::{EventKind, EventView};
+use bivalent_wire::{EventKind, EventView};
 use std::collections::BTreeSet;
 
 /// How many fair rounds passed before a process decided. A round is over when everything that was under way at its
@@ -33,8 +33,8 @@ pub fn fair_rounds(processes: u32, events: &[EventView]) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::{Link, events_of, start};
-    use crate::words::Language;
+    use crate::{Link, events_of, start};
+    use bivalent_wire::words::Language;
 
     fn rounds(link: &str, steps: u32) -> u32 {
         let mut run = start(Link::read(link).expect("a link")).expect("it opens");

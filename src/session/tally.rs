@@ -1,8 +1,8 @@
 //! What happened in a run, counted.
 
-use crate::protocols::{AnyProcess, AnyProtocol};
-use crate::run::{Happening, Words};
-use crate::sim::{Action, Event, Process};
+use bivalent_engine::run::{Happening, Words};
+use bivalent_engine::sim::{Action, Event, Process};
+use bivalent_protocols::{AnyProcess, AnyProtocol};
 
 /// How often things happened, so that one sees that a run was not empty.
 #[derive(Default)]

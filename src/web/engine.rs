@@ -1,8 +1,8 @@
 //! The engine: runs the algorithms in a worker, and answers the page's requests.
 
-use bivalent::export::Picture;
-use bivalent::wire::{Command, Format, Request, Response, pack, unpack};
-use bivalent::worker::Worker;
+use bivalent_playground::export::Picture;
+use bivalent_playground::worker::Worker;
+use bivalent_wire::{Command, Format, Request, Response, pack, unpack};
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -3,6 +3,9 @@
 use super::{BrokenRule, ParameterView, Status};
 use serde::{Deserialize, Serialize};
 
+/// The names of the overlays in links.
+pub const OVERLAY_NAMES: [&str; 4] = ["pastry", "one-hop", "chord", "kademlia"];
+
 /// A command for an open overlay. Those of `Command` work for overlays too.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

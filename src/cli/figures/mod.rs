@@ -4,9 +4,9 @@ mod plot;
 
 use super::overlay::drive;
 use super::{Format, Outcome, Report, VIOLATED, text};
-use crate::papers::{Cell, Figure, Row, Size, Table, all};
-use crate::say;
-use crate::words::{Language, clip};
+use bivalent_validation::papers::{Cell, Figure, Row, Size, Table, all};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, clip};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::PathBuf;

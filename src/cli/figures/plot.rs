@@ -2,9 +2,9 @@
 //! have names, and the source's values as hollow diamonds, so that where they meet a dot sits in a
 //! diamond. How it was run and what to know about it stands below.
 
-use crate::papers::{Cell, Figure, Over, Row, Table};
-use crate::say;
-use crate::words::Language;
+use bivalent_validation::papers::{Cell, Figure, Over, Row, Table};
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 use std::fmt::Write;
 
 /// The size of a panel, and of the margins in which its axes are labelled.
@@ -273,7 +273,7 @@ fn text(out: &mut String, class: &str, anchor: &str, (x, y): (f64, f64), words: 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::papers::all;
+    use bivalent_validation::papers::all;
 
     #[test]
     fn ticks_are_round_and_lie_between() {

@@ -2,8 +2,8 @@
 
 use super::Mark;
 use super::names::canonical;
-use crate::say;
-use crate::words::Language;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 
 /// The maximum number of equal solutions that a row of the table names.

@@ -1,12 +1,12 @@
 //! One link that was handed in: whether it solves what it was asked, and how.
 
-use crate::phrase;
-use crate::protocols::own;
-use crate::say;
-use crate::session::task::{Deeds, judge};
-use crate::session::{Link, Opened};
-use crate::wire::{Asks, Attempt, Question, Signature, without_question};
-use crate::words::{Explain, Language, Phrase, list};
+use bivalent_playground::task::{Deeds, judge};
+use bivalent_playground::{Link, Opened};
+use bivalent_protocols::own;
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Explain, Language, Phrase, list};
+use bivalent_wire::{Asks, Attempt, Question, Signature, without_question};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 use std::sync::Arc;

@@ -1,10 +1,10 @@
 //! Finds links in a cell, and undoes what mail scanners, forms and editors did to them.
 
-use crate::exercises::sheet_of_address;
-use crate::session::task::Deeds;
-use crate::wire::{Question, Worksheet, without_question};
-use crate::words::Language;
 use base64ct::{Base64UrlUnpadded, Encoding};
+use bivalent_playground::exercises::sheet_of_address;
+use bivalent_playground::task::Deeds;
+use bivalent_wire::words::Language;
+use bivalent_wire::{Question, Worksheet, without_question};
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -3,7 +3,7 @@
 use super::links::{self, Found, Kind};
 use super::names::fold;
 use super::titles::{Title, name_columns};
-use crate::cli::encoding::decode;
+use crate::encoding::decode;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -301,7 +301,7 @@ fn named(column: &str, titles: &[String], width: usize) -> Result<usize, String>
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::wire::Question;
+    use bivalent_wire::Question;
 
     fn task() -> String {
         Question::task("Stop it", "decided = 0").in_link("#v1/paxos?n=3").expect("it is complete")

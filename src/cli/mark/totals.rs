@@ -3,8 +3,8 @@
 use super::Mark;
 use super::judge::Result;
 use super::names::canonical;
-use crate::phrase;
-use crate::words::Phrase;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -3,10 +3,10 @@
 use super::super::Outcome;
 use super::usual::Usual;
 use super::{Facts, seconds};
-use crate::overlay::chord::{Live, Ring, Settings, Variant};
-use crate::phrase;
-use crate::sim::Time;
-use crate::words::Language;
+use bivalent_engine::sim::Time;
+use bivalent_overlay::chord::{Live, Ring, Settings, Variant};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Language;
 
 #[derive(clap::Args)]
 pub struct Arguments {

@@ -2,12 +2,12 @@
 
 use super::super::{Format, Outcome, Report, text};
 use super::{decimal, drive, seconds};
-use crate::overlay::Work;
-use crate::overlay::compare::{Coming, Comparison, Plan, Summary};
-use crate::overlay::measure::ratio;
-use crate::sim::Time;
-use crate::words::{Language, Phrase};
-use crate::{phrase, say};
+use bivalent_engine::sim::Time;
+use bivalent_overlay::Work;
+use bivalent_overlay::compare::{Coming, Comparison, Plan, Summary};
+use bivalent_overlay::measure::ratio;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use serde_json::{Value, json};
 
 #[derive(clap::Args)]

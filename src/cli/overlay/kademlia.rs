@@ -2,11 +2,11 @@
 
 use super::super::Outcome;
 use super::usual::Usual;
-use crate::overlay::compare::KademliaAtRest;
-use crate::overlay::kademlia::{Live, Settings};
-use crate::phrase;
-use crate::sim::Time;
-use crate::words::Language;
+use bivalent_engine::sim::Time;
+use bivalent_overlay::compare::KademliaAtRest;
+use bivalent_overlay::kademlia::{Live, Settings};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Language;
 
 #[derive(clap::Args)]
 pub struct Arguments {

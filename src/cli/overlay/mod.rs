@@ -11,9 +11,9 @@ mod pastry;
 mod usual;
 
 use super::{Format, Outcome, Report, text};
-use crate::overlay::Progress;
-use crate::sim::Time;
-use crate::words::{Language, Phrase, grouped};
+use bivalent_engine::sim::Time;
+use bivalent_overlay::Progress;
+use bivalent_wire::words::{Language, Phrase, grouped};
 use clap::Subcommand;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::{Map, Value};

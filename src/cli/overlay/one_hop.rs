@@ -2,10 +2,10 @@
 
 use super::super::{Format, Outcome};
 use super::{Facts, decimal, drive, seconds};
-use crate::overlay::one_hop::{Kind, OneHop, Role, Settings, formula};
-use crate::sim::Time;
-use crate::words::Language;
-use crate::{phrase, say};
+use bivalent_engine::sim::Time;
+use bivalent_overlay::one_hop::{Kind, OneHop, Role, Settings, formula};
+use bivalent_wire::words::Language;
+use bivalent_wire::{phrase, say};
 
 #[derive(clap::Args)]
 pub struct Arguments {

@@ -2,13 +2,13 @@
 
 use super::super::{Format, Outcome, VIOLATED};
 use super::{Facts, drive, seconds};
-use crate::overlay::pastry::{
+use bivalent_engine::sim::{Dice, Part, Time};
+use bivalent_overlay::pastry::{
     Aim, Heuristic, Ideal, Job, JoinMode, Joins, Keys, Life, LifeSettings, Lookups, Misdelivery,
     Outcome as Found, Pastry, Settings, Upkeep, Variant,
 };
-use crate::sim::{Dice, Part, Time};
-use crate::words::Language;
-use crate::{phrase, say};
+use bivalent_wire::words::Language;
+use bivalent_wire::{phrase, say};
 use clap::ValueEnum;
 
 #[derive(clap::Args)]

@@ -2,14 +2,14 @@
 
 use super::super::Format;
 use super::{Facts, decimal, drive, seconds};
-use crate::overlay::compare::{AtRest, Living};
-use crate::overlay::id::Id;
-use crate::overlay::measure::{Finding, Findings, ratio};
-use crate::overlay::population::Population;
-use crate::overlay::{Node, Progress};
-use crate::sim::{Dice, Part, Time};
-use crate::words::Language;
-use crate::{phrase, say};
+use bivalent_engine::sim::{Dice, Part, Time};
+use bivalent_overlay::compare::{AtRest, Living};
+use bivalent_overlay::id::Id;
+use bivalent_overlay::measure::{Finding, Findings, ratio};
+use bivalent_overlay::population::Population;
+use bivalent_overlay::{Node, Progress};
+use bivalent_wire::words::Language;
+use bivalent_wire::{phrase, say};
 
 #[derive(clap::Args)]
 pub struct Usual {

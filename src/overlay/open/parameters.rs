@@ -33,12 +33,7 @@ impl Kind {
 
     /// Its name in links.
     pub const fn name(self) -> &'static str {
-        match self {
-            Kind::Pastry => "pastry",
-            Kind::OneHop => "one-hop",
-            Kind::Chord => "chord",
-            Kind::Kademlia => "kademlia",
-        }
+        bivalent_wire::overlay::OVERLAY_NAMES[self as usize]
     }
 
     /// What it is called.

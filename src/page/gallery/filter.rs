@@ -80,7 +80,7 @@ mod tests {
 
     /// What is found in the real gallery: whether it is said to be missing, and all runs.
     fn found(language: bivalent_wire::words::Language, sought: &str) -> (bool, Vec<String>) {
-        let gallery = bivalent::session::gallery(language);
+        let gallery = bivalent_playground::gallery(language);
         let lessons =
             ["paxos", "log", "liars", "adversary", "registers", "keys", "clocks", "failures"];
         let lessons = lessons.map(|id| LessonEntry { id: id.to_owned(), ..LessonEntry::default() });
@@ -143,7 +143,7 @@ mod tests {
         assert!(!found(English, "forgotten vote").1.is_empty());
         assert_eq!(found(English, "vote xyzzy"), (false, Vec::new()));
         assert_eq!(found(Chinese, "逐位匹配").1, ["pastry/one-route"]);
-        let nothing = bivalent::session::gallery(English);
+        let nothing = bivalent_playground::gallery(English);
         assert_eq!(find(&nothing, &[], "  "), None, "nothing is sought");
     }
 }

@@ -1,10 +1,10 @@
 //! Playback as a reader sees it: the real worker, asked with a frame every 16 ms.
 
-use bivalent::session;
-use bivalent::wire::{Answer, Coming, Command, Request, Until, View};
-use bivalent::words::Language;
-use bivalent::worker::Worker;
 use bivalent_page::pacing::{NORMAL, Playback, SPEEDS, Wish};
+use bivalent_playground as session;
+use bivalent_playground::worker::Worker;
+use bivalent_wire::words::Language;
+use bivalent_wire::{Answer, Coming, Command, Request, Until, View};
 use std::fs;
 use std::path::Path;
 

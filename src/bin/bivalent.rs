@@ -1,5 +1,0 @@
-//! The native command.
-
-fn main() -> std::process::ExitCode {
-    bivalent::cli::main()
-}

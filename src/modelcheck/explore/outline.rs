@@ -1,0 +1,80 @@
+//! The outline of a value: what is left of it without its numbers.
+
+use bivalent_engine::sim::Digest;
+use std::hash::{Hash, Hasher};
+
+/// Longer collections count as equally long.
+const MANY: usize = 3;
+
+/// So many numbers of a value are compared.
+const NUMBERS: usize = 10;
+
+/// A value taken apart.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Outline {
+    /// A hash of its variants and sizes. Values share it that differ only in who takes part, and in their ballots or terms.
+    pub shape: u64,
+    /// A hash of the variants before its first number: what kind of message or output it is.
+    pub kind: u64,
+    numbers: [u32; NUMBERS],
+}
+
+impl Outline {
+    pub fn of(value: &impl Hash) -> Self {
+        let mut reader = Reader {
+            shape: Digest::default(),
+            numbers: [0; NUMBERS],
+            count: 0,
+            kind: Digest::default(),
+        };
+        value.hash(&mut reader);
+        Self { shape: reader.finish(), kind: reader.kind.finish(), numbers: reader.numbers }
+    }
+
+    /// Which numbers are not those of another value of this shape, a bit for each.
+    pub fn contrast(&self, other: &Self) -> u64 {
+        let pairs = self.numbers.iter().zip(&other.numbers);
+        pairs.fold(0, |bits, (own, other)| bits << 1 | u64::from(own != other))
+    }
+}
+
+struct Reader {
+    shape: Digest,
+    kind: Digest,
+    numbers: [u32; NUMBERS],
+    count: usize,
+}
+
+impl Hasher for Reader {
+    fn finish(&self) -> u64 {
+        self.shape.finish()
+    }
+
+    fn write(&mut self, bytes: &[u8]) {
+        self.write_u32(
+            bytes.iter().fold(0, |sum: u32, byte| sum.wrapping_mul(31) ^ u32::from(*byte)),
+        );
+    }
+
+    fn write_u32(&mut self, number: u32) {
+        if let Some(place) = self.numbers.get_mut(self.count) {
+            *place = number;
+            self.count += 1;
+        }
+    }
+
+    fn write_u64(&mut self, number: u64) {
+        self.write_u32((number ^ number >> 32) as u32);
+    }
+
+    fn write_isize(&mut self, variant: isize) {
+        if self.count == 0 {
+            self.kind.write_isize(variant);
+        }
+        self.shape.write_isize(variant);
+    }
+
+    fn write_usize(&mut self, length: usize) {
+        self.shape.write_usize(length.min(MANY));
+    }
+}

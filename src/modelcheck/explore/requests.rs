@@ -1,0 +1,84 @@
+//! What people ask of processes in a search at random.
+
+use bivalent_engine::run::{InputForm, Protocol};
+use bivalent_engine::sim::{Process, ProcessId, digest_of};
+use std::sync::Arc;
+
+/// How many kinds of requests a sample draws: more would hide everything else from most searches.
+const DRAWN: usize = 2;
+
+/// How many requests one process follows in a run.
+pub(super) const MOST_ASKED: u8 = 3;
+
+/// A request as in a link, and as the process takes it.
+pub(super) type Request<P> = Arc<(String, <P as Process>::Input)>;
+
+/// The requests that a search may make. By default there are none.
+pub(super) struct Requests<P: Process> {
+    /// For each process the kinds of requests, each in all its forms.
+    kinds: Vec<Vec<Vec<Request<P>>>>,
+    /// True if they are the buttons of a user's program.
+    pub are_buttons: bool,
+}
+
+impl<P: Process> Default for Requests<P> {
+    fn default() -> Self {
+        Self { kinds: Vec::new(), are_buttons: false }
+    }
+}
+
+impl<P: Process> Requests<P> {
+    pub fn of<Q: Protocol<Process = P>>(protocol: &Q, n: u32) -> Self {
+        let kinds = (0..n).map(|p| all(protocol, protocol.about().inputs, ProcessId(p), n));
+        Self { kinds: kinds.collect(), are_buttons: false }
+    }
+
+    /// The buttons of a program. Its argument may be a value or a process, so each gets the numbers below `n`.
+    pub fn buttons<Q: Protocol<Process = P>>(protocol: &Q, buttons: &[InputForm], n: u32) -> Self {
+        let forms: Vec<_> =
+            buttons.iter().map(|it| InputForm { is_process: true, ..*it }).collect();
+        Self { kinds: vec![all(protocol, &forms, ProcessId(0), n); n as usize], are_buttons: true }
+    }
+
+    /// Only a few kinds, the same for each process.
+    pub fn sampled(self, seed: u64) -> Self {
+        Self { kinds: self.kinds.into_iter().map(|kinds| sample(kinds, seed)).collect(), ..self }
+    }
+
+    /// The kinds of requests to a process.
+    pub fn to(&self, p: ProcessId) -> &[Vec<Request<P>>] {
+        self.kinds.get(p.0 as usize).map_or(&[], Vec::as_slice)
+    }
+}
+
+fn all<Q: Protocol>(
+    protocol: &Q,
+    forms: &[InputForm],
+    p: ProcessId,
+    n: u32,
+) -> Vec<Vec<Request<Q::Process>>> {
+    let all = forms.iter().map(|form| {
+        let numbers = match form.number {
+            None => vec![String::new()],
+            Some(_) if form.is_process => (0..n).map(|q| format!(".{q}")).collect(),
+            // Each process is given another value, so that they can be told apart.
+            Some(_) => vec![format!(".{}", form.high.saturating_sub(p.0))],
+        };
+        let texts = numbers.into_iter().map(|number| format!("{}{number}", form.name));
+        let read = texts.filter_map(|text| {
+            let input = protocol.parse_input(&text).ok()?;
+            Some(Arc::new((text, input)))
+        });
+        read.collect::<Vec<_>>()
+    });
+    all.filter(|kind| !kind.is_empty()).collect()
+}
+
+/// Always in the sample: the first kind (a command, a put), and the first without a number (a get).
+fn sample<I>(kinds: Vec<Vec<Arc<(String, I)>>>, seed: u64) -> Vec<Vec<Arc<(String, I)>>> {
+    let looks = kinds.iter().position(|kind| !kind[0].0.contains('.'));
+    let count = kinds.len() as u64;
+    let is_drawn = |kind| (0..DRAWN).any(|nth| digest_of(&(seed, nth)) as u64 % count == kind);
+    let is_taken = |kind: usize| kind == 0 || Some(kind) == looks || is_drawn(kind as u64);
+    kinds.into_iter().enumerate().filter(|(kind, _)| is_taken(*kind)).map(|(_, it)| it).collect()
+}

@@ -1,0 +1,151 @@
+//! Shortens a run that was found, by leaving moves out (delta debugging).
+//!
+//! Without one election all later terms are lower, and no later message is what it was. So a move takes the message that
+//! it names if that is in transit, and otherwise the latest of the same shape on its link.
+
+use super::lies::Lie;
+use super::moves::{Move, What};
+use super::outline::Outline;
+use super::trial::{Mail, Trial, bulk};
+use bivalent_engine::sim::{Process, ProcessId, ProcessSet, Status};
+use std::rc::Rc;
+
+/// So many moves are tried at most, in all.
+const PATIENCE: u64 = 150_000;
+
+/// The shortest way to the aim of a search that can be made of these moves.
+pub(super) fn shorten<P: Process>(start: &Trial<'_, P>, way: Vec<Move<P>>) -> Vec<Move<P>> {
+    let mut best = Best { way, tried: 0 };
+    let mut before = usize::MAX;
+    while best.way.len() < before {
+        before = best.way.len();
+        for p in start.setting.processes().iter() {
+            best.try_with(start, |_, one| one.process != p);
+        }
+        let mut size = best.way.len();
+        while size > 1 {
+            size = size * 2 / 3;
+            best.try_without_each(start, size);
+        }
+    }
+    best.way
+}
+
+/// Repeats a path on FIFO links that lose nothing: the messages that it dropped arrive instead. `None` if it then
+/// misses the aim of the search.
+pub(super) fn without_loss<P: Process>(
+    mut trial: Trial<'_, P>,
+    way: &[Move<P>],
+) -> Option<Vec<Move<P>>> {
+    for one in way {
+        if let What::Receive { letter, .. } = &one.what {
+            let letter = like(&trial, (letter.from, letter.to), &letter.message);
+            for letter in letter.map(|it| trial.ahead_of(it)).unwrap_or_default() {
+                if !trial.is_found {
+                    let arrival = What::Receive { letter, is_copy: false };
+                    repeat(&mut trial, &Move::new(one.process, arrival));
+                }
+            }
+        }
+        if !trial.is_found {
+            repeat(&mut trial, one);
+        }
+    }
+    trial.is_found.then_some(trial.way)
+}
+
+struct Best<P: Process> {
+    way: Vec<Move<P>>,
+    tried: u64,
+}
+
+impl<P: Process> Best<P> {
+    /// Tries to leave out so many moves in a row, at one place after the other.
+    fn try_without_each(&mut self, start: &Trial<'_, P>, size: usize) {
+        let (mut trial, mut from) = (start.clone(), 0);
+        while from + size < self.way.len() && self.tried < PATIENCE {
+            if !self.try_with(&trial, |nth, _| nth >= from + size) {
+                let to = from + size.div_ceil(4);
+                self.way[from..to].iter().for_each(|one| _ = repeat(&mut trial, one));
+                from = to;
+            }
+        }
+    }
+
+    /// Goes on from `trial` with some of the moves. Returns true if that is the best way now.
+    fn try_with(
+        &mut self,
+        trial: &Trial<'_, P>,
+        is_kept: impl Fn(usize, &Move<P>) -> bool,
+    ) -> bool {
+        let mut trial = trial.clone();
+        for (_, one) in self.way.iter().enumerate().filter(|(nth, one)| is_kept(*nth, one)) {
+            if !trial.is_found && self.tried < PATIENCE {
+                self.tried += repeat(&mut trial, one).unwrap_or(1);
+            }
+        }
+        if trial.setting.is_out_of_operations() {
+            self.tried = PATIENCE;
+        }
+        let is_better = trial.is_found && trial.way.len() < self.way.len();
+        if is_better {
+            self.way = trial.way;
+        }
+        is_better
+    }
+}
+
+/// Makes a move like this one, if there is one. Returns how many steps it counts for.
+fn repeat<P: Process>(trial: &mut Trial<'_, P>, one: &Move<P>) -> Option<u64> {
+    let p = one.process;
+    trial.left.pay(trial.cost(p, &one.what))?;
+    let (slot, is_ready) = (trial.slot(p), trial.is_ready(p));
+    let is_possible = match &one.what {
+        What::Receive { .. } | What::Ask(_) => is_ready,
+        What::Fire(timer) => is_ready && slot.timers.iter().any(|it| it.timer == *timer),
+        What::Choose(option) => {
+            slot.status == Status::Up && slot.choices.first().is_some_and(|all| option < all)
+        }
+        What::Reboot => slot.status == Status::Up,
+        What::Recover => slot.status == Status::Crashed,
+        What::Resume => slot.status == Status::Paused,
+        What::Turn(_) | What::Lie(_) => trial.may_lie(p),
+        What::Stop => false,
+    };
+    let what = match is_possible.then_some(&one.what)? {
+        What::Receive { letter, is_copy } => {
+            let letter = like(trial, (letter.from, p), &letter.message)?;
+            let letter =
+                if trial.setting.drops { Rc::clone(letter) } else { trial.next_for(letter)? };
+            What::Receive { letter, is_copy: *is_copy }
+        }
+        What::Lie(lie) => What::Lie(Rc::new(forge(trial, p, lie)?)),
+        other => other.clone(),
+    };
+    Some(1 + bulk(&trial.take(p, what, one.crashed_after.is_some())))
+}
+
+/// The message on a link that is most like this one.
+fn like<'a, P: Process>(
+    trial: &'a Trial<'_, P>,
+    link: (ProcessId, ProcessId),
+    message: &P::Message,
+) -> Option<&'a Mail<P>> {
+    let all = || trial.mail.iter().filter(|it| (it.from, it.to) == link);
+    all().find(|it| it.message == *message).or_else(|| {
+        let shape = Outline::of(message).shape;
+        all().rfind(|it| Outline::of(&it.message).shape == shape)
+    })
+}
+
+fn forge<P: Process>(
+    trial: &mut Trial<'_, P>,
+    liar: ProcessId,
+    lie: &Lie<P::Message>,
+) -> Option<Lie<P::Message>> {
+    let meant = &lie.to.iter().find_map(|to| like(trial, (liar, *to), &lie.meant))?.message;
+    let (meant, to) = (meant.clone(), ProcessSet::from_iter(lie.to.iter().copied()));
+    let forged = trial.forged(liar, &meant, (lie.field, lie.value))?;
+    let to = trial.forge((liar, to), &meant, &forged).iter().map(|it| it.to).collect();
+    Some(Lie { meant, to, ..*lie })
+}

@@ -1,0 +1,10 @@
+//! The model checker: searches an open run for counterexamples.
+//!
+//! [`explore`] presents a protocol as a transition system, [`Driver`] runs searches on it and
+//! describes their results, and [`flp`] is the adversary of the FLP proof.
+
+mod driver;
+pub mod explore;
+pub mod flp;
+
+pub use driver::{Driver, Exploration};

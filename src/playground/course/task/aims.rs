@@ -1,0 +1,128 @@
+//! The conditions that an author can ask for: what lessons ask for, with the numbers of what is open.
+
+use crate::Opened;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
+use bivalent_wire::{ProcessStatus, ProcessView, Status, View};
+
+/// The most processes whose timestamps are offered one by one.
+const MOST_CLOCKS: usize = 5;
+/// The most processes that a condition can name.
+const MOST_NAMED: usize = 9;
+
+/// Conditions that hold in what is open: (condition, in words).
+pub fn aims(opened: &mut Opened, language: Language) -> Vec<(String, String)> {
+    match opened {
+        Opened::Run(run) => of_run(&run.view(language), language),
+        Opened::Overlay(overlay) => {
+            let view = overlay.view(language);
+            let lanes = view.lanes.iter().map(|lane| (&*lane.name, &*lane.title, lane.status));
+            let mut aims = of_lanes(lanes, language);
+            let silent = view.silent();
+            aims.push((
+                format!("silent <= {silent}"),
+                say!(language, "At most {silent} nodes are down", "最多 {silent} 个节点崩溃"),
+            ));
+            if let Some(route) = view.ended() {
+                let (word, title) = match route.right {
+                    true => (
+                        "delivered",
+                        say!(language, "The lookup ended where it belongs", "查找到达了正确的节点"),
+                    ),
+                    false => (
+                        "astray",
+                        say!(
+                            language,
+                            "The lookup ended at the wrong node",
+                            "查找到达了错误的节点"
+                        ),
+                    ),
+                };
+                aims.push((format!("lookup is {word}"), title));
+            }
+            aims
+        }
+        Opened::Lab(lab) => {
+            let view = lab.view(language);
+            let lanes = view.lanes.iter().map(|lane| (&*lane.name, &*lane.title, lane.status));
+            of_lanes(lanes, language)
+        }
+    }
+}
+
+fn of_lanes<'a>(
+    lanes: impl Iterator<Item = (&'a str, &'a str, Status)>,
+    language: Language,
+) -> Vec<(String, String)> {
+    let settled = lanes.filter(|(.., now)| !matches!(now, Status::Pending | Status::Unknown));
+    let aim = |(name, title, now): (&str, &str, Status)| {
+        let word = now.title().say(language);
+        (format!("{name} is {now}"), say!(language, "{title}: {word}", "{title}：{word}"))
+    };
+    settled.map(aim).collect()
+}
+
+fn of_run(view: &View, language: Language) -> Vec<(String, String)> {
+    let lanes = view.lanes.iter().map(|lane| (&*lane.name, &*lane.title, lane.verdict));
+    let mut aims = of_lanes(lanes, language);
+    let mut offer = |condition: String, title: String| aims.push((condition, title));
+    let count =
+        |is_so: fn(&ProcessView) -> bool| view.processes.iter().filter(|it| is_so(it)).count();
+    let decided = count(|it| it.decided.is_some());
+    if decided > 0 {
+        let title =
+            say!(language, "At least {decided} have decided", "至少 {decided} 个进程已做出决定");
+        offer(format!("decided >= {decided}"), title);
+    } else if view.lanes.iter().any(|lane| lane.name == "validity") {
+        offer("decided = 0".to_owned(), say!(language, "Nobody has decided", "没有进程做出决定"));
+    }
+    match count(|it| it.status.is_down()) {
+        0 => offer("down = 0".to_owned(), say!(language, "Everybody is up", "所有进程都在运行")),
+        down => offer(
+            format!("down <= {down}"),
+            say!(language, "At most {down} are down", "最多 {down} 个进程崩溃"),
+        ),
+    }
+    offer("losses = 0".to_owned(), say!(language, "No message was lost", "没有丢失任何消息"));
+    if !view.conducts.is_empty() {
+        let traitors = count(|it| it.traitor);
+        let title = say!(language, "Traitors: at most {traitors}", "叛徒：最多 {traitors} 个");
+        offer(format!("traitors <= {traitors}"), title);
+    }
+    let stamped = view.processes.iter().take(MOST_CLOCKS).filter(|_| view.protocol == "lamport");
+    for ProcessView { id, name, .. } in stamped {
+        offer(
+            format!("clock(p{id}) = CLOCK"),
+            say!(
+                language,
+                "The latest event of {name} has its present number",
+                "{name} 最近的事件具有现在的编号"
+            ),
+        );
+    }
+    let step = view.step;
+    offer(format!("step <= {step}"), say!(language, "At most {step} steps", "最多 {step} 步"));
+    if view.processes.len() <= MOST_NAMED {
+        let title = say!(
+            language,
+            "As it stands now: who is up, and who has decided what",
+            "与现在完全一样：谁在运行，谁决定了什么"
+        );
+        offer(as_it_stands(view), title);
+    }
+    aims
+}
+
+fn as_it_stands(view: &View) -> String {
+    let clause = |ProcessView { id, status, decided, .. }: &ProcessView| {
+        let decided = match decided {
+            Some(value) => format!("decision(p{id}) = {value}"),
+            None => format!("not p{id} is decided"),
+        };
+        match status {
+            ProcessStatus::Up => decided,
+            status => format!("{decided} and p{id} is {}", status.name()),
+        }
+    };
+    view.processes.iter().map(clause).collect::<Vec<_>>().join(" and ")
+}

@@ -1,0 +1,182 @@
+//! Every condition that a task checks, and whether each holds now.
+
+use super::deeds::{self, Deeds};
+use super::{assignment, judge_run};
+use crate::{BadCondition, Condition, Link, Opened};
+use bivalent_engine::run::Parameter;
+use bivalent_history::lab;
+use bivalent_protocols::own;
+use bivalent_wire::fragment::Form;
+use bivalent_wire::words::{Explain, Language, Phrase, list};
+use bivalent_wire::{Attempt, Check, Checklist, Faults, Means, Status};
+use bivalent_wire::{phrase, say};
+
+const SAME_SETTINGS: Phrase = phrase!("settings unchanged", "设置保持不变");
+const SAME_START: Phrase = phrase!("the given interventions are kept", "保留题目已有的干预");
+const ONLY_TIMING: Phrase = phrase!("only delays, pauses and reordering", "只推迟、暂停和改变顺序");
+const SAME_PROPERTIES: Phrase = phrase!(
+    "the never_, always_ and eventually_ functions are unchanged",
+    "never_、always_ 和 eventually_ 函数保持不变"
+);
+
+/// Lists the conditions of the task that a link sets, with their state in what is open.
+///
+/// This runs no search, so it never reports a program task as solved; [`super::attempt`] does.
+///
+/// # Errors
+/// If the link sets no task, or one that cannot be read.
+pub fn checklist(task: &str, opened: &mut Opened, language: Language) -> Result<Checklist, String> {
+    let (set, start) = assignment(task, language)?;
+    let condition: Condition =
+        set.condition.parse().map_err(|error: BadCondition| error.explain(language))?;
+    let (facts, link) = (opened.facts(language), opened.link(Form::Readable));
+    let goals = condition.checklist(&facts, opened, language);
+    if let Some(faults) = set.means.program {
+        let rules = program_rules(faults, &start, &link, language)?;
+        return Ok(Checklist { goals, rules, solved: false, refused: None });
+    }
+    let read = |link: &str| Deeds::of(link).map_err(|error| error.explain(language));
+    let (begin, now) = (read(&start)?, read(&link)?);
+    let rules = run_rules(set.means, &begin, &now, language);
+    let Attempt { solved, refused, .. } =
+        judge_run(set.means, condition.judge(&facts), &begin, now, opened, language);
+    Ok(Checklist { goals, rules, solved, refused })
+}
+
+fn rule(text: impl Into<String>, is_kept: bool) -> Check {
+    let status = if is_kept { Status::Holds } else { Status::Violated };
+    Check { text: text.into(), status, current: None }
+}
+
+fn run_rules(means: Means, begin: &Deeds, now: &Deeds, language: Language) -> Vec<Check> {
+    let own = now.since(begin);
+    let acts = own.as_deref().unwrap_or(&now.acts);
+    let limit = |text: String, count: usize, max: u32| Check {
+        current: Some(count as u32),
+        ..rule(text, count <= max as usize)
+    };
+    let mut rules = Vec::new();
+    if means.only_timing {
+        let is_kept = acts.iter().all(|(_, act)| deeds::is_timing(act));
+        rules.push(rule(ONLY_TIMING.say(language), is_kept));
+    }
+    if let Some(max) = means.crashes {
+        let count = acts.iter().filter(|(_, act)| deeds::is_crash(act)).count();
+        rules.push(limit(
+            say!(language, "crashes: at most {max}", "崩溃：至多 {max} 次"),
+            count,
+            max,
+        ));
+    }
+    if let Some(max) = means.acts {
+        let text = say!(language, "interventions: at most {max}", "干预：至多 {max} 次");
+        rules.push(limit(text, acts.len(), max));
+    }
+    let has_same_settings = begin.settings == now.settings;
+    // A history has no settings, and all its operations may be edited.
+    let is_history = begin.settings == lab::NAME;
+    if !begin.acts.is_empty() && !is_history {
+        rules.push(rule(SAME_START.say(language), own.is_some() || !has_same_settings));
+    }
+    if !(means.setup || is_history && has_same_settings) {
+        rules.push(rule(SAME_SETTINGS.say(language), has_same_settings));
+    }
+    rules
+}
+
+fn program_rules(
+    faults: Faults,
+    start: &str,
+    link: &str,
+    language: Language,
+) -> Result<Vec<Check>, String> {
+    let read = |link: &str| Link::read(link).map_err(|error| error.explain(language));
+    let (begin, mut now) = (read(start)?.scenario, read(link)?.scenario);
+    let mut rules = Vec::new();
+    if own::is_program(&begin) && own::is_program(&now) {
+        let wanted = own::judges(begin.settings.text(&own::CODE)).unwrap_or_default();
+        if !wanted.is_empty() {
+            let present = own::judges(now.settings.text(&own::CODE)).unwrap_or_default();
+            rules.push(rule(SAME_PROPERTIES.say(language), wanted.is_subset(&present)));
+        }
+        let is_declared = |(it, _): &(&Parameter, String)| !own::ABOUT.parameters.contains(it);
+        for (parameter, value) in begin.settings.all().filter(is_declared) {
+            let name = parameter.name;
+            let is_kept = now.set(name, &value).is_ok();
+            let mut values = vec![value, parameter.show(parameter.default)];
+            values.dedup();
+            let values = list(language, values);
+            let text = say!(
+                language,
+                "the setting {name} is kept (tested with {values})",
+                "保留设置项 {name}（取 {values} 测试）"
+            );
+            rules.push(rule(text, is_kept));
+        }
+    }
+    let bounds = faults.limits(language);
+    let text =
+        say!(language, "a search {bounds} finds no counterexample", "搜索（{bounds}）找不到反例");
+    rules.push(Check { text, status: Status::Pending, current: None });
+    Ok(rules)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use bivalent_wire::fragment::pack;
+    use bivalent_wire::{Asks, Assignment, Question};
+
+    fn listed(condition: &str, means: Means, start: &str, link: &str) -> Checklist {
+        let set = Assignment { condition: condition.to_owned(), means, hint: None };
+        let task = Question::new("Do it", Asks::Task(set)).in_link(start).expect("a valid task");
+        let mut opened = Opened::open(link).expect("a valid link");
+        checklist(&task, &mut opened, Language::English).expect("a valid task")
+    }
+
+    fn unmet(checklist: &Checklist) -> Vec<&str> {
+        let all = checklist.goals.iter().chain(&checklist.rules);
+        all.filter(|it| it.status != Status::Holds).map(|it| it.text.as_str()).collect()
+    }
+
+    #[test]
+    fn unsolved_task_names_each_unmet_condition() {
+        let run = "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out";
+        let start = format!("{run}&do=1:delay.0-1.1&at=1");
+        let solution = format!("{run}&do=1:delay.0-1.1;delay.0-2.300");
+        let means =
+            Means { only_timing: true, crashes: Some(0), acts: Some(1), ..Means::default() };
+        let crashed = [
+            "crashed processes: exactly 0",
+            ONLY_TIMING.en,
+            "crashes: at most 0",
+            "interventions: at most 1",
+        ];
+        for (link, expected) in [
+            (start.clone(), &["agreement: violated"][..]),
+            (format!("{solution}&at=12"), &[]),
+            (format!("{solution};12:crash.0&at=12"), &crashed),
+            (format!("{run}&do=1:delay.0-2.300&at=9"), &[SAME_START.en]),
+            (format!("{}&at=5", run.replace("all-but-one", "own")), &[SAME_SETTINGS.en]),
+        ] {
+            let checklist = listed("agreement is violated and down = 0", means, &start, &link);
+            assert_eq!(unmet(&checklist), expected, "{link}");
+            assert_eq!(checklist.solved, expected.is_empty(), "{link}");
+        }
+    }
+
+    #[test]
+    fn program_task_lists_properties_settings_and_search() {
+        let source = "wait: setting = 5\n\ndef on_start():\n    pass\n\n\
+            def always_fine(processes):\n    return True\n";
+        let link = |source: &str| format!("#v1/own?n=3&code={}", pack(source));
+        let faults = Faults { timeouts: 1, ..Faults::default() };
+        let means = Means { program: Some(faults), ..Means::default() };
+        let tried = |edited: &str| listed("down = 0", means, &link(source), &link(edited));
+        let search = "a search with at most one timeout finds no counterexample";
+        assert_eq!(unmet(&tried(source)), [search]);
+        assert_eq!(unmet(&tried(&source.replace("True", "1 < 2"))), [SAME_PROPERTIES.en, search]);
+        let setting = "the setting wait is kept (tested with 5)";
+        assert_eq!(unmet(&tried(&source.replace(": setting", ""))), [setting, search]);
+    }
+}

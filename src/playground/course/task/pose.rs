@@ -1,0 +1,166 @@
+//! The tasks of which what is open would be a solution: so whatever an author sets is known to be possible.
+
+use super::aims::aims;
+use super::deeds::{self, Deeds};
+use crate::{Condition, Facts, Link, Opened};
+use bivalent_engine::run::Scenario;
+use bivalent_history::lab;
+use bivalent_overlay::open::OverlayLink;
+use bivalent_wire::fragment::{Form, Fragment, write};
+use bivalent_wire::say;
+use bivalent_wire::words::{Explain, Language};
+use bivalent_wire::{Aim, Posed};
+
+/// The most moments that are offered as a beginning.
+const MOST_BEGINNINGS: usize = 20;
+/// How many steps a run is left to itself, to see what comes about without anybody.
+const IDLE: u32 = 500;
+/// Overlays beyond this are not built a second time to see how they begin.
+const MOST_NODES: u32 = 20_000;
+
+/// What can be asked for of somebody who begins after `from` steps or acts.
+///
+/// # Errors
+/// If the link of what is open cannot be read.
+pub fn pose(opened: &mut Opened, from: Option<u32>, language: Language) -> Result<Posed, String> {
+    let link = opened.link(Form::Readable);
+    let deeds = Deeds::of(&link).map_err(|error| error.explain(language))?;
+    let has_steps = matches!(opened, Opened::Run(_));
+    let before = |(place, (step, _)): (usize, &(u32, String))| {
+        if has_steps { step.saturating_sub(1) } else { place as u32 }
+    };
+    let moments: Vec<u32> = deeds.acts.iter().enumerate().map(before).collect();
+    let from = from.or_else(|| moments.first().copied()).unwrap_or(0);
+    let start = beginning(&link, from).map_err(|error| error.explain(language))?;
+    let own = Deeds::of(&start).ok().and_then(|start| deeds.since(&start)).unwrap_or_default();
+    let mut begins = vec![(0, say!(language, "at the beginning", "从头开始"))];
+    for (from, (step, act)) in moments.into_iter().zip(&deeds.acts).filter(|(from, _)| *from > 0) {
+        let told = match opened {
+            Opened::Run(run) => {
+                run.events(*step, step + 1, language).events.pop().map(|it| it.text)
+            }
+            _ => None,
+        };
+        let act = told.as_ref().unwrap_or(act);
+        begins.push((from, say!(language, "before step {step}: {act}", "第 {step} 步之前：{act}")));
+    }
+    if begins.len() > MOST_BEGINNINGS {
+        begins.drain(1..begins.len() - MOST_BEGINNINGS + 1);
+    }
+    let now = opened.facts(language);
+    let at = if let Opened::Run(run) = opened { run.at() } else { 0 };
+    let [first, then, end] = left_alone(&start, at, language);
+    let holds = |condition: &Condition, facts: &Option<Facts>| {
+        facts.as_ref().is_some_and(|facts| condition.holds(facts))
+    };
+    let aim = |(condition, title): (String, String)| {
+        let condition = now.fill(condition);
+        let read: Condition = condition.parse().ok()?;
+        let at_start = holds(&read, &first);
+        let by_itself = at_start || holds(&read, &then) || holds(&read, &end);
+        read.holds(&now).then_some(Aim { condition, title, at_start, by_itself })
+    };
+    Ok(Posed {
+        aims: aims(opened, language).into_iter().filter_map(aim).collect(),
+        start,
+        from,
+        begins,
+        acts: own.len() as u32,
+        crashes: own.iter().filter(|(_, act)| deeds::is_crash(act)).count() as u32,
+        only_timing: has_steps && own.iter().all(|(_, act)| deeds::is_timing(act)),
+    })
+}
+
+/// The link of the same before most of it was done.
+fn beginning(link: &str, from: u32) -> Result<String, crate::OpenError> {
+    let fragment = Fragment::read(link).map_err(crate::LinkError::from)?;
+    if fragment.name() == lab::NAME {
+        let operations = fragment.fields().find(|(key, _)| *key == "ops").map_or("", |(_, it)| it);
+        let kept: Vec<&str> = operations.split(';').take(from as usize).collect();
+        return Ok(write(Form::Readable, lab::NAME, &[format!("ops={}", kept.join(";"))]));
+    }
+    if let Ok(mut link) = OverlayLink::of_fragment(&fragment) {
+        link.acts.truncate(from as usize);
+        return Ok(link.write());
+    }
+    let Link { scenario, .. } = Link::of_fragment(&fragment)?;
+    let interventions =
+        scenario.interventions.iter().filter(|act| act.step <= from).cloned().collect();
+    let notes = scenario.notes.range(..=from).map(|(step, text)| (*step, text.clone())).collect();
+    let scenario = Scenario { interventions, notes, at: from, ..scenario };
+    Ok(Link { scenario, checks: Vec::new() }.write())
+}
+
+/// What is so when the task begins, and for a run also at the step `at` and later if nobody does anything.
+fn left_alone(start: &str, at: u32, language: Language) -> [Option<Facts>; 3] {
+    let is_large = OverlayLink::read(start).is_ok_and(|link| link.nodes() > MOST_NODES);
+    let opened = if is_large { None } else { Opened::open(start).ok() };
+    match opened {
+        None => [None, None, None],
+        Some(Opened::Run(mut run)) => {
+            let first = Facts::of(&mut run);
+            run.seek(at.max(run.at()));
+            let then = Facts::of(&mut run);
+            run.seek(run.at() + IDLE);
+            [Some(first), Some(then), Some(Facts::of(&mut run))]
+        }
+        Some(mut other) => {
+            if let Opened::Overlay(overlay) = &mut other {
+                while !overlay.is_idle() {
+                    overlay.advance(100_000);
+                }
+            }
+            [Some(other.facts(language)), None, None]
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn posed(link: &str, from: Option<u32>) -> Posed {
+        let mut opened = Opened::open(link).expect("the link is good");
+        pose(&mut opened, from, Language::English).expect("it can be posed")
+    }
+
+    fn aim<'a>(posed: &'a Posed, condition: &str) -> &'a Aim {
+        let found = posed.aims.iter().find(|aim| aim.condition == condition);
+        found.unwrap_or_else(|| panic!("no {condition} in {posed:?}"))
+    }
+
+    #[test]
+    fn an_author_is_offered_what_they_have_brought_about() {
+        let way = "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out&do=1:delay.0-2.300&at=9";
+        let posed = posed(way, None);
+        assert_eq!(posed.start, "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out");
+        assert_eq!((posed.acts, posed.crashes, posed.only_timing), (1, 0, true));
+        let broken = aim(&posed, "agreement is violated");
+        assert!(!broken.at_start && !broken.by_itself);
+        let up = aim(&posed, "down = 0");
+        assert!(up.at_start && up.by_itself);
+        assert!(aim(&posed, "decided >= 3").by_itself, "they decide without anybody's help");
+        for never in ["termination is violated", "agreement is holds"] {
+            assert!(posed.aims.iter().all(|aim| aim.condition != never), "{never} is on offer");
+        }
+    }
+
+    #[test]
+    fn a_task_can_begin_in_the_middle() {
+        let way =
+            "#v1/paxos?n=3&proposers=1&learn=off&do=1:split.2;12:crash.1;recover.1.nothing&at=14";
+        let posed = posed(way, Some(11));
+        assert_eq!(posed.start, "#v1/paxos?n=3&proposers=1&learn=off&do=split.2&at=11");
+        assert_eq!((posed.acts, posed.crashes, posed.begins.len()), (2, 1, 3));
+    }
+
+    #[test]
+    fn histories_and_overlays_can_be_asked_for_too() {
+        let history = posed("#v1/history?ops=0.w1.0-10;1.r0.15-25", Some(1));
+        assert_eq!((history.start.as_str(), history.acts), ("#v1/history?ops=0.w1.0-10", 1));
+        assert!(!aim(&history, "linearizable is violated").at_start);
+        let ring = posed("#v1/pastry?l=8&do=kill.30.4;lookups.2000", None);
+        assert_eq!((ring.start.as_str(), ring.acts), ("#v1/pastry?l=8", 2));
+        assert!(!aim(&ring, "owner is violated").at_start);
+    }
+}

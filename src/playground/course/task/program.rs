@@ -1,0 +1,189 @@
+//! Tasks to write a program: an ordinary run of it reaches the goal, and the widening search finds no counterexample
+//! within the stated faults. That has to be so with the settings of the task's link, and with those that stand in its program.
+
+use super::NO_TASK;
+use crate::{Condition, Link, Opened, Session};
+use bivalent_engine::run::Parameter;
+use bivalent_protocols::own;
+use bivalent_wire::widening::{TASK_ROUNDS, Widening};
+use bivalent_wire::words::{Explain, Language, Phrase, list};
+use bivalent_wire::{Assumed, Attempt, Bounds, Faults, Sought};
+use bivalent_wire::{phrase, say};
+
+/// An ordinary run goes on for so many steps after what the task begins with.
+const STEPS: u32 = 300;
+
+/// The bounds of a search without a counterexample, or the reason to refuse the program.
+type Checked = Result<Bounds, String>;
+
+const NO_PROGRAM: Phrase =
+    phrase!("The task is about a program, and this is none.", "题目要求写程序，而这里不是程序。");
+const MISTAKES: Phrase = phrase!("The program has mistakes.", "程序有错误。");
+const JUDGES: Phrase = phrase!(
+    "The functions by which the program is judged have to stay as they are in the task.",
+    "评判程序的函数必须保持题目中的样子。"
+);
+const SETTINGS: Phrase = phrase!(
+    "The settings of the task have to stay in the program.",
+    "题目中的设置项必须留在程序里。"
+);
+const UNREACHED: Phrase =
+    phrase!("An ordinary run does not reach the goal.", "普通的运行没有达到目标。");
+
+/// How the program of a link stands to a task that begins at the link `start`.
+pub fn judge(
+    condition: &Condition,
+    faults: Faults,
+    start: &str,
+    way: &str,
+    language: Language,
+) -> Result<Attempt, String> {
+    let read = |link: &str| Link::read(link).map_err(|error| error.explain(language));
+    let (mut begin, now) = (read(start)?, read(way)?);
+    if !own::is_program(&begin.scenario) {
+        return Err(NO_TASK.say(language).to_owned());
+    }
+    let refused = |why: String| Ok(Attempt { refused: Some(why), ..Attempt::default() });
+    if !own::is_program(&now.scenario) {
+        return refused(NO_PROGRAM.say(language).to_owned());
+    }
+    let code = now.scenario.settings.text(&own::CODE);
+    let wanted = own::judges(begin.scenario.settings.text(&own::CODE)).unwrap_or_default();
+    match own::judges(code) {
+        None => return refused(MISTAKES.say(language).to_owned()),
+        Some(judges) if !wanted.is_subset(&judges) => {
+            return refused(JUDGES.say(language).to_owned());
+        }
+        Some(_) => {}
+    }
+    let of_program = |(it, _): &(&Parameter, String)| !own::ABOUT.parameters.contains(it);
+    let given = || begin.scenario.settings.all().filter(of_program);
+    let set: Vec<_> = given().map(|(it, value)| (it.name, value)).collect();
+    let written: Vec<_> = given().map(|(it, _)| (it.name, it.show(it.default))).collect();
+    begin.scenario.name = None;
+    begin.scenario.set(own::CODE.name, code).map_err(|error| error.explain(language))?;
+    begin.checks.clear();
+    let mut bounds = match check(begin.clone(), &set, condition, faults, language)? {
+        Ok(bounds) => bounds,
+        Err(why) => return refused(why),
+    };
+    if written != set {
+        let others = written.iter().filter(|it| !set.contains(it));
+        let others = list(language, others.map(|(name, value)| format!("{name} = {value}")));
+        let with = |told: String| say!(language, "With {others}: {told}", "当 {others} 时：{told}");
+        match check(begin, &written, condition, faults, language)? {
+            Err(why) => return refused(with(why)),
+            Ok(second) if bounds.is_complete && !second.is_complete => {
+                bounds = Bounds { told: with(second.told), ..second };
+            }
+            Ok(_) => {}
+        }
+    }
+    Ok(Attempt { solved: true, bounds: Some(bounds), ..Attempt::default() })
+}
+
+/// Checks the program of a link with these settings.
+fn check(
+    mut link: Link,
+    settings: &[(&str, String)],
+    condition: &Condition,
+    faults: Faults,
+    language: Language,
+) -> Result<Checked, String> {
+    if settings.iter().any(|(name, value)| link.scenario.set(name, value).is_err()) {
+        return Ok(Err(SETTINGS.say(language).to_owned()));
+    }
+    let from = link.scenario.at;
+    let mut opened = Opened::open(&link.write()).map_err(|error| error.explain(language))?;
+    if let Opened::Run(run) = &mut opened {
+        run.seek(from + STEPS);
+        if let Some(why) = run.memory_limit(language) {
+            return Ok(Err(why));
+        }
+    }
+    if !condition.holds(&opened.facts(language)) {
+        return Ok(Err(UNREACHED.say(language).to_owned()));
+    }
+    let Opened::Run(run) = &mut opened else { return Err(NO_TASK.say(language).to_owned()) };
+    run.seek(from);
+    match run.already_violated(language) {
+        Some(why) => Ok(Err(why)),
+        None => search(run, faults, language),
+    }
+}
+
+/// Searches for a counterexample within these faults, for a fixed amount of work.
+fn search(run: &mut Session, faults: Faults, language: Language) -> Result<Checked, String> {
+    run.assume(Assumed::of_task(faults));
+    let mut search = Widening::new(Sought::Violation, Some(faults)).with_rounds(TASK_ROUNDS);
+    while let Some((nth, round)) = search.hand_out() {
+        let searched = run.search(Sought::Violation, round, language);
+        search.hear(nth, searched.map_err(|why| why.say(language).to_owned())?);
+        if let Some(finding) = search.finding() {
+            return Ok(Err([&*finding.told, &finding.why].join(language.gap())));
+        }
+    }
+    Ok(Ok(search.bounds(language)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use bivalent_engine::run::Scenario;
+    use bivalent_wire::fragment::{pack, unpack};
+
+    const START: &str = "def on_start():\n    if me == 0:\n        propose(1)\n        send(everyone, \"tell\", 1)\n\n\
+        def on_tell(sender, value):\n    pass\n\n\
+        def eventually_done(processes):\n    return all(p.decided == 1 for p in processes)\n";
+
+    fn tried(source: &str) -> Attempt {
+        let link = |source: &str| format!("#v1/own?n=3&code={}", pack(source));
+        let condition = "eventually_done is holds".parse().expect("it is a condition");
+        let faults = Faults { timeouts: 1, ..Faults::default() };
+        judge(&condition, faults, &link(START), &link(source), Language::English)
+            .expect("it is a task")
+    }
+
+    #[test]
+    fn a_commit_that_always_ends_the_same_way_solves_nothing() {
+        let scenario = own::exercise_on("commit").expect("there is one").scenario;
+        let source = unpack(scenario.settings.text(&own::CODE)).expect("it is a program");
+        let start = Link { scenario: Scenario { at: 0, ..scenario }, checks: Vec::new() }.write();
+        let condition = "termination is holds".parse().expect("it is a condition");
+        let source = source.replace(">= majority", "== n and all(votes.values())");
+        let refused = |old: &str, new: &str| {
+            assert!(source.contains(old), "{old}");
+            let way = format!("#v1/own?code={}", pack(&source.replace(old, new)));
+            let attempt = judge(&condition, Faults::default(), &start, &way, Language::English);
+            attempt.expect("it is a task").refused
+        };
+        assert_eq!(refused("", ""), None, "the solution, unchanged");
+        for (old, new, why) in [
+            ("decide(value)", "if decided is None: decide(0)", "Found"),
+            ("\"outcome\", 1", "\"outcome\", 0", "With against = 0"),
+            ("\"outcome\", 0", "\"outcome\", 1", "Found"),
+            ("== n and all(votes.values())", ">= majority", "Found"),
+            ("against: setting", "against", SETTINGS.en),
+        ] {
+            let told = refused(old, new).unwrap_or_default();
+            assert!(told.contains(why), "{new}: {told}");
+        }
+    }
+
+    #[test]
+    fn a_program_reaches_the_goal_breaks_nothing_and_keeps_its_judges() {
+        let told = |attempt: Attempt| attempt.refused.unwrap_or_default();
+        assert_eq!(told(tried(START)), UNREACHED.say(Language::English));
+        let right = START.replace("    pass", "    decide(value)  # at once");
+        assert!(tried(&right).solved, "{:?}", tried(&right));
+        assert!(tried(&format!("# mine\n{right}")).solved);
+        let cheat = START.replace("all(p.decided == 1 for p in processes)", "True");
+        assert_eq!(told(tried(&cheat)), JUDGES.say(Language::English));
+        assert_eq!(told(tried("def on_start(:\n")), MISTAKES.say(Language::English));
+        let late = "        send(everyone, \"tell\", 1)\n        set_timer(\"late\", 9000)\n";
+        let impatient = right.replace("        send(everyone, \"tell\", 1)\n", late)
+            + "\ndef on_late():\n    if decided is None:\n        decide(2)\n";
+        let told = told(tried(&impatient));
+        assert!(told.starts_with("Found"), "{told}");
+    }
+}

@@ -1,0 +1,223 @@
+//! A run as a page of its own, in one file: it plays without a server and without this program.
+//!
+//! All that happens in the run is written into it as data; a small script draws and moves it. Its
+//! policy lets nothing else run and nothing be fetched. Where there are no scripts the diagram, the
+//! verdicts and the events stand there all the same.
+
+use super::film::{Cut, Film, Node};
+use super::{line, milliseconds};
+use crate::Session;
+use base64ct::{Base64, Encoding};
+use bivalent_draw::{INKS, Ink, VALUE_INKS};
+use bivalent_engine::check::Verdict;
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{BrokenRule, Coming, Figure, Shade, Status, View, heading};
+use serde::Serialize;
+use sha2::{Digest, Sha256};
+use std::collections::BTreeMap;
+
+/// The most steps that are played: the last ones.
+const MOST_STEPS: u32 = 3000;
+
+const SCRIPT: &str = include_str!("player.js");
+const SHEET: &str = concat!(include_str!("scene.css"), include_str!("player.css"));
+
+/// The colours that a diagram has no use for, by day and by night.
+const MORE: [(&str, &str, &str); 3] = [
+    ("holds", "#00714f", "#3cc79b"),
+    ("pending", "#5a5852", "#b5b2aa"),
+    ("sheet", "#ffffff", "#1c1f23"),
+];
+
+const WORDS: [(&str, Phrase); 11] = [
+    ("play", phrase!("Play", "播放")),
+    ("pause", phrase!("Pause", "暂停")),
+    ("step", phrase!("Step", "前进一步")),
+    ("back", phrase!("Back", "后退一步")),
+    ("speed", phrase!("Speed", "速度")),
+    ("at", phrase!("Step {step} of {last}, {time} ms", "第 {step} 步，共 {last} 步，{time} 毫秒")),
+    ("place", phrase!("Position in the run", "运行中的位置")),
+    ("stage", phrase!("Processes and messages", "进程与消息")),
+    ("diagram", phrase!("Space-time diagram", "时空图")),
+    ("lanes", phrase!("Properties", "性质")),
+    ("events", phrase!("Events", "事件")),
+];
+
+/// What the script is told.
+#[derive(Serialize)]
+struct Data {
+    words: BTreeMap<&'static str, &'static str>,
+    /// The step of the first frame.
+    first: u32,
+    /// How wide and high the stage is.
+    size: (u32, u32),
+    /// What the stage is made of; a node names its children by their places in this list.
+    nodes: Vec<Node>,
+    frames: Vec<Frame>,
+    notes: BTreeMap<u32, String>,
+}
+
+/// A step: what it changed.
+#[derive(Serialize)]
+struct Frame {
+    time: u64,
+    /// How long it takes until the next one when the run plays, in milliseconds.
+    duration: u32,
+    text: String,
+    stage: Cut,
+    /// (which lane, verdict, its name, why)
+    lanes: Vec<(u32, Status, String, String)>,
+}
+
+/// The page's text.
+pub fn html(session: &mut Session, figure: Figure, language: Language) -> String {
+    let view = session.view(language);
+    let picture = super::figure(session, Figure { small: false, ..figure }, language);
+    let data = data(session, &view, language);
+    page(&view, &picture, &data, figure.shade, language)
+}
+
+fn page(view: &View, picture: &str, data: &Data, shade: Shade, language: Language) -> String {
+    let (title, about, link) = (escape(&view.title), escape(&view.about), escape(&view.link));
+    let heading = escape(&heading(&view.title, &view.broken_rules));
+    let rules: String = view.broken_rules.iter().map(rule).collect();
+    let (code, scheme) = (code(language), scheme(shade));
+    let sheet = format!("{}{SHEET}", colours(shade));
+    let (script_hash, sheet_hash) = (hash(SCRIPT), hash(&sheet));
+    let word =
+        |name| WORDS.iter().find(|(it, _)| *it == name).map_or("", |(_, it)| it.say(language));
+    let (diagram, lanes, events) = (word("diagram"), word("lanes"), word("events"));
+    let verdicts: String = view.lanes.iter().map(verdict).collect();
+    let list: String = data.frames.iter().zip(data.first..).map(event).collect();
+    // What is inside a script element ends at the first `</`, whatever it is in.
+    let json = serde_json::to_string(data).unwrap_or_default().replace('<', "\\u003c");
+    let made = say!(
+        language,
+        "A run of Bivalent; in the playground it is the link <code>{link}</code>",
+        "Bivalent 的一次运行；它在 Bivalent 中的链接是 <code>{link}</code>",
+    );
+    format!(
+        "<!doctype html>\n<html lang=\"{code}\">\n<head>\n<meta charset=\"utf-8\">\n\
+         <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; \
+         script-src '{script_hash}'; style-src '{sheet_hash}'; base-uri 'none'; form-action 'none'\">\n\
+         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
+         <meta name=\"color-scheme\" content=\"{scheme}\">\n<title>{heading}</title>\n\
+         <meta name=\"description\" content=\"{about}\">\n<style>{sheet}</style>\n</head>\n<body>\n\
+         <header><h1>{title}</h1>{rules}<p>{about}</p></header>\n<main>\n\
+         <section id=\"player\" hidden></section>\n\
+         <section id=\"lanes\"><h2>{lanes}</h2><ul>{verdicts}</ul></section>\n\
+         <section id=\"diagram\"><h2>{diagram}</h2><div class=\"scroll\" tabindex=\"0\" role=\"region\" \
+         aria-label=\"{diagram}\">\n{picture}</div></section>\n\
+         <section id=\"events\"><h2>{events}</h2><ol class=\"scroll\" tabindex=\"0\" \
+         aria-label=\"{events}\">\n{list}</ol></section>\n</main>\n\
+         <footer><p>{made}</p></footer>\n\
+         <script type=\"application/json\" id=\"run\">{json}</script>\n<script>{SCRIPT}</script>\n\
+         </body>\n</html>\n"
+    )
+}
+
+fn rule(rule: &BrokenRule) -> String {
+    format!("<p class=\"broken-rule\">{}</p>", escape(&rule.title))
+}
+
+fn verdict(lane: &bivalent_wire::Lane) -> String {
+    let (name, title, verdict, why) =
+        (&lane.verdict, escape(&lane.title), escape(&lane.verdict_title), escape(&lane.why));
+    format!(
+        "<li data-verdict=\"{name}\"><b>{title}</b> <span class=\"verdict\">{verdict}</span> \
+         <span class=\"why\">{why}</span></li>"
+    )
+}
+
+fn event((frame, step): (&Frame, u32)) -> String {
+    let (time, text) = (milliseconds(frame.time), escape(&frame.text));
+    format!(
+        "<li data-step=\"{step}\" value=\"{step}\"><span class=\"time\">{step} · {time} ms</span> {text}</li>\n"
+    )
+}
+
+/// Replays the run up to the step of `view`, and records what each step changes.
+fn data(session: &mut Session, view: &View, language: Language) -> Data {
+    let first = (view.step + 1).saturating_sub(MOST_STEPS);
+    let mut film = Film::new(view.processes.len(), language);
+    let (mut frames, mut known) = (Vec::new(), Vec::new());
+    session.seek(first);
+    for step in first..=view.step {
+        // A step onward remembers the one before it, which a view is compared with; a jump has to play it again.
+        session.step(u32::from(step > first));
+        let seen = session.stage_view(language);
+        let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
+        let lanes = turned(session.verdicts(language), &mut known, language);
+        frames.push(Frame {
+            time: seen.now,
+            duration: seen.coming.as_ref().map_or(0, Coming::duration),
+            text: line(&event.text),
+            lanes,
+            stage: film.take(seen, event.process),
+        });
+    }
+    let notes = view.notes.iter().filter(|note| (first..=view.step).contains(&note.step));
+    Data {
+        words: WORDS.map(|(name, phrase)| (name, phrase.say(language))).into(),
+        first,
+        size: film.size(),
+        nodes: film.nodes(),
+        frames,
+        notes: notes.map(|note| (note.step - first, line(&note.text))).collect(),
+    }
+}
+
+/// The lanes whose verdicts or reasons are not those that are `known`, which they become.
+fn turned(
+    verdicts: Vec<(&'static str, Verdict)>,
+    known: &mut Vec<(Status, String)>,
+    language: Language,
+) -> Vec<(u32, Status, String, String)> {
+    let now = verdicts.iter().map(|(_, verdict)| (verdict.status, verdict.why.clone())).collect();
+    let before = std::mem::replace(known, now);
+    let changed = (0..).zip(verdicts).filter(|(nth, (_, verdict))| {
+        let was = before.get(*nth as usize);
+        was.is_none_or(|(status, why)| (*status, why) != (verdict.status, &verdict.why))
+    });
+    let told = |(nth, (name, Verdict { status, why, .. })): (u32, (&str, Verdict))| {
+        (nth, status, status.title_on(name).say(language).to_owned(), why)
+    };
+    changed.map(told).collect()
+}
+
+/// The custom properties of the sheet.
+fn colours(shade: Shade) -> String {
+    let inks = INKS.iter().map(|(ink, name, ..)| (*name, Ink::colour(*ink, shade)));
+    let more = MORE
+        .iter()
+        .map(|(name, day, night)| (*name, if shade == Shade::Light { *day } else { *night }));
+    let all: String =
+        inks.chain(more).map(|(name, colour)| format!("--{name}:{colour};")).collect();
+    let values = VALUE_INKS
+        .iter()
+        .enumerate()
+        .map(|(value, (ground, on))| format!(".value-{value}{{--value:{ground};--on-value:{on}}}"));
+    let values: String = values.collect();
+    format!(":root{{color-scheme:{};{all}}}{values}\n", scheme(shade))
+}
+
+fn scheme(shade: Shade) -> &'static str {
+    if shade == Shade::Light { "light" } else { "dark" }
+}
+
+fn code(language: Language) -> &'static str {
+    if language == Language::Chinese { "zh-Hans" } else { "en" }
+}
+
+/// How a policy names a script or a sheet of these words.
+fn hash(text: &str) -> String {
+    format!("sha256-{}", Base64::encode_string(&Sha256::digest(text.as_bytes())))
+}
+
+/// A text as HTML writes it: somebody else's text is never markup.
+fn escape(text: &str) -> String {
+    let line = line(text);
+    line.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}

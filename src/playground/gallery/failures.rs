@@ -1,0 +1,353 @@
+//! Which protocol survives which way to fail: one process fails in many runs, and what becomes of the others is seen.
+
+use crate::{Session, open};
+use bivalent_engine::sim::{Dice, Part};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{FailureCell, FailureRow, Status};
+use bivalent_wire::{phrase, say};
+
+/// So many runs are tried of each protocol.
+const RUNS: u32 = 24;
+
+/// So many steps a run may take.
+const STEPS: u32 = 2000;
+
+/// A protocol in which one of the first so many processes fails.
+struct Column {
+    link: &'static str,
+    title: Phrase,
+    processes: u32,
+    /// Why the others may wait although the bound is kept.
+    waits: Option<Phrase>,
+    /// What breaks a promise if a process comes back and has forgotten everything.
+    forgetting: Option<&'static str>,
+}
+
+const COLUMNS: [Column; 7] = [
+    Column {
+        link: "#v1/commit?n=3",
+        title: phrase!("two-phase commit", "两阶段提交"),
+        processes: 3,
+        waits: Some(phrase!(
+            "Who has voted yes waits for the coordinator.",
+            "投了赞成票的进程要等协调者。"
+        )),
+        forgetting: None,
+    },
+    Column {
+        link: "#v1/paxos?n=3",
+        title: phrase!("Paxos", "Paxos"),
+        processes: 3,
+        waits: None,
+        forgetting: Some(
+            "next.0-1;next.1-2;next.0-4;next.1-4;next.0-3;next.1-3;next.2-1;next.0-5;next.0-8;next.2-2;next.1-6;\
+             next.1-8;next.1-5;crashduring.2.1;next.1-7;recover.2;next.0-7;next.2-3;next.0-9",
+        ),
+    },
+    Column {
+        link: "#v1/raft?n=3",
+        title: phrase!("Raft", "Raft"),
+        processes: 3,
+        waits: Some(phrase!(
+            "Who hears no leader stands for election, and deposes the one whom the others hear.",
+            "听不到领导者的服务器会参选，从而取代其他服务器听得到的领导者。"
+        )),
+        // p1 forgets that it has voted, and votes again in the same term.
+        forgetting: Some("fire.0-1;next.0-1;next.1-1;crash.1;recover.1;fire.2-1;next.2-2;next.1-2"),
+    },
+    Column {
+        link: "#v1/ben-or?n=3",
+        title: phrase!("Ben-Or", "Ben-Or"),
+        processes: 3,
+        waits: None,
+        forgetting: Some(
+            "next.0-1;next.0-2;next.1-1;next.1-3;next.0-3;choose.0.1;choose.1.1;next.0-5;next.1-5;next.1-7;crash.0;\
+             recover.0;next.2-1;next.2-3",
+        ),
+    },
+    Column {
+        link: "#v1/chandra-toueg?n=3",
+        title: phrase!("Chandra-Toueg", "Chandra-Toueg"),
+        processes: 3,
+        waits: Some(phrase!(
+            "A coordinator that hears nobody still says that it is there. So nobody suspects it, and its round does not end.",
+            "听不到任何消息的协调者仍会报告自己还在，所以谁都不怀疑它，它那一轮也就结束不了。"
+        )),
+        forgetting: Some("next.1-1;next.0-1;next.0-2;next.1-2;crash.0;recover.0;next.2-1;next.2-2"),
+    },
+    Column {
+        link: "#v1/dls?n=3",
+        title: phrase!("Dwork et al.", "Dwork 等"),
+        processes: 3,
+        waits: None,
+        forgetting: Some(
+            "next.2-1;fire.0-1;next.0-1;fire.1-2;next.1-2;fire.1-3;next.1-4;crash.1;recover.1;fire.2-2;next.2-4;\
+             fire.1-6;next.1-7;fire.2-4;next.2-5",
+        ),
+    },
+    // The last process is a client.
+    Column {
+        link: "#v1/pbft?n=5",
+        title: phrase!("PBFT", "PBFT"),
+        processes: 4,
+        waits: None,
+        forgetting: None,
+    },
+];
+
+/// A way to fail.
+struct Model {
+    title: Phrase,
+    about: Phrase,
+    needed: Phrase,
+    /// What crashes mean.
+    crashes: &'static str,
+    /// What is done to process `p`; the dice choose among several ways.
+    fails: fn(p: u32, dice: &mut Dice) -> String,
+    /// What is done to it some steps later, if that belongs to the failure.
+    returns: Option<fn(p: u32) -> String>,
+}
+
+/// How replicas of PBFT can lie by themselves.
+const LIES: [&str; 6] = ["silent", "equivocate", "digest", "lie", "reply", "exclude"];
+
+/// From the hardest to the easiest.
+const MODELS: [Model; 8] = [
+    Model {
+        title: phrase!("It lies", "说谎（拜占庭故障）"),
+        about: phrase!(
+            "Byzantine failure: the process does and says whatever it likes.",
+            "进程可以做任何事，说任何话。"
+        ),
+        needed: phrase!("4", "4"),
+        crashes: "stable",
+        fails: |p, dice| {
+            let lie = LIES[dice.below(LIES.len() as u32) as usize];
+            format!("turn.{p}.{lie}")
+        },
+        returns: None,
+    },
+    Model {
+        title: phrase!("It comes back and has forgotten", "重启后忘了一切"),
+        about: phrase!(
+            "Crash-recovery with amnesia: its disk is empty.",
+            "带遗忘的崩溃恢复：磁盘数据全丢。"
+        ),
+        needed: phrase!("", ""),
+        crashes: "amnesia",
+        fails: |p, _| format!("crash.{p}"),
+        returns: Some(|p| format!("recover.{p}.nothing")),
+    },
+    Model {
+        title: phrase!("It comes back", "重启后记得"),
+        about: phrase!(
+            "Crash-recovery: what was on its disk is still there.",
+            "崩溃恢复：磁盘上的数据还在。"
+        ),
+        needed: phrase!("3", "3"),
+        crashes: "stable",
+        fails: |p, _| format!("crash.{p}"),
+        returns: Some(|p| format!("recover.{p}")),
+    },
+    Model {
+        title: phrase!("Nobody hears it", "谁都听不到它"),
+        about: phrase!(
+            "Send omission: whatever it sends is lost.",
+            "发送遗漏：它发出的消息全部丢失。"
+        ),
+        needed: phrase!("3", "3"),
+        crashes: "stable",
+        fails: |p, _| format!("mute.{p}"),
+        returns: None,
+    },
+    Model {
+        title: phrase!("It hears nobody", "它谁都听不到"),
+        about: phrase!(
+            "Receive omission: whatever is sent to it is lost.",
+            "接收遗漏：发给它的消息全部丢失。"
+        ),
+        needed: phrase!("3", "3"),
+        crashes: "stable",
+        fails: |p, _| format!("deafen.{p}"),
+        returns: None,
+    },
+    Model {
+        title: phrase!("It is slow", "它很慢"),
+        about: phrase!(
+            "Timing failure: it stands still for a while, longer than anybody expects.",
+            "定时故障：它停顿一阵子，比谁想的都久。"
+        ),
+        needed: phrase!("3", "3"),
+        crashes: "stable",
+        fails: |p, _| format!("pause.{p}"),
+        returns: Some(|p| format!("resume.{p}")),
+    },
+    Model {
+        title: phrase!("It stops", "它停止了"),
+        about: phrase!("Crash-stop: it does not come back.", "崩溃-停止：它不会再恢复。"),
+        needed: phrase!("3", "3"),
+        crashes: "stop",
+        fails: |p, _| format!("crash.{p}"),
+        returns: None,
+    },
+    Model {
+        title: phrase!("It never started", "它从未启动"),
+        about: phrase!(
+            "Initially dead: it does not take a single step.",
+            "初始即死：它一步也没有走过。"
+        ),
+        needed: phrase!("3", "3"),
+        // What it sent when it was switched on is lost with it.
+        crashes: "stop.lost.lost.lost",
+        fails: |p, _| format!("crash.{p}"),
+        returns: None,
+    },
+];
+
+/// A row of the table, from 0; nothing after the last.
+pub fn failures(row: u32, language: Language) -> Option<FailureRow> {
+    let model = MODELS.get(row as usize)?;
+    let words = |phrase: Phrase| phrase.say(language).to_owned();
+    Some(FailureRow {
+        title: words(model.title),
+        about: words(model.about),
+        needed: words(model.needed),
+        cells: COLUMNS.iter().map(|column| cell(model, column, language)).collect(),
+    })
+}
+
+fn cell(model: &Model, column: &Column, language: Language) -> FailureCell {
+    let runs: Vec<(String, Status)> =
+        (0..RUNS).filter_map(|seed| run(model, column, seed)).collect();
+    let count = |fate| runs.iter().filter(|(_, other)| *other == fate).count();
+    let (broken, waiting) = (count(Status::Violated), count(Status::Pending));
+    let found = if model.crashes == "amnesia" { worst(column) } else { None };
+    let (fate, told) = match found {
+        _ if runs.is_empty() => {
+            let told = say!(
+                language,
+                "Nobody can be made to lie here: this protocol is made for crashes only.",
+                "这里没法让谁说谎：这个协议只考虑崩溃。"
+            );
+            (None, told)
+        }
+        _ if broken > 0 => {
+            let told = say!(
+                language,
+                "In {broken} of {RUNS} runs a promise was broken.",
+                "{RUNS} 次运行中，有 {broken} 次违反了承诺。"
+            );
+            (Some(Status::Violated), told)
+        }
+        Some(_) => {
+            let told = say!(
+                language,
+                "In {RUNS} random runs no promise was broken, but in this one it is.",
+                "{RUNS} 次随机运行都没有违反承诺，但这一次违反了。"
+            );
+            (Some(Status::Violated), told)
+        }
+        None if waiting > 0 => {
+            let told = say!(
+                language,
+                "In {waiting} of {RUNS} runs the others were still waiting at the end, or after {STEPS} steps.",
+                "{RUNS} 次运行中，有 {waiting} 次其余进程直到结束或 {STEPS} 步之后仍在等待。"
+            );
+            let why = column.waits.map_or(String::new(), |why| format!(" {}", why.say(language)));
+            (Some(Status::Pending), told + &why)
+        }
+        None => {
+            let told = say!(
+                language,
+                "In all {RUNS} runs the others got what they wanted.",
+                "在全部 {RUNS} 次运行中，其余进程都得到了想要的结果。"
+            );
+            (Some(Status::Holds), told)
+        }
+    };
+    let example = runs.into_iter().find(|(_, other)| Some(*other) == fate).map(|(link, _)| link);
+    let link = example.or(found).unwrap_or_default();
+    FailureCell { protocol: column.title.say(language).to_owned(), fate, told, link }
+}
+
+/// Plays a run in which a process fails; its link, and what became of the others. Nothing if none can fail so.
+fn run(model: &Model, column: &Column, seed: u32) -> Option<(String, Status)> {
+    let mut dice = Dice::keyed(seed.into(), Part::Workload, 11, 0);
+    let p = seed % column.processes;
+    let link = format!("{}&seed={seed}&crashes={}", column.link, model.crashes);
+    let length = open(&link).ok()?.step(STEPS);
+    let mut run = open(&link).ok()?;
+    // Who is dead from the beginning has not taken a step.
+    let is_dead = model.crashes.ends_with("lost");
+    run.step(if is_dead { 0 } else { dice.below(length) });
+    run.act(&(model.fails)(p, &mut dice)).ok()?;
+    if let Some(returns) = model.returns {
+        run.step(1 + dice.below(length));
+        run.act(&returns(p)).ok()?;
+    }
+    run.step(STEPS);
+    let fate = fate(run.as_mut(), p);
+    Some((run.link().text(), fate))
+}
+
+/// What became of the others when `p` failed.
+fn fate(run: &mut Session, p: u32) -> Status {
+    let verdicts = run.verdicts(Language::English);
+    let has = |lane| verdicts.iter().any(|(name, verdict)| lane == (*name, verdict.status));
+    let is_broken = verdicts.iter().any(|(_, verdict)| verdict.status == Status::Violated);
+    let view = run.view(Language::English);
+    let mut others = view.processes.iter().filter(|process| process.id != p);
+    // Who keeps a log wants all of it committed.
+    let is_committed = view.ledger.filter(|ledger| ledger.parts).is_some_and(|ledger| {
+        let holders = || ledger.holders.iter();
+        let all = ledger.rows.iter().flat_map(|row| holders().zip(&row.cells));
+        let mut others = all.filter(|(holder, _)| holder.process != p).peekable();
+        others.peek().is_some() && others.all(|(_, cell)| cell.stage == ledger.stages.len() as u32)
+    });
+    match () {
+        () if is_broken => Status::Violated,
+        () if has(("termination", Status::Holds)) => Status::Holds,
+        () if is_committed || others.all(|process| process.decided.is_some()) => Status::Holds,
+        () => Status::Pending,
+    }
+}
+
+/// The link of the run in which forgetting breaks a promise, if it does.
+fn worst(column: &Column) -> Option<String> {
+    let mut run = open(&format!("{}&crashes=amnesia", column.link)).ok()?;
+    run.act(column.forgetting?).ok()?;
+    let is_broken = run.first(Status::Violated).is_some();
+    is_broken.then(|| run.link().text())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Two-phase commit, Paxos, Raft, Ben-Or, Chandra-Toueg, Dwork-Lynch-Stockmeyer, PBFT.
+    #[test]
+    fn each_protocol_survives_what_its_paper_says() {
+        let signs = |row: FailureRow| {
+            let sign = |cell: &FailureCell| {
+                assert_eq!(cell.link.is_empty(), cell.fate.is_none(), "{cell:?}");
+                match cell.fate {
+                    Some(Status::Holds) => '+',
+                    Some(Status::Pending) => '.',
+                    Some(_) => '!',
+                    None => ' ',
+                }
+            };
+            row.cells.iter().map(sign).collect::<String>()
+        };
+        let rows: Vec<String> =
+            (0..).map_while(|row| failures(row, Language::English)).map(signs).collect();
+        // A coordinator that hears nobody goes on saying that it is there: so nobody suspects it.
+        assert_eq!(
+            rows,
+            [
+                "      +", "!!!!!!+", "+++++++", ".++++++", "++.+.++", "+++++++", ".++++++",
+                "+++++++"
+            ]
+        );
+    }
+}

@@ -1,0 +1,262 @@
+//! The worker: owns what is open and serves requests, one after the other.
+//!
+//! It is a function of the requests alone, so it is tested natively; what carries requests to it
+//! and answers from it (the browser's messages) lies outside.
+
+use crate::export::{Raster, export, export_history, export_overlay, figure, of_link};
+use crate::{Condition, Link, OpenError, Opened, Session, failures, gallery, task};
+use bivalent_protocols::own::mistakes;
+use bivalent_wire::fragment::Form;
+use bivalent_wire::overlay::OverlayCommand;
+use bivalent_wire::say;
+use bivalent_wire::words::{Explain, Language};
+use bivalent_wire::{Answer, Command, Figure, Format, News, Request, Response};
+use std::rc::Rc;
+
+/// How many missing events a response brings on either side of the present step.
+const AROUND: u32 = 512;
+
+#[derive(Default)]
+pub struct Worker {
+    opened: Option<Opened>,
+    language: Language,
+    raster: Option<Rc<Raster>>,
+}
+
+impl Worker {
+    /// Lends it what draws in pixels.
+    pub fn lend(&mut self, raster: Rc<Raster>) {
+        self.raster = Some(raster);
+    }
+
+    /// Carries out one request and sends what it leads to.
+    pub fn handle(&mut self, request: Request, send: &mut dyn FnMut(Response)) {
+        let Request { id, command, lacks } = request;
+        let before = lacks.and_then(|_| self.shown());
+        let answer = self.answer(command);
+        let answer = answer.unwrap_or_else(|message| Answer::Error { message });
+        let shows_run = matches!(answer, Answer::View(_) | Answer::Ran { .. });
+        let news = lacks.filter(|_| shows_run).and_then(|lacks| self.news(before, lacks));
+        send(Response { id, answer, news });
+    }
+
+    /// What the events of the open run depend on.
+    fn shown(&mut self) -> Option<(Language, Link)> {
+        let run = self.run().ok()?.link();
+        Some((self.language, run))
+    }
+
+    /// What changed in the log since `before`, for somebody who lacks the events from a step on.
+    fn news(&mut self, before: Option<(Language, Link)>, lacks: u32) -> Option<News> {
+        let (language, now) = self.shown()?;
+        let changed = match before {
+            Some((spoken, before)) if spoken == language => {
+                before.scenario.parts_from(&now.scenario)
+            }
+            _ => Some(0),
+        };
+        let run = self.run().ok()?;
+        let at = run.at();
+        let from = changed.map_or(lacks, |changed| changed.min(lacks));
+        let from = from.max(at.saturating_sub(AROUND));
+        Some(News { changed, events: run.events(from, at + AROUND, language) })
+    }
+
+    fn answer(&mut self, command: Command) -> Result<Answer, String> {
+        let language = self.language;
+        match command {
+            Command::Speak { language } => {
+                self.language = language;
+                Ok(self.opened.as_mut().map_or(Answer::Nothing, |opened| opened.look(language)))
+            }
+            Command::Fail { row } => Ok(Answer::Failures(failures(row, language))),
+            Command::List => Ok(Answer::Gallery(gallery(language))),
+
+            Command::Open { link } => self.show(Opened::open(&link)),
+            Command::Mend { link } => self.show(Opened::mend(&link)),
+            Command::Restore { kept } => self.show(Opened::restore(&kept)),
+            Command::Import { text } => self.show(Opened::import(&text)),
+
+            Command::Look => self.look(),
+            Command::Undo => {
+                self.opened()?.undo();
+                self.look()
+            }
+            Command::Redo => {
+                self.opened()?.redo();
+                self.look()
+            }
+            Command::Act { act } => {
+                self.opened()?.act(&act, language)?;
+                self.look()
+            }
+            Command::Set { parameter, value } => {
+                self.opened()?.set(&parameter, &value, language)?;
+                self.look()
+            }
+            Command::Program { source } => {
+                let mistakes = mistakes(&source, language);
+                if !mistakes.is_empty() {
+                    return Ok(Answer::Mistakes(mistakes));
+                }
+                self.change(|run| run.program(&source))
+            }
+            Command::Keep => Ok(Answer::Kept(self.opened()?.keep())),
+            Command::Link { packed } => {
+                let form = if packed { Form::Packed } else { Form::Readable };
+                Ok(Answer::Link(self.opened()?.link(form)))
+            }
+            Command::Judge { conditions } => self.judge(&conditions),
+            Command::Attempt { task } => {
+                task::attempt(&task, self.opened()?, language).map(Answer::Attempted)
+            }
+            Command::Checklist { task } => {
+                task::checklist(&task, self.opened()?, language).map(Answer::Checklist)
+            }
+            Command::Pose { from } => task::pose(self.opened()?, from, language)
+                .map(|posed| Answer::Posed(Box::new(posed))),
+            Command::Outcome { until } => {
+                task::outcome(self.opened()?, until, language).map(Answer::Outcome)
+            }
+
+            Command::Step { steps } => self.go(|run| {
+                run.step(steps);
+            }),
+            Command::Back { steps } => self.go(|run| run.seek(run.at().saturating_sub(steps))),
+            Command::Seek { step } => self.go(|run| run.seek(step)),
+            Command::Note { text } => self.change(|run| run.note(&text)),
+            Command::Redeliver { message, step } => {
+                self.change(|run| run.redeliver(&message, step))
+            }
+            Command::Send { from, to, sent, arrival } => {
+                self.change(|run| run.send((from, to), sent, arrival))
+            }
+            Command::Branch { branch } => self.change(|run| run.branch(branch)),
+
+            Command::Until { until, steps } => self.ask(|run| {
+                let met = run.run_until(&until, steps, language);
+                Answer::Ran { view: Box::new(run.view(language)), met }
+            }),
+            Command::Possible { acts } => self.ask(|run| {
+                let why_not = |act: &String| Some(run.possible(act).err()?.explain(language));
+                Answer::Possible(acts.iter().map(why_not).collect())
+            }),
+            Command::Events { from, to } => {
+                self.ask(|run| Answer::Events(run.events(from, to, language)))
+            }
+            Command::Explore { sought, faults, more } => {
+                let explored = self.run()?.explore(sought, faults, more, language);
+                explored.map(Answer::Explored).map_err(|why| why.say(language).to_owned())
+            }
+            Command::Search { sought, round } => {
+                let searched = self.run()?.search(sought, round, language);
+                let searched = searched.map(|searched| Answer::Searched(Box::new(searched)));
+                searched.map_err(|why| why.say(language).to_owned())
+            }
+            Command::Assume { assumed } => self.go(|run| run.assume(assumed)),
+            Command::Foresee { advise } => self.ask(|run| Answer::Outlook(run.foresee(advise))),
+            Command::Retry { property, step } => self.ask(|run| {
+                let (violated, runs) = run.retry(&property, step);
+                Answer::Retried { violated, runs }
+            }),
+            Command::Matrix => self.ask(|run| Answer::Matrix(run.matrix(language))),
+            Command::SideBySide => self.ask(|run| Answer::SideBySide(run.side_by_side(language))),
+            Command::Compare { left, right } => {
+                let compared = self.run()?.compare(left, right, language);
+                let compared = compared.map(|compared| Answer::Comparison(Box::new(compared)));
+                compared.map_err(|error| error.explain(language))
+            }
+
+            Command::Draw { link: Some(link), step, figure } => {
+                let drawing = of_link(&link, step, figure, language);
+                drawing.map(Answer::Drawing).map_err(|error| error.explain(language))
+            }
+            Command::Draw { link: None, figure: how, .. } => {
+                self.ask(|run| Answer::Drawing(figure(run, how, language)))
+            }
+            Command::Export { format, figure } => self.export(format, figure),
+
+            Command::Overlay(command) => self.ask_overlay(command),
+        }
+    }
+
+    /// Moves the open run to where that cannot fail.
+    fn go(&mut self, go: impl FnOnce(&mut Session)) -> Result<Answer, String> {
+        go(self.run()?);
+        self.look()
+    }
+
+    /// Changes the open run, or says why that is not possible.
+    fn change<E: Explain>(
+        &mut self,
+        change: impl FnOnce(&mut Session) -> Result<(), E>,
+    ) -> Result<Answer, String> {
+        change(self.run()?).map_err(|error| error.explain(self.language))?;
+        self.look()
+    }
+
+    /// Asks the open run something.
+    fn ask(&mut self, ask: impl FnOnce(&mut Session) -> Answer) -> Result<Answer, String> {
+        Ok(ask(self.run()?))
+    }
+
+    fn ask_overlay(&mut self, command: OverlayCommand) -> Result<Answer, String> {
+        let language = self.language;
+        match &mut self.opened {
+            Some(Opened::Overlay(overlay)) => {
+                overlay.answer(command, language).map(Answer::Overlay)
+            }
+            _ => Err(say!(
+                language,
+                "no overlay is open: open a link such as #v1/pastry first",
+                "尚未打开任何覆盖网络：请先打开一个链接，例如 #v1/pastry"
+            )),
+        }
+    }
+
+    fn export(&mut self, format: Format, figure: Figure) -> Result<Answer, String> {
+        let (language, raster) = (self.language, self.raster.clone());
+        let raster = raster.as_deref();
+        let file = match self.opened()? {
+            Opened::Run(run) => export(run.as_mut(), format, figure, language, raster),
+            Opened::Overlay(overlay) => export_overlay(overlay, format, figure, language, raster),
+            Opened::Lab(lab) => export_history(lab, format, figure, language, raster),
+        };
+        file.map(Answer::File).map_err(|error| error.explain(language))
+    }
+
+    fn judge(&mut self, conditions: &[String]) -> Result<Answer, String> {
+        let language = self.language;
+        let read: Result<Vec<Condition>, _> = conditions.iter().map(|text| text.parse()).collect();
+        let read = read.map_err(|error| error.explain(language))?;
+        let facts = self.opened()?.facts(language);
+        Ok(Answer::Judged(read.iter().map(|condition| condition.judge(&facts)).collect()))
+    }
+
+    /// Has something open from now on.
+    fn show(&mut self, opened: Result<Opened, OpenError>) -> Result<Answer, String> {
+        self.opened = Some(opened.map_err(|error| error.explain(self.language))?);
+        self.look()
+    }
+
+    fn look(&mut self) -> Result<Answer, String> {
+        let language = self.language;
+        Ok(self.opened()?.look(language))
+    }
+
+    fn opened(&mut self) -> Result<&mut Opened, String> {
+        let language = self.language;
+        self.opened.as_mut().ok_or_else(|| {
+            say!(
+                language,
+                "nothing is open: open a link first",
+                "尚未打开任何运行：请先打开一个链接"
+            )
+        })
+    }
+
+    fn run(&mut self) -> Result<&mut Session, String> {
+        let language = self.language;
+        self.opened()?.run(language)
+    }
+}

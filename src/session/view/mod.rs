@@ -1,0 +1,469 @@
+//! What a person sees of an open run at the step where it is.
+
+mod beside;
+mod branches;
+pub(crate) mod matrix;
+mod parameters;
+pub mod tell;
+mod treason;
+
+use super::run::{Earlier, Session};
+use crate::{LinkError, LoadError};
+use bivalent_engine::run::{
+    self, About, Departure, Entry, Happening, Intervention, Machine, Mismatch, Portrait, Protocol,
+    Scenario, Words, describe, describe_crashes, describe_schedule,
+};
+use bivalent_engine::sim::{
+    Configuration, Envelope, Event, LinkQuality, Network, Process, ProcessId, Time,
+};
+use bivalent_history::lab;
+use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_wire::fragment::{self, BadFragment};
+use bivalent_wire::say;
+use bivalent_wire::words::{Explain, Language, Phrase};
+use bivalent_wire::{
+    Coming, Field, InputView, Lane, LinkView, MessageView, Note, ProcessView, QualityView,
+    TimerView, View,
+};
+use parameters::parameters;
+use std::collections::BTreeSet;
+
+/// The most warnings shown.
+const MAX_WARNINGS: usize = 5;
+/// The most messages under way that a view lists: a hundred processes can have fifty thousand.
+const MAX_MESSAGES: usize = 500;
+
+impl Session {
+    /// The run as it is now.
+    pub fn view(&mut self, language: Language) -> View {
+        let stage = self.stage_view(language);
+        let (title, about) = self.title(language);
+        let machine = self.tree.machine();
+        let engine = machine.engine();
+        let happened = tell::event(machine.log(), machine.step(), language);
+        let acted = happened.as_ref().and_then(|event| event.process).map(ProcessId);
+        let note = |(step, text): (&u32, &String)| Note { step: *step, text: text.clone() };
+        View {
+            protocol: self.protocol().about().name.to_owned(),
+            lesson: self.protocol().about().lesson.map(str::to_owned),
+            title,
+            about,
+            beside: self.beside(language),
+            broken_rules: self.scenario().settings.broken_rules(language),
+            scenario: self.scenario().name.clone(),
+            program: self.protocol().program(&self.scenario().settings, engine, acted, language),
+            steps: machine.log().last(),
+            target: self.target,
+            quiescent: machine.is_over(),
+            digest: format!("{:016x}", engine.digest()),
+            lanes: lanes(machine, language),
+            by_hand: self.tree.is_drawing(),
+            clocks: self.scenario().clocks,
+            jitter: self.scenario().jitter,
+            fifo: self.scenario().fifo,
+            happened: happened.map_or_else(String::new, |event| event.text),
+            branches: self.branches(language),
+            can_undo: self.tree.can_undo(),
+            can_redo: self.tree.can_redo(),
+            link: self.link().text(),
+            warnings: self.warnings(language),
+            notes: self.scenario().notes.iter().map(note).collect(),
+            parameters: parameters(self.scenario(), language),
+            inputs: self
+                .protocol()
+                .inputs(&self.scenario().settings)
+                .iter()
+                .map(|form| input(form, language))
+                .collect(),
+            schedule: engine.schedule().to_string(),
+            schedule_title: describe_schedule(engine.schedule(), language),
+            crashes: engine.crashes().to_string(),
+            crashes_title: describe_crashes(engine.crashes(), language),
+            conducts: treason::conducts(
+                self.protocol(),
+                engine.configuration().conducts(),
+                language,
+            ),
+            tolerated: self.protocol().tolerated(engine),
+            account: self.protocol().account(engine, language),
+            curve: machine.moment().monitors().iter().find_map(|it| it.curve(language)),
+            ..stage
+        }
+    }
+
+    /// The part of [`Self::view`] that the stage is drawn from. Its cost does not grow with the length of the run.
+    pub fn stage_view(&mut self, language: Language) -> View {
+        let processes = self.processes(language);
+        let machine = self.tree.machine();
+        let engine = machine.engine();
+        let names = self.protocol().value_names();
+        View {
+            step: machine.step(),
+            now: engine.now().0,
+            coming: machine.coming().map(coming),
+            processes,
+            messages: self.messages(language),
+            under_way: engine.configuration().buffer.len() as u32,
+            topology: topology(self.protocol(), engine.configuration()),
+            cuts: engine.network().cuts.iter().map(|(a, b)| (a.0, b.0)).collect(),
+            quality: quality(engine.network().quality, engine.network().slow),
+            links: links(engine.network()),
+            base: engine.network().base.0,
+            per_unit: engine.network().per_unit.0,
+            kinds: kinds(machine, language),
+            values: names.iter().map(|name| name.say(language).to_owned()).collect(),
+            ledger: self.protocol().ledger(engine, language),
+            timed: engine.is_timed(),
+            ..View::default()
+        }
+    }
+
+    /// The portraits of the step before this one, to tell what changed.
+    fn portraits_before(&mut self, language: Language) -> Option<Vec<Portrait>> {
+        let step = self.tree.machine().step();
+        let (before, branch) = (step.checked_sub(1)?, self.tree.current().id);
+        let is_it = |earlier: &&Earlier| earlier.branch == branch && earlier.step == before;
+        if let Some(earlier) = self.earlier.as_ref().filter(is_it) {
+            return Some(portraits(self.protocol(), &earlier.configuration, language));
+        }
+        self.tree.machine_mut().seek(before);
+        self.remember();
+        self.tree.machine_mut().seek(step);
+        self.portraits_before(language)
+    }
+
+    fn processes(&mut self, language: Language) -> Vec<ProcessView> {
+        let before = self.portraits_before(language);
+        let now =
+            portraits(self.protocol(), self.tree.machine().engine().configuration(), language);
+        let show = |(i, portrait): (usize, Portrait)| {
+            let before = before.as_ref().and_then(|all| all.get(i));
+            self.process(ProcessId(i as u32), portrait, before, language)
+        };
+        now.into_iter().enumerate().map(show).collect()
+    }
+
+    fn process(
+        &self,
+        p: ProcessId,
+        portrait: Portrait,
+        before: Option<&Portrait>,
+        language: Language,
+    ) -> ProcessView {
+        let engine = self.tree.machine().engine();
+        let slot = engine.configuration().slot(p);
+        let (place, clock) = (engine.place(p), engine.clock(p));
+        let timers = slot.timers.iter().map(|pending| TimerView {
+            id: format!("{}-{}", p.0, pending.nth),
+            title: self.protocol().timer(pending.timer).say(language).to_owned(),
+            due: pending.due.0,
+        });
+        let options = slot.choices.first().copied().unwrap_or_default();
+        ProcessView {
+            id: p.0,
+            name: p.to_string(),
+            status: slot.status,
+            status_title: slot.status.title().say(language).to_owned(),
+            x: place.x,
+            y: place.y,
+            clock: clock.reading(engine.now()).0,
+            clock_offset: clock.offset,
+            clock_drift: clock.drift,
+            glance: fields(portrait.glance, before.map(|b| &b.glance), language),
+            state: fields(portrait.state, before.map(|b| &b.state), language),
+            stable: fields(portrait.stable, before.map(|b| &b.stable), language),
+            timers: timers.collect(),
+            choices: (0..options)
+                .map(|option| self.protocol().choice(p, option, language))
+                .collect(),
+            // What a process was gathering is in its volatile memory, and gone when it is down.
+            gathering: portrait.gathering.filter(|_| !slot.status.is_down()),
+            decided: portrait.decided.map(|v| v.0),
+            doomed: engine.doom(p),
+            fails: engine.failures(p),
+            traitor: slot.treason.is_some(),
+            conduct: slot.conduct().and_then(|place| {
+                let name = *slot.process.conducts().get(usize::from(place))?;
+                Some((name.to_owned(), treason::conduct_title(self.protocol(), name, language)))
+            }),
+            seen: treason::mementos(self.protocol(), slot, language),
+        }
+    }
+
+    fn messages(&self, language: Language) -> Vec<MessageView> {
+        let (engine, log) = (self.tree.machine().engine(), self.tree.machine().log());
+        let show = |(key, envelope): (u32, &Envelope<_>)| {
+            let flight = engine.flight(key);
+            let (kind, title) = self.protocol().kind(&envelope.message);
+            MessageView {
+                id: envelope.id.to_string(),
+                from: envelope.id.from.0,
+                to: envelope.to.0,
+                kind: kind.to_owned(),
+                title: title.say(language).to_owned(),
+                text: self.protocol().message(&envelope.message, language),
+                mark: self.protocol().mark(&envelope.message).map(|v| v.0),
+                sent: flight.sent.0,
+                due: flight.due.0,
+                held: flight.held,
+                sent_step: log.step_of(flight.origin),
+                forged: envelope.forged,
+                parts: treason::parts(self.protocol(), engine.configuration(), envelope, language),
+            }
+        };
+        let buffer = &engine.configuration().buffer;
+        let mut listed: Vec<(bool, Time, u32)> = buffer
+            .iter()
+            .map(|(key, _)| (!engine.flight(key).held, engine.flight(key).due, key))
+            .collect();
+        if listed.len() <= MAX_MESSAGES {
+            return buffer.iter().map(show).collect();
+        }
+        listed.sort_unstable();
+        listed.truncate(MAX_MESSAGES);
+        let keys: BTreeSet<u32> = listed.into_iter().map(|(_, _, key)| key).collect();
+        buffer.iter().filter(|(key, _)| keys.contains(key)).map(show).collect()
+    }
+
+    fn warnings(&self, language: Language) -> Vec<String> {
+        let machine = self.tree.machine();
+        let damage = self.damage.as_ref().map(|error| unread(error, self.target, language));
+        let differs = machine.mismatch().map(|mismatch| difference(machine, mismatch, language));
+        let Scenario { settings, processes, .. } = self.scenario();
+        let about_settings = self.protocol().warnings(settings, *processes, language);
+        let refused = self.scenario().interventions.iter().filter_map(|intervention| {
+            let step = intervention.step;
+            match &machine.log().record(step)?.event {
+                Event::Refused(refused) => {
+                    let (act, why) = &**refused;
+                    let act = tell::act_in_words(machine.log(), act, step, language);
+                    let why = why.explain(language);
+                    Some(say!(
+                        language,
+                        "Step {step} was not possible and changed nothing: {act} ({why}).",
+                        "第 {step} 步无法执行，什么也没有改变：{act}（{why}）。",
+                    ))
+                }
+                _ => None,
+            }
+        });
+        let left_out = self.left_out(language);
+        self.memory_limit(language)
+            .into_iter()
+            .chain(damage)
+            .chain(differs)
+            .chain(about_settings)
+            .chain(left_out)
+            .chain(refused)
+            .take(MAX_WARNINGS)
+            .collect()
+    }
+
+    /// How many interventions another value of a parameter has made impossible, if it has.
+    fn left_out(&self, language: Language) -> Option<String> {
+        let now = self.tree.current();
+        let before = self.tree.branches().iter().find(|branch| Some(branch.id) == now.parent)?;
+        let [before, now] = [before, now].map(|branch| branch.scenario.interventions.len());
+        let is_set = matches!(self.tree.current().departure, Departure::Set { .. });
+        match before.checked_sub(now).filter(|_| is_set)? {
+            0 => None,
+            1 => Some(say!(
+                language,
+                "One thing that was done before no longer fits, and was left out.",
+                "之前的一次干预已不适用，现已略去。"
+            )),
+            count => Some(say!(
+                language,
+                "{count} things that were done before no longer fit, and were left out.",
+                "之前的 {count} 次干预已不适用，现已略去。"
+            )),
+        }
+    }
+
+    /// What the run is called, and what there is to see in it.
+    fn title(&self, language: Language) -> (String, String) {
+        let now = self.scenario();
+        let About { title, summary, .. } = *self.protocol().about();
+        let built_in =
+            |name: &str| self.protocol().scenarios().into_iter().find(|one| one.name == name);
+        let Some(original) = now.name.as_deref().and_then(built_in) else {
+            return (title.say(language).to_owned(), summary.say(language).to_owned());
+        };
+        // A title that is a sentence invites people to interfere, and still does after they have.
+        let invites = original.title.en.ends_with('.');
+        let parts_from = original.scenario.parts_from(now);
+        if parts_from.is_none_or(|step| invites && step > 0) {
+            let (title, about) = (original.title.say(language), original.about.say(language));
+            return (title.to_owned(), about.to_owned());
+        }
+        let title = if invites { title } else { original.title };
+        run::retitled(title, &self.changes(&original.scenario, language), language)
+    }
+
+    /// How the scenario differs from what it began as.
+    fn changes(&self, original: &Scenario, language: Language) -> Vec<String> {
+        let now = self.scenario();
+        let before = parameters(original, language);
+        let reset = run::reset(&before, &parameters(now, language), language);
+        let acts = now.interventions.iter().filter(|act| !original.interventions.contains(act));
+        let told = acts.filter_map(|Intervention { step, action }| {
+            let action =
+                action.clone().try_map(|input| self.protocol().parse_input(&input)).ok()?;
+            let act = describe(
+                self.protocol(),
+                &action,
+                &|id| tell::some_message(id, language),
+                language,
+            );
+            Some(say!(language, "step {step}: {act}", "第 {step} 步：{act}"))
+        });
+        let undone = original.interventions.iter().filter(|act| !now.interventions.contains(act));
+        let undone = match undone.count() {
+            0 => None,
+            count => Some(say!(
+                language,
+                "without {count} of the original interventions",
+                "去掉了原有的 {count} 次干预"
+            )),
+        };
+        reset.into_iter().chain(told).chain(undone).collect()
+    }
+}
+
+/// The warning for a link whose check digests differ from the run's. The digests give a range of steps; a corrected rule
+/// that applies within it gives the exact step.
+fn difference(machine: &Machine<AnyProtocol>, mismatch: Mismatch, language: Language) -> String {
+    let (same, differs) = (mismatch.same_until, mismatch.differs_at);
+    let range = say!(
+        language,
+        "This link was made by another version of the engine, or changed on its way. The run is the same up to step {same}, and differs by step {differs}.",
+        "这个链接由另一版本的引擎生成，或在途中被改动。运行到第 {same} 步为止相同，最迟从第 {differs} 步起不同。",
+    );
+    let log = machine.log();
+    let is_mark = |done: &Happening<AnyProcess>| match done {
+        Happening::Output(_, output) => machine.protocol().marks_correction(output),
+        _ => false,
+    };
+    match (same + 1..=differs.min(log.last())).find(|step| log.done(*step).iter().any(is_mark)) {
+        Some(step) => say!(
+            language,
+            "{range} Earlier versions differ from step {step} on, where a rule of the algorithm was corrected.",
+            "{range}算法的一条规则已经更正，因此早期版本从第 {step} 步起不同。",
+        ),
+        None => range,
+    }
+}
+
+/// What is said of a link that could be read only in part, and is shown at step `at`.
+fn unread(damage: &LoadError, at: u32, language: Language) -> String {
+    match damage {
+        LoadError::Link(LinkError::Fragment(BadFragment::Version(_))) => {
+            fragment::FROM_LATER.say(language).to_owned()
+        }
+        LoadError::Link(LinkError::Scenario(_)) => fragment::READ_IN_PART.say(language).to_owned(),
+        _ if at == 0 => fragment::READ_IN_PART.say(language).to_owned(),
+        _ => say!(
+            language,
+            "This link is incomplete; a chat program may have cut it off. Shown up to step {at}.",
+            "链接不完整，可能被聊天软件截断了。这里显示到第 {at} 步。",
+        ),
+    }
+}
+
+pub fn portraits(
+    protocol: &AnyProtocol,
+    configuration: &Configuration<AnyProcess>,
+    language: Language,
+) -> Vec<Portrait> {
+    let n = configuration.processes();
+    let portrait = |p| {
+        let slot = configuration.slot(p);
+        protocol.portrait(&slot.process, &slot.stable, n, language)
+    };
+    configuration.ids().map(portrait).collect()
+}
+
+fn fields(now: Vec<Entry>, before: Option<&Vec<Entry>>, language: Language) -> Vec<Field> {
+    let show = |entry: Entry| {
+        let old = before.map(|all| all.iter().find(|old| old.name == entry.name));
+        let old = old.map(|old| old.map(|old| old.value.clone()));
+        let changed = old.as_ref().is_some_and(|old| old.as_ref() != Some(&entry.value));
+        Field {
+            changed,
+            was: old.flatten().filter(|_| changed),
+            name: entry.name.say(language).to_owned(),
+            value: entry.value,
+            mark: entry.mark.map(|v| v.0),
+        }
+    };
+    now.into_iter().map(show).collect()
+}
+
+/// How each lane stands at the present step of a run.
+pub(super) fn lanes(machine: &Machine<AnyProtocol>, language: Language) -> Vec<Lane> {
+    let show = |lane: bivalent_engine::run::Lane<'_>| Lane {
+        name: lane.name.to_owned(),
+        title: lane.title.say(language).to_owned(),
+        verdict: lane.verdict.status,
+        verdict_title: lane.verdict.status.title_on(lane.name).say(language).to_owned(),
+        why: lane.verdict.why,
+        witness: lane.verdict.witness,
+        strip: lane.strip.to_vec(),
+        history: lab::link_of(lane.history),
+    };
+    machine.lanes(language).into_iter().map(show).collect()
+}
+
+fn coming(coming: run::Coming) -> Coming {
+    Coming {
+        time: coming.time.0,
+        message: coming.message.map(|id| id.to_string()),
+        timer: coming.timer.map(|id| id.to_string()),
+        process: coming.process.map(|p| p.0),
+        matters: coming.matters,
+        violates: coming.violates,
+    }
+}
+
+fn quality(quality: LinkQuality, slow: Time) -> QualityView {
+    let LinkQuality { loss, duplicate, reorder } = quality;
+    let slow = u32::try_from(slow.0 / 1000).unwrap_or(u32::MAX);
+    QualityView { loss, duplicate, reorder, slow }
+}
+
+/// The links that the protocol uses, if those are not all.
+fn topology(protocol: &AnyProtocol, configuration: &Configuration<AnyProcess>) -> Vec<(u32, u32)> {
+    let n = configuration.processes();
+    let pairs = configuration.ids().flat_map(|from| configuration.ids().map(move |to| (from, to)));
+    let (used, unused): (Vec<_>, Vec<_>) =
+        pairs.filter(|(from, to)| from != to).partition(|&(from, to)| protocol.sends(from, to, n));
+    if unused.is_empty() { Vec::new() } else { used.into_iter().map(|(a, b)| (a.0, b.0)).collect() }
+}
+
+/// The links that are not as all others are.
+fn links(network: &Network) -> Vec<LinkView> {
+    let own: BTreeSet<_> = network.links.keys().chain(network.slow_links.keys()).collect();
+    let show = |&(from, to): &(ProcessId, ProcessId)| LinkView {
+        from: from.0,
+        to: to.0,
+        quality: quality(network.quality(from, to), network.slow(from, to)),
+    };
+    own.into_iter().map(show).collect()
+}
+
+fn input(form: &bivalent_engine::run::InputForm, language: Language) -> InputView {
+    InputView {
+        name: form.name.to_owned(),
+        title: form.title.say(language).to_owned(),
+        number: form.number.map(|number| number.say(language).to_owned()),
+        high: form.high,
+        is_process: form.is_process,
+    }
+}
+
+/// The kinds of messages that a protocol has, as in code and in words.
+pub fn kinds(machine: &Machine<AnyProtocol>, language: Language) -> Vec<(String, String)> {
+    let words =
+        |(name, title): &(&str, Phrase)| ((*name).to_owned(), title.say(language).to_owned());
+    machine.kinds().iter().map(words).collect()
+}

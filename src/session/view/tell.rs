@@ -1,0 +1,328 @@
+//! Events in words.
+
+use bivalent_engine::run::{Happening, Log, Words, describe};
+use bivalent_engine::sim::{Action, Event, HONEST, Loss, MessageId, ProcessId};
+use bivalent_protocols::{AnyInput, AnyMessage, AnyProcess, AnyProtocol};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Explain, Language, Phrase, list};
+use bivalent_wire::{EventKind, EventView, Passage, Turn};
+
+/// Why a message never arrived.
+pub fn loss(why: Loss, language: Language) -> String {
+    let words = match why {
+        Loss::Link => phrase!("the link lost it", "被链路丢失"),
+        Loss::Cut => phrase!("the link is cut", "链路已切断"),
+        Loss::Dropped => phrase!("dropped by hand", "被手动丢弃"),
+        Loss::ReceiverDown => phrase!("the receiver is down", "接收者已崩溃"),
+        Loss::SenderCrashed => phrase!("its sender crashed", "发送者已崩溃"),
+        Loss::Forged => phrase!("forged by a traitor", "被叛徒篡改"),
+    };
+    words.say(language).to_owned()
+}
+
+/// A message as a person calls it: its kind, and what it says. Some say all by their kind.
+fn named(
+    protocol: &AnyProtocol,
+    message: &AnyMessage,
+    is_forged: bool,
+    language: Language,
+) -> String {
+    let (title, text) =
+        (protocol.kind(message).1.say(language), protocol.message(message, language));
+    let is_word = match language {
+        Language::English => !text.contains(' '),
+        Language::Chinese => text.is_ascii(),
+    };
+    let named = match (text.is_empty(), is_word) {
+        (true, _) => title.to_owned(),
+        (false, true) => format!("{title} {text}"),
+        (false, false) => say!(language, "{title} ({text})", "{title}（{text}）"),
+    };
+    match is_forged {
+        true => say!(language, "forged {named}", "伪造的{named}"),
+        false => named,
+    }
+}
+
+/// The message of this name that was sent before step `end`: `p0's prepare 1.0 to p2`.
+pub fn message(log: Log<'_, AnyProtocol>, id: MessageId, end: u32, language: Language) -> String {
+    let Some((to, sent)) = log.sending(id, end) else { return some_message(id, language) };
+    let (from, named) = (id.from, named(log.protocol(), sent.message, sent.forged, language));
+    say!(language, "{from}'s {named} to {to}", "{from} 发给 {to} 的“{named}”")
+}
+
+/// A message of which nothing but the name is at hand.
+pub fn some_message(id: MessageId, language: Language) -> String {
+    let from = id.from;
+    say!(language, "a message from {from}", "{from} 的一条消息")
+}
+
+/// One step of the log, told.
+pub fn event(log: Log<'_, AnyProtocol>, step: u32, language: Language) -> Option<EventView> {
+    let record = log.record(step)?;
+    let done = log.done(step);
+    let mut view = EventView {
+        step,
+        time: record.time.0,
+        kind: EventKind::Idle,
+        process: record.event.process().map(|p| p.0),
+        text: String::new(),
+        received: None,
+        sends: sends(log, step, language),
+        decided: None,
+        proposed: None,
+        ignored: None,
+        causes: causes(log, step, &record.event),
+        lamport: log.lamport(step),
+        clock: None,
+        reading: log.reading(step).filter(|reading| *reading != record.time).map(|it| it.0),
+        turn: None,
+        cut_off: None,
+        turned: Vec::new(),
+    };
+    let (kind, what) = what(log, &record.event, &mut view, language);
+    view.kind = kind;
+    let told = consequences(log.protocol(), done, &mut view, language);
+    view.text = match told.is_empty() {
+        true => say!(language, "{what}.", "{what}。"),
+        false => say!(language, "{what}: {told}.", "{what}：{told}。"),
+    };
+    Some(view)
+}
+
+/// The steps that led to one directly: what its process did before, and what sent what arrives or
+/// is acted upon.
+fn causes(log: Log<'_, AnyProtocol>, step: u32, event: &Event<AnyProcess>) -> Vec<u32> {
+    let sent = match event {
+        Event::Deliver { origin, .. } => Some(log.step_of(*origin)),
+        Event::Act(action) => action.message().and_then(|id| log.sent_before(id, step)),
+        _ => None,
+    };
+    let mut causes: Vec<u32> = log.previous(step).into_iter().chain(sent).collect();
+    causes.sort_unstable();
+    causes.dedup();
+    causes.retain(|cause| *cause < step);
+    causes
+}
+
+/// What happened, before what was done about it.
+fn what(
+    log: Log<'_, AnyProtocol>,
+    event: &Event<AnyProcess>,
+    view: &mut EventView,
+    language: Language,
+) -> (EventKind, String) {
+    match event {
+        Event::Start => (EventKind::Start, say!(language, "All processes start", "所有进程启动")),
+        Event::Idle => (EventKind::Idle, say!(language, "Nothing is pending", "没有待处理的事件")),
+        Event::Deliver { id, to, origin } => {
+            let Some(sent) = log.passage(*origin) else {
+                return (EventKind::Deliver, String::new());
+            };
+            let named = named(log.protocol(), sent.message, sent.forged, language);
+            let lost = log.done(view.step).iter().find_map(|done| match done {
+                Happening::Lost { id: lost, why, .. } if lost == id => Some(loss(*why, language)),
+                _ => None,
+            });
+            let from = id.from;
+            let told = match &lost {
+                None if from == *to => {
+                    say!(language, "{to} receives its own {named}", "{to} 收到自己的“{named}”")
+                }
+                None => say!(
+                    language,
+                    "{to} receives {named} from {from}",
+                    "{to} 收到 {from} 的“{named}”",
+                ),
+                Some(why) => say!(
+                    language,
+                    "{from}'s {named} does not reach {to}: {why}",
+                    "{from} 发给 {to} 的“{named}”没有送达：{why}",
+                ),
+            };
+            let arrived = lost.is_none();
+            view.received = Some(Passage {
+                id: id.to_string(),
+                from: from.0,
+                to: to.0,
+                kind: log.protocol().kind(sent.message).0.to_owned(),
+                text: log.protocol().message(sent.message, language),
+                mark: log.protocol().mark(sent.message).map(|v| v.0),
+                sent_step: sent.step,
+                lost,
+                forged: sent.forged,
+            });
+            (if arrived { EventKind::Deliver } else { EventKind::Lost }, told)
+        }
+        Event::Fire { id, timer, .. } => {
+            let (p, title) = (id.process, log.protocol().timer(*timer).say(language));
+            (
+                EventKind::Timer,
+                say!(language, "{p}'s timer fires ({title})", "{p} 的定时器触发（{title}）"),
+            )
+        }
+        Event::Choose { process, option } => {
+            (EventKind::Choose, log.protocol().choice(*process, *option, language))
+        }
+        Event::Act(act) => {
+            view.turn = turn(act);
+            view.cut_off = match &**act {
+                Action::Split(group) => Some(group.iter().map(|p| p.0).collect()),
+                Action::HealAll => Some(Vec::new()),
+                _ => None,
+            };
+            if let Action::Turn(group, conduct) = &**act
+                && conduct != HONEST
+            {
+                view.turned = group.iter().map(|p| p.0).collect();
+            }
+            (EventKind::Act, act_in_words(log, act, view.step, language))
+        }
+        Event::Refused(refused) => {
+            let (act, why) = &**refused;
+            let act = act_in_words(log, act, view.step, language);
+            let why = why.explain(language);
+            (
+                EventKind::Refused,
+                say!(language, "not possible: {act} ({why})", "无法执行：{act}（{why}）"),
+            )
+        }
+    }
+}
+
+/// What somebody did, or tried to do, in a step.
+pub fn act_in_words(
+    log: Log<'_, AnyProtocol>,
+    act: &Action<AnyInput>,
+    step: u32,
+    language: Language,
+) -> String {
+    describe(log.protocol(), act, &|id| message(log, id, step, language), language)
+}
+
+/// What an intervention makes of a process that lasts.
+fn turn<I>(action: &Action<I>) -> Option<Turn> {
+    match action {
+        Action::Crash(_) => Some(Turn::Crash),
+        Action::Recover(..) => Some(Turn::Recover),
+        Action::Pause(_) => Some(Turn::Pause),
+        Action::Resume(_) => Some(Turn::Resume),
+        _ => None,
+    }
+}
+
+/// What was sent in a step, lost or not, and what an intervention took off its way. A message that
+/// fails on arrival is told as the event itself.
+fn sends(log: Log<'_, AnyProtocol>, step: u32, language: Language) -> Vec<Passage> {
+    let on_arrival = |why: &Loss| *why == Loss::ReceiverDown;
+    let is_arrival = log.record(step).is_some_and(|r| matches!(r.event, Event::Deliver { .. }));
+    let passage = |happening: &Happening<AnyProcess>| {
+        let (id, to, message, sent_step, lost, forged) = match happening {
+            Happening::Sent { id, to, message, forged } => (id, to, message, step, None, *forged),
+            Happening::Lost { why, origin, .. }
+                if on_arrival(why) || (is_arrival && origin.is_some() && *why == Loss::Cut) =>
+            {
+                return None;
+            }
+            Happening::Lost { id, to, message, why, origin } => {
+                let sent = origin.and_then(|origin| log.passage(origin));
+                let (sent, forged) = sent.map_or((step, false), |sent| (sent.step, sent.forged));
+                (id, to, message, sent, Some(loss(*why, language)), forged)
+            }
+            _ => return None,
+        };
+        Some(Passage {
+            id: id.to_string(),
+            from: id.from.0,
+            to: to.0,
+            kind: log.protocol().kind(message).0.to_owned(),
+            text: log.protocol().message(message, language),
+            mark: log.protocol().mark(message).map(|v| v.0),
+            sent_step,
+            lost,
+            forged,
+        })
+    };
+    log.done(step).iter().filter_map(passage).collect()
+}
+
+/// What was done about it, in words.
+fn consequences(
+    protocol: &AnyProtocol,
+    done: &[Happening<AnyProcess>],
+    view: &mut EventView,
+    language: Language,
+) -> String {
+    let mut told = Vec::new();
+    for happening in done {
+        match happening {
+            Happening::Output(p, output) => {
+                let (decided, proposed) = protocol.values(output);
+                view.decided = decided.map(|v| v.0).or(view.decided);
+                view.proposed = proposed.map(|v| v.0).or(view.proposed);
+                view.clock = protocol.timestamp(output).or(view.clock);
+                let elsewhere = view.process != Some(p.0);
+                told.extend(protocol.output(*p, output, language).map(|text| match elsewhere {
+                    true => format!("{p} {text}"),
+                    false => text,
+                }));
+            }
+            Happening::Ignored(_, reason) => {
+                let why = protocol.reason(reason, language);
+                told.push(say!(language, "ignored, because {why}", "已忽略，因为{why}"));
+                view.ignored = Some(why);
+            }
+            Happening::Rejected(_, reason) => {
+                let why = protocol.reason(reason, language);
+                told.push(say!(language, "refuses, because {why}", "拒绝，因为{why}"));
+            }
+            Happening::CrashedHere(p) => {
+                view.turn = Some(Turn::Crash);
+                told.push(say!(language, "{p} crashes in the middle of it", "{p} 在此过程中崩溃"));
+            }
+            _ => {}
+        }
+    }
+    told.extend(sent(protocol, done, view.process, language));
+    told.join(&say!(language, "; ", "；"))
+}
+
+/// What was sent, by kind; and by whom, where that is not the process that the step is about.
+fn sent(
+    protocol: &AnyProtocol,
+    done: &[Happening<AnyProcess>],
+    process: Option<u32>,
+    language: Language,
+) -> Vec<String> {
+    let mut kinds: Vec<(&'static str, Phrase, Vec<ProcessId>)> = Vec::new();
+    for happening in done {
+        if let Happening::Sent { id, message, .. } = happening {
+            let (name, title) = protocol.kind(message);
+            match kinds.iter_mut().find(|(kind, ..)| *kind == name) {
+                Some((.., senders)) => senders.push(id.from),
+                None => kinds.push((name, title, vec![id.from])),
+            }
+        }
+    }
+    let told = kinds.into_iter().map(|(_, title, mut senders)| {
+        let (title, count) = (title.say(language), senders.len());
+        senders.dedup();
+        let what = match count {
+            1 => say!(language, "{title}", "“{title}”"),
+            _ => say!(language, "{count} × {title}", " {count} 条“{title}”"),
+        };
+        match (process, senders.len()) {
+            (Some(_), _) => say!(language, "sends {what}", "发送{what}"),
+            (None, 1) => {
+                let who = senders[0];
+                say!(language, "{who} sends {what}", "{who} 发送{what}")
+            }
+            (None, _) => {
+                let who = list(language, senders);
+                say!(language, "{who} send {what}", "{who} 发送{what}")
+            }
+        }
+    });
+    told.collect()
+}

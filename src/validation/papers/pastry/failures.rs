@@ -1,0 +1,216 @@
+//! Figures 9 and 10, and what repairs cost.
+
+use super::course::{Found, Task, cell, course, mean_hops, outcome, qualities, start};
+use super::{CONTACT, PAPER, usual};
+use crate::papers::{Experiment, Figure, Over, Row, Size, Table};
+use bivalent_overlay::measure::ratio;
+use bivalent_overlay::pastry::{Aim, Fallback, Heuristic, Keys, Quality, Repairs, Settings};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+
+pub(super) const FIGURES: &[Figure] = &[
+    Figure {
+        name: "pastry-figure-9",
+        title: phrase!(
+            "Pastry, figure 9: routing tables before and after 500 of 5,000 fail",
+            "Pastry 图 9：5,000 个节点中 500 个失效前后的路由表质量",
+        ),
+        source: PAPER,
+        setup: phrase!(
+            "5,000 nodes by joins, 500 fall silent, then everybody repairs; after the repair only \
+             entries that were used count, of as many as a row could have.",
+            "5,000 个通过加入构成的节点，500 个静默失效，随后全体修复；修复后只统计用到过的表项，并折算为整行。",
+        ),
+        over: Over::Number(phrase!("row", "行")),
+        start: |size, seed| failures(size, seed, false, figure_9),
+    },
+    Figure {
+        name: "pastry-figure-10",
+        title: phrase!(
+            "Pastry, figure 10: hops when 500 of 5,000 fail",
+            "Pastry 图 10：5,000 个节点中 500 个失效时的跳数",
+        ),
+        source: PAPER,
+        setup: phrase!(
+            "Random keys, each from two nodes; a lookup ends at the first of the five closest, and \
+             the rare case takes anybody allowed.",
+            "随机键，每个键由两个节点查找；到达五个最近节点中的第一个即结束，罕见情形任取一个合格节点。",
+        ),
+        over: Over::Names(phrase!("stage", "阶段"), STAGES),
+        start: |size, seed| failures(size, seed, false, figure_10),
+    },
+    Figure {
+        name: "pastry-repair",
+        title: phrase!(
+            "Pastry, section 3.4: requests that repair one failed node",
+            "Pastry 3.4 节：修复一个失效节点所用的请求数",
+        ),
+        source: PAPER,
+        setup: phrase!(
+            "The repair of figure 10: requests sent, by several ways to count them.",
+            "图 10 的修复：按几种统计方式计算所发的请求数。",
+        ),
+        over: Over::Names(phrase!("what is counted", "统计对象"), COUNTED),
+        start: |size, seed| failures(size, seed, true, repair),
+    },
+];
+
+/// Figures 9 and 10 and the cost of repairs are one experiment: 500 of 5,000 fall silent. With `all`,
+/// lookups go on until nearly every entry was used.
+fn failures(size: Size, seed: u64, all: bool, table: fn(&[Found]) -> Table) -> Box<dyn Experiment> {
+    let aim = Aim::Replica { k: 5, heuristic: Heuristic::Plain };
+    let careless =
+        Settings { contact: CONTACT, fallback: Fallback::Any, aim, repair: false, ..usual(seed) };
+    let careful = Settings { repair: true, ..careless.clone() };
+    let lookups = if size == Size::Small { 40_000 } else { 200_000 };
+    let look = |lookups| Task::Look(Keys::Uniform, lookups, 2);
+    let mut tasks = vec![
+        start(&careless, 5_000),
+        Task::Join,
+        look(lookups),
+        Task::Judge(3, false),
+        Task::Kill(FAILED),
+        look(lookups),
+        Task::Judge(3, false),
+        Task::Set(Box::new(careful)),
+        Task::NoteUses,
+        Task::Upkeep,
+        // As many as in the paper: what no message goes through is not repaired.
+        look(200_000),
+        Task::Judge(3, true),
+        Task::CountRepairs,
+    ];
+    if all {
+        let more = if size == Size::Small { 800_000 } else { 1_800_000 };
+        tasks.extend([look(more), Task::CountRepairs]);
+    }
+    course(tasks, table)
+}
+
+const FAILED: u32 = 500;
+
+/// Figure 9: for each row the entries that are optimal and sub-optimal before, and optimal after the
+/// failures and after the repair, in hundredths.
+const MENDED: [[i64; 4]; 3] = [[1419, 81, 1297, 1327], [1421, 79, 1284, 1396], [1038, 4, 937, 979]];
+
+fn figure_9(found: &[Found]) -> Table {
+    let row = |row: usize| {
+        let before = qualities(found, 1).and_then(|all| all.get(row));
+        let after = qualities(found, 3).and_then(|all| all.get(row));
+        let mended = qualities(found, 5).and_then(|all| all.get(row));
+        let each = |count: u64, nodes: u32| ratio(count.into(), nodes.into(), 10_000);
+        // Of the entries used, as many as would be of a whole row.
+        let scaled = |it: &Quality| {
+            let nodes = u128::from(5_000 - FAILED);
+            let used = u128::from(it.all() - it.empty).max(1);
+            let whole = nodes * 15 - u128::from(it.empty);
+            ratio(u128::from(it.optimal) * whole, used * nodes, 10_000)
+        };
+        let measured = [
+            before.map(|it| each(it.optimal, 5_000)),
+            before.map(|it| each(it.suboptimal, 5_000)),
+            after.map(|it| each(it.optimal, 5_000 - FAILED)),
+            mended.map(scaled),
+        ];
+        let cells = measured.into_iter().enumerate().map(|(nth, measured)| {
+            cell(measured, Some(MENDED[row][nth] * 100), (nth < 3).then_some(3_000))
+        });
+        Row { at: row as u64, cells: cells.collect() }
+    };
+    Table {
+        columns: vec![
+            phrase!("optimal before", "失效前最优"),
+            phrase!("sub-optimal before", "失效前次优"),
+            phrase!("optimal after the failures", "失效后最优"),
+            phrase!("optimal after the repair", "修复后最优"),
+        ],
+        rows: (0..3).map(row).collect(),
+        notes: vec![phrase!(
+            "After the failures the paper's bars show 0.16 missing entries in row 0, where a tenth of \
+             15 must be: what is optimal agrees, so the colours of the rest may be another count. After \
+             the repair the paper's own row 2 shows missing entries that its text says were all recovered; \
+             that column is no test.",
+            "失效之后，论文第 0 行的柱形显示缺失 0.16 项，而按失效一成应约为 1.5 项：最优项数一致，\
+             其余颜色可能另有所指。修复之后，论文第 2 行仍显示缺失项，而正文称已全部恢复；该列不作检验。",
+        )],
+    }
+}
+
+/// Figure 10, in ten-thousandths: as printed.
+const PRINTED: [i64; 3] = [27_300, 29_600, 27_400];
+
+const STAGES: &[Phrase] = &[
+    phrase!("no failure", "无失效"),
+    phrase!("failures, no repair", "失效未修复"),
+    phrase!("with repair", "有修复"),
+];
+
+fn figure_10(found: &[Found]) -> Table {
+    let row = |(stage, paper): (usize, &i64)| {
+        let measured = outcome(found, stage * 2).map(mean_hops);
+        Row { at: stage as u64, cells: vec![cell(measured, Some(*paper), Some(500))] }
+    };
+    Table {
+        columns: vec![phrase!("average hops", "平均跳数")],
+        rows: PRINTED.iter().enumerate().map(row).collect(),
+        notes: vec![phrase!(
+            "Routed to the closest node instead of the first of the five closest, the same network \
+             takes 3.0 and 3.3 hops; with the numerically closest in the rare case, 2.62 and 2.74. The \
+             paper's numbers need both readings. A time-out is not a hop.",
+            "若路由到最近节点而非五个最近节点中的第一个，同一网络需 3.0 与 3.3 跳；\
+             若罕见情形取数值最近者，则为 2.62 与 2.74。论文的数字需要同时采用这两种解读。超时不计为一跳。",
+        )],
+    }
+}
+
+/// What may have been counted; the last is the reading that comes near the paper's.
+const COUNTED: &[Phrase] = &[
+    phrase!("leaf sets", "叶集"),
+    phrase!("routing tables", "路由表"),
+    phrase!("neighbourhoods", "邻居集"),
+    phrase!("all of these", "以上全部"),
+    phrase!("all but checks of who is there", "除存活探测以外的全部"),
+    phrase!("leaf sets and entries, to the first answer", "叶集与路由表项，至首个答复"),
+    phrase!("the same, once all entries were used", "同上，表项全部用过之后"),
+];
+
+fn repair(found: &[Found]) -> Table {
+    let repairs: Vec<Repairs> = found
+        .iter()
+        .filter_map(|found| match found {
+            Found::Repairs(repairs) => Some(*repairs),
+            _ => None,
+        })
+        .collect();
+    let (first, last) = (repairs.first(), repairs.get(1));
+    let counted = |kind: usize| match kind {
+        0 => first.map(|it| it.leaves),
+        1 => first.map(|it| it.entries),
+        2 => first.map(|it| it.neighbours),
+        3 => first.map(Repairs::all),
+        4 => first.map(|it| it.all() - it.checks),
+        5 => first.map(|it| it.until_answered),
+        _ => last.map(|it| it.until_answered),
+    };
+    let row = |kind: usize| {
+        let each = counted(kind).map(|it| ratio(it.into(), FAILED.into(), 10_000));
+        let paper = (kind > 2).then_some(570_000);
+        let within = (kind == 6).then_some(85_500);
+        Row { at: kind as u64, cells: vec![cell(each, paper, within)] }
+    };
+    Table {
+        columns: vec![phrase!("requests for each failed node", "每个失效节点的请求数")],
+        rows: (0..COUNTED.len()).map(row).collect(),
+        notes: vec![phrase!(
+            "The paper has 57 on average and does not say what it counts. All requests of a repair are \
+             far more: one asks on until somebody is found or nobody is left (often there is nobody), \
+             and asks whoever was named whether it is there. What comes near are the requests for \
+             leaf sets and entries up to the first answer, once messages have been tried through all \
+             entries: a failed node stands in 16 leaf sets and about 42 routing tables, 58 together.",
+            "论文给出平均 57，但没有说明统计了什么。一次修复的全部请求要多得多：它会一直询问，\
+             直到找到节点或无人可问（常常本来就没有），并且先确认被提到的节点是否存活。\
+             接近论文的是叶集与表项的请求，数到首个答复为止，且表项都已用过：\
+             每个失效节点出现在 16 个叶集与约 42 个路由表中，合计 58。",
+        )],
+    }
+}

@@ -1,0 +1,300 @@
+//! Raft's figures: who could be elected, what a command costs, and how long nobody leads after a crash.
+
+use super::series::{Run, Series, beside, whole};
+use super::{Cell, Figure, Over, Row, Size};
+use bivalent_engine::run::{Protocol, Scenario};
+use bivalent_engine::sim::{
+    Dice, Engine, EngineSettings, Event, Network, Observer, Part, Performed, ProcessId, Time,
+};
+use bivalent_overlay::Progress;
+use bivalent_protocols::raft::messages::{Answer, Message, Notice};
+use bivalent_protocols::{AnyMessage, AnyOutput, AnyProcess, AnyProtocol};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+
+const SOURCE: &str = "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, extended version, 2014";
+
+/// The figures of this paper.
+pub(super) const FIGURES: &[Figure] = &[
+    Figure {
+        name: "raft-figure-7",
+        title: phrase!("Raft: votes and refusals of figure 7", "Raft：图 7 中的得票与拒绝次数"),
+        source: SOURCE,
+        setup: phrase!(
+            "The seven logs of the figure; each server stands once, and then the leader of term 8 makes the others' logs its own. The paper draws the logs; these numbers follow from them",
+            "图中的七份日志；每个服务器各参选一次，然后任期 8 的领导者让其他日志与自己的一致。论文只画出日志，这些数字由此得出"
+        ),
+        over: Over::Names(phrase!("server", "服务器"), SERVERS),
+        start: |_, _| Series::start(ELECTED, vec![Box::new(Logs)]),
+    },
+    Figure {
+        name: "raft-messages",
+        title: phrase!("Raft: messages without failures", "Raft：无故障时的消息数"),
+        source: SOURCE,
+        setup: phrase!(
+            "An election with its first heartbeats, and one command; by the rules of figure 2 that is 4(n-1) and 2(n-1)",
+            "一次选举连同首轮心跳，以及一条命令；按图 2 的规则应为 4(n-1) 和 2(n-1)"
+        ),
+        over: Over::Number(phrase!("servers", "服务器数")),
+        start: |_, _| {
+            let runs = [3, 5, 7, 9].map(|n| Box::new(Messages(n)) as Box<dyn Run>);
+            Series::start(MESSAGES, runs.into())
+        },
+    },
+    Figure {
+        name: "raft-figure-16",
+        title: phrase!("Raft: time without a leader", "Raft：没有领导者的时间"),
+        source: SOURCE,
+        setup: phrase!(
+            "Five servers, two of the four that are left with too short a log; the leader crashes at a random moment between heartbeats; 1,000 trials; messages take 1.5 to 4.5 ms, the reading that reproduces the figure",
+            "五个服务器，剩下的四个中有两个日志太短；领导者在两次心跳之间的随机时刻崩溃；1000 次试验；消息需 1.5 到 4.5 毫秒——按这种读法可重现原图"
+        ),
+        over: Over::Names(phrase!("timeouts in ms", "超时（毫秒）"), TIMEOUTS),
+        start: |size, seed| Series::start(LEADERLESS, figure_16(size, seed)),
+    },
+];
+
+const SERVERS: &[Phrase] = &[
+    phrase!("leader", "领导者"),
+    phrase!("a", "a"),
+    phrase!("b", "b"),
+    phrase!("c", "c"),
+    phrase!("d", "d"),
+    phrase!("e", "e"),
+    phrase!("f", "f"),
+];
+const ELECTED: &[Phrase] =
+    &[phrase!("votes, of 7", "得票（共 7 票）"), phrase!("refusals", "拒绝次数")];
+const MESSAGES: &[Phrase] = &[phrase!("election", "选举"), phrase!("command", "命令")];
+const LEADERLESS: &[Phrase] = &[
+    phrase!("median, ms", "中位数（毫秒）"),
+    phrase!("90th percentile, ms", "第 90 百分位（毫秒）"),
+];
+
+/// What was seen of a run.
+#[derive(Default)]
+struct Seen {
+    sent: u64,
+    votes: u64,
+    /// Who refused entries.
+    refused: Vec<ProcessId>,
+    leader: Option<ProcessId>,
+}
+
+impl Observer<AnyProcess> for Seen {
+    fn event(&mut self, _: Time, _: &Event<AnyProcess>) {}
+
+    fn performed(&mut self, what: Performed<'_, AnyProcess>) -> u32 {
+        match what {
+            Performed::Sent { id, message: AnyMessage::Raft(message), .. } => {
+                self.sent += 1;
+                match &**message {
+                    Message::Vote { granted: true, .. } => self.votes += 1,
+                    Message::Appended { answer: Answer::Conflict { .. }, .. } => {
+                        self.refused.push(id.from);
+                    }
+                    _ => {}
+                }
+            }
+            Performed::Output(p, AnyOutput::Raft(Notice::Leads(_))) => self.leader = Some(p),
+            _ => {}
+        }
+        0
+    }
+}
+
+/// Servers that do nothing but what they are asked, and what was seen of them.
+struct Course {
+    engine: Engine<AnyProcess>,
+    seen: Seen,
+}
+
+const RAFT: AnyProtocol = AnyProtocol::Raft;
+
+impl Course {
+    fn begin(set: &[(&str, &str)], network: Network) -> Self {
+        let set = [&[("no-op", "off"), ("commands", "0")], set].concat();
+        let scenario: Scenario = RAFT.arranged(&set, "", 0);
+        let n = scenario.processes;
+        let processes = scenario.ids().map(|p| RAFT.process(p, n, &scenario.settings));
+        let mut seen = Seen::default();
+        let settings = EngineSettings { network, ..scenario.surroundings() };
+        Self { engine: Engine::new(settings, processes, &mut seen), seen }
+    }
+
+    /// Does something that a link can say.
+    fn act(&mut self, act: &str) {
+        for one in RAFT.arranged(&[], act, 0).interventions {
+            if let Ok(action) = one.action.try_map(|text| RAFT.parse_input(&text)) {
+                self.engine.act(action, &mut self.seen);
+            }
+        }
+    }
+
+    /// Goes on until no message is under way.
+    fn settle(&mut self) {
+        while self.engine.configuration().buffer.iter().next().is_some()
+            && self.engine.step(&mut self.seen)
+        {}
+    }
+}
+
+/// Figure 7's logs: who gets how many votes, and how often each refuses the leader's entries.
+struct Logs;
+
+const FIGURE_7: &str = "1114455666/111445566/1114/11144556666/111445566677/1114444/11122233333";
+const VOTES: [u64; 7] = [5, 4, 2, 6, 7, 3, 1];
+const REFUSALS: [Option<u64>; 7] = [None, Some(1), Some(1), Some(0), Some(0), Some(2), Some(2)];
+
+/// Nobody stands by itself.
+const PATIENT: (&str, &str) = ("timeout", "60000");
+
+impl Run for Logs {
+    fn advance(&mut self, _: u64) -> Progress {
+        Progress { done: 1, total: 1 }
+    }
+
+    fn rows(&self) -> Vec<Row> {
+        let stand = |p: usize| {
+            let set = [("n", "7"), ("logs", FIGURE_7), PATIENT];
+            let mut course = Course::begin(&set, Network::default());
+            course.act(&format!("fire.{p}-1"));
+            course.settle();
+            course.seen
+        };
+        let refused = stand(0).refused;
+        let row = |p: usize| {
+            let refusals = refused.iter().filter(|q| q.0 as usize == p).count() as u64;
+            let refusals = REFUSALS[p]
+                .map_or(Cell::default(), |paper| beside(whole(refusals), whole(paper), 0));
+            // Its own vote is not sent.
+            let votes = beside(whole(1 + stand(p).votes), whole(VOTES[p]), 0);
+            Row { at: p as u64, cells: vec![votes, refusals] }
+        };
+        (0..VOTES.len()).map(row).collect()
+    }
+}
+
+/// What an election and a command cost among so many servers.
+struct Messages(u64);
+
+impl Run for Messages {
+    fn advance(&mut self, _: u64) -> Progress {
+        Progress { done: 1, total: 1 }
+    }
+
+    fn rows(&self) -> Vec<Row> {
+        let mut course = Course::begin(&[("n", &self.0.to_string()), PATIENT], Network::default());
+        course.act("fire.0-1");
+        course.settle();
+        let election = course.seen.sent;
+        course.act("ask.0.command.1");
+        course.settle();
+        let command = course.seen.sent - election;
+        let others = self.0 - 1;
+        let cells = vec![
+            beside(whole(election), whole(4 * others), 0),
+            beside(whole(command), whole(2 * others), 0),
+        ];
+        vec![Row { at: self.0, cells }]
+    }
+}
+
+const TIMEOUTS: &[Phrase] = &[
+    phrase!("150-151", "150-151"),
+    phrase!("150-155", "150-155"),
+    phrase!("150-175", "150-175"),
+    phrase!("150-200", "150-200"),
+    phrase!("150-300", "150-300"),
+    phrase!("100-200", "100-200"),
+    phrase!("50-100", "50-100"),
+    phrase!("25-50", "25-50"),
+    phrase!("12-24", "12-24"),
+];
+
+/// For each of these the shortest timeout and the spread, and what the figure has: the median and the 90th percentile.
+const FIGURE_16: [(u32, u32, u64, u64); 9] = [
+    (150, 1, 1200, 3130),
+    (150, 5, 287, 610),
+    (150, 25, 141, 291),
+    (150, 50, 147, 194),
+    (150, 150, 171, 244),
+    (100, 100, 120, 166),
+    (50, 50, 67, 96),
+    (25, 25, 43, 74),
+    (12, 12, 30, 53),
+];
+
+fn figure_16(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
+    let (rows, trials): (&[usize], _) = match size {
+        Size::Small => (&[2, 4, 7], 300),
+        Size::Whole => (&[0, 1, 2, 3, 4, 5, 6, 7, 8], 1000),
+    };
+    let run = |row: &usize| {
+        Box::new(Leaderless { row: *row, trials, seed, took: Vec::new() }) as Box<dyn Run>
+    };
+    rows.iter().map(run).collect()
+}
+
+/// How long it takes until somebody leads again, trial by trial.
+struct Leaderless {
+    /// Of [`FIGURE_16`].
+    row: usize,
+    trials: usize,
+    seed: u64,
+    /// In microseconds.
+    took: Vec<u64>,
+}
+
+impl Leaderless {
+    fn trial(&self) -> u64 {
+        let (timeout, spread, ..) = FIGURE_16[self.row];
+        let nth = (self.row as u64) << 32 | self.took.len() as u64;
+        let mut dice = Dice::keyed(self.seed, Part::Workload, 16, nth);
+        let seed = dice.next_u32().to_string();
+        let (timeout, spread) = (timeout.to_string(), spread.to_string());
+        let set = [
+            ("seed", &*seed),
+            ("crashes", "stop"),
+            ("logs", "11/11/11/1/1"),
+            ("timeout", &timeout),
+            ("spread", &spread),
+        ];
+        let network = Network {
+            base: Time(1_500),
+            per_unit: Time(0),
+            jitter: Time(3_000),
+            ..Network::default()
+        };
+        // It begins when the last heartbeat of p0 arrives. p0 crashed between sending it and the next.
+        let mut course = Course::begin(&set, network);
+        course.act("crash.0");
+        while course.seen.leader.is_none() && course.engine.step(&mut course.seen) {}
+        let beat = u64::from(FIGURE_16[self.row].0) * 1000 / 2;
+        let (under_way, crash) = (dice.between(1_500, 4_500), dice.between(0, beat));
+        (course.engine.now().0 + under_way).saturating_sub(crash)
+    }
+}
+
+impl Run for Leaderless {
+    fn advance(&mut self, budget: u64) -> Progress {
+        for _ in 0..budget.div_ceil(100).min((self.trials - self.took.len()) as u64) {
+            self.took.push(self.trial());
+        }
+        Progress { done: self.took.len() as u64, total: self.trials as u64 }
+    }
+
+    fn rows(&self) -> Vec<Row> {
+        let mut took = self.took.clone();
+        took.sort_unstable();
+        let at = |hundredths: usize| (took[took.len() * hundredths / 100] * 10) as i64;
+        let (_, spread, median, most) = FIGURE_16[self.row];
+        // With a millisecond of chance the latency decides, and the paper does not say what that was.
+        let within = (spread > 1).then_some(whole(median) / 4);
+        let cells = vec![
+            Cell { measured: Some(at(50)), paper: Some(whole(median)), within },
+            Cell { measured: Some(at(90)), paper: Some(whole(most)), within: None },
+        ];
+        vec![Row { at: self.row as u64, cells }]
+    }
+}

@@ -1,0 +1,110 @@
+//! Reads what is written: whether sentences are complete, and whether both languages say the same.
+
+use super::Wrong;
+use bivalent_engine::run::{Lane, Machine, Protocol, Scenario, Words};
+use bivalent_playground::{Link, arrive};
+use bivalent_wire::words::Language;
+
+/// What no sentence has in it, in either language: signs that something is missing.
+const GAPS: [&str; 16] = [
+    "  ", " .", " ,", " ;", " : ", "( ", " )", "()", ": .", ": ;", ", ,", "（）", "：。", "：；",
+    "、、", "，，",
+];
+
+/// Reads how each property is explained at the present step.
+pub fn read<P: Protocol + Words>(machine: &Machine<P>, english: &[Lane<'_>]) -> Result<(), Wrong> {
+    let chinese = machine.lanes(Language::Chinese);
+    for (english, chinese) in english.iter().zip(&chinese) {
+        let (here, there) = (&english.verdict.why, &chinese.verdict.why);
+        let wrong = |what: &str, text: &str| {
+            Err(Wrong { claim: "a sentence", told: format!("{}: {what}: {text}", english.name) })
+        };
+        for text in [here, there] {
+            if let Some(flaw) = flaw(text) {
+                return wrong(&flaw, text);
+            }
+        }
+        if !here.ends_with('.') || !there.ends_with('。') {
+            return wrong("no full stop", here);
+        }
+        if numbers(here) != numbers(there) {
+            return wrong("other numbers in Chinese", &format!("{here} {there}"));
+        }
+        if english.verdict.witness.iter().any(|step| *step > machine.step()) {
+            return wrong("a proof from the future", here);
+        }
+    }
+    Ok(())
+}
+
+/// Reads everything else that the page writes of a run: what happened in each step, and the view of the last.
+pub fn read_page(scenario: &Scenario) -> Result<(), Wrong> {
+    let link = Link { scenario: scenario.clone(), checks: Vec::new() };
+    let Ok(mut session) = arrive(link) else { return Ok(()) };
+    let last = session.at();
+    let mut texts = [Language::English, Language::Chinese].map(|language| {
+        let view = session.view(language);
+        let processes = view.processes.into_iter().flat_map(|process| {
+            let fields = process.glance.into_iter().chain(process.state).chain(process.stable);
+            fields.map(|field| field.value)
+        });
+        let account = view.account.into_iter().flat_map(|account| account.parts);
+        let account = account.flat_map(|part| part.lines).map(|line| line.text);
+        let messages = view.messages.into_iter().map(|message| message.text);
+        let events =
+            session.events(0, last + 1, language).events.into_iter().map(|event| event.text);
+        let all = events.chain(processes).chain(account).chain(messages);
+        all.collect::<Vec<String>>()
+    });
+    let [here, there] = &mut texts;
+    for (here, there) in here.iter().zip(there.iter()) {
+        let differs = numbers(here) != numbers(there);
+        let differs = differs.then(|| "other numbers in Chinese".to_owned());
+        if let Some(flaw) = flaw(here).or_else(|| flaw(there)).or(differs) {
+            let told = format!("{flaw}: {here} {there}");
+            return Err(Wrong { claim: "a text of the page", told });
+        }
+    }
+    Ok(())
+}
+
+/// What is wrong with a sentence, if something is.
+fn flaw(text: &str) -> Option<String> {
+    // This is how a program writes an empty set.
+    let text = &text.replace("set()", "{}");
+    if let Some(gap) = GAPS.iter().find(|gap| text.contains(**gap)) {
+        return Some(format!("something is missing at `{gap}`"));
+    }
+    let chars: Vec<char> = text.chars().collect();
+    let is_chinese = |c: char| !c.is_ascii() && c.is_alphabetic();
+    if chars.windows(3).any(|at| at[1] == ' ' && is_chinese(at[0]) && is_chinese(at[2])) {
+        return Some("something is missing between two characters".to_owned());
+    }
+    let words: Vec<&str> = text.split([' ', ';', ',', '.', '(', ')']).collect();
+    words.windows(3).find_map(|at| number_differs(at).then(|| format!("`{}`", at.join(" "))))
+}
+
+/// Whether a noun or a verb does not fit the number before it.
+fn number_differs(words: &[&str]) -> bool {
+    let is_name = |word: &str| word.strip_prefix('p').is_some_and(|it| it.parse::<u32>().is_ok());
+    let plural = ["are", "were", "have", "all"];
+    let [before, subject, next] = words else { return false };
+    let singular = ["is", "was", "has", "does", "takes", "reaches", "process", "ms"];
+    let one_of_many = *subject == "1" && next.ends_with('s') && !singular.contains(next);
+    let one_are = (*subject == "1" || is_name(subject) && !before.is_empty())
+        && plural.contains(next)
+        && !["and", "or", "more", "from", "to"].contains(before);
+    one_of_many || one_are
+}
+
+/// The numbers and names in a sentence, in order of size. Chinese counts where English has an article, so
+/// 1 is left out.
+fn numbers(text: &str) -> Vec<String> {
+    let parts = text.split(|c: char| !c.is_ascii_alphanumeric() && c != '#');
+    let mut all: Vec<String> = parts
+        .filter(|part| part.contains(|c: char| c.is_ascii_digit()) && *part != "1")
+        .map(str::to_owned)
+        .collect();
+    all.sort_unstable();
+    all
+}

@@ -1,0 +1,160 @@
+//! The refuter finds false verdicts and reasons, and accepts true ones.
+
+use super::futures::{Futures, only};
+use super::statements::{Statements, check_future};
+use super::{Halt, Patience, Wrong};
+use bivalent_engine::check::{Monitor, Status, Verdict};
+use bivalent_engine::run::{Machine, Protocol, Scenario};
+use bivalent_engine::sim::{Dice, GlobalState, LocalState, Part, ProcessId};
+use bivalent_playground::Link;
+use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_wire::words::{Language, Phrase};
+
+const UNLIMITED: Patience<'static> = Patience(&|| false);
+
+/// The run of a link at its last step.
+fn run(link: &str) -> (Scenario, Machine<AnyProtocol>, Statements) {
+    let scenario = Link::read(link).expect("a valid link").scenario;
+    let protocol = AnyProtocol::named(scenario.protocol).expect("a known protocol");
+    let mut machine = Machine::new(protocol, &scenario).expect("a valid scenario");
+    let mut statements = Statements::default();
+    while machine.step() < scenario.at && machine.advance() {
+        statements.record(&machine);
+    }
+    (scenario, machine, statements)
+}
+
+/// The refutation of `why` as the reason of a lane, if there is one.
+fn refutation(link: &str, lane: &str, why: &str) -> Option<String> {
+    let (_, machine, statements) = run(link);
+    let present = statements.check_present(&machine, lane, why).map_err(Halt::from);
+    match present.and_then(|()| check_future(machine.moment(), lane, why, UNLIMITED)) {
+        Err(Halt::Wrong(wrong)) => Some(wrong.told),
+        _ => None,
+    }
+}
+
+#[track_caller]
+fn assert_refuted(link: &str, lane: &str, why: &str, flaw: &str) {
+    let told = refutation(link, lane, why).expect("the reason is false");
+    assert!(told.contains(flaw), "{told}");
+}
+
+#[test]
+fn a_reason_must_hold_for_every_process_that_it_names() {
+    let link = "#v1/mutex?n=3&do=12:crash.0;recover.0&at=17";
+    let why = "Never at p0, p1 and p2: it crashed and forgot everything.";
+    assert_refuted(link, "progress", why, "`it crashed` is not true of p1");
+    assert_eq!(refutation(link, "progress", "Never at p0: it crashed."), None);
+
+    let link = "#v1/paxos?n=4&crashes=stop&do=crash.1;crash.2&at=2";
+    let why = "Only 2 are left (p0, p1 and p2 crashed for good).";
+    assert_refuted(link, "termination", why, "is not true of p0");
+    assert_refuted(link, "termination", "f = 1, crashed for good 2 (p1 and p3).", "true of p3");
+    let why = "p0 waits for a vote from p1 or p3 (p1 and p2 down, nothing gets to p3).";
+    assert_eq!(refutation(link, "termination", why), None);
+}
+
+#[test]
+fn a_process_that_is_called_blocked_must_stay_blocked() {
+    let link = "#v1/attempts?rule=appointed&crashes=stop&do=2:drop.0-3;crash.0&at=3";
+    assert_refuted(link, "termination", "p1 and p2 can never decide.", "p1 is not blocked");
+    assert_eq!(refutation(link, "termination", "p2 can never decide."), None);
+}
+
+#[test]
+fn some_must_refer_to_a_running_process() {
+    let link = "#v1/raft?n=3&clients=index&crashes=amnesia.lost.lost.lost\
+                &do=150:crash.0;crash.1;crash.2;recover.0;recover.1;recover.2&at=160";
+    let why = "Some have executed everything up to entry 4; not yet p0, p1 and p2.";
+    assert_refuted(link, "agreement", why, "no other process");
+}
+
+#[test]
+fn a_bound_must_hold_with_an_injected_bug() {
+    let link = "#v1/dls?n=3&crashes=stop.lost.kept.lost&do=mute.0;22:mute.1;crash.2;30:join&at=60";
+    let why = "If messages go on arriving in time, p0 and p1 will have decided by round 26.";
+    assert_refuted(&format!("{link}&bug=keeps-locks"), "deadline", why, "it is violated");
+    assert_eq!(refutation(link, "deadline", why), None);
+
+    let link = "#v1/pbft?n=6&clients=2&bug=quorum-off-by-one&do=split.0-1-4&at=60";
+    assert_refuted(link, "assumptions", "f = 1; safety is promised.", "agreement is violated");
+}
+
+#[test]
+fn links_that_are_called_timely_must_deliver() {
+    let link = "#v1/pbft?do=2:cut.0-1;cut.1-0&at=10";
+    let why = "f = 1, not reached in time 1 (p0); messages arrive in time";
+    assert_refuted(link, "assumptions", why, "from p0 to p1");
+    let why = format!("{why} between the other replicas.");
+    assert_eq!(refutation(link, "assumptions", &why), None);
+    assert_refuted(link, "assumptions", &why.replace("p0", "p2"), "from p0 to p1");
+}
+
+/// A monitor that says *pending* where the wrapped one says *impossible*.
+struct Optimistic(Box<dyn Monitor<AnyProcess>>);
+
+impl Monitor<AnyProcess> for Optimistic {
+    fn name(&self) -> &'static str {
+        self.0.name()
+    }
+
+    fn title(&self) -> Phrase {
+        self.0.title()
+    }
+
+    fn state(&mut self, step: u32, p: ProcessId, state: LocalState<'_, AnyProcess>) {
+        self.0.state(step, p, state);
+    }
+
+    fn has_come(&self) -> Option<bool> {
+        self.0.has_come()
+    }
+
+    fn status(&self, all: &dyn GlobalState<AnyProcess>) -> Status {
+        match self.0.status(all) {
+            Status::Impossible => Status::Pending,
+            status => status,
+        }
+    }
+
+    fn verdict(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Verdict {
+        Verdict { status: self.status(all), ..self.0.verdict(all, language) }
+    }
+
+    fn memory(&self) -> u128 {
+        self.0.memory()
+    }
+
+    fn boxed(&self) -> Box<dyn Monitor<AnyProcess>> {
+        Box::new(Self(self.0.boxed()))
+    }
+}
+
+#[test]
+fn pending_must_be_reachable_without_excusing_a_waiting_process() {
+    let check = |link: &str| {
+        let (scenario, machine, _) = run(link);
+        let progress = only(machine.moment(), "progress").expect("Raft has this property");
+        let now = progress.judged_by(Box::new(Optimistic(progress.monitors()[0].clone())));
+        assert_eq!(Vec::from_iter(now.statuses()), [("progress", Status::Pending)]);
+        let inputs = machine.protocol().inputs(&scenario.settings);
+        // Among these continuations are random ones that crash p0 permanently.
+        Futures::new(true, inputs, UNLIMITED).check_pending(&now, 32)
+    };
+    let link = "#v1/raft?n=3&do=60:crash.1;crash.2;ask.0.command.7&at=300";
+    let found = check(&format!("{link}&crashes=stop.lost.lost.lost"));
+    assert!(matches!(found, Err(Halt::Wrong(Wrong { claim: "pending", .. }))), "{found:?}");
+    assert_eq!(check(link), Ok(()));
+}
+
+#[test]
+fn random_runs_press_the_buttons_of_a_program() {
+    let has_press = |seed| {
+        let mut dice = Dice::keyed(seed, Part::Workload, 7, 0);
+        let protocol = AnyProtocol::named("own").expect("a known protocol");
+        let scenario = super::draw(&protocol, &mut dice);
+        scenario.interventions.iter().any(|one| one.to_string().contains(":ask."))
+    };
+    assert!((0..100).any(has_press));
+}
