@@ -4,7 +4,6 @@
 //! The page around it says by the address how it is to be: `embed/embed.js` writes that address.
 //! Nothing plays that is out of view.
 
-use crate::app::{dress, language};
 use crate::components::{Tool, icons, play, scrubber, speed, strip};
 use crate::context::Page;
 use crate::course::question::question;
@@ -18,6 +17,7 @@ use crate::run::stage::Stage;
 use crate::session::Handle;
 use crate::shell::engine_error::Failure;
 use crate::shell::keyboard;
+use crate::shell::preferences::{dress, language};
 use crate::shell::seeded_bugs::BrokenRules;
 use crate::state::overlay::Overlay;
 use crate::state::{Action, Shared, State};

@@ -1,6 +1,7 @@
 //! What lies over the page until it is closed.
 
-use super::{Tool, icons};
+use super::button::Tool;
+use super::icons;
 use crate::context::use_page;
 use crate::texts;
 use web_sys::HtmlDialogElement;

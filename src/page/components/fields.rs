@@ -1,6 +1,6 @@
 //! Labelled values.
 
-use super::Mark;
+use super::mark::Mark;
 use crate::context::use_page;
 use crate::texts;
 use bivalent_wire::Field;

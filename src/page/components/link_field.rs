@@ -1,6 +1,6 @@
 //! A link that is there to be given away.
 
-use super::CopyField;
+use super::copy_field::CopyField;
 use crate::context::use_page;
 use crate::platform::browser;
 use crate::texts;

@@ -1,6 +1,6 @@
 //! A proposed value: one colour, one shape and its number, the same wherever it shows.
 
-use super::drawing;
+use super::drawing::drawing;
 use crate::context::use_page;
 use bivalent_draw::stage::badge;
 use yew::prelude::*;

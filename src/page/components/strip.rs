@@ -1,6 +1,6 @@
 //! A lane drawn as a thin strip: where it held, where it did not.
 
-use super::tenths;
+use super::drawing::tenths;
 use bivalent_wire::{Lane, Status};
 use yew::prelude::*;
 

@@ -1,6 +1,7 @@
 //! What moves the present: play, the speed, and the way to any step; of the page and of embeds.
 
-use super::{Tool, icons};
+use super::button::Tool;
+use super::icons;
 use crate::session::Handle;
 use crate::state::Action;
 use crate::state::pacing::SPEEDS;

@@ -1,6 +1,6 @@
 //! A lesson beside the run or the overlay: a text, a prediction, what became of it, something to bring about.
 
-use crate::components::{Answers, Home, Tabs, Tool, done, goal, icons, met, use_judged};
+use crate::components::{Answers, Home, Tool, done, goal, icons, met, use_judged};
 use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::session::lesson::{self, Progress};
@@ -35,7 +35,6 @@ const HINT: Phrase = phrase!("Hint", "提示");
 const SHOW: Phrase = phrase!("Show a solution", "看一种做法");
 const TO_END: Phrase = phrase!("Skip to the end of the run", "直接看运行的结尾");
 const PROGRESS: Phrase = phrase!("Parts of the lesson", "课程进度");
-const BELOW: Phrase = phrase!("Views below the stage", "舞台下方的视图");
 
 /// What is beside the lesson, as far as the lesson asks.
 #[derive(Clone, PartialEq)]
@@ -113,40 +112,6 @@ pub fn LessonPanel(props: &LessonPanelProps) -> Html {
             <BeatText {key} lesson={lesson.clone()} {place} answer={props.reading.answer()} {done}
                 beside={props.beside.clone()} {onfinish} />
         </section>
-    }
-}
-
-/// What [`UnderStage`] shows.
-#[derive(PartialEq, Properties)]
-pub struct UnderStageProps {
-    pub open: Option<Sheet>,
-    /// What can be opened.
-    pub views: Vec<(Sheet, Phrase)>,
-    /// The view that is open.
-    pub children: Html,
-}
-
-/// Beside a lesson, which has the place of the lists: the diagram and the lists take turns.
-#[component]
-pub fn UnderStage(props: &UnderStageProps) -> Html {
-    let page = &use_page();
-    let language = page.language;
-    let views = props.views.clone();
-    let open = views.iter().position(|(sheet, _)| Some(*sheet) == props.open).unwrap_or(0);
-    let said =
-        views.iter().map(|(_, word)| AttrValue::from(word.say(language))).collect::<Vec<_>>();
-    let label = said[open].clone();
-    let session = page.session.clone();
-    let onopen = Callback::from(move |place: usize| {
-        if let Some((sheet, _)) = views.get(place) {
-            session.dispatch(Action::Open(*sheet));
-        }
-    });
-    html! {
-        <>
-            <Tabs label={BELOW.say(language)} words={said} {open} {onopen} />
-            <div class="tab-panel" role="tabpanel" aria-label={label}>{ props.children.clone() }</div>
-        </>
     }
 }
 

@@ -3,6 +3,7 @@
 pub mod counterexample;
 pub mod fault_tolerance;
 mod filter;
+mod lesson_entry;
 pub mod lessons;
 mod papers;
 pub mod scenarios;

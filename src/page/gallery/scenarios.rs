@@ -1,7 +1,7 @@
 //! The gallery: what to see first, the scenarios of one algorithm by idea, and a search among all.
 
 use super::filter::{Found, find};
-use super::lessons::{lesson_entry, use_lessons};
+use super::lesson_entry::{lesson_entry, use_lessons};
 use crate::components::{Tabs, icons};
 use crate::context::{Page, use_page};
 use crate::platform::theme::Theme;

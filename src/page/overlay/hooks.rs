@@ -2,7 +2,7 @@
 //! far a route is shown, and what is told to who does not see it.
 
 use super::status_bar::told;
-use super::{MEASURES, NODE, ROUTE};
+use super::tabs::{MEASURES, NODE, ROUTE};
 use crate::platform::browser;
 use crate::session::Handle;
 use crate::state::Shared;

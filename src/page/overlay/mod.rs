@@ -22,6 +22,7 @@ mod picture;
 mod route;
 mod scene;
 mod status_bar;
+mod tabs;
 mod units;
 
 use self::actions::DeedsPanel;
@@ -34,6 +35,7 @@ use self::picture::{Gesture, Picture};
 use self::route::RoutePanel;
 use self::scene::Kind;
 use self::status_bar::{bar, told};
+use self::tabs::{COMPARE, MEASURES, NODE, PANELS, ROUTE, TABS, chooser, show_panel};
 use crate::components::{Tabs, icons};
 use crate::context::{Page, use_page};
 use crate::course::lesson::{Beside, LessonPanel};
@@ -48,20 +50,6 @@ use bivalent_wire::overlay::{LaneView, OverlayView};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
-
-const PANELS: Phrase = phrase!("Panels beside the pictures", "图旁的面板");
-const TABS: [Phrase; 5] = [
-    phrase!("Route", "路由"),
-    phrase!("Node", "节点"),
-    phrase!("Actions", "操作"),
-    phrase!("Measures", "测量"),
-    phrase!("Compare", "比较"),
-];
-/// Places among the tabs.
-const ROUTE: usize = 0;
-const NODE: usize = 1;
-const MEASURES: usize = 3;
-const COMPARE: usize = 4;
 
 const AIM: Phrase = phrase!("Look up a key", "查找一个键");
 const AIMING: Phrase =
@@ -331,34 +319,6 @@ fn one_picture(
         return html! { <p class="waiting" role="status">{ WAITING.say(language) }</p> };
     }
     html! { <>{ switch(language, kind) }{ picture(**kind) }</> }
-}
-
-/// Opens a panel; where it lies below the pictures, it comes into sight.
-fn show_panel(tab: &UseStateSetter<usize>, to: usize) {
-    tab.set(to);
-    browser::next_frame(|_| browser::reveal_part(".overlay-panels", ".overlay-places"));
-}
-
-/// Which panel lies over the lesson where there is no room beside it.
-fn chooser(language: Language, tab: &UseStateHandle<usize>, open: &UseStateHandle<bool>) -> Html {
-    let button = |(nth, word): (usize, &Phrase)| {
-        let is_open = **open && **tab == nth;
-        let (tab, open) = (tab.setter(), open.setter());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            tab.set(nth);
-            open.set(!is_open);
-        });
-        html! {
-            <button type="button" class="tab" aria-expanded={is_open.to_string()} {onclick}>
-                { word.say(language) }
-            </button>
-        }
-    };
-    html! {
-        <nav class="tabs" aria-label={PANELS.say(language)}>
-            { for TABS.iter().enumerate().map(button) }
-        </nav>
-    }
 }
 
 /// An identifier's highest bits as an act has them.

@@ -2,13 +2,13 @@
 //!
 //! | on the page | modules |
 //! |---|---|
-//! | processes and messages in flight, with their context menus | `stage/`, `menu/`, `network` |
+//! | processes and messages in flight, with their context menus | `stage/`, `menu/`, `shortcuts` |
 //! | space-time diagram | `diagram/` |
 //! | playback, undo, branches, run until, notes | `timeline`, `branches/`, `until`, `note` |
 //! | verdicts, and whether a violation was avoidable | `properties`, `avoidability` |
 //! | details of the selection | `inspector` |
 //! | past and pending events, message counts, a metric over time | `events`, `pending`, `matrix`, `curve` |
-//! | replicated logs, and one scenario under two protocols | `replicated_log`, `log_table`, `side_by_side` |
+//! | replicated logs, and one scenario under two protocols | `replicated_log/`, `side_by_side` |
 //! | the editor for a user's protocol, and its checks | `program/` |
 //! | FLP as a game | `flp_game` |
 //! | suggested next actions, screen-reader announcements | `suggestions`, `announcer` |
@@ -21,15 +21,14 @@ pub mod diagram;
 pub mod events;
 pub mod flp_game;
 pub mod inspector;
-mod log_table;
 pub mod matrix;
 mod menu;
-mod network;
 pub mod note;
 pub mod pending;
 pub mod program;
 pub mod properties;
 pub mod replicated_log;
+pub mod shortcuts;
 pub mod side_by_side;
 pub mod stage;
 pub mod suggestions;

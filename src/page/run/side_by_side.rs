@@ -1,6 +1,6 @@
 //! One story under two protocols: their logs beside each other, scene by scene.
 
-use super::log_table;
+use super::replicated_log::table;
 use crate::components::Tabs;
 use crate::context::{Page, use_page};
 use crate::platform::browser;
@@ -58,13 +58,13 @@ fn side(page: &Page, title: &str, SceneView { about, link, ledger }: &SceneView)
         <div class="telling">
             <h3>{ title }</h3>
             <div class="ledger-room" tabindex="0" role="region" aria-label={title.to_owned()}>
-                { log_table::table(ledger, &|process| html! { format!("p{process}") }, language) }
+                { table::table(ledger, &|process| html! { format!("p{process}") }, language) }
             </div>
             <p aria-live="polite">{ about }</p>
             <button type="button" class="chip" {onclick}>
                 { OPEN.say(language) }<span class="hidden">{ " (" }{ title }{ ")" }</span>
             </button>
-            <p class="quiet">{ log_table::about(ledger, language) }</p>
+            <p class="quiet">{ table::about(ledger, language) }</p>
         </div>
     }
 }

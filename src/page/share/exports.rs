@@ -1,6 +1,7 @@
 //! The run as a file: the kinds there are, what each looks like, and how it is saved.
 
-use super::{Given, snapshot};
+use super::content::Given;
+use super::snapshot;
 use crate::context::use_page;
 use crate::platform::files;
 use crate::platform::theme::Theme;

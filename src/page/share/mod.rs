@@ -1,25 +1,25 @@
 //! What is open, a run or an overlay, to be given away: as a link, in another page, as a file; and the
 //! way to open a file.
 
+mod content;
 mod exports;
 mod snapshot;
 mod snippet;
 
+pub use self::content::Given;
 use self::exports::Exports;
 use self::snippet::Snippet;
 use crate::components::{Fold, LinkField, use_entry};
 use crate::context::use_page;
-use crate::history::HISTORY;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::session::import;
+use crate::state::Shared;
 use crate::state::outcome::boast;
-use crate::state::{Shared, State};
 use crate::texts;
-use bivalent_wire::overlay::LaneView;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Answer, Command, Lane, OrderView, Status, View};
+use bivalent_wire::{Answer, Command, View};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -58,61 +58,6 @@ fn note_at(language: Language, step: u32) -> String {
         "Note at step {step}, shown to anyone who opens the link",
         "第 {step} 步的备注，打开链接的人会在这一步看到",
     )
-}
-
-/// What is open and is given away: a run, an overlay or a history of operations.
-#[derive(Clone, PartialEq)]
-pub struct Given {
-    pub title: AttrValue,
-    /// The link of exactly what is shown: the fragment, `#` included.
-    pub link: AttrValue,
-    /// The properties: the name of each in conditions, its title, and how it stands.
-    pub lanes: Vec<(String, String, Status)>,
-    /// The run; nothing if it is something else.
-    pub run: Option<Shared<View>>,
-    /// Whether it has operations of clients.
-    pub has_history: bool,
-    /// The built-in scenario that it is, with what it belongs to: its page with a picture has that name.
-    pub scenario: Option<String>,
-}
-
-impl Given {
-    /// What is open, if anything is.
-    pub fn of(state: &State) -> Option<Self> {
-        let shared = |text: &str| AttrValue::from(text.to_owned());
-        if let Some(view) = &state.view {
-            let lane = |lane: &Lane| (lane.name.clone(), lane.title.clone(), lane.verdict);
-            return Some(Self {
-                title: shared(&view.title),
-                link: shared(&view.link),
-                lanes: view.lanes.iter().map(lane).collect(),
-                run: Some(view.clone()),
-                has_history: view.lanes.iter().any(|lane| lane.history.is_some()),
-                scenario: view.scenario.as_ref().map(|it| format!("{}-{it}", view.protocol)),
-            });
-        }
-        if let Some(lab) = &state.lab {
-            let lane = |lane: &OrderView| (lane.name.clone(), lane.title.clone(), lane.status);
-            return Some(Self {
-                title: shared(&lab.title),
-                link: shared(&lab.link),
-                lanes: lab.lanes.iter().map(lane).collect(),
-                run: None,
-                has_history: true,
-                scenario: lab.scenario.as_ref().map(|it| format!("{HISTORY}-{it}")),
-            });
-        }
-        let view = &state.overlay.as_ref()?.view;
-        let lane = |lane: &LaneView| (lane.name.clone(), lane.title.clone(), lane.status);
-        Some(Self {
-            title: shared(&view.title),
-            link: shared(&view.link),
-            lanes: view.lanes.iter().map(lane).collect(),
-            run: None,
-            has_history: false,
-            scenario: None,
-        })
-    }
 }
 
 /// What [`Share`] shows.

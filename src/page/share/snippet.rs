@@ -1,6 +1,6 @@
 //! The lines of HTML that put what is open into somebody else's page.
 
-use super::Given;
+use super::content::Given;
 use super::exports::use_file;
 use crate::components::CopyField;
 use crate::context::{Page, use_page};

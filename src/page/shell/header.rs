@@ -8,7 +8,8 @@ use crate::platform::theme::Theme;
 use crate::search::form::explained;
 use crate::session::Handle;
 use crate::state::outcome::Outcome;
-use crate::state::{Action, Lit, Reading, Sheet};
+use crate::state::overlay::Overlay;
+use crate::state::{Action, Lit, Reading, Sheet, State};
 use crate::texts;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -64,6 +65,29 @@ impl Heading {
         });
         let (title, about) = words.unwrap_or_default();
         Self { title, about, rules, is_lesson: true, is_finding: false }
+    }
+}
+
+/// What is open. In a lesson that is the lesson: what its run is called may answer the question.
+pub fn heading(state: &State) -> Heading {
+    let of_run = match (&state.overlay, &state.view) {
+        (None, None) if let Some(lab) = &state.lab => Heading::of_run(&lab.title, &lab.about, &[]),
+        (Some(Overlay { view, .. }), _) => {
+            Heading::of_run(&view.title, &view.about, &view.broken_rules)
+        }
+        (None, Some(_)) if let Some(finding) = state.finding() => {
+            Heading::of_finding(finding, state.language)
+        }
+        (None, Some(view)) => Heading::of_outcome(view, state.lit.as_ref(), state.language),
+        (None, None) => Heading::default(),
+    };
+    match &state.reading {
+        // What the run is called may answer the question.
+        None if state.awaits_answer() => {
+            Heading::of_run(texts::QUESTION.say(state.language), "", &[])
+        }
+        Some(reading) => Heading::of_lesson(reading, of_run.rules, state.language),
+        None => of_run,
     }
 }
 

@@ -5,7 +5,7 @@ use crate::components::{Fold, Mark, icons};
 use crate::context::{Page, use_page};
 use crate::gallery::fault_tolerance;
 use crate::platform::browser;
-use crate::run::stage::STAGE_KEYS;
+use crate::run::shortcuts::STAGE_KEYS;
 use crate::state::{Action, SHORTCUTS};
 use crate::texts;
 use bivalent_wire::phrase;

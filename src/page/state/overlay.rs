@@ -1,6 +1,6 @@
 //! What the page knows of an overlay.
 
-use super::Shared;
+use bivalent_wire::Shared;
 use bivalent_wire::overlay::{
     ComparedView, NodeView, OutlineView, OverlayAnswer, OverlayView, WorkView,
 };

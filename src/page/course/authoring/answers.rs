@@ -1,6 +1,6 @@
 //! A question about what happens next: its answers, what is said of each, and what the run shows of them.
 
-use super::{OPTIONAL, result, signature, text_field, tick, typing};
+use super::fields::{OPTIONAL, result, signature, text_field, tick, typing};
 use crate::context::{Page, use_page};
 use crate::share::Given;
 use bivalent_wire::phrase;

@@ -1,7 +1,7 @@
 //! A program to be written. What is open is where its writers begin; the author's own solution is tried out before the
 //! link appears, and is no part of it.
 
-use super::{HINT, OPTIONAL, TASK, result, signature, text_field, tick, typing};
+use super::fields::{HINT, OPTIONAL, TASK, result, signature, text_field, tick, typing};
 use crate::context::use_page;
 use crate::platform::client::Connection;
 use crate::run::program::checks::FAULTS;

@@ -1,7 +1,7 @@
 //! Something to bring about. Its author has done it: what is open is the solution, so that it is known to be possible.
 
+use super::fields::{HINT, OPTIONAL, TASK, result, signature, text_field, tick, typing};
 use super::program::ProgramForm;
-use super::{HINT, OPTIONAL, TASK, result, signature, text_field, tick, typing};
 use crate::context::use_page;
 use crate::share::Given;
 use bivalent_wire::phrase;

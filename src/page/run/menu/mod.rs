@@ -5,11 +5,11 @@
 mod byzantine;
 mod link;
 mod message;
+pub mod network;
 mod process;
 
-pub use self::link::QualityForm;
-use super::network::NetworkForm;
-use super::stage::acts_of_key;
+use self::network::NetworkForm;
+use super::shortcuts::acts_of_key;
 use crate::components::{Tool, icons, use_entry};
 use crate::context::{Page, use_page};
 use crate::platform::{browser, keys};

@@ -9,15 +9,14 @@ mod pointer;
 
 use self::parts::{Node, Tokens};
 use self::pointer::{Hand, Pull, Roving, sides};
-pub use self::pointer::{STAGE_KEYS, acts_of_key, split};
 use super::menu::Menu;
-use super::network::summary;
+use super::menu::network::summary;
 use crate::components::{Drawing, drawing, icons};
 use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::platform::viewport::use_size;
 use crate::state::outcome::PREMISES;
-use crate::state::{Hindrances, Lit, Place, Shared, Thing};
+use crate::state::{Hindrances, Lit, Place, Shared, State, Thing};
 use crate::texts;
 use bivalent_draw::stage::{
     Drawn, Frame, Marks, Picture, Rect, Scene, across, crowd, groups, latencies, legend, line,
@@ -41,6 +40,15 @@ const DRAW_HINT: Phrase = phrase!(
 );
 const ONE_SIDE: Phrase =
     phrase!("All processes are on one side of the line.", "所有进程都在线的同一侧。");
+
+/// The stage for the state of the page. `calm` is the throttled view that the caption describes.
+pub fn stage(state: &State, view: &Shared<View>, calm: &Shared<View>) -> Html {
+    html! {
+        <Stage view={view.clone()} calm={calm.clone()} log={state.log.clone()}
+            chosen={state.chosen.clone()} menu={state.menu} hindrances={state.hindrances.clone()}
+            pointed={state.pointed} lit={state.lit.clone()} complaint={state.toast.as_ref().map(|toast| toast.0)} />
+    }
+}
 
 /// What the [`Stage`] shows.
 #[derive(PartialEq, Properties)]

@@ -1,11 +1,11 @@
 //! The network as a whole: who is cut off, how well all links work, what happens next, what a crash
 //! means, and how many processes there are.
 
-use super::menu::QualityForm;
-use super::stage::split;
+use super::link::QualityForm;
 use crate::components::{Ticked, tick, use_entry};
 use crate::context::{Page, use_page};
 use crate::platform::browser;
+use crate::run::shortcuts::split;
 use crate::state::{Action, Shared, Thing};
 use bivalent_draw::quality_words;
 use bivalent_wire::phrase;

@@ -1,6 +1,6 @@
 //! Logs that can part, side by side: a row for each server, a box for each entry.
 
-use super::replicated_log::{LedgerProps, story, who};
+use super::account::{LedgerProps, story, who};
 use crate::components::Mark;
 use crate::context::Page;
 use bivalent_wire::phrase;
@@ -13,7 +13,7 @@ const BESIDE: Phrase = phrase!("The same story under other rules: ", "同样的�
 const EMPTY: Phrase = phrase!("The logs are empty.", "日志都是空的。");
 
 /// How the logs are to be read.
-pub(super) fn about(ledger: &LedgerView, language: Language) -> String {
+pub fn about(ledger: &LedgerView, language: Language) -> String {
     if ledger.rows.is_empty() {
         return EMPTY.say(language).to_owned();
     }
@@ -44,7 +44,7 @@ pub fn logs(page: &Page, props: &LedgerProps, ledger: &LedgerView) -> Html {
 }
 
 /// The logs alone. `name` shows a server.
-pub(super) fn table(ledger: &LedgerView, name: &dyn Fn(u32) -> Html, language: Language) -> Html {
+pub fn table(ledger: &LedgerView, name: &dyn Fn(u32) -> Html, language: Language) -> Html {
     let index = |row: &RowView| html! { <th scope="col" key={row.place}>{ row.place }</th> };
     let line = |(nth, holder): (usize, &HolderView)| {
         let cells = ledger.rows.iter().filter_map(|row| Some((row.place, row.cells.get(nth)?)));

@@ -1,18 +1,18 @@
 //! What the processes hold of one sequence of things: the place in focus with its votes, the log as
 //! a table, and the story of what is going on.
 
-use super::log_table::logs;
+mod account;
+pub mod table;
+
+use self::account::{LedgerProps, story, who};
+use self::table::logs;
 use crate::components::{Mark, icons};
 use crate::context::{Page, use_page};
-use crate::state::{Action, Shared, Thing};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list};
-use bivalent_wire::{
-    AccountView, ChapterView, Gathering, HolderView, HoldingView, LedgerView, LineView, RowView,
-    View,
-};
+use bivalent_wire::{Gathering, HolderView, HoldingView, LedgerView, RowView};
 use yew::prelude::*;
 
 const BEFORE: Phrase = phrase!("Previous sequence number", "上一个序号");
@@ -29,12 +29,6 @@ const ABOUT: Phrase = phrase!(
      Shaded numbers lie outside a replica's water marks.",
     "每行是一个序号，每列是一个副本；竖条表示阶段。带阴影的序号在该副本的水位之外。"
 );
-
-/// What a [`LedgerPanel`] shows.
-#[derive(PartialEq, Properties)]
-pub struct LedgerProps {
-    pub view: Shared<View>,
-}
 
 /// The place in focus, the log, and the story.
 #[component]
@@ -286,49 +280,5 @@ fn holding(
                 { cell.what.clone().unwrap_or_default() }
             </span>
         </td>
-    }
-}
-
-/// A process's name, which opens what it remembers; with the sign of a traitor where it is one.
-pub(super) fn who(page: &Page, props: &LedgerProps, id: u32) -> Html {
-    let process = props.view.processes.get(id as usize);
-    let is_traitor = process.is_some_and(|process| process.traitor);
-    let session = page.session.clone();
-    let onclick =
-        Callback::from(move |_: MouseEvent| session.dispatch(Action::Choose(Thing::Process(id))));
-    html! {
-        <button type="button" class={classes!("text-link", "who")} {onclick}>
-            if is_traitor { { icons::traitor() }<span class="hidden">{ texts::TRAITOR.say(page.language) }{ " " }</span> }
-            { props.view.name(id) }
-        </button>
-    }
-}
-
-/// What is going on, part by part.
-pub(super) fn story(page: &Page, props: &LedgerProps, account: &AccountView) -> Html {
-    let line = |line: &LineView| {
-        html! {
-            <li class={classes!(line.who.is_none().then_some("plain-line"))}>
-                if let Some(id) = line.who { { who(page, props, id) } }
-                <span>
-                    if let Some(value) = line.mark { <Mark {value} /> }
-                    { &line.text }
-                </span>
-            </li>
-        }
-    };
-    let part = |chapter: &ChapterView| {
-        html! {
-            <li key={chapter.title.clone()}>
-                <h4>{ &chapter.title }</h4>
-                <ul class="plain account-lines">{ for chapter.lines.iter().map(line) }</ul>
-            </li>
-        }
-    };
-    html! {
-        <section class="account" aria-label={account.title.clone()}>
-            <h3>{ &account.title }</h3>
-            <ol class="plain">{ for account.parts.iter().map(part) }</ol>
-        </section>
     }
 }

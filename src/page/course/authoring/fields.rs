@@ -1,0 +1,84 @@
+//! Form fields shared by all kinds of question.
+
+use crate::components::LinkField;
+use crate::course::exercises::AddToSheet;
+use crate::platform::browser;
+use crate::share::Given;
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{MOST_ASKED, Question};
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+pub const TASK: Phrase = phrase!("Task", "任务");
+pub const HINT: Phrase = phrase!("Hint", "提示");
+pub const OPTIONAL: Phrase = phrase!("may be left empty", "可以留空");
+const SIGNED: Phrase = phrase!("Solutions are signed", "解答需要署名");
+const SIGNED_WITH: Phrase = phrase!("What solvers sign with", "解题者用什么署名");
+const SIGNED_LIKE: Phrase = phrase!("Your student number", "你的学号");
+
+/// The question or the task itself.
+pub fn text_field(title: &str, like: &str, oninput: Callback<String>) -> Html {
+    let oninput = Callback::from(move |event: InputEvent| {
+        if let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>() {
+            oninput.emit(field.value());
+        }
+    });
+    html! {
+        <label class="ask-text">
+            { title.to_owned() }
+            <textarea rows="2" maxlength={MOST_ASKED.to_string()} placeholder={like.to_owned()} {oninput} />
+        </label>
+    }
+}
+
+/// Calls back with what is typed into a field of one line.
+pub fn typing(then: Callback<String>) -> Callback<InputEvent> {
+    Callback::from(move |event: InputEvent| {
+        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+            then.emit(field.value());
+        }
+    })
+}
+
+/// A box to tick.
+pub fn tick(title: &str, is_on: bool, onset: Callback<bool>) -> Html {
+    let onchange = Callback::from(move |_: Event| onset.emit(!is_on));
+    html! {
+        <label class="choice">
+            <input type="checkbox" checked={is_on} {onchange} />{ title.to_owned() }
+        </label>
+    }
+}
+
+/// Whether solvers sign, and what with.
+pub fn signature(
+    language: Language,
+    signed: Option<&String>,
+    onset: Callback<Option<String>>,
+) -> Html {
+    let onsign =
+        onset.reform(move |is_on: bool| is_on.then(|| SIGNED_LIKE.say(language).to_owned()));
+    html! {
+        <>
+            { tick(SIGNED.say(language), signed.is_some(), onsign) }
+            if let Some(label) = signed {
+                <input type="text" maxlength="100" aria-label={SIGNED_WITH.say(language)} value={label.clone()}
+                    oninput={typing(onset.reform(Some))} />
+            }
+        </>
+    }
+}
+
+/// The link that asks this, or what is still missing.
+pub fn result(given: &Given, question: Question, start: &str, missing: &'static str) -> Html {
+    match question.in_link(start) {
+        Some(link) => html! {
+            <>
+                <LinkField title={given.title.clone()} address={browser::address() + &link} />
+                <AddToSheet {link} />
+            </>
+        },
+        None => html! { <p class="quiet" role="status">{ missing }</p> },
+    }
+}

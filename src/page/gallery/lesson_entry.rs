@@ -1,0 +1,51 @@
+//! A lesson as a list item, and the hook that fetches the list.
+
+use crate::context::Page;
+use crate::platform::browser;
+use crate::session::lesson::{self, Progress};
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
+use bivalent_wire::{LessonEntry, Lessons};
+use yew::prelude::*;
+
+/// The list of lessons: nothing before it has come, and nothing in that if it could not be loaded.
+#[hook]
+pub fn use_lessons(language: Language) -> Option<Option<Lessons>> {
+    let heard = use_state(|| None);
+    let setter = heard.setter();
+    use_effect_with(language, move |language| {
+        lesson::list(*language, move |lessons| setter.set(Some(lessons)));
+    });
+    (*heard).clone()
+}
+
+/// A lesson to choose, and how far one has come in it.
+pub fn lesson_entry(page: &Page, lesson: &LessonEntry) -> Html {
+    let language = page.language;
+    let Progress { at, done, .. } = Progress::of(&lesson.id);
+    let (minutes, beats, done) = (lesson.minutes, lesson.beats, done.len());
+    let length = match at {
+        None => {
+            say!(language, "{beats} parts, {minutes} minutes", "{beats} 小节，约 {minutes} 分钟")
+        }
+        Some(_) => say!(
+            language,
+            "{done} of {beats} parts done, {minutes} minutes",
+            "{beats} 小节已完成 {done} 小节，约 {minutes} 分钟",
+        ),
+    };
+    let (session, id) = (page.session.clone(), lesson.id.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        browser::leave_dialog();
+        lesson::begin(&session, &id, at.unwrap_or(0));
+    });
+    html! {
+        <li key={lesson.id.clone()}>
+            <button type="button" class="scenario" {onclick}>
+                <span class="scenario-title">{ &lesson.title }</span>
+                <span class="scenario-about">{ &lesson.about }</span>
+                <span class="scenario-expect">{ length }</span>
+            </button>
+        </li>
+    }
+}

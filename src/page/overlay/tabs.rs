@@ -1,0 +1,52 @@
+//! The tabs of the panels beside the pictures.
+
+use crate::platform::browser;
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use yew::prelude::*;
+
+pub const PANELS: Phrase = phrase!("Panels beside the pictures", "图旁的面板");
+pub const TABS: [Phrase; 5] = [
+    phrase!("Route", "路由"),
+    phrase!("Node", "节点"),
+    phrase!("Actions", "操作"),
+    phrase!("Measures", "测量"),
+    phrase!("Compare", "比较"),
+];
+/// Places among the tabs.
+pub const ROUTE: usize = 0;
+pub const NODE: usize = 1;
+pub const MEASURES: usize = 3;
+pub const COMPARE: usize = 4;
+
+/// Opens a panel; where it lies below the pictures, it comes into sight.
+pub fn show_panel(tab: &UseStateSetter<usize>, to: usize) {
+    tab.set(to);
+    browser::next_frame(|_| browser::reveal_part(".overlay-panels", ".overlay-places"));
+}
+
+/// Which panel lies over the lesson where there is no room beside it.
+pub fn chooser(
+    language: Language,
+    tab: &UseStateHandle<usize>,
+    open: &UseStateHandle<bool>,
+) -> Html {
+    let button = |(nth, word): (usize, &Phrase)| {
+        let is_open = **open && **tab == nth;
+        let (tab, open) = (tab.setter(), open.setter());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            tab.set(nth);
+            open.set(!is_open);
+        });
+        html! {
+            <button type="button" class="tab" aria-expanded={is_open.to_string()} {onclick}>
+                { word.say(language) }
+            </button>
+        }
+    };
+    html! {
+        <nav class="tabs" aria-label={PANELS.say(language)}>
+            { for TABS.iter().enumerate().map(button) }
+        </nav>
+    }
+}

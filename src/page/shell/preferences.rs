@@ -1,0 +1,26 @@
+//! Reads the preferred language and theme, and applies them to the document.
+
+use crate::platform::browser;
+use crate::platform::theme::Theme;
+use crate::texts;
+use bivalent_wire::words::Language;
+
+/// The language that the address, the last visit or the browser asks for.
+pub fn language() -> Language {
+    let asked = browser::query("lang").or_else(|| browser::kept("bivalent.language"));
+    let asked = asked.into_iter().chain(browser::languages());
+    asked.filter_map(|name| texts::language(&name)).next().unwrap_or_default()
+}
+
+pub fn theme() -> Theme {
+    browser::kept("bivalent.theme").map_or(Theme::System, |name| Theme::named(&name))
+}
+
+/// Tells the document its language and its theme.
+pub fn dress(language: Language, theme: Theme) {
+    if let Some(root) = browser::root() {
+        // Both attributes can always be set.
+        let _ = root.set_attribute("lang", texts::code(language));
+        let _ = root.set_attribute("data-theme", theme.name());
+    }
+}

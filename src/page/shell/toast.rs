@@ -1,0 +1,35 @@
+//! A transient error message.
+
+use crate::components::{Tool, icons};
+use crate::context::use_page;
+use crate::state::{Action, State};
+use crate::texts;
+use yew::prelude::*;
+
+/// Something that could not be done, and why.
+pub fn toast(state: &State) -> Html {
+    let Some((number, message)) = state.toast.clone() else { return html! {} };
+    html! { <Toast {number} {message} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct ToastProps {
+    number: u32,
+    message: AttrValue,
+}
+
+#[component]
+fn Toast(props: &ToastProps) -> Html {
+    let page = &use_page();
+    use_effect_with((page.session.clone(), props.number), |(session, number)| {
+        session.calm_later(*number);
+    });
+    let (session, number) = (page.session.clone(), props.number);
+    let onclick = Callback::from(move |()| session.dispatch(Action::Calm(number)));
+    html! {
+        <div class="toast" role="alert">
+            <p>{ &props.message }</p>
+            <Tool icon={icons::close()} label={texts::CLOSE.say(page.language)} {onclick} />
+        </div>
+    }
+}
