@@ -34,6 +34,7 @@ mod raft;
 mod raft_figures;
 mod random_user;
 mod reasons;
+mod reference;
 mod refute;
 mod rival;
 mod scenarios;
