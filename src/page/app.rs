@@ -11,7 +11,7 @@ use crate::run::announcer::Narrator;
 use crate::run::flp_game::is_game;
 use crate::run::suggestions::Prompts;
 use crate::session::{Handle, import};
-use crate::shell::dialogs::{SheetOver, is_covered};
+use crate::shell::dialogs::SheetOver;
 use crate::shell::engine_error::Failure;
 use crate::shell::header::{Header, heading};
 use crate::shell::keyboard;
@@ -19,7 +19,7 @@ use crate::shell::preferences::{dress, language, theme};
 use crate::shell::run_layout::{Places, beat};
 use crate::shell::toast::toast;
 use crate::shell::update::Update;
-use crate::state::{Action, Place, State};
+use crate::state::{Document, LayoutAction, LayoutState, State};
 use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 
@@ -36,55 +36,65 @@ pub fn App() -> Html {
         listen_to_screen(session);
     });
     use_effect_with((state.language, state.theme), |(language, theme)| dress(*language, *theme));
-    use_effect_with((*state).clone(), |state| state.keep_panels());
-    let has_cover = state.menu || state.sheet.is_some() || state.alone.is_some();
+    use_effect_with(state.layout.clone(), LayoutState::save);
+    let has_cover =
+        state.selection.menu || state.layout.has_dialog_or_drawer() || state.layout.alone.is_some();
     use_effect_with((page.session.clone(), has_cover), |(session, is)| session.cover(*is));
     // Beside panels, a lesson or a question the run is one thing of several; without them it is all there is.
     let is_narrow = use_narrow();
-    let is_free = state.reading.is_none() && state.overlay.is_none() && state.asked.is_none();
-    let has_program = state.view.as_ref().is_some_and(|view| view.program.is_some());
-    let is_bare = state.panels.is_empty() && !has_program;
-    let is_calm = is_free && (is_narrow || is_bare || state.alone == Some(Place::Stage));
+    let is_free =
+        state.course.reading.is_none() && state.overlay().is_none() && state.course.asked.is_none();
+    let has_program = state.view().is_some_and(|view| view.program.is_some());
+    let is_bare = state.layout.panes.is_empty() && !has_program;
+    let is_calm = is_free && (is_narrow || is_bare || state.layout.is_presenting());
     let heading = heading(&state);
     if !state.is_open() && state.toast.is_none() && state.failure.is_none() {
         return Html::from_html_unchecked(browser::first_picture().trim().to_owned().into());
     }
     let session = page.session.clone();
-    let light = move |_: MouseEvent| session.dispatch(Action::Black(false));
+    let light = move |_: MouseEvent| session.dispatch(LayoutAction::Black(false));
     html! {
         <ContextProvider<Page> context={page}>
             { question(&state) }
             <Header theme={state.theme} {heading} {is_calm}>
-                if let Some(view) = state.view.clone().filter(|view| is_free && !is_game(view)) {
-                    <Prompts {view} is_found={state.finding().is_some()} playing={state.playing} />
+                if let Some(view) = state.view().cloned().filter(|view| is_free && !is_game(view)) {
+                    <Prompts {view} is_found={state.finding().is_some()} playing={state.playback.playing} />
                 }
             </Header>
             <Update />
-            if let Some(overlay) = &state.overlay {
-                <RingPage key={beat(&state)} theme={state.theme} overlay={overlay.clone()}
-                    reading={state.reading.clone()} />
-            } else if let Some(lab) = &state.lab {
-                <main class="lab-places">
-                    <Lab view={lab.clone()} waits={state.awaits_answer() || state.awaits_prediction()} />
-                    if let Some(reading) = state.reading.clone() {
-                        <div class="reasons reading"><LessonPanel {reading} beside={Beside::lab(lab)} /></div>
-                    }
-                </main>
-            } else {
-                <Places state={(*state).clone()} />
+            <>{ document(&state) }</>
+            if let Some(view) = state.view() {
+                <Narrator view={view.clone()} playing={state.playback.playing} speed={state.playback.speed} />
             }
-            if let Some(view) = &state.view {
-                <Narrator view={view.clone()} playing={state.playing} speed={state.speed} />
-            }
-            if !is_covered(&state) { { toast(&state) } }
+            if state.layout.dialog.is_none() { { toast(&state) } }
             if let Some(failure) = state.failure.clone() {
                 <Failure {failure} link={link(&state)} />
             }
-            if state.black { <div class="black" onclick={light} /> }
+            if state.layout.black { <div class="black" onclick={light} /> }
             // Last, as it may be empty: what is inserted before an empty component while what follows it is
             // removed ends the program (yewstack/yew#4092).
             <SheetOver state={(*state).clone()} />
         </ContextProvider<Page>>
+    }
+}
+
+/// The views of the open document.
+fn document(state: &State) -> Html {
+    let course = &state.course;
+    match &state.document {
+        Some(Document::Overlay(overlay)) => html! {
+            <RingPage key={beat(state)} theme={state.theme} overlay={overlay.clone()}
+                reading={course.reading.clone()} />
+        },
+        Some(Document::History(view)) => html! {
+            <main class="lab-places">
+                <Lab view={view.clone()} waits={course.awaits_answer() || course.awaits_prediction()} />
+                if let Some(reading) = course.reading.clone() {
+                    <div class="reasons reading"><LessonPanel {reading} beside={Beside::lab(view)} /></div>
+                }
+            </main>
+        },
+        Some(Document::Run(_)) | None => html! { <Places state={state.clone()} /> },
     }
 }
 
@@ -104,7 +114,7 @@ fn listen_to_screen(session: &Handle) {
     let session = session.clone();
     let hear = Closure::<dyn Fn()>::new(move || {
         if !browser::fills_screen() {
-            session.dispatch(Action::Alone(None));
+            session.dispatch(LayoutAction::Alone(None));
         }
     });
     if let Some(document) = browser::document() {

@@ -13,14 +13,14 @@ use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::{use_in_view, use_size};
 use crate::run::properties::Lanes;
-use crate::run::stage::Stage;
+use crate::run::stage::stage;
 use crate::session::Handle;
 use crate::shell::engine_error::Failure;
 use crate::shell::keyboard;
 use crate::shell::preferences::{dress, language};
 use crate::shell::seeded_bugs::BrokenRules;
 use crate::state::overlay::Overlay;
-use crate::state::{Action, Shared, State};
+use crate::state::{Action, Document, Shared, State};
 use crate::{script, texts};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -118,7 +118,7 @@ pub fn Embed() -> Html {
     });
     let in_view = use_in_view(&place);
     let waits = use_mut_ref(|| wishes.autoplay);
-    let (playing, is_there) = (state.playing, state.view.is_some());
+    let (playing, is_there) = (state.playback.playing, state.view().is_some());
     let player = session.clone();
     use_effect_with((in_view, is_there), move |(in_view, is_there)| {
         if *in_view && *is_there && waits.take() {
@@ -141,18 +141,14 @@ pub fn Embed() -> Html {
 
     let context =
         Page { session: session.clone(), language: state.language, values: state.values() };
-    let title = state.view.as_ref().map(|view| view.title.clone());
+    let title = state.view().map(|view| view.title.clone());
     let class = classes!("embed", format!("controls-{}", wishes.controls.name()));
     html! {
         <ContextProvider<Page> context={context.clone()}>
             <main ref={place} {class} aria-label={title}>
                 { question(&state) }
-                if let Some(view) = &state.view {
-                    { of_run(&context, &state, view, wishes).show(&state, wishes) }
-                } else if let Some(overlay) = &state.overlay {
-                    { of_overlay(&context, &state, overlay, wishes).show(&state, wishes) }
-                } else if let Some(lab) = &state.lab {
-                    { of_lab(&state, lab, wishes).show(&state, wishes) }
+                if let Some(document) = &state.document {
+                    { Parts::of(&context, &state, document, wishes).show(&state, wishes) }
                 } else if !settled {
                     <p class="waiting" role="status">{ texts::LOADING.say(state.language) }</p>
                 }
@@ -180,13 +176,21 @@ struct Parts {
 }
 
 impl Parts {
+    fn of(page: &Page, state: &State, document: &Document, wishes: Wishes) -> Self {
+        match document {
+            Document::Run(view) => of_run(page, state, view, wishes),
+            Document::Overlay(overlay) => of_overlay(page, state, overlay, wishes),
+            Document::History(view) => of_lab(state, view, wishes),
+        }
+    }
+
     /// All parts, in the same places for every kind.
     fn show(self, state: &State, wishes: Wishes) -> Html {
         let language = state.language;
         html! {
             <>
                 // What is broken may answer the question.
-                if !state.awaits_answer() && !self.rules.is_empty() {
+                if !state.course.awaits_answer() && !self.rules.is_empty() {
                     <BrokenRules rules={self.rules} restorable={!wishes.readonly} />
                 }
                 { self.picture }
@@ -209,7 +213,7 @@ fn of_lab(state: &State, lab: &Shared<LabView>, wishes: Wishes) -> Parts {
         rules: Vec::new(),
         picture: html! {
             <div class="embed-hands" inert={wishes.readonly}>
-                <Lab view={lab.clone()} waits={state.awaits_answer()} />
+                <Lab view={lab.clone()} waits={state.course.awaits_answer()} />
             </div>
         },
         happened: html! {},
@@ -225,12 +229,7 @@ fn of_run(page: &Page, state: &State, view: &Shared<View>, wishes: Wishes) -> Pa
     Parts {
         rules: view.broken_rules.clone(),
         picture: html! {
-            <div class="embed-hands" inert={wishes.readonly}>
-                <Stage view={view.clone()} calm={view.clone()} log={state.log.clone()}
-                    chosen={state.chosen.clone()} menu={state.menu}
-                    hindrances={state.hindrances.clone()} pointed={state.pointed} lit={state.lit.clone()}
-                    complaint={state.toast.as_ref().map(|toast| toast.0)} />
-            </div>
+            <div class="embed-hands" inert={wishes.readonly}>{ stage(state, view, view) }</div>
         },
         happened: html! {
             <>
@@ -242,7 +241,7 @@ fn of_run(page: &Page, state: &State, view: &Shared<View>, wishes: Wishes) -> Pa
             </>
         },
         warnings: view.warnings.clone(),
-        lanes: html! { <Lanes view={view.clone()} lit={state.lit.clone()} /> },
+        lanes: html! { <Lanes view={view.clone()} lit={state.selection.lit.clone()} /> },
         controls: controls(page, state, view, wishes),
         link: view.link.clone(),
     }
@@ -289,7 +288,7 @@ fn controls(page: &Page, state: &State, view: &View, wishes: Wishes) -> Html {
                     { button(icons::start(), texts::TO_START, Command::Seek { step: 0 }, is_first) }
                 }
                 { button(icons::back(), texts::BACK, Command::Back { steps: 1 }, is_first) }
-                { play(&page.session, language, view, state.playing) }
+                { play(&page.session, language, view, state.playback.playing) }
                 { button(icons::step(), texts::STEP, Command::Step { steps: 1 }, view.quiescent) }
                 if is_full {
                     { button(icons::end(), texts::TO_END, Command::Seek { step: view.steps }, is_last) }
@@ -300,7 +299,7 @@ fn controls(page: &Page, state: &State, view: &View, wishes: Wishes) -> Html {
                 }
             </div>
             <p class="where">{ texts::step_of(language, view.step, view.steps) }</p>
-            if is_full { { speed(&page.session, language, state.speed) } }
+            if is_full { { speed(&page.session, language, state.playback.speed) } }
         </>
     }
 }

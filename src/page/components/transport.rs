@@ -3,7 +3,7 @@
 use super::button::Tool;
 use super::icons;
 use crate::session::Handle;
-use crate::state::Action;
+use crate::state::PlaybackAction;
 use crate::state::pacing::SPEEDS;
 use crate::texts;
 use bivalent_wire::View;
@@ -31,7 +31,7 @@ pub fn speed(session: &Handle, language: Language, speed: usize) -> Html {
     let onchange = Callback::from(move |event: Event| {
         let chosen = event.target_dyn_into::<HtmlSelectElement>();
         if let Some(speed) = chosen.and_then(|select| select.value().parse().ok()) {
-            session.dispatch(Action::Speed(speed));
+            session.dispatch(PlaybackAction::Speed(speed));
         }
     });
     let option = |(place, (name, _)): (usize, &(Phrase, f64))| {

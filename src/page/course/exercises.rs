@@ -6,7 +6,7 @@ use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::session::lesson;
 use crate::state::worksheet::Composed;
-use crate::state::{Action, progress};
+use crate::state::{LayoutAction, progress};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -101,7 +101,7 @@ fn exercise(
     let onclick = Callback::from(move |_: MouseEvent| {
         progress::follow(&opened);
         browser::leave_dialog();
-        session.dispatch(Action::Close);
+        session.dispatch(LayoutAction::Close);
         session.go_to(&opened.link, false);
     });
     let is_on = composed.tasks.contains(link);

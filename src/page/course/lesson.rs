@@ -4,7 +4,7 @@ use crate::components::{Answers, Home, Tool, done, goal, icons, met, use_judged}
 use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::session::lesson::{self, Progress};
-use crate::state::{Action, Reading, Shared, Sheet};
+use crate::state::{Dialog, LayoutAction, Reading, SelectionAction, Shared};
 use crate::texts;
 use bivalent_wire::overlay::OverlayView;
 use bivalent_wire::phrase;
@@ -261,7 +261,7 @@ fn BeatText(props: &BeatProps) -> Html {
     let onclick = Callback::from(move |event: MouseEvent| {
         if let Some(step) = event.target_dyn_into::<Element>().and_then(|at| linked(&at)) {
             session.seek(step);
-            session.dispatch(Action::Point(Some(step)));
+            session.dispatch(SelectionAction::Point(Some(step)));
         }
     });
     html! {
@@ -469,7 +469,9 @@ impl Parts<'_> {
                 Callback::from(move |_: MouseEvent| session.seek(until))
             }
             (Some(next), _) => turn(next),
-            (None, _) => Callback::from(move |_| session.dispatch(Action::Open(Sheet::Lessons))),
+            (None, _) => {
+                Callback::from(move |_| session.dispatch(LayoutAction::OpenDialog(Dialog::Lessons)))
+            }
         };
         let is_done = |beat: &Beat| props.done.contains(&beat.id);
         let step = |(i, beat): (usize, &Beat)| {

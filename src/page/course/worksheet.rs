@@ -4,7 +4,7 @@ use crate::components::{CopyField, Fold};
 use crate::context::use_page;
 use crate::platform::browser;
 use crate::state::worksheet::Working;
-use crate::state::{Action, State, progress};
+use crate::state::{CourseAction, State, progress};
 use bivalent_wire::Question;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -31,7 +31,7 @@ const UNSAVED: Phrase = phrase!(
 
 /// The way through the worksheet that is open, if one is.
 pub fn steps(state: &State) -> Html {
-    let Some(working) = state.working.clone() else { return html! {} };
+    let Some(working) = state.course.working.clone() else { return html! {} };
     html! { <Steps {working} /> }
 }
 
@@ -46,7 +46,7 @@ fn Steps(props: &StepsProps) -> Html {
     let (language, working) = (page.language, &props.working);
     use_effect_with(page.session.clone(), |session| {
         let session = session.clone();
-        browser::listen("storage", move |_| session.dispatch(Action::ReloadProgress))
+        browser::listen("storage", move |_| session.dispatch(CourseAction::ReloadProgress))
     });
     let is_saved = *use_memo(working.clone(), |_| browser::is_embedded() || progress::is_saved());
     let turn = |place: usize| {
@@ -54,7 +54,7 @@ fn Steps(props: &StepsProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             let mut working = working.clone();
             working.turn_to(place);
-            session.dispatch(Action::Work(Some(working.clone())));
+            session.dispatch(CourseAction::Work(Some(working.clone())));
             session.open_one(working.task(), false);
         })
     };

@@ -6,7 +6,7 @@ use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_shade;
-use crate::state::{Action, Sheet};
+use crate::state::{Dialog, LayoutAction};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Answer, Command, FailureCell, FailureRow, Shade, Status};
@@ -97,7 +97,7 @@ pub fn Failures(props: &FailuresProps) -> Html {
 pub fn entry(page: &Page) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        session.dispatch(Action::Open(Sheet::Failures));
+        session.dispatch(LayoutAction::OpenDialog(Dialog::FaultTolerance));
     });
     html! {
         <button type="button" class="scenario to-failures" {onclick}>

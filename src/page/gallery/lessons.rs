@@ -4,7 +4,7 @@ use super::fault_tolerance;
 use super::lesson_entry::{lesson_entry, use_lessons};
 use super::papers::Tour;
 use crate::context::{Page, use_page};
-use crate::state::{Action, Shared, Sheet};
+use crate::state::{Dialog, LayoutAction, Shared};
 use crate::texts;
 use bivalent_wire::Gallery;
 use bivalent_wire::phrase;
@@ -58,8 +58,9 @@ pub fn LessonList(props: &LessonListProps) -> Html {
 /// The button that opens the list of exercises.
 fn exercises_entry(page: &Page) -> Html {
     let session = page.session.clone();
-    let onclick =
-        Callback::from(move |_: MouseEvent| session.dispatch(Action::Open(Sheet::Exercises)));
+    let onclick = Callback::from(move |_: MouseEvent| {
+        session.dispatch(LayoutAction::OpenDialog(Dialog::Exercises))
+    });
     html! {
         <button type="button" class="scenario" {onclick}>
             <span class="scenario-title">{ texts::EXERCISES.say(page.language) }</span>

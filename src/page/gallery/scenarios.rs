@@ -9,7 +9,7 @@ use crate::platform::viewport::{use_seen, use_shade};
 use crate::platform::{browser, files};
 use crate::session::Handle;
 use crate::state::outcome::PREMISES;
-use crate::state::{Action, Shared};
+use crate::state::{LayoutAction, Shared};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -207,7 +207,7 @@ pub fn exercise(page: &Page, protocol: &ProtocolView) -> Html {
 /// Leaves the sheet that is open for a scenario.
 pub fn show(session: &Handle, link: &str) {
     browser::leave_dialog();
-    session.dispatch(Action::Close);
+    session.dispatch(LayoutAction::Close);
     session.go_to(link, true);
 }
 

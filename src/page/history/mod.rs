@@ -18,9 +18,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// The name of a history in links.
-pub const HISTORY: &str = "history";
-
 const OPERATIONS: Phrase = phrase!("Operations", "操作");
 const YES: Phrase = phrase!("yes", "是");
 const NO: Phrase = phrase!("no", "否");

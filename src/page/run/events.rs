@@ -6,7 +6,7 @@ use crate::platform::browser;
 use crate::platform::viewport::use_laid;
 use crate::session::Handle;
 use crate::state::event_log::{Consumer, MOST_WANTED, cone};
-use crate::state::{Action, Lit, Shared};
+use crate::state::{Lit, SelectionAction, Shared};
 use crate::texts;
 use bivalent_draw::Story;
 use bivalent_wire::words::{Language, Phrase};
@@ -384,7 +384,7 @@ impl Scene<'_> {
                 return session.visit(step);
             }
             *roving.borrow_mut() = row;
-            session.dispatch(Action::Point(Some(step)));
+            session.dispatch(SelectionAction::Point(Some(step)));
             reveal(row);
         })
     }
@@ -464,19 +464,19 @@ fn pointing(session: &Handle) -> Callback<PointerEvent> {
     Callback::from(move |event: PointerEvent| {
         // A finger points only where it presses, and then goes there.
         if event.pointer_type() == "mouse" {
-            session.dispatch(Action::Point(step_of(&event)));
+            session.dispatch(SelectionAction::Point(step_of(&event)));
         }
     })
 }
 
 fn leaving(session: &Handle) -> Callback<PointerEvent> {
     let session = session.clone();
-    Callback::from(move |_| session.dispatch(Action::Point(None)))
+    Callback::from(move |_| session.dispatch(SelectionAction::Point(None)))
 }
 
 fn unfocusing(session: &Handle) -> Callback<FocusEvent> {
     let session = session.clone();
-    Callback::from(move |_| session.dispatch(Action::Point(None)))
+    Callback::from(move |_| session.dispatch(SelectionAction::Point(None)))
 }
 
 #[cfg(test)]

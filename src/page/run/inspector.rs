@@ -3,7 +3,7 @@
 use crate::components::{Fields, Mark, icons, use_entry};
 use crate::context::{Page, use_page};
 use crate::state::event_log::Consumer;
-use crate::state::{Action, Shared, Thing};
+use crate::state::{SelectionAction, Shared, Thing};
 use crate::texts;
 use bivalent_draw as draw;
 use bivalent_wire::words::{Language, Phrase};
@@ -70,7 +70,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         session.want(Consumer::Inspector, told.iter().map(|step| (*step, *step)).collect());
     });
     let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| session.dispatch(Action::Unchoose));
+    let onclick = Callback::from(move |_: MouseEvent| session.dispatch(SelectionAction::Unchoose));
     html! {
         <section class="panel inspector" aria-label={texts::INSPECTOR.say(page.language)}>
             <div class="panel-head">
@@ -174,7 +174,7 @@ impl Scene<'_> {
 
     fn choosing(&self, thing: Thing) -> Callback<MouseEvent> {
         let session = self.page.session.clone();
-        Callback::from(move |_| session.dispatch(Action::Inspect(thing.clone())))
+        Callback::from(move |_| session.dispatch(SelectionAction::Inspect(thing.clone())))
     }
 
     /// Messages under way as buttons: the same as on the stage, without aiming.

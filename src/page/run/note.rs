@@ -2,7 +2,7 @@
 
 use crate::components::use_entry;
 use crate::context::{Page, use_page};
-use crate::state::{Action, Shared};
+use crate::state::{LayoutAction, Shared};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -39,13 +39,13 @@ pub fn NoteForm(props: &NoteFormProps) -> Html {
             if let Some(field) = text.cast::<HtmlTextAreaElement>() {
                 session.note(&field.value());
             }
-            session.dispatch(Action::Close);
+            session.dispatch(LayoutAction::Close);
         })
     };
     let session = page.session.clone();
     let onremove = Callback::from(move |_: MouseEvent| {
         session.note("");
-        session.dispatch(Action::Close);
+        session.dispatch(LayoutAction::Close);
     });
     html! {
         <form class="note-form" {onsubmit}>
@@ -70,7 +70,7 @@ pub fn NoteForm(props: &NoteFormProps) -> Html {
 fn row(page: &Page, note: &Note) -> Html {
     let (session, step) = (page.session.clone(), note.step);
     let onclick = Callback::from(move |_: MouseEvent| {
-        session.dispatch(Action::Close);
+        session.dispatch(LayoutAction::Close);
         session.seek(step);
     });
     html! {

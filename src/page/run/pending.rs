@@ -2,7 +2,7 @@
 
 use crate::components::Mark;
 use crate::context::{Page, use_page};
-use crate::state::{Action, Shared, Thing};
+use crate::state::{SelectionAction, Shared, Thing};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MessageView, ProcessView, TimerView, View};
@@ -152,8 +152,9 @@ fn way(props: &PendingProps, message: &MessageView) -> String {
 
 fn message_row(page: &Page, message: &MessageView) -> Html {
     let (session, thing) = (page.session.clone(), Thing::Message(message.id.clone()));
-    let onclick =
-        Callback::from(move |_: MouseEvent| session.dispatch(Action::Inspect(thing.clone())));
+    let onclick = Callback::from(move |_: MouseEvent| {
+        session.dispatch(SelectionAction::Inspect(thing.clone()))
+    });
     html! {
         <button type="button" class="text-link" {onclick}>
             if let Some(value) = message.mark { <Mark {value} /> }

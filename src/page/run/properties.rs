@@ -4,7 +4,7 @@ use super::avoidability::Hindsight;
 use super::flp_game::{Outcomes, is_game};
 use crate::components::icons;
 use crate::context::{Page, use_page};
-use crate::state::{Action, Lit, Shared, branch};
+use crate::state::{Lit, SelectionAction, Shared, branch};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -50,7 +50,7 @@ fn entry(page: &Page, props: &LanesProps, lane: &Lane) -> Html {
         (page.session.clone(), lane.name.clone(), lane.witness.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         let lit = Lit { lane: lane_name.clone(), witness: witness.clone(), told: true };
-        session.dispatch(Action::Light(lit));
+        session.dispatch(SelectionAction::Light(lit));
     });
     // The signs for these are known to everybody; the others are too grave for a sign alone.
     let is_grave = !matches!(lane.verdict, Status::Holds | Status::Pending);

@@ -4,7 +4,7 @@ use super::replicated_log::table;
 use crate::components::Tabs;
 use crate::context::{Page, use_page};
 use crate::platform::browser;
-use crate::state::Action;
+use crate::state::LayoutAction;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Answer, Command, SceneView, Telling};
 use bivalent_wire::{phrase, say};
@@ -51,7 +51,7 @@ fn side(page: &Page, title: &str, SceneView { about, link, ledger }: &SceneView)
     let (session, link, language) = (page.session.clone(), link.clone(), page.language);
     let onclick = Callback::from(move |_: MouseEvent| {
         browser::leave_dialog();
-        session.dispatch(Action::Close);
+        session.dispatch(LayoutAction::Close);
         session.go_to(&link, false);
     });
     html! {

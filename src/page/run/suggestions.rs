@@ -5,7 +5,7 @@ use super::flp_game::GAME_LINK;
 use crate::context::{Page, use_page};
 use crate::session::lesson;
 use crate::state::outcome::Outcome;
-use crate::state::{Action, Shared, Sheet};
+use crate::state::{Dialog, LayoutAction, Shared};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
@@ -191,7 +191,7 @@ impl Prompt {
             Self::Crash(id) => session.act(format!("crash.{id}")),
             Self::Flip => session.act(FLIP),
             Self::Reveal => {
-                if let Some(view) = &session.state().view {
+                if let Some(view) = session.state().view() {
                     session.show_clocks(Clocks { hidden: false, ..view.clocks });
                 }
             }
@@ -203,9 +203,9 @@ impl Prompt {
             Self::Search => {
                 // The search begins where the reader was when they asked for it.
                 session.pause();
-                session.dispatch(Action::Open(Sheet::Explore));
+                session.dispatch(LayoutAction::OpenDialog(Dialog::Search));
             }
-            Self::Compare(_) => session.dispatch(Action::Open(Sheet::SideBySide)),
+            Self::Compare(_) => session.dispatch(LayoutAction::OpenDialog(Dialog::SideBySide)),
             Self::Harder => session.go_to(UNBREAKABLE, true),
             Self::Stall => session.go_to(GAME_LINK, false),
         }

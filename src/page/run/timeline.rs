@@ -4,7 +4,7 @@ use super::branches::strip::Twigs;
 use super::branches::told_count;
 use crate::components::{Tool, icons, play, scrubber, speed, strip, tenths};
 use crate::context::{Page, use_page};
-use crate::state::{Action, Place, Shared, Sheet};
+use crate::state::{Dialog, LayoutAction, Place, Shared};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -48,15 +48,15 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 { command(page, "", icons::step(), texts::STEP, "→", Command::Step { steps: 1 }, view.quiescent) }
                 { command(page, "ends", icons::end(), texts::TO_END, "End", Command::Seek { step: view.steps },
                     view.step == view.steps) }
-                { sheet(page, "more", icons::until(), texts::UNTIL.say(language).into(), "U", Sheet::Until) }
-                { sheet(page, "more", icons::explore(), texts::EXPLORE.say(language).into(), "E", Sheet::Explore) }
+                { dialog_button(page, "more", icons::until(), texts::UNTIL.say(language).into(), "U", Dialog::RunUntil) }
+                { dialog_button(page, "more", icons::explore(), texts::EXPLORE.say(language).into(), "E", Dialog::Search) }
             </div>
             <div class="history">
                 { command(page, "", icons::undo(), texts::UNDO, "Ctrl+Z", Command::Undo, !view.can_undo) }
                 { command(page, "more", icons::redo(), texts::REDO, "Ctrl+Y", Command::Redo, !view.can_redo) }
-                { sheet(page, "more", icons::branches(), told_count(language, view.branches.len()).into(), "B",
-                    Sheet::Branches) }
-                { sheet(page, "more", icons::note(), texts::NOTE.say(language).into(), "N", Sheet::Note) }
+                { dialog_button(page, "more", icons::branches(), told_count(language, view.branches.len()).into(), "B",
+                    Dialog::Branches) }
+                { dialog_button(page, "more", icons::note(), texts::NOTE.say(language).into(), "N", Dialog::Note) }
             </div>
             { speed(&page.session, page.language, props.speed) }
             <div class="track-room">
@@ -80,8 +80,9 @@ pub fn Timeline(props: &TimelineProps) -> Html {
 fn panels(page: &Page, open: &[Place]) -> Html {
     let button = |(panel, word): (Place, Phrase)| {
         let (session, is_open) = (page.session.clone(), open.contains(&panel));
-        let onclick =
-            Callback::from(move |_: MouseEvent| session.dispatch(Action::Panel(panel, !is_open)));
+        let onclick = Callback::from(move |_: MouseEvent| {
+            session.dispatch(LayoutAction::ShowPane(panel, !is_open))
+        });
         html! {
             <button type="button" class="panel-button" aria-pressed={is_open.to_string()} {onclick}>
                 { word.say(page.language) }
@@ -109,19 +110,19 @@ fn command(
     html! { <Tool {class} {icon} label={word.say(page.language)} key_hint={key} {disabled} {onclick} /> }
 }
 
-/// A button that opens a sheet.
-fn sheet(
+/// A button that opens a dialog.
+fn dialog_button(
     page: &Page,
     class: &'static str,
     icon: Html,
     label: AttrValue,
     key: &'static str,
-    sheet: Sheet,
+    dialog: Dialog,
 ) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |()| {
         session.pause();
-        session.dispatch(Action::Open(sheet));
+        session.dispatch(LayoutAction::OpenDialog(dialog));
     });
     html! { <Tool {class} {icon} {label} key_hint={key} {onclick} /> }
 }

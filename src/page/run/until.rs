@@ -1,7 +1,7 @@
 //! Run until: the run is taken to where something holds.
 
 use crate::context::use_page;
-use crate::state::{Action, Shared};
+use crate::state::{LayoutAction, Shared};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -71,7 +71,7 @@ pub fn UntilForm(props: &UntilFormProps) -> Html {
                     value: Some(written(&value)).filter(|value| !value.is_empty()),
                 },
             };
-            session.dispatch(Action::Close);
+            session.dispatch(LayoutAction::Close);
             session.search(until);
         })
     };

@@ -4,7 +4,7 @@ use super::pool::{Crew, Progress, Quest};
 use crate::context::{Page, use_page};
 use crate::gallery::counterexample::{conviction, provoked};
 use crate::session::Handle;
-use crate::state::{Action, Asked, Shared, Sheet, branch};
+use crate::state::{Action, Asked, Dialog, LayoutAction, Shared, branch};
 use bivalent_wire::words::{Language, Phrase, grouped};
 use bivalent_wire::{
     Answer, Assumed, Command, Faults, Finding, ParameterView, Sought, Status, View,
@@ -102,7 +102,7 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
     // Who asks for a violation, or sets limits, wants a search at once, wherever the run stands by then.
     let broken = props.view.lanes.iter().find(|lane| lane.verdict == Status::Violated);
     let broken = broken.filter(|_| props.sought == Sought::Violation);
-    let is_off = page.session.state().asked.as_ref().is_some_and(Asked::forbids_search);
+    let is_off = page.session.state().course.asked.as_ref().is_some_and(Asked::forbids_search);
     let is_wanted =
         !is_off && (limits.is_some() || props.sought == Sought::Violation && broken.is_none());
     let place = (props.view.link.clone(), *limits, is_wanted);
@@ -180,7 +180,7 @@ pub fn explained(finding: &Finding, language: Language) -> String {
 
 /// Plays a run that was found, from the step at which the search began.
 pub fn show(session: &Handle, start: u32, finding: Finding) {
-    session.dispatch(Action::Close);
+    session.dispatch(LayoutAction::Close);
     let (act, shown) = (finding.way.clone(), session.clone());
     session.ask_for(Command::Act { act }, move |answer| {
         if let Answer::View(view) = answer {
@@ -194,7 +194,7 @@ pub fn show(session: &Handle, start: u32, finding: Finding) {
 fn watch(page: &Page, props: &ExploreFormProps, way: &str) -> Html {
     let (session, start, way) = (page.session.clone(), props.view.step, way.to_owned());
     let onclick = Callback::from(move |_: MouseEvent| {
-        session.dispatch(Action::Close);
+        session.dispatch(LayoutAction::Close);
         session.act(way.clone());
         session.play_from(Some(start));
     });
@@ -268,7 +268,7 @@ fn next(page: &Page, props: &ExploreFormProps) -> Html {
                 })) }
             }
             if view.parameters.iter().any(is_variant) {
-                { button(OTHER_RULE, Rc::new(move || session.dispatch(Action::Open(Sheet::Setup)))) }
+                { button(OTHER_RULE, Rc::new(move || session.dispatch(LayoutAction::OpenDialog(Dialog::Setup)))) }
             }
         </p>
     }

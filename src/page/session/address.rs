@@ -4,7 +4,7 @@
 use super::{Handle, layout, lesson};
 use crate::platform::browser;
 use crate::state::reading::asked;
-use crate::state::{Action, Reading};
+use crate::state::{CourseAction, Reading};
 use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 
@@ -62,7 +62,7 @@ impl Handle {
     fn write(&self, link: &str) {
         let state = self.state();
         // While a question is open the address is the question's, which begins anew when it is loaded.
-        if state.asked.is_some() || link == *self.address.substitute.borrow() {
+        if state.course.asked.is_some() || link == *self.address.substitute.borrow() {
             return;
         }
         // The worker is about to hold another document, which must not be saved under this link.
@@ -70,7 +70,7 @@ impl Handle {
             return;
         }
         // While a lesson is read the address is the lesson's.
-        if state.reading.is_none() && link != browser::fragment() {
+        if state.course.reading.is_none() && link != browser::fragment() {
             browser::replace_address(link, self.address.entry.get());
             self.take_note();
         }
@@ -85,7 +85,7 @@ impl Handle {
 
     /// Keeps the tree of branches under the address that it has now.
     fn keep(&self) {
-        if self.state().view.is_none() {
+        if self.state().view().is_none() {
             return;
         }
         let (session, link) = (self.clone(), browser::fragment());
@@ -198,17 +198,17 @@ impl Handle {
     fn open_address(&self) {
         let state = self.state();
         if let Some(Reading { id, beat, .. }) = asked() {
-            let open = state.reading.as_ref().map(|reading| (&reading.id, reading.beat));
+            let open = state.course.reading.as_ref().map(|reading| (&reading.id, reading.beat));
             if open != Some((&id, beat)) {
                 lesson::begin(self, &id, beat);
             }
             return;
         }
         let fragment = browser::fragment();
-        if state.reading.is_none() && fragment == *self.address.written.borrow() {
+        if state.course.reading.is_none() && fragment == *self.address.written.borrow() {
             return;
         }
-        self.dispatch(Action::Read(None));
+        self.dispatch(CourseAction::Read(None));
         self.take_note();
         self.open_kept(fragment);
     }

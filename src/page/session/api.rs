@@ -79,6 +79,6 @@ fn ask(session: &Handle, call: &str, argument: &JsValue, reply: Reply) {
         }
     }
     let state = session.state();
-    let moment = state.view.as_ref().map(|view| to_script(&Moment::of(view)));
+    let moment = state.view().map(|view| to_script(&Moment::of(view)));
     reply.give(&moment.unwrap_or_default());
 }

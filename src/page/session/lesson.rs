@@ -3,7 +3,7 @@
 use super::Handle;
 use crate::platform::browser;
 use crate::state::worksheet::import_sheet_entry;
-use crate::state::{Action, Reading, Shared, progress};
+use crate::state::{CourseAction, Reading, Shared, progress};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -86,7 +86,7 @@ pub fn answer(session: &Handle, lesson: &Lesson, beat: usize, answer: Option<usi
         None => progress.answers.remove(&name),
     };
     progress.keep(&lesson.id);
-    session.dispatch(Action::Answer(answer));
+    session.dispatch(CourseAction::Answer(answer));
 }
 
 fn key(lesson: &str) -> String {
@@ -96,7 +96,7 @@ fn key(lesson: &str) -> String {
 /// Opens a lesson at a beat.
 pub fn begin(session: &Handle, id: &str, beat: usize) {
     session.write_beat(id, beat);
-    session.dispatch(Action::Read(Some(Reading::new(id.to_owned(), beat))));
+    session.dispatch(CourseAction::Read(Some(Reading::new(id.to_owned(), beat))));
     fetch(session, session.state().language, id, Some(beat));
 }
 
@@ -111,13 +111,13 @@ fn fetch(session: &Handle, language: Language, id: &str, beat: Option<usize>) {
     file(language, id, move |lesson: Option<Lesson>| {
         let lesson = lesson.filter(|lesson| !lesson.beats.is_empty());
         let Some(lesson) = lesson else {
-            session.dispatch(Action::Read(None));
+            session.dispatch(CourseAction::Read(None));
             session.report_error(NO_LESSON.say(language).to_owned());
             return session.open_default();
         };
         let lesson = Shared::new(lesson);
         let answers = Progress::of(&lesson.id).answers_in(&lesson);
-        session.dispatch(Action::Lesson(lesson.clone(), answers));
+        session.dispatch(CourseAction::Lesson(lesson.clone(), answers));
         if let Some(beat) = beat {
             open(&session, &lesson, beat);
         }
@@ -187,7 +187,7 @@ fn file<T: DeserializeOwned>(
 
 /// Turns to a beat of the lesson that is open.
 pub fn turn(session: &Handle, lesson: &Shared<Lesson>, beat: usize) {
-    session.dispatch(Action::Turn(beat));
+    session.dispatch(CourseAction::Turn(beat));
     open(session, lesson, beat);
 }
 
@@ -205,10 +205,10 @@ pub fn open(session: &Handle, lesson: &Lesson, beat: usize) {
 
 /// Closes the lesson, if one is open; the run stays, and the address is the run's again.
 pub fn leave(session: &Handle) {
-    if session.state().reading.is_none() {
+    if session.state().course.reading.is_none() {
         return;
     }
-    session.dispatch(Action::Read(None));
+    session.dispatch(CourseAction::Read(None));
     session.write_run();
 }
 

@@ -21,7 +21,9 @@ use self::saved_runs::Shelf;
 use crate::platform::browser;
 use crate::platform::client::{Client, Listener, Pending};
 use crate::state::event_log::{Consumer, Fetcher};
-use crate::state::{Action, EngineFailure, Place, Shared, Sheet, State, Thing};
+use crate::state::{
+    Action, EngineFailure, LayoutAction, Panel, Place, SelectionAction, Shared, State, Thing,
+};
 use crate::{script, texts};
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Clocks, Command, LabView, News, Response, View};
@@ -103,8 +105,8 @@ impl Handle {
         self.state.clone()
     }
 
-    pub fn dispatch(&self, action: Action) {
-        self.state.dispatch(action);
+    pub fn dispatch(&self, action: impl Into<Action>) {
+        self.state.dispatch(action.into());
     }
 
     /// Returns how often the worker was replaced after a failure.
@@ -188,7 +190,7 @@ impl Handle {
         if state.failure == Some(EngineFailure::Silent) {
             self.dispatch(Action::Recover);
         }
-        let waits = state.playing && self.player.borrow().awaits(response.id);
+        let waits = state.playback.playing && self.player.borrow().awaits(response.id);
         if !waits {
             self.handle_held();
         }
@@ -262,7 +264,7 @@ impl Handle {
     }
 
     fn show(&self, view: Box<View>, news: Option<News>) {
-        let before = self.state().view.clone();
+        let before = self.state().view().cloned();
         let view = Shared::new(*view);
         if news.as_ref().is_some_and(|news| news.changed.is_some()) {
             self.fetcher.borrow_mut().start_over();
@@ -273,8 +275,8 @@ impl Handle {
         // They stand in the diagram, which whoever opens their link is to see.
         if view.clocks.any() && !before.as_ref().is_some_and(|before| before.clocks.any()) {
             self.dispatch(match browser::narrow() {
-                true => Action::Open(Sheet::Diagram),
-                false => Action::Panel(Place::Diagram, true),
+                true => LayoutAction::OpenDrawer(Panel::Diagram),
+                false => LayoutAction::ShowPane(Place::Diagram, true),
             });
         }
         script::report(before.as_deref(), &view);
@@ -294,8 +296,8 @@ impl Handle {
     /// Requests the next missing events, if any.
     fn fetch(&self) {
         let state = self.state();
-        let Some(view) = &state.view else { return };
-        let next = self.fetcher.borrow_mut().next(&state.log, view.steps, !state.playing);
+        let Some(view) = state.view() else { return };
+        let next = self.fetcher.borrow_mut().next(&state.log, view.steps, !state.playback.playing);
         if let Some((from, to)) = next {
             self.ask(Command::Events { from, to });
         }
@@ -339,7 +341,7 @@ impl Handle {
 
     /// Intervenes at the present step. In a lesson a run that was over goes on by itself then.
     pub fn act(&self, act: impl Into<String>) {
-        let goes_on = self.state().reading.is_some();
+        let goes_on = self.state().course.reading.is_some();
         self.intervene(act.into(), goes_on);
     }
 
@@ -362,7 +364,7 @@ impl Handle {
 
     /// Intervenes at the present step; a run that was over may go on by itself then.
     fn intervene(&self, act: String, goes_on: bool) {
-        let was_over = self.state().view.as_ref().is_some_and(|view| view.quiescent);
+        let was_over = self.state().view().is_some_and(|view| view.quiescent);
         let (session, goes_on) = (self.clone(), goes_on && was_over);
         self.ask_for(Command::Act { act }, move |answer| {
             if goes_on && matches!(answer, Answer::View(view) if !view.quiescent) {
@@ -400,7 +402,7 @@ impl Handle {
     /// Chooses something, which stands still then, so that it can be dealt with.
     pub fn choose(&self, thing: Thing) {
         self.pause();
-        self.dispatch(Action::Choose(thing));
+        self.dispatch(SelectionAction::Choose(thing));
     }
 
     /// Speaks another language from now on.
@@ -412,7 +414,7 @@ impl Handle {
         self.dispatch(Action::Speak(language));
         self.ask(Command::Speak { language });
         self.ask(Command::List);
-        if let Some(reading) = &self.state().reading {
+        if let Some(reading) = &self.state().course.reading {
             lesson::translate(self, language, &reading.id);
         }
     }

@@ -3,7 +3,7 @@
 use super::{Handle, api, lesson};
 use crate::platform::browser;
 use crate::state::worksheet::Working;
-use crate::state::{Action, Asked, Start};
+use crate::state::{Action, Asked, CourseAction, LayoutAction, Start};
 use bivalent_wire::fragment::{self, Form, Fragment};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Explain, Phrase};
@@ -21,7 +21,7 @@ impl Handle {
     /// Opens what the address asks for: a lesson, a link, or else the first scenario.
     pub(super) fn open_first(&self) {
         self.begin_history();
-        match &self.state().reading {
+        match &self.state().course.reading {
             Some(reading) => lesson::begin(self, &reading.id, reading.beat),
             None => self.open_kept(browser::fragment()),
         }
@@ -58,7 +58,7 @@ impl Handle {
 
     /// Opens what a newcomer sees first.
     pub fn go_home(&self) {
-        self.dispatch(Action::Close);
+        self.dispatch(LayoutAction::Close);
         self.go_to(FIRST, false);
     }
 
@@ -82,8 +82,8 @@ impl Handle {
     }
 
     fn leave_lesson(&self) {
-        if self.state().reading.is_some() {
-            self.dispatch(Action::Read(None));
+        if self.state().course.reading.is_some() {
+            self.dispatch(CourseAction::Read(None));
         }
     }
 
@@ -102,7 +102,7 @@ impl Handle {
             };
             session.leave_run(false);
             browser::leave_dialog();
-            session.dispatch(Action::Close);
+            session.dispatch(LayoutAction::Close);
             session.push_opened(link);
             session.leave_lesson();
         });
@@ -110,8 +110,8 @@ impl Handle {
 
     /// Starts a new worker after one has ended, with what was kept, one step before the last seen.
     pub fn go_on(&self) {
-        let last = self.state().view.as_ref().map(|view| (view.link.clone(), view.step));
-        let asked = self.state().asked.clone();
+        let last = self.state().view().map(|view| (view.link.clone(), view.step));
+        let asked = self.state().course.asked.clone();
         if let Some(asked) = asked {
             // Nothing is put on the shelf while a question is open.
             let (link, first) = (self.link(), asked.start.as_ref().map_or(0, |start| start.step));
@@ -135,7 +135,7 @@ impl Handle {
 
     /// Starts a new worker after one has ended, with the scenario from its beginning.
     pub fn begin_anew(&self) {
-        let asked = self.state().asked.clone();
+        let asked = self.state().course.asked.clone();
         if let Some(asked) = asked {
             let link = asked.opened.clone();
             return self.revive_question(asked, link);
@@ -148,7 +148,7 @@ impl Handle {
     /// The link of the scenario that is open, before anything was done.
     fn beginning(&self) -> Option<String> {
         let state = self.state();
-        let view = state.view.as_ref()?;
+        let view = state.view()?;
         if view.program.is_some() {
             // The program is one of the link's settings, which a built-in scenario would replace.
             let link = Fragment::read(&view.link).ok()?;
@@ -170,7 +170,7 @@ impl Handle {
         if asked.start.is_none() && asked.allows_editing() {
             return self.open_one(&asked.opened, false);
         }
-        self.dispatch(Action::Ask(Some(asked)));
+        self.dispatch(CourseAction::Ask(Some(asked)));
         self.ask(Command::Mend { link });
     }
 
@@ -190,7 +190,7 @@ impl Handle {
     pub fn open(&self, link: &str, eager: bool) {
         let sheet = Worksheet::of_link(link);
         let working = sheet.clone().ok().flatten().map(|sheet| Working::begin(sheet, link));
-        self.dispatch(Action::Work(working.clone()));
+        self.dispatch(CourseAction::Work(working.clone()));
         match (working, sheet) {
             (Some(working), _) => self.open_one(working.task(), false),
             (None, Err(error)) => {
@@ -217,7 +217,7 @@ impl Handle {
         match Question::of_link(link) {
             Ok(question) => {
                 let asked = question.map(|question| Asked::new(link, question));
-                self.dispatch(Action::Ask(asked));
+                self.dispatch(CourseAction::Ask(asked));
             }
             Err(error) => self.dispatch(Action::Complain(error.explain(self.state().language))),
         }
@@ -229,7 +229,7 @@ impl Handle {
         self.ask_for(Command::Mend { link: link.clone() }, move |answer| match answer {
             Answer::View(view) => {
                 let program = view.program.as_ref().map(|program| program.source.clone());
-                session.dispatch(Action::Started(link, Start { step: view.step, program }));
+                session.dispatch(CourseAction::Started(link, Start { step: view.step, program }));
             }
             Answer::Error { .. } => session.open_default(),
             _ => {}
@@ -241,14 +241,14 @@ impl Handle {
         self.pause();
         self.player.borrow_mut().expect(eager);
         self.stop_search();
-        self.dispatch(Action::Ask(None));
+        self.dispatch(CourseAction::Ask(None));
         self.dispatch(Action::ForgetChoices);
     }
 
     /// Closes the link's question; the run stays, and the address is the run's from now on.
     pub fn close_question(&self) {
-        self.dispatch(Action::Ask(None));
-        self.dispatch(Action::Work(None));
+        self.dispatch(CourseAction::Ask(None));
+        self.dispatch(CourseAction::Work(None));
         self.write_later(self.link());
     }
 

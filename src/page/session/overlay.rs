@@ -59,7 +59,7 @@ impl Handle {
     pub fn hear_overlay(&self, answer: OverlayAnswer) {
         let (is_first, had_run) = {
             let state = self.state();
-            (state.overlay.is_none(), state.view.is_some())
+            (state.overlay().is_none(), state.view().is_some())
         };
         let is_under_way = match &answer {
             OverlayAnswer::View(view) => {

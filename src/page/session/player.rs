@@ -4,7 +4,7 @@ use super::Handle;
 use crate::platform::browser;
 use crate::platform::client::Pending;
 use crate::state::pacing::{Playback, Wish};
-use crate::state::{Action, Lit, Thing};
+use crate::state::{Action, Lit, PlaybackAction, SelectionAction, Thing};
 use crate::texts;
 use bivalent_draw::Motion;
 use bivalent_wire::{Command, News, Response, Status, Until, View};
@@ -70,7 +70,8 @@ impl Handle {
     /// How the run moves; not at all for readers who want less motion.
     pub fn motion(&self) -> Option<Motion> {
         let state = self.state();
-        let motion = || self.player.borrow().playback.motion(state.playing, state.speed);
+        let motion =
+            || self.player.borrow().playback.motion(state.playback.playing, state.playback.speed);
         (!browser::still()).then(motion)
     }
 
@@ -95,30 +96,30 @@ impl Handle {
     }
 
     pub fn toggle(&self) {
-        if self.state().playing { self.pause() } else { self.play() }
+        if self.state().playback.playing { self.pause() } else { self.play() }
     }
 
     /// Lets the run go on by itself; at its end, from the start again.
     pub fn play(&self) {
-        let is_over = self.state().view.as_ref().is_some_and(|view| view.quiescent);
+        let is_over = self.state().view().is_some_and(|view| view.quiescent);
         self.play_from(is_over.then_some(0));
     }
 
     /// Lets the run go on by itself from a step, or from where it is.
     pub fn play_from(&self, step: Option<u32>) {
         let state = self.state();
-        let Some(view) = state.view.clone() else { return };
+        let Some(view) = state.view().cloned() else { return };
         let is_empty = view.quiescent && view.step == 0;
-        if is_empty || state.playing {
+        if is_empty || state.playback.playing {
             return;
         }
-        self.dispatch(Action::Play(true));
+        self.dispatch(PlaybackAction::Play(true));
         {
             let player = &mut *self.player.borrow_mut();
             player.playback.start(player.stop.map(|stop| stop.saturating_sub(view.step)));
         }
         if let Some(step) = step {
-            self.dispatch(Action::Explain(None));
+            self.dispatch(SelectionAction::Explain(None));
             let asked = self.ask(Command::Seek { step });
             self.player.borrow_mut().playback.asked = Some(asked);
         }
@@ -128,7 +129,7 @@ impl Handle {
     /// Lets the run go on by itself up to a step.
     pub fn play_to(&self, step: u32) {
         let state = self.state();
-        let is_over = state.view.as_ref().is_none_or(|view| view.quiescent || view.step >= step);
+        let is_over = state.view().is_none_or(|view| view.quiescent || view.step >= step);
         if is_over || browser::still() {
             return self.seek(step);
         }
@@ -137,8 +138,8 @@ impl Handle {
     }
 
     pub fn pause(&self) {
-        if self.state().playing {
-            self.dispatch(Action::Play(false));
+        if self.state().playback.playing {
+            self.dispatch(PlaybackAction::Play(false));
             self.fetch();
         }
     }
@@ -146,7 +147,7 @@ impl Handle {
     /// Goes to a step and shows what happened in it.
     pub fn visit(&self, step: u32) {
         self.seek(step);
-        self.dispatch(Action::Choose(Thing::Event(step)));
+        self.dispatch(SelectionAction::Choose(Thing::Event(step)));
     }
 
     /// What is to be moved with the playhead: the stage's messages.
@@ -170,10 +171,10 @@ impl Handle {
 
     fn tick(&self, now: f64) {
         let state = self.state();
-        let (true, Some(view)) = (state.playing, &state.view) else { return };
+        let (true, Some(view)) = (state.playback.playing, state.view()) else { return };
         let wish = {
             let playback = &mut self.player.borrow_mut().playback;
-            playback.tick(now, view, state.speed, browser::still())
+            playback.tick(now, view, state.playback.speed, browser::still())
         };
         match wish {
             Wish::Nothing => {}
@@ -212,20 +213,20 @@ impl Handle {
     /// is broken off.
     pub fn search(&self, until: Until) {
         self.pause();
-        self.dispatch(Action::Search(Some(until.clone())));
+        self.dispatch(PlaybackAction::Search(Some(until.clone())));
         self.ask(Command::Until { until, steps: SEARCH_STEPS });
     }
 
     /// Breaks a search off where it is.
     pub fn stop_search(&self) {
-        self.dispatch(Action::Search(None));
+        self.dispatch(PlaybackAction::Search(None));
     }
 
     pub(super) fn continue_search(&self, view: Box<View>, news: Option<News>, met: bool) {
         let is_over = view.quiescent;
         self.show(view, news);
         let state = self.state();
-        let Some((until, _)) = state.searching.clone() else { return };
+        let Some((until, _)) = state.playback.searching.clone() else { return };
         if !met && !is_over {
             self.ask(Command::Until { until, steps: SEARCH_STEPS });
             return;
@@ -240,10 +241,10 @@ impl Handle {
     /// Shows what came of steps that playback asked for. Where a property was violated the reason
     /// opens, and the run stops unless it is on its way to a step.
     pub(super) fn show_played(&self, view: Box<View>, news: Option<News>, is_violated: bool) {
-        let is_playing = self.state().playing;
+        let is_playing = self.state().playback.playing;
         self.show(view, news);
         let state = self.state();
-        let Some(view) = state.view.as_ref().filter(|_| is_playing && is_violated) else { return };
+        let Some(view) = state.view().filter(|_| is_playing && is_violated) else { return };
         let is_here =
             |(step, verdict): &(u32, Status)| *step == view.step && *verdict == Status::Violated;
         let Some(lane) = view.lanes.iter().find(|lane| lane.strip.iter().any(is_here)) else {
@@ -254,8 +255,9 @@ impl Handle {
         }
         // The text of a lesson says it, and on a small screen needs the room; in an embed the reason would
         // cover those whom it is about.
-        let told = !browser::is_embedded() && (state.reading.is_none() || !browser::narrow());
+        let told =
+            !browser::is_embedded() && (state.course.reading.is_none() || !browser::narrow());
         let lit = Lit { lane: lane.name.clone(), witness: lane.witness.clone(), told };
-        self.dispatch(Action::Explain(Some(lit)));
+        self.dispatch(SelectionAction::Explain(Some(lit)));
     }
 }

@@ -1,7 +1,6 @@
 //! The facts about the open document that the ways of sharing need.
 
-use crate::history::HISTORY;
-use crate::state::{Shared, State};
+use crate::state::{Document, Shared, State};
 use bivalent_wire::overlay::LaneView;
 use bivalent_wire::{Lane, OrderView, Status, View};
 use yew::prelude::*;
@@ -25,38 +24,29 @@ pub struct Given {
 impl Given {
     /// What is open, if anything is.
     pub fn of(state: &State) -> Option<Self> {
-        let shared = |text: &str| AttrValue::from(text.to_owned());
-        if let Some(view) = &state.view {
-            let lane = |lane: &Lane| (lane.name.clone(), lane.title.clone(), lane.verdict);
-            return Some(Self {
-                title: shared(&view.title),
-                link: shared(&view.link),
-                lanes: view.lanes.iter().map(lane).collect(),
-                run: Some(view.clone()),
-                has_history: view.lanes.iter().any(|lane| lane.history.is_some()),
-                scenario: view.scenario.as_ref().map(|it| format!("{}-{it}", view.protocol)),
-            });
-        }
-        if let Some(lab) = &state.lab {
-            let lane = |lane: &OrderView| (lane.name.clone(), lane.title.clone(), lane.status);
-            return Some(Self {
-                title: shared(&lab.title),
-                link: shared(&lab.link),
-                lanes: lab.lanes.iter().map(lane).collect(),
-                run: None,
-                has_history: true,
-                scenario: lab.scenario.as_ref().map(|it| format!("{HISTORY}-{it}")),
-            });
-        }
-        let view = &state.overlay.as_ref()?.view;
-        let lane = |lane: &LaneView| (lane.name.clone(), lane.title.clone(), lane.status);
+        let document = state.document.as_ref()?;
+        let (lanes, has_history) = match document {
+            Document::Run(view) => {
+                let lane = |lane: &Lane| (lane.name.clone(), lane.title.clone(), lane.verdict);
+                let has_history = view.lanes.iter().any(|lane| lane.history.is_some());
+                (view.lanes.iter().map(lane).collect(), has_history)
+            }
+            Document::Overlay(overlay) => {
+                let lane = |lane: &LaneView| (lane.name.clone(), lane.title.clone(), lane.status);
+                (overlay.view.lanes.iter().map(lane).collect(), false)
+            }
+            Document::History(view) => {
+                let lane = |lane: &OrderView| (lane.name.clone(), lane.title.clone(), lane.status);
+                (view.lanes.iter().map(lane).collect(), true)
+            }
+        };
         Some(Self {
-            title: shared(&view.title),
-            link: shared(&view.link),
-            lanes: view.lanes.iter().map(lane).collect(),
-            run: None,
-            has_history: false,
-            scenario: None,
+            title: document.title().to_owned().into(),
+            link: document.link().clone().into(),
+            lanes,
+            run: state.view().cloned(),
+            has_history,
+            scenario: document.scenario().map(|name| format!("{}-{name}", document.protocol())),
         })
     }
 }

@@ -4,14 +4,12 @@ use super::help::Help;
 use super::run_layout::PlacesProps;
 use super::setup::Setup;
 use super::toast::toast;
-use crate::components::Dialog;
 use crate::context::use_page;
 use crate::course::authoring::AskForm;
 use crate::course::exercises::ExerciseList;
 use crate::gallery::fault_tolerance::{self, Failures};
 use crate::gallery::lessons::LessonList;
 use crate::gallery::scenarios::GalleryList;
-use crate::history::HISTORY;
 use crate::run::branches::Branches;
 use crate::run::note::NoteForm;
 use crate::run::side_by_side::{self, SideBySide};
@@ -19,8 +17,8 @@ use crate::run::until::UntilForm;
 use crate::search::form::ExploreForm;
 use crate::session::Handle;
 use crate::share::{Given, Share};
-use crate::state::{Action, Sheet, State};
-use crate::texts;
+use crate::state::{Dialog, Document, LayoutAction, State};
+use crate::{components, texts};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, ParameterView};
@@ -35,93 +33,80 @@ const SETUP_HISTORY: Phrase = phrase!(
     "操作历史没有可设置的参数，请直接动手修改。"
 );
 
-/// Whether a sheet lies over the page, which then neither shows nor says anything.
-pub fn is_covered(state: &State) -> bool {
-    state.sheet.is_some_and(|sheet| !sheet.is_view())
-}
-
 /// What lies over the page.
 #[component]
 pub fn SheetOver(props: &PlacesProps) -> Html {
     let page = &use_page();
     let (session, state) = (&page.session, &props.state);
-    let language = state.language;
-    let (sheet, view) = (state.sheet, state.view.clone());
-    let (title, content) = match (sheet, view, &state.gallery) {
-        (Some(Sheet::Gallery), view, Some(gallery)) => {
-            let (gallery, protocol) = (gallery.clone(), protocol(state));
-            let of_run = view.and_then(|view| view.scenario.clone());
-            let scenario = of_run.or_else(|| state.lab.as_ref()?.scenario.clone());
-            let scenario = scenario.map(AttrValue::from);
-            let theme = state.theme;
-            (texts::GALLERY, html! { <GalleryList {theme} {gallery} {protocol} {scenario} /> })
-        }
-        (Some(Sheet::Lessons), ..) => {
-            (texts::LESSONS, html! { <LessonList gallery={state.gallery.clone()} /> })
-        }
-        (Some(Sheet::Exercises), ..) => (texts::EXERCISES, html! { <ExerciseList /> }),
-        (Some(Sheet::Failures), ..) => {
-            (fault_tolerance::TITLE, html! { <Failures theme={state.theme} /> })
-        }
-        (Some(Sheet::Setup), Some(view), _) => {
-            (texts::SETUP, setup(session, state, texts::SETUP_ABOUT, &view.parameters))
-        }
-        (Some(Sheet::Setup), None, _) => match &state.overlay {
-            Some(overlay) => {
-                (texts::SETUP, setup(session, state, SETUP_OVERLAY, &overlay.view.parameters))
-            }
-            None if state.lab.is_some() => {
-                (texts::SETUP, setup(session, state, SETUP_HISTORY, &[]))
-            }
-            None => return toast(state),
-        },
-        (Some(Sheet::Share), ..) => match Given::of(state) {
-            Some(given) => {
-                let authoring = html! { <AskForm given={given.clone()} /> };
-                (texts::SHARE, html! { <Share theme={state.theme} {given} {authoring} /> })
-            }
-            None => return toast(state),
-        },
-        (Some(Sheet::Branches), Some(view), _) => {
-            let comparison = state.comparison.clone();
-            (texts::BRANCHES, html! { <Branches {view} {comparison} /> })
-        }
-        (Some(Sheet::SideBySide), Some(_), _) => (side_by_side::TITLE, html! { <SideBySide /> }),
-        (Some(Sheet::Until), Some(view), _) => (texts::UNTIL, html! { <UntilForm {view} /> }),
-        (Some(Sheet::Explore), Some(view), _) => (texts::EXPLORE, html! { <ExploreForm {view} /> }),
-        (Some(Sheet::Note), Some(view), _) => (texts::NOTE, html! { <NoteForm {view} /> }),
-        (Some(Sheet::Help), ..) => (texts::HELP, html! { <Help shortcuts={state.shortcuts} /> }),
-        _ if is_covered(state) => return toast(state),
-        _ => return html! {},
+    let Some(dialog) = state.layout.dialog else { return html! {} };
+    let Some((title, content)) = title_and_content(dialog, session, state) else {
+        return toast(state);
     };
     let closing = session.clone();
-    let onclose = Callback::from(move |()| closing.dispatch(Action::Close));
+    let onclose = Callback::from(move |()| closing.dispatch(LayoutAction::Close));
     let wide = matches!(
-        sheet,
-        Some(
-            Sheet::Branches
-                | Sheet::Help
-                | Sheet::Gallery
-                | Sheet::Share
-                | Sheet::Failures
-                | Sheet::Exercises
-        )
+        dialog,
+        Dialog::Branches
+            | Dialog::Help
+            | Dialog::Gallery
+            | Dialog::Share
+            | Dialog::FaultTolerance
+            | Dialog::Exercises
     );
     html! {
-        <Dialog title={title.say(language)} class={classes!(wide.then_some("wide"))} {onclose}>
+        <components::Dialog title={title.say(state.language)} class={classes!(wide.then_some("wide"))} {onclose}>
             { content }
             { toast(state) }
-        </Dialog>
+        </components::Dialog>
     }
+}
+
+/// Returns `None` if the data that the dialog shows is missing, as for a dialog about a run while
+/// an overlay is open.
+fn title_and_content(dialog: Dialog, session: &Handle, state: &State) -> Option<(Phrase, Html)> {
+    let theme = state.theme;
+    let run = state.view().cloned();
+    Some(match dialog {
+        Dialog::Gallery => {
+            let gallery = state.gallery.clone()?;
+            let protocol = protocol(state);
+            let scenario = state.document.as_ref().and_then(Document::scenario);
+            let scenario = scenario.map(|name| AttrValue::from(name.to_owned()));
+            (texts::GALLERY, html! { <GalleryList {theme} {gallery} {protocol} {scenario} /> })
+        }
+        Dialog::Lessons => {
+            (texts::LESSONS, html! { <LessonList gallery={state.gallery.clone()} /> })
+        }
+        Dialog::Exercises => (texts::EXERCISES, html! { <ExerciseList /> }),
+        Dialog::FaultTolerance => (fault_tolerance::TITLE, html! { <Failures {theme} /> }),
+        Dialog::Setup => {
+            let (about, parameters) = match state.document.as_ref()? {
+                Document::Run(view) => (texts::SETUP_ABOUT, view.parameters.as_slice()),
+                Document::Overlay(overlay) => (SETUP_OVERLAY, overlay.view.parameters.as_slice()),
+                Document::History(_) => (SETUP_HISTORY, [].as_slice()),
+            };
+            (texts::SETUP, setup(session, state, about, parameters))
+        }
+        Dialog::Share => {
+            let given = Given::of(state)?;
+            let authoring = html! { <AskForm given={given.clone()} /> };
+            (texts::SHARE, html! { <Share {theme} {given} {authoring} /> })
+        }
+        Dialog::Branches => {
+            let comparison = state.comparison.clone();
+            (texts::BRANCHES, html! { <Branches view={run?} {comparison} /> })
+        }
+        Dialog::SideBySide => run.map(|_| (side_by_side::TITLE, html! { <SideBySide /> }))?,
+        Dialog::RunUntil => (texts::UNTIL, html! { <UntilForm view={run?} /> }),
+        Dialog::Search => (texts::EXPLORE, html! { <ExploreForm view={run?} /> }),
+        Dialog::Note => (texts::NOTE, html! { <NoteForm view={run?} /> }),
+        Dialog::Help => (texts::HELP, html! { <Help shortcuts={state.shortcuts} /> }),
+    })
 }
 
 /// The algorithm of what is open, by its name in links.
 fn protocol(state: &State) -> AttrValue {
-    let run = state.view.as_ref().map(|view| view.protocol.clone());
-    let overlay = || Some(state.overlay.as_ref()?.view.name.clone());
-    let lab = || state.lab.as_ref().map(|_| HISTORY.to_owned());
-    let name = run.or_else(overlay).or_else(lab);
-    name.unwrap_or_default().into()
+    state.document.as_ref().map_or("", Document::protocol).to_owned().into()
 }
 
 /// The parameters of the run or the overlay; `about` says what a change leads to.

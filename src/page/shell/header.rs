@@ -9,7 +9,7 @@ use crate::search::form::explained;
 use crate::session::Handle;
 use crate::state::outcome::Outcome;
 use crate::state::overlay::Overlay;
-use crate::state::{Action, Lit, Reading, Sheet, State};
+use crate::state::{Action, Dialog, Document, LayoutAction, Lit, Reading, State};
 use crate::texts;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -70,20 +70,20 @@ impl Heading {
 
 /// What is open. In a lesson that is the lesson: what its run is called may answer the question.
 pub fn heading(state: &State) -> Heading {
-    let of_run = match (&state.overlay, &state.view) {
-        (None, None) if let Some(lab) = &state.lab => Heading::of_run(&lab.title, &lab.about, &[]),
-        (Some(Overlay { view, .. }), _) => {
+    let of_run = match &state.document {
+        Some(Document::Run(view)) => match state.finding() {
+            Some(finding) => Heading::of_finding(finding, state.language),
+            None => Heading::of_outcome(view, state.selection.lit.as_ref(), state.language),
+        },
+        Some(Document::Overlay(Overlay { view, .. })) => {
             Heading::of_run(&view.title, &view.about, &view.broken_rules)
         }
-        (None, Some(_)) if let Some(finding) = state.finding() => {
-            Heading::of_finding(finding, state.language)
-        }
-        (None, Some(view)) => Heading::of_outcome(view, state.lit.as_ref(), state.language),
-        (None, None) => Heading::default(),
+        Some(Document::History(view)) => Heading::of_run(&view.title, &view.about, &[]),
+        None => Heading::default(),
     };
-    match &state.reading {
+    match &state.course.reading {
         // What the run is called may answer the question.
-        None if state.awaits_answer() => {
+        None if state.course.awaits_answer() => {
             Heading::of_run(texts::QUESTION.say(state.language), "", &[])
         }
         Some(reading) => Heading::of_lesson(reading, of_run.rules, state.language),
@@ -109,9 +109,9 @@ pub fn Header(props: &HeaderProps) -> Html {
     let page = &use_page();
     let (language, Heading { title, about, rules, is_lesson, is_finding }) =
         (page.language, &props.heading);
-    let sheet = |icon: Html, word: bivalent_wire::words::Phrase, sheet: Sheet| {
+    let opener = |icon: Html, word: bivalent_wire::words::Phrase, dialog: Dialog| {
         let session = page.session.clone();
-        let onclick = Callback::from(move |()| session.dispatch(Action::Open(sheet)));
+        let onclick = Callback::from(move |()| session.dispatch(LayoutAction::OpenDialog(dialog)));
         html! { <Tool {icon} label={word.say(language)} worded={true} {onclick} /> }
     };
     html! {
@@ -122,10 +122,10 @@ pub fn Header(props: &HeaderProps) -> Html {
                 <BrokenRules rules={rules.clone()} restorable={!is_lesson} />
             </div>
             <div class="top-tools">
-                { sheet(icons::lesson(), texts::LESSONS, Sheet::Lessons) }
-                { sheet(icons::gallery(), texts::GALLERY, Sheet::Gallery) }
-                { sheet(icons::setup(), texts::SETUP, Sheet::Setup) }
-                { sheet(icons::share(), texts::SHARE, Sheet::Share) }
+                { opener(icons::lesson(), texts::LESSONS, Dialog::Lessons) }
+                { opener(icons::gallery(), texts::GALLERY, Dialog::Gallery) }
+                { opener(icons::setup(), texts::SETUP, Dialog::Setup) }
+                { opener(icons::share(), texts::SHARE, Dialog::Share) }
                 { language_button(&page.session, language) }
                 { theme_button(&page.session, language, props.theme) }
                 { help_button(&page.session, language) }
@@ -168,6 +168,7 @@ fn theme_button(session: &Handle, language: Language, theme: Theme) -> Html {
 
 fn help_button(session: &Handle, language: Language) -> Html {
     let session = session.clone();
-    let onclick = Callback::from(move |()| session.dispatch(Action::Open(Sheet::Help)));
+    let onclick =
+        Callback::from(move |()| session.dispatch(LayoutAction::OpenDialog(Dialog::Help)));
     html! { <Tool icon={icons::help()} label={texts::HELP.say(language)} key_hint="?" {onclick} /> }
 }

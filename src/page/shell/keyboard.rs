@@ -4,7 +4,7 @@ use crate::platform::browser;
 use crate::platform::keys::{PRESSED_BY_SPACE, is_taken, within};
 use crate::session::Handle;
 use crate::session::layout::{escape, present};
-use crate::state::{Action, Place, Sheet, State, Tab};
+use crate::state::{Dialog, LayoutAction, Panel, State};
 use bivalent_wire::Command;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -71,15 +71,14 @@ fn listen_by(session: &Handle, press: fn(&Handle, &KeyboardEvent) -> bool) {
 /// Carries out what a key means, and tells whether it means anything.
 fn press(session: &Handle, event: &KeyboardEvent) -> bool {
     let state = session.state();
-    if state.black {
-        session.dispatch(Action::Black(false));
+    if state.layout.black {
+        session.dispatch(LayoutAction::Black(false));
         return true;
     }
     if event.key() == "Escape" {
         return escape(session, &state);
     }
-    let covered = state.sheet.is_some_and(|sheet| !sheet.is_view());
-    if covered || event.alt_key() || is_taken(event) {
+    if state.layout.dialog.is_some() || event.alt_key() || is_taken(event) {
         return false;
     }
     if event.ctrl_key() || event.meta_key() {
@@ -94,16 +93,16 @@ fn press(session: &Handle, event: &KeyboardEvent) -> bool {
 
 /// A key pressed without any other.
 fn alone(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
-    let is_presented = state.alone == Some(Place::Stage);
+    let is_presented = state.layout.is_presenting();
     match event.key().as_str() {
         // What a presenter's remote sends for a black screen.
-        "b" | "B" | "." if is_presented => session.dispatch(Action::Black(true)),
+        "b" | "B" | "." if is_presented => session.dispatch(LayoutAction::Black(true)),
         "f" | "F" => present(session, !is_presented),
-        "/" => show(session, Tab::Events, Sheet::Events, ".event-search"),
-        "x" | "X" => show(session, Tab::Next, Sheet::Next, ".pending button"),
-        "m" | "M" => show(session, Tab::Messages, Sheet::Messages, ".matrix select"),
-        "l" | "L" if state.view.as_ref().is_some_and(|view| view.ledger.is_some()) => {
-            show(session, Tab::Ledger, Sheet::Ledger, ".ledger button");
+        "/" => show(session, Panel::Events, ".event-search"),
+        "x" | "X" => show(session, Panel::Pending, ".pending button"),
+        "m" | "M" => show(session, Panel::Matrix, ".matrix select"),
+        "l" | "L" if state.view().is_some_and(|view| view.ledger.is_some()) => {
+            show(session, Panel::Log, ".ledger button");
         }
         key => return travel(session, state, event) || of_run(session, key) || about(session, key),
     }
@@ -112,7 +111,7 @@ fn alone(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
 
 /// A key that moves the run through time.
 fn travel(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
-    let is_presented = state.alone == Some(Place::Stage);
+    let is_presented = state.layout.is_presenting();
     match event.key().as_str() {
         " " if within(event, PRESSED_BY_SPACE) => return false,
         " " => session.toggle(),
@@ -123,7 +122,7 @@ fn travel(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
         "PageUp" if is_presented => session.carry_out(Command::Back { steps: 1 }),
         "Home" => session.carry_out(Command::Seek { step: 0 }),
         "End" => {
-            let end = state.view.as_ref().map_or(0, |view| view.steps);
+            let end = state.view().map_or(0, |view| view.steps);
             session.carry_out(Command::Seek { step: end });
         }
         _ => return false,
@@ -133,39 +132,39 @@ fn travel(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
 
 /// Opens the sheet of a run that a key stands for, if it stands for one.
 fn of_run(session: &Handle, key: &str) -> bool {
-    let sheet = match key {
-        "u" | "U" => Sheet::Until,
-        "e" | "E" => Sheet::Explore,
-        "b" | "B" => Sheet::Branches,
-        "n" | "N" => Sheet::Note,
+    let dialog = match key {
+        "u" | "U" => Dialog::RunUntil,
+        "e" | "E" => Dialog::Search,
+        "b" | "B" => Dialog::Branches,
+        "n" | "N" => Dialog::Note,
         _ => return false,
     };
-    open(session, sheet)
+    open(session, dialog)
 }
 
 /// Opens the sheet that a key stands for whatever is on the page, if it stands for one.
 fn about(session: &Handle, key: &str) -> bool {
-    let sheet = match key {
-        "?" => Sheet::Help,
-        "g" | "G" => Sheet::Gallery,
-        "s" | "S" => Sheet::Share,
+    let dialog = match key {
+        "?" => Dialog::Help,
+        "g" | "G" => Dialog::Gallery,
+        "s" | "S" => Dialog::Share,
         _ => return false,
     };
-    open(session, sheet)
+    open(session, dialog)
 }
 
-fn open(session: &Handle, sheet: Sheet) -> bool {
+fn open(session: &Handle, dialog: Dialog) -> bool {
     session.pause();
-    session.dispatch(Action::Open(sheet));
+    session.dispatch(LayoutAction::OpenDialog(dialog));
     true
 }
 
 /// Shows a view wherever it has its place, and moves the focus into it.
-fn show(session: &Handle, tab: Tab, sheet: Sheet, focus: &'static str) {
-    session.dispatch(Action::Alone(None));
-    session.dispatch(Action::Show(tab));
-    if browser::narrow() || session.state().reading.is_some() {
-        session.dispatch(Action::Open(sheet));
+fn show(session: &Handle, panel: Panel, focus: &'static str) {
+    session.dispatch(LayoutAction::Alone(None));
+    session.dispatch(LayoutAction::ShowTab(panel));
+    if browser::narrow() || session.state().course.reading.is_some() {
+        session.dispatch(LayoutAction::OpenDrawer(panel));
     }
     // At once where the view is drawn already: what is typed next goes there.
     if browser::has(focus) {

@@ -18,7 +18,7 @@ use crate::run::replicated_log::LedgerPanel;
 use crate::run::stage::stage;
 use crate::run::timeline::Timeline;
 use crate::session::{Handle, layout};
-use crate::state::{Action, Place, Shared, Sheet, State, Tab};
+use crate::state::{LayoutAction, Panel, Place, Shared, State};
 use crate::texts;
 use bivalent_draw::Story;
 use bivalent_wire::View;
@@ -37,26 +37,6 @@ const LISTS: Phrase = phrase!("Lists", "列表");
 const BACK_AMONG: Phrase = phrase!("Restore all views", "还原所有视图");
 const PRESENT: Phrase = phrase!("Present: stage and explanation only", "演示：只显示舞台和解说");
 
-/// The views that take turns where there is no room for all. The first is there where a lesson has the place of the
-/// program, the last where the run has a ledger.
-const VIEWS: [(Sheet, Phrase); 7] = [
-    (Sheet::Program, texts::PROGRAM),
-    (Sheet::Diagram, texts::DIAGRAM_SHORT),
-    (Sheet::Inspector, texts::INSPECTOR),
-    (Sheet::Events, texts::EVENTS),
-    (Sheet::Next, texts::NEXT),
-    (Sheet::Messages, texts::MESSAGES),
-    (Sheet::Ledger, texts::LEDGER),
-];
-
-/// The tabs of the place that several views share; the last only where the run has a ledger.
-const TABS: [(Tab, Phrase); 4] = [
-    (Tab::Events, texts::EVENTS),
-    (Tab::Next, texts::NEXT),
-    (Tab::Messages, texts::MESSAGES),
-    (Tab::Ledger, texts::LEDGER),
-];
-
 #[derive(PartialEq, Properties)]
 pub struct PlacesProps {
     pub state: State,
@@ -70,9 +50,9 @@ pub fn Places(props: &PlacesProps) -> Html {
     let (places, pictures, reasons) = (use_node_ref(), use_node_ref(), use_node_ref());
     // The pictures move with every frame; what is read is drawn anew no oftener than it can be.
     let state = &props.state;
-    let latest = (state.view.clone(), state.log.clone());
-    let calm: [_; PARTS] = use_calm(latest, state.playing, CALM_MS);
-    let Some(view) = &state.view else {
+    let latest = (state.view().cloned(), state.log.clone());
+    let calm: [_; PARTS] = use_calm(latest, state.playback.playing, CALM_MS);
+    let Some(view) = state.view() else {
         return html! {
             <main class="waiting"><p role="status">{ texts::LOADING.say(state.language) }</p></main>
         };
@@ -105,7 +85,7 @@ pub fn Places(props: &PlacesProps) -> Html {
     }
     let language = state.language;
     let lesson = room.text();
-    let is_open = |panel: Place| lesson.is_none() && state.panels.contains(&panel);
+    let is_open = |panel: Place| lesson.is_none() && state.layout.panes.contains(&panel);
     let below = match &lesson {
         Some(_) => Some(lists.under_stage(diagram)),
         None => is_open(Place::Diagram).then_some(diagram),
@@ -113,7 +93,7 @@ pub fn Places(props: &PlacesProps) -> Html {
     let [inspector, tabs] = [Place::Inspector, Place::Tabs].map(is_open);
     let has_panels = lesson.is_none();
     // Lines of a program are longer than those of a text.
-    let is_written = state.reading.is_none() && view.program.is_some();
+    let is_written = state.course.reading.is_none() && view.program.is_some();
     let usual = if is_written { 58 } else { 70 };
     // Beside a text the diagram shares its place with tabs.
     let above = if has_panels { 64 } else { 60 };
@@ -125,7 +105,7 @@ pub fn Places(props: &PlacesProps) -> Html {
     );
     html! {
         <>
-            <main ref={places.clone()} {class} data-alone={state.alone.map(Place::name)}>
+            <main ref={places.clone()} {class} data-alone={state.layout.alone.map(Place::name)}>
                 <div ref={pictures.clone()} class="pictures">
                     { room.place(Place::Stage, texts::STAGE, stage) }
                     if let Some(below) = below {
@@ -151,7 +131,7 @@ pub fn Places(props: &PlacesProps) -> Html {
                     </div>
                 }
             </main>
-            { time.timeline(has_panels.then(|| state.panels.clone())) }
+            { time.timeline(has_panels.then(|| state.layout.panes.clone())) }
         </>
     }
 }
@@ -159,7 +139,7 @@ pub fn Places(props: &PlacesProps) -> Html {
 fn diagram(state: &State, view: &Shared<View>) -> Html {
     html! {
         <Diagram theme={state.theme} view={view.clone()} log={state.log.clone()}
-            pointed={state.pointed} lit={state.lit.clone()} />
+            pointed={state.selection.pointed} lit={state.selection.lit.clone()} />
     }
 }
 
@@ -183,7 +163,7 @@ impl Room<'_> {
     /// A view in its place, with the button that gives it all the room.
     fn place(&self, place: Place, title: Phrase, view: Html) -> Html {
         let language = self.state.language;
-        let is_alone = self.state.alone == Some(place);
+        let is_alone = self.state.layout.alone == Some(place);
         let (icon, label, key_hint) = match (is_alone, place) {
             (true, _) => (icons::together(), BACK_AMONG.say(language).to_owned(), Some("Esc")),
             (_, Place::Stage) => (icons::alone(), PRESENT.say(language).to_owned(), Some("F")),
@@ -193,7 +173,7 @@ impl Room<'_> {
         let to = (!is_alone).then_some(place);
         let onclick = Callback::from(move |()| match place {
             Place::Stage => layout::present(&session, to.is_some()),
-            _ => session.dispatch(Action::Alone(to)),
+            _ => session.dispatch(LayoutAction::Alone(to)),
         });
         html! {
             <div class={classes!("place", format!("place-{}", place.name()))}>
@@ -207,8 +187,8 @@ impl Room<'_> {
     fn timeline(&self, panels: Option<Vec<Place>>) -> Html {
         let state = self.state;
         html! {
-            <Timeline view={self.view.clone()} playing={state.playing} speed={state.speed}
-                searching={state.searching.as_ref().map(|(_, from)| *from)} {panels} />
+            <Timeline view={self.view.clone()} playing={state.playback.playing} speed={state.playback.speed}
+                searching={state.playback.searching.as_ref().map(|(_, from)| *from)} {panels} />
         }
     }
 
@@ -219,7 +199,7 @@ impl Room<'_> {
 
     fn program(&self) -> Option<Html> {
         let program = self.view.program.clone()?;
-        let task = match self.state.asked.as_ref().filter(|asked| asked.allows_editing()) {
+        let task = match self.state.course.asked.as_ref().filter(|asked| asked.allows_editing()) {
             Some(asked) => match asked.start.as_ref().and_then(|start| start.program.clone()) {
                 Some(original) => Some(ProgramTask { link: asked.opened.clone(), original }),
                 // The view is still that of the previous run.
@@ -233,7 +213,7 @@ impl Room<'_> {
 
     /// The lesson that is open.
     fn lesson(&self) -> Option<Html> {
-        let reading = self.state.reading.clone()?;
+        let reading = self.state.course.reading.clone()?;
         Some(html! {
             <LessonPanel {reading} beside={Beside::run(self.view)} />
         })
@@ -245,7 +225,7 @@ impl Room<'_> {
         html! {
             <>
                 if is_game(self.view) {
-                    <Undecided {key} view={self.view.clone()} playing={self.state.playing} />
+                    <Undecided {key} view={self.view.clone()} playing={self.state.playback.playing} />
                 }
                 if let Some(curve) = self.view.curve.clone() { <Curve {curve} now={self.view.now} /> }
             </>
@@ -254,22 +234,22 @@ impl Room<'_> {
 
     fn lanes(&self) -> Html {
         html! {
-            <Lanes view={self.view.clone()} lit={self.state.lit.clone()} />
+            <Lanes view={self.view.clone()} lit={self.state.selection.lit.clone()} />
         }
     }
 
     fn inspector(&self) -> Html {
         html! {
             <Inspector view={self.view.clone()} log={self.log.clone()}
-                chosen={self.state.chosen.clone()} />
+                chosen={self.state.selection.chosen.clone()} />
         }
     }
 
     fn events(&self) -> Html {
         let state = self.state;
         html! {
-            <EventList view={self.view.clone()} log={self.log.clone()} pointed={state.pointed}
-                lit={state.lit.clone()} />
+            <EventList view={self.view.clone()} log={self.log.clone()} pointed={state.selection.pointed}
+                lit={state.selection.lit.clone()} />
         }
     }
 
@@ -277,7 +257,7 @@ impl Room<'_> {
         let state = self.state;
         html! {
             <Pending view={self.view.clone()} hindrances={state.hindrances.clone()}
-                playing={state.playing} />
+                playing={state.playback.playing} />
         }
     }
 
@@ -285,7 +265,7 @@ impl Room<'_> {
         let state = self.state;
         html! {
             <MessageMatrix view={self.view.clone()} matrix={state.matrix.clone()}
-                playing={state.playing} />
+                playing={state.playback.playing} />
         }
     }
 
@@ -299,63 +279,93 @@ impl Room<'_> {
         }
     }
 
-    /// The views that share a place, one at a time.
-    fn tabbed(&self) -> Html {
+    /// Returns the panels that this run offers. The program is a panel only while a lesson has
+    /// taken its place.
+    fn panels(&self) -> impl Iterator<Item = Panel> {
+        Panel::ALL.into_iter().filter(|panel| match panel {
+            Panel::Program => self.view.program.is_some() && self.state.course.reading.is_some(),
+            Panel::Log => self.has_ledger(),
+            _ => true,
+        })
+    }
+
+    /// Renders a panel. Returns `None` if the run lacks it, and for the diagram, which is not
+    /// throttled and is rendered by the caller.
+    fn panel(&self, panel: Panel) -> Option<Html> {
+        match panel {
+            Panel::Program => self.program(),
+            Panel::Diagram => None,
+            Panel::Inspector => Some(self.inspector()),
+            Panel::Events => Some(self.events()),
+            Panel::Pending => Some(self.pending()),
+            Panel::Matrix => Some(self.matrix()),
+            Panel::Log => self.has_ledger().then(|| self.ledger()),
+        }
+    }
+
+    /// A tab for each of `panels`, above the content of the active one. The first tab is active if
+    /// `active` is none of them.
+    fn with_tabs(
+        &self,
+        label: Phrase,
+        panels: Vec<Panel>,
+        active: Option<Panel>,
+        action: fn(Panel) -> LayoutAction,
+        content: Html,
+    ) -> Html {
         let language = self.state.language;
-        let tabs = || TABS.iter().filter(|(tab, _)| *tab != Tab::Ledger || self.has_ledger());
-        let words = tabs().map(|(_, word)| AttrValue::from(word.say(language))).collect::<Vec<_>>();
-        let open = tabs().position(|(tab, _)| *tab == self.state.tab).unwrap_or(0);
+        let open = panels.iter().position(|panel| Some(*panel) == active).unwrap_or(0);
+        let words: Vec<AttrValue> =
+            panels.iter().map(|it| it.title().say(language).into()).collect();
+        let title = words.get(open).cloned();
         let session = self.session();
-        let onopen = Callback::from(move |place: usize| {
-            if let Some((tab, _)) = TABS.get(place) {
-                session.dispatch(Action::Show(*tab));
+        let onopen = Callback::from(move |index: usize| {
+            if let Some(panel) = panels.get(index) {
+                session.dispatch(action(*panel));
             }
         });
-        let view = match TABS[open].0 {
-            Tab::Events => self.events(),
-            Tab::Ledger => self.ledger(),
-            Tab::Next => self.pending(),
-            Tab::Messages => self.matrix(),
-        };
         html! {
             <>
-                <Tabs label={LISTS.say(language)} {words} {open} {onopen} />
-                <div class="tab-panel" role="tabpanel" aria-label={TABS[open].1.say(language)}>{ view }</div>
+                <Tabs label={label.say(language)} {words} {open} {onopen} />
+                <div class="tab-panel" role="tabpanel" aria-label={title}>{ content }</div>
             </>
         }
     }
 
+    /// The views that share a place, one at a time.
+    fn tabbed(&self) -> Html {
+        let tab = self.state.layout.tab;
+        let panels = self.panels().filter(|panel| panel.is_tabbed()).collect();
+        let content = self.panel(tab).unwrap_or_else(|| self.events());
+        self.with_tabs(LISTS, panels, Some(tab), LayoutAction::ShowTab, content)
+    }
+
     /// The list that is open, if one is.
     fn opened(&self) -> Option<Html> {
-        let view = match self.state.sheet? {
-            Sheet::Program => return self.program(),
-            Sheet::Inspector => self.inspector(),
-            Sheet::Events => self.events(),
-            Sheet::Next => self.pending(),
-            Sheet::Messages => self.matrix(),
-            Sheet::Ledger if self.has_ledger() => self.ledger(),
-            _ => return None,
-        };
-        Some(view)
+        self.panel(self.state.layout.drawer?)
     }
 
     /// The diagram, or one of the lists whose place the lesson has.
     fn under_stage(&self, diagram: Html) -> Html {
+        let layout = &self.state.layout;
         let usual = || {
-            self.program().filter(|_| self.state.reading.is_some() && self.state.sheet.is_none())
+            self.program()
+                .filter(|_| self.state.course.reading.is_some() && !layout.has_dialog_or_drawer())
         };
         let view = self.opened().or_else(usual).unwrap_or(diagram);
-        html! {
-            <UnderStage open={self.state.sheet} views={self.views()}>
-                { view }
-            </UnderStage>
-        }
+        self.with_tabs(
+            BELOW,
+            self.panels().collect(),
+            layout.drawer,
+            LayoutAction::OpenDrawer,
+            view,
+        )
     }
 
     /// The one view that is open below the stage, where there is little room.
     fn drawer(&self, diagram: Html) -> Html {
-        let open = match self.state.sheet {
-            Some(Sheet::Diagram) => diagram,
+        let open = match self.state.layout.drawer {
+            Some(Panel::Diagram) => diagram,
             _ => self.opened().or_else(|| self.text()).unwrap_or_default(),
         };
         html! { <div class="drawer">{ open }</div> }
@@ -363,68 +373,25 @@ impl Room<'_> {
 
     /// The views that can be opened below the stage.
     fn tabs(&self) -> Html {
-        let tab = |(sheet, word): (Sheet, Phrase)| {
+        let tab = |panel: Panel| {
             let session = self.session();
-            let onclick =
-                Callback::from(move |_: MouseEvent| session.dispatch(Action::Toggle(sheet)));
-            let is_open = self.state.sheet == Some(sheet);
+            let onclick = Callback::from(move |_: MouseEvent| {
+                session.dispatch(LayoutAction::ToggleDrawer(panel))
+            });
+            let is_open = self.state.layout.drawer == Some(panel);
             html! {
                 <button type="button" class="tab" aria-expanded={is_open.to_string()} {onclick}>
-                    { word.say(self.state.language) }
+                    { panel.title().say(self.state.language) }
                 </button>
             }
         };
-        let views = self.views().into_iter().map(tab);
+        let views = self.panels().map(tab);
         html! { <nav class="tabs" aria-label={LISTS.say(self.state.language)}>{ for views }</nav> }
-    }
-
-    /// The views that take turns where there is no room for all.
-    fn views(&self) -> Vec<(Sheet, Phrase)> {
-        let has = |sheet| match sheet {
-            Sheet::Program => self.view.program.is_some() && self.state.reading.is_some(),
-            Sheet::Ledger => self.has_ledger(),
-            _ => true,
-        };
-        VIEWS.into_iter().filter(|(sheet, _)| has(*sheet)).collect()
     }
 }
 
 /// The beat that is read, if one is: with another one, another overlay begins.
 pub fn beat(state: &State) -> String {
-    let reading = state.reading.as_ref();
+    let reading = state.course.reading.as_ref();
     reading.map(|reading| format!("{}/{}", reading.id, reading.beat)).unwrap_or_default()
-}
-
-/// What [`UnderStage`] shows.
-#[derive(PartialEq, Properties)]
-struct UnderStageProps {
-    open: Option<Sheet>,
-    /// What can be opened.
-    views: Vec<(Sheet, Phrase)>,
-    /// The view that is open.
-    children: Html,
-}
-
-/// Beside a lesson, which has the place of the lists: the diagram and the lists take turns.
-#[component]
-fn UnderStage(props: &UnderStageProps) -> Html {
-    let page = &use_page();
-    let language = page.language;
-    let views = props.views.clone();
-    let open = views.iter().position(|(sheet, _)| Some(*sheet) == props.open).unwrap_or(0);
-    let said =
-        views.iter().map(|(_, word)| AttrValue::from(word.say(language))).collect::<Vec<_>>();
-    let label = said[open].clone();
-    let session = page.session.clone();
-    let onopen = Callback::from(move |place: usize| {
-        if let Some((sheet, _)) = views.get(place) {
-            session.dispatch(Action::Open(*sheet));
-        }
-    });
-    html! {
-        <>
-            <Tabs label={BELOW.say(language)} words={said} {open} {onopen} />
-            <div class="tab-panel" role="tabpanel" aria-label={label}>{ props.children.clone() }</div>
-        </>
-    }
 }

@@ -5,7 +5,7 @@ use crate::context::{Page, use_page};
 use crate::gallery::counterexample::{conviction, provoked};
 use crate::gallery::scenarios;
 use crate::platform::browser;
-use crate::state::{Action, Shared, Sheet};
+use crate::state::{Dialog, LayoutAction, Shared};
 use crate::texts;
 use bivalent_wire::fragment::{Form, write};
 use bivalent_wire::phrase;
@@ -108,7 +108,7 @@ fn Algorithm(props: &AlgorithmProps) -> Html {
         if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
             session.go_to(&write(Form::Readable, &select.value(), &[]), false);
             // Who leaves a lesson goes on here.
-            session.dispatch(Action::Open(Sheet::Setup));
+            session.dispatch(LayoutAction::OpenDialog(Dialog::Setup));
         }
     };
     let chosen = props.gallery.all().find(|one| *one.name == *props.protocol);

@@ -5,7 +5,7 @@ use crate::components::{Answers as OneOf, icons};
 use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::session::Handle;
-use crate::state::{Action, Asked};
+use crate::state::{Asked, CourseAction};
 use bivalent_wire::words::{Phrase, list};
 use bivalent_wire::{Answers, Choice, Status};
 use bivalent_wire::{phrase, say};
@@ -37,7 +37,7 @@ pub fn AnswersPart(props: &AnswersProps) -> Html {
     let reply = {
         let (session, answers) = (page.session.clone(), answers.clone());
         Callback::from(move |(chosen, typed): (Vec<usize>, String)| {
-            session.dispatch(Action::Reply(chosen, typed));
+            session.dispatch(CourseAction::Reply(chosen, typed));
             go_on_soon(&session, &answers);
         })
     };
@@ -63,7 +63,7 @@ pub fn AnswersPart(props: &AnswersProps) -> Html {
             <div class="question-answers">{ choices }</div>
             if let Some(chosen) = &asked.answer {
                 { remarks(page, answers, chosen, &asked.typed) }
-                if page.session.state().view.is_some() {
+                if page.session.state().view().is_some() {
                     <button type="button" class="deed primary" onclick={onplay}>{ WATCH.say(language) }</button>
                 }
                 if asked.question.signed.is_some() {
@@ -85,7 +85,7 @@ fn go_on_soon(session: &Handle, answers: &Answers) {
 /// Lets the run go on to where the answer shows, or does what the question has to be done.
 fn go_on(session: &Handle, answers: &Answers) {
     let state = session.state();
-    if state.view.is_none() {
+    if state.view().is_none() {
         let is_done =
             |acts: &&String| state.link().is_some_and(|link| link.ends_with(acts.as_str()));
         if let Some(acts) = answers.does.as_ref().filter(|acts| !is_done(acts)) {

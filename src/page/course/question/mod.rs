@@ -26,8 +26,8 @@ const CLOSE: Phrase = phrase!("Close the question", "关闭问题");
 
 /// What the link asks, if it asks something.
 pub fn question(state: &State) -> Html {
-    let Some(asked) = state.asked.clone() else { return html! {} };
-    let is_under_way = state.overlay.as_ref().is_some_and(|overlay| overlay.view.work.is_some());
+    let Some(asked) = state.course.asked.clone() else { return html! {} };
+    let is_under_way = state.overlay().is_some_and(|overlay| overlay.view.work.is_some());
     let link = state.link().filter(|_| !is_under_way).cloned();
     let key = asked.opened.clone();
     html! { <QuestionPanel {key} {asked} link={link.map(AttrValue::from)} steps={steps(state)} /> }

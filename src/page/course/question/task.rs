@@ -3,7 +3,7 @@
 use super::submission::HandIn;
 use crate::components::{icons, met};
 use crate::context::use_page;
-use crate::state::{Action, Asked};
+use crate::state::{Asked, CourseAction};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, Assignment, Check, Checklist, Command, Status};
 use bivalent_wire::{phrase, say};
@@ -114,7 +114,7 @@ fn use_checklist(task: &str, link: Option<AttrValue>) -> Checklist {
                 let Answer::Checklist(now) = answer else { return };
                 // Answers come in order, so the link shown now is that of the run that was judged.
                 if now.solved {
-                    asked.dispatch(Action::Solve { task: told, way: asked.link() });
+                    asked.dispatch(CourseAction::Solve { task: told, way: asked.link() });
                 }
                 checklist.set(now.clone());
             });

@@ -2,7 +2,7 @@
 
 use crate::components::{Mark, Strip, icons};
 use crate::context::{Page, use_page};
-use crate::state::{Action, Shared};
+use crate::state::{LayoutAction, Shared};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{Command, Comparison, Lane, Side};
@@ -174,7 +174,7 @@ fn decided(page: &Page, side: &Side) -> Html {
 fn go(page: &Page, side: &Side, parting: u32) -> Html {
     let (session, branch) = (page.session.clone(), side.branch.id);
     let onclick = Callback::from(move |_: MouseEvent| {
-        session.dispatch(Action::Close);
+        session.dispatch(LayoutAction::Close);
         session.carry_out(Command::Branch { branch });
         session.seek(parting);
     });

@@ -6,7 +6,7 @@ pub mod strip;
 use self::compare::Compared;
 use crate::context::{Page, use_page};
 use crate::platform::viewport::{use_narrow, use_size};
-use crate::state::{Action, Shared};
+use crate::state::{Action, LayoutAction, Shared};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{BranchView, Command, Comparison, View};
@@ -107,7 +107,7 @@ fn BranchRow(props: &BranchRowProps) -> Html {
     let (session, id) = (page.session.clone(), branch.id);
     let onclick = Callback::from(move |_: MouseEvent| {
         session.carry_out(Command::Branch { branch: id });
-        session.dispatch(Action::Close);
+        session.dispatch(LayoutAction::Close);
     });
     let onmark = props.onmark.reform(move |_: Event| id);
     html! {

@@ -3,7 +3,7 @@
 use super::{Deed, MenuProps, Numbered, byzantine, deed};
 use crate::components::Mark;
 use crate::context::Page;
-use crate::state::{Action, Thing};
+use crate::state::{SelectionAction, Thing};
 use crate::texts;
 use bivalent_wire::MessageView;
 use bivalent_wire::phrase;
@@ -70,7 +70,7 @@ fn beside(page: &Page, props: &MenuProps, message: &MessageView) -> Html {
     }
     let choose = |other: &MessageView| {
         let (session, thing) = (page.session.clone(), Thing::Message(other.id.clone()));
-        let onclick = move |_: MouseEvent| session.dispatch(Action::Choose(thing.clone()));
+        let onclick = move |_: MouseEvent| session.dispatch(SelectionAction::Choose(thing.clone()));
         html! {
             <button key={other.id.clone()} type="button" class="row" {onclick}>
                 if let Some(value) = other.mark { <Mark {value} /> }

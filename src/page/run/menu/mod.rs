@@ -14,7 +14,7 @@ use crate::components::{Tool, icons, use_entry};
 use crate::context::{Page, use_page};
 use crate::platform::{browser, keys};
 use crate::session::Handle;
-use crate::state::{Action, Hindrances, Shared, Thing};
+use crate::state::{Hindrances, SelectionAction, Shared, Thing};
 use crate::texts;
 use bivalent_wire::View;
 use bivalent_wire::phrase;
@@ -78,7 +78,10 @@ impl MenuProps {
 
 /// Closes the menu; the focus goes back to the thing.
 fn leave(session: &Handle, thing: &Thing) {
-    session.dispatch(if *thing == Thing::Network { Action::Unchoose } else { Action::CloseMenu });
+    session.dispatch(match thing {
+        Thing::Network => SelectionAction::Unchoose,
+        _ => SelectionAction::CloseMenu,
+    });
     browser::focus(&thing.handle());
 }
 

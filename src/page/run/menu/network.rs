@@ -6,7 +6,7 @@ use crate::components::{Ticked, tick, use_entry};
 use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::run::shortcuts::split;
-use crate::state::{Action, Shared, Thing};
+use crate::state::{SelectionAction, Shared, Thing};
 use bivalent_draw::quality_words;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -77,7 +77,7 @@ fn carry_out(page: &Page) -> Callback<String> {
     let session = page.session.clone();
     Callback::from(move |act: String| {
         session.act(act);
-        session.dispatch(Action::Unchoose);
+        session.dispatch(SelectionAction::Unchoose);
         browser::focus(&Thing::Network.handle());
     })
 }

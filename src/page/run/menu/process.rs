@@ -2,7 +2,7 @@
 
 use super::{Deed, MenuProps, Numbered, byzantine, deed, group, leave};
 use crate::context::{Page, use_page};
-use crate::state::{Action, Thing};
+use crate::state::{SelectionAction, Thing};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -240,7 +240,8 @@ fn links(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     let one_by_one = if others.len() <= BUTTONS {
         let button = |other: &u32| {
             let (session, thing) = (page.session.clone(), Thing::link(id, *other));
-            let onclick = move |_: MouseEvent| session.dispatch(Action::Choose(thing.clone()));
+            let onclick =
+                move |_: MouseEvent| session.dispatch(SelectionAction::Choose(thing.clone()));
             html! {
                 <button type="button" class="chip" {onclick}>
                     { format!("{} — {}", props.name(id), props.name(*other)) }
@@ -290,7 +291,7 @@ fn LinkTo(props: &LinkToProps) -> Html {
             let other =
                 other.cast::<HtmlSelectElement>().and_then(|other| other.value().parse().ok());
             match other {
-                Some(other) => session.dispatch(Action::Choose(Thing::link(id, other))),
+                Some(other) => session.dispatch(SelectionAction::Choose(Thing::link(id, other))),
                 None => leave(&session, &Thing::Process(id)),
             }
         })

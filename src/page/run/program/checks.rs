@@ -6,7 +6,7 @@ use crate::platform::browser;
 use crate::platform::client::Connection;
 use crate::search::form;
 use crate::search::pool::{Crew, Progress, Quest};
-use crate::state::{Action, State};
+use crate::state::{CourseAction, State};
 use bivalent_wire::widening::{PROGRAM_ROUNDS, TASK_ROUNDS, Widening};
 use bivalent_wire::words::{Language, Phrase, grouped};
 use bivalent_wire::{
@@ -82,7 +82,7 @@ struct Task {
 
 impl Task {
     fn of(state: &State) -> Option<Self> {
-        let asked = state.asked.as_ref()?;
+        let asked = state.course.asked.as_ref()?;
         let Asks::Task(task) = &asked.question.asks else { return None };
         Some(Self { link: asked.link.clone(), faults: task.means.program? })
     }
@@ -288,7 +288,10 @@ impl Trial {
                 let row = Row::new(TASK, Status::Pending, refused.unwrap_or_default());
                 return trial.settle(vec![row], None);
             };
-            trial.page.session.dispatch(Action::Solve { task: task.link, way: trial.link.clone() });
+            trial
+                .page
+                .session
+                .dispatch(CourseAction::Solve { task: task.link, way: trial.link.clone() });
             let Bounds { told, is_complete } = bounds.unwrap_or_default();
             let told = say!(trial.page.language, "solved. {told}", "已完成。{told}");
             // The bounds repeat the result of the search.

@@ -77,7 +77,7 @@ impl Editor {
 
     /// Sends the text to a new worker, which may have started from another program.
     pub fn resend(&self) {
-        if !self.session.state().awaits_answer() {
+        if !self.session.state().course.awaits_answer() {
             self.run_later(0, true);
         }
     }

@@ -2,7 +2,7 @@
 
 use crate::components::{Mark, icons};
 use crate::context::Page;
-use crate::state::{Action, Shared, Thing};
+use crate::state::{SelectionAction, Shared, Thing};
 use crate::texts;
 use bivalent_wire::{AccountView, ChapterView, LineView, View};
 use yew::prelude::*;
@@ -18,8 +18,9 @@ pub fn who(page: &Page, props: &LedgerProps, id: u32) -> Html {
     let process = props.view.processes.get(id as usize);
     let is_traitor = process.is_some_and(|process| process.traitor);
     let session = page.session.clone();
-    let onclick =
-        Callback::from(move |_: MouseEvent| session.dispatch(Action::Choose(Thing::Process(id))));
+    let onclick = Callback::from(move |_: MouseEvent| {
+        session.dispatch(SelectionAction::Choose(Thing::Process(id)))
+    });
     html! {
         <button type="button" class={classes!("text-link", "who")} {onclick}>
             if is_traitor { { icons::traitor() }<span class="hidden">{ texts::TRAITOR.say(page.language) }{ " " }</span> }

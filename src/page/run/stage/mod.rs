@@ -16,7 +16,7 @@ use crate::context::{Page, use_page};
 use crate::platform::browser;
 use crate::platform::viewport::use_size;
 use crate::state::outcome::PREMISES;
-use crate::state::{Hindrances, Lit, Place, Shared, State, Thing};
+use crate::state::{Hindrances, Lit, Shared, State, Thing};
 use crate::texts;
 use bivalent_draw::stage::{
     Drawn, Frame, Marks, Picture, Rect, Scene, across, crowd, groups, latencies, legend, line,
@@ -45,8 +45,8 @@ const ONE_SIDE: Phrase =
 pub fn stage(state: &State, view: &Shared<View>, calm: &Shared<View>) -> Html {
     html! {
         <Stage view={view.clone()} calm={calm.clone()} log={state.log.clone()}
-            chosen={state.chosen.clone()} menu={state.menu} hindrances={state.hindrances.clone()}
-            pointed={state.pointed} lit={state.lit.clone()} complaint={state.toast.as_ref().map(|toast| toast.0)} />
+            chosen={state.selection.chosen.clone()} menu={state.selection.menu} hindrances={state.hindrances.clone()}
+            pointed={state.selection.pointed} lit={state.selection.lit.clone()} complaint={state.toast.as_ref().map(|toast| toast.0)} />
     }
 }
 
@@ -82,7 +82,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let (roving, roving_link) = (use_state_eq(|| None), use_state_eq(|| None));
     let (focused, takes_focus) =
         (use_mut_ref(|| None::<Thing>), use_memo((), |()| Cell::new(false)));
-    let is_presented = page.session.state().alone == Some(Place::Stage);
+    let is_presented = page.session.state().layout.is_presenting();
     let frame = if is_presented { Frame::presented } else { Frame::new };
     let frame = frame(size, &props.view.processes);
     let motion = page.session.motion();

@@ -3,7 +3,7 @@
 use crate::platform::browser;
 use crate::run::shortcuts::{acts_of_key, split};
 use crate::session::Handle;
-use crate::state::{Action, Thing};
+use crate::state::{SelectionAction, Thing};
 use bivalent_draw::Point;
 use bivalent_draw::stage::{Drawn, Moved, Picture, shown, side};
 use bivalent_wire::InputView;
@@ -274,8 +274,8 @@ impl Hand {
             match hand.target(&event, at) {
                 Some(Target::Thing(thing)) => hand.session.choose(thing),
                 Some(Target::Timer(id)) => hand.session.act(format!("fire.{id}")),
-                None if hand.session.state().chosen.is_some() => {
-                    hand.session.dispatch(Action::Unchoose);
+                None if hand.session.state().selection.chosen.is_some() => {
+                    hand.session.dispatch(SelectionAction::Unchoose);
                 }
                 None => hand.session.choose(Thing::Network),
             }

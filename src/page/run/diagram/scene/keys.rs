@@ -1,7 +1,7 @@
 //! What the keys do to the diagram.
 
 use super::Scene;
-use crate::state::{Action, Thing};
+use crate::state::{SelectionAction, Thing};
 use bivalent_draw::{Way, neighbour};
 use yew::prelude::*;
 
@@ -93,8 +93,8 @@ impl Scene {
             stage.reveal(step);
             stage.session.clone()
         };
-        session.dispatch(Action::Point(Some(step)));
-        session.dispatch(Action::Inspect(Thing::Event(step)));
+        session.dispatch(SelectionAction::Point(Some(step)));
+        session.dispatch(SelectionAction::Inspect(Thing::Event(step)));
         self.request();
     }
 
@@ -128,7 +128,7 @@ impl Scene {
             (stage.session.clone(), stage.choose.clone(), was)
         };
         choose.emit(None);
-        session.dispatch(Action::Point(None));
+        session.dispatch(SelectionAction::Point(None));
         self.request();
         was
     }

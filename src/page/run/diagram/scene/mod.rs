@@ -10,7 +10,7 @@ use self::pointer::Gesture;
 use crate::platform::{browser, canvas};
 use crate::session::Handle;
 use crate::state::event_log::Consumer;
-use crate::state::{Action, Shared, Thing, branch};
+use crate::state::{SelectionAction, Shared, Thing, branch};
 use bivalent_draw::{
     Camera, Cone, Cut, Delivery, Extent, Ghost, Index, Marks, Point, Run, Story, Straight,
     Timestamps, diagram,
@@ -167,7 +167,7 @@ impl Scene {
             (stage.session.clone(), stage.choose.clone())
         };
         session.pause();
-        session.dispatch(Action::Inspect(Thing::Message(message.clone())));
+        session.dispatch(SelectionAction::Inspect(Thing::Message(message.clone())));
         choose.emit(Some(message));
     }
 

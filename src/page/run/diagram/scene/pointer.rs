@@ -2,7 +2,7 @@
 
 use super::{Scene, Stage};
 use crate::platform::browser;
-use crate::state::{Action, Thing};
+use crate::state::{SelectionAction, Thing};
 use crate::texts;
 use bivalent_draw::{Cut, Delivery, Ghost, Hindrance, Hit, Layout, Point, hit};
 use bivalent_wire::say;
@@ -127,7 +127,7 @@ impl Scene {
         if matches!(stage.gesture, Gesture::None) && event.pointer_type() == "mouse" {
             let (session, selected) = (stage.session.clone(), stage.selected);
             drop(stage);
-            session.dispatch(Action::Point(selected));
+            session.dispatch(SelectionAction::Point(selected));
         }
     }
 
@@ -144,8 +144,8 @@ impl Scene {
         };
         let session = stage.session.clone();
         drop(stage);
-        if session.state().pointed != step {
-            session.dispatch(Action::Point(step));
+        if session.state().selection.pointed != step {
+            session.dispatch(SelectionAction::Point(step));
         }
     }
 
@@ -170,7 +170,7 @@ impl Scene {
             }
             Some(Hit::Event(step)) => {
                 let session = self.0.borrow().session.clone();
-                session.dispatch(Action::Inspect(Thing::Event(step)));
+                session.dispatch(SelectionAction::Inspect(Thing::Event(step)));
                 session.seek(step);
             }
             Some(Hit::Tip(message) | Hit::Way(message)) => self.choose(message),

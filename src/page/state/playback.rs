@@ -1,0 +1,41 @@
+//! The playback controls: playing or paused, the speed, and "Run until".
+
+use super::pacing;
+use bivalent_wire::Until;
+
+/// The state of the playback controls.
+#[derive(Clone, PartialEq)]
+pub struct PlaybackState {
+    /// What the run is being taken to, and from which step on.
+    pub searching: Option<(Until, u32)>,
+    /// Whether the run goes on by itself.
+    pub playing: bool,
+    /// How fast: a place in [`SPEEDS`](pacing::SPEEDS).
+    pub speed: usize,
+}
+
+/// A change of the [`PlaybackState`].
+pub enum PlaybackAction {
+    /// The run is taken to something, or no longer.
+    Search(Option<Until>),
+    /// The run goes on by itself, or no longer.
+    Play(bool),
+    Speed(usize),
+}
+
+impl Default for PlaybackState {
+    fn default() -> Self {
+        Self { searching: None, playing: false, speed: pacing::NORMAL }
+    }
+}
+
+impl PlaybackState {
+    /// Applies an action while the run is at `step`.
+    pub(super) fn apply(&mut self, action: PlaybackAction, step: u32) {
+        match action {
+            PlaybackAction::Search(until) => self.searching = until.map(|until| (until, step)),
+            PlaybackAction::Play(playing) => self.playing = playing,
+            PlaybackAction::Speed(speed) => self.speed = speed,
+        }
+    }
+}
