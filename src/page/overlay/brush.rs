@@ -1,11 +1,13 @@
 //! What is drawn stroke by stroke: lines, circles, arrows and words on a canvas.
 
 use super::bitmap::{Colour, Dots};
+use crate::platform::browser;
+use crate::platform::canvas::{add_polygon, prepare, set_dash};
 use bivalent_draw::{Ink, Point};
 use bivalent_wire::Shade;
 use std::f64::consts::TAU;
-use wasm_bindgen::JsValue;
-use web_sys::CanvasRenderingContext2d;
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
+use yew::NodeRef;
 
 /// The letters of names.
 const LETTERS: &str = "12px ui-monospace, 'DejaVu Sans Mono', monospace";
@@ -22,11 +24,9 @@ pub struct Brush {
 
 impl Brush {
     /// A brush for an empty canvas.
-    pub fn new(context: CanvasRenderingContext2d, shade: Shade, size: Point, density: f64) -> Self {
-        // A scale of finite numbers is never refused.
-        let _ = context.set_transform(density, 0.0, 0.0, density, 0.0, 0.0);
-        context.clear_rect(0.0, 0.0, size.0, size.1);
-        Self { context, shade, size, density }
+    pub fn new(canvas: &NodeRef, shade: Shade, size: Point) -> Option<Self> {
+        let context = prepare(&canvas.cast::<HtmlCanvasElement>()?, size)?;
+        Some(Self { context, shade, size, density: browser::density() })
     }
 
     pub fn begin(&self, ink: Ink, wide: f64) {
@@ -79,26 +79,16 @@ impl Brush {
     /// A node that does not answer.
     pub fn hollow(&self, at: Point, radius: f64, ink: Ink) {
         self.disc(at, radius, Ink::Paper);
-        self.dash(2.0);
+        set_dash(&self.context, Some((2.0, 2.0)));
         self.circle(at, radius, ink, 1.25);
-        self.dash(0.0);
+        set_dash(&self.context, None);
     }
 
-    fn dash(&self, length: f64) {
-        let dashes = js_sys::Array::new();
-        if length > 0.0 {
-            dashes.push(&JsValue::from_f64(length));
-        }
-        // Lengths that are not negative are never refused.
-        let _ = self.context.set_line_dash(&dashes);
-    }
-
-    fn polygon(&self, corners: impl Iterator<Item = Point>) {
+    fn fill_polygon(&self, corners: &[Point], ink: Ink) {
         self.context.begin_path();
-        for (nth, (x, y)) in corners.enumerate() {
-            if nth == 0 { self.context.move_to(x, y) } else { self.context.line_to(x, y) }
-        }
-        self.context.close_path();
+        add_polygon(&self.context, corners);
+        self.context.set_fill_style_str(ink.colour(self.shade));
+        self.context.fill();
     }
 
     pub fn jagged(&self, (x, y): Point, radius: f64, ink: Ink) {
@@ -107,15 +97,11 @@ impl Brush {
             let angle = f64::from(nth) / 18.0 * TAU;
             (x + radius * angle.sin(), y - radius * angle.cos())
         };
-        self.polygon((0..18).map(corner));
-        self.context.set_fill_style_str(ink.colour(self.shade));
-        self.context.fill();
+        self.fill_polygon(&(0..18).map(corner).collect::<Vec<_>>(), ink);
     }
 
     pub fn diamond(&self, (x, y): Point, size: f64, ink: Ink, edge: Ink) {
-        self.polygon([(x, y - size), (x + size, y), (x, y + size), (x - size, y)].into_iter());
-        self.context.set_fill_style_str(ink.colour(self.shade));
-        self.context.fill();
+        self.fill_polygon(&[(x, y - size), (x + size, y), (x, y + size), (x - size, y)], ink);
         self.context.set_stroke_style_str(edge.colour(self.shade));
         self.context.set_line_width(1.0);
         self.context.stroke();
@@ -138,9 +124,7 @@ impl Brush {
         self.segment(from, end);
         self.stroke();
         let side = |by: f64| (end.0 - dy * by, end.1 + dx * by);
-        self.polygon([to, side(5.0), side(-5.0)].into_iter());
-        self.context.set_fill_style_str(Ink::Highlight.colour(self.shade));
-        self.context.fill();
+        self.fill_polygon(&[to, side(5.0), side(-5.0)], Ink::Highlight);
     }
 
     pub fn number(&self, number: usize, at: Point) {

@@ -21,8 +21,7 @@ use bivalent_wire::words::Phrase;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement};
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 const RING: Phrase = phrase!("The ring: identifiers", "环：标识符");
@@ -266,13 +265,13 @@ impl Board {
         *waits = false;
         let Some(scene) = scene.as_ref().filter(|_| size.0 >= 1.0 && size.1 >= 1.0) else { return };
         if std::mem::take(stale)
-            && let Some(brush) = &brush(&self.base, scene.shade, *size)
+            && let Some(brush) = &Brush::new(&self.base, scene.shade, *size)
         {
             Ground { scene, brush, look: &look, dots }.paint(self.kind);
         }
         let was_bare = std::mem::replace(bare, scene.is_bare());
         if !(was_bare && *bare)
-            && let Some(brush) = brush(&self.over, scene.shade, *size)
+            && let Some(brush) = Brush::new(&self.over, scene.shade, *size)
         {
             scene.paint_over(&brush, self.kind, &look);
         }
@@ -517,19 +516,6 @@ impl Board {
         let (x, y) = hand.scene.as_ref()?.place(Kind::Plane, node);
         Some(Gesture::Move(node, thousandths(x + dx), thousandths(y + dy)))
     }
-}
-
-/// A brush for a canvas that has as many dots as the screen there.
-fn brush(canvas: &NodeRef, shade: Shade, size: Point) -> Option<Brush> {
-    let canvas = canvas.cast::<HtmlCanvasElement>()?;
-    let density = browser::density();
-    let dots = ((size.0 * density).round() as u32, (size.1 * density).round() as u32);
-    if (canvas.width(), canvas.height()) != dots {
-        canvas.set_width(dots.0);
-        canvas.set_height(dots.1);
-    }
-    let context = canvas.get_context("2d").ok()??.dyn_into::<CanvasRenderingContext2d>().ok()?;
-    Some(Brush::new(context, shade, size, density))
 }
 
 fn place(event: &PointerEvent) -> Point {

@@ -11,12 +11,7 @@ const LETTERS: &str = "system-ui, sans-serif";
 /// Paints shapes, from the lowest to the uppermost, on an empty canvas of so many pixels of the
 /// page's own. A browser that has no canvas paints nothing.
 pub fn paint(canvas: &HtmlCanvasElement, size: (f64, f64), shapes: &[Shape], shade: Shade) {
-    let density = super::browser::density();
-    let Some(context) = context(canvas) else { return };
-    fit(canvas, (size.0 * density, size.1 * density));
-    // A scale of finite numbers is never refused.
-    let _ = context.set_transform(density, 0.0, 0.0, density, 0.0, 0.0);
-    context.clear_rect(0.0, 0.0, size.0, size.1);
+    let Some(context) = prepare(canvas, size) else { return };
     for group in shapes.chunk_by(|a, b| (a.role, a.tone) == (b.role, b.tone)) {
         let look = style(group[0].role, group[0].tone);
         dress(&context, &look, shade);
@@ -27,8 +22,35 @@ pub fn paint(canvas: &HtmlCanvasElement, size: (f64, f64), shapes: &[Shape], sha
     }
 }
 
-fn context(canvas: &HtmlCanvasElement) -> Option<CanvasRenderingContext2d> {
-    canvas.get_context("2d").ok()??.dyn_into().ok()
+/// Resizes a canvas to `size` CSS pixels at the screen's resolution, and clears it. Returns a context
+/// that draws in CSS pixels.
+pub fn prepare(canvas: &HtmlCanvasElement, size: (f64, f64)) -> Option<CanvasRenderingContext2d> {
+    let density = super::browser::density();
+    let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
+    fit(canvas, (size.0 * density, size.1 * density));
+    // A scale of finite numbers is never refused.
+    let _ = context.set_transform(density, 0.0, 0.0, density, 0.0, 0.0);
+    context.clear_rect(0.0, 0.0, size.0, size.1);
+    Some(context)
+}
+
+/// Sets the lengths of a dash and of the gap after it. `None` makes lines solid.
+pub fn set_dash(context: &CanvasRenderingContext2d, dash: Option<(f64, f64)>) {
+    let lengths = js_sys::Array::new();
+    if let Some((dash, gap)) = dash {
+        lengths.push(&JsValue::from_f64(dash));
+        lengths.push(&JsValue::from_f64(gap));
+    }
+    // Lengths that are not negative are never refused.
+    let _ = context.set_line_dash(&lengths);
+}
+
+/// Adds a closed polygon to the current path.
+pub fn add_polygon(context: &CanvasRenderingContext2d, corners: &[Point]) {
+    for (nth, (x, y)) in corners.iter().enumerate() {
+        if nth == 0 { context.move_to(*x, *y) } else { context.line_to(*x, *y) }
+    }
+    context.close_path();
 }
 
 /// Gives a canvas as many dots as it is to have; to set them, even to the same, empties it.
@@ -47,13 +69,7 @@ fn dress(context: &CanvasRenderingContext2d, look: &Style, shade: Shade) {
     if let Some(ink) = look.stroke {
         context.set_stroke_style_str(ink.colour(shade));
         context.set_line_width(look.width);
-        let dash = js_sys::Array::new();
-        if let Some((dashes, gap)) = look.dash {
-            dash.push(&JsValue::from_f64(dashes));
-            dash.push(&JsValue::from_f64(gap));
-        }
-        // Lengths that are not negative are never refused.
-        let _ = context.set_line_dash(&dash);
+        set_dash(context, look.dash);
     }
     context.set_global_alpha(look.opacity);
 }
@@ -96,12 +112,7 @@ fn trace(context: &CanvasRenderingContext2d, form: &Form, size: (f64, f64), look
             context.move_to(from.0, from.1);
             context.line_to(to.0, to.1);
         }
-        Form::Polygon(corners) => {
-            for (nth, (x, y)) in corners.iter().enumerate() {
-                if nth == 0 { context.move_to(*x, *y) } else { context.line_to(*x, *y) }
-            }
-            context.close_path();
-        }
+        Form::Polygon(corners) => add_polygon(context, corners),
         Form::Circle((x, y), radius) => {
             context.move_to(x + radius, *y);
             // A radius that is not negative is never refused.
