@@ -61,26 +61,11 @@ pub fn Lab(props: &LabProps) -> Html {
     let (language, view) = (page.language, &props.view);
     let chosen = use_state_eq(|| None::<usize>);
     let asked = use_state_eq(|| None::<String>);
-    let latest = use_state_eq(|| None::<u32>);
     let picks = use_state_eq(|| !props.view.proposed.is_empty());
     let held = use_mut_ref(|| None::<Held>);
-    // While something is dragged the scale stays, or the operation would run away from the pointer.
-    let latest = Latest { now: latest.unwrap_or_else(|| latest_of(view)), keep: latest.setter() };
-    let room = use_node_ref();
-    use_effect_with((view.clone(), latest.now), {
-        let room = room.clone();
-        move |(view, latest)| lay_out(&room, view, *latest)
-    });
+    let (room, latest) = use_time_axis(view);
     let is_picking = *picks || !view.proposed.is_empty();
-    let all = || view.lanes.iter().chain(&view.weaker);
-    let named = |name: &str| all().find(|lane| lane.name == name);
-    let violated = || all().find(|lane| lane.status == Status::Violated);
-    let lane = match is_picking {
-        true => named(PROPOSED),
-        false => asked.as_deref().and_then(named).or_else(violated).or(view.lanes.first()),
-    };
-    let lane = lane.filter(|_| !props.waits);
-    let clients = view.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
+    let lane = explained_verdict(view, asked.as_deref(), is_picking).filter(|_| !props.waits);
     let choose = chosen.setter();
     let line = Line {
         page,
@@ -90,32 +75,6 @@ pub fn Lab(props: &LabProps) -> Html {
         lane,
         proposed: is_picking.then_some(&view.proposed),
         has_objects: view.operations.iter().any(|it| it.of > 0),
-    };
-    let bar = |(place, operation): (usize, &OperationView)| {
-        line.bar(place, operation, *chosen == Some(place))
-    };
-    let row = |client: u32| {
-        let all = view.operations.iter().enumerate().filter(|(_, it)| it.client == client);
-        let name = view.clients.get(client as usize).cloned().unwrap_or(client.to_string());
-        html! {
-            <div class="lab-row" key={client}>
-                <span class="lab-client">{ say!(language, "client {name}", "客户端 {name}") }</span>
-                <div class="lab-track">{ for all.map(bar) }</div>
-            </div>
-        }
-    };
-    let zone = |(nth, zone): (usize, &ZoneView)| {
-        html! {
-            <li key={nth} data-zone={nth.to_string()}>
-                <span class="hidden">{ &zone.told }</span>
-                <span aria-hidden="true">{ item(&zone.value) }</span>
-            </li>
-        }
-    };
-    let card = |one: &OrderView| {
-        let (asked, name) = (asked.setter(), one.name.clone());
-        let onclick = Callback::from(move |_: MouseEvent| asked.set(Some(name.clone())));
-        verdict(page, view, one, lane.is_some_and(|lane| lane.name == one.name), onclick)
     };
     let propose = {
         let (session, picks, has_order) =
@@ -128,15 +87,7 @@ pub fn Lab(props: &LabProps) -> Html {
         })
     };
     let judged = html! {
-        if !props.waits {
-            <ul class="plain lab-lanes">{ for view.lanes.iter().map(card) }</ul>
-            if !view.weaker.is_empty() {
-                <details class="lab-weaker">
-                    <summary>{ WEAKER.say(language) }</summary>
-                    <ul class="plain lab-lanes">{ for view.weaker.iter().map(card) }</ul>
-                </details>
-            }
-        }
+        if !props.waits { { verdicts(page, view, lane, &asked) } }
     };
     if !view.is_drawn {
         return html! {
@@ -150,13 +101,7 @@ pub fn Lab(props: &LabProps) -> Html {
     html! {
         <div class="lab">
             <section ref={room} class="lab-room" aria-label={OPERATIONS.say(language)}>
-                { for (0..clients).map(row) }
-                if !view.zones.is_empty() && !props.waits {
-                    <div class="lab-row lab-zones">
-                        <span class="lab-client">{ CURRENT.say(language) }</span>
-                        <ul class="plain lab-track">{ for view.zones.iter().enumerate().map(zone) }</ul>
-                    </div>
-                }
+                { rows(view, &line, *chosen, !props.waits) }
             </section>
             <div class="lab-tools">
                 { sharing(page, view) }
@@ -178,6 +123,100 @@ pub fn Lab(props: &LabProps) -> Html {
             }
             { judged }
         </div>
+    }
+}
+
+/// Positions the bars after each render. Returns their container and the end of the time axis.
+#[hook]
+fn use_time_axis(view: &Shared<LabView>) -> (NodeRef, Latest) {
+    let latest = use_state_eq(|| None::<u32>);
+    // While something is dragged the scale stays, or the operation would run away from the pointer.
+    let latest = Latest { now: latest.unwrap_or_else(|| latest_of(view)), keep: latest.setter() };
+    let room = use_node_ref();
+    use_effect_with((view.clone(), latest.now), {
+        let room = room.clone();
+        move |(view, latest)| lay_out(&room, view, *latest)
+    });
+    (room, latest)
+}
+
+/// Returns the verdict whose explanation is drawn on the bars: that of the user's own order while
+/// one is proposed, else the one named `asked`, else the first violation, else the first.
+fn explained_verdict<'a>(
+    view: &'a LabView,
+    asked: Option<&str>,
+    is_picking: bool,
+) -> Option<&'a OrderView> {
+    let all = || view.lanes.iter().chain(&view.weaker);
+    let named = |name: &str| all().find(|lane| lane.name == name);
+    let violated = || all().find(|lane| lane.status == Status::Violated);
+    match is_picking {
+        true => named(PROPOSED),
+        false => asked.and_then(named).or_else(violated).or(view.lanes.first()),
+    }
+}
+
+/// A row of bars for each client, and a row of the zones if `shows_zones` is true.
+fn rows(view: &LabView, line: &Line<'_>, chosen: Option<usize>, shows_zones: bool) -> Html {
+    let language = line.page.language;
+    let clients = view.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
+    let bar = |(place, operation): (usize, &OperationView)| {
+        line.bar(place, operation, chosen == Some(place))
+    };
+    let row = |client: u32| {
+        let all = view.operations.iter().enumerate().filter(|(_, it)| it.client == client);
+        let name = view.clients.get(client as usize).cloned().unwrap_or(client.to_string());
+        html! {
+            <div class="lab-row" key={client}>
+                <span class="lab-client">{ say!(language, "client {name}", "客户端 {name}") }</span>
+                <div class="lab-track">{ for all.map(bar) }</div>
+            </div>
+        }
+    };
+    let zone = |(nth, zone): (usize, &ZoneView)| {
+        html! {
+            <li key={nth} data-zone={nth.to_string()}>
+                <span class="hidden">{ &zone.told }</span>
+                <span aria-hidden="true">{ item(&zone.value) }</span>
+            </li>
+        }
+    };
+    html! {
+        <>
+            { for (0..clients).map(row) }
+            if !view.zones.is_empty() && shows_zones {
+                <div class="lab-row lab-zones">
+                    <span class="lab-client">{ CURRENT.say(language) }</span>
+                    <ul class="plain lab-track">{ for view.zones.iter().enumerate().map(zone) }</ul>
+                </div>
+            }
+        </>
+    }
+}
+
+/// A card for each consistency model. `lane` is the explained verdict; a click sets `asked`.
+fn verdicts(
+    page: &Page,
+    view: &LabView,
+    lane: Option<&OrderView>,
+    asked: &UseStateHandle<Option<String>>,
+) -> Html {
+    let language = page.language;
+    let card = |one: &OrderView| {
+        let (asked, name) = (asked.setter(), one.name.clone());
+        let onclick = Callback::from(move |_: MouseEvent| asked.set(Some(name.clone())));
+        verdict(page, view, one, lane.is_some_and(|lane| lane.name == one.name), onclick)
+    };
+    html! {
+        <>
+            <ul class="plain lab-lanes">{ for view.lanes.iter().map(card) }</ul>
+            if !view.weaker.is_empty() {
+                <details class="lab-weaker">
+                    <summary>{ WEAKER.say(language) }</summary>
+                    <ul class="plain lab-lanes">{ for view.weaker.iter().map(card) }</ul>
+                </details>
+            }
+        </>
     }
 }
 

@@ -77,37 +77,14 @@ pub fn RingPage(props: &RingProps) -> Html {
     let overlay = &props.overlay;
     let (language, view) = (*language, &overlay.view);
     let (narrow, shade) = (use_narrow(), use_shade(props.theme));
-    let looked = looked_at(props);
-    let chosen = use_state_eq(|| looked);
-    let pointed = use_state_eq(|| None::<u32>);
-    let aiming = use_state_eq(|| false);
-    let tab = use_state_eq(|| if looked.is_some() { NODE } else { ROUTE });
     let open = use_state_eq(|| false);
     let kind = use_state_eq(|| Kind::Ring);
     let moment = use_state_eq(|| None::<u64>);
     let hops = use_hops(view.route.as_ref(), view.hand.is_some());
     let tidings = use_tidings(language, view);
     let held = view.hand.as_ref().filter(|hand| !hand.over).map(|hand| hand.at);
-    use_held(held, chosen.setter());
-    use_begun(looked, chosen.setter(), tab.setter());
-    use_present(view.nodes, &chosen);
-    use_look(session, overlay, *chosen);
-    use_tab(view, tab.setter());
-    let desk = Desk { chosen, pointed, aiming, tab };
+    let desk = use_selection(props, held);
     let Desk { chosen, pointed, aiming, tab } = &desk;
-    let choose = {
-        let desk = desk.clone();
-        Callback::from(move |node| desk.choose(node))
-    };
-    // Of a hop one sees who had it, and goes on reading.
-    let look_at = {
-        let chosen = chosen.setter();
-        Callback::from(move |node| chosen.set(Some(node)))
-    };
-    let onpass = {
-        let session = session.clone();
-        Callback::from(move |node: u32| session.act(format!("pass.{node}")))
-    };
     let ongesture = {
         let (desk, session, overlay) = (desk.clone(), session.clone(), overlay.clone());
         Callback::from(move |gesture| desk.obey(&session, &overlay, held, gesture))
@@ -121,39 +98,6 @@ pub fn RingPage(props: &RingProps) -> Html {
                 told={told(language, view)} ongesture={ongesture.clone()} />
         }
     };
-    let onrandom = {
-        let session = session.clone();
-        Callback::from(move |node: u32| {
-            if let Some(key) = browser::seed() {
-                session.act(format!("route.{node}.{}", hex(key)));
-            }
-        })
-    };
-    let panel = match (**tab, &view.hand, &view.route) {
-        (ROUTE, Some(hand), Some(route)) => html! {
-            <HandPanel hand={hand.clone()} route={route.clone()}
-                node={overlay.node.clone().filter(|node| node.node == hand.at)} {onpass} />
-        },
-        (ROUTE, ..) => html! {
-            <RoutePanel view={view.clone()} hops={*hops} onhops={set_hops(&hops)}
-                onnode={look_at} />
-        },
-        (NODE, ..) => html! {
-            <NodePanel view={view.clone()}
-                node={overlay.node.clone().filter(|node| Some(node.node) == **chosen)}
-                onnode={choose.clone()} {onrandom} />
-        },
-        (MEASURES, ..) => html! { <MeasuresPanel view={view.clone()} /> },
-        (COMPARE, ..) => html! {
-            <ComparePanel compared={overlay.compared.clone()} />
-        },
-        _ => html! { <DeedsPanel view={view.clone()} /> },
-    };
-    let onaim = {
-        let aiming = aiming.clone();
-        Callback::from(move |_: MouseEvent| aiming.set(!*aiming))
-    };
-    let can_aim = chosen.is_some_and(|node| overlay.is_up(node));
     let words: Vec<AttrValue> = TABS.iter().map(|word| word.say(language).into()).collect();
     // Beside a lesson they scroll, and have nothing to press at times.
     let reached = props.reading.is_some().then_some("0");
@@ -166,28 +110,16 @@ pub fn RingPage(props: &RingProps) -> Html {
     let panel = html! {
         <div class="panel overlay-panel" role="tabpanel" aria-label={TABS[**tab].say(language)}
             tabindex="0">
-            { panel }
+            { active_panel(session, overlay, &desk, &hops) }
         </div>
     };
     let tabs = html! {
-        <Tabs label={PANELS.say(language)} words={words.clone()} open={**tab}
+        <Tabs label={PANELS.say(language)} {words} open={**tab}
             onopen={let tab = tab.setter(); Callback::from(move |to| show_panel(&tab, to))} />
     };
     let line = html! {
         <>
-            <div class="overlay-line">
-                <button type="button" class="chip aim" aria-pressed={aiming.to_string()}
-                    disabled={!can_aim} onclick={onaim}>
-                    { AIM.say(language) }
-                </button>
-                <p class="overlay-caption" aria-live="polite">
-                    if **aiming {
-                        { AIMING.say(language) }
-                    } else {
-                        { caption(language, view, **chosen, routed) }
-                    }
-                </p>
-            </div>
+            { lookup_line(language, overlay, &desk, routed) }
             { for view.warnings.iter().map(|warning| html! {
                 <p class="warning overlay-warning" role="alert">{ warning }</p>
             }) }
@@ -246,6 +178,104 @@ pub fn RingPage(props: &RingProps) -> Html {
             </main>
             { bar(session, language, view) }
         </>
+    }
+}
+
+/// Creates the selection and keeps it in step with the overlay. `held` is the node that holds a
+/// manually routed lookup.
+#[hook]
+fn use_selection(props: &RingProps, held: Option<u32>) -> Desk {
+    let session = &use_page().session;
+    let overlay = &props.overlay;
+    let view = &overlay.view;
+    let looked = looked_at(props);
+    let chosen = use_state_eq(|| looked);
+    let pointed = use_state_eq(|| None::<u32>);
+    let aiming = use_state_eq(|| false);
+    let tab = use_state_eq(|| if looked.is_some() { NODE } else { ROUTE });
+    use_held(held, chosen.setter());
+    use_begun(looked, chosen.setter(), tab.setter());
+    use_present(view.nodes, &chosen);
+    use_look(session, overlay, *chosen);
+    use_tab(view, tab.setter());
+    Desk { chosen, pointed, aiming, tab }
+}
+
+/// The content of the active tab.
+fn active_panel(
+    session: &Handle,
+    overlay: &Overlay,
+    desk: &Desk,
+    hops: &UseStateHandle<usize>,
+) -> Html {
+    let view = &overlay.view;
+    let Desk { chosen, tab, .. } = desk;
+    let choose = {
+        let desk = desk.clone();
+        Callback::from(move |node| desk.choose(node))
+    };
+    // Of a hop one sees who had it, and goes on reading.
+    let look_at = {
+        let chosen = chosen.setter();
+        Callback::from(move |node| chosen.set(Some(node)))
+    };
+    let onpass = {
+        let session = session.clone();
+        Callback::from(move |node: u32| session.act(format!("pass.{node}")))
+    };
+    let onrandom = {
+        let session = session.clone();
+        Callback::from(move |node: u32| {
+            if let Some(key) = browser::seed() {
+                session.act(format!("route.{node}.{}", hex(key)));
+            }
+        })
+    };
+    match (**tab, &view.hand, &view.route) {
+        (ROUTE, Some(hand), Some(route)) => html! {
+            <HandPanel hand={hand.clone()} route={route.clone()}
+                node={overlay.node.clone().filter(|node| node.node == hand.at)} {onpass} />
+        },
+        (ROUTE, ..) => html! {
+            <RoutePanel view={view.clone()} hops={**hops} onhops={set(hops)}
+                onnode={look_at} />
+        },
+        (NODE, ..) => html! {
+            <NodePanel view={view.clone()}
+                node={overlay.node.clone().filter(|node| Some(node.node) == **chosen)}
+                onnode={choose} {onrandom} />
+        },
+        (MEASURES, ..) => html! { <MeasuresPanel view={view.clone()} /> },
+        (COMPARE, ..) => html! {
+            <ComparePanel compared={overlay.compared.clone()} />
+        },
+        _ => html! { <DeedsPanel view={view.clone()} /> },
+    }
+}
+
+/// The button that starts a lookup, and the caption beside it.
+fn lookup_line(language: Language, overlay: &Overlay, desk: &Desk, routed: bool) -> Html {
+    let view = &overlay.view;
+    let Desk { chosen, aiming, .. } = desk;
+    let onaim = {
+        let aiming = aiming.clone();
+        Callback::from(move |_: MouseEvent| aiming.set(!*aiming))
+    };
+    let can_aim = chosen.is_some_and(|node| overlay.is_up(node));
+    html! {
+        <div class="overlay-line">
+            <button type="button" class="chip aim" aria-pressed={aiming.to_string()}
+                disabled={!can_aim} onclick={onaim}>
+                { AIM.say(language) }
+            </button>
+            <p class="overlay-caption" aria-live="polite">
+                if **aiming {
+                    { AIMING.say(language) }
+                } else {
+                    { caption(language, view, **chosen, routed) }
+                }
+            </p>
+        </div>
     }
 }
 
@@ -329,10 +359,6 @@ fn hex(top: u32) -> String {
 fn set<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
     let state = state.setter();
     Callback::from(move |value| state.set(value))
-}
-
-fn set_hops(hops: &UseStateHandle<usize>) -> Callback<usize> {
-    set(hops)
 }
 
 /// Which picture is shown where there is room for one.

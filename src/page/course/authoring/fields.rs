@@ -32,6 +32,19 @@ pub fn text_field(title: &str, like: &str, oninput: Callback<String>) -> Html {
     }
 }
 
+/// Returns a callback that changes the form's draft by applying `set` to its argument.
+pub fn edit<D: Clone + 'static, T>(
+    draft: &UseStateHandle<D>,
+    set: impl Fn(&mut D, T) + 'static,
+) -> Callback<T> {
+    let draft = draft.clone();
+    Callback::from(move |value| {
+        let mut changed = (*draft).clone();
+        set(&mut changed, value);
+        draft.set(changed);
+    })
+}
+
 /// Calls back with what is typed into a field of one line.
 pub fn typing(then: Callback<String>) -> Callback<InputEvent> {
     Callback::from(move |event: InputEvent| {

@@ -1,7 +1,7 @@
 //! A program to be written. What is open is where its writers begin; the author's own solution is tried out before the
 //! link appears, and is no part of it.
 
-use super::fields::{HINT, OPTIONAL, TASK, result, signature, text_field, tick, typing};
+use super::fields::{HINT, OPTIONAL, TASK, edit, result, signature, text_field, tick, typing};
 use crate::context::use_page;
 use crate::platform::client::Connection;
 use crate::run::program::checks::FAULTS;
@@ -97,28 +97,12 @@ pub fn ProgramForm(props: &ProgramFormProps) -> Html {
     let link = task.as_ref().map(|(_, link)| link.clone());
     let solved = use_judged(solution, link.clone(), language);
     let begun = use_judged(Some(given.link.to_string()), link, language);
-    let change = |set: fn(&mut Draft, String)| {
-        let draft = draft.clone();
-        Callback::from(move |text: String| {
-            let mut changed = (*draft).clone();
-            set(&mut changed, text);
-            draft.set(changed);
-        })
-    };
     let bears = |(nth, (title, _)): (usize, &(Phrase, Faults))| {
-        let draft = draft.clone();
-        let is_on = draft.bears[nth];
-        let onset = Callback::from(move |is_on: bool| {
-            let mut changed = (*draft).clone();
-            changed.bears[nth] = is_on;
-            draft.set(changed);
-        });
-        tick(title.say(language), is_on, onset)
+        let onset = edit(&draft, move |draft, is_on| draft.bears[nth] = is_on);
+        tick(title.say(language), draft.bears[nth], onset)
     };
-    let onsign = {
-        let draft = draft.clone();
-        Callback::from(move |signed| draft.set(Draft { signed, ..(*draft).clone() }))
-    };
+    let change = |set: fn(&mut Draft, String)| edit(&draft, set);
+    let onsign = edit(&draft, |draft, signed| draft.signed = signed);
     html! {
         <>
             <p class="quiet">{ ABOUT.say(language) }</p>

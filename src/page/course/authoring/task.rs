@@ -1,12 +1,12 @@
 //! Something to bring about. Its author has done it: what is open is the solution, so that it is known to be possible.
 
-use super::fields::{HINT, OPTIONAL, TASK, result, signature, text_field, tick, typing};
+use super::fields::{HINT, OPTIONAL, TASK, edit, result, signature, text_field, tick, typing};
 use super::program::ProgramForm;
 use crate::context::use_page;
 use crate::share::Given;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Aim, Answer, Asks, Assignment, Command, Means, Posed, Question};
 use std::collections::BTreeSet;
 use web_sys::HtmlSelectElement;
@@ -80,17 +80,7 @@ pub fn TaskForm(props: &TaskFormProps) -> Html {
     let page = &use_page();
     let (language, given) = (page.language, &props.given);
     let draft = use_state_eq(Draft::default);
-    let posed = use_state_eq(|| None::<Posed>);
-    use_effect_with((given.link.clone(), draft.from, language), {
-        let (session, posed) = (page.session.clone(), posed.setter());
-        move |(_, from, _)| {
-            session.ask_for(Command::Pose { from: *from }, move |answer| {
-                if let Answer::Posed(now) = answer {
-                    posed.set(Some((**now).clone()));
-                }
-            });
-        }
-    });
+    let posed = use_task_options(&given.link, draft.from);
     let Some(posed) = &*posed else { return html! {} };
     if posed.acts == 0 && given.run.as_ref().is_some_and(|run| run.program.is_some()) {
         return html! { <ProgramForm given={given.clone()} /> };
@@ -100,26 +90,71 @@ pub fn TaskForm(props: &TaskFormProps) -> Html {
             <><p class="quiet">{ ABOUT.say(language) }</p><p role="status">{ NOTHING_DONE.say(language) }</p></>
         };
     }
-    let change = |set: fn(&mut Draft, String)| {
-        let draft = draft.clone();
-        Callback::from(move |text: String| {
-            let mut changed = (*draft).clone();
-            set(&mut changed, text);
-            draft.set(changed);
-        })
-    };
-    let allow = |title: &str, is_on: bool, set: fn(&mut Means, bool, &Posed)| {
-        let (draft, posed) = (draft.clone(), posed.clone());
-        let onset = Callback::from(move |is_on: bool| {
-            let mut changed = (*draft).clone();
-            set(&mut changed.means, is_on, &posed);
-            draft.set(changed);
-        });
-        tick(title, is_on, onset)
-    };
     let chosen: Vec<&Aim> = posed.aims.iter().filter(|aim| draft.has(posed, aim)).collect();
     let is_met = chosen.iter().all(|aim| aim.at_start);
     let is_idle = !is_met && chosen.iter().all(|aim| aim.by_itself);
+    let onbegin = {
+        let draft = draft.clone();
+        Callback::from(move |event: Event| {
+            let from =
+                event.target_dyn_into::<HtmlSelectElement>().and_then(|it| it.value().parse().ok());
+            draft.set(Draft { from, ..(*draft).clone() });
+        })
+    };
+    let begin = |(from, words): &(u32, String)| {
+        html! { <option value={from.to_string()} selected={*from == posed.from}>{ words }</option> }
+    };
+    let change = |set: fn(&mut Draft, String)| edit(&draft, set);
+    let onsign = edit(&draft, |draft, signed| draft.signed = signed);
+    let missing = if is_met { ALREADY } else { INCOMPLETE };
+    let text = if is_met { Question::task("", "") } else { draft.question(&chosen) };
+    html! {
+        <>
+            <p class="quiet">{ ABOUT.say(language) }</p>
+            { text_field(TASK.say(language), TASK_LIKE.say(language), change(|draft, text| draft.text = text)) }
+            <label class="ask-aim">
+                { BEGINS.say(language) }
+                <select onchange={onbegin}>{ for posed.begins.iter().map(begin) }</select>
+            </label>
+            { goal_fields(language, &draft, posed, &chosen) }
+            { means_fields(language, &draft, posed) }
+            <label class="ask-text">
+                { HINT.say(language) }
+                <input type="text" maxlength="300" placeholder={OPTIONAL.say(language)}
+                    oninput={typing(change(|draft, text| draft.hint = text))} />
+            </label>
+            { signature(language, draft.signed.as_ref(), onsign) }
+            if is_idle { <p class="warning" role="status">{ BY_ITSELF.say(language) }</p> }
+            { result(given, text, &posed.start, missing.say(language)) }
+        </>
+    }
+}
+
+/// Asks the engine which tasks the document at `link` solves if they start at `from`.
+#[hook]
+fn use_task_options(link: &AttrValue, from: Option<u32>) -> UseStateHandle<Option<Posed>> {
+    let page = &use_page();
+    let posed = use_state_eq(|| None::<Posed>);
+    use_effect_with((link.clone(), from, page.language), {
+        let (session, posed) = (page.session.clone(), posed.setter());
+        move |(_, from, _)| {
+            session.ask_for(Command::Pose { from: *from }, move |answer| {
+                if let Answer::Posed(now) = answer {
+                    posed.set(Some((**now).clone()));
+                }
+            });
+        }
+    });
+    posed
+}
+
+/// The checkboxes for the conditions that complete the task.
+fn goal_fields(
+    language: Language,
+    draft: &UseStateHandle<Draft>,
+    posed: &Posed,
+    chosen: &[&Aim],
+) -> Html {
     let aim = |aim: &Aim| {
         let now: BTreeSet<String> = chosen.iter().map(|aim| aim.condition.clone()).collect();
         let (draft, condition) = (draft.clone(), aim.condition.clone());
@@ -135,61 +170,38 @@ pub fn TaskForm(props: &TaskFormProps) -> Html {
         });
         tick(&aim.title, is_on, onset)
     };
-    let onbegin = {
-        let draft = draft.clone();
-        Callback::from(move |event: Event| {
-            let from =
-                event.target_dyn_into::<HtmlSelectElement>().and_then(|it| it.value().parse().ok());
-            draft.set(Draft { from, ..(*draft).clone() });
-        })
-    };
-    let begin = |(from, words): &(u32, String)| {
-        html! { <option value={from.to_string()} selected={*from == posed.from}>{ words }</option> }
-    };
-    let onsign = {
-        let draft = draft.clone();
-        Callback::from(move |signed| draft.set(Draft { signed, ..(*draft).clone() }))
+    html! {
+        <fieldset class="ask-ticks">
+            <legend>{ DONE_WHEN.say(language) }</legend>
+            { for posed.aims.iter().map(aim) }
+        </fieldset>
+    }
+}
+
+/// The checkboxes for the interventions and tools that a solver may use.
+fn means_fields(language: Language, draft: &UseStateHandle<Draft>, posed: &Posed) -> Html {
+    let allow = |title: &str, is_on: bool, set: fn(&mut Means, bool, &Posed)| {
+        let posed = posed.clone();
+        tick(title, is_on, edit(draft, move |draft, is_on| set(&mut draft.means, is_on, &posed)))
     };
     let Means { only_timing, crashes, acts, setup, search, .. } = draft.means;
     let (crashed, done) = (posed.crashes, posed.acts);
     let most_crashes = say!(language, "crashes: at most {crashed}", "崩溃：最多 {crashed} 次");
     let most_acts = say!(language, "interventions: at most {done}", "干预：最多 {done} 次");
-    let missing = if is_met { ALREADY } else { INCOMPLETE };
-    let text = if is_met { Question::task("", "") } else { draft.question(&chosen) };
     html! {
-        <>
-            <p class="quiet">{ ABOUT.say(language) }</p>
-            { text_field(TASK.say(language), TASK_LIKE.say(language), change(|draft, text| draft.text = text)) }
-            <label class="ask-aim">
-                { BEGINS.say(language) }
-                <select onchange={onbegin}>{ for posed.begins.iter().map(begin) }</select>
-            </label>
-            <fieldset class="ask-ticks">
-                <legend>{ DONE_WHEN.say(language) }</legend>
-                { for posed.aims.iter().map(aim) }
-            </fieldset>
-            <fieldset class="ask-ticks">
-                <legend>{ MEANS.say(language) }</legend>
-                if posed.only_timing {
-                    { allow(TIMING.say(language), only_timing, |means, is_on, _| means.only_timing = is_on) }
-                }
-                { allow(&most_crashes, crashes.is_some(), |means, is_on, posed| {
-                    means.crashes = is_on.then_some(posed.crashes);
-                }) }
-                { allow(&most_acts, acts.is_some(), |means, is_on, posed| {
-                    means.acts = is_on.then_some(posed.acts);
-                }) }
-                { allow(SETUP.say(language), setup, |means, is_on, _| means.setup = is_on) }
-                { allow(SEARCH.say(language), search, |means, is_on, _| means.search = is_on) }
-            </fieldset>
-            <label class="ask-text">
-                { HINT.say(language) }
-                <input type="text" maxlength="300" placeholder={OPTIONAL.say(language)}
-                    oninput={typing(change(|draft, text| draft.hint = text))} />
-            </label>
-            { signature(language, draft.signed.as_ref(), onsign) }
-            if is_idle { <p class="warning" role="status">{ BY_ITSELF.say(language) }</p> }
-            { result(given, text, &posed.start, missing.say(language)) }
-        </>
+        <fieldset class="ask-ticks">
+            <legend>{ MEANS.say(language) }</legend>
+            if posed.only_timing {
+                { allow(TIMING.say(language), only_timing, |means, is_on, _| means.only_timing = is_on) }
+            }
+            { allow(&most_crashes, crashes.is_some(), |means, is_on, posed| {
+                means.crashes = is_on.then_some(posed.crashes);
+            }) }
+            { allow(&most_acts, acts.is_some(), |means, is_on, posed| {
+                means.acts = is_on.then_some(posed.acts);
+            }) }
+            { allow(SETUP.say(language), setup, |means, is_on, _| means.setup = is_on) }
+            { allow(SEARCH.say(language), search, |means, is_on, _| means.search = is_on) }
+        </fieldset>
     }
 }

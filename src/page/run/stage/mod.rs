@@ -3,33 +3,32 @@
 //! How it looks is said in `draw::stage`. `parts` draws anew what changed, `motion` moves it with the playhead,
 //! and `hand` turns gestures into interventions.
 
+mod hooks;
 mod motion;
 mod parts;
 mod pointer;
 
+use self::hooks::{use_focus, use_motion, use_picture};
 use self::parts::{Node, Tokens};
 use self::pointer::{Hand, Pull, Roving, sides};
 use super::menu::Menu;
 use super::menu::network::summary;
 use crate::components::{Drawing, drawing, icons};
 use crate::context::{Page, use_page};
-use crate::platform::browser;
 use crate::platform::viewport::use_size;
 use crate::state::outcome::PREMISES;
 use crate::state::{Hindrances, Lit, Shared, State, Thing};
 use crate::texts;
 use bivalent_draw::stage::{
-    Drawn, Frame, Marks, Picture, Rect, Scene, across, crowd, groups, latencies, legend, line,
-    links, pattern, scale, tenths,
+    Drawn, Frame, Marks, Picture, Scene, across, crowd, groups, latencies, legend, line, links,
+    pattern, scale, tenths,
 };
 use bivalent_draw::{Point, Story};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{Status, View};
 use bivalent_wire::{phrase, say};
-use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use web_sys::Element;
 use yew::prelude::*;
 
 const NETWORK: Phrase = phrase!("Network", "网络");
@@ -78,21 +77,12 @@ pub fn Stage(props: &StageProps) -> Html {
     let pull = use_state_eq(Pull::default);
     let armed = use_state_eq(|| false);
     let drag = use_mut_ref(|| None);
-    let (spans, drawn) = (use_mut_ref(motion::Spans::new), use_mut_ref(Drawn::default));
+    let drawn = use_mut_ref(Drawn::default);
     let (roving, roving_link) = (use_state_eq(|| None), use_state_eq(|| None));
-    let (focused, takes_focus) =
-        (use_mut_ref(|| None::<Thing>), use_memo((), |()| Cell::new(false)));
     let is_presented = page.session.state().layout.is_presenting();
     let frame = if is_presented { Frame::presented } else { Frame::new };
     let frame = frame(size, &props.view.processes);
-    let motion = page.session.motion();
-    let flows = motion.map(|motion| motion.flows);
-    let buttons = use_memo((frame, page.language), |_| button_areas(&panel, frame.zoom));
-    let picture = use_memo((props.view.clone(), frame, pull.moved(), flows), |(view, ..)| {
-        let mut picture = Picture::new(view, frame, pull.moved(), motion, &drawn.borrow());
-        picture.buttons.clone_from(&buttons);
-        picture
-    });
+    let picture = use_picture(&props.view, &panel, frame, *pull, &drawn);
     let count = props.view.processes.len();
     let groups = use_memo((props.view.cuts.clone(), count), |_| groups(&props.view));
 
@@ -102,28 +92,8 @@ pub fn Stage(props: &StageProps) -> Html {
             back.set(Pull::Nothing);
         }
     });
-    {
-        let (session, drawn) = (page.session.clone(), drawn.clone());
-        let (drawn_on, throng) = (drawn_on.clone(), throng.clone());
-        use_effect_with((picture.clone(), (*roving).clone()), move |(picture, _)| {
-            if let Some(drawing) = drawn_on.cast::<Element>() {
-                let (crowd, spans) = (throng.cast::<Element>(), &mut spans.borrow_mut());
-                session.set_mover(motion::mover(&drawing, crowd, picture.clone(), spans, drawn));
-            }
-        });
-    }
-    {
-        let takes_focus = takes_focus.clone();
-        use_effect_with((*roving).clone(), move |message| {
-            if let Some(id) = message.clone().filter(|_| takes_focus.replace(false)) {
-                browser::focus(&Thing::Message(id).handle());
-            }
-        });
-    }
-    {
-        let focused = focused.clone();
-        use_effect_with(props.view.clone(), move |view| keep_focus(view, &focused));
-    }
+    use_motion(&picture, (*roving).clone(), &drawn_on, &throng, &drawn);
+    let (takes_focus, onfocusin) = use_focus(&props.view, (*roving).clone());
 
     let hand = Hand {
         session: page.session.clone(),
@@ -136,9 +106,6 @@ pub fn Stage(props: &StageProps) -> Html {
         pull: pull.setter(),
         roving: Roving { message: roving.setter(), takes_focus, link: roving_link.setter() },
     };
-    let onfocusin = Callback::from(move |event: FocusEvent| {
-        *focused.borrow_mut() = pointer::thing_of(&event);
-    });
     let up = {
         let (armed, done) = (armed.setter(), hand.up());
         Callback::from(move |event: PointerEvent| {
@@ -188,19 +155,6 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// Measures the buttons that lie over the drawing, in its coordinates.
-fn button_areas(panel: &NodeRef, zoom: f64) -> Vec<Rect> {
-    let Some(panel) = panel.cast::<Element>() else { return Vec::new() };
-    let origin = panel.get_bounding_client_rect();
-    let point = |x: f64, y: f64| ((x - origin.left()) / zoom, (y - origin.top()) / zoom);
-    let area = |button: &Element| {
-        let rect = button.get_bounding_client_rect();
-        Rect { least: point(rect.left(), rect.top()), most: point(rect.right(), rect.bottom()) }
-    };
-    let place = panel.closest(".place").ok().flatten().unwrap_or(panel);
-    motion::all(&place, ".stage-tools .chip, .alone-button").iter().map(area).collect()
-}
-
 /// What acts on no single thing: the network, and drawing a cut.
 fn tools(page: &Page, props: &StageProps, armed: &UseStateHandle<bool>) -> Html {
     let session = page.session.clone();
@@ -222,21 +176,6 @@ fn tools(page: &Page, props: &StageProps, armed: &UseStateHandle<bool>) -> Html 
                 { icons::cut() }<span>{ DRAW.say(page.language) }</span>
             </button>
         </div>
-    }
-}
-
-/// If what had the focus is gone, the focus goes to what is next of its kind, or to the process that
-/// sent it, rather than to the top of the page.
-fn keep_focus(view: &View, focused: &std::cell::RefCell<Option<Thing>>) {
-    let Some(Thing::Message(id)) = focused.borrow().clone() else { return };
-    if view.message(&id).is_some() || !browser::is_focus_lost() {
-        return;
-    }
-    focused.take();
-    let sender = id.split('-').next().and_then(|id| id.parse().ok()).unwrap_or(0);
-    browser::focus(".token [role=button][tabindex=\"0\"]");
-    if browser::is_focus_lost() {
-        browser::focus(&Thing::Process(sender).handle());
     }
 }
 
