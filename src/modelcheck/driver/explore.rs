@@ -6,29 +6,14 @@ use bivalent_engine::check::{Monitor, Verdict};
 use bivalent_engine::run::{Moment, Protocol, Words};
 use bivalent_engine::sim::{FailureModel, GlobalState, Process, ProcessId};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_wire::widening::tuning::{
+    MAX_EXHAUSTIVE_PRESSES, MAX_LIVENESS_STATES, MAX_MESSAGES_IN_FLIGHT, MAX_REDUCTION_CALLS,
+    MAX_STANDALONE_BYTES, REDUCTION_ATTEMPTS,
+};
 use bivalent_wire::widening::{scope_notes, unchecked, unreached};
 use bivalent_wire::words::{Language, Phrase, grouped, list};
 use bivalent_wire::{Explored, Faults, Sought, Status};
 use bivalent_wire::{phrase, say};
-
-/// The most memory that a search may take: what a phone has to spare.
-const MOST_BYTES: usize = 400 * 1024 * 1024;
-
-/// So many configurations are visited besides, to see whether there was anything to break.
-pub(super) const MOST_IN_PASSING: usize = 100_000;
-
-/// The most times that a search within limits presses buttons at one process.
-const PRESSES: u8 = 1;
-
-/// What is not found among so many takes long: then it pays to find out what nobody can tell apart. That takes so many
-/// questions to the protocol at most, and later more.
-const PATIENCE: [(usize, usize); 2] = [(50_000, 200_000), (2_000_000, MOST_ASKED)];
-
-/// The most questions that are asked of a protocol.
-pub(super) const MOST_ASKED: usize = 1_000_000;
-
-/// The most messages under way: each of them may be next.
-const MOST_MESSAGES: usize = 1000;
 
 const TOO_MANY: Phrase = phrase!(
     "There are too many messages under way for a search. Try it with fewer processes.",
@@ -66,7 +51,7 @@ impl Exploration {
     /// A search that goes by somebody's plan, and never begins anew.
     #[cfg(feature = "cli")]
     pub(super) fn planned(asked: Asked, search: Search<AnyProtocol>) -> Self {
-        Self { tries: PATIENCE.len(), ..Self::new(asked, search) }
+        Self { tries: REDUCTION_ATTEMPTS.len(), ..Self::new(asked, search) }
     }
 
     /// Begins anew with another search.
@@ -140,16 +125,20 @@ impl Driver<'_> {
             }
             Progress::Exhausted if it.search.left_out() => {
                 let mut search = self.begin_pressing(it.asked, false)?;
-                search.reduce(Reductions::MERGING, MOST_ASKED);
+                search.reduce(Reductions::MERGING, MAX_REDUCTION_CALLS);
                 it.change(search);
-                it.tries = PATIENCE.len();
+                it.tries = REDUCTION_ATTEMPTS.len();
                 Ok(so_far)
             }
             Progress::Exhausted => {
                 let covered = self.covered(&it.search, faults, language);
                 let reduced = reduced(it.search.reductions(), language);
-                let (besides, way) =
-                    self.besides((sought, faults), PRESSES, MOST_IN_PASSING, language);
+                let (besides, way) = self.besides(
+                    (sought, faults),
+                    MAX_EXHAUSTIVE_PRESSES,
+                    MAX_LIVENESS_STATES,
+                    language,
+                );
                 // Searches before this one saw only some of these.
                 let configurations = it.search.visited() as u64;
                 let is_lossless = self.scope(language).is_lossless;
@@ -166,9 +155,13 @@ impl Driver<'_> {
                 it.search.deepen();
                 Ok(so_far)
             }
-            Progress::Going if it.search.bytes() > MOST_BYTES => {
-                let (besides, way) =
-                    self.besides((sought, faults), PRESSES, MOST_IN_PASSING, language);
+            Progress::Going if it.search.bytes() > MAX_STANDALONE_BYTES => {
+                let (besides, way) = self.besides(
+                    (sought, faults),
+                    MAX_EXHAUSTIVE_PRESSES,
+                    MAX_LIVENESS_STATES,
+                    language,
+                );
                 let (reductions, is_deep) = (it.search.reductions(), it.search.is_deep());
                 let covered = self.covered(&it.search, faults, language);
                 let mut told = broken_off(&so_far, &covered, reductions, is_deep, language);
@@ -199,7 +192,7 @@ impl Driver<'_> {
         let least = Some(least).filter(|_| is_over && it.search.is_whole());
         let told = Some(reached(sought, &found, least, language));
         let way = Some(found.acts());
-        let goes_on = least.is_none() && it.search.bytes() <= MOST_BYTES;
+        let goes_on = least.is_none() && it.search.bytes() <= MAX_STANDALONE_BYTES;
         if goes_on {
             if is_over {
                 self.search_shorter(it)?;
@@ -220,7 +213,7 @@ impl Driver<'_> {
 
     /// Begins anew where a search takes long, if it can count as one what nobody can tell apart; whether it does.
     fn merge_late(&self, it: &mut Exploration) -> Result<bool, Phrase> {
-        let Some((visited, questions)) = PATIENCE.get(it.tries) else { return Ok(false) };
+        let Some((visited, questions)) = REDUCTION_ATTEMPTS.get(it.tries) else { return Ok(false) };
         if it.search.visited() < *visited {
             return Ok(false);
         }
@@ -230,7 +223,7 @@ impl Driver<'_> {
         let is_merged = search.reductions().merging;
         if is_merged {
             it.change(search);
-            it.tries = PATIENCE.len();
+            it.tries = REDUCTION_ATTEMPTS.len();
         }
         Ok(is_merged)
     }
@@ -263,7 +256,7 @@ impl Driver<'_> {
         asked: Asked,
         own_first: bool,
     ) -> Result<Search<AnyProtocol>, Phrase> {
-        Ok(self.begin(asked, own_first)?.pressing(self.buttons(), PRESSES))
+        Ok(self.begin(asked, own_first)?.pressing(self.buttons(), MAX_EXHAUSTIVE_PRESSES))
     }
 
     /// Names the runs, properties and handlers that a search has left out. Each sentence follows a gap.
@@ -388,7 +381,7 @@ fn reduced(reductions: Reductions, language: Language) -> String {
 
 /// Where a run stands, if a search can begin there.
 pub(super) fn searchable(moment: &Moment<AnyProtocol>) -> Result<&Moment<AnyProtocol>, Phrase> {
-    let is_small = moment.engine().configuration().buffer.len() <= MOST_MESSAGES;
+    let is_small = moment.engine().configuration().buffer.len() <= MAX_MESSAGES_IN_FLIGHT;
     if is_small { Ok(moment) } else { Err(TOO_MANY) }
 }
 

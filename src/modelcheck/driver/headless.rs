@@ -2,17 +2,14 @@
 
 use super::Driver;
 use super::explore::{DISAGREES, Exploration, NO_PROPERTY, budget, searchable};
-use crate::explore::{MAX_PRESSES, Plan, Reductions, Search, Wandered};
+use crate::explore::{Plan, Reductions, Search, Wandered};
 #[cfg(feature = "cluster")]
 use bivalent_wire::phrase;
+use bivalent_wire::widening::tuning::{
+    MAX_PLANNED_REDUCTION_CALLS, MAX_REQUESTS_PER_PROCESS, MAX_STANDALONE_WALK_STEPS,
+};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Explored, Faults, Sought};
-
-/// How many steps a small search at random takes.
-const RANDOM_STEPS: u64 = 5_000;
-
-/// The most questions that are asked of a protocol before a planned search: who plans it can wait for half a minute.
-const MOST_ASKED_AHEAD: usize = 20_000_000;
 
 #[cfg(feature = "cluster")]
 const TOO_MANY_STATES: Phrase = phrase!(
@@ -34,7 +31,7 @@ impl Driver<'_> {
         let asked = self.asked(sought, faults);
         let mut search = self.begin_pressing(asked, false)?;
         if plan.reductions != Reductions::NONE {
-            search.reduce(plan.reductions, MOST_ASKED_AHEAD);
+            search.reduce(plan.reductions, MAX_PLANNED_REDUCTION_CALLS);
         }
         if plan.is_deep {
             search.deepen();
@@ -65,8 +62,8 @@ impl Driver<'_> {
         let moment = searchable(self.run.tree().machine().moment())?;
         let search = Search::at_random(moment, budget(faults), seed);
         let search = self.restrict(search.ok_or(NO_PROPERTY)?);
-        let mut search = search.pressing(self.buttons(), MAX_PRESSES);
-        let Wandered { steps: configurations, way } = search.wander(RANDOM_STEPS);
+        let mut search = search.pressing(self.buttons(), MAX_REQUESTS_PER_PROCESS);
+        let Wandered { steps: configurations, way } = search.wander(MAX_STANDALONE_WALK_STEPS);
         let Some(way) = way else { return Ok(Explored { configurations, ..Explored::default() }) };
         let found = search.repeat(&way).ok_or(DISAGREES)?;
         let (told, way) = (Some(found.told(language)), Some(found.acts()));
@@ -81,7 +78,7 @@ impl Driver<'_> {
     #[cfg(feature = "cluster")]
     pub fn share(&self, faults: Faults) -> Result<Box<dyn crate::explore::Shared>, Phrase> {
         let mut search = self.begin_pressing(self.asked(Sought::Violation, faults), false)?;
-        search.reduce(Reductions::MERGING, super::explore::MOST_ASKED);
+        search.reduce(Reductions::MERGING, bivalent_wire::widening::tuning::MAX_REDUCTION_CALLS);
         if search.reductions().merging { Ok(Box::new(search)) } else { Err(TOO_MANY_STATES) }
     }
 }

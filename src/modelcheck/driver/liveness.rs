@@ -1,15 +1,14 @@
 //! The result for liveness properties, where an exhaustive search has found no violation of safety.
 
 use super::Driver;
-use super::explore::{DISAGREES, MOST_ASKED, MOST_IN_PASSING, budget};
+use super::explore::{DISAGREES, budget};
 use crate::explore::{End, Progress, Reductions, Search};
 use bivalent_engine::run::Moment;
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::say;
+use bivalent_wire::widening::tuning::{LIVENESS_CALLS_PER_STATE, MAX_LIVENESS_BYTES};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{Faults, Sought};
-
-const ROOM_IN_PASSING: u64 = 50_000_000;
 
 impl Driver<'_> {
     /// A warning if what is awaited comes about in no run at all, as far as that can be seen soon: then there was little
@@ -23,8 +22,8 @@ impl Driver<'_> {
     ) -> Option<String> {
         let moment = self.run.tree().machine().moment();
         let search = self.restrict(Search::for_arrival(moment, budget(faults), false)?);
-        let mut search = search.pressing(self.buttons(), presses).within(ROOM_IN_PASSING);
-        search.reduce(Reductions::MERGING, most * (MOST_ASKED / MOST_IN_PASSING));
+        let mut search = search.pressing(self.buttons(), presses).within(MAX_LIVENESS_BYTES);
+        search.reduce(Reductions::MERGING, most * LIVENESS_CALLS_PER_STATE);
         let is_vacuous = search.go_on(most) == Progress::Exhausted;
         let titles = pending_titles(moment, language);
         is_vacuous.then(|| match self.code() {

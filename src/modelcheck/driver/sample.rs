@@ -1,23 +1,16 @@
 //! One small search at random: what a seed makes of a method.
 
 use super::Driver;
-use super::widen::ROOM;
-use crate::explore::{Beam, Episodes, Guide, MAX_PRESSES, Sampled, Search};
+use crate::explore::{Beam, Episodes, Guide, Sampled, Search};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::Dice;
 use bivalent_protocols::AnyProtocol;
+use bivalent_wire::widening::tuning::{
+    BEAM_WIDTHS, GUIDED_EPISODE_STEPS, MAX_BEAM_CALLS, MAX_BEAM_DEPTH, MAX_EPISODE_STEPS,
+    MAX_REQUESTS_PER_PROCESS, MAX_ROUND_BYTES, MAX_WALK_STEPS,
+};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Faults, Method, Sought};
-
-/// How many steps deep a beam searches, with how many answers of the protocol, and how wide.
-const DEPTH: usize = 80;
-const ANSWERS: u64 = 20_000;
-const WIDTHS: &[usize] = &[20, 20, 60, 150];
-
-/// How many steps a search takes: by walks, by episodes, and by episodes that learn from those before.
-const WALKED: u64 = 1_500;
-const PLAYED: u64 = 6_000;
-const GUIDED: &[u64] = &[8_000, 16_000, 32_000];
 
 const GUIDES: &[Guide] = {
     use Guide::{Contrasts, None, Variety};
@@ -52,21 +45,30 @@ impl Driver<'_> {
             search = search.asking(guide != Guide::Variety);
         }
         if asks && !self.buttons().is_empty() {
-            search = search.pressing(self.buttons(), MAX_PRESSES);
+            search = search.pressing(self.buttons(), MAX_REQUESTS_PER_PROCESS);
         }
-        let mut search = search.within(ROOM);
+        let mut search = search.within(MAX_ROUND_BYTES);
         let sampled = match method {
             Method::Beam => {
-                let width = *dice.pick(WIDTHS);
-                let wandered = search.beam(Beam { width, depth: DEPTH, answers: ANSWERS, seed });
+                let width = *dice.pick(BEAM_WIDTHS);
+                let wandered = search.beam(Beam {
+                    width,
+                    depth: MAX_BEAM_DEPTH,
+                    answers: MAX_BEAM_CALLS,
+                    seed,
+                });
                 search.sampled(wandered)
             }
             Method::Walks => {
-                let wandered = search.wander(WALKED);
+                let wandered = search.wander(MAX_WALK_STEPS);
                 search.sampled(wandered)
             }
             Method::Episodes => {
-                let steps = if guide == Guide::None { PLAYED } else { *dice.pick(GUIDED) };
+                let steps = if guide == Guide::None {
+                    MAX_EPISODE_STEPS
+                } else {
+                    *dice.pick(GUIDED_EPISODE_STEPS)
+                };
                 search.episodes(Episodes { guide, steps })
             }
         };

@@ -9,28 +9,13 @@ use bivalent_engine::sim::{Action, Event, Process};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_session::{Link, Session, tell};
 use bivalent_wire::say;
+use bivalent_wire::widening::tuning::{
+    MAX_COUNTEREXAMPLES_PER_ROUND, MAX_ROUND_BYTES, OPERATIONS_PER_WORK, REDUCTION_BYTES_PER_STATE,
+    ROUND_STATES_PER_LIVENESS_STATE, STATES_PER_MEMORY_CHECK, WORK_PER_SAMPLE,
+};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{Faults, Finding, Round, Searched, Sought};
 use std::collections::BTreeSet;
-
-/// A search ends when it takes so many bytes, which a phone has to spare. An exhaustive one looks after so many configurations.
-pub(super) const ROOM: u64 = 100_000_000;
-const PIECE: usize = 2_000;
-
-/// For each configuration that it may visit, it spends so many bytes on finding out which count as one.
-const MERGING: u64 = 300;
-
-/// For so many configurations of a round, one is visited to see what else there is to say.
-const IN_PASSING: usize = 10;
-
-/// The work of beginning a search at random.
-const BEGINNING: u64 = 1_000;
-
-/// The operations of a user's program that count as one unit of work. Only unusually slow programs reach this.
-const OPERATIONS_PER_WORK: u64 = 1_000;
-
-/// A round at random takes the shortest of so many runs, if it finds them with its work.
-const MOST_FINDS: usize = 3;
 
 /// Of many faults in a run, so many are told.
 const MOST_TOLD: usize = 3;
@@ -59,7 +44,7 @@ impl Driver<'_> {
                         Some(search.way(to).ok_or(DISAGREES)?).filter(|it| it.is_timely)
                     }
                     Progress::Going => {
-                        searched.is_full = search.footprint() >= ROOM;
+                        searched.is_full = search.footprint() >= MAX_ROUND_BYTES;
                         None
                     }
                     Progress::Exhausted => {
@@ -69,7 +54,7 @@ impl Driver<'_> {
                         let settings = &self.run.tree().current().scenario.settings;
                         searched.omits_requests = !self.run.protocol().inputs(settings).is_empty();
                         drop(search);
-                        let most = most as usize / IN_PASSING;
+                        let most = most as usize / ROUND_STATES_PER_LIVENESS_STATE;
                         (searched.besides, searched.stuck) =
                             self.besides((sought, faults), 0, most, language);
                         None
@@ -78,12 +63,12 @@ impl Driver<'_> {
             }
             Round::Random { method, limits, from, work } => {
                 let (mut finds, mut done) = (Vec::new(), 0);
-                while finds.len() < MOST_FINDS && done < work.into() {
+                while finds.len() < MAX_COUNTEREXAMPLES_PER_ROUND && done < work.into() {
                     let seed = from.wrapping_add(searched.samples.into());
                     let before = own::operations();
                     let (search, sampled) = self.sample(sought, (method, limits), seed)?;
                     let interpreted = (own::operations() - before) / OPERATIONS_PER_WORK;
-                    done += BEGINNING + sampled.work.max(interpreted);
+                    done += WORK_PER_SAMPLE + sampled.work.max(interpreted);
                     handlers.extend(search.reached_handlers());
                     searched.sampled.get_or_insert_with(|| self.possible_faults(&search, limits));
                     searched.samples += 1;
@@ -115,15 +100,16 @@ impl Driver<'_> {
         most: usize,
     ) -> Result<(Search<AnyProtocol>, Progress), Phrase> {
         let begin = || self.begin(self.asked(sought, faults), false);
-        let mut search = begin()?.within((MERGING * most as u64).min(ROOM / 2));
+        let mut search =
+            begin()?.within((REDUCTION_BYTES_PER_STATE * most as u64).min(MAX_ROUND_BYTES / 2));
         search.reduce(Reductions::MERGING, most);
         if !search.reductions().merging {
             search = begin()?;
         }
-        let (mut search, mut progress) = (search.within(ROOM), Progress::Going);
-        for _ in 0..most.div_ceil(PIECE) {
-            if progress == Progress::Going && search.footprint() < ROOM {
-                progress = search.go_on(PIECE);
+        let (mut search, mut progress) = (search.within(MAX_ROUND_BYTES), Progress::Going);
+        for _ in 0..most.div_ceil(STATES_PER_MEMORY_CHECK) {
+            if progress == Progress::Going && search.footprint() < MAX_ROUND_BYTES {
+                progress = search.go_on(STATES_PER_MEMORY_CHECK);
             }
         }
         Ok((search, progress))

@@ -38,15 +38,15 @@ pub use bivalent_statespace::{Beam, Budget, End, Progress, Step, Wandered};
 pub use bivalent_statespace::{Seen, Visit};
 pub use episodes::{Episodes, Guide};
 
-/// The most times that a random search presses buttons at one process.
-pub const MAX_PRESSES: u8 = requests::MOST_ASKED;
-
 use bivalent_engine::check::{Monitor, Status};
 use bivalent_engine::run::{InputForm, Intervention, Moment, Protocol, gesture};
 use bivalent_engine::sim::{Action, Process, ProcessId};
 use bivalent_protocols::own;
 use bivalent_statespace::{Beginning, Tables, Walk};
 use bivalent_wire::say;
+use bivalent_wire::widening::tuning::{
+    BYTES_PER_WORK, MAX_PROGRAM_OPERATIONS, WORK_PER_CALL, WORK_PER_EPISODE_STEP,
+};
 use bivalent_wire::words::{Language, Phrase};
 use blocs::Blocs;
 use moves::Move;
@@ -55,15 +55,6 @@ use setting::Setting;
 use std::collections::BTreeSet;
 use trial::Trial;
 use world::World;
-
-/// The work of asking a process or the monitors what they do, where a step that is looked up takes 1.
-const ANSWER: u64 = 8;
-/// Large states are slow: a search has done at least one unit of work for each so many bytes that it keeps.
-const BYTES: u64 = 1_000;
-/// The work of a step in an episode.
-const PLAYED: u64 = 3;
-/// The most operations that a user's program may execute in a search with limited memory: about a second.
-const MAX_OPERATIONS: u64 = 100_000_000;
 
 /// A search from one configuration of a run. It can be interrupted and resumed.
 pub struct Search<P: Protocol> {
@@ -217,10 +208,10 @@ impl<P: Protocol> Search<P> {
     }
 
     /// Stops searching, or computing reductions, once its states and messages take about so many bytes, or once a
-    /// user's program has executed `MAX_OPERATIONS` more.
+    /// user's program has executed `MAX_PROGRAM_OPERATIONS` more.
     pub fn within(mut self, room: u64) -> Self {
         self.world.room = room;
-        self.world.setting.max_operations = own::operations() + MAX_OPERATIONS;
+        self.world.setting.max_operations = own::operations() + MAX_PROGRAM_OPERATIONS;
         self
     }
 
@@ -365,12 +356,13 @@ impl<P: Protocol> Search<P> {
         let seed = self.world.seed.unwrap_or_default();
         let played = episodes.play(self.trial(), &self.world.requests, seed);
         let found = played.way.map(|way| self.replay(way));
-        Sampled { steps: played.steps, work: PLAYED * played.effort, found }
+        Sampled { steps: played.steps, work: WORK_PER_EPISODE_STEP * played.effort, found }
     }
 
     /// What came of walks or of a beam.
     pub fn sampled(&self, Wandered { steps, way }: Wandered) -> Sampled {
-        let work = (steps + ANSWER * self.tables.answers()).max(self.world.bytes() / BYTES);
+        let work = (steps + WORK_PER_CALL * self.tables.answers())
+            .max(self.world.bytes() / BYTES_PER_WORK);
         Sampled { steps, work, found: way.map(|way| self.repeat(&way)) }
     }
 
@@ -434,7 +426,7 @@ impl<P: Protocol> Search<P> {
 
     fn replay(&self, mut way: Vec<Move<P::Process>>) -> Option<Found> {
         let mut setting = self.world.setting.clone();
-        setting.max_operations = own::operations() + MAX_OPERATIONS;
+        setting.max_operations = own::operations() + MAX_PROGRAM_OPERATIONS;
         // A counterexample drops messages only if it needs to.
         if setting.drops {
             setting.drops = false;

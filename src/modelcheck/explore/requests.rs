@@ -7,9 +7,6 @@ use std::sync::Arc;
 /// How many kinds of requests a sample draws: more would hide everything else from most searches.
 const DRAWN: usize = 2;
 
-/// How many requests one process follows in a run.
-pub(super) const MOST_ASKED: u8 = 3;
-
 /// A request as in a link, and as the process takes it.
 pub(super) type Request<P> = Arc<(String, <P as Process>::Input)>;
 

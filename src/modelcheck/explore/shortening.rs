@@ -8,10 +8,8 @@ use super::moves::{Move, What};
 use super::outline::Outline;
 use super::trial::{Mail, Trial, bulk};
 use bivalent_engine::sim::{Process, ProcessId, ProcessSet, Status};
+use bivalent_wire::widening::tuning::MAX_SHRINK_MOVES;
 use std::rc::Rc;
-
-/// So many moves are tried at most, in all.
-const PATIENCE: u64 = 150_000;
 
 /// The shortest way to the aim of a search that can be made of these moves.
 pub(super) fn shorten<P: Process>(start: &Trial<'_, P>, way: Vec<Move<P>>) -> Vec<Move<P>> {
@@ -63,7 +61,7 @@ impl<P: Process> Best<P> {
     /// Tries to leave out so many moves in a row, at one place after the other.
     fn try_without_each(&mut self, start: &Trial<'_, P>, size: usize) {
         let (mut trial, mut from) = (start.clone(), 0);
-        while from + size < self.way.len() && self.tried < PATIENCE {
+        while from + size < self.way.len() && self.tried < MAX_SHRINK_MOVES {
             if !self.try_with(&trial, |nth, _| nth >= from + size) {
                 let to = from + size.div_ceil(4);
                 self.way[from..to].iter().for_each(|one| _ = repeat(&mut trial, one));
@@ -80,12 +78,12 @@ impl<P: Process> Best<P> {
     ) -> bool {
         let mut trial = trial.clone();
         for (_, one) in self.way.iter().enumerate().filter(|(nth, one)| is_kept(*nth, one)) {
-            if !trial.is_found && self.tried < PATIENCE {
+            if !trial.is_found && self.tried < MAX_SHRINK_MOVES {
                 self.tried += repeat(&mut trial, one).unwrap_or(1);
             }
         }
         if trial.setting.is_out_of_operations() {
-            self.tried = PATIENCE;
+            self.tried = MAX_SHRINK_MOVES;
         }
         let is_better = trial.is_found && trial.way.len() < self.way.len();
         if is_better {

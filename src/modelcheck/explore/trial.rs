@@ -2,13 +2,13 @@
 
 use super::Budget;
 use super::moves::{Letter, Move, What};
-use super::requests::MOST_ASKED;
 use super::setting::{Setting, Tear};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{Moment, Protocol};
 use bivalent_engine::sim::{
     Digest, Effect, Process, ProcessId, ProcessSet, Slot, Status, Stimulus,
 };
+use bivalent_wire::widening::tuning::MAX_REQUESTS_PER_PROCESS;
 use std::hash::Hash;
 use std::rc::Rc;
 
@@ -79,7 +79,7 @@ impl<'a, P: Process> Trial<'a, P> {
     }
 
     pub fn may_be_asked(&self, p: ProcessId) -> bool {
-        self.asked[p.0 as usize] < MOST_ASKED
+        self.asked[p.0 as usize] < MAX_REQUESTS_PER_PROCESS
     }
 
     /// The faults that a move takes.

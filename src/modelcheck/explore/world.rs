@@ -5,12 +5,13 @@ use super::blocs::Blocs;
 use super::lies::{Lie, other_words, statements};
 use super::moves::{Letter, Move, What};
 use super::numbered::Numbered;
-use super::requests::{MOST_ASKED, Requests};
+use super::requests::Requests;
 use super::setting::{Setting, Tear};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{Moment, Protocol};
 use bivalent_engine::sim::{Effect, Keep, Process, ProcessId, Slot, Status, Stimulus, digest_of};
 use bivalent_statespace::{Budget, Id, Model, Outcome, Step, Tables};
+use bivalent_wire::widening::tuning::MAX_REQUESTS_PER_PROCESS;
 use bivalent_wire::words::Phrase;
 use std::collections::BTreeMap;
 use std::hash::Hash;
@@ -109,7 +110,7 @@ impl<P: Process> World<P> {
             seed,
             blocs: Blocs::default(),
             requests: Requests::default(),
-            max_requests: MOST_ASKED,
+            max_requests: MAX_REQUESTS_PER_PROCESS,
             room: u64::MAX,
             first: Vec::new(),
             states: Numbered::default(),

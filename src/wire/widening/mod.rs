@@ -5,37 +5,20 @@
 //! the first round by number to find one, or a few after it, came to, whoever was quicker.
 
 mod report;
+pub mod tuning;
 
 pub use report::{NO_BYZANTINE, scope_notes, unchecked, unreached};
+pub use tuning::{PROGRAM_ROUNDS, TASK_ROUNDS};
 
 use crate::words::{Language, Phrase, list};
-use crate::{Faults, Finding, Method, Round, Scope, Searched, Sought};
+use crate::{Faults, Finding, Round, Scope, Searched, Sought};
 use crate::{phrase, say};
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
-
-/// The most that may go wrong in searches at random, unless somebody says otherwise.
-const WIDEST: Faults = Faults { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
-
-/// How many faults exhaustive rounds allow in all, and how many configurations they visit at most. More would take more
-/// memory than a phone has.
-const EXHAUSTIVE: [(u8, u32); 4] = [(1, 20_000), (2, 100_000), (1, 1_000_000), (3, 1_000_000)];
-
-/// The methods of the rounds at random, in turn. Episodes find the most.
-const METHODS: [Method; 8] = {
-    use Method::{Beam, Episodes, Walks};
-    [Episodes, Beam, Episodes, Episodes, Episodes, Walks, Episodes, Episodes]
+use tuning::{
+    DEFAULT_FAULTS, EXHAUSTIVE_STAGES, MAX_ROUNDS, MAX_SHORT_TRACE_STEPS, RANDOM_METHODS,
+    RANDOM_ROUND_WORK, SHORTENING_ROUNDS, STATES_PER_RANDOM_ROUND,
 };
-
-/// The work of a round at random: little, since a find waits for the rounds around it.
-const WORK: u32 = 100_000;
-
-/// An exhaustive round of `most` configurations comes after `most / BETWEEN` rounds at random, rounded up.
-const BETWEEN: u32 = 25_000;
-
-/// A run that is longer was hardly ever found in its shortest form: so many more rounds look for a shorter one.
-const LONG: u32 = 12;
-const SHORTENING: u32 = 3;
 
 /// As many faults of a kind as there may be.
 const ANY: u8 = u8::MAX;
@@ -44,15 +27,6 @@ const CRASHES: Phrase = phrase!("crashes", "崩溃");
 const TIMEOUTS: Phrase = phrase!("timeouts", "超时");
 const DUPLICATES: Phrase = phrase!("duplicated messages", "重复的消息");
 const LIES: Phrase = phrase!("lies", "谎言");
-
-/// After so many rounds nobody waits any more.
-const LAST: u32 = 1_000_000;
-
-/// The rounds in which a program task is judged, in the page and for marks.
-pub const TASK_ROUNDS: u32 = 40;
-
-/// The rounds in which the page checks a program without a task.
-pub const PROGRAM_ROUNDS: u32 = 120;
 
 /// A search in rounds.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -173,19 +147,27 @@ impl Faults {
 impl Widening {
     /// A search within limits; without them it goes on until somebody has enough.
     pub fn new(sought: Sought, limits: Option<Faults>) -> Self {
-        let within = limits.unwrap_or(WIDEST);
+        let within = limits.unwrap_or(DEFAULT_FAULTS);
         let up_to = |(faults, most): (u8, u32)| {
             Faults::up_to(faults, within).into_iter().map(move |faults| (faults, most))
         };
-        let mut exhaustive: Vec<(Faults, u32)> = EXHAUSTIVE.into_iter().flat_map(up_to).collect();
+        let mut exhaustive: Vec<(Faults, u32)> =
+            EXHAUSTIVE_STAGES.into_iter().flat_map(up_to).collect();
         // In a small system everything can be excluded at once, and the search ends early.
-        let (few, small) = EXHAUSTIVE[0];
+        let (few, small) = EXHAUSTIVE_STAGES[0];
         exhaustive.insert(Faults::up_to(few, within).len(), (within, small));
-        if limits.is_some() && within.sum() > EXHAUSTIVE[3].0 {
-            exhaustive.push((within, EXHAUSTIVE[3].1));
+        if limits.is_some() && within.sum() > EXHAUSTIVE_STAGES[3].0 {
+            exhaustive.push((within, EXHAUSTIVE_STAGES[3].1));
         }
         let wants_lies = limits.is_some_and(|limits| limits.lies > 0);
-        Self { exhaustive, limits: within, wants_lies, last_round: LAST, sought, ..Self::default() }
+        Self {
+            exhaustive,
+            limits: within,
+            wants_lies,
+            last_round: MAX_ROUNDS,
+            sought,
+            ..Self::default()
+        }
     }
 
     /// Cuts the search off after so many rounds. Rounds are measured in work, so the verdict is deterministic.
@@ -203,7 +185,7 @@ impl Widening {
         let (mut turn, mut drawn) = (0, nth);
         for (place, &(faults, most)) in self.exhaustive.iter().enumerate() {
             if place > 0 {
-                turn += 1 + most.div_ceil(BETWEEN);
+                turn += 1 + most.div_ceil(STATES_PER_RANDOM_ROUND);
             }
             match turn.cmp(&nth) {
                 Ordering::Less => drawn -= 1,
@@ -211,8 +193,13 @@ impl Widening {
                 Ordering::Greater => break,
             }
         }
-        let method = METHODS[drawn as usize % METHODS.len()];
-        Round::Random { method, limits: self.limits, from: u64::from(nth) << 16, work: WORK }
+        let method = RANDOM_METHODS[drawn as usize % RANDOM_METHODS.len()];
+        Round::Random {
+            method,
+            limits: self.limits,
+            from: u64::from(nth) << 16,
+            work: RANDOM_ROUND_WORK,
+        }
     }
 
     /// Whether it is known that nothing breaks within these faults.
@@ -247,8 +234,10 @@ impl Widening {
     /// The last round that counts.
     fn last(&self) -> u32 {
         let first = self.findings.iter().min_by_key(|(nth, _)| nth);
-        let last = first.map(|(nth, it)| nth + if it.steps > LONG { SHORTENING } else { 0 });
-        last.unwrap_or(LAST).min(self.last_round)
+        let last = first.map(|(nth, it)| {
+            nth + if it.steps > MAX_SHORT_TRACE_STEPS { SHORTENING_ROUNDS } else { 0 }
+        });
+        last.unwrap_or(MAX_ROUNDS).min(self.last_round)
     }
 
     /// A round for whoever has nothing to do, with its number; nothing if there is none.
@@ -301,7 +290,7 @@ impl Widening {
 
     /// Whether everything is excluded that was to be searched. The smallest rounds are only first tries.
     pub fn is_exhausted(&self) -> bool {
-        let is_due = |(_, most): &&(Faults, u32)| *most > EXHAUSTIVE[0].1;
+        let is_due = |(_, most): &&(Faults, u32)| *most > EXHAUSTIVE_STAGES[0].1;
         !self.scope.has_buttons
             && self.exhaustive.iter().filter(is_due).all(|(faults, _)| self.is_excluded(*faults))
     }
