@@ -16,6 +16,7 @@ use bivalent_engine::check::{
 use bivalent_engine::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, Status as Life, digest_of,
 };
+use bivalent_wire::property::{AGREEMENT, VALIDITY};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
@@ -79,7 +80,7 @@ pub fn broadcast_monitors<P: Delivers>() -> [Box<dyn Monitor<P>>; 3] {
     let is_answered = |it: LocalState<'_, P>| it.process.client().operation.is_none();
     [
         always_eventually_together(
-            "validity",
+            VALIDITY,
             phrase!("validity", "有效性"),
             is_answered,
             unanswered,
@@ -205,7 +206,7 @@ impl Agreement {
 
 impl<P: Delivers> Monitor<P> for Agreement {
     fn name(&self) -> &'static str {
-        "agreement"
+        AGREEMENT
     }
 
     fn title(&self) -> Phrase {

@@ -17,6 +17,7 @@ mod lesson;
 mod outlook;
 pub mod overlay;
 mod packet;
+pub mod property;
 mod question;
 mod shared;
 mod status;

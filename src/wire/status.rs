@@ -1,6 +1,7 @@
 //! How properties, processes and events stand, as the page and scripts read it.
 
 use crate::phrase;
+use crate::property::ASSUMPTIONS;
 use crate::words::Phrase;
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -59,7 +60,7 @@ impl Status {
     /// The word for it on the lane of this name. In Chinese an assumption is not impossible: it fails.
     pub fn title_on(self, lane: &str) -> Phrase {
         match (self, lane) {
-            (Status::Impossible, "assumptions") => phrase!("impossible", "不成立"),
+            (Status::Impossible, ASSUMPTIONS) => phrase!("impossible", "不成立"),
             _ => self.title(),
         }
     }

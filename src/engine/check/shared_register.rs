@@ -9,6 +9,7 @@ use crate::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, Recovery, Status as Life, digest_of,
 };
 use bivalent_consistency::{Order, RegisterAction};
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{OperationView, Status};
 use bivalent_wire::{phrase, say};
@@ -272,7 +273,7 @@ fn obstacles<P: SharedRegister>(
 
 impl<P: SharedRegister> Monitor<P> for Returns {
     fn name(&self) -> &'static str {
-        "termination"
+        TERMINATION
     }
 
     fn title(&self) -> Phrase {

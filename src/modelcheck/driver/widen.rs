@@ -8,6 +8,7 @@ use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Action, Event, Process};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_session::{Link, Session, tell};
+use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
 use bivalent_wire::widening::tuning::{
     MAX_COUNTEREXAMPLES_PER_ROUND, MAX_ROUND_BYTES, OPERATIONS_PER_WORK, REDUCTION_BYTES_PER_STATE,
@@ -131,7 +132,7 @@ impl Driver<'_> {
         // What the protocol assumes may have failed, as by a lost disk: then that is part of the reason.
         let verdicts = same.iter().flat_map(|run| run.verdicts(language));
         let reasons = verdicts.filter(|(name, verdict)| {
-            *name == property || (*name, verdict.status) == ("assumptions", Status::Impossible)
+            *name == property || (*name, verdict.status) == (ASSUMPTIONS, Status::Impossible)
         });
         let why = reasons.map(|(_, verdict)| verdict.why).collect::<Vec<_>>().join(language.gap());
         let faults = same

@@ -43,6 +43,7 @@ use bivalent_engine::run::{InputForm, Intervention, Moment, Protocol, gesture};
 use bivalent_engine::sim::{Action, Process, ProcessId};
 use bivalent_protocols::own;
 use bivalent_statespace::{Beginning, Tables, Walk};
+use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
 use bivalent_wire::widening::tuning::{
     BYTES_PER_WORK, MAX_PROGRAM_OPERATIONS, WORK_PER_CALL, WORK_PER_EPISODE_STEP,
@@ -447,8 +448,7 @@ impl<P: Protocol> Search<P> {
 /// True if the algorithm still promises what it does with this process Byzantine, or promises it no more anyway: what more
 /// liars than are tolerated can break says nothing of it.
 fn stands_liar<P: Protocol>(start: &Moment<P>, liar: ProcessId) -> bool {
-    let is_off =
-        |run: &Moment<P>| run.statuses().any(|it| it == ("assumptions", Status::Impossible));
+    let is_off = |run: &Moment<P>| run.statuses().any(|it| it == (ASSUMPTIONS, Status::Impossible));
     let Some(conduct) = start.engine().configuration().conducts().first() else { return true };
     let turn = Action::Turn(vec![liar], (*conduct).to_owned());
     if is_off(start) || start.engine().possible(&turn).is_err() {

@@ -8,10 +8,10 @@ use crate::platform::theme::Theme;
 use crate::platform::viewport::{use_seen, use_shade};
 use crate::platform::{browser, files};
 use crate::session::Handle;
-use crate::state::outcome::PREMISES;
 use crate::state::{LayoutAction, Shared};
 use crate::texts;
 use bivalent_wire::phrase;
+use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
 use bivalent_wire::words::{Phrase, list};
 use bivalent_wire::{
@@ -225,7 +225,7 @@ fn expectations(page: &Page, scenario: &ScenarioView) -> Html {
     let named = |Expectation { lane, title, verdict }: &Expectation| {
         let word = verdict.title_on(lane).say(language);
         let said = match verdict {
-            Status::Impossible if lane != PREMISES => {
+            Status::Impossible if lane != ASSUMPTIONS => {
                 say!(language, "{title}: {word}", "{title}：已无法实现")
             }
             _ => say!(language, "{title}: {word}", "{title}：{word}"),

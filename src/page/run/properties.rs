@@ -7,15 +7,13 @@ use crate::context::{Page, use_page};
 use crate::state::{Lit, SelectionAction, Shared, branch};
 use crate::texts;
 use bivalent_wire::phrase;
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Lane, Status, View};
 use yew::prelude::*;
 
 const HISTORY: Phrase =
     phrase!("See the operations as bars, and change them", "把这些操作画成长条，并动手修改");
-
-/// The lane beside which it is told what can still be decided.
-const TERMINATION: &str = "termination";
 
 /// What [`Lanes`] shows.
 #[derive(PartialEq, Properties)]

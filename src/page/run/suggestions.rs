@@ -7,6 +7,7 @@ use crate::session::lesson;
 use crate::state::outcome::Outcome;
 use crate::state::{Dialog, LayoutAction, Shared};
 use bivalent_wire::phrase;
+use bivalent_wire::property::AGREEMENT;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Clocks, Command, MessageView, ProcessStatus, ProcessView, View};
@@ -37,7 +38,7 @@ const MEMORY: &str = "memory";
 const FLIP: &str = "ask.1.flip.6";
 
 /// The properties that a search looks for first of all.
-const SEARCHED: [&str; 4] = ["agreement", "linearizable", "state-machine-safety", "one-value"];
+const SEARCHED: [&str; 4] = [AGREEMENT, "linearizable", "state-machine-safety", "one-value"];
 
 /// How many steps before a violation it is watched from.
 const LEAD: u32 = 3;

@@ -1,11 +1,9 @@
 //! What became of a run for somebody who tries to break it. It knows no browser.
 
+use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Lane, MessageView, ProcessView, Status, View};
 use bivalent_wire::{phrase, say};
-
-/// The lane that judges nothing, and says what everything else rests on.
-pub const PREMISES: &str = "assumptions";
 
 /// How far something wrong has come, the furthest first: the lane that says so, and what to call it.
 const STAGES: [(&str, Phrase); 3] = [
@@ -28,7 +26,7 @@ pub enum Outcome<'a> {
 impl<'a> Outcome<'a> {
     pub fn of(view: &'a View) -> Self {
         let is = |verdict: Status| {
-            let mut judged = view.lanes.iter().filter(|lane| lane.name != PREMISES);
+            let mut judged = view.lanes.iter().filter(|lane| lane.name != ASSUMPTIONS);
             judged.find(|lane| lane.verdict == verdict)
         };
         let stage = STAGES.iter().find_map(|(name, _)| {
@@ -132,7 +130,7 @@ mod tests {
     #[test]
     fn a_violation_goes_before_everything_else_and_premises_are_none() {
         let lanes = vec![
-            lane(PREMISES, Status::Impossible, 1),
+            lane(ASSUMPTIONS, Status::Impossible, 1),
             lane("termination", Status::Impossible, 4),
             lane("agreement", Status::Violated, 9),
         ];

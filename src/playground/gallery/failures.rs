@@ -2,6 +2,7 @@
 
 use crate::{Session, open};
 use bivalent_engine::sim::{Dice, Part};
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{FailureCell, FailureRow, Status};
 use bivalent_wire::{phrase, say};
@@ -306,7 +307,7 @@ fn fate(run: &mut Session, p: u32) -> Status {
     });
     match () {
         () if is_broken => Status::Violated,
-        () if has(("termination", Status::Holds)) => Status::Holds,
+        () if has((TERMINATION, Status::Holds)) => Status::Holds,
         () if is_committed || others.all(|process| process.decided.is_some()) => Status::Holds,
         () => Status::Pending,
     }

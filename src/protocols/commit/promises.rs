@@ -6,6 +6,7 @@ use bivalent_engine::check::{Monitor, Status, Verdict};
 use bivalent_engine::sim::{
     GlobalState, LocalState, ProcessId, ProcessSet, Schedule, Status as Life, digest_of,
 };
+use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
@@ -29,7 +30,7 @@ pub struct Agreement {
 
 impl Monitor<Member> for Agreement {
     fn name(&self) -> &'static str {
-        "agreement"
+        AGREEMENT
     }
 
     fn title(&self) -> Phrase {
@@ -252,7 +253,7 @@ impl Assumptions {
 
 impl Monitor<Member> for Assumptions {
     fn name(&self) -> &'static str {
-        "assumptions"
+        ASSUMPTIONS
     }
 
     fn title(&self) -> Phrase {

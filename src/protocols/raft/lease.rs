@@ -4,6 +4,7 @@ use super::process::{Role, Server};
 use bivalent_engine::check::{Monitor, Status, Verdict};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use bivalent_wire::phrase;
+use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use std::collections::BTreeMap;
@@ -21,7 +22,7 @@ pub struct Promise {
 
 impl Monitor<Server> for Promise {
     fn name(&self) -> &'static str {
-        "assumptions"
+        ASSUMPTIONS
     }
 
     fn title(&self) -> Phrase {

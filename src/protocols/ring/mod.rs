@@ -29,6 +29,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::Group;
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Begin, Message, Notice, Reason};
@@ -134,7 +135,7 @@ impl Protocol for Ring {
         let known = phrase!("termination", "可终止性");
         vec![
             always("one-leader", one, |it| it.process.is_elected(), at_most_one),
-            eventually("termination", known, |it| it.process.leader.is_some(), obstacle),
+            eventually(TERMINATION, known, |it| it.process.leader.is_some(), obstacle),
         ]
     }
 

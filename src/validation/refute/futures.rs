@@ -6,13 +6,9 @@ use bivalent_engine::check::Status;
 use bivalent_engine::run::{Machine, Moment, Protocol, Words};
 use bivalent_engine::sim::{Action, Dice, Event, Part, ProcessId, Recovery, Status as Life};
 use bivalent_modelcheck::explore::{Budget, Progress, Search};
+use bivalent_wire::property::{ASSUMPTIONS, TERMINATION};
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
-
-/// The lane that says what is awaited.
-const AWAITED: &str = "termination";
-/// The lane that compares the network with what an algorithm assumes.
-const ASSUMPTIONS: &str = "assumptions";
 
 /// How many ways on are tried where something is called pending: one that leads to it is enough, and at times few do.
 const WAYS: u32 = 2000;
@@ -61,7 +57,10 @@ impl<'a> Futures<'a> {
                 machine.log().record(machine.step()).map(|record| &record.event),
                 Some(Event::Act(action)) if matches!(**action, Action::Input(..))
             );
-            if lane == AWAITED && before == Some(Status::Holds) && status != Status::Holds && !asked
+            if lane == TERMINATION
+                && before == Some(Status::Holds)
+                && status != Status::Holds
+                && !asked
             {
                 let told = format!("{lane} held one step before, and is {}", status.name());
                 return Err(Wrong { claim: "what held for good", told }.into());
@@ -85,8 +84,8 @@ impl<'a> Futures<'a> {
         }
         let now = machine.moment();
         let is = |lane, wanted| status(now, lane) == Some(wanted);
-        if is(ASSUMPTIONS, Status::Holds) && !is(AWAITED, Status::Holds) {
-            let Some(mut moment) = only(now, AWAITED) else { return Ok(()) };
+        if is(ASSUMPTIONS, Status::Holds) && !is(TERMINATION, Status::Holds) {
+            let Some(mut moment) = only(now, TERMINATION) else { return Ok(()) };
             let mut steps = 0;
             while steps < PATIENCE && !has_come(&moment) && moment.step() {
                 self.patience.check()?;
@@ -125,7 +124,7 @@ impl<'a> Futures<'a> {
         machine: &Machine<P>,
         lane: &'static str,
     ) -> Result<(), Halt> {
-        if lane == AWAITED
+        if lane == TERMINATION
             && let Some(mut search) = Search::for_arrival(machine.moment(), FAULTS, false)
         {
             for _ in 0..SMALL / A_FEW {

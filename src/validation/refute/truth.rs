@@ -6,13 +6,14 @@ use bivalent_engine::run::{Happening, Machine, Protocol, Words};
 use bivalent_engine::sim::{
     Action, CrashSemantics, Event, Memory, MessageId, Process, ProcessId, Recovery,
 };
+use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS, TERMINATION, VALIDITY};
 use bivalent_wire::words::Language;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Lanes that are about more than what an algorithm promises: what is awaited, what is presupposed, what becomes of a
 /// flipped bit, and what people tell each other by telephone.
 const OTHER_LANES: [&str; 6] =
-    ["termination", "assumptions", "no-fault", "no-error", "no-failure", "telephone"];
+    [TERMINATION, ASSUMPTIONS, "no-fault", "no-error", "no-failure", "telephone"];
 
 /// What is known of a run so far.
 pub struct Truth {
@@ -54,7 +55,7 @@ impl Truth {
             all.find(|(name, _)| *name == wanted).map(|(_, status)| status)
         };
         // Where only liveness is lost, `statements` goes on checking the guarantee that the reason gives.
-        if status("assumptions") == Some(Status::Impossible) {
+        if status(ASSUMPTIONS) == Some(Status::Impossible) {
             self.is_promised = false;
         }
         let values: BTreeSet<Value> = self.decided.iter().map(|(_, value)| *value).collect();
@@ -66,10 +67,10 @@ impl Truth {
             ["one-value", "state-machine-safety"].iter().any(|lane| status(lane).is_some());
         let is_parted = parted.is_some();
         let facts = [
-            ("agreement", values.len() > 1 || is_parted && !has_own_name, !values.is_empty()),
+            (AGREEMENT, values.len() > 1 || is_parted && !has_own_name, !values.is_empty()),
             ("one-value", is_parted, false),
             ("integrity", self.decided.len() > by.len(), !values.is_empty()),
-            ("validity", self.is_invented, !values.is_empty()),
+            (VALIDITY, self.is_invented, !values.is_empty()),
         ];
         for (lane, is_broken, is_known) in facts {
             let Some(status) = status(lane) else { continue };
@@ -161,7 +162,7 @@ impl Truth {
     /// Without stable storage nothing is promised, except where a lane says what is presupposed.
     fn forget<P: Protocol>(&mut self, machine: &Machine<P>) {
         let mut lanes = machine.moment().statuses();
-        self.is_promised &= lanes.any(|(name, _)| name == "assumptions");
+        self.is_promised &= lanes.any(|(name, _)| name == ASSUMPTIONS);
     }
 
     fn see<P: Protocol + Words>(&mut self, machine: &Machine<P>) {

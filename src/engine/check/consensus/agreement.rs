@@ -5,6 +5,7 @@ use super::{Ballot, Consensus, Notice, Value};
 use crate::check::verdict::lost_disks;
 use crate::check::{Claim, Monitor, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
+use bivalent_wire::property::AGREEMENT;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
@@ -92,7 +93,7 @@ impl Agreement {
 
 impl<P: Consensus> Monitor<P> for Agreement {
     fn name(&self) -> &'static str {
-        "agreement"
+        AGREEMENT
     }
 
     fn title(&self) -> Phrase {

@@ -4,6 +4,7 @@ use super::{Consensus, Missing, Notice, Obstacle, Prospect, Value};
 use crate::check::waits::{can_help, hindered};
 use crate::check::{Claim, Monitor, Status, Verdict, Wait};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Status as Life, digest_of};
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list, one_of};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
@@ -294,7 +295,7 @@ fn claim<P: Consensus>(engine: &dyn GlobalState<P>, who: ProcessId) -> Option<Cl
 
 impl<P: Consensus> Monitor<P> for Termination {
     fn name(&self) -> &'static str {
-        "termination"
+        TERMINATION
     }
 
     fn title(&self) -> Phrase {

@@ -4,6 +4,7 @@ use super::decisions::{Announced, Decision, heeded};
 use super::{Consensus, Notice, Value};
 use crate::check::{Monitor, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, digest_of};
+use bivalent_wire::property::VALIDITY;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
@@ -19,7 +20,7 @@ pub struct Validity {
 
 impl<P: Consensus> Monitor<P> for Validity {
     fn name(&self) -> &'static str {
-        "validity"
+        VALIDITY
     }
 
     fn title(&self) -> Phrase {

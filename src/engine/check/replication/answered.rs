@@ -3,6 +3,7 @@
 use super::{Deed, Replication, RequestId, Tolerance, tolerance};
 use crate::check::{Claim, Monitor, Status, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Status as Life, digest_of};
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
@@ -85,7 +86,7 @@ fn awaited<P: Replication>(
 
 impl<P: Replication> Monitor<P> for Answered {
     fn name(&self) -> &'static str {
-        "termination"
+        TERMINATION
     }
 
     fn title(&self) -> Phrase {

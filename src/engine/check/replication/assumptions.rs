@@ -3,6 +3,7 @@
 use super::{Deed, Replication, Tolerance, tolerance};
 use crate::check::{Monitor, Status, Verdict};
 use crate::sim::{GlobalState, ProcessId, ProcessSet, Schedule, Status as Life, Time, digest_of};
+use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::cmp::Reverse;
@@ -185,7 +186,7 @@ fn apart(sound: ProcessSet, late: &Links) -> ProcessSet {
 
 impl<P: Replication> Monitor<P> for Assumptions {
     fn name(&self) -> &'static str {
-        "assumptions"
+        ASSUMPTIONS
     }
 
     fn title(&self) -> Phrase {

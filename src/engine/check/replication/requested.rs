@@ -2,6 +2,7 @@
 
 use super::{Deed, RequestId, Rule};
 use crate::sim::{ProcessId, ProcessSet};
+use bivalent_wire::property::VALIDITY;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
@@ -16,7 +17,7 @@ pub struct Requested {
 impl Rule for Requested {
     type Breach = RequestId;
 
-    const NAME: &'static str = "validity";
+    const NAME: &'static str = VALIDITY;
 
     const TITLE: Phrase = phrase!("validity", "有效性");
 

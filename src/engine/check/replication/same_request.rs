@@ -4,6 +4,7 @@ use super::claims::{Claim, Claims, who};
 use super::{Deed, Replication, blaming, heeded};
 use crate::check::{Monitor, Verdict};
 use crate::sim::{GlobalState, LocalState, ProcessId};
+use bivalent_wire::property::AGREEMENT;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 
@@ -13,7 +14,7 @@ pub struct SameRequest(Claims);
 
 impl<P: Replication> Monitor<P> for SameRequest {
     fn name(&self) -> &'static str {
-        "agreement"
+        AGREEMENT
     }
 
     fn title(&self) -> Phrase {

@@ -16,7 +16,6 @@ use super::menu::network::summary;
 use crate::components::{Drawing, drawing, icons};
 use crate::context::{Page, use_page};
 use crate::platform::viewport::use_size;
-use crate::state::outcome::PREMISES;
 use crate::state::{Hindrances, Lit, Shared, State, Thing};
 use crate::texts;
 use bivalent_draw::stage::{
@@ -24,6 +23,7 @@ use bivalent_draw::stage::{
     pattern, scale, tenths,
 };
 use bivalent_draw::{Point, Story};
+use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{Status, View};
 use bivalent_wire::{phrase, say};
@@ -204,7 +204,9 @@ fn caption(view: &View, language: Language) -> Html {
 
 /// The assumptions in force, and whether they hold, where a run names them.
 fn premises(view: &View) -> Html {
-    let Some(lane) = view.lanes.iter().find(|lane| lane.name == PREMISES) else { return html! {} };
+    let Some(lane) = view.lanes.iter().find(|lane| lane.name == ASSUMPTIONS) else {
+        return html! {};
+    };
     let is_off = lane.verdict == Status::Impossible;
     html! {
         <p class={classes!("premises", if is_off { "warning" } else { "quiet" })}>

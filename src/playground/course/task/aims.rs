@@ -1,6 +1,7 @@
 //! The conditions that an author can ask for: what lessons ask for, with the numbers of what is open.
 
 use crate::Opened;
+use bivalent_wire::property::VALIDITY;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ProcessStatus, ProcessView, Status, View};
@@ -73,7 +74,7 @@ fn of_run(view: &View, language: Language) -> Vec<(String, String)> {
         let title =
             say!(language, "At least {decided} have decided", "至少 {decided} 个进程已做出决定");
         offer(format!("decided >= {decided}"), title);
-    } else if view.lanes.iter().any(|lane| lane.name == "validity") {
+    } else if view.lanes.iter().any(|lane| lane.name == VALIDITY) {
         offer("decided = 0".to_owned(), say!(language, "Nobody has decided", "没有进程做出决定"));
     }
     match count(|it| it.status.is_down()) {
