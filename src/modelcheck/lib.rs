@@ -7,4 +7,4 @@ mod driver;
 pub mod explore;
 pub mod flp;
 
-pub use driver::{Driver, Exploration};
+pub use driver::{Driver, ExhaustiveSearch};

@@ -5,7 +5,7 @@ use bivalent_engine::check::{Status, Verdict};
 use bivalent_engine::run::RunError;
 #[cfg(feature = "cli")]
 use bivalent_modelcheck::explore::{Plan, Reductions};
-use bivalent_modelcheck::{Driver, Exploration, flp};
+use bivalent_modelcheck::{Driver, ExhaustiveSearch, flp};
 use bivalent_session::{Link, LoadError, Session as OpenRun};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
@@ -18,7 +18,7 @@ pub struct Session {
     run: Box<OpenRun>,
     assumed: Assumed,
     /// The search that the next call of [`Session::explore`] continues.
-    exploration: Option<Exploration>,
+    exploration: Option<ExhaustiveSearch>,
 }
 
 fn session(run: Result<Box<OpenRun>, LoadError>) -> Result<Box<Session>, OpenError> {

@@ -1,17 +1,40 @@
 //! Runs searches from the current step of an open run, and describes their results.
+//!
+//! A search is either *standalone* ([`Driver::explore`]: one fault budget, resumed until it ends) or a
+//! *round* of the portfolio ([`Driver::search`]). [`bivalent_wire::widening`] schedules the rounds, and
+//! its `tuning` module holds the budgets of both.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `query` | the start, target and fault budget of a search |
+//! | `scope` | the assumptions of a search, and what it leaves out |
+//! | `exhaustive` | the resumable exhaustive search |
+//! | `random` | beam search, random walks and episodes |
+//! | `liveness` | the check for deadlocks and livelocks after an exhaustive search |
+//! | `report` | results as text |
 
-mod explore;
-#[cfg(feature = "cli")]
-mod headless;
+mod exhaustive;
 mod liveness;
-mod sample;
+mod query;
+mod random;
+mod report;
 mod scope;
-mod widen;
 
-pub use explore::Exploration;
+pub use exhaustive::ExhaustiveSearch;
 
+#[cfg(feature = "cli")]
+use crate::explore::{Plan, Reductions};
+use bivalent_engine::run::Moment;
+use bivalent_protocols::AnyProtocol;
 use bivalent_session::Session;
-use bivalent_wire::Assumed;
+use bivalent_wire::widening::tuning::{
+    MAX_EXHAUSTIVE_PRESSES, MAX_LIVENESS_STATES, ROUND_STATES_PER_LIVENESS_STATE,
+    STATES_PER_MEMORY_CHECK,
+};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Assumed, Explored, Faults, Round, Searched, Sought};
+use exhaustive::{Outcome, Strategy};
+use query::Query;
 
 /// The starting point of searches: an open run and the assumptions that restrict them.
 #[derive(Clone, Copy)]
@@ -23,5 +46,132 @@ pub struct Driver<'a> {
 impl<'a> Driver<'a> {
     pub fn new(run: &'a Session, assumed: Assumed) -> Self {
         Self { run, assumed }
+    }
+
+    /// The state from which searches start.
+    fn start(&self) -> &'a Moment<AnyProtocol> {
+        self.run.tree().machine().moment()
+    }
+
+    /// Visits about `more` states of a standalone exhaustive search. Resumes `paused` if it answers the
+    /// same query, and leaves the search there unless it has ended.
+    ///
+    /// # Errors
+    /// No search can start here, or its counterexample does not replay.
+    pub fn explore(
+        &self,
+        paused: &mut Option<ExhaustiveSearch>,
+        sought: Sought,
+        faults: Faults,
+        more: u32,
+        language: Language,
+    ) -> Result<Explored, Phrase> {
+        let query = self.query(sought, faults);
+        let mut search = match paused.take().filter(|search| search.query() == query) {
+            Some(search) => search,
+            None => ExhaustiveSearch::new(self, query, Strategy::Adaptive)?,
+        };
+        let progress = search.advance(self, more as usize)?;
+        let mut explored = Explored {
+            configurations: progress.states,
+            steps: progress.depth,
+            told: self.describe_progress(&search, &progress, language),
+            ..Explored::default()
+        };
+        match progress.outcome {
+            Outcome::Running => *paused = Some(search),
+            Outcome::Found { counterexample, is_final, .. } => {
+                explored.way = Some(counterexample.acts());
+                explored.goes_on = !is_final;
+                *paused = explored.goes_on.then_some(search);
+            }
+            Outcome::Exhausted | Outcome::OutOfMemory => {
+                let liveness =
+                    self.check_liveness(query, MAX_EXHAUSTIVE_PRESSES, MAX_LIVENESS_STATES);
+                *explored.told.get_or_insert_default() +=
+                    &self.describe_liveness(&liveness, language);
+                explored.way = liveness.trace();
+                explored.is_stuck = explored.way.is_some();
+            }
+        }
+        Ok(explored)
+    }
+
+    /// Runs one round of the portfolio.
+    ///
+    /// # Errors
+    /// No search can start here, or its counterexample does not replay.
+    pub fn search(
+        &self,
+        sought: Sought,
+        round: Round,
+        language: Language,
+    ) -> Result<Searched, Phrase> {
+        let searched = match round {
+            Round::Exhaustive { faults, most } => {
+                self.exhaustive_round(self.query(sought, faults), most as usize, language)?
+            }
+            Round::Random { method, limits, from, work } => {
+                self.random_round(self.query(sought, limits), method, from, work, language)?
+            }
+        };
+        Ok(Searched { scope: self.scope(language), ..searched })
+    }
+
+    fn exhaustive_round(
+        &self,
+        query: Query,
+        max_states: usize,
+        language: Language,
+    ) -> Result<Searched, Phrase> {
+        let mut search = ExhaustiveSearch::new(self, query, Strategy::Round { max_states })?;
+        let mut outcome = Outcome::Running;
+        for _ in 0..max_states.div_ceil(STATES_PER_MEMORY_CHECK) {
+            outcome = search.advance(self, STATES_PER_MEMORY_CHECK)?.outcome;
+            if !matches!(outcome, Outcome::Running) {
+                break;
+            }
+        }
+        let mut searched = Searched {
+            configurations: search.states(),
+            properties: report::property_list(search.current(), language),
+            unreached: self.unreached_handlers(&search.current().reached_handlers()),
+            ..Searched::default()
+        };
+        match outcome {
+            Outcome::Found { counterexample, .. } if counterexample.is_timely => {
+                searched.finding = Some(self.explain(query.sought, &counterexample, language));
+            }
+            Outcome::Found { .. } | Outcome::Running => {}
+            Outcome::OutOfMemory => searched.is_full = true,
+            Outcome::Exhausted => {
+                searched.excluded = Some(search.covered_faults());
+                searched.omits_requests = !self.inputs().is_empty();
+                // The liveness check needs the memory.
+                drop(search);
+                let liveness =
+                    self.check_liveness(query, 0, max_states / ROUND_STATES_PER_LIVENESS_STATE);
+                searched.besides = self.describe_liveness(&liveness, language);
+                searched.stuck = liveness.trace();
+            }
+        }
+        Ok(searched)
+    }
+
+    /// Starts a standalone search that follows `plan`. Also returns the reductions that could be applied.
+    ///
+    /// # Errors
+    /// No search can start here.
+    #[cfg(feature = "cli")]
+    pub fn plan(
+        &self,
+        sought: Sought,
+        faults: Faults,
+        plan: Plan,
+    ) -> Result<(ExhaustiveSearch, Reductions), Phrase> {
+        let query = self.query(sought, faults);
+        let search = ExhaustiveSearch::new(self, query, Strategy::Planned(plan))?;
+        let reductions = search.current().reductions();
+        Ok((search, reductions))
     }
 }

@@ -1,0 +1,257 @@
+//! The resumable exhaustive search: when it reduces the state space, restarts and gives up.
+
+use super::Driver;
+use super::query::Query;
+use super::report::REPLAY_FAILED;
+#[cfg(feature = "cli")]
+use crate::explore::Plan;
+use crate::explore::{Budget, Found, Progress, Reductions, Search};
+use bivalent_protocols::AnyProtocol;
+#[cfg(feature = "cli")]
+use bivalent_wire::widening::tuning::MAX_PLANNED_REDUCTION_CALLS;
+use bivalent_wire::widening::tuning::{
+    MAX_EXHAUSTIVE_PRESSES, MAX_REDUCTION_BYTES, MAX_REDUCTION_CALLS, MAX_ROUND_BYTES,
+    MAX_STANDALONE_BYTES, REDUCTION_ATTEMPTS, REDUCTION_BYTES_PER_STATE,
+};
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Faults, Sought};
+
+/// The search order, reductions and memory limit of an exhaustive search.
+#[derive(Clone, Copy)]
+pub(super) enum Strategy {
+    /// A standalone search of unknown size. It first skips the runs in which a process's messages to itself
+    /// are slow. Once it has grown large, it restarts depth first with the bisimulation reduction.
+    Adaptive,
+    /// A standalone search with the user's choice of order and reductions.
+    #[cfg(feature = "cli")]
+    Planned(Plan),
+    /// A round of the portfolio: breadth first, and reduced from the start if that is cheap for its size.
+    Round { max_states: usize },
+}
+
+/// The result of [`ExhaustiveSearch::advance`].
+pub(super) struct Snapshot {
+    /// The states visited, including those before restarts.
+    pub states: u64,
+    pub depth: u32,
+    pub outcome: Outcome,
+}
+
+pub(super) enum Outcome {
+    Running,
+    Found {
+        /// The shortest so far.
+        counterexample: Found,
+        /// A lower bound on the steps of any counterexample, if one is proven.
+        min_steps: Option<u32>,
+        /// False if advancing further may find a shorter one.
+        is_final: bool,
+    },
+    /// Every reachable state was visited without reaching the target.
+    Exhausted,
+    OutOfMemory,
+}
+
+/// An exhaustive search that can be paused and resumed.
+pub struct ExhaustiveSearch {
+    query: Query,
+    strategy: Strategy,
+    /// The search since the last restart.
+    current: Search<AnyProtocol>,
+    /// The states visited before the last restart.
+    earlier_states: usize,
+    /// The remaining entries of [`REDUCTION_ATTEMPTS`].
+    reduction_attempts: &'static [(usize, usize)],
+    /// The shortest counterexample so far, while the search looks for a shorter one.
+    shortest: Option<Found>,
+}
+
+impl ExhaustiveSearch {
+    pub(super) fn new(driver: &Driver, query: Query, strategy: Strategy) -> Result<Self, Phrase> {
+        let (current, reduction_attempts): (_, &[_]) = match strategy {
+            Strategy::Adaptive => (standalone(driver, query, true)?, &REDUCTION_ATTEMPTS),
+            #[cfg(feature = "cli")]
+            Strategy::Planned(plan) => (planned(driver, query, plan)?, &[]),
+            Strategy::Round { max_states } => (round(driver, query, max_states)?, &[]),
+        };
+        Ok(Self { query, strategy, current, earlier_states: 0, reduction_attempts, shortest: None })
+    }
+
+    pub(super) fn query(&self) -> Query {
+        self.query
+    }
+
+    pub(super) fn current(&self) -> &Search<AnyProtocol> {
+        &self.current
+    }
+
+    /// The states visited, including those before restarts.
+    pub(super) fn states(&self) -> u64 {
+        (self.earlier_states + self.current.visited()) as u64
+    }
+
+    /// The fault budget that the search covers, with `u8::MAX` for faults that have no effect.
+    pub(super) fn covered_faults(&self) -> Faults {
+        let Budget { crashes, timeouts, duplicates, lies } =
+            self.current.covered(self.query.budget());
+        Faults { crashes, timeouts, duplicates, lies }
+    }
+
+    /// Visits about `more` states.
+    pub(super) fn advance(&mut self, driver: &Driver, more: usize) -> Result<Snapshot, Phrase> {
+        let progress = self.current.go_on(more);
+        // Read before a restart resets them.
+        let states = self.states();
+        let depth = self.current.depth();
+        let outcome = match self.shortest.take() {
+            None => self.find_first(driver, progress)?,
+            Some(shortest) => self.find_shorter(driver, progress, shortest)?,
+        };
+        if let Outcome::Found { counterexample, is_final: false, .. } = &outcome {
+            self.shortest = Some(counterexample.clone());
+        }
+        Ok(Snapshot { states, depth, outcome })
+    }
+
+    /// Handles `progress` while no counterexample is known.
+    fn find_first(&mut self, driver: &Driver, progress: Progress) -> Result<Outcome, Phrase> {
+        Ok(match progress {
+            Progress::Broken(state) => {
+                let min_steps = self.current.is_whole().then_some(self.current.depth() + 1);
+                let counterexample = self.current.way(state).ok_or(REPLAY_FAILED)?;
+                let is_final = min_steps.is_some() || self.query.sought != Sought::Violation;
+                if !is_final {
+                    self.restart_for_shorter(driver)?;
+                }
+                Outcome::Found { counterexample, min_steps, is_final }
+            }
+            // A proof must include the runs that were skipped.
+            Progress::Exhausted if self.current.left_out() => {
+                let mut search = standalone(driver, self.query, false)?;
+                search.reduce(Reductions::MERGING, MAX_REDUCTION_CALLS);
+                self.restart(search, &[]);
+                Outcome::Running
+            }
+            Progress::Exhausted => Outcome::Exhausted,
+            Progress::Going if self.try_reduction(driver)? => {
+                self.current.deepen();
+                Outcome::Running
+            }
+            Progress::Going if self.is_out_of_memory() => Outcome::OutOfMemory,
+            Progress::Going => Outcome::Running,
+        })
+    }
+
+    /// Handles `progress` while looking for a counterexample shorter than `shortest`.
+    fn find_shorter(
+        &mut self,
+        driver: &Driver,
+        progress: Progress,
+        mut shortest: Found,
+    ) -> Result<Outcome, Phrase> {
+        let next_depth = self.current.depth() + 1;
+        if let Progress::Broken(state) = progress {
+            let other = self.current.way(state).ok_or(REPLAY_FAILED)?;
+            if other.way.len() < shortest.way.len() {
+                shortest = other;
+            }
+        }
+        let has_ended = progress != Progress::Going || next_depth as usize >= shortest.way.len();
+        let min_steps = (has_ended && self.current.is_whole()).then_some(next_depth);
+        let is_final = min_steps.is_some() || self.is_out_of_memory();
+        if !is_final {
+            if has_ended {
+                self.restart_for_shorter(driver)?;
+            } else {
+                self.try_reduction(driver)?;
+            }
+        }
+        Ok(Outcome::Found { counterexample: shortest, min_steps, is_final })
+    }
+
+    fn is_out_of_memory(&self) -> bool {
+        match self.strategy {
+            Strategy::Round { .. } => self.current.footprint() >= MAX_ROUND_BYTES,
+            _ => self.current.bytes() > MAX_STANDALONE_BYTES,
+        }
+    }
+
+    fn restart(&mut self, search: Search<AnyProtocol>, attempts: &'static [(usize, usize)]) {
+        self.earlier_states += self.current.visited();
+        self.current = search;
+        self.reduction_attempts = attempts;
+    }
+
+    /// Restarts with one shortcut fewer: depth first becomes breadth first, and then no runs are skipped.
+    fn restart_for_shorter(&mut self, driver: &Driver) -> Result<(), Phrase> {
+        let search = standalone(driver, self.query, self.current.is_deep())?;
+        self.restart(search, &REDUCTION_ATTEMPTS);
+        Ok(())
+    }
+
+    /// Restarts with the bisimulation reduction if an attempt is due and succeeds. Returns true if it did.
+    fn try_reduction(&mut self, driver: &Driver) -> Result<bool, Phrase> {
+        let [(min_states, max_calls), later @ ..] = self.reduction_attempts else {
+            return Ok(false);
+        };
+        if self.current.visited() < *min_states {
+            return Ok(false);
+        }
+        self.reduction_attempts = later;
+        let mut search = standalone(driver, self.query, self.current.is_own_first())?;
+        search.reduce(Reductions::MERGING, *max_calls);
+        let is_reduced = search.reductions().merging;
+        if is_reduced {
+            self.restart(search, &[]);
+        }
+        Ok(is_reduced)
+    }
+}
+
+/// Creates a standalone search. Unlike a round, it presses the buttons of a user's program.
+fn standalone(
+    driver: &Driver,
+    query: Query,
+    own_first: bool,
+) -> Result<Search<AnyProtocol>, Phrase> {
+    Ok(driver.new_search(query, own_first)?.pressing(driver.buttons(), MAX_EXHAUSTIVE_PRESSES))
+}
+
+#[cfg(feature = "cli")]
+fn planned(driver: &Driver, query: Query, plan: Plan) -> Result<Search<AnyProtocol>, Phrase> {
+    let mut search = standalone(driver, query, false)?;
+    if plan.reductions != Reductions::NONE {
+        search.reduce(plan.reductions, MAX_PLANNED_REDUCTION_CALLS);
+    }
+    if plan.is_deep {
+        search.deepen();
+    }
+    Ok(search)
+}
+
+fn round(driver: &Driver, query: Query, max_states: usize) -> Result<Search<AnyProtocol>, Phrase> {
+    let max_bytes = (REDUCTION_BYTES_PER_STATE * max_states as u64).min(MAX_REDUCTION_BYTES);
+    let mut search = driver.new_search(query, false)?.within(max_bytes);
+    search.reduce(Reductions::MERGING, max_states);
+    if !search.reductions().merging {
+        // Frees the tables that the failed reduction filled.
+        search = driver.new_search(query, false)?;
+    }
+    Ok(search.within(MAX_ROUND_BYTES))
+}
+
+#[cfg(feature = "cluster")]
+impl Driver<'_> {
+    /// Creates an exhaustive search that several workers share.
+    ///
+    /// # Errors
+    /// No search can start here, or the protocol has too many local states to enumerate beforehand.
+    pub fn share(&self, faults: Faults) -> Result<Box<dyn crate::explore::Shared>, Phrase> {
+        let mut search = standalone(self, self.query(Sought::Violation, faults), false)?;
+        search.reduce(Reductions::MERGING, MAX_REDUCTION_CALLS);
+        if !search.reductions().merging {
+            return Err(super::report::TOO_MANY_LOCAL_STATES);
+        }
+        Ok(Box::new(search))
+    }
+}

@@ -1,0 +1,352 @@
+//! The results of a search as text. [`bivalent_wire::widening`] adds the summary of a whole portfolio.
+
+use super::Driver;
+use super::exhaustive::{ExhaustiveSearch, Outcome, Snapshot};
+use super::liveness::Liveness;
+use crate::explore::{Found, Reductions, Search};
+use bivalent_engine::check::Status;
+use bivalent_engine::sim::{Action, Event, FailureModel, Process};
+use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_session::{Link, Session, tell};
+use bivalent_wire::property::ASSUMPTIONS;
+use bivalent_wire::widening::{scope_notes, unchecked, unreached};
+use bivalent_wire::words::{Language, Phrase, grouped, list};
+use bivalent_wire::{Finding, Sought, phrase, say};
+
+/// The faults of a counterexample that are described one by one.
+const MAX_DESCRIBED_FAULTS: usize = 3;
+
+pub(super) const TOO_MANY_MESSAGES: Phrase = phrase!(
+    "There are too many messages under way for a search. Try it with fewer processes.",
+    "在途的消息太多，无法搜索。请减少进程数再试。",
+);
+pub(super) const NO_PROPERTY: Phrase = phrase!(
+    "There is no property here that a search could find violated.",
+    "这里没有可以通过搜索来破坏的性质。",
+);
+pub(super) const REPLAY_FAILED: Phrase = phrase!(
+    "The search found something that an ordinary run does not repeat. That is a mistake of ours: please report it, with the link of this run.",
+    "搜索发现的问题在普通运行中无法重现。这是我们的错误：请连同此运行的链接一起报告。",
+);
+#[cfg(feature = "cluster")]
+pub(super) const TOO_MANY_LOCAL_STATES: Phrase = phrase!(
+    "This protocol has too many local states for a shared search. Random searches can be distributed: --random N --shard I/N.",
+    "此协议的局部状态太多，无法分工搜索。随机搜索可以分布运行：--random N --shard I/N。"
+);
+
+impl Driver<'_> {
+    /// Names the properties that are already violated here, with the reasons. A search ignores them.
+    pub fn already_violated(&self, language: Language) -> Option<String> {
+        let moment = self.start();
+        let step = self.run.at();
+        let all = moment.monitors().iter();
+        let violated: Vec<_> =
+            all.filter(|it| it.status(moment.engine()) == Status::Violated).collect();
+        let sentences = violated.iter().map(|monitor| {
+            let title = monitor.title().say(language);
+            let why = monitor.verdict(moment.engine(), language).why;
+            say!(
+                language,
+                "At the start of the search (step {step}), {title} is already violated. {why}",
+                "搜索开始时（第 {step} 步），{title}已经被破坏。{why}"
+            )
+        });
+        (!violated.is_empty()).then(|| sentences.collect::<Vec<_>>().join(language.gap()))
+    }
+
+    /// Describes the result of a standalone search; `None` while there is none.
+    pub(super) fn describe_progress(
+        &self,
+        search: &ExhaustiveSearch,
+        progress: &Snapshot,
+        language: Language,
+    ) -> Option<String> {
+        let sought = search.query().sought;
+        let text = match &progress.outcome {
+            Outcome::Running => return None,
+            Outcome::Found { counterexample, min_steps, .. } => {
+                describe_counterexample(sought, counterexample, *min_steps, language)
+            }
+            Outcome::Exhausted => self.describe_exhausted(search, language),
+            Outcome::OutOfMemory => self.describe_out_of_memory(search, progress, language),
+        };
+        Some(match self.already_violated(language).filter(|_| sought == Sought::Violation) {
+            Some(violated) => violated + language.gap() + &text,
+            None => text,
+        })
+    }
+
+    fn describe_exhausted(&self, search: &ExhaustiveSearch, language: Language) -> String {
+        // The states before a restart are among these, so they are not added.
+        let configurations = grouped(search.current().visited() as u64);
+        let loss = if self.is_lossless() {
+            ""
+        } else {
+            phrase!(", or get lost", "或丢失").say(language)
+        };
+        let result = match search.query().sought {
+            Sought::Violation => {
+                let titles = property_list(search.current(), language);
+                say!(language, "Nothing breaks {titles}.", "没有什么能破坏{titles}。")
+            }
+            Sought::DecisionOtherThan(value) => {
+                say!(language, "Only {value} can be decided now.", "现在只可能决定 {value}。")
+            }
+        };
+        let covered = self.describe_bounds(search, language);
+        let mut text = say!(
+            language,
+            "{result} All {configurations} configurations were visited: every order in which messages can arrive{loss}",
+            "{result}全部 {configurations} 个配置都已检查：消息到达{loss}的每一种顺序",
+        );
+        text += &say!(language, "{covered}.", "{covered}。");
+        text += &describe_reductions(search.current().reductions(), language);
+        text + &self.describe_omissions(search.current(), language)
+    }
+
+    fn describe_out_of_memory(
+        &self,
+        search: &ExhaustiveSearch,
+        progress: &Snapshot,
+        language: Language,
+    ) -> String {
+        let configurations = grouped(progress.states);
+        let covered = self.describe_bounds(search, language);
+        let mut text = say!(
+            language,
+            "Nothing was found among {configurations} configurations{covered}. There are more.",
+            "在 {configurations} 个配置中没有发现问题{covered}。但这不是全部。",
+        );
+        text += &describe_reductions(search.current().reductions(), language);
+        if !search.current().is_deep() {
+            let steps = progress.depth;
+            text += &say!(
+                language,
+                " Runs of more than {steps} steps from here were not searched.",
+                "从这里起超过 {steps} 步的运行没有搜索。",
+            );
+        }
+        text + &self.describe_omissions(search.current(), language)
+    }
+
+    /// Describes the fault budget and workload that a search covers. Each clause starts with a comma.
+    fn describe_bounds(&self, search: &ExhaustiveSearch, language: Language) -> String {
+        let faults = Some(search.covered_faults().limits(language)).filter(|it| !it.is_empty());
+        let engine = self.start().engine();
+        let mut models = engine.configuration().ids().map(|p| engine.failures(p));
+        let models = models.any(|model| model != FailureModel::Any).then(|| {
+            say!(
+                language,
+                "each process failing only as its model allows",
+                "每个进程只会按各自的故障模型出错"
+            )
+        });
+        let requests = (!self.inputs().is_empty()).then(|| match self.program() {
+            Some(_) => say!(
+                language,
+                "with at most one button press at each process",
+                "每个进程最多按一次按钮"
+            ),
+            None => {
+                say!(language, "as long as nobody makes another request", "且没有人再发出新的请求")
+            }
+        });
+        let clauses = [faults, models, requests].into_iter().flatten();
+        clauses.map(|it| say!(language, ", {it}", "，{it}")).collect()
+    }
+
+    /// Names the runs, properties and handlers that a search left out. Each sentence starts with a gap.
+    fn describe_omissions(&self, search: &Search<AnyProtocol>, language: Language) -> String {
+        let scope = self.scope(language);
+        let handlers = self.unreached_handlers(&search.reached_handlers());
+        let notes = [
+            scope_notes(&scope, language),
+            unreached(&handlers, language),
+            unchecked(&scope, language),
+        ];
+        notes.iter().filter(|it| !it.is_empty()).flat_map(|it| [language.gap(), it]).collect()
+    }
+
+    /// Describes a liveness verdict, as a sentence to append to the safety verdict.
+    pub(super) fn describe_liveness(&self, liveness: &Liveness, language: Language) -> String {
+        let pending = self.start().monitors().iter().filter(|it| it.has_come() == Some(false));
+        let titles = list(language, pending.map(|it| it.title().say(language)));
+        let is_program = self.program().is_some();
+        match liveness {
+            Liveness::Unknown => String::new(),
+            Liveness::Unreachable if is_program => say!(
+                language,
+                " No run that was searched exhaustively reaches {titles}.",
+                "穷举搜索过的运行都没有达到{titles}。",
+            ),
+            Liveness::Unreachable => say!(
+                language,
+                " But none of them leads to {titles}, so that little was put to the test.",
+                "但没有一个能达到{titles}，所以这次检验说明不了多少问题。",
+            ),
+            Liveness::Deadlock(trace) => {
+                let steps = trace.way.len();
+                let title = trace.property.1.say(language);
+                say!(
+                    language,
+                    " But a run can get stuck: {steps} steps from here all messages have arrived, nothing more happens, and there is no {title}.",
+                    "但运行可能卡住：再走 {steps} 步，所有消息都已到达，不会再发生任何事，却没有达成{title}。",
+                )
+            }
+            Liveness::Livelock { trace, cycle_steps: length } => {
+                let title = trace.property.1.say(language);
+                say!(
+                    language,
+                    " But a run can go round in a circle for ever: the same {length} steps repeat, every message arrives, and there is no {title}.",
+                    "但运行可能永远原地打转：同样的 {length} 步不断重复，每条消息都会到达，却始终没有达成{title}。",
+                )
+            }
+            Liveness::ReplayFailed => format!(" {}", REPLAY_FAILED.say(language)),
+            // A program's property can become false again, and the search stops where it is first true.
+            Liveness::Holds { .. } if is_program => say!(
+                language,
+                " If every message arrives and nothing fails, every run reaches {titles} at some step.",
+                "只要所有消息都能到达且没有故障，每次运行都会在某一步达到{titles}。",
+            ),
+            Liveness::Holds { crashes: 0 } => say!(
+                language,
+                " Nor does a run get stuck in which every message arrives.",
+                "只要所有消息都能到达，运行也不会卡住。",
+            ),
+            Liveness::Holds { .. } => say!(
+                language,
+                " Nor does a run get stuck in which every message arrives, even if that many processes crash for good.",
+                "只要所有消息都能到达，即使有不超过上述数量的进程永久停止，运行也不会卡住。",
+            ),
+        }
+    }
+
+    /// Explains a counterexample: the violation, the faults it needs, and whether a seeded bug causes it.
+    pub(super) fn explain(
+        &self,
+        sought: Sought,
+        counterexample: &Found,
+        language: Language,
+    ) -> Finding {
+        let steps = counterexample.way.len() as u32;
+        let mut link = self.run.link();
+        let start = link.scenario.at;
+        link.scenario.interventions.retain(|one| one.step <= start);
+        link.scenario.interventions.extend(counterexample.way.iter().cloned());
+        let replay = |link: Link| {
+            let mut run = Session::new(*self.run.protocol(), link, None).ok()?;
+            run.seek(start + steps);
+            Some(run)
+        };
+        let replayed = replay(link.clone());
+        // A violated assumption, such as a lost disk, is part of the reason.
+        let verdicts = replayed.iter().flat_map(|run| run.verdicts(language));
+        let reasons = verdicts.filter(|(name, verdict)| {
+            *name == counterexample.property.0
+                || (*name, verdict.status) == (ASSUMPTIONS, Status::Impossible)
+        });
+        let why = reasons.map(|(_, verdict)| verdict.why).collect::<Vec<_>>().join(language.gap());
+        let faults = replayed
+            .iter()
+            .flat_map(|run| describe_faults(run, start + 1, start + steps, language))
+            .collect();
+
+        let bugs = link.scenario.settings.broken_rules(language);
+        let is_fixed =
+            bugs.iter().all(|bug| link.scenario.set(&bug.parameter, &bug.restored).is_ok());
+        let is_safe = |run: Session| {
+            run.tree().machine().moment().statuses().all(|(_, status)| status != Status::Violated)
+        };
+        let is_rule_at_fault = !bugs.is_empty() && is_fixed && replay(link).is_some_and(is_safe);
+        let told = describe_counterexample(sought, counterexample, None, language);
+        Finding { told, way: counterexample.acts(), steps, why, faults, is_rule_at_fault }
+    }
+}
+
+/// Lists the properties that a search checks.
+pub(super) fn property_list(search: &Search<AnyProtocol>, language: Language) -> String {
+    list(language, search.properties().iter().map(|title| title.say(language)))
+}
+
+/// Describes a counterexample, and the lower bound on its length if one is known.
+fn describe_counterexample(
+    sought: Sought,
+    counterexample: &Found,
+    min_steps: Option<u32>,
+    language: Language,
+) -> String {
+    let steps = counterexample.way.len();
+    let text = match sought {
+        Sought::Violation => counterexample.told(language),
+        Sought::DecisionOtherThan(value) => say!(
+            language,
+            "Found: another value than {value} is decided {steps} steps from here.",
+            "找到了：再走 {steps} 步，决定的就不是 {value}。"
+        ),
+    };
+    let bound = match min_steps {
+        None => return text,
+        Some(min) if steps > min as usize => say!(
+            language,
+            " Within these limits at least {min} are needed.",
+            "在这些限制内，至少需要 {min} 步。"
+        ),
+        Some(_) => say!(
+            language,
+            " Within these limits no run does it in fewer.",
+            "在这些限制内，没有更短的运行。"
+        ),
+    };
+    text + &bound
+}
+
+/// Describes the faults, requests and timeouts in the steps `first..=last`. Of many, it picks the most unusual.
+fn describe_faults(run: &Session, first: u32, last: u32, language: Language) -> Vec<String> {
+    let log = run.tree().machine().log();
+    // Faults rank first, then requests, then timeouts and random choices.
+    let rank = |step: u32| match &log.record(step)?.event {
+        Event::Act(action) => Some(u8::from(matches!(**action, Action::Input(..)))),
+        Event::Fire { timer, .. } if !AnyProcess::is_ordinary(*timer) => Some(2),
+        Event::Choose { .. } => Some(2),
+        _ => None,
+    };
+    let with_rank = |wanted| (first..=last).rev().filter(move |step| rank(*step) == Some(wanted));
+    let mut steps: Vec<u32> = (0..=2).flat_map(with_rank).collect();
+    let omitted = steps.len().checked_sub(MAX_DESCRIBED_FAULTS).filter(|count| *count > 1);
+    steps.truncate(steps.len() - omitted.unwrap_or_default());
+    steps.sort_unstable();
+    let rest = omitted.map(|more| {
+        say!(language, "The run has {more} more such steps.", "这样的步骤还有 {more} 个。")
+    });
+    let describe = |step| Some(tell::event(log, step, language)?.text);
+    steps.into_iter().filter_map(describe).chain(rest).collect()
+}
+
+/// Describes the state-space reductions in use.
+fn describe_reductions(reductions: Reductions, language: Language) -> String {
+    let mut text = String::new();
+    if reductions.merging {
+        text += &say!(
+            language,
+            " Configurations that nobody can tell apart counted as one.",
+            "无法区分的配置只算作一个。",
+        );
+    }
+    #[cfg(feature = "cli")]
+    if reductions.symmetry {
+        text += &say!(
+            language,
+            " Configurations in which processes have only swapped places counted as one.",
+            "仅仅是进程互换了位置的配置只算作一个。",
+        );
+    }
+    #[cfg(feature = "cli")]
+    if reductions.order {
+        text += &say!(
+            language,
+            " Steps that do not affect each other were taken in one order only.",
+            "互不影响的步骤只按一种顺序执行。",
+        );
+    }
+    text
+}
