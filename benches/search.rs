@@ -89,7 +89,7 @@ fn convict_on_two(protocol: &str, bug: &str) -> usize {
     let search = Mutex::new(Widening::new(Sought::Violation, None));
     let search = || search.lock().expect("no worker fails");
     let work = || {
-        let run = variants::broken(protocol, bug);
+        let run = variants::open_with_bug(protocol, bug);
         loop {
             let Some((nth, round)) = search().hand_out() else { return };
             let searched = run.search(Sought::Violation, round, Language::English);
@@ -112,14 +112,18 @@ fn convict_all() {
         "Broken variants, convicted from a fresh start without being told how, on one core and on two"
     );
     let mut times = Vec::new();
-    for (protocol, bug, most, _) in variants::CONVICTED {
+    for (protocol, bug) in variants::searchable_bugs() {
+        let mut samples = 0;
         let alone = Cost::of(|| {
-            variants::convict(&variants::broken(protocol, bug), *most).configurations() as usize
+            let run = variants::open_with_bug(protocol, bug);
+            let portfolio = variants::run_portfolio(&run, variants::max_states(protocol, bug));
+            samples = portfolio.samples();
+            portfolio.configurations() as usize
         });
         let together = Cost::of(|| convict_on_two(protocol, bug));
         let both = [alone.seconds, together.seconds];
         println!(
-            "{protocol:<16}{bug:<30} {:>10} {:>8.2} s {:>8.2} s",
+            "{protocol:<16}{bug:<30} {:>10} states {samples:>5} samples {:>8.2} s {:>8.2} s",
             alone.configurations, both[0], both[1]
         );
         times.push(both);

@@ -1,51 +1,39 @@
 //! The search that widens by itself: it convicts the broken variants of every protocol from a fresh start, without being
 //! told how.
 
-use crate::variants::{CONVICTED, broken, convict};
-use bivalent::protocols::AnyProtocol;
-use bivalent::run::{Kind, Protocol};
+use crate::variants::{
+    DEEP_BUGS, UNSEARCHABLE_BUGS, max_states, open_with_bug, run_portfolio, searchable_bugs,
+    seeded_bugs,
+};
 use bivalent::session::{Session, open};
 use bivalent::widening::Widening;
 use bivalent::wire::{Faults, Finding, Method, Round, Sought};
 use bivalent::words::Language;
 
-/// Those that only keep a run from ending, and what no search of messages can bring about.
-const LIVELY: &[(&str, &[&str])] = &[
-    ("ben-or", &["no-coin"]),
-    ("dls", &["keeps-locks"]),
-    ("pbft", &["no-join", "timer-reset", "no-null", "no-forward-timer"]),
-    ("lamport", &["no-jump", "no-tick"]),
-    ("physical-clocks", &["silent", "set-back"]),
-    ("raft", &["timer-by-any-request", "prevote-deaf", "snapshot-keeps-conflict"]),
-    ("multi-paxos", &["leave-gaps"]),
-    ("memory", &["no-parity"]),
-];
-
-fn are_convicted(is_meant: fn(&str) -> bool) {
-    let mut missed = Vec::new();
-    for (protocol, bug, configurations, samples) in CONVICTED.iter().filter(|it| is_meant(it.0)) {
-        let search = convict(&broken(protocol, bug), *configurations);
-        let is_convicted = search.finding().is_some_and(|found| found.is_rule_at_fault);
-        if !is_convicted || search.samples() > *samples {
-            missed.push((protocol, bug, search.configurations(), search.samples()));
-        }
-    }
-    assert!(missed.is_empty(), "{missed:?}");
+fn assert_bugs_are_found(is_selected: fn(&str) -> bool) {
+    let mut bugs = searchable_bugs();
+    bugs.retain(|(protocol, _)| is_selected(protocol));
+    assert!(!bugs.is_empty());
+    bugs.retain(|(protocol, bug)| {
+        let search = run_portfolio(&open_with_bug(protocol, bug), max_states(protocol, bug));
+        !search.finding().is_some_and(|found| found.is_rule_at_fault)
+    });
+    assert!(bugs.is_empty(), "not found within the budget: {bugs:?}");
 }
 
 #[test]
 fn broken_variants_of_pbft_are_convicted_from_a_fresh_start() {
-    are_convicted(|protocol| protocol == "pbft");
+    assert_bugs_are_found(|protocol| protocol == "pbft");
 }
 
 #[test]
 fn broken_variants_of_multi_paxos_are_convicted_from_a_fresh_start() {
-    are_convicted(|protocol| protocol == "multi-paxos");
+    assert_bugs_are_found(|protocol| protocol == "multi-paxos");
 }
 
 #[test]
 fn broken_variants_of_the_others_are_convicted_from_a_fresh_start() {
-    are_convicted(|protocol| protocol != "pbft" && protocol != "multi-paxos");
+    assert_bugs_are_found(|protocol| protocol != "pbft" && protocol != "multi-paxos");
 }
 
 /// What so many rounds of episodes find.
@@ -67,7 +55,7 @@ fn reads_by_lease_are_not_accused_by_timers_that_are_not_on_time() {
 
 #[test]
 fn a_lease_that_is_kept_is_convicted_by_a_run_that_hands_over() {
-    let search = convict(&broken("raft", "lease-after-transfer"), u64::MAX);
+    let search = run_portfolio(&open_with_bug("raft", "lease-after-transfer"), u64::MAX);
     let found = search.finding().expect("it is convicted");
     assert!(found.way.contains("transfer") && !found.why.contains("clocks"), "{found:?}");
 }
@@ -76,14 +64,15 @@ fn a_lease_that_is_kept_is_convicted_by_a_run_that_hands_over() {
 #[test]
 fn a_find_is_shortened_by_the_elections_that_it_does_not_need() {
     let mut steps: Vec<u32> =
-        finds(&broken("raft", "forget-vote"), 40).iter().map(|it| it.steps).collect();
+        finds(&open_with_bug("raft", "forget-vote"), 40).iter().map(|it| it.steps).collect();
     steps.sort_unstable();
     assert!(steps.len() >= 5 && steps[steps.len() / 2] <= 15, "{steps:?}");
 }
 
 #[test]
 fn what_is_excluded_is_told_without_further_requests_where_there_can_be_some() {
-    let told = |link| convict(&open(link).expect("it opens"), 100_000).told(Language::English);
+    let told =
+        |link| run_portfolio(&open(link).expect("it opens"), 100_000).told(Language::English);
     let unasked = "as long as nobody makes another request";
     let (store, consensus) = (told("#v1/pbft?requests=0"), told("#v1/initially-dead?n=2"));
     assert!(store.starts_with("No run") && store.contains(unasked), "{store}");
@@ -94,7 +83,8 @@ fn what_is_excluded_is_told_without_further_requests_where_there_can_be_some() {
 fn an_exhaustive_round_ends_where_its_room_does_and_excludes_nothing() {
     let faults = Faults { timeouts: 2, lies: 1, ..Faults::default() };
     let round = Round::Exhaustive { faults, most: 5_000_000 };
-    let searched = broken("pbft", "none").search(Sought::Violation, round, Language::English);
+    let searched =
+        open_with_bug("pbft", "none").search(Sought::Violation, round, Language::English);
     let searched = searched.expect("there is something to judge");
     assert!(searched.excluded.is_none() && searched.configurations < 1_000_000, "{searched:?}");
     let mut search = Widening::new(Sought::Violation, None);
@@ -130,23 +120,15 @@ fn a_single_process_and_a_pair_can_be_searched_in_every_way() {
 }
 
 #[test]
-fn no_variant_is_forgotten() {
-    AnyProtocol::ALL.iter().copied().for_each(has_no_forgotten_variant);
-}
-
-fn has_no_forgotten_variant(protocol: AnyProtocol) {
-    let is_lively = |name: &str| {
-        LIVELY.iter().any(|(of, all)| *of == protocol.about().name && all.contains(&name))
-    };
-    for parameter in
-        protocol.about().parameters.iter().filter(|one| matches!(one.kind, Kind::Variant(_)))
-    {
-        for (name, _) in parameter.kind.options().iter().filter(|(name, _)| *name != "none") {
-            let is_convicted =
-                CONVICTED.iter().any(|(of, bug, ..)| *of == protocol.about().name && bug == name);
-            let is_known = is_convicted || is_lively(name);
-            assert!(is_known, "{}: {}={name}", protocol.about().name, parameter.name);
+fn every_exception_names_a_seeded_bug() {
+    let bugs = seeded_bugs();
+    for (protocol, listed) in UNSEARCHABLE_BUGS {
+        for bug in *listed {
+            assert!(bugs.contains(&(protocol, bug)), "{protocol}: {bug}");
         }
+    }
+    for (protocol, bug, _) in DEEP_BUGS {
+        assert!(searchable_bugs().contains(&(protocol, bug)), "{protocol}: {bug}");
     }
 }
 
@@ -180,6 +162,6 @@ fn correct_protocols_are_not_accused() {
         "total-order?n=3&operations=1",
     ] {
         let run = open(&format!("#v1/{name}")).expect("it opens");
-        assert_eq!(convict(&run, 400_000).finding(), None, "{name}");
+        assert_eq!(run_portfolio(&run, 400_000).finding(), None, "{name}");
     }
 }

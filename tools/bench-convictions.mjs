@@ -3,12 +3,28 @@
 //
 //   node tools/bench-convictions.mjs [SECONDS]   gives up on a variant after so many, 60 by default
 
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { launch } from "./chromium.mjs";
 import { serve } from "./serve.mjs";
 
 const timeout = 1000 * Number(process.argv[2] ?? 60);
-const variants = readFileSync("tests/variants/mod.rs", "utf8").matchAll(/^ +\("([a-z-]+)", "([a-z-]+)", \d/gm);
+const BIVALENT = process.env.BIVALENT ?? "target/release/bivalent";
+
+/** Runs the command and parses its JSON output. @param {string[]} words */
+const query = (...words) => JSON.parse(execFileSync(BIVALENT, [...words, "--json"], { encoding: "utf8", stdio: "pipe", maxBuffer: Infinity }));
+
+/** The seeded bugs that the search must find, as in tests/variants. @type {[string, string][]} */
+const variants = [];
+const testSource = readFileSync("tests/variants/mod.rs", "utf8").split("\n");
+for (const { name } of query("list").protocols) {
+  /** @type {{ name: string, options: [string, string][] }[]} */
+  const parameters = query("run", `#v1/${name}?at=0`).parameters;
+  const skipped = testSource.find((line) => line.includes(`("${name}", &[`)) ?? "";
+  for (const [bug] of parameters.find((parameter) => parameter.name === "bug")?.options.slice(1) ?? []) {
+    if (!skipped.includes(`"${bug}"`)) variants.push([name, bug]);
+  }
+}
 
 const server = await serve({ root: "dist" });
 const browser = await launch();
