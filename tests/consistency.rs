@@ -7,14 +7,15 @@ use bivalent::words::Language;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The histories lie beside the project and not in it.
-fn data() -> Option<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/data/histories");
-    let is_there = folder.is_dir();
-    if !is_there {
-        println!("skipped: there is no {}", folder.display());
-    }
-    is_there.then_some(folder)
+/// Small histories written for these tests.
+fn samples() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/histories")
+}
+
+/// Histories recorded by other projects, which are not part of the repository. The tests that read
+/// them are ignored by default; `make test` runs them if the folder exists.
+fn external_data() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/data/histories")
 }
 
 fn verdict(record: &Record) -> &'static str {
@@ -26,8 +27,9 @@ fn verdict(record: &Record) -> &'static str {
 }
 
 #[test]
+#[ignore = "needs the external data set in ../shared/data/histories"]
 fn every_recorded_history_gets_its_verdict() {
-    let Some(folder) = data() else { return };
+    let folder = external_data();
     let expected = fs::read_to_string(folder.join("expected.tsv")).expect("the verdicts are there");
     for line in expected.lines().skip(1) {
         let columns: Vec<&str> = line.split('\t').collect();
@@ -44,7 +46,20 @@ fn every_recorded_history_gets_its_verdict() {
 /// The small files of the kinds that people have, with their answers: `yes`, `yes, if it began with 0`, `no`, `error`.
 #[test]
 fn ordinary_files_get_their_answers_on_the_command_line_and_in_the_page() {
-    let Some(folder) = data().map(|folder| folder.join("ordinary")) else { return };
+    check_answers(&samples());
+}
+
+#[test]
+#[ignore = "needs the external data set in ../shared/data/histories"]
+fn external_samples_get_their_answers_and_minimal_conflicts() {
+    let folder = external_data().join("ordinary");
+    check_answers(&folder);
+    check_conflict(&folder.join("05-evidence-cas.edn"), [3, 7]);
+    check_conflict(&folder.join("05-evidence-lock.edn"), [17, 19]);
+}
+
+/// Checks every row of the folder's `expected.tsv`.
+fn check_answers(folder: &Path) {
     let expected = fs::read_to_string(folder.join("expected.tsv")).expect("the answers are there");
     for line in expected.lines().skip(1) {
         let columns: Vec<&str> = line.split('\t').collect();
@@ -83,17 +98,19 @@ fn ordinary_files_get_their_answers_on_the_command_line_and_in_the_page() {
 
 #[test]
 fn evidence_names_what_contradicts_itself_and_nothing_else() {
-    let Some(folder) = data().map(|folder| folder.join("ordinary")) else { return };
-    for (name, lines) in
-        [("05-evidence-cas.edn", vec![3, 7]), ("05-evidence-lock.edn", vec![17, 19])]
-    {
-        let text = fs::read_to_string(folder.join(name)).expect("the history is there");
-        let record = read(&text, None).expect("it can be read");
-        let Verdict::No(conflict) = record.linearizable(USUAL_LIMIT) else { panic!("{name}") };
-        let found: Vec<usize> = conflict.operations.iter().map(|it| record.line(*it)).collect();
-        assert!(lines.iter().all(|line| found.contains(line)), "{name}: {found:?}");
-        assert!(found.len() <= 4, "{name}: {found:?}");
-    }
+    check_conflict(&samples().join("stale-cas.edn"), [5, 7]);
+    check_conflict(&samples().join("two-lock-holders.edn"), [13, 15]);
+}
+
+/// Checks that the reported conflict includes the operations on `lines`, and at most two others.
+fn check_conflict(path: &Path, lines: [usize; 2]) {
+    let name = path.display();
+    let text = fs::read_to_string(path).expect("the history is there");
+    let record = read(&text, None).expect("it can be read");
+    let Verdict::No(conflict) = record.linearizable(USUAL_LIMIT) else { panic!("{name}") };
+    let found: Vec<usize> = conflict.operations.iter().map(|it| record.line(*it)).collect();
+    assert!(lines.iter().all(|line| found.contains(line)), "{name}: {found:?}");
+    assert!(found.len() <= 4, "{name}: {found:?}");
 }
 
 /// What the clients of a run were told, given away and judged like any file, has the run's own verdicts.
@@ -361,8 +378,9 @@ fn a_read_that_comes_too_late_is_told_so() {
 }
 
 #[test]
+#[ignore = "needs the external data set in ../shared/data/histories"]
 fn a_recorded_history_opens_in_the_lab_with_its_verdict() {
-    let Some(folder) = data() else { return };
+    let folder = external_data();
     let expected = fs::read_to_string(folder.join("expected.tsv")).expect("the verdicts are there");
     for line in expected.lines().skip(1) {
         let columns: Vec<&str> = line.split('\t').collect();
