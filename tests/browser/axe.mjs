@@ -9,10 +9,11 @@ const tags = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
 /** Fails with one line for each element that breaks a rule. */
 export async function accessible(page) {
   await page.evaluate(axe.source);
-  const { violations } = await page.evaluate(
-    (values) => globalThis.axe.run(document, { runOnly: { type: "tag", values } }),
-    tags,
-  );
+  const violations = await page.evaluate(async (values) => {
+    // All rules run, but axe describes only the elements that fail.
+    const options = { runOnly: { type: "tag", values }, resultTypes: ["violations"] };
+    return (await globalThis.axe.run(document, options)).violations;
+  }, tags);
   // What an open menu half covers is pressed once that is closed; what is in the menu has to be free.
   const covered = await page.evaluate((targets) => {
     const menu = document.querySelector("div[role=dialog]");

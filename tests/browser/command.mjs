@@ -9,7 +9,7 @@ const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 
 /** What the native command says. */
 export function command(...words) {
-  const built = join(root, "target", "debug", "bivalent");
+  const built = process.env.BIVALENT ?? join(root, "target", "debug", "bivalent");
   const [program, before] = existsSync(built)
     ? [built, []]
     : ["cargo", ["run", "--quiet", "--locked", "--bin", "bivalent", "--"]];

@@ -78,6 +78,7 @@ test("the page and the command write the same bytes, in both languages and both 
       assert.ok(bytes.equals(expected), `${format}, ${language}, ${theme}`);
       assert.match(name, /^paxos-step30\.[a-z.]+$/);
     }
+    await page.release();
   }
 });
 
@@ -101,6 +102,7 @@ test("the stage is saved as it is seen, with its styles and without what only th
     const png = await download(page);
     const width = Number(/ width="([\d.]+)"/.exec(text)[1]);
     assert.ok(Math.abs(png.bytes.readUInt32BE(16) - 2 * width) <= 2, "two of its pixels for one");
+    await page.release();
   }
 });
 
@@ -221,6 +223,7 @@ test("a file that is none is told in words, in both languages, and the run stays
       await page.locator('.share [role="alert"]', { hasText: words }).waitFor();
       assert.equal(await digest(page), before);
     }
+    await page.release();
   }
 });
 

@@ -7,7 +7,7 @@ import { chromium, firefox, ready, until } from "./support.mjs";
 
 for (const [name, viewport] of [["desk", { width: 1440, height: 900 }], ["phone", { width: 390, height: 844 }]]) {
   test(`the first picture is there before any program, and turns into the run without a jump (${name})`, async (t) => {
-    const { open } = await chromium(t);
+    const { open } = await chromium(t, { fresh: true });
     let release;
     const released = new Promise((done) => (release = done));
     const page = await open("", {
@@ -37,7 +37,7 @@ for (const [name, viewport] of [["desk", { width: 1440, height: 900 }], ["phone"
 }
 
 test("the first picture speaks the reader's language, and stays until the engine is there", async (t) => {
-  const { open } = await chromium(t);
+  const { open } = await chromium(t, { fresh: true });
   let release;
   const released = new Promise((done) => (release = done));
   const page = await open("", {
@@ -61,7 +61,7 @@ test("the first picture speaks the reader's language, and stays until the engine
 });
 
 test("where the program cannot come, the page says so", async (t) => {
-  const { open } = await chromium(t);
+  const { open } = await chromium(t, { fresh: true });
   for (const theme of ["light", "dark"]) {
     const page = await open("", {
       theme,
@@ -78,7 +78,7 @@ test("where the program cannot come, the page says so", async (t) => {
 });
 
 test("a sandbox in which nothing can run is named", async (t) => {
-  const { open, url } = await chromium(t);
+  const { open, url } = await chromium(t, { fresh: true });
   const page = await open("", {
     before: (page) =>
       page.route("**/host.html", (route) =>
@@ -91,7 +91,7 @@ test("a sandbox in which nothing can run is named", async (t) => {
 });
 
 test("the page works below any path", async (t) => {
-  const { open } = await chromium(t, { base: "/some/where/below/" });
+  const { open } = await chromium(t, { base: "/some/where/below/", fresh: true });
   const page = await open();
   await ready(page);
   await page.locator('[data-process="0"]').waitFor();

@@ -17,7 +17,7 @@ test("the page starts whatever type a host gives to its programs", async (t) => 
 
 test("every copy of the page is an app of its own", async (t) => {
   for (const base of ["/bivalent/", "/another/copy/"]) {
-    const { open, url } = await chromium(t, { base });
+    const { open, url } = await chromium(t, { base, fresh: true });
     const page = await open();
     const browser = await page.context().newCDPSession(page);
     assert.equal((await browser.send("Page.getAppId")).appId, url);

@@ -126,6 +126,8 @@ test("a lesson can be read by everybody, at every size, in both themes and langu
     assert.ok(wide <= viewport.width, `the page is ${wide} px wide`);
     const foot = await page.locator(".lesson-foot").boundingBox();
     assert.ok(foot && foot.y + foot.height <= viewport.height, "its controls are in view");
+    await page.release();
+    await beside.release();
   }
 });
 

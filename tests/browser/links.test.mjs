@@ -74,6 +74,7 @@ test("of a damaged link is shown what can be read, in both languages, with a wor
     await there(page);
     assert.match(await warning(page), words);
     await until(async () => (await where(page)) === step, `step ${step}`);
+    await page.release();
   }
   const page = await open("#v1/pacsos?n=3", {
     before: (page) => page.addInitScript(() => {

@@ -100,7 +100,7 @@ test("copies of the page on one origin leave each other alone", async (t) => {
 });
 
 test("in somebody else's page nothing is kept", async (t) => {
-  const { open, url } = await chromium(t);
+  const { open, url } = await chromium(t, { fresh: true });
   const page = await open("", { serviceWorkers: "allow" });
   await ready(page);
   await page.evaluate(() =>

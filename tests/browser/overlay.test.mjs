@@ -88,6 +88,7 @@ test("as much of a key stands out as matches, in the digits that the overlay com
       before = matched;
     }
     assert.ok(told > 0, `${overlay} says nowhere how much matches`);
+    await page.release();
   }
   const page = await opened(open, "#v1/chord?nodes=200&do=route.3.9f2c");
   await panel(page).locator(".hop").first().waitFor();

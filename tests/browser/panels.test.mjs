@@ -449,6 +449,7 @@ test("what is set up wrongly is said beside its field; what is off or on is a bo
     await switched(inOrder, /fifo=1/);
     await switched(inOrder, /^(?!.*fifo)/);
     await switched(page.locator("#parameter-learn"), /learn=off/);
+    await page.release();
   }
 });
 

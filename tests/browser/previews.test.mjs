@@ -49,6 +49,7 @@ test("each scenario's page says what the gallery says, and leads to that scenari
         assert.equal(plain(/<a href="([^"]+)"/.exec(html)[1]), `../?lang=${language}${link}`);
       }
     }
+    await page.release();
   }
 });
 

@@ -166,6 +166,7 @@ test("where a link has no program the comments are in the reader's language, and
     const page = await open("#v1/own", { language });
     await until(async () => comment.test(await text(page)), "the comments");
     links.push(await page.evaluate(() => globalThis.bivalent.link()));
+    await page.release();
   }
   assert.equal(links[0], links[1]);
 });

@@ -52,7 +52,7 @@ async function solveThird(page) {
 }
 
 test("a task's program survives a reload, a change of exercise or language, and a closed tab", async (t) => {
-  const { open, url } = await chromium(t);
+  const { open, url } = await chromium(t, { fresh: true });
   const page = await open(`${ACCEPTOR},follow-the-message`);
   for (const words of ["# one", " two", " three"]) {
     await append(page, words);
@@ -75,7 +75,7 @@ test("a task's program survives a reload, a change of exercise or language, and 
 });
 
 test("the original program can be restored, and that can be undone", async (t) => {
-  const { open, url } = await chromium(t);
+  const { open, url } = await chromium(t, { fresh: true });
   const page = await open(ACCEPTOR);
   await page.locator(".cm-content").waitFor();
   const original = await text(page);
@@ -112,11 +112,12 @@ test("both ways out of a dead worker keep the task and the program", async (t) =
       await has(page, way);
       assert.equal(await page.locator(".question h2").count(), link === ACCEPTOR ? 1 : 0);
     }
+    await page.release();
   }
 });
 
 test("two tabs merge their progress, and the link that is handed in restores it", async (t) => {
-  const { open, url } = await chromium(t);
+  const { open, url } = await chromium(t, { fresh: true });
   const first = await open(SHEET);
   await done(first, "0 of 3");
   const second = await tab(first, url + SHEET);
@@ -184,7 +185,7 @@ test("a task's checklist follows the run and the language", async (t) => {
 });
 
 test("on paper each task has a code that phones can read, or a sentence", async (t) => {
-  const { open } = await chromium(t);
+  const { open } = await chromium(t, { fresh: true });
   const task = (link, words) => `${link}&ask=${Buffer.from(`!${words}\ndecided = 0\n\n`).toString("base64url")}`;
   const tasks = [task("#v1/paxos?n=3", "a".repeat(300)), task(`#v1/paxos?do=${"pause.0;resume.0;".repeat(200)}join`, "Long")];
   const before = (page) => page.addInitScript((sheet) => (localStorage["bivalent.sheet"] ??= sheet), ["Mine", ...tasks].join("\n"));

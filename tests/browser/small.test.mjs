@@ -44,7 +44,7 @@ for (const viewport of SIZES) {
         const { x, right } = await box(".scrubber");
         assert.ok(x >= 0 && right <= width && right - x >= 60, `${lesson}: the timeline is in sight`);
       }
-      await page.context().close();
+      await page.release();
     }
   });
 }

@@ -140,7 +140,7 @@ test("the words of messages, of links and of parts cover each other nowhere, als
       });
       assert.deepEqual(covered, [], `step ${taken + 1}`);
     }
-    await page.context().close();
+    await page.release();
   }
 });
 

@@ -12,6 +12,7 @@ import { fileURLToPath } from "node:url";
 import puppeteer from "puppeteer-core";
 import { launch } from "../../tools/chromium.mjs";
 import { serve } from "../../tools/serve.mjs";
+import { SHARE_PROCESS, borrow, create } from "./profiles.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 export const dist = process.env.BIVALENT_DIST ?? join(root, "dist");
@@ -73,14 +74,20 @@ export async function ready(page) {
  * panels that the reader left open; all of them, unless the test is about a first visit.  `page.faults` may
  * be emptied by a test that provokes faults on purpose.  With `card` the browser draws with a graphics card; `letters` is how high its letters
  * are, in pixels. `server` goes to `serve`.
+ *
+ * Profiles come from a pool (profiles.mjs), unless the test is about loading or sets `fresh`. `page.release()` closes a page
+ * early and returns its profile to the pool.
  */
-export async function chromium(t, { base = "/", root = dist, friends = [], card = false, letters = 16, server: how } = {}) {
+export async function chromium(t, { base = "/", root = dist, friends = [], card = false, letters = 16, server: how, fresh = false } = {}) {
   const server = await serve({ root, base, ...how });
+  const isPooled = isTest && !fresh && root === dist && !how && friends.length === 0;
   const flags = [...(card ? graphics : []), `--blink-settings=defaultFontSize=${letters}`];
+  if (isPooled) flags.push(SHARE_PROCESS);
   const browser = await shared(flags.join(" "), () => launch(...flags));
   const pages = [];
+  const releases = [];
   t.after(async () => {
-    for (const page of pages) await page.context().close();
+    for (const release of releases) await release();
     if (!isTest) await stop();
     await server.close();
     for (const page of pages) assert.deepEqual(page.faults, []);
@@ -88,7 +95,7 @@ export async function chromium(t, { base = "/", root = dist, friends = [], card 
 
   async function open(hash = "", options = {}) {
     const { theme = "light", language = "en", reducedMotion = "no-preference", before } = options;
-    const context = await browser.newContext({
+    const settings = {
       viewport: options.viewport ?? { width: 1440, height: 900 },
       locale: language,
       colorScheme: theme,
@@ -98,9 +105,16 @@ export async function chromium(t, { base = "/", root = dist, friends = [], card 
       serviceWorkers: options.serviceWorkers ?? "block",
       isMobile: options.touch ?? false,
       javaScriptEnabled: options.scripts ?? true,
-    });
+    };
+    const isUsual = settings.serviceWorkers === "block" && settings.javaScriptEnabled && !hash.startsWith("file:");
+    const profile = await (isPooled && isUsual ? borrow(browser, settings, server.url, root) : create(browser, settings));
+    const { context } = profile;
+    let released;
+    const release = () => (released ??= profile.release());
+    releases.push(release);
     context.setDefaultTimeout(patience);
-    const page = await context.newPage();
+    const page = await profile.newPage();
+    page.release = release;
     page.faults = [];
     pages.push(page);
     await page.addInitScript((panels) => {

@@ -7,7 +7,7 @@ import { chromium, until } from "../support.mjs";
 import { shown, weblog } from "../weblog.mjs";
 
 test("ten thousand events are fetched in pieces and move smoothly", async (t) => {
-  const { open } = await chromium(t);
+  const { open } = await chromium(t, { fresh: true });
   const link = "#v1/paxos?n=5&learn=off&retry=45&spread=0&jitter=0&at=10000";
   const page = await opened(open, link, 500, {
     before: (page) =>
