@@ -1,9 +1,9 @@
-// Prints what a visitor downloads: every file of a folder, as it is and as a host would compress it.
+// Prints a summary of the sizes in a built folder. Compressed sizes come from the files of tools/compressed.mjs.
 //
 //   node tools/sizes.mjs [dist]
 
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readdirSync, statSync } from "node:fs";
+import { join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { brotliCompress, constants } from "node:zlib";
@@ -15,26 +15,29 @@ export async function compress(bytes) {
   return promisify(brotliCompress)(bytes, { params });
 }
 
-async function main(folder) {
-  const files = readdirSync(folder, { recursive: true, withFileTypes: true })
-    // What tools/compressed.mjs wrote is no file more: a visitor gets one or the other.
-    .filter((entry) => entry.isFile() && !/\.(br|gz)$/.test(entry.name));
-  const row = async (entry) => {
-    const path = join(entry.parentPath ?? entry.path, entry.name);
-    const bytes = readFileSync(path);
-    return [path, bytes.length, (await compress(bytes)).length];
-  };
-  const rows = (await Promise.all(files.map(row))).sort((a, b) => b[1] - a[1]);
-  const sum = (column) => rows.reduce((sum, row) => sum + row[column], 0);
-  rows.push(["together", sum(1), sum(2)]);
+/** Returns the row of the summary that a file is counted in. */
+function group(path) {
+  if (path.includes(sep)) return `${path.split(sep)[0]}/`;
+  return path.endsWith(".wasm") ? path.replace(/-\w+\.wasm$/, ".wasm") : "other files";
+}
 
-  const width = Math.max(...rows.map(([path]) => path.length));
-  console.log(`${"file".padEnd(width)}  ${"bytes".padStart(10)}  ${"brotli".padStart(10)}`);
-  for (const [path, raw, packed] of rows) {
-    console.log(`${path.padEnd(width)}  ${String(raw).padStart(10)}  ${String(packed).padStart(10)}`);
-  }
+function main(folder) {
+  const size = (path) => statSync(join(folder, path), { throwIfNoEntry: false })?.size;
+  const paths = readdirSync(folder, { recursive: true })
+    .filter((path) => statSync(join(folder, path)).isFile() && !/\.(br|gz)$/.test(path));
+  const print = (name, cells) => console.log(name.padEnd(12) + cells.map((cell) => cell.padStart(10)).join(""));
+  const row = (name, files) => {
+    // A file without a compressed copy is sent as it is.
+    const bytes = (suffix) => files.reduce((sum, path) => sum + (size(path + suffix) ?? size(path)), 0);
+    print(name, [String(files.length), ...["", ".gz", ".br"].map((suffix) => (bytes(suffix) / 1000).toFixed(0))]);
+  };
+  const isProgram = (name) => name.endsWith(".wasm");
+  const names = [...new Set(paths.map(group))].sort((a, b) => isProgram(b) - isProgram(a) || a.localeCompare(b));
+  print("", ["files", "kB", "gzip kB", "brotli kB"]);
+  for (const name of names) row(name, paths.filter((path) => group(path) === name));
+  row("total", paths);
 }
 
 if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
-  await main(process.argv[2] ?? "dist");
+  main(process.argv[2] ?? "dist");
 }
