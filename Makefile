@@ -1,39 +1,38 @@
-# Everything a visitor or a developer needs, one word each.  The substance is in tools/, in scripts
-# that can be read and run on their own.
+# The entry points. The work is done by the scripts in tools/, which also run on their own.
 
 .DEFAULT_GOAL := help
 .PHONY: help play test pictures dist bench clean
 
-help: ## what can be made
-	@echo "make play    set up what is missing, build the page and serve it on this machine"
-	@echo "make test    every check, in order; the same that the published page has to pass"
+help:
+	@echo "make play    install missing tools, build the page and serve it locally"
+	@echo "make test    run every check, as CI does"
 	@echo "make pictures [NAME...] [AGAINST=COMMIT]"
-	@echo "             every screen on a sheet of its own, to look through; or what a change made different"
-	@echo "make dist    the page as a folder of static files, dist/, for any host and any path"
-	@echo "make bench   the measurements, printed as tables"
-	@echo "make clean   remove what was built (the installed tools stay)"
+	@echo "             take screenshots of every screen, or of those that differ from a commit"
+	@echo "make dist    build the page as a folder of static files, dist/"
+	@echo "make bench   run the benchmarks"
+	@echo "make clean   remove the build output, but keep the installed tools"
 
-play: ## build and serve
+play:
 	@bash tools/play.sh
 
-test: ## every check
+test:
 	@bash tools/test.sh
 
-# What follows `pictures` are names of screens and not things to make.
+# The words after `pictures` are screen names, not targets.
 ifeq ($(firstword $(MAKECMDGOALS)),pictures)
 screens := $(wordlist 2,$(words $(MAKECMDGOALS)),$(MAKECMDGOALS))
 .PHONY: $(screens)
 $(screens): pictures ; @:
 endif
 
-pictures: ## sheets of every screen
+pictures:
 	@bash tools/dist.sh
 	@node tools/pictures.mjs $(screens) $(if $(AGAINST),--against $(AGAINST))
 
-dist: ## the static folder
+dist:
 	@bash tools/dist.sh --sizes
 
-bench: ## the measurements
+bench:
 	@cargo bench --locked --features cluster --bench '*'
 	@bash tools/dist.sh
 	@node tools/loading.mjs
@@ -43,6 +42,6 @@ bench: ## the measurements
 	@node tools/bench-search.mjs
 	@node tools/bench-convictions.mjs
 
-clean: ## remove what was built
+clean:
 	@cargo clean
 	@rm -rf dist

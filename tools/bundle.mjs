@@ -11,6 +11,8 @@ import { lower } from "./css.mjs";
 
 const folder = resolve(process.env.TRUNK_STAGING_DIR);
 const isRelease = process.env.TRUNK_PROFILE === "release";
+// Set by tools/play.sh.
+const isPlay = !isRelease && process.env.BIVALENT_PLAY === "1";
 
 const digest = (text) => createHash("sha256").update(text);
 const integrity = (name) => `sha256-${digest(readFileSync(join(folder, name))).digest("base64")}`;
@@ -93,7 +95,7 @@ const engine = await program("engine", "www/engine.js", { RASTER: raster });
 const sources = execFileSync(process.execPath, ["tools/inputs.mjs", "sources"], { encoding: "utf8" });
 const version = sources.slice(0, 12);
 const editor = await bundle("editor", "www/editor.js");
-const start = { ENGINE: engine, EDITOR: `./${editor}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease };
+const start = { ENGINE: engine, EDITOR: `./${editor}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
 page("embed.html", template, await program("frame", "www/boot.js", start));
 page("index.html", template, await program("page", "www/boot.js", start));
 

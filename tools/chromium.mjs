@@ -1,5 +1,6 @@
 // The browser that tests, measurements and pictures drive.
 
+import { existsSync } from "node:fs";
 import { chromium } from "playwright-core";
 
 const ALWAYS = [
@@ -15,6 +16,8 @@ const ALWAYS = [
   "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup",
 ];
 
+const installed = ["/usr/bin/chromium", "/usr/bin/chromium-headless-shell"].find((path) => existsSync(path));
+
 /** Starts Chromium without a window, with more arguments if there are any. */
 export const launch = (...more) =>
-  chromium.launch({ executablePath: process.env.CHROMIUM || "/usr/bin/chromium", args: [...ALWAYS, ...more] });
+  chromium.launch({ executablePath: process.env.CHROMIUM || installed, args: [...ALWAYS, ...more] });

@@ -1,8 +1,11 @@
 #!/usr/bin/env bash
-# Checks the lessons and writes them to target/lessons/ as the page reads them: one file a lesson and
-# language, fetched when it is opened. What is wrong with a lesson is an error.
+# Checks the lessons and compiles them to target/lessons/, one file per lesson and language.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
+[ -d target/lessons ] || say "Building the lessons. The first time, this compiles the native command."
+# The old lessons stay until the new ones are complete: `make play` may copy them at any time.
+rm -rf target/lessons.new
+run_bivalent lessons www/lessons --out target/lessons.new >/dev/null
 rm -rf target/lessons
-$(command_bivalent) lessons www/lessons --out target/lessons
+mv target/lessons.new target/lessons

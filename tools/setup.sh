@@ -1,19 +1,32 @@
 #!/usr/bin/env bash
-# Functions that see to it that a tool is there; the other scripts source this file.  Each looks
-# first and installs only what is missing or of the wrong version, saying what and why.
+# Functions that the other scripts source. Each `need_*` function installs a tool if it is missing or
+# has the wrong version.
 
 trunk_version=0.21.14
 
-# Tools that cargo installs may not be on the PATH of a fresh shell; those from npm never are.
-PATH="$PWD/.tools/bin:$PWD/node_modules/.bin:${CARGO_INSTALL_ROOT:-${CARGO_HOME:-$HOME/.cargo}}/bin:$PATH"
-export PATH
+cargo_root=${CARGO_INSTALL_ROOT:-${CARGO_HOME:-$HOME/.cargo}}
+export PATH="$PWD/.tools/bin:$PWD/node_modules/.bin:$cargo_root/bin:$PATH"
 
 say() { printf '%s\n' "$*"; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
+# Prints the path of the first of the given commands that exists.
+first_of() {
+    local name
+    for name in "$@"; do
+        if [ -n "$name" ] && command -v "$name"; then return; fi
+    done
+}
+
+# has_version COMMAND VERSION
+has_version() {
+    hash -r
+    [[ " $("$1" --version 2>/dev/null | head -n 1) " == *" $2 "* ]]
+}
+
 need_basics() {
-    command -v cargo >/dev/null || die "Rust is missing: install it by rustup, https://rustup.rs"
-    command -v node >/dev/null || die "Node.js is missing (20 or later): https://nodejs.org"
+    command -v cargo >/dev/null || die "Rust is missing: install it with rustup, https://rustup.rs"
+    command -v node >/dev/null || die "Node.js 20 or later is missing: https://nodejs.org"
     local major
     major=$(node -p 'process.versions.node.split(".")[0]')
     [ "$major" -ge 20 ] || die "Node.js $major is too old; 20 or later is needed"
@@ -21,129 +34,159 @@ need_basics() {
 
 need_wasm_target() {
     [ -d "$(rustc --print sysroot)/lib/rustlib/wasm32-unknown-unknown" ] && return
-    command -v rustup >/dev/null ||
-        die "this Rust cannot compile to WebAssembly: add the target wasm32-unknown-unknown to it"
-    say "Adding Rust's WebAssembly target, which the page is compiled to."
+    command -v rustup >/dev/null || die "Rust's wasm32-unknown-unknown target is missing"
+    say "Adding Rust's WebAssembly target."
     rustup target add wasm32-unknown-unknown
 }
 
-# cargo_tool COMMAND CRATE VERSION WHY [ARGUMENTS...]
-#
-# These tools are run a few times for each build and compiled once for all; their own release
-# profiles would spend minutes on making them fast.  So that is switched off.  Where another version
-# is installed for somebody else's project it stays: ours then goes into .tools/.
-cargo_tool() {
-    local command=$1 crate=$2 version=$3 why=$4
-    shift 4
-    local found=
-    found=$(command -v "$command" >/dev/null && "$command" --version 2>/dev/null | head -n 1) || true
-    case " $found " in *" $version "*) return ;; esac
-    local root=()
-    [ -z "$found" ] || root=(--root "$PWD/.tools")
-    say "Installing $crate $version, $why (found: ${found:-none})."
-    # A ready-made program is there within seconds, where the machine may download one.
-    if command -v cargo-binstall >/dev/null &&
-        cargo binstall --no-confirm --disable-strategies compile "${root[@]}" "$crate@$version"; then
-        hash -r
-        return
-    fi
-    say "It is compiled once on this machine, which takes some minutes."
-    local start=$SECONDS quiet=()
-    # Whoever watches sees cargo's progress; a log needs no line for each of five hundred crates.
-    [ -t 2 ] || quiet=(--quiet)
-    CARGO_PROFILE_RELEASE_LTO=off \
-    CARGO_PROFILE_RELEASE_CODEGEN_UNITS=2 \
-    CARGO_PROFILE_RELEASE_OPT_LEVEL="${CARGO_PROFILE_RELEASE_OPT_LEVEL:-1}" \
-    CARGO_PROFILE_RELEASE_DEBUG=0 \
-    CARGO_PROFILE_RELEASE_PANIC=abort \
-    CARGO_TARGET_DIR="$PWD/target/tools" \
-        cargo install "${quiet[@]}" "$crate" --version "$version" "${root[@]}" "$@"
-    hash -r
-    say "$crate $version is installed; that took $((SECONDS - start)) s."
-}
-
-# The command `bivalent`, to be called in this folder: BIVALENT if somebody has built it, and else by cargo.
-command_bivalent() { printf '%s\n' "${BIVALENT:-cargo run --quiet --locked --bin bivalent --}"; }
-
-# wasm-bindgen's command and crate must be of the very same version, which Cargo.lock decides.
-locked_wasm_bindgen() {
-    awk '$0 == "name = \"wasm-bindgen\"" { getline; gsub(/[^0-9.]/, ""); print; exit }' Cargo.lock
-}
-
-need_wasm_bindgen() {
-    local version
-    version=$(locked_wasm_bindgen)
-    [ -n "$version" ] || die "Cargo.lock does not name wasm-bindgen"
-    # Only what reads and writes WebAssembly has to be fast.
-    local crate optimise=()
-    for crate in walrus wasmparser wasm-encoder wasm-bindgen-cli-support; do
-        optimise+=(--config "profile.release.package.$crate.opt-level=1")
-    done
-    # Without --locked: the lock file inside this release names a crate that not every mirror has.
-    # Without default features: they are for downloading, which is never done here.
-    CARGO_PROFILE_RELEASE_OPT_LEVEL=0 cargo_tool wasm-bindgen wasm-bindgen-cli "$version" \
-        "which joins the compiled core to the page" --no-default-features "${optimise[@]}"
-}
-
-# It only starts others and copies files, and downloads nothing here: it need be neither fast nor secure.
-need_trunk() {
-    CARGO_PROFILE_RELEASE_OPT_LEVEL=0 cargo_tool trunk trunk "$trunk_version" "which builds the page" \
-        --locked --no-default-features
-}
-
-# What the tools were compiled from; they share much of it.
-tidy_up() { rm -rf target/tools; }
+# Trunk runs cargo offline, so all crates must be downloaded first.
+need_crates() { cargo fetch --locked --quiet; }
 
 need_npm() {
     local sum
     sum=$(node -p 'crypto.createHash("sha256").update(fs.readFileSync("package-lock.json")).digest("hex")')
     [ "$(cat node_modules/.bivalent-lock 2>/dev/null)" != "$sum" ] || return 0
     command -v npm >/dev/null || die "npm is missing; it comes with Node.js"
-    say "Installing the npm packages that build and test the page (package-lock.json is new or changed)."
+    say "Installing the npm packages."
     npm ci --no-audit --no-fund --loglevel=error
     printf '%s' "$sum" >node_modules/.bivalent-lock
 }
 
-first_of() {
-    local name
-    for name in "$@"; do
-        if [ -n "$name" ] && command -v "$name" >/dev/null; then
-            command -v "$name"
-            return
-        fi
-    done
+# download_tool ROOT CRATE VERSION: installs a prebuilt binary into ROOT/bin. Fails without cargo-binstall.
+download_tool() {
+    command -v cargo-binstall >/dev/null &&
+        cargo binstall --no-confirm --force --disable-strategies compile --root "$1" "$2@$3"
 }
 
-# Without its windows Chromium takes two thirds of the processor's time.
+# compile_tool ROOT ARGUMENTS...: runs `cargo install` into ROOT/bin. Optimising a build tool would take
+# longer than it saves.
+compile_tool() {
+    local options=(--force --root "$1") start=$SECONDS build=$PWD/target/tools
+    shift
+    [ -t 2 ] || options+=(--quiet)
+    CARGO_PROFILE_RELEASE_LTO=off \
+    CARGO_PROFILE_RELEASE_CODEGEN_UNITS=2 \
+    CARGO_PROFILE_RELEASE_OPT_LEVEL=0 \
+    CARGO_PROFILE_RELEASE_DEBUG=0 \
+    CARGO_PROFILE_RELEASE_PANIC=abort \
+    CARGO_TARGET_DIR=$build \
+        cargo install "${options[@]}" "$@"
+    rm -rf "$build"
+    say "Compiled in $((SECONDS - start)) s."
+}
+
+trunk_from_conda() {
+    local conda prefix=$PWD/.tools/trunk
+    conda=$(first_of micromamba conda)
+    [ -n "$conda" ] || return 1
+    rm -rf "$prefix"
+    mkdir -p .tools/bin
+    "$conda" create --yes --quiet --prefix "$prefix" --override-channels --channel conda-forge \
+        "trunk=$trunk_version" >/dev/null || return 1
+    ln -sf ../trunk/bin/trunk .tools/bin/trunk
+    has_version trunk "$trunk_version"
+}
+
+need_trunk() {
+    has_version trunk "$trunk_version" && return
+    # Another version, installed for another project, is left in place.
+    local root=$cargo_root
+    ! command -v trunk >/dev/null || root=$PWD/.tools
+    say "Installing Trunk $trunk_version."
+    download_tool "$root" trunk "$trunk_version" && return
+    trunk_from_conda && return
+    say "Found no prebuilt Trunk (tried cargo-binstall, micromamba and conda). Compiling it takes a few minutes."
+    compile_tool "$root" trunk --version "$trunk_version" --locked --no-default-features
+}
+
+# The wasm-bindgen command must have the same version as the crate in Cargo.lock.
+wasm_bindgen_version() {
+    awk '$0 == "name = \"wasm-bindgen\"" { getline; gsub(/[^0-9.]/, ""); print; exit }' Cargo.lock
+}
+
+need_wasm_bindgen() {
+    local version
+    version=$(wasm_bindgen_version)
+    has_version wasm-bindgen "$version" && return
+    say "Installing wasm-bindgen $version into .tools/."
+    download_tool "$PWD/.tools" wasm-bindgen-cli "$version" && return
+    grep -qx "version = \"$version\"" tools/bindgen/Cargo.toml ||
+        die "tools/bindgen must be updated to wasm-bindgen $version, the version in Cargo.lock"
+    compile_tool "$PWD/.tools" --path tools/bindgen --locked
+}
+
+# Installs the official command for the user. tools/bindgen stays in .tools/: other projects need more options.
+install_official_wasm_bindgen() {
+    local version crate optimise=()
+    version=$(wasm_bindgen_version)
+    say "Installing wasm-bindgen $version into $cargo_root/bin."
+    download_tool "$cargo_root" wasm-bindgen-cli "$version" && return
+    for crate in walrus wasmparser wasm-encoder wasm-bindgen-cli-support; do
+        optimise+=(--config "profile.release.package.$crate.opt-level=1")
+    done
+    # No --locked: the release's lock file names a crate that some mirrors lack.
+    compile_tool "$cargo_root" wasm-bindgen-cli --version "$version" --no-default-features "${optimise[@]}"
+}
+
+# Runs Trunk with only warnings and errors as output.
+quiet_trunk() {
+    # Trunk accepts only `true` as the value of NO_COLOR.
+    if [ -n "${NO_COLOR:-}" ]; then export NO_COLOR=true; else unset NO_COLOR; fi
+    TRUNK_SKIP_VERSION_CHECK=true CARGO_TERM_QUIET=true trunk --log=warn "$@"
+}
+
+# compile_page PROFILE: compiles the page's three programs in parallel. Trunk would compile them in turn.
+compile_page() {
+    cargo build --quiet --locked --package bivalent-web --target wasm32-unknown-unknown --profile "$1"
+}
+
+# Compiles the PNG renderer, which only release builds contain.
+compile_raster() {
+    cargo build --quiet --locked --package bivalent-raster --bin raster --features page \
+        --target wasm32-unknown-unknown --profile page
+}
+
+# Runs the `bivalent` command: the binary named by BIVALENT, or else through cargo.
+run_bivalent() {
+    if [ -n "${BIVALENT:-}" ]; then "$BIVALENT" "$@"; else cargo run --quiet --locked --bin bivalent -- "$@"; fi
+}
+
+# Sets CHROMIUM and FIREFOX, and lists the Debian packages that the browser tests lack in `missing`.
 find_browsers() {
+    hash -r
+    # The headless shell needs a quarter less processor time than the full browser.
     CHROMIUM=$(first_of "${CHROMIUM:-}" \
         chromium-headless-shell chromium google-chrome google-chrome-stable chromium-browser)
     FIREFOX=$(first_of "${FIREFOX:-}" firefox-esr firefox)
+    export CHROMIUM FIREFOX
     missing=()
-    [ -n "$CHROMIUM" ] || missing+=(chromium)
+    [ -n "$CHROMIUM" ] || missing+=(chromium-headless-shell)
     [ -n "$FIREFOX" ] || missing+=(firefox-esr)
     if [ "$(uname)" = Linux ]; then
         command -v WebKitWebDriver >/dev/null || missing+=(webkit2gtk-driver)
         command -v xvfb-run >/dev/null || missing+=(xvfb)
         command -v xauth >/dev/null || missing+=(xauth)
     fi
-    # Without Chinese glyphs a page in Chinese is a row of boxes, and measures as one.
+    # The layout tests measure Chinese text.
     compgen -G '/usr/share/fonts/opentype/noto/NotoSansCJK*' >/dev/null || missing+=(fonts-noto-cjk)
 }
 
-need_browsers() {
+# Fails if browsers are missing and `need_browsers` cannot install them.
+check_browsers() {
     find_browsers
-    if [ ${#missing[@]} -gt 0 ] && [ "$(id -u)" = 0 ] && grep -qs '^ID=debian' /etc/os-release; then
-        say "Installing for the browser tests: ${missing[*]}."
-        local log=target/apt.log
-        mkdir -p target
-        { apt-get update && DEBIAN_FRONTEND=noninteractive \
-            apt-get install -y --no-install-recommends "${missing[@]}"; } >"$log" 2>&1 </dev/null ||
-            { tail -n 20 "$log" >&2; die "apt-get could not install ${missing[*]}"; }
-        hash -r
-        find_browsers
-    fi
-    [ ${#missing[@]} -eq 0 ] ||
-        die "the browser tests need these packages (their names in Debian): ${missing[*]}"
-    export CHROMIUM FIREFOX
+    [ ${#missing[@]} -eq 0 ] || { [ "$(id -u)" = 0 ] && grep -qs '^ID=debian' /etc/os-release; } ||
+        die "the browser tests need these packages (Debian names): ${missing[*]}"
+}
+
+need_browsers() {
+    check_browsers
+    [ ${#missing[@]} -gt 0 ] || return 0
+    say "Installing for the browser tests: ${missing[*]}."
+    local log=target/apt.log
+    mkdir -p target
+    { apt-get update && DEBIAN_FRONTEND=noninteractive \
+        apt-get install -y --no-install-recommends "${missing[@]}"; } >"$log" 2>&1 </dev/null ||
+        { tail -n 20 "$log" >&2; die "apt-get could not install ${missing[*]}"; }
+    find_browsers
+    [ ${#missing[@]} -eq 0 ] || die "still missing after apt-get: ${missing[*]}"
 }

@@ -1,22 +1,24 @@
 #!/usr/bin/env bash
-# Every check, in order, cheapest first.  Stops at the first that fails and says which it was.
+# Runs every check, cheapest first, and stops at the first failure. The browsers are installed and the
+# page is built in the background, so that no core is idle.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
 
 began=$SECONDS
 current=
-compiling=
+times=()
+# The process group of the background build, if one is running.
+building=
+
 finish() {
     [ $? -eq 0 ] || printf '\nFAILED: %s, after %s s\n' "$current" "$((SECONDS - began))" >&2
-    # With what it has started: cargo would go on for minutes.
-    [ -z "$compiling" ] || kill "$compiling" $(pgrep -P "$compiling") 2>/dev/null || true
+    # An installation of browsers is left to finish: interrupting apt-get damages the system's packages.
+    [ -z "$building" ] || kill -- "-$building" 2>/dev/null || true
 }
 trap finish EXIT
 
-times=()
-
-# Runs a check under a name, and says how long it took.
+# check NAME COMMAND...: runs a check and reports its time.
 check() {
     current=$1
     shift
@@ -27,74 +29,113 @@ check() {
     printf -- '-- %s: passed in %s s\n' "$current" "$((SECONDS - start))"
 }
 
+# in_background COMMAND: starts a command in its own process group, with its output in a log.
+in_background() {
+    mkdir -p target
+    set -m
+    "$1" >"target/$1.log" 2>&1 </dev/null &
+    set +m
+}
+
+# await PID COMMAND: waits for a command that runs in the background, and prints its log.
+await() {
+    local status=0
+    wait "$1" || status=$?
+    [ "$1" != "$building" ] || building=
+    cat "target/$2.log"
+    return "$status"
+}
+
 tools() {
     need_basics
+    check_browsers
     need_wasm_target
-    need_wasm_bindgen
+    need_crates
+}
+
+page_programs() {
+    compile_page page
+    compile_raster
     need_trunk
-    need_npm
-    need_browsers
-    tidy_up
+    need_wasm_bindgen
 }
 
 # Types are checked in the files that begin with @ts-check.
 scripts() {
+    need_npm
     oxlint --deny-warnings embed src tests tools www
     tsc --project .
 }
 
+formatting() {
+    cargo fmt --all --check
+    cargo fmt --check --manifest-path tools/bindgen/Cargo.toml
+}
+
+workspace=(--locked --workspace --features cluster)
+
+compile_tests() {
+    cargo test "${workspace[@]}" --exclude bivalent-web --lib --bins --tests --no-run --quiet
+}
+
+# Tests marked #[ignore] need an external data set, and run only if it is present.
 tests() {
-    local packages=(--workspace --exclude bivalent-raster --exclude bivalent-web --features cluster)
-    if command -v cargo-nextest >/dev/null; then
-        cargo nextest run --locked "${packages[@]}" --no-fail-fast
+    local options=("${workspace[@]}" --exclude bivalent-web --lib --bins --tests --no-fail-fast)
+    local data=../shared/data/histories nextest=default libtest=
+    if [ -d "$data" ]; then
+        nextest=all libtest=--include-ignored
     else
-        cargo test --locked "${packages[@]}" --lib --bins --tests --no-fail-fast
+        say "Skipping the tests that need $data."
+    fi
+    if command -v cargo-nextest >/dev/null; then
+        cargo nextest run "${options[@]}" --run-ignored "$nextest"
+    else
+        cargo test "${options[@]}" -- $libtest
     fi
 }
 
-# The page's programs take minutes, most of them on one processor. So they are compiled beside the checks that do
-# not need them; errors are reported where the static folder is made.
-compile_page() {
-    local wasm=(--quiet --locked --target wasm32-unknown-unknown --profile page)
-    {
-        cargo build "${wasm[@]}" --package bivalent-web
-        cargo build "${wasm[@]}" --package bivalent-raster --bin raster --features page
-    } >/dev/null 2>&1 &
-    compiling=$!
-}
-
-# The tests have built the command already.
 static_folder() {
-    BIVALENT="$PWD/target/debug/bivalent" bash tools/dist.sh
+    bash tools/dist.sh
 }
 
-# Whether the crates can be packed, each with what it needs; they are compiled without that already.
+docs() {
+    RUSTDOCFLAGS="-D warnings" cargo doc "${workspace[@]}" --no-deps
+}
+
+# Checks that every crate can be packaged. The other checks have compiled them already.
 packages() {
     cargo package --workspace --no-verify --allow-dirty --offline --quiet
 }
 
-docs() {
-    RUSTDOCFLAGS="-D warnings" cargo doc --locked --workspace --no-deps --features cluster
-}
-
-in_browsers() {
+browser_tests() {
+    find_browsers
     local reports=(--test-reporter=spec --test-reporter-destination=stdout
         --test-reporter=./tests/browser/slowest.mjs --test-reporter-destination=stdout)
     node --test --test-concurrency=2 "${reports[@]}" tests/browser/*.test.mjs
-    # What measures time must not share the processors.
+    # These tests measure time, so they must not share the cores.
     node --test --test-concurrency=1 "${reports[@]}" tests/browser/alone/*.test.mjs
 }
 
 check "tools" tools
-check "formatting" cargo fmt --all --check
+in_background need_browsers
+installing=$!
+in_background page_programs
+building=$!
+check "formatting" formatting
 check "scripts" scripts
-compile_page
-check "lints" cargo clippy --locked --workspace --all-targets --features cluster -- -D warnings
+check "lints" cargo clippy "${workspace[@]}" --all-targets -- -D warnings
+check "compiling the tests" compile_tests
+check "compiling the page" await "$building" page_programs
+# Compiling the tests has also built the command.
+export BIVALENT=$PWD/target/debug/bivalent
+in_background static_folder
+building=$!
 check "tests" tests
 check "documentation" docs
 check "packages" packages
-check "the static folder" static_folder
-check "the page in browsers" in_browsers
+check "building dist/" await "$building" static_folder
+check "installing the browsers" await "$installing" need_browsers
+check "browser tests" browser_tests
 
 printf '\nAll checks passed in %s s:\n' "$((SECONDS - began))"
 printf '%s\n' "${times[@]}" | sort -rn

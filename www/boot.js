@@ -3,6 +3,7 @@
 
 import start from "program";
 import { offer, tell } from "./script.js";
+import { announceMissingLessons, reloadOnChange } from "./play.js";
 import { counted } from "./progress.js";
 import { isUpdateWaiting, keepForLater, letUpdateIn } from "./update.js";
 
@@ -72,10 +73,10 @@ globalThis.bivalentPage = Object.freeze({
   tell,
 });
 
-if (DEVELOPMENT) {
-  new EventSource("changes").addEventListener("message", () => location.reload());
-} else {
-  addEventListener("bivalent-shown", keepForLater, { once: true });
+if (PLAY) {
+  reloadOnChange();
+  announceMissingLessons();
 }
+if (!DEVELOPMENT) addEventListener("bivalent-shown", keepForLater, { once: true });
 
 await needed(PROGRAM, compile(PROGRAM).then((module) => start({ module_or_path: module })));

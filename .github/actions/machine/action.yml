@@ -20,6 +20,7 @@ runs:
         path: |
           ~/.cargo/bin/trunk
           ~/.cargo/bin/wasm-bindgen*
+          .tools
           ~/.cargo/registry/cache
           ~/.cargo/registry/index
           target
