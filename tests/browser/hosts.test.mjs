@@ -20,7 +20,8 @@ test("every copy of the page is an app of its own", async (t) => {
     const { open, url } = await chromium(t, { base, fresh: true });
     const page = await open();
     const browser = await page.context().newCDPSession(page);
-    assert.equal((await browser.send("Page.getAppId")).appId, url);
+    // Page.getAppId reports the same ID, but the headless shell lacks it.
+    assert.equal((await browser.send("Page.getAppManifest")).manifest.id, url);
   }
 });
 
