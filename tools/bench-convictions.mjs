@@ -32,7 +32,7 @@ const page = await browser.newPage({ locale: "en", reducedMotion: "reduce", serv
 
 /** @type {number[]} */
 const times = [];
-for (const [, protocol, bug] of variants) {
+for (const [protocol, bug] of variants) {
   await page.goto(`${server.url}?${times.length}#v1/${protocol}`);
   await page.getByRole("button", { name: "Set up" }).click();
   await page.locator("#parameter-bug").selectOption(bug);
