@@ -11,6 +11,7 @@ mod explore;
 mod failures;
 pub mod fragment;
 mod hybrid;
+pub mod intervention;
 mod lab;
 mod ledger;
 mod lesson;

@@ -1,12 +1,12 @@
 //! A run that somebody draws: nothing happens in it by itself, so that an event can be added or moved anywhere while all
 //! others stay in their order.
 
-use super::intervention::Intervention;
 use super::log::Happening;
 use super::machine::Machine;
 use super::protocol::Protocol;
 use super::scenario::Scenario;
 use crate::sim::{Action, Event, MessageId, ProcessId};
+use bivalent_wire::intervention::Intervention;
 use std::collections::BTreeMap;
 
 /// The maximum length of a drawing: each change of one replays it.

@@ -1,9 +1,6 @@
 //! Errors of this module in Chinese.
 
-use super::verbs;
-use super::{
-    BadInput, BadIntervention, BadScenario, BadSetting, MAX_INTERVENTIONS, MAX_STEPS, RunError,
-};
+use super::{BadInput, BadScenario, BadSetting, MAX_INTERVENTIONS, MAX_STEPS, RunError};
 use crate::sim::Refusal;
 use bivalent_wire::Clocks;
 use bivalent_wire::words::Explain;
@@ -98,26 +95,6 @@ impl Explain for BadInput {
             }
             BadInput::NoNumber(verb) => format!("`{verb}` 不带数字"),
             BadInput::Number(error) => error.chinese(),
-        }
-    }
-}
-
-impl Explain for BadIntervention {
-    fn chinese(&self) -> String {
-        match self {
-            BadIntervention::Verb(verb) => {
-                format!(
-                    "`{verb}` 不是一种可以执行的操作；可用的有：{}",
-                    verbs().replace(", ", "、")
-                )
-            }
-            BadIntervention::Form { text, form } => {
-                let example = form.rsplit("as in ").next().unwrap_or(form);
-                format!("`{text}` 的格式不对；正确的例子：{example}")
-            }
-            BadIntervention::Step(text) => {
-                format!("`{text}` 的格式不对；应为“步数:操作”，步数从 1 开始，例如 12:crash.0")
-            }
         }
     }
 }

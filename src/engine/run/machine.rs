@@ -1,6 +1,5 @@
 //! The time machine: a run that can be stepped and sought.
 
-use super::intervention::Intervention;
 use super::limit;
 use super::log::{EventLog, Happening, Log, Page, Record};
 use super::protocol::{BadInput, Protocol};
@@ -12,6 +11,7 @@ use crate::sim::{
     ProcessId, Time, TimerId,
 };
 use bivalent_wire::OperationView;
+use bivalent_wire::intervention::Intervention;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use std::cell::RefCell;

@@ -17,11 +17,11 @@ mod scenario;
 mod storm;
 mod tree;
 
-pub use changes::{reset, retitled};
-pub use intervention::{
-    BadIntervention, Intervention, describe, describe_crashes, describe_schedule, gesture,
-    letter_of, verb_of, verbs,
+pub use bivalent_wire::intervention::{
+    BadIntervention, Intervention, gesture, letter_of, verb_of, verbs,
 };
+pub use changes::{reset, retitled};
+pub use intervention::{describe, describe_crashes, describe_schedule};
 pub use log::{Happening, Log, Passage, Record};
 pub use machine::{Coming, Lane, MAX_STEPS, Machine, Mismatch, Moment};
 pub use parameter::{

@@ -1,10 +1,10 @@
 //! The interface of a protocol folder.
 
-use super::intervention::Intervention;
 use super::parameter::{BadSetting, Parameter, Settings};
 use super::scenario::Scenario;
 use crate::check::{Monitor, Status};
 use crate::sim::{LocalClock, Process, ProcessId};
+use bivalent_wire::intervention::Intervention;
 use bivalent_wire::words::Phrase;
 use std::collections::BTreeMap;
 

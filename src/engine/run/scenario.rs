@@ -1,12 +1,12 @@
 //! A scenario: everything that determines a run.
 
-use super::intervention::{self, Intervention};
 use super::parameter::{BadSetting, Parameter, SEED, Settings};
 use crate::sim::{
     Action, CrashSemantics, EngineSettings, LinkQuality, Network, PARTS_PER_THOUSAND, Place,
     ProcessId, Schedule, Time,
 };
 use bivalent_wire::Clocks;
+use bivalent_wire::intervention::{self, Intervention};
 use bivalent_wire::words::clip;
 use std::collections::BTreeMap;
 

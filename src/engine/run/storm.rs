@@ -1,7 +1,7 @@
 //! Fault injection: random faults that follow from the seed, for sweeps.
 
-use super::intervention::Intervention;
 use crate::sim::{Action, Dice, LinkQuality, Part, ProcessId, ProcessSet, Recovery};
+use bivalent_wire::intervention::Intervention;
 
 /// The mean number of steps between two faults.
 const SPACING: u32 = 6;

@@ -1,12 +1,12 @@
 //! The tree of runs: branches, undo and redo.
 
 use super::drawing::Drawing;
-use super::intervention::{self, BadIntervention, Intervention};
 use super::machine::{MAX_STEPS, Machine};
 use super::protocol::{BadInput, Protocol};
 use super::scenario::{BadScenario, MAX_INTERVENTIONS, Scenario};
 use crate::sim::{Action, Event, MessageId, Process, ProcessId, Refusal};
 use bivalent_wire::Clocks;
+use bivalent_wire::intervention::{self, BadIntervention, Intervention};
 use std::fmt;
 
 /// The maximum number of branches. The oldest one that is neither shown nor an ancestor is dropped first.

@@ -1,9 +1,9 @@
 //! A configuration: the states of all processes, their stable storage, and the message buffer.
 
 use super::digest::digest_of;
-use super::process::{Context, Effects, MessageId, Process, ProcessId, ProcessSet};
-use super::semantics::Memory;
+use super::process::{Context, Effects, Process, ProcessSet};
 use super::slot::{PendingTimer, Slot};
+use super::{Memory, MessageId, ProcessId};
 use std::sync::Arc;
 
 /// A message in transit. Its name belongs to the simulation and is not compared.

@@ -1,10 +1,10 @@
 //! Events, their effects, and observers.
 
-use super::clock::Time;
-use super::engine::Action;
+use super::Action;
 use super::network::Loss;
-use super::process::{MessageId, Process, ProcessId, TimerId};
+use super::process::Process;
 use super::refusal::Refusal;
+use super::{MessageId, ProcessId, Time, TimerId};
 
 /// The event of a step. Rare and large ones are boxed, since logs have many events.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,11 +1,10 @@
 //! Read access to the state of a run, for monitors and protocols.
 
-use super::clock::Time;
 use super::configuration::Envelope;
 use super::engine::{Engine, Surroundings};
-use super::process::{Process, ProcessId, ProcessSet};
-use super::semantics::Recovery;
+use super::process::{Process, ProcessSet};
 use super::slot::Slot;
+use super::{ProcessId, Recovery, Time};
 use bivalent_wire::{FailureModel, ProcessStatus as Status};
 use std::collections::BTreeSet;
 use std::ops::Deref;

@@ -11,7 +11,6 @@
 //! Everything is integer arithmetic, and every draw belongs to a name (see [`Dice`]), so the same
 //! scenario gives the same run natively and in every browser.
 
-mod clock;
 mod configuration;
 mod dice;
 mod digest;
@@ -22,24 +21,25 @@ mod global_state;
 mod network;
 mod process;
 mod refusal;
-mod semantics;
 mod signature;
 mod slot;
 mod traitor;
 
+pub use bivalent_wire::intervention::{
+    Action, CrashSemantics, Keep, LinkQuality, LocalClock, Memory, MessageId, Place, ProcessId,
+    Recovery, Schedule, Time, TimerId,
+};
 pub use bivalent_wire::{FailureModel, ProcessStatus as Status};
-pub use clock::{LocalClock, Time};
 pub use configuration::{Buffer, Configuration, Envelope};
 pub use dice::{Dice, Part};
 pub use digest::{Digest, digest_of};
-pub use engine::{Action, Engine, EngineSettings, Flight, Surroundings};
+pub use engine::{Engine, EngineSettings, Flight, Surroundings};
 pub use event::{Event, Nothing, Observer, Performed};
 pub use footprint::{Exceeded, MAX_MEMORY, Source, StateSize};
 pub use global_state::{GlobalState, LocalState};
-pub use network::{Fate, LinkQuality, Loss, Network, PARTS_PER_THOUSAND, Place};
-pub use process::{Context, Effect, Effects, MessageId, Process, ProcessId, ProcessSet, TimerId};
+pub use network::{Fate, Loss, Network, PARTS_PER_THOUSAND};
+pub use process::{Context, Effect, Effects, Process, ProcessSet};
 pub use refusal::Refusal;
-pub use semantics::{CrashSemantics, Keep, Memory, Recovery, Schedule};
 pub use signature::Signed;
 pub use slot::{PendingTimer, Slot, Stimulus};
 pub use traitor::{Editable, HONEST, Treason, Unforgeable};

@@ -1,53 +1,10 @@
 //! The interface between protocol and simulator: a deterministic state machine whose effects are data.
 
-use super::clock::Time;
 use super::footprint::{Source, StateSize};
 use super::traitor::{Editable, Unforgeable};
-use std::fmt::{self, Debug};
+use super::{ProcessId, Time};
+use std::fmt::Debug;
 use std::hash::Hash;
-
-/// The id of a process, shown as `p0`, `p1`, ...
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct ProcessId(pub u32);
-
-impl fmt::Display for ProcessId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "p{}", self.0)
-    }
-}
-
-/// The permanent name of a message: its sender, its send number (from 1), and a copy number for duplicates. Shown as
-/// `2-4`, or `2-4.1` for the first duplicate.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct MessageId {
-    pub from: ProcessId,
-    /// The send number, from 1.
-    pub nth: u32,
-    /// 0 for the original, 1, 2, ... for duplicates.
-    pub copy: u16,
-}
-
-impl fmt::Display for MessageId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}-{}", self.from.0, self.nth)?;
-        if self.copy > 0 { write!(f, ".{}", self.copy) } else { Ok(()) }
-    }
-}
-
-/// The permanent name of a timer: its process and its timer number (from 1). Shown as `2-4`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct TimerId {
-    /// The process that set it.
-    pub process: ProcessId,
-    /// The timer number, from 1.
-    pub nth: u32,
-}
-
-impl fmt::Display for TimerId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}-{}", self.process.0, self.nth)
-    }
-}
 
 /// A set of processes with ids below 128, as a bitmap: quorums, voters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

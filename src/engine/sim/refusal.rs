@@ -1,7 +1,7 @@
 //! Reasons why an intervention is not possible.
 
 use super::FailureModel;
-use super::process::{MessageId, ProcessId, TimerId};
+use super::{MessageId, ProcessId, TimerId};
 
 /// Why an intervention is not possible at present.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]

@@ -1,6 +1,7 @@
 //! Symbolic signatures, which are unforgeable by construction.
 
-use super::process::{Context, ProcessId};
+use super::ProcessId;
+use super::process::Context;
 use std::ops::Deref;
 
 /// A value signed by a process.

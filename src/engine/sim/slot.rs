@@ -1,9 +1,8 @@
 //! The local state of a process, and its reactions without an environment.
 
-use super::clock::Time;
-use super::process::{Context, Effect, Effects, Process, ProcessId, ProcessSet};
-use super::semantics::{Keep, Memory};
+use super::process::{Context, Effect, Effects, Process, ProcessSet};
 use super::traitor::Treason;
+use super::{Keep, Memory, ProcessId, Time};
 use bivalent_wire::ProcessStatus as Status;
 use std::hash::{Hash, Hasher};
 

@@ -1,7 +1,7 @@
 //! Byzantine processes ('traitors').
 
 use super::configuration::Envelope;
-use super::process::{MessageId, ProcessId};
+use super::{MessageId, ProcessId};
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 

@@ -6,10 +6,10 @@ mod queue;
 
 use crate::sim::footprint::Footprint;
 use crate::sim::{
-    Configuration, CrashSemantics, Digest, Effects, Event, Exceeded, FailureModel, LocalClock,
-    Network, Observer, Place, Process, ProcessId, ProcessSet, Recovery, Schedule, StateSize, Time,
+    Action, Configuration, CrashSemantics, Digest, Effects, Event, Exceeded, FailureModel,
+    LocalClock, Network, Observer, Place, Process, ProcessId, ProcessSet, Recovery, Schedule,
+    StateSize, Time,
 };
-pub use action::Action;
 use queue::{Due, Pending, TIDY};
 use std::collections::{BTreeMap, BinaryHeap, VecDeque};
 use std::hash::{Hash, Hasher};

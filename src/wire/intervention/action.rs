@@ -1,0 +1,137 @@
+//! The kinds of intervention.
+
+use super::{
+    CrashSemantics, LinkQuality, LocalClock, Memory, MessageId, Place, ProcessId, Schedule, Time,
+    TimerId,
+};
+use crate::FailureModel;
+
+/// An intervention: an event that the schedule would not have produced.
+///
+/// `I` is the type of requests to a process: its own input type, or unparsed text.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Action<I> {
+    /// Crashes the process, with the crash semantics in force.
+    Crash(ProcessId),
+    /// Crashes the process during its next event, after so many effects.
+    CrashDuring(ProcessId, u32),
+    /// Recovers the process; `None` for the memory that the crash semantics leave it.
+    Recover(ProcessId, Option<Memory>),
+    /// Pauses the process. It keeps its state, and messages to it wait.
+    Pause(ProcessId),
+    /// Resumes a paused process.
+    Resume(ProcessId),
+    /// Drops the message.
+    Drop(MessageId),
+    /// Duplicates the message.
+    Duplicate(MessageId),
+    /// Delays the message.
+    Delay(MessageId, Time),
+    /// Delivers the message next.
+    Deliver(MessageId),
+    /// Holds the message until it is released.
+    Hold(MessageId),
+    /// Releases a held message.
+    Release(MessageId),
+    /// Fires the timer now.
+    Fire(TimerId),
+    /// Sends a request to the process.
+    Input(ProcessId, I),
+    /// Moves the process, which changes its latencies.
+    Move(ProcessId, Place),
+    /// Sets the process's local clock.
+    SetClock(ProcessId, LocalClock),
+    /// Cuts the link from the first process to the second.
+    Cut(ProcessId, ProcessId),
+    /// Heals the link from the first process to the second.
+    Heal(ProcessId, ProcessId),
+    /// Partitions the group from all other processes.
+    Split(Vec<ProcessId>),
+    /// Heals all cuts.
+    HealAll,
+    /// Sets the quality of one link (from, to), or the default quality.
+    SetLink(Option<(ProcessId, ProcessId)>, LinkQuality),
+    /// Sets the timing model.
+    SetSchedule(Schedule),
+    /// Sets the crash semantics.
+    SetCrashSemantics(CrashSemantics),
+    /// Makes the message arrive earlier, now at the earliest.
+    Hurry(MessageId, Time),
+    /// Sets the latency added on one link (from, to), or the default one.
+    Slow(Option<(ProcessId, ProcessId)>, Time),
+    /// Makes the processes Byzantine, with this behaviour and as accomplices, or lets them follow their protocol
+    /// again ([`HONEST`]).
+    Turn(Vec<ProcessId>, String),
+    /// Forges a message in transit from a Byzantine process: this field, this number.
+    Forge(MessageId, String, u32),
+    /// Has a Byzantine process replay a message, to this receiver.
+    Replay(MessageId, ProcessId),
+    /// Send omission: cuts all links from the process.
+    Mute(ProcessId),
+    /// Receive omission: cuts all links to the process.
+    Deafen(ProcessId),
+    /// Determines the pending random choice of the process.
+    Choose(ProcessId, u32),
+    /// Sets the failure model of the process.
+    SetFailures(ProcessId, FailureModel),
+    // New variants come last: their indexes are part of digests.
+}
+
+impl<I> Action<I> {
+    /// Converts the request in an action.
+    ///
+    /// # Errors
+    ///
+    /// If `read` fails.
+    pub fn try_map<J, E>(self, read: impl FnOnce(I) -> Result<J, E>) -> Result<Action<J>, E> {
+        Ok(match self {
+            Action::Input(p, input) => Action::Input(p, read(input)?),
+            Action::Crash(p) => Action::Crash(p),
+            Action::CrashDuring(p, after) => Action::CrashDuring(p, after),
+            Action::Recover(p, memory) => Action::Recover(p, memory),
+            Action::Pause(p) => Action::Pause(p),
+            Action::Resume(p) => Action::Resume(p),
+            Action::Drop(id) => Action::Drop(id),
+            Action::Duplicate(id) => Action::Duplicate(id),
+            Action::Delay(id, by) => Action::Delay(id, by),
+            Action::Deliver(id) => Action::Deliver(id),
+            Action::Hold(id) => Action::Hold(id),
+            Action::Release(id) => Action::Release(id),
+            Action::Fire(id) => Action::Fire(id),
+            Action::Choose(p, option) => Action::Choose(p, option),
+            Action::Move(p, place) => Action::Move(p, place),
+            Action::SetClock(p, clock) => Action::SetClock(p, clock),
+            Action::Cut(from, to) => Action::Cut(from, to),
+            Action::Heal(from, to) => Action::Heal(from, to),
+            Action::Split(group) => Action::Split(group),
+            Action::HealAll => Action::HealAll,
+            Action::SetLink(link, quality) => Action::SetLink(link, quality),
+            Action::SetSchedule(schedule) => Action::SetSchedule(schedule),
+            Action::SetCrashSemantics(semantics) => Action::SetCrashSemantics(semantics),
+            Action::Hurry(id, by) => Action::Hurry(id, by),
+            Action::Slow(link, by) => Action::Slow(link, by),
+            Action::Turn(group, conduct) => Action::Turn(group, conduct),
+            Action::Forge(id, field, value) => Action::Forge(id, field, value),
+            Action::Replay(id, to) => Action::Replay(id, to),
+            Action::Mute(p) => Action::Mute(p),
+            Action::Deafen(p) => Action::Deafen(p),
+            Action::SetFailures(p, model) => Action::SetFailures(p, model),
+        })
+    }
+}
+
+impl<I> Action<I> {
+    /// The message in transit that it affects, if it affects one.
+    pub fn message(&self) -> Option<MessageId> {
+        match self {
+            Action::Drop(id)
+            | Action::Duplicate(id)
+            | Action::Delay(id, _)
+            | Action::Hurry(id, _)
+            | Action::Deliver(id)
+            | Action::Hold(id)
+            | Action::Release(id) => Some(*id),
+            _ => None,
+        }
+    }
+}

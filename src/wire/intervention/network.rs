@@ -1,0 +1,33 @@
+//! Positions of processes and the quality of links.
+
+/// A position on the canvas. Distance determines latency.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Place {
+    /// The horizontal position, from the left.
+    pub x: i32,
+    /// The vertical position, from the top.
+    pub y: i32,
+}
+
+impl Place {
+    /// The width and height of the canvas.
+    pub const SIZE: i32 = 1000;
+
+    /// Euclidean distance, rounded down.
+    pub fn distance(self, other: Place) -> u64 {
+        let dx = i64::from(self.x) - i64::from(other.x);
+        let dy = i64::from(self.y) - i64::from(other.y);
+        (dx * dx + dy * dy).unsigned_abs().isqrt()
+    }
+}
+
+/// Link quality. Probabilities are in thousandths.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct LinkQuality {
+    /// The probability that a message is lost.
+    pub loss: u16,
+    /// The probability that a message is duplicated.
+    pub duplicate: u16,
+    /// The probability that a message takes up to four times as long, so that later ones overtake it.
+    pub reorder: u16,
+}

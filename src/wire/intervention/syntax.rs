@@ -1,0 +1,403 @@
+//! Interventions as text (`12:crash.0`, `30:drop.2-4`).
+//!
+//! The syntax is part of every link, so that verbs can be added but not changed.
+
+use super::{
+    Action, CrashSemantics, Keep, LinkQuality, LocalClock, Memory, MessageId, Place, ProcessId,
+    Recovery, Schedule, Time, TimerId,
+};
+use crate::FailureModel;
+use crate::words::{Explain, clip};
+use std::fmt;
+use std::str::FromStr;
+
+/// An intervention, and the step that it takes (from 1).
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Intervention {
+    /// The step.
+    pub step: u32,
+    /// The action. Requests to processes are text, which the protocol parses.
+    pub action: Action<String>,
+}
+
+/// Invalid text of an intervention.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum BadIntervention {
+    /// An unknown verb.
+    #[error("`{0}` is not something that can be done; known are: {known}", known = verbs())]
+    Verb(String),
+    /// Invalid arguments of a verb.
+    #[error("`{text}`: expected {form}")]
+    Form {
+        text: String,
+        /// The syntax of its arguments.
+        form: &'static str,
+    },
+    /// No step, or not a number from 1 on.
+    #[error("`{0}`: expected STEP:VERB with a step from 1 on, as in 12:crash.0")]
+    Step(String),
+}
+
+impl Explain for BadIntervention {
+    fn chinese(&self) -> String {
+        match self {
+            BadIntervention::Verb(verb) => {
+                format!(
+                    "`{verb}` 不是一种可以执行的操作；可用的有：{}",
+                    verbs().replace(", ", "、")
+                )
+            }
+            BadIntervention::Form { text, form } => {
+                let example = form.rsplit("as in ").next().unwrap_or(form);
+                format!("`{text}` 的格式不对；正确的例子：{example}")
+            }
+            BadIntervention::Step(text) => {
+                format!("`{text}` 的格式不对；应为“步数:操作”，步数从 1 开始，例如 12:crash.0")
+            }
+        }
+    }
+}
+
+/// All interventions: (letter in packed links, verb, syntax of the arguments). Entries can be added but not changed.
+const VERBS: [(char, &str, &str); 31] = [
+    ('c', "crash", "a process, as in crash.0"),
+    ('d', "crashduring", "a process and a number of effects, as in crashduring.0.1"),
+    ('r', "recover", "a process, and perhaps stable or nothing, as in recover.0.nothing"),
+    ('p', "pause", "a process, as in crash.0"),
+    ('q', "resume", "a process, as in crash.0"),
+    ('x', "drop", "a message, as in drop.2-4"),
+    ('u', "dup", "a message, as in drop.2-4"),
+    ('l', "delay", "a message and milliseconds (at most an hour), as in delay.2-4.20"),
+    ('n', "next", "a message, as in drop.2-4"),
+    ('h', "hold", "a message, as in drop.2-4"),
+    ('e', "release", "a message, as in drop.2-4"),
+    ('f', "fire", "a timer, as in fire.2-3"),
+    ('a', "ask", "a process and what to ask, as in ask.1.propose.7"),
+    ('m', "move", "a process and its place, as in move.2.300.400"),
+    ('k', "clock", "a process, an offset in ms and a drift in ppm, as in clock.2.-5.100"),
+    ('t', "cut", "a link, as in cut.0-1"),
+    ('w', "heal", "a link, as in cut.0-1"),
+    ('s', "split", "a group of processes, as in split.0-1"),
+    ('j', "join", "nothing, as in join"),
+    (
+        'i',
+        "link",
+        "a link or all, with loss, duplication and reordering in parts of a thousand, as in link.all.50.0.0",
+    ),
+    (
+        'g',
+        "schedule",
+        "timed, async, or a time in ms until which it is asynchronous, as in schedule.gst.300",
+    ),
+    (
+        'y',
+        "crashes",
+        "stop, stable or amnesia, and what happens to messages to it, messages from it and its timers (lost or kept), as in crashes.stable.lost.kept.lost",
+    ),
+    ('v', "hurry", "a message and milliseconds (at most an hour), as in hurry.2-4.20"),
+    ('o', "slow", "a link or all and milliseconds (at most an hour), as in slow.0-1.50"),
+    ('b', "turn", "processes and how they misbehave (or honest), as in turn.0-1.silent"),
+    ('z', "forge", "a message, a field and a number, as in forge.2-4.view.3"),
+    ('M', "mute", "a process, as in mute.0"),
+    ('D', "deafen", "a process, as in deafen.0"),
+    ('R', "replay", "a message and a receiver, as in replay.2-4.3"),
+    ('C', "choose", "a process and an option, as in choose.0.1"),
+    (
+        'F',
+        "fails",
+        "a process and any, amnesia, recovery, omission, stop or correct, as in fails.0.stop",
+    ),
+];
+
+/// All verbs, for error messages.
+pub fn verbs() -> String {
+    VERBS.map(|(_, verb, _)| verb).join(", ")
+}
+
+/// The verb for a letter of packed links.
+pub fn verb_of(letter: char) -> Option<&'static str> {
+    VERBS.iter().find(|(short, ..)| *short == letter).map(|(_, verb, _)| *verb)
+}
+
+/// The letter of a verb in packed links.
+pub fn letter_of(verb: &str) -> Option<char> {
+    VERBS.iter().find(|(_, long, _)| *long == verb).map(|(letter, ..)| *letter)
+}
+
+/// The maximum delay of a message or a link by one intervention, in milliseconds.
+const MAX_DELAY: u64 = 3_600_000;
+
+impl fmt::Display for Intervention {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}:{}", self.step, show(&self.action))
+    }
+}
+
+impl FromStr for Intervention {
+    type Err = BadIntervention;
+
+    fn from_str(text: &str) -> Result<Self, BadIntervention> {
+        let bad = || BadIntervention::Step(clip(text));
+        let (step, action) = text.split_once(':').ok_or_else(bad)?;
+        let step = step.parse().ok().filter(|&step| step > 0).ok_or_else(bad)?;
+        Ok(Self { step, action: read(action)? })
+    }
+}
+
+/// The text of several actions that are one gesture.
+pub fn gesture(actions: &[Action<String>]) -> String {
+    actions.iter().map(show).collect::<Vec<_>>().join(";")
+}
+
+/// The text of an action.
+pub fn show(action: &Action<String>) -> String {
+    match action {
+        Action::Crash(p) => format!("crash.{}", p.0),
+        Action::CrashDuring(p, after) => format!("crashduring.{}.{after}", p.0),
+        Action::Recover(p, None) => format!("recover.{}", p.0),
+        Action::Recover(p, Some(Memory::Stable)) => format!("recover.{}.stable", p.0),
+        Action::Recover(p, Some(Memory::Nothing)) => format!("recover.{}.nothing", p.0),
+        Action::Pause(p) => format!("pause.{}", p.0),
+        Action::Resume(p) => format!("resume.{}", p.0),
+        Action::Drop(id) => format!("drop.{id}"),
+        Action::Duplicate(id) => format!("dup.{id}"),
+        Action::Delay(id, by) => format!("delay.{id}.{}", by.0 / 1000),
+        Action::Hurry(id, by) => format!("hurry.{id}.{}", by.0 / 1000),
+        Action::Deliver(id) => format!("next.{id}"),
+        Action::Hold(id) => format!("hold.{id}"),
+        Action::Release(id) => format!("release.{id}"),
+        Action::Fire(id) => format!("fire.{id}"),
+        Action::Choose(p, option) => format!("choose.{}.{option}", p.0),
+        Action::Input(p, input) => format!("ask.{}.{input}", p.0),
+        Action::Move(p, Place { x, y }) => format!("move.{}.{x}.{y}", p.0),
+        Action::SetClock(p, LocalClock { offset, drift }) => {
+            format!("clock.{}.{}.{drift}", p.0, offset / 1000)
+        }
+        Action::Cut(from, to) => format!("cut.{}-{}", from.0, to.0),
+        Action::Heal(from, to) => format!("heal.{}-{}", from.0, to.0),
+        Action::Split(group) => {
+            let group: Vec<String> = group.iter().map(|p| p.0.to_string()).collect();
+            format!("split.{}", group.join("-"))
+        }
+        Action::HealAll => "join".to_owned(),
+        Action::SetLink(link, LinkQuality { loss, duplicate, reorder }) => {
+            format!("link.{}.{loss}.{duplicate}.{reorder}", show_links(*link))
+        }
+        Action::Slow(link, by) => format!("slow.{}.{}", show_links(*link), by.0 / 1000),
+        Action::SetSchedule(schedule) => format!("schedule.{schedule}"),
+        Action::SetCrashSemantics(semantics) => format!("crashes.{semantics}"),
+        Action::Turn(group, conduct) => {
+            let group: Vec<String> = group.iter().map(|p| p.0.to_string()).collect();
+            format!("turn.{}.{conduct}", group.join("-"))
+        }
+        Action::Forge(id, field, value) => format!("forge.{id}.{field}.{value}"),
+        Action::Replay(id, to) => format!("replay.{id}.{}", to.0),
+        Action::Mute(p) => format!("mute.{}", p.0),
+        Action::Deafen(p) => format!("deafen.{}", p.0),
+        Action::SetFailures(p, model) => format!("fails.{}.{}", p.0, model.name()),
+    }
+}
+
+/// The text of a link, or of all links.
+fn show_links(link: Option<(ProcessId, ProcessId)>) -> String {
+    match link {
+        Some((from, to)) => format!("{}-{}", from.0, to.0),
+        None => "all".to_owned(),
+    }
+}
+
+/// Parses an action.
+///
+/// # Errors
+///
+/// If the verb is unknown or its arguments are invalid.
+pub fn read(text: &str) -> Result<Action<String>, BadIntervention> {
+    let (verb, rest) = text.split_once('.').unwrap_or((text, ""));
+    let known = VERBS.iter().find(|(_, known, _)| *known == verb);
+    let (.., form) = *known.ok_or_else(|| BadIntervention::Verb(clip(verb)))?;
+    action(verb, rest).ok_or_else(|| BadIntervention::Form { text: clip(text), form })
+}
+
+fn action(verb: &str, rest: &str) -> Option<Action<String>> {
+    let parts: Vec<&str> = if rest.is_empty() { Vec::new() } else { rest.split('.').collect() };
+    let only = || if parts.len() == 1 { Some(parts[0]) } else { None };
+    Some(match verb {
+        "crash" => Action::Crash(process(only()?)?),
+        "pause" => Action::Pause(process(only()?)?),
+        "resume" => Action::Resume(process(only()?)?),
+        "crashduring" => match parts[..] {
+            [p, after] => Action::CrashDuring(process(p)?, after.parse().ok()?),
+            _ => return None,
+        },
+        "recover" => match parts[..] {
+            [p] => Action::Recover(process(p)?, None),
+            [p, "stable"] => Action::Recover(process(p)?, Some(Memory::Stable)),
+            [p, "nothing"] => Action::Recover(process(p)?, Some(Memory::Nothing)),
+            _ => return None,
+        },
+        "drop" => Action::Drop(message(rest)?),
+        "dup" => Action::Duplicate(message(rest)?),
+        "next" => Action::Deliver(message(rest)?),
+        "hold" => Action::Hold(message(rest)?),
+        "release" => Action::Release(message(rest)?),
+        "delay" | "hurry" => {
+            let (id, by) = rest.rsplit_once('.')?;
+            let (id, by) = (message(id)?, span(by)?);
+            if verb == "delay" { Action::Delay(id, by) } else { Action::Hurry(id, by) }
+        }
+        "fire" => {
+            let (process, nth) = pair(only()?)?;
+            Action::Fire(TimerId { process, nth })
+        }
+        "choose" => match parts[..] {
+            [p, option] => Action::Choose(process(p)?, option.parse().ok()?),
+            _ => return None,
+        },
+        "ask" => {
+            let (p, input) = rest.split_once('.')?;
+            let plain = |c: char| c.is_ascii_alphanumeric() || c == '.' || c == '-';
+            let fits = (1..=64).contains(&input.len()) && input.chars().all(plain);
+            Action::Input(process(p)?, fits.then(|| input.to_owned())?)
+        }
+        "move" => match parts[..] {
+            [p, x, y] => {
+                Action::Move(process(p)?, Place { x: x.parse().ok()?, y: y.parse().ok()? })
+            }
+            _ => return None,
+        },
+        "clock" => match parts[..] {
+            [p, offset, drift] => {
+                let offset = i64::from(offset.parse::<i32>().ok()?) * 1000;
+                Action::SetClock(process(p)?, LocalClock { offset, drift: drift.parse().ok()? })
+            }
+            _ => return None,
+        },
+        "cut" => {
+            let (from, to) = pair(only()?)?;
+            Action::Cut(from, ProcessId(to))
+        }
+        "heal" => {
+            let (from, to) = pair(only()?)?;
+            Action::Heal(from, ProcessId(to))
+        }
+        "split" => Action::Split(processes(only()?)?),
+        "join" => match parts[..] {
+            [] => Action::HealAll,
+            _ => return None,
+        },
+        "link" => match parts[..] {
+            [link, loss, duplicate, reorder] => {
+                let (loss, duplicate) = (loss.parse().ok()?, duplicate.parse().ok()?);
+                let reorder = reorder.parse().ok()?;
+                Action::SetLink(links(link)?, LinkQuality { loss, duplicate, reorder })
+            }
+            _ => return None,
+        },
+        "slow" => match parts[..] {
+            [link, by] => Action::Slow(links(link)?, span(by)?),
+            _ => return None,
+        },
+        "schedule" => Action::SetSchedule(read_schedule(rest)?),
+        "crashes" => Action::SetCrashSemantics(read_crashes(rest)?),
+        "turn" => match parts[..] {
+            [group, conduct] => Action::Turn(processes(group)?, word(conduct)?),
+            _ => return None,
+        },
+        "forge" => {
+            let (rest, value) = rest.rsplit_once('.')?;
+            let (id, field) = rest.rsplit_once('.')?;
+            Action::Forge(message(id)?, word(field)?, value.parse().ok()?)
+        }
+        "fails" => match parts[..] {
+            [p, model] => {
+                let model = FailureModel::ALL.into_iter().find(|it| it.name() == model)?;
+                Action::SetFailures(process(p)?, model)
+            }
+            _ => return None,
+        },
+        "mute" => Action::Mute(process(only()?)?),
+        "deafen" => Action::Deafen(process(only()?)?),
+        "replay" => {
+            let (id, to) = rest.rsplit_once('.')?;
+            Action::Replay(message(id)?, process(to)?)
+        }
+        _ => return None,
+    })
+}
+
+fn process(text: &str) -> Option<ProcessId> {
+    text.parse().ok().map(ProcessId)
+}
+
+/// Parses a group of processes: `0-1-2`.
+fn processes(text: &str) -> Option<Vec<ProcessId>> {
+    let group: Option<Vec<ProcessId>> = text.split('-').map(process).collect();
+    group.filter(|group| group.len() <= 1000)
+}
+
+/// Parses a name that a protocol defines: short, with lower-case letters and hyphens.
+fn word(text: &str) -> Option<String> {
+    let plain = |c: char| c.is_ascii_lowercase() || c == '-';
+    let fits = (1..=20).contains(&text.len()) && text.chars().all(plain);
+    fits.then(|| text.to_owned())
+}
+
+fn pair(text: &str) -> Option<(ProcessId, u32)> {
+    let (a, b) = text.split_once('-')?;
+    Some((process(a)?, b.parse().ok()?))
+}
+
+/// Parses a link or `all`, for which the inner value is `None`.
+fn links(text: &str) -> Option<Option<(ProcessId, ProcessId)>> {
+    match text {
+        "all" => Some(None),
+        link => pair(link).map(|(from, to)| Some((from, ProcessId(to)))),
+    }
+}
+
+/// Parses a duration in milliseconds.
+fn span(text: &str) -> Option<Time> {
+    text.parse().ok().filter(|&by: &u64| by <= MAX_DELAY).map(Time::millis)
+}
+
+fn message(text: &str) -> Option<MessageId> {
+    let (name, copy) = match text.split_once('.') {
+        Some((name, copy)) => (name, copy.parse().ok().filter(|&copy| copy > 0)?),
+        None => (text, 0),
+    };
+    let (from, nth) = pair(name)?;
+    Some(MessageId { from, nth, copy })
+}
+
+/// Parses a timing model.
+pub fn read_schedule(text: &str) -> Option<Schedule> {
+    match text {
+        "timed" => Some(Schedule::Timed),
+        "async" => Some(Schedule::Asynchronous),
+        _ => {
+            let gst: u32 = text.strip_prefix("gst.")?.parse().ok()?;
+            Some(Schedule::PartiallySynchronous { gst: Time::millis(gst.into()) })
+        }
+    }
+}
+
+/// Parses crash semantics. Missing parts have their defaults.
+pub fn read_crashes(text: &str) -> Option<CrashSemantics> {
+    let mut parts = text.split('.');
+    let recovery = match parts.next()? {
+        "stop" => Recovery::Never,
+        "stable" => Recovery::Stable,
+        "amnesia" => Recovery::Amnesia,
+        _ => return None,
+    };
+    let mut semantics = CrashSemantics { recovery, ..CrashSemantics::default() };
+    for field in [&mut semantics.inbound, &mut semantics.outbound, &mut semantics.timers] {
+        *field = match parts.next() {
+            None => *field,
+            Some("lost") => Keep::Lost,
+            Some("kept") => Keep::Kept,
+            Some(_) => return None,
+        };
+    }
+    parts.next().is_none().then_some(semantics)
+}
