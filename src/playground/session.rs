@@ -3,6 +3,7 @@
 use crate::error::OpenError;
 use bivalent_engine::check::{Status, Verdict};
 use bivalent_engine::run::RunError;
+use bivalent_engine::sim::Action;
 #[cfg(feature = "cli")]
 use bivalent_modelcheck::explore::{Plan, Reductions};
 use bivalent_modelcheck::{Driver, ExhaustiveSearch, flp};
@@ -108,6 +109,12 @@ impl Session {
         // A search can hold much memory, and does not apply to the new branch.
         self.exploration = None;
         self.run.act(text)
+    }
+
+    /// Applies interventions as a new branch.
+    pub(crate) fn apply(&mut self, actions: &[Action]) -> Result<(), RunError> {
+        self.exploration = None;
+        self.run.apply(actions)
     }
 
     /// Checks an intervention without applying it.

@@ -202,14 +202,13 @@ impl Link {
 
 /// An act as it stands in a link after one at step `before`.
 fn write_act(before: u32, act: &Intervention, form: Form) -> String {
-    let whole = act.to_string();
-    let doing = whole.split_once(':').map_or("", |(_, doing)| doing);
+    let doing = act.action.to_string();
     let since = act.step.saturating_sub(before);
-    let (verb, arguments) = doing.split_once('.').unwrap_or((doing, ""));
+    let (verb, arguments) = doing.split_once('.').unwrap_or((&doing, ""));
     match (form, letter_of(verb)) {
         (Form::Packed, Some(letter)) => format!("{since}{letter}{arguments}"),
-        (Form::Readable, _) if since == 1 => doing.to_owned(),
-        _ => whole,
+        (Form::Readable, _) if since == 1 => doing,
+        _ => act.to_string(),
     }
 }
 
@@ -219,7 +218,7 @@ pub(super) fn read_act(before: u32, text: &str, form: Form) -> Result<Interventi
         return Ok(text.parse()?);
     }
     if form == Form::Readable {
-        return Ok(format!("{}:{text}", before.saturating_add(1)).parse()?);
+        return Ok(Intervention { step: before.saturating_add(1), action: text.parse()? });
     }
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
     let (since, rest) = text.split_at(digits);

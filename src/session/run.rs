@@ -7,7 +7,7 @@ use super::view::matrix::matrix;
 use super::{LoadError, tell};
 use bivalent_engine::check::{Status, Verdict};
 use bivalent_engine::run::{Intervention, MAX_STEPS, Protocol, RunError, Scenario, Tree};
-use bivalent_engine::sim::Configuration;
+use bivalent_engine::sim::{Action, Configuration, MessageId};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_wire::fragment::pack;
 use bivalent_wire::words::Language;
@@ -113,7 +113,7 @@ impl Session {
     /// # Errors
     /// Why not.
     pub fn possible(&self, text: &str) -> Result<(), RunError> {
-        self.tree.possible(text).map(|_| ())
+        self.tree.possible(&text.parse()?)
     }
 
     /// Has a message arrive as another step.
@@ -121,8 +121,7 @@ impl Session {
     /// # Errors
     /// Why that is not possible; nothing is changed then.
     pub fn redeliver(&mut self, message: &str, step: u32) -> Result<(), RunError> {
-        let next = self.tree.read(&format!("next.{message}"));
-        let id = next.and_then(|next| next.message());
+        let id = MessageId::parse(message);
         let id = id.ok_or_else(|| RunError::NotAMessage(message.chars().take(40).collect()))?;
         self.tree.redeliver(id, step)
     }
@@ -183,9 +182,18 @@ impl Session {
     /// # Errors
     /// Why that is not possible; nothing is changed then.
     pub fn act(&mut self, text: &str) -> Result<(), RunError> {
+        let actions: Vec<Action> = text.split(';').map(str::parse).collect::<Result<_, _>>()?;
+        self.apply(&actions)
+    }
+
+    /// Applies interventions, one per step, as one undo entry.
+    ///
+    /// # Errors
+    /// If one of them is not possible. Then nothing changes.
+    pub fn apply(&mut self, actions: &[Action]) -> Result<(), RunError> {
         self.remember();
         let at = self.tree.machine().step();
-        self.tree.intervene(text)?;
+        self.tree.intervene(actions)?;
         // What was remembered is what there was before the step, now of another branch.
         let branch = self.tree.current().id;
         self.earlier = self.earlier.take().filter(|earlier| earlier.step == at);

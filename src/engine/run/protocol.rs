@@ -119,9 +119,10 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         let mut step = 0;
         for act in acts.split(';').filter(|act| !act.is_empty()) {
             // The default is the step after that of the intervention before.
-            let whole =
-                if act.contains(':') { act.to_owned() } else { format!("{}:{act}", step + 1) };
-            let read: Result<Intervention, _> = whole.parse();
+            let read = match act.contains(':') {
+                true => act.parse(),
+                false => act.parse().map(|action| Intervention { step: step + 1, action }),
+            };
             debug_assert!(read.is_ok(), "{read:?}");
             if let Ok(one) = read {
                 step = one.step;

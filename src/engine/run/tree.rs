@@ -6,7 +6,7 @@ use super::protocol::{BadInput, Protocol};
 use super::scenario::{BadScenario, MAX_INTERVENTIONS, Scenario};
 use crate::sim::{Action, Event, MessageId, Process, ProcessId, Refusal};
 use bivalent_wire::Clocks;
-use bivalent_wire::intervention::{self, BadIntervention, Intervention};
+use bivalent_wire::intervention::{BadIntervention, Intervention};
 use std::fmt;
 
 /// The maximum number of branches. The oldest one that is neither shown nor an ancestor is dropped first.
@@ -183,7 +183,7 @@ impl<P: Protocol> Tree<P> {
             let (id, parent) = next(&branches);
             let (scenario, checks) = until(&scenario, &checks, known);
             branches.push(Branch { id, parent, at, departure, scenario, known, checks });
-            (at, departure) = (known, Departure::Act(intervention::show(&done.action)));
+            (at, departure) = (known, Departure::Act(done.action.to_string()));
         }
         let (id, parent) = next(&branches);
         branches.push(Branch { id, parent, at, departure, scenario, known: 0, checks });
@@ -254,29 +254,28 @@ impl<P: Protocol> Tree<P> {
 
     /// Parses an intervention for this protocol.
     pub fn read(&self, text: &str) -> Option<Action<<P::Process as Process>::Input>> {
-        intervention::read(text).ok()?.try_map(|input| self.protocol().parse_input(&input)).ok()
+        text.parse::<Action>().ok()?.try_map(|input| self.protocol().parse_input(&input)).ok()
     }
 
-    /// Parses an intervention that is possible at this step.
+    /// Checks that an intervention is possible at this step.
     ///
     /// # Errors
     ///
     /// If it is not possible, with the reason.
-    pub fn possible(&self, text: &str) -> Result<Action<String>, RunError> {
-        let action = intervention::read(text)?;
+    pub fn possible(&self, action: &Action) -> Result<(), RunError> {
         let typed = action.clone().try_map(|input| self.protocol().parse_input(&input))?;
         self.machine.engine().possible(&typed)?;
-        Ok(action)
+        Ok(())
     }
 
-    /// Makes one or several interventions, separated by `;`, one per step. Each starts a branch, and the old one is
+    /// Makes one or several interventions, one per step. Each starts a branch, and the old one is
     /// kept. Together they are one undo entry.
     ///
     /// # Errors
     ///
     /// If one of them is not possible. Then nothing changes.
-    pub fn intervene(&mut self, text: &str) -> Result<(), RunError> {
-        self.gesture(|tree| text.split(';').try_for_each(|act| tree.leave_by(act)))
+    pub fn intervene(&mut self, actions: &[Action]) -> Result<(), RunError> {
+        self.gesture(|tree| actions.iter().try_for_each(|action| tree.leave_by(action)))
     }
 
     /// Runs a transaction that is one undo entry. Rolls back if it fails.
@@ -314,7 +313,7 @@ impl<P: Protocol> Tree<P> {
         }
         if let Some(mut drawing) = self.drawing() {
             drawing.deliver(message, step);
-            return self.redraw(drawing, &format!("next.{message}"));
+            return self.redraw(drawing, &Action::Deliver(message));
         }
         self.in_order(message, step)?;
         self.gesture(|tree| tree.move_arrival(message, arrival, step))
@@ -348,15 +347,15 @@ impl<P: Protocol> Tree<P> {
         sent: u32,
         arrival: u32,
     ) -> Result<(), RunError> {
-        let request = format!("ask.{from}.send.{to}");
-        let Some(mut drawing) = self.drawing() else { return self.intervene(&request) };
-        let action = self.possible(&request)?;
-        drawing.send(ProcessId(from), action, sent, arrival);
+        let request = Action::Input(ProcessId(from), format!("send.{to}"));
+        let Some(mut drawing) = self.drawing() else { return self.intervene(&[request]) };
+        self.possible(&request)?;
+        drawing.send(ProcessId(from), request.clone(), sent, arrival);
         self.redraw(drawing, &request)
     }
 
     /// Shows a changed drawing as a branch, at its end.
-    fn redraw(&mut self, drawing: Drawing, gesture: &str) -> Result<(), RunError> {
+    fn redraw(&mut self, drawing: Drawing, gesture: &Action) -> Result<(), RunError> {
         let before = self.drawing().map(Drawing::actions).unwrap_or_default();
         let actions = drawing.actions();
         let same = before.iter().zip(&actions).take_while(|(before, now)| before == now).count();
@@ -371,7 +370,7 @@ impl<P: Protocol> Tree<P> {
         machine.seek(scenario.interventions.len() as u32);
         self.remember(self.here());
         self.leave();
-        self.branch_off(same as u32, Departure::Act(gesture.to_owned()), scenario, checks);
+        self.branch_off(same as u32, Departure::Act(gesture.to_string()), scenario, checks);
         self.machine = machine;
         Ok(())
     }
@@ -384,10 +383,10 @@ impl<P: Protocol> Tree<P> {
     ) -> Result<(), RunError> {
         if let Some(arrival) = arrival.filter(|arrival| *arrival < step) {
             self.machine.seek(arrival - 1);
-            self.leave_by(&format!("hold.{message}"))?;
+            self.leave_by(&Action::Hold(message))?;
         }
         self.machine.seek(step - 1);
-        self.leave_by(&format!("next.{message}"))
+        self.leave_by(&Action::Deliver(message))
     }
 
     /// Checks that links stay FIFO if `message` arrives as step `step`.
@@ -443,8 +442,8 @@ impl<P: Protocol> Tree<P> {
     }
 
     /// Starts a branch by an intervention at this step.
-    fn leave_by(&mut self, text: &str) -> Result<(), RunError> {
-        let action = self.possible(text)?;
+    fn leave_by(&mut self, action: &Action) -> Result<(), RunError> {
+        self.possible(action)?;
         let at = self.machine.step();
         if at >= MAX_STEPS {
             return Err(RunError::TooLong);
@@ -460,7 +459,7 @@ impl<P: Protocol> Tree<P> {
         }
         scenario.intervene(at + 1, action.clone());
         self.leave();
-        self.branch_off(at, Departure::Act(intervention::show(&action)), scenario, checks);
+        self.branch_off(at, Departure::Act(action.to_string()), scenario, checks);
         self.machine.diverge(typed);
         self.machine.advance();
         Ok(())

@@ -1,7 +1,7 @@
 //! Which protocol survives which way to fail: one process fails in many runs, and what becomes of the others is seen.
 
 use crate::{Session, open};
-use bivalent_engine::sim::{Dice, Part};
+use bivalent_engine::sim::{Action, Dice, Memory, Part, ProcessId};
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{FailureCell, FailureRow, Status};
@@ -104,9 +104,9 @@ struct Model {
     /// What crashes mean.
     crashes: &'static str,
     /// What is done to process `p`; the dice choose among several ways.
-    fails: fn(p: u32, dice: &mut Dice) -> String,
+    fails: fn(p: ProcessId, dice: &mut Dice) -> Action,
     /// What is done to it some steps later, if that belongs to the failure.
-    returns: Option<fn(p: u32) -> String>,
+    returns: Option<fn(p: ProcessId) -> Action>,
 }
 
 /// How replicas of PBFT can lie by themselves.
@@ -124,7 +124,7 @@ const MODELS: [Model; 8] = [
         crashes: "stable",
         fails: |p, dice| {
             let lie = LIES[dice.below(LIES.len() as u32) as usize];
-            format!("turn.{p}.{lie}")
+            Action::Turn(vec![p], lie.to_owned())
         },
         returns: None,
     },
@@ -136,8 +136,8 @@ const MODELS: [Model; 8] = [
         ),
         needed: phrase!("", ""),
         crashes: "amnesia",
-        fails: |p, _| format!("crash.{p}"),
-        returns: Some(|p| format!("recover.{p}.nothing")),
+        fails: |p, _| Action::Crash(p),
+        returns: Some(|p| Action::Recover(p, Some(Memory::Nothing))),
     },
     Model {
         title: phrase!("It comes back", "重启后记得"),
@@ -147,8 +147,8 @@ const MODELS: [Model; 8] = [
         ),
         needed: phrase!("3", "3"),
         crashes: "stable",
-        fails: |p, _| format!("crash.{p}"),
-        returns: Some(|p| format!("recover.{p}")),
+        fails: |p, _| Action::Crash(p),
+        returns: Some(|p| Action::Recover(p, None)),
     },
     Model {
         title: phrase!("Nobody hears it", "谁都听不到它"),
@@ -158,7 +158,7 @@ const MODELS: [Model; 8] = [
         ),
         needed: phrase!("3", "3"),
         crashes: "stable",
-        fails: |p, _| format!("mute.{p}"),
+        fails: |p, _| Action::Mute(p),
         returns: None,
     },
     Model {
@@ -169,7 +169,7 @@ const MODELS: [Model; 8] = [
         ),
         needed: phrase!("3", "3"),
         crashes: "stable",
-        fails: |p, _| format!("deafen.{p}"),
+        fails: |p, _| Action::Deafen(p),
         returns: None,
     },
     Model {
@@ -180,15 +180,15 @@ const MODELS: [Model; 8] = [
         ),
         needed: phrase!("3", "3"),
         crashes: "stable",
-        fails: |p, _| format!("pause.{p}"),
-        returns: Some(|p| format!("resume.{p}")),
+        fails: |p, _| Action::Pause(p),
+        returns: Some(Action::Resume),
     },
     Model {
         title: phrase!("It stops", "它停止了"),
         about: phrase!("Crash-stop: it does not come back.", "崩溃-停止：它不会再恢复。"),
         needed: phrase!("3", "3"),
         crashes: "stop",
-        fails: |p, _| format!("crash.{p}"),
+        fails: |p, _| Action::Crash(p),
         returns: None,
     },
     Model {
@@ -200,7 +200,7 @@ const MODELS: [Model; 8] = [
         needed: phrase!("3", "3"),
         // What it sent when it was switched on is lost with it.
         crashes: "stop.lost.lost.lost",
-        fails: |p, _| format!("crash.{p}"),
+        fails: |p, _| Action::Crash(p),
         returns: None,
     },
 ];
@@ -281,10 +281,10 @@ fn run(model: &Model, column: &Column, seed: u32) -> Option<(String, Status)> {
     // Who is dead from the beginning has not taken a step.
     let is_dead = model.crashes.ends_with("lost");
     run.step(if is_dead { 0 } else { dice.below(length) });
-    run.act(&(model.fails)(p, &mut dice)).ok()?;
+    run.apply(&[(model.fails)(ProcessId(p), &mut dice)]).ok()?;
     if let Some(returns) = model.returns {
         run.step(1 + dice.below(length));
-        run.act(&returns(p)).ok()?;
+        run.apply(&[returns(ProcessId(p))]).ok()?;
     }
     run.step(STEPS);
     let fate = fate(run.as_mut(), p);

@@ -1,7 +1,10 @@
 //! Everything that a person can do to a run, drawn at random.
 
-use bivalent_engine::run::{InputForm, Intervention, Moment, Protocol};
-use bivalent_engine::sim::{Dice, FailureModel, Process};
+use bivalent_engine::run::{InputForm, Moment, Protocol};
+use bivalent_engine::sim::{
+    Action, CrashSemantics, Dice, FailureModel, LinkQuality, LocalClock, Memory, Process,
+    ProcessId, Recovery, Schedule, Time, TimerId,
+};
 
 /// How often something else is drawn where something is not possible.
 const TRIES: u32 = 8;
@@ -9,8 +12,8 @@ const TRIES: u32 = 8;
 /// The requests that processes accept under the settings of a run: for a program, its buttons.
 pub type Inputs = &'static [InputForm];
 
-/// Something that is possible now, as it stands in a link.
-pub fn any<P: Protocol>(moment: &Moment<P>, inputs: Inputs, dice: &mut Dice) -> Option<String> {
+/// Something that is possible now.
+pub fn any<P: Protocol>(moment: &Moment<P>, inputs: Inputs, dice: &mut Dice) -> Option<Action> {
     (0..TRIES).find_map(|_| {
         let deed = drawn(moment, inputs, dice)?;
         let action = read(moment.protocol(), &deed)?;
@@ -19,81 +22,91 @@ pub fn any<P: Protocol>(moment: &Moment<P>, inputs: Inputs, dice: &mut Dice) -> 
 }
 
 /// Something that is asked of a process.
-pub fn question(inputs: Inputs, p: u32, dice: &mut Dice) -> Option<String> {
+pub fn question(inputs: Inputs, p: u32, dice: &mut Dice) -> Option<Action> {
     let form = inputs.get(dice.below(inputs.len() as u32) as usize)?;
     let number = form.number.map(|_| format!(".{}", dice.below(form.high.min(9) + 1)));
-    Some(format!("ask.{p}.{}{}", form.name, number.unwrap_or_default()))
+    Some(Action::Input(ProcessId(p), format!("{}{}", form.name, number.unwrap_or_default())))
 }
 
 /// A deed as the engine takes it.
 pub fn read<P: Protocol>(
     protocol: &P,
-    deed: &str,
-) -> Option<bivalent_engine::sim::Action<<P::Process as Process>::Input>> {
-    let Intervention { action, .. } = format!("1:{deed}").parse().ok()?;
-    action.try_map(|text| protocol.parse_input(&text)).ok()
+    deed: &Action,
+) -> Option<Action<<P::Process as Process>::Input>> {
+    deed.clone().try_map(|text| protocol.parse_input(&text)).ok()
 }
 
-fn drawn<P: Protocol>(moment: &Moment<P>, inputs: Inputs, dice: &mut Dice) -> Option<String> {
+fn drawn<P: Protocol>(moment: &Moment<P>, inputs: Inputs, dice: &mut Dice) -> Option<Action> {
     let engine = moment.engine();
     let configuration = engine.configuration();
     let n = configuration.processes();
-    let (p, q, number) = (dice.below(n), dice.below(n), dice.below(200));
+    let (p, q, number) = (ProcessId(dice.below(n)), ProcessId(dice.below(n)), dice.below(200));
     let messages: Vec<_> = configuration.buffer.iter().map(|(_, envelope)| envelope).collect();
     let message = messages.get(dice.below(messages.len() as u32) as usize);
-    let of_message = |verb: &str| message.map(|message| format!("{verb}.{}", message.id));
+    let id = message.map(|message| message.id);
+    let delay = Time::millis(number.into());
+    let crashes = |recovery| {
+        Action::SetCrashSemantics(CrashSemantics { recovery, ..CrashSemantics::default() })
+    };
     Some(match dice.below(30) {
-        0..=2 => format!("crash.{p}"),
-        3 => format!("crashduring.{p}.{}", number % 5),
-        4..=6 => format!("recover.{p}"),
-        7 => format!("recover.{p}.nothing"),
-        8 => format!("pause.{p}"),
-        9 => format!("resume.{p}"),
-        10..=11 => of_message("drop")?,
-        12..=13 => of_message("dup")?,
-        14 => format!("{}.{number}", of_message("delay")?),
-        15 => format!("{}.{number}", of_message("hurry")?),
-        16..=17 => of_message("next")?,
-        18 => of_message("hold")?,
-        19 => of_message("release")?,
+        0..=2 => Action::Crash(p),
+        3 => Action::CrashDuring(p, number % 5),
+        4..=6 => Action::Recover(p, None),
+        7 => Action::Recover(p, Some(Memory::Nothing)),
+        8 => Action::Pause(p),
+        9 => Action::Resume(p),
+        10..=11 => Action::Drop(id?),
+        12..=13 => Action::Duplicate(id?),
+        14 => Action::Delay(id?, delay),
+        15 => Action::Hurry(id?, delay),
+        16..=17 => Action::Deliver(id?),
+        18 => Action::Hold(id?),
+        19 => Action::Release(id?),
         20 => {
-            let timer = configuration.slot(bivalent_engine::sim::ProcessId(p)).timers.first()?;
-            format!("fire.{p}-{}", timer.nth)
+            let timer = configuration.slot(p).timers.first()?;
+            Action::Fire(TimerId { process: p, nth: timer.nth })
         }
-        21..=23 => question(inputs, p, dice)?,
+        21..=23 => question(inputs, p.0, dice)?,
         24 => match number % 4 {
-            0 => format!("cut.{p}-{q}"),
-            1 => format!("heal.{p}-{q}"),
-            2 => format!("split.{p}"),
-            _ => "join".to_owned(),
+            0 => Action::Cut(p, q),
+            1 => Action::Heal(p, q),
+            2 => Action::Split(vec![p]),
+            _ => Action::HealAll,
         },
         25 => match number % 3 {
-            0 => format!("link.{p}-{q}.{number}.{number}.{number}"),
-            1 => format!("slow.{p}-{q}.{number}"),
-            _ => "link.all.0.0.0".to_owned(),
+            0 => {
+                let chance = number as u16;
+                let quality = LinkQuality { loss: chance, duplicate: chance, reorder: chance };
+                Action::SetLink(Some((p, q)), quality)
+            }
+            1 => Action::Slow(Some((p, q)), delay),
+            _ => Action::SetLink(None, LinkQuality::default()),
         },
         26 => match number % 5 {
-            0 => "schedule.async".to_owned(),
-            1 => "schedule.timed".to_owned(),
-            2 => "crashes.stop".to_owned(),
-            3 => "crashes.stable".to_owned(),
-            _ => "crashes.amnesia".to_owned(),
+            0 => Action::SetSchedule(Schedule::Asynchronous),
+            1 => Action::SetSchedule(Schedule::Timed),
+            2 => crashes(Recovery::Never),
+            3 => crashes(Recovery::Stable),
+            _ => crashes(Recovery::Amnesia),
         },
         27 if number % 3 == 0 => {
             let all = FailureModel::ALL;
-            format!("fails.{p}.{}", all[number as usize % all.len()].name())
+            Action::SetFailures(p, all[number as usize % all.len()])
         }
-        27 => format!("clock.{p}.{number}.{number}"),
+        27 => Action::SetClock(
+            p,
+            LocalClock { offset: i64::from(number) * 1000, drift: number as i32 },
+        ),
         28 => {
             let conducts = configuration.conducts();
             let conduct = conducts.get(dice.below(conducts.len() as u32) as usize)?;
-            format!("turn.{p}.{conduct}")
+            Action::Turn(vec![p], (*conduct).to_owned())
         }
         _ => {
             let message = message?;
             let parts = P::Process::editable(message.id.from, &message.message);
             let part = parts.get(dice.below(parts.len() as u32) as usize)?;
-            format!("forge.{}.{}.{}", message.id, part.name, number % 5)
+            Action::Forge(message.id, part.name.to_owned(), number % 5)
         }
     })
 }

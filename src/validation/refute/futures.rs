@@ -4,7 +4,10 @@ use super::deeds::Inputs;
 use super::{Halt, Patience, Wrong, deeds};
 use bivalent_engine::check::Status;
 use bivalent_engine::run::{Machine, Moment, Protocol, Words};
-use bivalent_engine::sim::{Action, Dice, Event, Part, ProcessId, Recovery, Status as Life};
+use bivalent_engine::sim::{
+    Action, Dice, Event, LinkQuality, LocalClock, Memory, Part, ProcessId, Recovery, Schedule,
+    Status as Life, Time,
+};
 use bivalent_modelcheck::explore::{Budget, Progress, Search};
 use bivalent_wire::property::{ASSUMPTIONS, TERMINATION};
 use bivalent_wire::words::Language;
@@ -185,7 +188,7 @@ fn has_come<P: Protocol>(moment: &Moment<P>) -> bool {
     })
 }
 
-pub fn act<P: Protocol>(moment: &mut Moment<P>, deed: &str) {
+pub fn act<P: Protocol>(moment: &mut Moment<P>, deed: &Action) {
     if let Some(action) = deeds::read(moment.protocol(), deed)
         && moment.engine().possible(&action).is_ok()
     {
@@ -218,12 +221,16 @@ fn try_way<P: Protocol>(now: &Moment<P>, inputs: Inputs, way: u32, verdict: Stat
         let engine = moment.engine();
         let mut all = engine.configuration().ids();
         let is_amnesia = all.any(|p| engine.crashes_of(p).recovery == Recovery::Amnesia);
-        let forgets =
-            |deed: &str| deed.starts_with("recover") && (is_amnesia || deed.ends_with("nothing"));
+        let forgets = |deed: &Action| match deed {
+            Action::Recover(_, memory) => is_amnesia || *memory == Some(Memory::Nothing),
+            _ => false,
+        };
         let knows_traitors = !moment.engine().configuration().conducts().is_empty();
-        let is_allowed = |deed: &String| {
-            let is_of_the_model =
-                ["crashes", "fails", "turn"].iter().any(|verb| deed.starts_with(verb));
+        let is_allowed = |deed: &Action| {
+            let is_of_the_model = matches!(
+                deed,
+                Action::SetCrashSemantics(_) | Action::SetFailures(..) | Action::Turn(..)
+            );
             !(is_of_the_model || knows_traitors && forgets(deed))
         };
         if let Some(deed) = deed.filter(is_allowed) {
@@ -283,18 +290,18 @@ fn ask_most<P: Protocol>(moment: &mut Moment<P>, inputs: Inputs, nth: u32, dice:
     let Some(form) = inputs.get(nth as usize % inputs.len().max(1)) else { return };
     let number = form.number.map(|_| ".0").unwrap_or_default();
     for p in moment.engine().configuration().ids().filter(|_| dice.below(8) > 0) {
-        act(moment, &format!("ask.{}.{}{number}", p.0, form.name));
+        act(moment, &Action::Input(p, format!("{}{number}", form.name)));
     }
 }
 
 /// Has everybody crash and come back with its disk who can.
 fn reboot<P: Protocol>(moment: &mut Moment<P>) {
     for p in moment.engine().configuration().ids() {
-        act(moment, &format!("resume.{}", p.0));
+        act(moment, &Action::Resume(p));
         if moment.engine().crashes_of(p).recovery != Recovery::Never {
-            act(moment, &format!("crash.{}", p.0));
+            act(moment, &Action::Crash(p));
         }
-        act(moment, &format!("recover.{}.stable", p.0));
+        act(moment, &Action::Recover(p, Some(Memory::Stable)));
     }
 }
 
@@ -312,9 +319,9 @@ fn start_over<P: Protocol>(moment: &mut Moment<P>, dice: &mut Dice, nth: u32) {
         who.retain(|_| dice.chance(500));
         kept = dice.below(moment.engine().configuration().buffer.iter().count() as u32 + 1);
     }
-    for p in &who {
-        act(moment, &format!("resume.{}", p.0));
-        act(moment, &format!("crash.{}", p.0));
+    for &p in &who {
+        act(moment, &Action::Resume(p));
+        act(moment, &Action::Crash(p));
     }
     let engine = moment.engine();
     let messages = engine.configuration().buffer.iter();
@@ -322,8 +329,8 @@ fn start_over<P: Protocol>(moment: &mut Moment<P>, dice: &mut Dice, nth: u32) {
         messages.map(|(key, envelope)| (engine.flight(key).sent, envelope.id)).collect();
     messages.sort_unstable();
     let newer = messages.into_iter().skip(kept as usize);
-    newer.for_each(|(_, id)| act(moment, &format!("drop.{id}")));
-    who.iter().for_each(|p| act(moment, &format!("recover.{}.nothing", p.0)));
+    newer.for_each(|(_, id)| act(moment, &Action::Drop(id)));
+    who.iter().for_each(|&p| act(moment, &Action::Recover(p, Some(Memory::Nothing))));
 }
 
 /// Loses what those have sent who crashed for good: whoever heard of them may wait for more.
@@ -332,7 +339,7 @@ fn silence_dead<P: Protocol>(moment: &mut Moment<P>) {
     let is_dead = |p: ProcessId| configuration.slot(p).status == Life::Stopped;
     let messages = configuration.buffer.iter().map(|(_, envelope)| envelope.id);
     let lost: Vec<_> = messages.filter(|id| is_dead(id.from)).collect();
-    lost.into_iter().for_each(|id| act(moment, &format!("drop.{id}")));
+    lost.into_iter().for_each(|id| act(moment, &Action::Drop(id)));
 }
 
 /// Has all coins that are in the air fall on this side.
@@ -370,15 +377,20 @@ fn deliver<P: Protocol>(moment: &mut Moment<P>) -> bool {
 pub fn help<P: Protocol>(moment: &mut Moment<P>) {
     let (engine, mut deeds) = (moment.engine(), Vec::new());
     let network = engine.network();
-    let pair = |(a, b): &(ProcessId, ProcessId)| format!("{}-{}", a.0, b.0);
-    deeds.extend(["join", "link.all.0.0.0", "slow.all.0", "schedule.timed"].map(str::to_owned));
-    deeds.extend(network.links.keys().map(|link| format!("link.{}.0.0.0", pair(link))));
-    deeds.extend(network.slow_links.keys().map(|link| format!("slow.{}.0", pair(link))));
+    let reliable = LinkQuality::default();
+    deeds.extend([
+        Action::HealAll,
+        Action::SetLink(None, reliable),
+        Action::Slow(None, Time(0)),
+        Action::SetSchedule(Schedule::Timed),
+    ]);
+    deeds.extend(network.links.keys().map(|link| Action::SetLink(Some(*link), reliable)));
+    deeds.extend(network.slow_links.keys().map(|link| Action::Slow(Some(*link), Time(0))));
     let drifting = engine.configuration().ids().filter(|p| engine.clock(*p).drift != 0);
-    deeds.extend(drifting.map(|p| format!("clock.{}.0.0", p.0)));
+    deeds.extend(drifting.map(|p| Action::SetClock(p, LocalClock::default())));
     let under_way = engine.configuration().buffer.iter();
     let held = under_way.filter(|(key, _)| engine.flight(*key).held);
-    deeds.extend(held.map(|(_, envelope)| format!("release.{}", envelope.id)));
+    deeds.extend(held.map(|(_, envelope)| Action::Release(envelope.id)));
     deeds.iter().for_each(|deed| act(moment, deed));
     revive(moment);
 }
@@ -387,8 +399,8 @@ pub fn help<P: Protocol>(moment: &mut Moment<P>) {
 pub fn revive<P: Protocol>(moment: &mut Moment<P>) {
     for p in moment.engine().configuration().ids() {
         if moment.engine().configuration().slot(p).status != Life::Up {
-            act(moment, &format!("resume.{}", p.0));
-            act(moment, &format!("recover.{}.stable", p.0));
+            act(moment, &Action::Resume(p));
+            act(moment, &Action::Recover(p, Some(Memory::Stable)));
         }
     }
 }

@@ -138,7 +138,7 @@ fn draw<P: Protocol>(protocol: &P, dice: &mut Dice) -> Scenario {
             tree.machine_mut().seek(on);
         } else if let Some(deed) = deeds::any(tree.machine().moment(), inputs, dice) {
             // What is possible can be done, unless the run is as long as a run may be.
-            let _ = tree.intervene(&deed);
+            let _ = tree.intervene(&[deed]);
         }
     }
     Scenario { at: tree.machine().step(), ..tree.current().scenario.clone() }

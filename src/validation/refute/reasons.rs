@@ -7,7 +7,8 @@ use super::{Halt, Patience, Wrong, deeds};
 use bivalent_engine::check::{Claim, Status, Value};
 use bivalent_engine::run::{Moment, Protocol, Words};
 use bivalent_engine::sim::{
-    Action, Dice, HONEST, Part, ProcessId, ProcessSet, Status as Life, digest_of,
+    Action, Dice, HONEST, LinkQuality, Memory, Part, ProcessId, ProcessSet, Status as Life,
+    digest_of,
 };
 use bivalent_wire::words::Language;
 
@@ -72,7 +73,8 @@ fn useless<P: Protocol>(
         help(&mut moment);
         // Where a rule is broken, what is waited for may have to arrive twice.
         if way % 2 == 1 {
-            act(&mut moment, "link.all.0.1000.0");
+            let duplicating = LinkQuality { duplicate: 1000, ..LinkQuality::default() };
+            act(&mut moment, &Action::SetLink(None, duplicating));
         }
         if way > 0 {
             moment = moment.in_another_order(way.into());
@@ -118,7 +120,7 @@ fn reform<P: Protocol>(moment: &mut Moment<P>) {
     let configuration = moment.engine().configuration();
     let lies = |p: &ProcessId| configuration.slot(*p).conduct().is_some();
     let liars: Vec<ProcessId> = configuration.ids().filter(lies).collect();
-    liars.iter().for_each(|p| act(moment, &format!("turn.{}.{HONEST}", p.0)));
+    liars.iter().for_each(|p| act(moment, &Action::Turn(vec![*p], HONEST.to_owned())));
 }
 
 /// Whether a process has no timer, and nothing happens to it otherwise.
@@ -172,11 +174,17 @@ fn other_value<P: Protocol + Words>(
         let mut moment = start.clone();
         for _ in 0..DEEDS {
             let deed = deeds::any(&moment, inputs, &mut dice).filter(|deed| {
-                let verbs = ["crashes", "fails", "turn", "forge", "flip", "recover"];
-                !verbs.iter().any(|verb| deed.starts_with(verb))
+                !matches!(
+                    deed,
+                    Action::SetCrashSemantics(_)
+                        | Action::SetFailures(..)
+                        | Action::Turn(..)
+                        | Action::Forge(..)
+                        | Action::Recover(..)
+                )
             });
             deed.iter().for_each(|deed| act(&mut moment, deed));
-            act(&mut moment, &format!("recover.{}.stable", dice.below(n)));
+            act(&mut moment, &Action::Recover(ProcessId(dice.below(n)), Some(Memory::Stable)));
             (0..dice.below(20)).for_each(|_| _ = moment.step());
         }
         help(&mut moment);

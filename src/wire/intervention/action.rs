@@ -10,7 +10,7 @@ use crate::FailureModel;
 ///
 /// `I` is the type of requests to a process: its own input type, or unparsed text.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Action<I> {
+pub enum Action<I = String> {
     /// Crashes the process, with the crash semantics in force.
     Crash(ProcessId),
     /// Crashes the process during its next event, after so many effects.

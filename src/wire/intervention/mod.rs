@@ -13,6 +13,5 @@ pub use ids::{MessageId, ProcessId, TimerId};
 pub use network::{LinkQuality, Place};
 pub use semantics::{CrashSemantics, Keep, Memory, Recovery, Schedule};
 pub use syntax::{
-    BadIntervention, Intervention, gesture, letter_of, read, read_crashes, read_schedule, show,
-    verb_of, verbs,
+    BadIntervention, Intervention, gesture, letter_of, read_crashes, read_schedule, verb_of, verbs,
 };

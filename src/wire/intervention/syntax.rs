@@ -129,7 +129,7 @@ const MAX_DELAY: u64 = 3_600_000;
 
 impl fmt::Display for Intervention {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}:{}", self.step, show(&self.action))
+        write!(f, "{}:{}", self.step, self.action)
     }
 }
 
@@ -140,62 +140,66 @@ impl FromStr for Intervention {
         let bad = || BadIntervention::Step(clip(text));
         let (step, action) = text.split_once(':').ok_or_else(bad)?;
         let step = step.parse().ok().filter(|&step| step > 0).ok_or_else(bad)?;
-        Ok(Self { step, action: read(action)? })
+        Ok(Self { step, action: action.parse()? })
     }
 }
 
 /// The text of several actions that are one gesture.
 pub fn gesture(actions: &[Action<String>]) -> String {
-    actions.iter().map(show).collect::<Vec<_>>().join(";")
+    actions.iter().map(Action::to_string).collect::<Vec<_>>().join(";")
 }
 
-/// The text of an action.
-pub fn show(action: &Action<String>) -> String {
-    match action {
-        Action::Crash(p) => format!("crash.{}", p.0),
-        Action::CrashDuring(p, after) => format!("crashduring.{}.{after}", p.0),
-        Action::Recover(p, None) => format!("recover.{}", p.0),
-        Action::Recover(p, Some(Memory::Stable)) => format!("recover.{}.stable", p.0),
-        Action::Recover(p, Some(Memory::Nothing)) => format!("recover.{}.nothing", p.0),
-        Action::Pause(p) => format!("pause.{}", p.0),
-        Action::Resume(p) => format!("resume.{}", p.0),
-        Action::Drop(id) => format!("drop.{id}"),
-        Action::Duplicate(id) => format!("dup.{id}"),
-        Action::Delay(id, by) => format!("delay.{id}.{}", by.0 / 1000),
-        Action::Hurry(id, by) => format!("hurry.{id}.{}", by.0 / 1000),
-        Action::Deliver(id) => format!("next.{id}"),
-        Action::Hold(id) => format!("hold.{id}"),
-        Action::Release(id) => format!("release.{id}"),
-        Action::Fire(id) => format!("fire.{id}"),
-        Action::Choose(p, option) => format!("choose.{}.{option}", p.0),
-        Action::Input(p, input) => format!("ask.{}.{input}", p.0),
-        Action::Move(p, Place { x, y }) => format!("move.{}.{x}.{y}", p.0),
-        Action::SetClock(p, LocalClock { offset, drift }) => {
-            format!("clock.{}.{}.{drift}", p.0, offset / 1000)
+impl fmt::Display for Action {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Action::Crash(p) => write!(f, "crash.{}", p.0),
+            Action::CrashDuring(p, after) => write!(f, "crashduring.{}.{after}", p.0),
+            Action::Recover(p, None) => write!(f, "recover.{}", p.0),
+            Action::Recover(p, Some(Memory::Stable)) => write!(f, "recover.{}.stable", p.0),
+            Action::Recover(p, Some(Memory::Nothing)) => write!(f, "recover.{}.nothing", p.0),
+            Action::Pause(p) => write!(f, "pause.{}", p.0),
+            Action::Resume(p) => write!(f, "resume.{}", p.0),
+            Action::Drop(id) => write!(f, "drop.{id}"),
+            Action::Duplicate(id) => write!(f, "dup.{id}"),
+            Action::Delay(id, by) => write!(f, "delay.{id}.{}", by.0 / 1000),
+            Action::Hurry(id, by) => write!(f, "hurry.{id}.{}", by.0 / 1000),
+            Action::Deliver(id) => write!(f, "next.{id}"),
+            Action::Hold(id) => write!(f, "hold.{id}"),
+            Action::Release(id) => write!(f, "release.{id}"),
+            Action::Fire(id) => write!(f, "fire.{id}"),
+            Action::Choose(p, option) => write!(f, "choose.{}.{option}", p.0),
+            Action::Input(p, input) => write!(f, "ask.{}.{input}", p.0),
+            Action::Move(p, Place { x, y }) => write!(f, "move.{}.{x}.{y}", p.0),
+            Action::SetClock(p, LocalClock { offset, drift }) => {
+                write!(f, "clock.{}.{}.{drift}", p.0, offset / 1000)
+            }
+            Action::Cut(from, to) => write!(f, "cut.{}-{}", from.0, to.0),
+            Action::Heal(from, to) => write!(f, "heal.{}-{}", from.0, to.0),
+            Action::Split(group) => {
+                write!(f, "split.{}", show_group(group))
+            }
+            Action::HealAll => f.write_str("join"),
+            Action::SetLink(link, LinkQuality { loss, duplicate, reorder }) => {
+                write!(f, "link.{}.{loss}.{duplicate}.{reorder}", show_links(*link))
+            }
+            Action::Slow(link, by) => write!(f, "slow.{}.{}", show_links(*link), by.0 / 1000),
+            Action::SetSchedule(schedule) => write!(f, "schedule.{schedule}"),
+            Action::SetCrashSemantics(semantics) => write!(f, "crashes.{semantics}"),
+            Action::Turn(group, conduct) => {
+                write!(f, "turn.{}.{conduct}", show_group(group))
+            }
+            Action::Forge(id, field, value) => write!(f, "forge.{id}.{field}.{value}"),
+            Action::Replay(id, to) => write!(f, "replay.{id}.{}", to.0),
+            Action::Mute(p) => write!(f, "mute.{}", p.0),
+            Action::Deafen(p) => write!(f, "deafen.{}", p.0),
+            Action::SetFailures(p, model) => write!(f, "fails.{}.{}", p.0, model.name()),
         }
-        Action::Cut(from, to) => format!("cut.{}-{}", from.0, to.0),
-        Action::Heal(from, to) => format!("heal.{}-{}", from.0, to.0),
-        Action::Split(group) => {
-            let group: Vec<String> = group.iter().map(|p| p.0.to_string()).collect();
-            format!("split.{}", group.join("-"))
-        }
-        Action::HealAll => "join".to_owned(),
-        Action::SetLink(link, LinkQuality { loss, duplicate, reorder }) => {
-            format!("link.{}.{loss}.{duplicate}.{reorder}", show_links(*link))
-        }
-        Action::Slow(link, by) => format!("slow.{}.{}", show_links(*link), by.0 / 1000),
-        Action::SetSchedule(schedule) => format!("schedule.{schedule}"),
-        Action::SetCrashSemantics(semantics) => format!("crashes.{semantics}"),
-        Action::Turn(group, conduct) => {
-            let group: Vec<String> = group.iter().map(|p| p.0.to_string()).collect();
-            format!("turn.{}.{conduct}", group.join("-"))
-        }
-        Action::Forge(id, field, value) => format!("forge.{id}.{field}.{value}"),
-        Action::Replay(id, to) => format!("replay.{id}.{}", to.0),
-        Action::Mute(p) => format!("mute.{}", p.0),
-        Action::Deafen(p) => format!("deafen.{}", p.0),
-        Action::SetFailures(p, model) => format!("fails.{}.{}", p.0, model.name()),
     }
+}
+
+/// Formats a group of processes: `0-1-2`.
+fn show_group(group: &[ProcessId]) -> String {
+    group.iter().map(|p| p.0.to_string()).collect::<Vec<_>>().join("-")
 }
 
 /// The text of a link, or of all links.
@@ -206,16 +210,15 @@ fn show_links(link: Option<(ProcessId, ProcessId)>) -> String {
     }
 }
 
-/// Parses an action.
-///
-/// # Errors
-///
-/// If the verb is unknown or its arguments are invalid.
-pub fn read(text: &str) -> Result<Action<String>, BadIntervention> {
-    let (verb, rest) = text.split_once('.').unwrap_or((text, ""));
-    let known = VERBS.iter().find(|(_, known, _)| *known == verb);
-    let (.., form) = *known.ok_or_else(|| BadIntervention::Verb(clip(verb)))?;
-    action(verb, rest).ok_or_else(|| BadIntervention::Form { text: clip(text), form })
+impl FromStr for Action {
+    type Err = BadIntervention;
+
+    fn from_str(text: &str) -> Result<Self, BadIntervention> {
+        let (verb, rest) = text.split_once('.').unwrap_or((text, ""));
+        let known = VERBS.iter().find(|(_, known, _)| *known == verb);
+        let (.., form) = *known.ok_or_else(|| BadIntervention::Verb(clip(verb)))?;
+        action(verb, rest).ok_or_else(|| BadIntervention::Form { text: clip(text), form })
+    }
 }
 
 fn action(verb: &str, rest: &str) -> Option<Action<String>> {
@@ -235,20 +238,17 @@ fn action(verb: &str, rest: &str) -> Option<Action<String>> {
             [p, "nothing"] => Action::Recover(process(p)?, Some(Memory::Nothing)),
             _ => return None,
         },
-        "drop" => Action::Drop(message(rest)?),
-        "dup" => Action::Duplicate(message(rest)?),
-        "next" => Action::Deliver(message(rest)?),
-        "hold" => Action::Hold(message(rest)?),
-        "release" => Action::Release(message(rest)?),
+        "drop" => Action::Drop(MessageId::parse(rest)?),
+        "dup" => Action::Duplicate(MessageId::parse(rest)?),
+        "next" => Action::Deliver(MessageId::parse(rest)?),
+        "hold" => Action::Hold(MessageId::parse(rest)?),
+        "release" => Action::Release(MessageId::parse(rest)?),
         "delay" | "hurry" => {
             let (id, by) = rest.rsplit_once('.')?;
-            let (id, by) = (message(id)?, span(by)?);
+            let (id, by) = (MessageId::parse(id)?, span(by)?);
             if verb == "delay" { Action::Delay(id, by) } else { Action::Hurry(id, by) }
         }
-        "fire" => {
-            let (process, nth) = pair(only()?)?;
-            Action::Fire(TimerId { process, nth })
-        }
+        "fire" => Action::Fire(TimerId::parse(only()?)?),
         "choose" => match parts[..] {
             [p, option] => Action::Choose(process(p)?, option.parse().ok()?),
             _ => return None,
@@ -306,7 +306,7 @@ fn action(verb: &str, rest: &str) -> Option<Action<String>> {
         "forge" => {
             let (rest, value) = rest.rsplit_once('.')?;
             let (id, field) = rest.rsplit_once('.')?;
-            Action::Forge(message(id)?, word(field)?, value.parse().ok()?)
+            Action::Forge(MessageId::parse(id)?, word(field)?, value.parse().ok()?)
         }
         "fails" => match parts[..] {
             [p, model] => {
@@ -319,7 +319,7 @@ fn action(verb: &str, rest: &str) -> Option<Action<String>> {
         "deafen" => Action::Deafen(process(only()?)?),
         "replay" => {
             let (id, to) = rest.rsplit_once('.')?;
-            Action::Replay(message(id)?, process(to)?)
+            Action::Replay(MessageId::parse(id)?, process(to)?)
         }
         _ => return None,
     })
@@ -360,13 +360,23 @@ fn span(text: &str) -> Option<Time> {
     text.parse().ok().filter(|&by: &u64| by <= MAX_DELAY).map(Time::millis)
 }
 
-fn message(text: &str) -> Option<MessageId> {
-    let (name, copy) = match text.split_once('.') {
-        Some((name, copy)) => (name, copy.parse().ok().filter(|&copy| copy > 0)?),
-        None => (text, 0),
-    };
-    let (from, nth) = pair(name)?;
-    Some(MessageId { from, nth, copy })
+impl MessageId {
+    /// Parses `2-4` or `2-4.1`.
+    pub fn parse(text: &str) -> Option<Self> {
+        let (name, copy) = match text.split_once('.') {
+            Some((name, copy)) => (name, copy.parse().ok().filter(|&copy| copy > 0)?),
+            None => (text, 0),
+        };
+        let (from, nth) = pair(name)?;
+        Some(Self { from, nth, copy })
+    }
+}
+
+impl TimerId {
+    /// Parses `2-4`.
+    pub fn parse(text: &str) -> Option<Self> {
+        pair(text).map(|(process, nth)| Self { process, nth })
+    }
 }
 
 /// Parses a timing model.

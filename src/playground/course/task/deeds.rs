@@ -88,11 +88,7 @@ impl Deeds {
         }
         let Link { scenario, .. } = Link::of_fragment(&fragment)?;
         let done = scenario.interventions.iter().filter(|act| act.step <= scenario.at);
-        let act = |act: &bivalent_engine::run::Intervention| {
-            let text = act.to_string();
-            (act.step, text.split_once(':').map_or("", |(_, act)| act).to_owned())
-        };
-        let acts: Vec<(u32, String)> = done.map(act).collect();
+        let acts: Vec<(u32, String)> = done.map(|act| (act.step, act.action.to_string())).collect();
         let plain = Scenario {
             name: None,
             interventions: Vec::new(),
