@@ -6,6 +6,7 @@ use crate::state::event_log::Consumer;
 use crate::state::{SelectionAction, Shared, Thing};
 use crate::texts;
 use bivalent_draw as draw;
+use bivalent_wire::intervention::{Action as RunAction, LocalClock, ProcessId, TimerId};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{EventView, MessageView, Passage, ProcessView, TimerView, View};
 use bivalent_wire::{phrase, say};
@@ -282,8 +283,9 @@ impl Scene<'_> {
     }
 
     fn timer(&self, timer: &TimerView) -> Html {
-        let (session, act) = (self.page.session.clone(), format!("fire.{}", timer.id));
-        let onclick = Callback::from(move |_: MouseEvent| session.act(act.clone()));
+        let session = self.page.session.clone();
+        let act = TimerId::parse(&timer.id).map(RunAction::Fire);
+        let onclick = Callback::from(move |_: MouseEvent| session.apply(act.as_slice()));
         html! {
             <li class="timer" key={timer.id.clone()}>
                 <span>{ &timer.title }</span>
@@ -487,7 +489,9 @@ fn ClockForm(props: &ClockFormProps) -> Html {
         let (ahead, drift) = (ahead.clone(), drift.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            session.act(format!("clock.{id}.{}.{}", number(&ahead), number(&drift)));
+            let offset = number(&ahead).saturating_mul(1000);
+            let drift = number(&drift).clamp(i32::MIN.into(), i32::MAX.into()) as i32;
+            session.apply(&[RunAction::SetClock(ProcessId(id), LocalClock { offset, drift })]);
         })
     };
     let language = page.language;

@@ -4,6 +4,7 @@ use crate::components::Mark;
 use crate::context::{Page, use_page};
 use crate::state::{SelectionAction, Shared, Thing};
 use crate::texts;
+use bivalent_wire::intervention::{Action as RunAction, MessageId, TimerId};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MessageView, ProcessView, TimerView, View};
 use bivalent_wire::{phrase, say};
@@ -63,10 +64,10 @@ impl Chance<'_> {
     }
 
     /// The intervention that makes it next.
-    fn act(&self) -> String {
+    fn act(&self) -> Option<RunAction> {
         match self {
-            Self::Message(message) => format!("next.{}", message.id),
-            Self::Timer(_, timer) => format!("fire.{}", timer.id),
+            Self::Message(message) => MessageId::parse(&message.id).map(RunAction::Deliver),
+            Self::Timer(_, timer) => TimerId::parse(&timer.id).map(RunAction::Fire),
         }
     }
 }
@@ -90,9 +91,9 @@ pub fn Pending(props: &PendingProps) -> Html {
     let session = page.session.clone();
     use_effect_with((view.clone(), props.playing), move |(view, playing)| {
         if !playing {
-            let acts: Vec<_> = chances(view).iter().take(MOST).map(Chance::act).collect();
+            let acts: Vec<_> = chances(view).iter().take(MOST).filter_map(Chance::act).collect();
             if !acts.is_empty() {
-                session.ask_possible(acts);
+                session.ask_possible(&acts);
             }
         }
     });
@@ -180,12 +181,13 @@ fn when(page: &Page, props: &PendingProps, chance: &Chance<'_>, is_timed: bool) 
 }
 
 fn deeds(page: &Page, props: &PendingProps, chance: &Chance<'_>) -> Html {
-    let act = chance.act();
+    let Some(act) = chance.act() else { return html! {} };
+    let id = act.message();
     let word = match chance {
         Chance::Message(_) => MAKE_NEXT,
         Chance::Timer(..) => texts::FIRE,
     };
-    let hindrance = props.hindrances.get(&act).cloned().flatten();
+    let hindrance = props.hindrances.get(&act.to_string()).cloned().flatten();
     let next = match hindrance {
         Some(why) => html! {
             <button type="button" class="chip not" aria-disabled="true">
@@ -194,25 +196,25 @@ fn deeds(page: &Page, props: &PendingProps, chance: &Chance<'_>) -> Html {
         },
         None => deed(page, word, act),
     };
-    let Chance::Message(message) = chance else { return next };
-    let (hold, verb) = match message.held {
-        true => (texts::RELEASE, "release"),
-        false => (texts::HOLD, "hold"),
+    let (Chance::Message(message), Some(id)) = (chance, id) else { return next };
+    let (hold, action) = match message.held {
+        true => (texts::RELEASE, RunAction::Release(id)),
+        false => (texts::HOLD, RunAction::Hold(id)),
     };
     html! {
         <>
             { next }
-            { deed(page, texts::DROP, format!("drop.{}", message.id)) }
-            { deed(page, hold, format!("{verb}.{}", message.id)) }
+            { deed(page, texts::DROP, RunAction::Drop(id)) }
+            { deed(page, hold, action) }
         </>
     }
 }
 
-fn deed(page: &Page, word: Phrase, act: String) -> Html {
+fn deed(page: &Page, word: Phrase, act: RunAction) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         session.pause();
-        session.act(act.clone());
+        session.apply(std::slice::from_ref(&act));
     });
     html! { <button type="button" class="chip" {onclick}>{ word.say(page.language) }</button> }
 }
@@ -232,7 +234,8 @@ mod tests {
         let messages =
             vec![message("0-0", 30, false), message("0-1", 10, true), message("0-2", 20, false)];
         let view = View { messages, ..View::default() };
-        let acts: Vec<_> = chances(&view).iter().map(Chance::act).collect();
+        let acts: Vec<_> =
+            chances(&view).iter().filter_map(Chance::act).map(|act| act.to_string()).collect();
         assert_eq!(acts, ["next.0-2", "next.0-0", "next.0-1"]);
     }
 }

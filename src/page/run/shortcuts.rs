@@ -1,6 +1,9 @@
 //! Keyboard shortcuts for interventions on a process, message or link.
 
 use crate::state::Thing;
+use bivalent_wire::intervention::{
+    Action as RunAction, Memory, MessageId, ProcessId, Time, TimerId,
+};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ProcessStatus, View};
@@ -25,13 +28,12 @@ pub const STAGE_KEYS: &[(Phrase, Phrase)] = &[
 ];
 
 /// What cuts a group off.
-pub fn split(group: &[u32]) -> String {
-    let group: Vec<String> = group.iter().map(u32::to_string).collect();
-    format!("split.{}", group.join("-"))
+pub fn split(group: &[u32]) -> RunAction {
+    RunAction::Split(group.iter().copied().map(ProcessId).collect())
 }
 
 /// What a key does to something: while it has the focus, and in its menu.
-pub fn acts_of_key(view: &View, thing: &Thing, key: &str) -> Vec<String> {
+pub fn acts_of_key(view: &View, thing: &Thing, key: &str) -> Vec<RunAction> {
     let key = key.to_lowercase();
     match thing {
         Thing::Process(id) => process_act(view, *id, &key).into_iter().collect(),
@@ -41,41 +43,49 @@ pub fn acts_of_key(view: &View, thing: &Thing, key: &str) -> Vec<String> {
     }
 }
 
-fn process_act(view: &View, id: u32, key: &str) -> Option<String> {
+fn process_act(view: &View, id: u32, key: &str) -> Option<RunAction> {
     let process = view.process(id)?;
+    let id = ProcessId(id);
     Some(match key {
-        "c" => format!("crash.{id}"),
-        "r" => format!("recover.{id}"),
-        "f" => format!("recover.{id}.nothing"),
-        "p" if process.status == ProcessStatus::Paused => format!("resume.{id}"),
-        "p" => format!("pause.{id}"),
-        "i" => format!("split.{id}"),
-        "t" => format!("fire.{}", process.timers.iter().min_by_key(|timer| timer.due)?.id),
+        "c" => RunAction::Crash(id),
+        "r" => RunAction::Recover(id, None),
+        "f" => RunAction::Recover(id, Some(Memory::Nothing)),
+        "p" if process.status == ProcessStatus::Paused => RunAction::Resume(id),
+        "p" => RunAction::Pause(id),
+        "i" => RunAction::Split(vec![id]),
+        "t" => {
+            let timer = process.timers.iter().min_by_key(|timer| timer.due)?;
+            RunAction::Fire(TimerId::parse(&timer.id)?)
+        }
         _ => return None,
     })
 }
 
-fn message_act(view: &View, id: &str, key: &str) -> Option<String> {
+fn message_act(view: &View, id: &str, key: &str) -> Option<RunAction> {
     let message = view.message(id)?;
+    let id = MessageId::parse(id)?;
     Some(match key {
-        "n" => format!("next.{id}"),
-        "d" => format!("drop.{id}"),
-        "u" => format!("dup.{id}"),
-        "h" if message.held => format!("release.{id}"),
-        "h" => format!("hold.{id}"),
-        "+" | "=" => format!("delay.{id}.10"),
-        "-" => format!("hurry.{id}.10"),
+        "n" => RunAction::Deliver(id),
+        "d" => RunAction::Drop(id),
+        "u" => RunAction::Duplicate(id),
+        "h" if message.held => RunAction::Release(id),
+        "h" => RunAction::Hold(id),
+        "+" | "=" => RunAction::Delay(id, Time::millis(10)),
+        "-" => RunAction::Hurry(id, Time::millis(10)),
         _ => return None,
     })
 }
 
 /// Heals a link both ways if nothing gets over it, and cuts it both ways otherwise.
-pub fn cut_or_heal(view: &View, a: u32, b: u32) -> Vec<String> {
+pub fn cut_or_heal(view: &View, a: u32, b: u32) -> Vec<RunAction> {
     let ways = [(a, b), (b, a)];
     let is_cut = |way: &(u32, u32)| view.cuts.contains(way);
     if ways.iter().all(is_cut) {
-        return ways.iter().map(|(from, to)| format!("heal.{from}-{to}")).collect();
+        return ways
+            .iter()
+            .map(|&(from, to)| RunAction::Heal(ProcessId(from), ProcessId(to)))
+            .collect();
     }
     let whole = ways.iter().filter(|way| !is_cut(way));
-    whole.map(|(from, to)| format!("cut.{from}-{to}")).collect()
+    whole.map(|&(from, to)| RunAction::Cut(ProcessId(from), ProcessId(to))).collect()
 }

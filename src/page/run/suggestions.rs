@@ -6,6 +6,7 @@ use crate::context::{Page, use_page};
 use crate::session::lesson;
 use crate::state::outcome::Outcome;
 use crate::state::{Dialog, LayoutAction, Shared};
+use bivalent_wire::intervention::{Action as RunAction, MessageId, ProcessId};
 use bivalent_wire::phrase;
 use bivalent_wire::property::AGREEMENT;
 use bivalent_wire::say;
@@ -35,7 +36,7 @@ const PAXOS: &str = "paxos";
 
 /// The protocol whose processes are to be hurt, and how: a bit of the second one's memory flips.
 const MEMORY: &str = "memory";
-const FLIP: &str = "ask.1.flip.6";
+const FLIP: &str = "flip.6";
 
 /// The properties that a search looks for first of all.
 const SEARCHED: [&str; 4] = [AGREEMENT, "linearizable", "state-machine-safety", "one-value"];
@@ -188,9 +189,13 @@ impl Prompt {
 
     fn follow(&self, Page { session, .. }: &Page) {
         match self {
-            Self::Hold(id) => session.act(format!("hold.{id}")),
-            Self::Crash(id) => session.act(format!("crash.{id}")),
-            Self::Flip => session.act(FLIP),
+            Self::Hold(id) => {
+                if let Some(id) = MessageId::parse(id) {
+                    session.apply(&[RunAction::Hold(id)]);
+                }
+            }
+            Self::Crash(id) => session.apply(&[RunAction::Crash(ProcessId(*id))]),
+            Self::Flip => session.apply(&[RunAction::Input(ProcessId(1), FLIP.to_owned())]),
             Self::Reveal => {
                 if let Some(view) = session.state().view() {
                     session.show_clocks(Clocks { hidden: false, ..view.clocks });

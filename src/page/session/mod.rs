@@ -25,6 +25,7 @@ use crate::state::{
     Action, EngineFailure, LayoutAction, Panel, Place, SelectionAction, Shared, State, Thing,
 };
 use crate::{script, texts};
+use bivalent_wire::intervention::{Action as RunAction, ProcessId, gesture};
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Clocks, Command, LabView, News, Response, View};
 use std::cell::{Cell, RefCell};
@@ -345,10 +346,16 @@ impl Handle {
         self.intervene(act.into(), goes_on);
     }
 
+    /// Applies interventions to the run at the present step, as one undo entry.
+    pub fn apply(&self, actions: &[RunAction]) {
+        self.act(gesture(actions));
+    }
+
     /// Has a process send a message to another, as somebody drew it; a run that was over goes on until it has
     /// arrived.
     pub fn send_message(&self, from: u32, to: u32) {
-        self.intervene(format!("ask.{from}.send.{to}"), true);
+        let request = RunAction::Input(ProcessId(from), format!("send.{to}"));
+        self.intervene(request.to_string(), true);
     }
 
     /// Draws a message into a run by hand: sent as one step, and received as another.
@@ -389,7 +396,8 @@ impl Handle {
     }
 
     /// Asks which interventions are possible at the present step.
-    pub fn ask_possible(&self, acts: Vec<String>) {
+    pub fn ask_possible(&self, actions: &[RunAction]) {
+        let acts: Vec<String> = actions.iter().map(RunAction::to_string).collect();
         let session = self.clone();
         self.ask_for(Command::Possible { acts: acts.clone() }, move |answer| {
             if let Answer::Possible(reasons) = answer {

@@ -3,6 +3,7 @@
 use super::{MenuProps, Numbered, group};
 use crate::components::{Mark, Ticked, icons, tick};
 use crate::context::{Page, use_page};
+use bivalent_wire::intervention::{Action as RunAction, MessageId, ProcessId};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
@@ -29,13 +30,12 @@ const EACH: Phrase = phrase!(
 const MOST: i64 = u32::MAX as i64;
 
 /// The interventions whose possibility the menu of a process asks for.
-pub fn asked(view: &View, process: &ProcessView) -> Vec<String> {
+pub fn asked(view: &View, process: &ProcessView) -> Vec<RunAction> {
     view.conducts.iter().map(|(conduct, _)| turn(&[process.id], conduct)).collect()
 }
 
-fn turn(group: &[u32], conduct: &str) -> String {
-    let group: Vec<String> = group.iter().map(u32::to_string).collect();
-    format!("turn.{}.{conduct}", group.join("-"))
+fn turn(group: &[u32], conduct: &str) -> RunAction {
+    RunAction::Turn(group.iter().copied().map(ProcessId).collect(), conduct.to_owned())
 }
 
 /// Turning a process, and what it can do once it has turned.
@@ -141,8 +141,10 @@ fn Replaying(props: &OfProcess) -> Html {
             (message.clone(), receiver.clone(), page.session.clone());
         Callback::from(move |_: MouseEvent| {
             let chosen = |node: &NodeRef| node.cast::<HtmlSelectElement>().map(|it| it.value());
-            if let (Some(message), Some(receiver)) = (chosen(&message), chosen(&receiver)) {
-                session.act(format!("replay.{message}.{receiver}"));
+            let message = chosen(&message).and_then(|id| MessageId::parse(&id));
+            let receiver = chosen(&receiver).and_then(|id| id.parse().ok());
+            if let (Some(message), Some(receiver)) = (message, receiver) {
+                session.apply(&[RunAction::Replay(message, ProcessId(receiver))]);
             }
         })
     };
@@ -177,14 +179,16 @@ pub fn of_message(page: &Page, props: &MenuProps, message: &MessageView) -> Html
     if message.parts.is_empty() {
         return html! {};
     }
+    let Some(id) = MessageId::parse(&message.id) else { return html! {} };
     let language = page.language;
     let (sealed, free): (Vec<&Part>, Vec<&Part>) =
         message.parts.iter().partition(|part| part.sealed.is_some());
     let sender = props.name(message.from);
     let part = |part: &&Part| {
-        let (id, name, session) = (message.id.clone(), part.name.clone(), page.session.clone());
-        let deed =
-            Callback::from(move |value: String| session.act(format!("forge.{id}.{name}.{value}")));
+        let (name, session) = (part.name.clone(), page.session.clone());
+        let deed = Callback::from(move |value: i64| {
+            session.apply(&[RunAction::Forge(id, name.clone(), value as u32)])
+        });
         let deeds = vec![(FORGE.say(language).into(), deed.clone())];
         match part.options.is_empty() {
             true => html! {
@@ -235,7 +239,7 @@ struct NamedProps {
     /// What is done with the choice, in a word.
     word: AttrValue,
     /// Told the number of the choice.
-    deed: Callback<String>,
+    deed: Callback<i64>,
 }
 
 /// A part of a message that can be made to say one of a few things.
@@ -246,8 +250,10 @@ fn Named(props: &NamedProps) -> Html {
         let (choice, deed) = (choice.clone(), props.deed.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            if let Some(choice) = choice.cast::<HtmlSelectElement>() {
-                deed.emit(choice.value());
+            if let Some(choice) = choice.cast::<HtmlSelectElement>()
+                && let Ok(number) = choice.value().parse()
+            {
+                deed.emit(number);
             }
         })
     };

@@ -5,6 +5,7 @@ use crate::components::use_entry;
 use crate::context::{Page, use_page};
 use crate::state::Thing;
 use bivalent_draw::quality_words;
+use bivalent_wire::intervention::{Action as RunAction, LinkQuality, ProcessId, Time};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, percent};
@@ -26,22 +27,23 @@ const SET: Phrase = phrase!("Set", "设置");
 const SLOWEST: u32 = 3_600_000;
 
 /// The interventions whose possibility is asked for.
-pub fn asked(a: u32, b: u32) -> Vec<String> {
+pub fn asked(a: u32, b: u32) -> Vec<RunAction> {
+    let (a, b) = (ProcessId(a), ProcessId(b));
     let ways = [(a, b), (b, a)].into_iter();
-    ways.flat_map(|(a, b)| [format!("cut.{a}-{b}"), format!("heal.{a}-{b}")]).collect()
+    ways.flat_map(|(a, b)| [RunAction::Cut(a, b), RunAction::Heal(a, b)]).collect()
 }
 
 /// Both ways at once, then each way for itself.
 pub fn deeds(page: &Page, props: &MenuProps, a: u32, b: u32) -> Html {
-    let both = |word: Phrase, verb: &str| {
-        let acts = [(a, b), (b, a)].map(|(from, to)| format!("{verb}.{from}-{to}"));
-        let possible: Vec<String> =
+    let both = |word: Phrase, action: fn(ProcessId, ProcessId) -> RunAction| {
+        let acts = [(a, b), (b, a)].map(|(from, to)| action(ProcessId(from), ProcessId(to)));
+        let possible: Vec<RunAction> =
             acts.iter().filter(|act| props.hindrance(act).is_none()).cloned().collect();
         button(page, props, word, possible, props.hindrance(&acts[0]))
     };
     html! {
         <>
-            <div class="deeds">{ both(CUT_BOTH, "cut") }{ both(HEAL_BOTH, "heal") }</div>
+            <div class="deeds">{ both(CUT_BOTH, RunAction::Cut) }{ both(HEAL_BOTH, RunAction::Heal) }</div>
             { one_way(page, props, a, b) }
             { one_way(page, props, b, a) }
         </>
@@ -53,7 +55,7 @@ fn button(
     page: &Page,
     props: &MenuProps,
     word: Phrase,
-    acts: Vec<String>,
+    acts: Vec<RunAction>,
     reason: Option<&str>,
 ) -> Html {
     let possible = !acts.is_empty();
@@ -77,8 +79,8 @@ fn one_way(page: &Page, props: &MenuProps, from: u32, to: u32) -> Html {
     let quality = quality(&props.view, from, to);
     let cut = props.view.cuts.contains(&(from, to));
     let (word, act) = match cut {
-        true => (HEAL, format!("heal.{from}-{to}")),
-        false => (CUT, format!("cut.{from}-{to}")),
+        true => (HEAL, RunAction::Heal(ProcessId(from), ProcessId(to))),
+        false => (CUT, RunAction::Cut(ProcessId(from), ProcessId(to))),
     };
     let title = format!("{} → {}", props.name(from), props.name(to));
     let state = quality_words(language, &quality);
@@ -125,7 +127,7 @@ pub fn QualityForm(props: &QualityFormProps) -> Html {
             event.prevent_default();
             let acts = acts(link, before, read(&fields));
             if !acts.is_empty() {
-                session.act(acts.join(";"));
+                session.apply(&acts);
             }
             leave(&session, &thing);
         })
@@ -179,16 +181,16 @@ fn read([loss, duplicate, reorder, slow]: &[NodeRef; 4]) -> QualityView {
 }
 
 /// The interventions that change a quality: only what is changed is said.
-fn acts(link: Option<(u32, u32)>, before: QualityView, after: QualityView) -> Vec<String> {
-    let which = link.map_or_else(|| "all".to_owned(), |(from, to)| format!("{from}-{to}"));
+fn acts(link: Option<(u32, u32)>, before: QualityView, after: QualityView) -> Vec<RunAction> {
+    let which = link.map(|(from, to)| (ProcessId(from), ProcessId(to)));
     let QualityView { loss, duplicate, reorder, slow } = after;
     let chances = |quality: QualityView| (quality.loss, quality.duplicate, quality.reorder);
     let mut acts = Vec::new();
     if chances(before) != chances(after) {
-        acts.push(format!("link.{which}.{loss}.{duplicate}.{reorder}"));
+        acts.push(RunAction::SetLink(which, LinkQuality { loss, duplicate, reorder }));
     }
     if before.slow != slow {
-        acts.push(format!("slow.{which}.{slow}"));
+        acts.push(RunAction::Slow(which, Time::millis(slow.into())));
     }
     acts
 }
@@ -196,13 +198,14 @@ fn acts(link: Option<(u32, u32)>, before: QualityView, after: QualityView) -> Ve
 #[cfg(test)]
 mod tests {
     use super::*;
+    use bivalent_wire::intervention::gesture;
 
     #[test]
     fn only_what_changed_of_a_link_is_said() {
         let before = QualityView::default();
         let after = QualityView { slow: 30, ..before };
-        assert_eq!(acts(Some((0, 1)), before, after), ["slow.0-1.30"]);
-        assert_eq!(acts(None, after, QualityView { loss: 5, ..after }), ["link.all.5.0.0"]);
+        assert_eq!(gesture(&acts(Some((0, 1)), before, after)), "slow.0-1.30");
+        assert_eq!(gesture(&acts(None, after, QualityView { loss: 5, ..after })), "link.all.5.0.0");
         assert!(acts(None, after, after).is_empty());
     }
 }

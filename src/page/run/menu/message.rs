@@ -6,6 +6,7 @@ use crate::context::Page;
 use crate::state::{SelectionAction, Thing};
 use crate::texts;
 use bivalent_wire::MessageView;
+use bivalent_wire::intervention::{Action as RunAction, MessageId, Time};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
@@ -22,29 +23,31 @@ const LONGEST: i64 = 3_600_000;
 
 /// What is done by a single press.
 pub fn all(message: &MessageView) -> Vec<Deed> {
-    let id = &message.id;
-    let hold = Deed::new(texts::HOLD, format!("hold.{id}"), "H");
-    let release = Deed::new(texts::RELEASE, format!("release.{id}"), "H");
+    let Some(id) = MessageId::parse(&message.id) else { return Vec::new() };
+    let hold = Deed::new(texts::HOLD, RunAction::Hold(id), "H");
+    let release = Deed::new(texts::RELEASE, RunAction::Release(id), "H");
     let (first, last) = if message.held { (release, hold) } else { (hold, release) };
     vec![
         first,
-        Deed::new(texts::DROP, format!("drop.{id}"), "D"),
-        Deed::new(DUPLICATE, format!("dup.{id}"), "U"),
-        Deed::new(DELIVER, format!("next.{id}"), "N"),
+        Deed::new(texts::DROP, RunAction::Drop(id), "D"),
+        Deed::new(DUPLICATE, RunAction::Duplicate(id), "U"),
+        Deed::new(DELIVER, RunAction::Deliver(id), "N"),
         last,
     ]
 }
 
 /// Its way, what can be done to it, and what else is on the same way.
 pub fn deeds(page: &Page, props: &MenuProps, message: &MessageView) -> Html {
-    let (id, language) = (message.id.clone(), page.language);
+    let Some(id) = MessageId::parse(&message.id) else { return html! {} };
+    let language = page.language;
     let (from, to) = (props.name(message.from), props.name(message.to));
-    let by = |verb: &'static str| {
-        let id = id.clone();
-        props.doing_with(page, move |by| format!("{verb}.{id}.{by}"))
+    let by = |action: fn(MessageId, Time) -> RunAction| {
+        props.doing_with(page, move |by| action(id, Time::millis(by as u64)))
     };
-    let deeds =
-        vec![(DELAY.say(language).into(), by("delay")), (HURRY.say(language).into(), by("hurry"))];
+    let deeds = vec![
+        (DELAY.say(language).into(), by(RunAction::Delay)),
+        (HURRY.say(language).into(), by(RunAction::Hurry)),
+    ];
     html! {
         <>
             <p class="menu-about">

@@ -17,6 +17,7 @@ use crate::session::Handle;
 use crate::state::{Hindrances, SelectionAction, Shared, Thing};
 use crate::texts;
 use bivalent_wire::View;
+use bivalent_wire::intervention::Action as RunAction;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -45,8 +46,8 @@ pub struct MenuProps {
 
 impl MenuProps {
     /// Why an intervention is not possible now, as far as it is known.
-    fn hindrance(&self, act: &str) -> Option<&str> {
-        self.hindrances.get(act)?.as_deref()
+    fn hindrance(&self, act: &RunAction) -> Option<&str> {
+        self.hindrances.get(&act.to_string())?.as_deref()
     }
 
     fn name(&self, id: u32) -> String {
@@ -54,23 +55,19 @@ impl MenuProps {
     }
 
     /// Does something, and gives the focus back to the thing that it was done to.
-    fn doing(&self, page: &Page, acts: Vec<String>) -> Callback<()> {
+    fn doing(&self, page: &Page, acts: Vec<RunAction>) -> Callback<()> {
         let (session, thing) = (page.session.clone(), self.thing.clone());
         Callback::from(move |()| {
-            session.act(acts.join(";"));
+            session.apply(&acts);
             leave(&session, &thing);
         })
     }
 
     /// Does something with a number that is put in at the last moment.
-    fn doing_with(
-        &self,
-        page: &Page,
-        act: impl Fn(String) -> String + 'static,
-    ) -> Callback<String> {
+    fn doing_with(&self, page: &Page, act: impl Fn(i64) -> RunAction + 'static) -> Callback<i64> {
         let (session, thing) = (page.session.clone(), self.thing.clone());
         Callback::from(move |number| {
-            session.act(act(number));
+            session.apply(&[act(number)]);
             leave(&session, &thing);
         })
     }
@@ -88,12 +85,12 @@ fn leave(session: &Handle, thing: &Thing) {
 /// Something that can be done by a single press, or by a key.
 struct Deed {
     word: Phrase,
-    act: String,
+    act: RunAction,
     key: &'static str,
 }
 
 impl Deed {
-    fn new(word: Phrase, act: String, key: &'static str) -> Self {
+    fn new(word: Phrase, act: RunAction, key: &'static str) -> Self {
         Self { word, act, key }
     }
 }
@@ -135,7 +132,7 @@ pub fn Menu(props: &MenuProps) -> Html {
         move |(view, thing)| {
             let acts = asked(view, thing);
             if !acts.is_empty() {
-                session.ask_possible(acts);
+                session.ask_possible(&acts);
             }
         }
     });
@@ -215,7 +212,7 @@ fn content(page: &Page, props: &MenuProps) -> Option<(String, Html)> {
 }
 
 /// The interventions whose possibility the menu of a thing asks for.
-fn asked(view: &View, thing: &Thing) -> Vec<String> {
+fn asked(view: &View, thing: &Thing) -> Vec<RunAction> {
     let acts = |deeds: Vec<Deed>| deeds.into_iter().map(|deed| deed.act).collect();
     match thing {
         Thing::Process(id) => match view.process(*id) {
@@ -254,7 +251,7 @@ fn deed(page: &Page, props: &MenuProps, deed: &Deed) -> Html {
         }
     });
     html! {
-        <button key={deed.act.clone()} type="button" class={classes!("deed", (!possible).then_some("deed-not"))}
+        <button key={deed.act.to_string()} type="button" class={classes!("deed", (!possible).then_some("deed-not"))}
             aria-disabled={(!possible).then_some("true")} {onclick}>
             <span>{ word }</span>
             if let Some(reason) = hindrance {
@@ -287,7 +284,7 @@ struct NumberedProps {
     /// What the number is before it is changed.
     value: i64,
     /// What can be done with it: the words and the deed.
-    deeds: Vec<(AttrValue, Callback<String>)>,
+    deeds: Vec<(AttrValue, Callback<i64>)>,
 }
 
 /// A number and what can be done with it; Enter does the first.
@@ -296,9 +293,9 @@ fn Numbered(props: &NumberedProps) -> Html {
     let field = use_entry(props.value.to_string());
     let number = |field: &NodeRef| {
         let field = field.cast::<HtmlInputElement>()?;
-        field.report_validity().then(|| field.value().trim().to_owned())
+        field.report_validity().then(|| field.value_as_number() as i64)
     };
-    let press = |deed: &Callback<String>| {
+    let press = |deed: &Callback<i64>| {
         let (field, deed) = (field.clone(), deed.clone());
         move || {
             if let Some(number) = number(&field) {
@@ -315,7 +312,7 @@ fn Numbered(props: &NumberedProps) -> Html {
             }
         })
     };
-    let button = |(word, deed): &(AttrValue, Callback<String>)| {
+    let button = |(word, deed): &(AttrValue, Callback<i64>)| {
         let press = press(deed);
         html! {
             <button type="button" class="deed" onclick={move |_: MouseEvent| press()}>{ word }</button>

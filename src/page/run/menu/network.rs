@@ -8,6 +8,7 @@ use crate::platform::browser;
 use crate::run::shortcuts::split;
 use crate::state::{SelectionAction, Shared, Thing};
 use bivalent_draw::quality_words;
+use bivalent_wire::intervention::{Action as RunAction, Schedule as Timing, Time, read_crashes};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
@@ -73,10 +74,10 @@ pub struct NetworkFormProps {
 }
 
 /// Does something, and leaves the menu.
-fn carry_out(page: &Page) -> Callback<String> {
+fn carry_out(page: &Page) -> Callback<RunAction> {
     let session = page.session.clone();
-    Callback::from(move |act: String| {
-        session.act(act);
+    Callback::from(move |act: RunAction| {
+        session.apply(&[act]);
         session.dispatch(SelectionAction::Unchoose);
         browser::focus(&Thing::Network.handle());
     })
@@ -116,12 +117,12 @@ pub fn NetworkForm(props: &NetworkFormProps) -> Html {
     }
 }
 
-fn heal(page: &Page, props: &NetworkFormProps, doing: &Callback<String>) -> Html {
+fn heal(page: &Page, props: &NetworkFormProps, doing: &Callback<RunAction>) -> Html {
     let nothing = props.view.cuts.is_empty();
     let doing = doing.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         if !nothing {
-            doing.emit("join".to_owned());
+            doing.emit(RunAction::HealAll);
         }
     });
     html! {
@@ -140,7 +141,7 @@ fn heal(page: &Page, props: &NetworkFormProps, doing: &Callback<String>) -> Html
 #[derive(PartialEq, Properties)]
 struct PartitionProps {
     view: Shared<View>,
-    doing: Callback<String>,
+    doing: Callback<RunAction>,
 }
 
 /// The way to part processes without drawing a line.
@@ -172,7 +173,7 @@ fn Partition(props: &PartitionProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct ChoiceProps {
     now: AttrValue,
-    doing: Callback<String>,
+    doing: Callback<RunAction>,
 }
 
 /// How the next event is found.
@@ -203,11 +204,14 @@ fn Schedule(props: &ChoiceProps) -> Html {
         let (doing, moment, kind) = (props.doing.clone(), moment.clone(), (*kind).clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            let moment = moment.cast::<HtmlInputElement>().map(|field| field.value());
-            doing.emit(match moment {
-                Some(moment) if kind == "gst" => format!("schedule.gst.{}", moment.trim()),
-                _ => format!("schedule.{kind}"),
-            });
+            let moment = moment.cast::<HtmlInputElement>().map(|field| field.value_as_number());
+            doing.emit(RunAction::SetSchedule(match (kind.as_str(), moment) {
+                ("gst", Some(moment)) => {
+                    Timing::PartiallySynchronous { gst: Time::millis(moment as u64) }
+                }
+                ("async", _) => Timing::Asynchronous,
+                _ => Timing::Timed,
+            }));
         })
     };
     let options = [("timed", TIMED), ("async", ASYNCHRONOUS), ("gst", PARTIAL)];
@@ -243,7 +247,9 @@ fn Crashes(props: &ChoiceProps) -> Html {
             let value =
                 |field: &NodeRef| field.cast::<HtmlSelectElement>().map(|field| field.value());
             let values: Vec<String> = fields.iter().filter_map(value).collect();
-            doing.emit(format!("crashes.{}", values.join(".")));
+            if let Some(semantics) = read_crashes(&values.join(".")) {
+                doing.emit(RunAction::SetCrashSemantics(semantics));
+            }
         })
     };
     let recoveries = vec![("stop", STOP), ("stable", STABLE), ("amnesia", AMNESIA)];

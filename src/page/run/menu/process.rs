@@ -4,6 +4,7 @@ use super::{Deed, MenuProps, Numbered, byzantine, deed, group, leave};
 use crate::context::{Page, use_page};
 use crate::state::{SelectionAction, Thing};
 use crate::texts;
+use bivalent_wire::intervention::{Action as RunAction, LocalClock, Memory, ProcessId, TimerId};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{
@@ -45,13 +46,13 @@ const BUTTONS: usize = 12;
 
 /// What people do to a process that stands as this one does, and what else there is.
 fn common(process: &ProcessView) -> (Vec<Deed>, Vec<Deed>) {
-    let id = process.id;
-    let crash = Deed::new(CRASH, format!("crash.{id}"), "C");
-    let recover = Deed::new(RECOVER, format!("recover.{id}"), "R");
-    let forget = Deed::new(RECOVER_NOTHING, format!("recover.{id}.nothing"), "F");
-    let pause = Deed::new(PAUSE, format!("pause.{id}"), "P");
-    let resume = Deed::new(RESUME, format!("resume.{id}"), "P");
-    let isolate = Deed::new(ISOLATE, format!("split.{id}"), "I");
+    let id = ProcessId(process.id);
+    let crash = Deed::new(CRASH, RunAction::Crash(id), "C");
+    let recover = Deed::new(RECOVER, RunAction::Recover(id, None), "R");
+    let forget = Deed::new(RECOVER_NOTHING, RunAction::Recover(id, Some(Memory::Nothing)), "F");
+    let pause = Deed::new(PAUSE, RunAction::Pause(id), "P");
+    let resume = Deed::new(RESUME, RunAction::Resume(id), "P");
+    let isolate = Deed::new(ISOLATE, RunAction::Split(vec![id]), "I");
     match process.status {
         ProcessStatus::Up => (vec![crash, pause, isolate], vec![recover, forget, resume]),
         ProcessStatus::Paused => (vec![resume, isolate], vec![crash, recover, forget]),
@@ -59,17 +60,17 @@ fn common(process: &ProcessView) -> (Vec<Deed>, Vec<Deed>) {
     }
 }
 
-fn asking(id: u32, input: &InputView) -> String {
+fn asking(id: u32, input: &InputView) -> RunAction {
     let number = input.number.as_ref().map_or("", |_| ".1");
-    format!("ask.{id}.{}{number}", input.name)
+    RunAction::Input(ProcessId(id), format!("{}{number}", input.name))
 }
 
 /// The interventions whose possibility is asked for.
-pub fn asked(view: &View, process: &ProcessView) -> Vec<String> {
+pub fn asked(view: &View, process: &ProcessView) -> Vec<RunAction> {
     let (first, rest) = common(process);
     let deeds = first.into_iter().chain(rest).map(|deed| deed.act);
     let inputs = view.inputs.first().map(|input| asking(process.id, input));
-    let fails = format!("fails.{}.any", process.id);
+    let fails = RunAction::SetFailures(ProcessId(process.id), FailureModel::Any);
     deeds.chain(inputs).chain([fails]).chain(byzantine::asked(view, process)).collect()
 }
 
@@ -98,17 +99,17 @@ fn choices(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     if process.choices.is_empty() {
         return html! {};
     }
-    let choice = |(option, words): (usize, &String)| {
-        let doing = props.doing(page, vec![format!("choose.{}.{option}", process.id)]);
+    let choice = |(option, words): (u32, &String)| {
+        let doing = props.doing(page, vec![RunAction::Choose(ProcessId(process.id), option)]);
         html! {
             <button type="button" class="deed" onclick={doing.reform(|_: MouseEvent| ())}>{ words }</button>
         }
     };
-    html! { <div class="deeds">{ for process.choices.iter().enumerate().map(choice) }</div> }
+    html! { <div class="deeds">{ for (0..).zip(&process.choices).map(choice) }</div> }
 }
 
 /// A reason in place of what it forbids.
-fn unless_hindered(props: &MenuProps, act: &str, content: impl FnOnce() -> Html) -> Html {
+fn unless_hindered(props: &MenuProps, act: &RunAction, content: impl FnOnce() -> Html) -> Html {
     match props.hindrance(act) {
         Some(reason) => html! { <p class="reason">{ reason.to_owned() }</p> },
         None => content(),
@@ -133,9 +134,9 @@ fn inputs(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
 }
 
 fn ask(page: &Page, props: &MenuProps, id: u32, input: &InputView) -> Html {
-    let act = format!("ask.{id}.{}", input.name);
+    let name = input.name.clone();
     let Some(number) = &input.number else {
-        let doing = props.doing(page, vec![act]);
+        let doing = props.doing(page, vec![RunAction::Input(ProcessId(id), name)]);
         return html! {
             <div class="ask">
                 <button type="button" class="deed" onclick={doing.reform(|_: MouseEvent| ())}>
@@ -146,7 +147,8 @@ fn ask(page: &Page, props: &MenuProps, id: u32, input: &InputView) -> Html {
     };
     if input.is_process {
         let to = |other: &ProcessView| {
-            let doing = props.doing(page, vec![format!("{act}.{}", other.id)]);
+            let request = RunAction::Input(ProcessId(id), format!("{name}.{}", other.id));
+            let doing = props.doing(page, vec![request]);
             html! {
                 <button type="button" class="chip" onclick={doing.reform(|_: MouseEvent| ())}>
                     { props.name(other.id) }
@@ -163,7 +165,9 @@ fn ask(page: &Page, props: &MenuProps, id: u32, input: &InputView) -> Html {
     }
     let deeds = vec![(
         input.title.clone().into(),
-        props.doing_with(page, move |number| format!("{act}.{number}")),
+        props.doing_with(page, move |number| {
+            RunAction::Input(ProcessId(id), format!("{name}.{number}"))
+        }),
     )];
     html! {
         <Numbered key={input.name.clone()} label={number.clone()} high={i64::from(input.high)} value={1}
@@ -175,10 +179,10 @@ fn crash_during(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     let (id, language) = (process.id, page.language);
     let deeds = vec![(
         DOOM.say(language).into(),
-        props.doing_with(page, move |after| format!("crashduring.{id}.{after}")),
+        props.doing_with(page, move |after| RunAction::CrashDuring(ProcessId(id), after as u32)),
     )];
     let form = || html! { <Numbered label={AFTER.say(language)} high={99} value={1} {deeds} /> };
-    let form = unless_hindered(props, &format!("crash.{id}"), form);
+    let form = unless_hindered(props, &RunAction::Crash(ProcessId(id)), form);
     group(CRASH_DURING.say(language).to_owned(), form)
 }
 
@@ -187,7 +191,8 @@ fn timers(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
         return html! {};
     }
     let timer = |timer: &TimerView| {
-        let doing = props.doing(page, vec![format!("fire.{}", timer.id)]);
+        let Some(id) = TimerId::parse(&timer.id) else { return html! {} };
+        let doing = props.doing(page, vec![RunAction::Fire(id)]);
         html! {
             <button type="button" class="deed" onclick={doing.reform(|_: MouseEvent| ())}>
                 <span>{ &timer.title }</span>
@@ -202,9 +207,12 @@ fn timers(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
 fn clock(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     let (id, language) = (process.id, page.language);
     let (offset, drift) = (process.clock_offset / 1000, process.clock_drift);
-    let set = |act: Callback<String>| vec![(SET.say(language).into(), act)];
-    let ahead = set(props.doing_with(page, move |offset| format!("clock.{id}.{offset}.{drift}")));
-    let drifts = set(props.doing_with(page, move |drift| format!("clock.{id}.{offset}.{drift}")));
+    let set_clock = move |offset: i64, drift| {
+        RunAction::SetClock(ProcessId(id), LocalClock { offset: offset * 1000, drift })
+    };
+    let set = |act: Callback<i64>| vec![(SET.say(language).into(), act)];
+    let ahead = set(props.doing_with(page, move |offset| set_clock(offset, drift)));
+    let drifts = set(props.doing_with(page, move |drift| set_clock(offset, drift as i32)));
     let content = html! {
         <>
             <Numbered label={AHEAD.say(language)} low={-3_600_000} high={3_600_000} value={offset}
@@ -228,15 +236,17 @@ fn links(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     if others.is_empty() {
         return html! {};
     }
-    let omission = |(title, verb): (Phrase, &str)| {
-        let doing = props.doing(page, vec![format!("{verb}.{id}")]);
+    let omission = |(title, action): (Phrase, RunAction)| {
+        let doing = props.doing(page, vec![action]);
         html! {
             <button type="button" class="deed" onclick={doing.reform(|_: MouseEvent| ())}>
                 { title.say(page.language) }
             </button>
         }
     };
-    let omissions = [(MUTE, "mute"), (DEAFEN, "deafen")].map(omission);
+    let omissions =
+        [(MUTE, RunAction::Mute(ProcessId(id))), (DEAFEN, RunAction::Deafen(ProcessId(id)))]
+            .map(omission);
     let one_by_one = if others.len() <= BUTTONS {
         let button = |other: &u32| {
             let (session, thing) = (page.session.clone(), Thing::link(id, *other));
@@ -258,7 +268,7 @@ fn links(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
 
 /// The failure models to choose from. What the one in force forbids stands at the menu's end, with this as the reason.
 fn failures(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
-    let act = |model: FailureModel| format!("fails.{}.{}", process.id, model.name());
+    let act = |model: FailureModel| RunAction::SetFailures(ProcessId(process.id), model);
     let model = |model: FailureModel| {
         let doing = props.doing(page, vec![act(model)]);
         let is_now = (model == process.fails).to_string();

@@ -7,6 +7,7 @@ use crate::platform::client::Connection;
 use crate::search::form;
 use crate::search::pool::{Crew, Progress, Quest};
 use crate::state::{CourseAction, State};
+use bivalent_wire::fragment::Fragment;
 use bivalent_wire::widening::{PROGRAM_ROUNDS, TASK_ROUNDS, Widening};
 use bivalent_wire::words::{Language, Phrase, grouped};
 use bivalent_wire::{
@@ -211,8 +212,9 @@ fn told(page: &Page, row: &Row) -> Html {
 
 /// The step of the last intervention in a readable link: each takes one, from the step that stands before it.
 fn last_act(link: &str) -> u32 {
-    let acts = link.split(['?', '&']).find_map(|field| field.strip_prefix("do="));
-    acts.into_iter().flat_map(|acts| acts.split(';')).fold(0, |last, act| {
+    let Ok(fragment) = Fragment::read(link) else { return 0 };
+    let acts = fragment.fields().filter(|(key, _)| *key == "do");
+    acts.flat_map(|(_, acts)| acts.split(';')).fold(0, |last, act| {
         let step = act.split_once(':').and_then(|(step, _)| step.parse().ok());
         step.unwrap_or(0).max(last + 1)
     })

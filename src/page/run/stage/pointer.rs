@@ -7,6 +7,7 @@ use crate::state::{SelectionAction, Thing};
 use bivalent_draw::Point;
 use bivalent_draw::stage::{Drawn, Moved, Picture, shown, side};
 use bivalent_wire::InputView;
+use bivalent_wire::intervention::{Action as RunAction, Place, ProcessId, TimerId};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -116,7 +117,7 @@ pub struct Hand {
 /// What an event is about.
 enum Target {
     Thing(Thing),
-    Timer(String),
+    Timer(TimerId),
 }
 
 impl Hand {
@@ -231,7 +232,9 @@ impl Hand {
                     let pull = hand.pulled(id, at);
                     hand.pull.set(pull);
                     match pull {
-                        Pull::Process(_, x, y) => hand.session.act(format!("move.{id}.{x}.{y}")),
+                        Pull::Process(_, x, y) => {
+                            hand.session.apply(&[RunAction::Move(ProcessId(id), Place { x, y })])
+                        }
                         Pull::Message(from, to) => {
                             hand.pull.set(Pull::Nothing);
                             hand.session.send_message(from, to);
@@ -243,7 +246,7 @@ impl Hand {
                     hand.pull.set(Pull::Nothing);
                     let (off, rest) = sides(&hand.picture, start, at);
                     if !off.is_empty() && !rest.is_empty() {
-                        hand.session.act(split(&off));
+                        hand.session.apply(&[split(&off)]);
                     }
                 }
             }
@@ -273,7 +276,7 @@ impl Hand {
             let at = hand.point_of(&event);
             match hand.target(&event, at) {
                 Some(Target::Thing(thing)) => hand.session.choose(thing),
-                Some(Target::Timer(id)) => hand.session.act(format!("fire.{id}")),
+                Some(Target::Timer(id)) => hand.session.apply(&[RunAction::Fire(id)]),
                 None if hand.session.state().selection.chosen.is_some() => {
                     hand.session.dispatch(SelectionAction::Unchoose);
                 }
@@ -303,7 +306,7 @@ impl Hand {
                     return;
                 }
                 hand.session.pause();
-                hand.session.act(acts.join(";"));
+                hand.session.apply(&acts);
             }
             event.prevent_default();
         })
@@ -336,7 +339,7 @@ impl Hand {
         let others: Vec<Point> = others.map(|(_, other)| *other).collect();
         let at = frame.point(process.x + dx * NUDGE, process.y + dy * NUDGE);
         if let Some((x, y)) = frame.free_place(&others, at) {
-            self.session.act(format!("move.{id}.{x}.{y}"));
+            self.session.apply(&[RunAction::Move(ProcessId(id), Place { x, y })]);
         }
     }
 
@@ -425,7 +428,7 @@ fn target_of(event: &Event) -> Option<Target> {
         element.closest("[data-process], [data-message], [data-link], [data-timer]").ok()??;
     let named = |name: &str| thing.get_attribute(name);
     if let Some(id) = named("data-timer") {
-        return Some(Target::Timer(id));
+        return TimerId::parse(&id).map(Target::Timer);
     }
     if let Some(id) = named("data-message") {
         return Some(Target::Thing(Thing::Message(id)));
