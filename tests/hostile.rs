@@ -217,7 +217,7 @@ fn verbs_say_what_they_need() {
         ("clock.2.-5", "clock.2.-5.100"),
         ("clock.2.99999999999.0", "clock.2.-5.100"),
         ("cut.0", "cut.0-1"),
-        ("heal.0-", "cut.0-1"),
+        ("heal.0-", "heal.0-1"),
         ("split.", "split.0-1"),
         ("split.0-", "split.0-1"),
         ("join.1", "join"),

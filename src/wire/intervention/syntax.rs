@@ -63,20 +63,20 @@ const VERBS: [(char, &str, &str); 31] = [
     ('c', "crash", "a process, as in crash.0"),
     ('d', "crashduring", "a process and a number of effects, as in crashduring.0.1"),
     ('r', "recover", "a process, and perhaps stable or nothing, as in recover.0.nothing"),
-    ('p', "pause", "a process, as in crash.0"),
-    ('q', "resume", "a process, as in crash.0"),
+    ('p', "pause", "a process, as in pause.0"),
+    ('q', "resume", "a process, as in resume.0"),
     ('x', "drop", "a message, as in drop.2-4"),
-    ('u', "dup", "a message, as in drop.2-4"),
+    ('u', "dup", "a message, as in dup.2-4"),
     ('l', "delay", "a message and milliseconds (at most an hour), as in delay.2-4.20"),
-    ('n', "next", "a message, as in drop.2-4"),
-    ('h', "hold", "a message, as in drop.2-4"),
-    ('e', "release", "a message, as in drop.2-4"),
+    ('n', "next", "a message, as in next.2-4"),
+    ('h', "hold", "a message, as in hold.2-4"),
+    ('e', "release", "a message, as in release.2-4"),
     ('f', "fire", "a timer, as in fire.2-3"),
     ('a', "ask", "a process and what to ask, as in ask.1.propose.7"),
     ('m', "move", "a process and its place, as in move.2.300.400"),
     ('k', "clock", "a process, an offset in ms and a drift in ppm, as in clock.2.-5.100"),
     ('t', "cut", "a link, as in cut.0-1"),
-    ('w', "heal", "a link, as in cut.0-1"),
+    ('w', "heal", "a link, as in heal.0-1"),
     ('s', "split", "a group of processes, as in split.0-1"),
     ('j', "join", "nothing, as in join"),
     (
@@ -410,4 +410,50 @@ pub fn read_crashes(text: &str) -> Option<CrashSemantics> {
         };
     }
     parts.next().is_none().then_some(semantics)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
+
+    fn example(hint: &str) -> &str {
+        hint.rsplit_once("as in ").expect("every hint has an example").1
+    }
+
+    #[test]
+    fn each_hint_shows_a_valid_example_of_its_own_verb() {
+        for (_, verb, hint) in VERBS {
+            let action: Action = example(hint).parse().expect("the example is valid");
+            assert_eq!(action.to_string().split('.').next(), Some(verb));
+        }
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig {
+            rng_seed: RngSeed::Fixed(1),
+            failure_persistence: None,
+            ..ProptestConfig::default()
+        })]
+
+        /// Replaces the numbers in each verb's example by random ones, so that new verbs are covered too.
+        #[test]
+        fn every_verb_round_trips(step in 1..=u32::MAX, numbers in any::<[u16; 4]>()) {
+            for (.., hint) in VERBS {
+                let mut numbers = numbers.iter();
+                let mut text = format!("{step}:");
+                for part in example(hint).split_inclusive(['.', '-']) {
+                    let rest = part.trim_start_matches(|c: char| c.is_ascii_digit());
+                    if rest != part {
+                        // Positive, because `-0` is written as `0`.
+                        text += &numbers.next().expect("at most four numbers").max(&1).to_string();
+                    }
+                    text += rest;
+                }
+                let intervention: Intervention = text.parse().expect("the numbers are in range");
+                prop_assert_eq!(intervention.to_string(), text);
+            }
+        }
+    }
 }
