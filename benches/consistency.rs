@@ -1,5 +1,5 @@
-//! The consistency checkers: recorded histories of etcd, a million operations on a register, and a history that is judged
-//! again after each event, as during a run.
+//! Benchmarks the consistency checkers: recorded etcd histories, a million operations on a
+//! register, and a history that is rechecked after each event, as during a run.
 
 use bivalent::history::{Record, USUAL_LIMIT, read};
 use bivalent_consistency::{
@@ -15,10 +15,11 @@ use std::path::Path;
 )]
 use std::time::Instant;
 
-/// What Porcupine takes for one of the logs, in seconds of processor time: 0.44 for 102.
+/// Porcupine's CPU time per etcd log, in seconds (0.44 s for 102 logs).
 const PORCUPINE: f64 = 0.44 / 102.0;
 
-/// The processor time of this program in seconds, or the time on the wall where the system does not tell.
+/// Returns this program's CPU time in seconds, or the wall-clock time elapsed from `since` if the
+/// system does not report it.
 #[allow(
     clippy::disallowed_types,
     reason = "a measurement reads the machine's clock; a run never does"
@@ -29,7 +30,7 @@ fn seconds(since: Instant) -> f64 {
     nanoseconds.map_or_else(|| since.elapsed().as_secs_f64(), |it| it / 1e9)
 }
 
-/// How long something takes, and what comes of it.
+/// Runs `work`, and returns the seconds it took and its result.
 #[allow(
     clippy::disallowed_types,
     reason = "a measurement reads the machine's clock; a run never does"
@@ -46,7 +47,8 @@ fn print(what: &str, took: f64, target: f64) {
     println!("{what:<52} {:>9.2} ms   target {:>8.2} ms: {word}", took * 1e3, target * 1e3);
 }
 
-/// A linearizable history: five clients, each operation at a random moment between its start and its end.
+/// Generates a linearizable history of five clients. Each operation takes effect at a random point
+/// between its start and its end.
 fn history(count: u64, value: impl Fn(u64) -> i64) -> History<Register> {
     let mut dice = 1_u64;
     let mut below = |end: u64| {
@@ -81,7 +83,7 @@ fn history(count: u64, value: impl Fn(u64) -> i64) -> History<Register> {
     History { object: Register::default(), operations }
 }
 
-/// What is known of a history at a time.
+/// Returns the prefix of `history` that is known at time `now`.
 fn until(history: &History<Register>, now: u64) -> History<Register> {
     let began = history.operations.iter().filter(|operation| operation.start <= now);
     let operations = began.cloned().map(|operation| {
@@ -111,10 +113,12 @@ fn etcd() {
     print("  judged, with the smallest conflict of each", judging, PORCUPINE * count as f64);
 }
 
-/// What clients do to one object in the order in which it takes effect; nothing if it is not possible then.
+/// Generates a client's next operation, in linearization order. Returns `None` if the client has no
+/// valid operation at that point.
 type Act<'a, A> = &'a mut dyn FnMut(u64, &mut dyn FnMut(u64) -> u64) -> Option<A>;
 
-/// What so many clients do in a hundred thousand attempts, and at the end a few operations that contradict each other.
+/// Generates a history from 100,000 attempted operations by `clients` clients, followed by the
+/// operations in `end`, which may contradict each other.
 fn crowd<O: Object>(
     object: O,
     clients: u64,
@@ -165,10 +169,10 @@ fn judged<O: Object>(what: &str, clients: u64, history: &History<O>) {
     println!("{what:<52} {:>9.2} ms   {told}", took * 1e3);
 }
 
-/// How often a short time is measured: systems count that of a processor in milliseconds.
+/// Repetitions of a short measurement, because CPU time has a resolution of milliseconds.
 const REPEATED: u32 = 100;
 
-/// Clients that take turns with a lock.
+/// Generates the operations of clients that take turns holding a lock.
 fn holders() -> impl FnMut(u64, &mut dyn FnMut(u64) -> u64) -> Option<LockAction> {
     let mut held = None;
     move |client, _| match held {
@@ -184,7 +188,7 @@ fn holders() -> impl FnMut(u64, &mut dyn FnMut(u64) -> u64) -> Option<LockAction
     }
 }
 
-/// Objects of all kinds, with a violation at the end and without.
+/// Benchmarks each data model, with and without a violation at the end.
 fn crowds() {
     for clients in [5, 20, 100] {
         for has_end in [false, true] {

@@ -1,7 +1,7 @@
-//! The figures that Bivalent promises, measured: `make bench` prints them as a table.
+//! Measures Bivalent's performance targets. `make bench` prints them as a table.
 //!
-//! Each figure stands beside its target where there is one. The best of a few rounds counts, because
-//! whatever else the machine does can only make a round slower.
+//! Each measurement is shown with its target, if it has one. The best of a few rounds counts,
+//! because other load on the machine can only make a round slower.
 
 use bivalent::protocols::{AnyProcess, AnyProtocol};
 use bivalent::run::{Machine, Protocol, Scenario};
@@ -15,7 +15,7 @@ use std::time::Instant;
 
 fn main() {
     println!("{:<58} {:>14}  {:>12}", "figure", "measured", "target");
-    // First, while all memory in use is what these processes need.
+    // Runs first, so that earlier allocations do not distort the memory measurement.
     many_processes();
     engine_without_log();
     pbft_messages();
@@ -23,7 +23,7 @@ fn main() {
     seek();
 }
 
-/// One line of the table; `good` is nothing where no target was set.
+/// Prints a table row. `good` is `None` if there is no target.
 fn line(figure: &str, measured: impl Display, target: impl Display, good: Option<bool>) {
     let word = match good {
         Some(true) => "  ok",
@@ -33,12 +33,12 @@ fn line(figure: &str, measured: impl Display, target: impl Display, good: Option
     println!("{figure:<58} {measured:>14}  {target:>12}{word}");
 }
 
-/// A line for a rate in millions a second, with the least that is wanted.
+/// Prints a row for a rate in millions per second, with its minimum target.
 fn rate_line(figure: &str, rate: f64, least: f64) {
     line(figure, format!("{rate:.2} M/s"), format!(">= {least:.1} M/s"), Some(rate >= least));
 }
 
-/// How many seconds `work` takes.
+/// Runs `work`, and returns the seconds it took and its result.
 #[allow(
     clippy::disallowed_types,
     reason = "a measurement reads the machine's clock; a run never does"
@@ -49,7 +49,8 @@ fn seconds<T>(work: impl FnOnce() -> T) -> (f64, T) {
     (start.elapsed().as_secs_f64(), result)
 }
 
-/// The best rate of a few rounds, in millions a second; a round says how much it did.
+/// Returns the best rate of five rounds, in millions per second. `round` returns the number of
+/// items it processed.
 fn best_rate(mut round: impl FnMut() -> u64) -> f64 {
     let rate = |(seconds, count): (f64, u64)| count as f64 / seconds / 1e6;
     (0..5).map(|_| rate(seconds(&mut round))).fold(0.0, f64::max)
@@ -63,12 +64,12 @@ fn scenario(protocol: AnyProtocol, set: &[(&str, &str)]) -> Scenario {
     scenario
 }
 
-/// Five messages round a ring of five, for ever.
+/// Five messages that circulate forever in a ring of five processes.
 fn ring() -> Scenario {
     scenario(AnyProtocol::LamportClocks, &[("pattern", "ring")])
 }
 
-/// Five proposers who try again sooner than an answer can come back, for ever.
+/// Five duelling proposers, which retry sooner than a reply can arrive and never finish.
 fn duel() -> Scenario {
     scenario(AnyProtocol::Paxos, &[("proposers", "5"), ("retry", "20"), ("spread", "0")])
 }
@@ -100,7 +101,7 @@ fn engine_without_log() {
     );
 }
 
-/// Counts the messages that arrive.
+/// Counts delivered messages.
 #[derive(Default)]
 struct Deliveries(u64);
 
@@ -114,8 +115,8 @@ impl<P: Process> Observer<P> for Deliveries {
     }
 }
 
-/// Four replicas and two clients who ask for one thing after another; everything that a replica
-/// remembers is written down before it sends anything, and every request and checkpoint hashed.
+/// Benchmarks PBFT with four replicas and two closed-loop clients. A replica persists its state
+/// before it sends, and every request and checkpoint is hashed.
 fn pbft_messages() {
     let scenario =
         scenario(AnyProtocol::Pbft, &[("n", "6"), ("clients", "2"), ("requests", "10000")]);
@@ -166,7 +167,7 @@ fn seek() {
     line("seek in a run of 100,000 steps, worst of 301", format!("{worst:.2} ms"), "", None);
 }
 
-/// The memory that this program has in use, in bytes, where the system tells.
+/// Returns this program's resident memory in bytes, if the system reports it.
 fn memory() -> Option<u64> {
     let pages = std::fs::read_to_string("/proc/self/statm").ok()?;
     let resident: u64 = pages.split(' ').nth(1)?.parse().ok()?;

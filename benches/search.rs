@@ -1,5 +1,6 @@
-//! The search beside another model checker, stateright, which runs the same protocol code: both breadth first, with
-//! everything visited, on one core and on two. And how long it takes to convict the broken variants by itself, likewise.
+//! Compares the model checker with stateright on the same protocol code: exhaustive breadth-first
+//! search, on one core and on two. Also measures how long the default search takes to find each
+//! seeded bug.
 
 #[path = "../tests/rival/mod.rs"]
 mod rival;
@@ -25,17 +26,17 @@ use std::thread;
 )]
 use std::time::Instant;
 
-/// How many times as fast, and how many times as small, the search is meant to be.
+/// Target factor over stateright, for both speed and memory per configuration.
 const TARGET: f64 = 8.0;
 
-/// How many times sooner it is meant to know that nothing breaks, if it counts as one what nobody can tell apart.
+/// Target speedup over stateright of an exhaustive search with bisimulation reduction.
 const SOONER: f64 = 100.0;
 
-/// What a search took.
+/// The time and memory that a search used.
 struct Cost {
     configurations: usize,
     seconds: f64,
-    /// The most memory that was in use, where the system tells.
+    /// Peak memory, if the system reports it.
     bytes: Option<f64>,
 }
 
@@ -45,7 +46,7 @@ impl Cost {
         reason = "a measurement reads the machine's clock; a run never does"
     )]
     fn of(search: impl FnOnce() -> usize) -> Self {
-        // Forgets the peak of before.
+        // Resets the kernel's record of peak memory.
         let _ = fs::write("/proc/self/clear_refs", "5");
         let (before, start) = (memory("VmRSS"), Instant::now());
         let configurations = search();
@@ -69,7 +70,7 @@ impl Cost {
     }
 }
 
-/// A figure of this program's memory, in bytes.
+/// Returns a memory field of `/proc/self/status`, in bytes.
 fn memory(name: &str) -> Option<f64> {
     let status = fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find(|line| line.starts_with(name))?;
@@ -84,7 +85,8 @@ fn scenario() -> Scenario {
     scenario
 }
 
-/// Searches on two cores until something is found, as the page and the command do; how many configurations that took.
+/// Searches on two cores until a counterexample is found, as the page and the command do. Returns
+/// the number of configurations visited.
 fn convict_on_two(protocol: &str, bug: &str) -> usize {
     let search = Mutex::new(Widening::new(Sought::Violation, None));
     let search = || search.lock().expect("no worker fails");
@@ -106,7 +108,7 @@ fn convict_on_two(protocol: &str, bug: &str) -> usize {
     search().configurations() as usize
 }
 
-/// Prints how long each conviction takes, and how many take less than a second and less than five.
+/// Prints the time to find each seeded bug, and how many are found within one and five seconds.
 fn convict_all() {
     println!(
         "Broken variants, convicted from a fresh start without being told how, on one core and on two"
@@ -136,7 +138,7 @@ fn convict_all() {
     println!();
 }
 
-/// The verdict of the command on two cores, where it was built to search in several threads.
+/// Measures `bivalent explore` on two cores. Returns `None` without the `cluster` feature.
 fn on_two(scenario: &Scenario) -> Option<Cost> {
     let link = Link { scenario: scenario.clone(), checks: Vec::new() }.write();
     let command = || {

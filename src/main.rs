@@ -1,4 +1,4 @@
-//! The native command.
+//! The `bivalent` command-line tool.
 
 fn main() -> std::process::ExitCode {
     bivalent_cli::main()

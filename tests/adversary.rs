@@ -1,4 +1,5 @@
-//! FLP's adversary: it keeps correct consensus from deciding, and says truly how an attempt escapes it.
+//! Tests the FLP adversary: it keeps correct consensus protocols from deciding, and reports how
+//! flawed protocols escape it.
 
 use bivalent::check::Value;
 use bivalent::flp::{Ending, Game, Outlook, Proof, advice, go_on, silence};
@@ -58,7 +59,8 @@ fn paxos_never_decides_though_nobody_waits_for_ever() {
     }
 }
 
-/// Coins are of no help where the adversary chooses how they fall, and a detector only where delays have a bound.
+/// Randomization does not help if the adversary picks the coin flips, and a failure detector helps
+/// only if delays are bounded.
 #[test]
 fn the_ways_around_the_theorem_need_what_the_adversary_takes_from_them() {
     fn is_open<P: Words + Default>() -> bool {
@@ -108,7 +110,8 @@ fn each_attempt_meets_one_of_the_other_endings() {
     assert!(matches!(attempt("all"), Ending::Settled(_)));
 }
 
-/// It bears those who were dead from the beginning, and nobody who dies on the way.
+/// The algorithm of FLP's theorem 2 tolerates initially dead processes, but no crash during the
+/// run.
 #[test]
 fn theorem_2_does_not_escape_theorem_1() {
     let mut proof = Proof::new(&InitiallyDead, &start::<InitiallyDead>(&[("n", "3")]));
@@ -119,7 +122,7 @@ fn theorem_2_does_not_escape_theorem_1() {
     assert!(matches!(ending, Ending::Blocked(_)), "{ending:?}");
 }
 
-/// Lemma 2 of the proof, which a lesson shows.
+/// FLP's lemma 2, which a lesson demonstrates.
 #[test]
 fn between_starts_with_one_outcome_each_is_one_with_two() {
     let outcomes = |values: [u32; 3]| {
@@ -135,7 +138,7 @@ fn between_starts_with_one_outcome_each_is_one_with_two() {
     assert_eq!(walk, [only(1), either.clone(), either, only(2)]);
 }
 
-/// So the run could go on for ever: only ballots and rounds grow.
+/// The run could therefore continue forever, with only ballots and rounds growing.
 #[test]
 fn the_adversary_goes_round_in_a_loop() {
     let mut proof = Proof::new(&Paxos, &start::<Paxos>(&[("n", "3")])).expect("it is open");

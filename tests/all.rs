@@ -1,6 +1,7 @@
-//! All tests of the native program are modules of this one: each further program would take seconds to link.
+//! All integration tests are modules of this one binary, because each additional binary takes
+//! seconds to link.
 //!
-//! `cargo nextest run pbft` runs those of a module.
+//! `cargo nextest run pbft` runs the tests of one module.
 
 mod adversary;
 mod cases;

@@ -1,4 +1,4 @@
-//! What the native command promises to scripts, proven on the real binary.
+//! Tests the behaviour of the command that scripts rely on, using the real binary.
 #![cfg(feature = "cli")]
 
 use bivalent::wire;
@@ -22,25 +22,26 @@ fn err(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).into_owned()
 }
 
-/// Runs the command and reads its JSON; its exit code must be `code`.
+/// Runs the command, asserts that it exits with `code`, and parses its JSON output.
 fn json(arguments: &[&str], code: i32) -> Value {
     let output = bivalent(arguments);
     assert_eq!(output.status.code(), Some(code), "{arguments:?}: {}", err(&output));
     serde_json::from_str(&out(&output)).unwrap_or_else(|e| panic!("{arguments:?}: {e}"))
 }
 
-/// A lane of a view, or of a sweep, by its name.
+/// Returns the property `name` of a view or sweep.
 fn lane<'a>(view: &'a Value, name: &str) -> &'a Value {
     let lanes = view["lanes"].as_array().expect("there are lanes");
     lanes.iter().find(|lane| lane["name"] == name).unwrap_or_else(|| panic!("no lane {name}"))
 }
 
-/// A text in JSON.
+/// Returns a JSON value as a string.
 fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_else(|| panic!("not a text: {value}"))
 }
 
-/// Bad input: exit code 2, nothing on standard output, and a message that has all of `said`.
+/// Asserts that the input is rejected: exit code 2, no standard output, and an error message that
+/// contains all of `expected`.
 fn refused(arguments: &[&str], said: &[&str]) {
     let output = bivalent(arguments);
     let message = err(&output);
@@ -312,9 +313,9 @@ fn a_check_digest_of_another_run_is_a_warning() {
     assert!(view["warnings"].to_string().contains("another version"), "{}", view["warnings"]);
 }
 
-/// Paxos in which votes do not survive a crash, under faults.
+/// Paxos with a seeded bug (votes do not survive a crash), under random faults.
 const BROKEN: &str = "#v1/paxos?bug=vote-amnesia&storm=40&loss=50";
-/// Paxos as in the paper, under the same faults.
+/// Correct Paxos under the same faults.
 const CORRECT: &str = "#v1/paxos?storm=40&loss=50";
 
 #[test]
@@ -372,7 +373,7 @@ fn a_sweep_gives_the_same_answer_on_one_core_as_on_many() {
     assert_eq!(on("1"), on("4"));
 }
 
-/// Some commands over many seeds, without the options that say which of the seeds.
+/// Commands that run many seeds, without `--shard`.
 const OVER_SEEDS: [&[&str]; 2] = [
     &["sweep", BROKEN, "--seeds", "0..100"],
     &["explore", "#v1/attempts?n=4&rule=two-phase-majority&proposers=3", "--random", "30"],
@@ -447,7 +448,7 @@ fn explain_says_every_field_and_whether_the_digests_match() {
         assert!(said.contains(part), "{part:?} is missing in: {said}");
     }
     assert!(out(&bivalent(&["explain", &packed(link)])).contains("version: 1, packed"));
-    // What is by default is told as it is here, and what 0 stands for.
+    // Defaults are shown as their effective values, and the meaning of 0 is explained.
     let copies = out(&bivalent(&["explain", "#v1/register?n=5"]));
     assert!(copies.contains("copies=5 "), "{copies}");
     assert!(out(&bivalent(&["explain", "#v1/pbft"])).contains("0: as many as fit"));
@@ -505,7 +506,7 @@ fn help_has_examples_that_work() {
     for example in examples {
         let words: Vec<&str> = example.split(' ').map(|word| word.trim_matches('\'')).collect();
         let output = bivalent(&words);
-        // The rule that is broken in it makes the search succeed.
+        // The `explore` example has a seeded bug, so it finds a violation.
         let code = if words[0] == "explore" { 1 } else { 0 };
         assert_eq!(output.status.code(), Some(code), "{example}: {}", err(&output));
     }

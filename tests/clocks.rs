@@ -1,4 +1,5 @@
-//! Lamport's clock condition over whole runs, against happened-before computed from causes alone.
+//! Checks logical clocks over whole runs, against a happened-before relation computed only from the
+//! events' causes.
 
 use bivalent::draw::{Cone, Relation, Story, Timestamps, hybrid_timestamps};
 use bivalent::session::{Session, open};
@@ -8,7 +9,7 @@ use bivalent::wire::{Clocks, EventView, Lane, Status};
 use bivalent::words::Language::English;
 use std::rc::Rc;
 
-/// The timestamped events of a run, and for each the set of those that happened before it.
+/// Returns a run's events, and for each event the set of those that happened before it.
 fn run(link: &str, steps: u32) -> (Vec<EventView>, Vec<Vec<bool>>) {
     let mut session = open(link).expect("the link opens");
     session.step(steps);
@@ -19,7 +20,7 @@ fn run(link: &str, steps: u32) -> (Vec<EventView>, Vec<Vec<bool>>) {
         let own = all[..i].iter().rposition(|other| other.process == event.process);
         // The start is every process's first step.
         let own = own.or((i > 0).then_some(0));
-        // A process that was down or crashed on the way took no notice of what arrived.
+        // A process that was down, or crashed while the message was in flight, did not receive it.
         let arrival = matches!(event.kind.name(), "deliver" | "lost");
         let noticed = event.clock.is_some() || !arrival;
         let causes = event.causes.iter().filter(|_| noticed).map(|&step| step as usize);
@@ -66,8 +67,8 @@ fn a_smaller_timestamp_does_not_mean_earlier() {
     assert!(misleading.is_some(), "some concurrent events have different timestamps");
 }
 
-/// The claims about hybrid clocks of Kulkarni, Demirbas, Madeppa, Avva and Leone (2014): theorems 1 to 3 and corollaries 1
-/// to 4, for clocks that are wrong by up to 40 ms and drift.
+/// Checks theorems 1 to 3 and corollaries 1 to 4 of Kulkarni, Demirbas, Madeppa, Avva and Leone
+/// (2014) on hybrid logical clocks, with drift and offsets of up to 40 ms.
 #[test]
 fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
     let mut dice = Dice::new(7, 0);
@@ -107,7 +108,7 @@ fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
             assert_eq!((verdict, witness), (Status::Holds, steps), "{link}: {why}");
         }
 
-        // How far apart clocks are changes evenly, so that they are farthest apart at one of the ends.
+        // Clock skew changes linearly, so it is greatest at the start or at the end.
         let apart = |now: u64| {
             let all = clocks.iter().chain([&LocalClock { offset: 0, drift: 0 }]);
             let all: Vec<u64> = all.map(|clock| clock.reading(Time(now)).0).collect();
@@ -115,7 +116,7 @@ fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
         };
         let end = events().map(|event| event.time).max().unwrap_or_default();
         let epsilon = apart(0).max(apart(end));
-        // The least time between an event and the next that it leads to, at the same process and in all.
+        // The minimum time between an event and a direct successor, within one process and overall.
         let gaps = |event: &&Rc<EventView>| {
             let causes = event.causes.iter().filter_map(|cause| story.get(cause));
             let causes = causes.filter(|cause| cause.process.is_some());
@@ -183,7 +184,7 @@ fn clocks_that_are_set_back_leave_the_hybrid_ones_ahead() {
     assert_eq!(session.view(English).digest, digest, "the run stays where it was");
 }
 
-/// Lamport takes a clock that ticks for a continuous one with an error of up to half a tick in reading it.
+/// Lamport models a discrete clock as a continuous one with a reading error of up to half a tick.
 #[test]
 fn a_clock_that_ticks_is_read_wrong_by_up_to_half_a_tick() {
     let story: Story = run("#v1/lamport?n=3", 300).0.into_iter().collect();

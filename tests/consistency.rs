@@ -1,4 +1,4 @@
-//! Histories from files: each gets the verdict that is known for it, and a mistake in one has its line.
+//! Tests histories read from files: each gets its known verdict, and parse errors name their line.
 
 use bivalent::history::{Model, Record, USUAL_LIMIT, Verdict, read};
 use bivalent::session::{Opened, gallery, open};
@@ -43,7 +43,8 @@ fn every_recorded_history_gets_its_verdict() {
     }
 }
 
-/// The small files of the kinds that people have, with their answers: `yes`, `yes, if it began with 0`, `no`, `error`.
+/// Small files in common formats, with the expected answers: `yes`, `yes, if it began with 0`,
+/// `no`, `error`.
 #[test]
 fn ordinary_files_get_their_answers_on_the_command_line_and_in_the_page() {
     check_answers(&samples());
@@ -113,7 +114,7 @@ fn check_conflict(path: &Path, lines: [usize; 2]) {
     assert!(found.len() <= 4, "{name}: {found:?}");
 }
 
-/// What the clients of a run were told, given away and judged like any file, has the run's own verdicts.
+/// A run's client history, exported and checked like any file, gets the same verdicts as the run.
 #[test]
 fn exported_answers_have_the_verdicts_of_their_run() {
     let mut compared = 0;
@@ -183,7 +184,7 @@ fn files_of_every_form_say_the_same() {
         written(&log("2024-05-01 10:00:00,300{GMT}\tINFO\t[jepsen worker 0] jepsen.util: "))
             .join("\n"),
         written(&log("")).join("\n").replace("\t:write\t1", "\t:write\t1\t:timeout"),
-        // As people paste them, and as spreadsheets save them.
+        // Text pasted by hand, and files saved by spreadsheets.
         format!("# Exported: yesterday\n\n{}", written(&log("")).join("\n")),
         format!("The run of yesterday\n\n```\n{}\n```\n", written(&map).join("\n")),
         written(&log("")).join("\r").replace('\n', "\r"),
@@ -313,7 +314,7 @@ fn hostile_input_is_refused_or_judged_but_never_panics() {
 
 #[test]
 fn a_search_that_would_take_too_long_says_unknown() {
-    // Thirty clients add even numbers at once, and somebody reads an odd sum.
+    // Thirty clients concurrently add even numbers, and another reads an odd sum.
     let add = |client| {
         let value = 2 * client + 2;
         format!(r#"{{"client": {client}, "start": 0, "end": 9, "do": "add", "value": {value}}}"#)
@@ -395,7 +396,7 @@ fn a_recorded_history_opens_in_the_lab_with_its_verdict() {
     }
 }
 
-/// Events of random clients that read and write, each with its place as its time.
+/// Generates random read and write histories, in which an event's index is its time.
 #[test]
 fn the_testers_of_another_model_checker_agree() {
     use bivalent_consistency::{History, Operation, Register, RegisterAction, Value};

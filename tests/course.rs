@@ -1,4 +1,5 @@
-//! `mark` and built-in exercises: short addresses, both languages, and links of earlier versions.
+//! Tests `mark` with built-in exercises: short URLs, both languages, and links from earlier
+//! versions.
 #![cfg(feature = "cli")]
 
 use bivalent::exercises::exercises;

@@ -1,8 +1,8 @@
-//! The same scenario gives the same run natively, in Chromium and in Firefox, to the bit.
+//! Tests that a scenario gives a bit-identical run natively, in Chromium and in Firefox.
 //!
-//! This is the native half. In the browsers `browser/determinism.test.mjs` asks the page that visitors
-//! get, and compares with the same files. `BIVALENT_BLESS=1 cargo test determinism` writes these anew,
-//! for the rare change that is meant to change runs.
+//! This is the native half. `browser/determinism.test.mjs` runs the released page in the browsers
+//! and compares against the same golden files. `BIVALENT_BLESS=1 cargo test determinism` rewrites
+//! those files, for the rare change that is meant to alter runs.
 
 use bivalent::export::of_link;
 use bivalent::overlay::open::OverlaySession;
@@ -22,7 +22,8 @@ const OVERLAYS: &str = include_str!("overlays.golden");
 const SEEDS: u64 = 8;
 const STEPS: u32 = 500;
 
-/// Calm weather, a storm of faults on bad links, and a schedule in which anything may be next.
+/// Fault settings: none, random faults on unreliable links, and an asynchronous schedule with
+/// amnesia crashes.
 const WEATHER: [&str; 3] =
     ["", "&loss=60&dup=60&reorder=120&storm=40", "&schedule=async&crashes=amnesia&storm=10"];
 
@@ -35,19 +36,19 @@ fn links() -> impl Iterator<Item = String> {
     })
 }
 
-/// What a run comes to: its link, how far it went, and its digest.
+/// Returns a run's golden line: its link, its last step and its digest.
 fn line(link: &str) -> String {
     let mut session = open(link).unwrap_or_else(|error| panic!("{link}: {error}"));
     session.seek(STEPS);
     format!("{link} {} {:016x}", session.at(), session.digest())
 }
 
-/// A text by its first 128 bits of SHA-256, which a browser can compute too.
+/// Returns the first 128 bits of the SHA-256 of `text`, which a browser can also compute.
 fn sum(text: &str) -> String {
     Sha256::digest(text).iter().take(16).map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Compares what this program comes to with what was written down, line by line.
+/// Compares `lines` with a golden file, or rewrites the file if `BIVALENT_BLESS` is set.
 fn compare(lines: &[String], file: &str, golden: &str) {
     if std::env::var_os("BIVALENT_BLESS").is_some() {
         let path = format!("{}/tests/{file}", env!("CARGO_MANIFEST_DIR"));
@@ -67,7 +68,7 @@ fn every_target_comes_to_the_same_digests() {
     compare(&lines, "determinism.golden", GOLDEN);
 }
 
-/// Overlays with everything done to them that can be: built, joined, failed, repaired, looked up in.
+/// Overlay links that cover building, joins, failures, repair and lookups.
 const LINKS_OF_OVERLAYS: [&str; 5] = [
     "#v1/pastry?nodes=200&seed=7&do=kill.12.3;route.3.9f2c;lookups.500;live.20;revive;move.7.5.5",
     "#v1/pastry?nodes=64&build=joins&b=2&l=8&m=8&join=wt&do=traitors.200;lookups.200",
@@ -76,7 +77,7 @@ const LINKS_OF_OVERLAYS: [&str; 5] = [
     "#v1/kademlia?nodes=300&k=4&do=fail.300;route.3.9f2c;lookups.500",
 ];
 
-/// What an overlay comes to: its link, and a digest of all that a page would show of it.
+/// Returns an overlay's golden line: its link, and a digest of everything that the page would show.
 fn overlay(link: &str) -> String {
     let mut session = OverlaySession::open(link).unwrap_or_else(|error| panic!("{link}: {error}"));
     while !session.is_idle() {
@@ -85,10 +86,10 @@ fn overlay(link: &str) -> String {
     let look = |node| session.answer(OverlayCommand::Look { node }, Language::English);
     let nodes = [0, 1, 50].map(look).map(|node| node.expect("there is such a node"));
     let view = session.view(Language::English);
-    // How much memory it takes is the machine's affair: addresses are half as wide in a browser.
+    // Memory use depends on the target: pointers are half as wide in a browser.
     let view = OverlayView { bytes: 0, ..view };
     let seen = serde_json::to_string(&(view, nodes)).expect("a view is plain data");
-    // The greatest seed, as scripts read it.
+    // Write `u64::MAX` as JavaScript prints it.
     let seen = seen.replace(&u64::MAX.to_string(), "18446744073709552000");
     format!("{link} {} {}", seen.chars().count(), sum(&seen))
 }
@@ -99,7 +100,7 @@ fn every_target_comes_to_the_same_overlays() {
     compare(&lines, "overlays.golden", OVERLAYS);
 }
 
-/// Every built-in scenario as a picture, small and large, by a digest of its text.
+/// Returns the digests of the small and large SVG diagrams of every built-in scenario.
 fn pictures() -> impl Iterator<Item = String> {
     let protocols = gallery(Language::English).protocols.into_iter();
     let scenarios = protocols.flat_map(|protocol| protocol.scenarios);
@@ -127,7 +128,7 @@ fn every_target_draws_the_same_pictures() {
     compare(&lines, "pictures.golden", PICTURES);
 }
 
-/// Writes down everything that was drawn, and the digest after each step.
+/// Records the outcome of every random draw.
 #[derive(Default)]
 struct Recorder {
     draws: Vec<String>,
@@ -159,7 +160,7 @@ impl<P: Process> Observer<P> for Recorder {
     }
 }
 
-/// Records a scenario's run: all draws, and the digest and the configuration of each step.
+/// Runs a scenario. Returns all random draws, and each step's digest and configuration fingerprint.
 fn record(scenario: &Scenario) -> (Vec<String>, Vec<(u64, u128)>) {
     let protocol = AnyProtocol::named(scenario.protocol).expect("it is registered");
     let (mut recorder, n) = (Recorder::default(), scenario.processes);
@@ -189,7 +190,7 @@ fn two_runs_of_a_link_make_the_same_draws_one_by_one() {
         let scenario = Link::read(&link).unwrap_or_else(|error| panic!("{link}: {error}")).scenario;
         let run = || record(&scenario);
         let ((draws, steps), (again, steps_again)) = (run(), run());
-        // In a diagram by hand nobody sends anything by itself.
+        // In a hand-drawn diagram, processes send nothing on their own.
         let is_by_hand = scenario.protocol == "diagram";
         assert_eq!(draws.is_empty(), is_by_hand, "{link}: {} draws", draws.len());
         for (nth, (one, other)) in draws.iter().zip(&again).enumerate() {

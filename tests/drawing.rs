@@ -1,4 +1,4 @@
-//! What the space-time diagram shows: real runs as shapes, by the data, and as the text of files.
+//! Tests the space-time diagram of real runs, both as shapes and as SVG text.
 
 use bivalent::draw::{
     Camera, Cone, Delivery, Form, Hindrance, Hit, Index, Marks, Relation, Role, Run, Shape, Story,
@@ -12,7 +12,7 @@ use bivalent::worker::Worker;
 
 const SIZE: (f64, f64) = (1400.0, 300.0);
 
-/// A run with what is known of it.
+/// A run's view, event log and index.
 struct Known {
     view: View,
     story: Story,
@@ -195,7 +195,8 @@ fn arrow_keys_follow_a_line_and_change_to_the_next() {
     assert_eq!(lead(0, Way::On), Some(1), "from the start one comes to the first step");
 }
 
-/// Where the preview and the engine agree about a message's other arrivals.
+/// Asserts that the drag preview and the engine agree on the steps at which `message` may be
+/// redelivered. Returns the number of rejected steps.
 fn agrees(link: &str, steps: u32, message: &str) -> usize {
     let known = Known::new(link, steps, steps);
     let delivery = Delivery::of(known.run(), message).expect("the message is known");

@@ -1,5 +1,5 @@
-//! The search: it finds every broken rule from a fresh start, by a run that anybody can repeat, and it counts what
-//! another model checker counts.
+//! Tests the model checker: it finds the seeded bugs from the initial state, its counterexamples
+//! replay, and its state counts match stateright's.
 
 use crate::rival;
 use bivalent::check::Status;
@@ -35,7 +35,7 @@ fn search<P: Protocol + Default>(
     Search::new(machine.moment(), budget, own_first).expect("there is something to judge")
 }
 
-/// A run that was found violates what it is said to violate when it is opened by its link.
+/// Asserts that a counterexample, opened from its link, violates the reported property.
 fn repeats(mut scenario: Scenario, found: Found) {
     scenario.at = found.way.last().expect("a way has steps").step;
     scenario.interventions.extend(found.way);
@@ -50,7 +50,7 @@ fn repeats(mut scenario: Scenario, found: Found) {
 
 #[test]
 fn every_broken_rule_of_paxos_is_found_from_a_fresh_start_and_the_run_repeats() {
-    // No run is shorter in which processes hear themselves first.
+    // These are the shortest lengths if processes receive their own messages first.
     for (bug, budget, steps) in [
         ("promise-amnesia", REBOOT, 18),
         ("vote-amnesia", REBOOT, 18),
@@ -73,7 +73,7 @@ fn every_broken_rule_of_paxos_is_found_from_a_fresh_start_and_the_run_repeats() 
     }
 }
 
-/// So many take a page one or two seconds.
+/// The page visits a million configurations in one or two seconds.
 #[test]
 fn the_rarest_violations_are_found_among_a_million_configurations() {
     let two_timeouts = Faults { timeouts: 2, ..Faults::default() };
@@ -90,14 +90,14 @@ fn the_rarest_violations_are_found_among_a_million_configurations() {
     }
 }
 
-/// For the other two that takes too long here: `count-by-value` needs 26 steps, as `--reduce merging` shows, and for
-/// `ballot-reuse` it is not known.
+/// Omits two bugs for which this takes too long: `count-by-value` needs 26 steps, as
+/// `--reduce merging` shows, and the minimum for `ballot-reuse` is unknown.
 #[test]
 fn after_a_violation_a_shorter_run_is_looked_for_until_none_can_be() {
     let crash = Faults { crashes: 1, ..Faults::default() };
     let timeout = Faults { timeouts: 1, ..Faults::default() };
     let duplicate = Faults { duplicates: 1, ..Faults::default() };
-    // A crash with the restart takes two steps, and so does a message that arrives twice.
+    // A crash with its restart takes two steps, and so does a duplicated message.
     for (bug, faults, first, last) in [
         ("promise-amnesia", crash, 18, "18 steps. Within these limits at least 17 are"),
         ("vote-amnesia", crash, 18, "18 steps. Within these limits at least 17 are"),
@@ -123,7 +123,7 @@ fn after_a_violation_a_shorter_run_is_looked_for_until_none_can_be() {
     }
 }
 
-/// Visits everything with both searches, which have to count the same and to find nothing.
+/// Asserts that both model checkers exhaust the state space with the same count and no violation.
 fn both_exhaust<P: Protocol + Default, D: PartialEq + Debug + 'static>(
     scenario: &Scenario,
     decision: fn(&P::Process) -> Option<D>,
@@ -175,7 +175,7 @@ fn random_searches_find_broken_rules_of_pbft() {
         ("unchecked-digest", &two_clients, lie, 2),
         ("commit-on-prepared", &two_clients, view_change, 2),
         ("stay-in-view", &two_clients, view_change, 9),
-        // These are rare: one search in up to 500 finds them.
+        // These are rare: it takes up to 500 searches to find one.
         ("drop-prepared", &two_clients, view_change, 105),
         ("no-recompute", &[("requests", "1")], Budget { lies: 2, timeouts: 8, ..lie }, 476),
         ("believe-claims", &two_requests, Budget { timeouts: 12, ..lie }, 53),
@@ -183,7 +183,7 @@ fn random_searches_find_broken_rules_of_pbft() {
     ] {
         let scenario = scenario::<Pbft>(&[settings, &[("bug", bug)]].concat());
         let machine = Machine::new(Pbft, &scenario).expect("the scenario runs");
-        // The first seed is one that finds it; if the protocol changes, another soon will.
+        // Seed `first` finds the bug. If the protocol changes, a nearby seed is likely to.
         let found = (first..first + 50).find_map(|seed| {
             let mut search = Search::<Pbft>::at_random(machine.moment(), budget, seed)?;
             let way = search.wander(5000).way?;
@@ -193,7 +193,7 @@ fn random_searches_find_broken_rules_of_pbft() {
     }
 }
 
-/// A client is asked to write a value and to read it again; nothing else has happened yet.
+/// The search starts just after a client is asked to write a value and read it back.
 #[test]
 fn a_random_search_finds_the_lie_that_makes_a_fast_read_miss_a_write() {
     let asks = "do=ask.4.put-a.7;ask.4.get-a";
@@ -217,7 +217,8 @@ fn one_liar_breaks_nothing_of_pbft_as_it_is() {
     }
 }
 
-/// What a search comes to: how many steps away something is broken, if it is, and how much was visited.
+/// Runs a search to its end. Returns the depth of the violation, if any, and the number of
+/// configurations visited.
 fn outcome<P: Protocol + Default>(mut search: Search<P>) -> (Option<u32>, usize) {
     let depth = match search.go_on(3_000_000) {
         Progress::Broken(to) => {
@@ -234,7 +235,7 @@ const SYMMETRY: Reductions = Reductions { symmetry: true, ..Reductions::NONE };
 const ORDER: Reductions = Reductions { order: true, ..Reductions::NONE };
 const ALL: Reductions = Reductions { merging: true, symmetry: true, order: true };
 
-/// How much was visited in all models, and how much by searches that left something out.
+/// The total configurations visited without reductions, and with each set of reductions.
 #[derive(Default)]
 struct Reduced {
     whole: usize,
@@ -244,7 +245,7 @@ struct Reduced {
 impl Reduced {
     const BY: [Reductions; 4] = [Reductions::MERGING, SYMMETRY, ORDER, ALL];
 
-    /// Compares a search with those that leave something out.
+    /// Asserts that every reduced search gets the verdict of the unreduced one.
     fn compare<P: Protocol + Default>(&mut self, settings: &[(&str, &str)], budget: Budget) {
         let scenario = scenario::<P>(settings);
         let (broken, count) = outcome(search::<P>(&scenario, budget, false));
@@ -255,7 +256,7 @@ impl Reduced {
             let found = outcome(search);
             let told = format!("{settings:?} within {budget:?}, with {reductions:?}");
             match reductions.order {
-                // The shortest way may have its steps in the order that was left out.
+                // Partial-order reduction may skip the interleaving of the shortest trace.
                 true => assert_eq!(found.0.is_some(), broken.is_some(), "{told}"),
                 false => assert_eq!(found.0, broken, "{told}"),
             }
@@ -298,7 +299,8 @@ fn what_is_called_impossible_in_a_built_in_run_is_proven_by_a_search() {
     assert!(proven >= 6, "only {proven} runs");
 }
 
-/// Visits everything that can come of the runs in which termination is said to be impossible.
+/// Searches exhaustively from each scenario whose termination is reported as impossible. Returns
+/// how many were proven.
 fn impossible(protocol: AnyProtocol) -> u32 {
     let is_such = |one: &BuiltIn| one.expect.contains(&("termination", Status::Impossible));
     let mut proven = 0;
@@ -308,7 +310,7 @@ fn impossible(protocol: AnyProtocol) -> u32 {
         let budget = Budget { timeouts: 1, duplicates: 1, ..REBOOT };
         let search = Search::for_arrival(machine.moment(), budget, false);
         let mut search = search.expect("what is awaited has not come");
-        // Rounds that follow each other for ever have no last configuration.
+        // With unbounded rounds, the state space is infinite.
         let most = if protocol.about().name == "dls" { 100_000 } else { 1_000_000 };
         match search.go_on(most) {
             Progress::Exhausted => proven += 1,
@@ -319,7 +321,7 @@ fn impossible(protocol: AnyProtocol) -> u32 {
     proven
 }
 
-/// What comes of a search without faults.
+/// Searches for a violation without faults.
 fn explored(run: &mut Session) -> Explored {
     searched(run, Sought::Violation)
 }
@@ -340,7 +342,7 @@ fn a_simple_attempt_is_broken_from_the_page_s_own_start() {
     assert!(verdicts.iter().any(|(_, it)| it.status == Status::Violated), "{way}");
 }
 
-/// p0 has asked all for a promise, and p1 has not yet.
+/// p0 has sent its prepare requests, and p1 has not yet.
 #[test]
 fn a_value_is_sealed_only_when_no_run_decides_another() {
     let link = "#v1/paxos?n=3&learn=off&retry=5000";
@@ -414,7 +416,7 @@ fn what_holds_is_said_with_what_was_covered() {
     let told = explored(&mut run).told.expect("it is over");
     assert!(told.contains("none of them leads to termination"), "{told}");
 
-    // A crash that takes along what is under way is not searched, and so not claimed.
+    // Crashes that lose in-flight messages are not searched, so the result must not claim them.
     let mut run = open("#v1/paxos?n=3&learn=off&crashes=stable.lost.lost.lost").expect("it opens");
     let faults = Faults { crashes: 1, ..Faults::default() };
     let mut go_on = || {
@@ -507,7 +509,7 @@ fn several_processes_visit_together_what_one_visits_and_come_to_the_same_verdict
         alone.reduce(Reductions::MERGING, 400_000);
         let progress = alone.go_on(usize::MAX >> 1);
 
-        // Bound at once, the two ports differ.
+        // Binding both at once guarantees distinct ports.
         let ports = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").expect("a port is free"));
         let hosts = ports.map(|port| format!("{}\n", port.local_addr().expect("it is bound")));
         let file = std::env::temp_dir().join(format!("bivalent-{}-{bug}", std::process::id()));
@@ -521,7 +523,7 @@ fn several_processes_visit_together_what_one_visits_and_come_to_the_same_verdict
         });
         let outputs = processes.map(|it| it.wait_with_output().expect("it ends").stdout);
         std::fs::remove_file(&file).expect("the file is there");
-        // The library first says on standard output that it awaits the other process.
+        // The dataflow library first prints that it is waiting for the other process.
         let json = outputs[0].iter().position(|byte| *byte == b'{').expect("there is JSON");
         let told: serde_json::Value =
             serde_json::from_slice(&outputs[0][json..]).expect("and no more");

@@ -1,4 +1,4 @@
-//! A run that is given away as a file says what the run says, and comes back as the same run.
+//! Tests that exported files describe their run correctly, and that JSON imports as the same run.
 
 #[cfg(feature = "cli")]
 use bivalent::export::{ExportError, export, raster};
@@ -143,10 +143,10 @@ fn words_that_other_tools_take_for_markup_stay_words() {
     let link = "#v1/paxos?n=3&notes=2:style%3Ax%23%20and%20%23y%3B%20rate--limit--end";
     let diagram = |format| file(run(link, 3).as_mut(), format, Language::English);
     let (mermaid, plantuml) = (diagram(Format::Mermaid), diagram(Format::Plantuml));
-    // The run's link stands in a comment.
+    // Skip the comment that contains the run's link.
     let told = |line: &&str| line.contains("rate") && !line.contains("#v1/");
     let line = |text: &str| text.lines().find(told).expect("the note is there").to_owned();
-    // Mermaid leaves out the last semicolon after `style`, a colon and a `#`.
+    // Mermaid drops the last semicolon on a line with `style`, a colon and a `#`.
     let note = line(&mermaid);
     let after = note.split("style").nth(1).expect("it begins so");
     assert!(!after.contains(':') && after.ends_with("rate--limit--end"), "{after}");
@@ -221,7 +221,8 @@ fn a_picture_in_pixels_is_the_same_bytes_on_every_machine() {
     }
 }
 
-/// All at once: reading a drawing takes much longer than looking at its letters.
+/// Checks all characters in one image, because parsing an SVG costs much more than looking up its
+/// glyphs.
 #[cfg(feature = "cli")]
 #[test]
 fn the_font_has_every_character_of_every_scenarios_picture() {

@@ -1,10 +1,10 @@
-//! A process fails as its failure model allows, and not otherwise.
+//! Tests that each process fails only as its failure model allows.
 
 use bivalent::session::{Session, open};
 use bivalent::wire::{Faults, Sought, Status};
 use bivalent::words::{Explain, Language};
 
-/// What may be done to a process, from the hardest to bear to the easiest.
+/// Failures of a process, from the most severe to the mildest.
 const FAILURES: [&str; 4] =
     ["turn.0.silent", "crash.0;recover.0.nothing", "mute.0", "crash.0;recover.0"];
 

@@ -1,4 +1,5 @@
-//! Histories as Jepsen and other tools write them: whole logs, initial values, numbers, evidence, and foreign files.
+//! Tests histories written by Jepsen and other tools: complete logs, initial values, numbers,
+//! evidence, and unsupported formats.
 
 use bivalent::history::{Question, Record, USUAL_LIMIT, Verdict, read};
 use bivalent::session::{Opened, import, json, open};

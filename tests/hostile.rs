@@ -1,9 +1,9 @@
-//! Data from strangers: every sort of nonsense gets an answer that names what is wrong and what would
-//! be right, and nothing panics.
+//! Tests untrusted input: every invalid input gets an error that says what is wrong and what is
+//! allowed, and nothing panics.
 //!
-//! Links, embeds and the script interface bring text that nobody vouches for. What is refused leaves
-//! everything as it was; what is late (an intervention on a process that is not there) is a step in
-//! which nothing happens, with a warning.
+//! Links, embeds and the script interface all accept untrusted text. Rejected input leaves the
+//! state unchanged. A well-formed but inapplicable intervention, such as one on a missing process,
+//! becomes a no-op step with a warning.
 
 use base64ct::{Base64UrlUnpadded, Encoding};
 use bivalent::session::open;
@@ -12,7 +12,7 @@ use bivalent::words::Language;
 use bivalent::worker::Worker;
 use miniz_oxide::deflate::compress_to_vec;
 
-/// What the worker says to a command.
+/// Sends a command to the worker and returns its answer.
 fn answer(worker: &mut Worker, command: Command) -> Answer {
     let mut answers = Vec::new();
     worker.handle(
@@ -26,12 +26,12 @@ fn answer(worker: &mut Worker, command: Command) -> Answer {
     answers.remove(0)
 }
 
-/// The link is refused, and the reason has all of these words.
+/// Asserts that the link is rejected with a message that contains all of `words`.
 fn refuses(link: &str, words: &[&str]) {
     let shown: String = link.chars().take(80).collect();
     let Err(error) = open(link) else { panic!("{shown} was opened") };
     has(&error.to_string(), words, &shown);
-    // The worker says the same, and stays as it is: without a run, and then with the one it had.
+    // The worker gives the same error and keeps its state, both without and with an open run.
     let mut worker = Worker::default();
     let command = || Command::Open { link: link.to_owned() };
     assert_eq!(answer(&mut worker, command()), Answer::Error { message: error.to_string() });
@@ -59,7 +59,8 @@ fn opened(worker: &mut Worker, link: &str) -> View {
     seen(worker, Command::Open { link: link.to_owned() })
 }
 
-/// The command is refused with all of these words, and nothing is changed by it.
+/// Asserts that the command is rejected with a message that contains all of `words`, and changes
+/// nothing.
 fn refuses_command(command: Command, words: &[&str]) {
     let mut worker = Worker::default();
     let before = opened(&mut worker, "#v1/paxos?seed=3&at=5");
@@ -307,7 +308,7 @@ fn a_packed_link_that_is_damaged_or_a_bomb_is_refused() {
     refuses(&packed(b"paxos?n=5&do=4294967295c0"), &["200000"]);
     refuses(&packed(b"\xff\xfe\xfd"), &["damaged"]);
     refuses(&packed(b"zab"), &["no protocol"]);
-    // Deflate makes a thousandth of it: 100 MB of zeros in a link of a legal length.
+    // Deflate shrinks this about a thousandfold: 40 MB of zeros fit in a link of legal length.
     let bomb = packed(&vec![b'0'; 40_000_000]);
     assert!(bomb.len() < 60_000, "{}", bomb.len());
     refuses(&bomb, &["too long", "unpacked"]);

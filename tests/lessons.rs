@@ -1,4 +1,5 @@
-//! The lessons hold what they say, in both languages, and a lesson that does not is found out.
+//! Tests that the lessons' claims hold in both languages, and that the lesson checker detects false
+//! claims.
 
 use bivalent::lesson::{Draft, check, read};
 use bivalent::overlay::open::OverlaySession;
@@ -8,7 +9,7 @@ use bivalent::words::Language;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The lessons there are.
+/// The names of all lessons.
 const LESSONS: [&str; 14] = [
     "own",
     "clocks",
@@ -98,7 +99,7 @@ fn the_texts_count_what_there_is() {
     }
 }
 
-/// An overlay once everything is done that its link says.
+/// Returns an overlay's view after all of its link's commands have run.
 fn overlay(link: &str) -> OverlayView {
     let mut session = OverlaySession::open(link).unwrap_or_else(|error| panic!("{link}: {error}"));
     while !session.is_idle() {
@@ -107,14 +108,15 @@ fn overlay(link: &str) -> OverlayView {
     session.view(Language::English)
 }
 
-/// Bytes that a node sends a second, the mean of all, rounded.
+/// Returns the mean bytes per second that a node sends, rounded.
 fn mean_rate(view: &OverlayView) -> String {
     let sent: u64 = view.measured.traffic.iter().map(|kind| kind.bytes).sum();
     let node_seconds = view.now / 1_000_000 * u64::from(view.live);
     ((sent + node_seconds / 2) / node_seconds).to_string()
 }
 
-/// What a node of the `nth` role sends a second, measured and by the formula, rounded.
+/// Returns the bytes per second that a node of the `nth` role sends, measured and by the formula,
+/// rounded.
 fn rate(view: &OverlayView, nth: usize) -> [String; 2] {
     let rate = &view.measured.rates[nth];
     [rate.measured, rate.formula].map(|thousandths| ((thousandths + 500) / 1000).to_string())
@@ -171,7 +173,7 @@ fn the_lesson_in_the_docs_is_one() {
     assert!(beat.prediction.is_some() && beat.task.is_some(), "it shows all parts");
 }
 
-/// A small lesson that is as it should be.
+/// A small valid lesson.
 const GOOD: &str = "---
 title: A lesson
 about: One thing.
@@ -264,7 +266,7 @@ fn what_the_runs_do_not_bear_out_is_found() {
     }
 }
 
-/// A beat of an overlay that is as it should be.
+/// A valid lesson with one section about an overlay.
 const OVERLAY: &str = "---
 title: A lesson
 about: One thing.

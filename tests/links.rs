@@ -1,7 +1,7 @@
-//! Links: what is written can be read again, what is read is bounded, and old links keep working.
+//! Tests links: they round-trip, parsed links are bounded, and old links keep working.
 //!
-//! A link is untrusted text that strangers send each other, and a promise from its first day. The
-//! golden links replay runs of every version; the properties hold for whatever proptest thinks of.
+//! A link is untrusted input, and its format must stay compatible forever. The golden links replay
+//! runs from every version, and the property tests cover random links.
 
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::{Intervention, Kind, MAX_STEPS, Protocol};
@@ -54,7 +54,7 @@ fn quality() -> impl Strategy<Value = LinkQuality> {
     })
 }
 
-/// Every verb there is.
+/// Generates interventions of many kinds.
 fn action() -> impl Strategy<Value = Action<String>> {
     let memory = prop_oneof![Just(None), Just(Some(Memory::Stable)), Just(Some(Memory::Nothing))];
     let faults = prop_oneof![
@@ -97,7 +97,7 @@ fn action() -> impl Strategy<Value = Action<String>> {
     prop_oneof![faults, messages, places, network]
 }
 
-/// What a link's parameters may be, drawn by number so that shrinking stays simple.
+/// Generates valid parameters. They are derived from numbers, so that shrinking stays simple.
 fn settings() -> impl Strategy<Value = Vec<(String, String)>> {
     let common = (1..=100u32, any::<u64>(), 0..=1000u32, 0..=10_000u32, 0..=1u32);
     let own = vec(proptest::option::of(any::<u32>()), 16);
@@ -133,7 +133,7 @@ fn settings() -> impl Strategy<Value = Vec<(String, String)>> {
     )
 }
 
-/// Any link that is allowed, with interventions of every verb and notes of any characters.
+/// Generates valid links, with random interventions and notes of arbitrary characters.
 fn link() -> impl Strategy<Value = Link> {
     let acts = btree_map(1..=MAX_STEPS, action(), 0..60);
     let notes = btree_map(0..=MAX_STEPS, vec(any::<char>(), 0..40), 0..20);
@@ -157,7 +157,7 @@ fn link() -> impl Strategy<Value = Link> {
     })
 }
 
-/// One change to a text: a piece of it replaced by another.
+/// A text edit that replaces one span.
 #[derive(Clone, Debug)]
 struct Change {
     at: usize,
@@ -190,7 +190,7 @@ fn changed(text: &str, changes: &[Change]) -> String {
     chars.into_iter().collect()
 }
 
-/// Opens whatever it is, plays it a little and looks at it. What opens has to be bounded.
+/// Opens `text` if it is a link, asserts its bounds, runs a few steps and builds the view.
 fn try_it(text: &str) {
     let Ok(link) = Link::read(text) else { return };
     let scenario = &link.scenario;
@@ -246,14 +246,14 @@ proptest! {
     }
 }
 
-/// The run of a link, taken to a step.
+/// Opens a link and seeks to `step`.
 fn run(link: &str, step: u32) -> Box<Session> {
     let mut session = open(link).unwrap_or_else(|error| panic!("{link}: {error}"));
     session.seek(step);
     session
 }
 
-/// The lines of the golden file that are no comments: link, step and digest.
+/// Returns the entries of the golden file: link, step and digest.
 fn golden() -> impl Iterator<Item = (&'static str, u32, &'static str)> {
     let lines = include_str!("golden_links.txt").lines().filter(|line| !line.starts_with("# "));
     lines.map(|line| {
@@ -316,7 +316,7 @@ fn every_built_in_scenario_is_a_short_link() {
         assert_eq!(&read.write(), text);
         let is_short = read.scenario.interventions.len() <= 20;
         let most = match read.scenario.protocol {
-            // It carries a whole program.
+            // The link contains a whole program.
             "own" => 2000,
             _ if is_short => 400,
             _ => 1000,
@@ -390,7 +390,7 @@ fn notes_stay_as_long_and_as_many_as_a_link_may_carry() {
     assert_eq!(Link::read(&link.write_as(Form::Packed)), Ok(link));
 }
 
-/// Random Chinese text, which packs worst.
+/// Returns random Chinese text, which compresses worst.
 fn chinese(dice: &mut Dice, length: u32) -> String {
     (0..length).filter_map(|_| char::from_u32(0x4e00 + dice.below(20_000))).collect()
 }
@@ -409,7 +409,7 @@ fn the_largest_run_that_the_limits_allow_is_a_link_that_opens() {
         assert!(Link::read(&text) == Ok(link.clone()), "{} characters are not read", text.len());
     }
     let mut session = start(link.clone()).expect("it is possible");
-    // What a reload finds: the address, and what was kept of the run under it.
+    // After a reload, the page restores the run from its saved state.
     let kept = Opened::restore(&session.keep()).map(|it| it.link(Form::Packed));
     assert!(kept == Ok(link.write_as(Form::Packed)), "what was kept is lost");
     let file = json(session.as_mut(), Language::English);
@@ -441,7 +441,7 @@ fn a_link_whose_marks_were_encoded_once_more_opens_with_its_question() {
     }
 }
 
-/// What a person might do here: something to a message under way, or to a process.
+/// Picks a random intervention that a user might make, on a message in flight or a process.
 fn gesture(view: &View, dice: &mut Dice) -> String {
     let any = |dice: &mut Dice, count: usize| dice.below(count as u32) as usize;
     let process = &view.processes[any(dice, view.processes.len())];
@@ -462,7 +462,7 @@ fn gesture(view: &View, dice: &mut Dice) -> String {
     }
 }
 
-/// A run in which somebody intervened so many times, a few steps apart.
+/// Returns a run with `interventions` random interventions, a few steps apart.
 fn played(link: &str, seed: u64, interventions: usize) -> Box<Session> {
     let mut session = run(link, 0);
     let mut dice = Dice::keyed(seed, Part::Workload, 1, 0);
@@ -470,7 +470,7 @@ fn played(link: &str, seed: u64, interventions: usize) -> Box<Session> {
         let steps = 1 + dice.below(4);
         session.step(steps);
         let gesture = gesture(&session.view(Language::English), &mut dice);
-        // Not every message may be next: its receiver may be down. A person tries another then.
+        // The intervention may be rejected, for example if the receiver is down. Then try another.
         let _ = session.act(&gesture);
     }
     session

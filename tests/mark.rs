@@ -1,4 +1,4 @@
-//! `bivalent mark` on files as lecturers get them.
+//! Tests `bivalent mark` on the kinds of files that lecturers receive.
 #![cfg(feature = "cli")]
 
 use bivalent::wire::fragment::pack;
@@ -28,13 +28,13 @@ fn marked(file: impl AsRef<[u8]>, options: &[&str]) -> Value {
     serde_json::from_str(&out).expect("it prints JSON")
 }
 
-/// The values of some keys in each object of a list.
+/// Returns the values of `keys` in each object of a list.
 fn pick(list: &Value, keys: &[&str]) -> Value {
     let row = |row: &Value| keys.iter().map(|key| row[key].clone()).collect::<Value>();
     list.as_array().expect("it is a list").iter().map(row).collect()
 }
 
-/// A link in which the clock of `p` reaches `clock`, where the task asks for 2.
+/// Returns a solution link in which the clock of `p` reaches `clock`. The task requires 2.
 fn solution(p: u32, clock: usize, by: &str) -> String {
     let task = Question::task(&format!("Count at p{p}"), &format!("clock(p{p}) = 2"));
     let task = task.in_link(START).expect("it is complete");
@@ -52,7 +52,7 @@ fn archive(parts: &[(&str, &str)]) -> Vec<u8> {
     zip.finish().expect("it is in memory").into_inner()
 }
 
-/// A workbook with a sheet of notes, and a second one with these cells and hyperlinks.
+/// Builds a workbook with a sheet of notes, and a second sheet with the given cells and hyperlinks.
 fn workbook(cells: &str, hyperlinks: &str) -> Vec<u8> {
     const OFFICE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     let relations = |all: &[(&str, &str)]| {

@@ -1,4 +1,5 @@
-//! A run that grows without bound ends with a message; other runs are not affected.
+//! Tests the memory limit: a run that grows without bound ends with a message, and other runs are
+//! unaffected.
 
 use bivalent::run::RunError;
 use bivalent::session::{Link, MAX_STEPS, Session, start};
@@ -11,7 +12,7 @@ fn run_to_end(link: &str) -> Box<Session> {
     session
 }
 
-/// A program whose line 5 runs again and again.
+/// Returns the link of a program that executes `statement`, on line 5, forever.
 fn program(n: u32, statement: &str) -> String {
     let source = format!(
         "big = [None] * 40000\ndef on_start():\n    send(me, \"m\", 0)\ndef on_m(sender, x):\n    {statement}\n    send(me, \"m\", 1)\n"

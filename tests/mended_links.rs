@@ -1,4 +1,4 @@
-//! A link that was cut off or changed on its way still shows what can be read of it.
+//! Tests salvaging: a truncated or corrupted link still shows its readable part.
 
 use bivalent::session::{Link, Session, mend, open};
 use bivalent::wire::fragment::Form;
@@ -7,7 +7,7 @@ use proptest::prelude::*;
 
 const LINK: &str = "#v1/paxos?n=3&seed=7&do=3:crash.0;9:recover.0;12:crash.1;20:recover.1&at=30";
 
-/// What the page shows of a link: the run, or the error.
+/// Salvages a link as the page does. Returns the run or the error message.
 fn shown(link: &str) -> Result<Box<Session>, String> {
     mend(link).map_err(|error| error.to_string())
 }

@@ -1,11 +1,11 @@
-//! Chord's figures (SIGCOMM 2001), small, and what must be true of the protocol by messages. The
-//! command `bivalent figures` runs them whole.
+//! Tests small versions of the Chord paper's figures (SIGCOMM 2001), and properties of the
+//! message-based protocol. `bivalent figures` runs the full versions.
 
 use bivalent::overlay::chord::{Live, Settings};
 use bivalent::papers::{Size, Table, all};
 use bivalent::sim::{Dice, Time};
 
-/// Runs a figure small, and holds it to the tolerances that stand beside it.
+/// Runs the small version of a figure and asserts that it is within its tolerances.
 fn figure(name: &str) -> Table {
     let figure = all().find(|figure| figure.name == name).expect("the figure is in the list");
     let mut experiment = (figure.start)(Size::Small, 1);
@@ -46,7 +46,7 @@ fn chord_figure_12_lookups_while_nodes_join_and_fail() {
     figure("chord-figure-12");
 }
 
-/// Whether every member's successor and predecessor are its neighbours on the ring.
+/// True if every member's successor and predecessor are its neighbours on the ring.
 fn is_mended(ring: &Live) -> bool {
     let members: Vec<u32> = (0..ring.pool()).filter(|&node| ring.is_member(node)).collect();
     (0..members.len()).all(|place| {

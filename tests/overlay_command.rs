@@ -1,4 +1,5 @@
-//! What `bivalent overlay` and `bivalent figures` promise to scripts, proven on the real binary.
+//! Tests the behaviour of `bivalent overlay` and `bivalent figures` that scripts rely on, using the
+//! real binary.
 #![cfg(feature = "cli")]
 
 use serde_json::Value;

@@ -1,5 +1,5 @@
-//! Four overlays on the same nodes, keys, comings, goings and failures, small. The command
-//! `bivalent figures compare` runs them whole.
+//! Tests small versions of the comparison of four overlays on the same nodes, keys, churn and
+//! failures. `bivalent figures compare` runs the full versions.
 
 use bivalent::papers::{Size, Table, all};
 
@@ -10,7 +10,7 @@ fn figure(name: &str) -> Table {
     experiment.table()
 }
 
-/// A column of a table, by its place.
+/// Returns the measured values of one column.
 fn column(table: &Table, column: usize) -> Vec<i64> {
     table.rows.iter().filter_map(|row| row.cells[column].measured).collect()
 }
@@ -21,7 +21,8 @@ fn who_knows_more_needs_fewer_hops_and_has_more_to_tell() {
     let [hops, stretch, state] = [0, 1, 2].map(|nth| column(&table, nth));
     let [pastry, one_hop, chord, kademlia] = hops[..] else { panic!("four: {hops:?}") };
     assert!(one_hop < pastry && pastry < chord && kademlia < chord, "{hops:?}");
-    // Only Pastry and One-Hop care, or need not care, how far a hop is.
+    // Pastry routes by proximity, and One-Hop routes directly, so both have less stretch than
+    // Chord.
     assert!(stretch[0] < stretch[2] && stretch[1] < stretch[2], "{stretch:?}");
     assert!(state[1] > state[2], "everybody is more than a few fingers: {state:?}");
     let [failed, upkeep, lookups] = [5, 6, 7].map(|nth| column(&table, nth));

@@ -1,4 +1,4 @@
-//! Kademlia against the bound of its paper, and the comparison of geometries.
+//! Tests Kademlia against the bound in its paper, and the comparison of routing geometries.
 
 use bivalent::overlay::id::Id;
 use bivalent::overlay::kademlia::{Live, Settings, bucket};
@@ -52,13 +52,13 @@ fn geometries_paths_that_fail_with_three_in_ten_dead() {
         panic!("there are five")
     };
     assert!(tree > 2 * xor.max(hybrid) && xor.min(hybrid) > 3 * ring.max(hypercube) / 2);
-    // With two wrong bits left the message is stuck if both ways are, with three if all three are,
-    // ...: 1 - (1 - 0.3^2) (1 - 0.3^3) ... = 0.124, less a little for pairs that are close.
+    // With k differing bits left, routing is stuck if all k next hops have failed. So the failure
+    // rate is 1 - (1 - 0.3^2) (1 - 0.3^3) ... = 0.124, slightly less for pairs that are close.
     assert!((1_000..1_450).contains(&hypercube), "{hypercube}");
 }
 
 fn busy(evicts_live: bool) -> Settings {
-    // Small buckets and many newcomers, so that many a bucket is full when somebody new is seen.
+    // Use small buckets, so that they are often full when a new contact is seen.
     let session = Time::NEVER;
     Settings { k: 4, session, evicts_live, ..Settings::for_nodes(150) }
 }
@@ -78,7 +78,7 @@ fn a_full_bucket_keeps_its_live_contacts_and_the_mistake_does_not() {
     }
 }
 
-/// The contacts in a node's full buckets.
+/// Returns the contacts in a node's full buckets.
 fn full(live: &Live, node: u32) -> Vec<u32> {
     live.buckets(node).iter().filter(|held| held.len() == 4).flatten().copied().collect()
 }
@@ -125,8 +125,7 @@ fn slices_of_any_size_give_the_same_run() {
     assert_eq!(run(u64::MAX), run(5));
 }
 
-/// Publishes values, lets nodes come and go for so many minutes, and looks each up: how many of a
-/// hundred are found.
+/// Publishes 100 values, runs churn for `minutes` minutes, and returns how many can still be found.
 fn found_after(minutes: u64, republish: Time) -> u64 {
     let settings = Settings {
         k: 4,
@@ -156,6 +155,6 @@ fn values_outlive_those_who_store_them_only_if_they_are_published_again() {
     assert_eq!(found_after(1, Time::NEVER), 100);
     let (kept, lost) = (found_after(120, Time::millis(300_000)), found_after(120, Time::NEVER));
     assert!(kept >= 98, "{kept} of a hundred are found");
-    // Newcomers are handed what belongs with them, and nothing else renews what four nodes had.
+    // Without republishing, only the handover to joining nodes renews a value's four replicas.
     assert!(lost < 90, "{lost} of a hundred are found");
 }

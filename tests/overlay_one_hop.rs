@@ -1,4 +1,5 @@
-//! One-Hop: what its papers say that could be verified, and what must be true of every event.
+//! Tests One-Hop against the verifiable claims of its papers, and the dissemination of membership
+//! events.
 
 use bivalent::overlay::one_hop::{Kind, NONE, OneHop, Role, Settings, Variant, formula, told};
 use bivalent::papers::{Row, Size, Table, all};
@@ -12,7 +13,7 @@ fn figure(name: &str) -> Table {
     experiment.table()
 }
 
-/// Thirty nodes in three slices of three units, at rest unless somebody asks, every message kept.
+/// Builds 30 nodes in three slices of three units, without churn and with every message logged.
 fn small(variant: Variant) -> OneHop {
     OneHop::new(Settings {
         slices: 3,
@@ -36,7 +37,8 @@ fn leads(system: &OneHop, node: u32) -> bool {
     (0..system.layout().slices()).any(|slice| system.acting_leader(slice) == Some(node))
 }
 
-/// Joins, and deaths of nodes that lead nothing; one a run: who was told of it, and how often.
+/// Runs one join (`up`) or one failure of a non-leader. Returns the system, and how often each node
+/// was notified.
 fn one_event(variant: Variant, up: bool) -> (OneHop, Vec<(u32, u32)>) {
     let mut system = small(variant);
     let units = 0..system.layout().arcs();
@@ -58,7 +60,7 @@ fn one_hop_tells_everybody_of_each_event_exactly_once() {
         for node in (0..system.pool()).filter(|&node| system.is_up(node)) {
             assert!(system.knows(node, 0), "{node} has not heard");
             let times = told.iter().find(|(who, _)| *who == node).map_or(0, |(_, times)| *times);
-            // The leader that logs an arrival served it: nobody has to tell it.
+            // The leader that logs a join has served it, so it needs no notification.
             let expected = u32::from(!(up && node == origin));
             assert_eq!(times, expected, "{node} of {:?}", system.path(0));
         }
@@ -81,7 +83,7 @@ fn an_event_goes_up_across_and_down_in_that_order() {
     assert!(first(Kind::Report) < first(Kind::Across) && first(Kind::Report) < first(Kind::ToUnit));
     assert_eq!(times(Kind::Across).count(), 2, "once to each other slice");
     assert!(path.iter().all(|step| step.sent < step.arrived));
-    // Whoever passes it on has it already.
+    // A node forwards an event only after it has received it.
     for step in &path {
         let before = path.iter().filter(|other| other.to == step.from).map(|other| other.arrived);
         let noticer = system.history().event(0).noticer == step.from;
@@ -136,7 +138,7 @@ fn a_dead_slice_leader_is_followed_by_its_neighbour_and_what_it_had_alone_is_los
         let slice = |system: &OneHop, node| system.layout().slice_of(node) == 1;
         let newcomer = first(&system, false, |node| slice(&system, node));
         system.ask(Time::millis(5_000), newcomer, true);
-        // Before the leader has waited for t_wait.
+        // Fail the leader before its `t_wait` has expired.
         system.run_until(Time::millis(5_500), u64::MAX);
         let leader = system.acting_leader(1).unwrap_or(leader);
         system.ask(Time::millis(6_000), leader, false);
@@ -150,7 +152,7 @@ fn a_dead_slice_leader_is_followed_by_its_neighbour_and_what_it_had_alone_is_los
         let others = system.live() - 1;
         assert_eq!(heard.count() as u32 == others, catch_up);
         assert_eq!(system.spread().lost == 0, catch_up);
-        // The death of the leader itself reaches everybody in any case.
+        // The leader's own failure reaches every node in either case.
         assert!((0..system.pool()).all(|node| !system.is_up(node) || system.knows(node, 1)));
     }
 }
@@ -182,21 +184,21 @@ fn what_was_lost_is_learnt_again_from_a_lookup_that_fails() {
     let key = system.id(victim);
     assert_eq!(system.look_up(asker, key), system.owner(key));
     assert_eq!((system.lookups().timeouts, system.lookups().first_try_failed), (1, 1));
-    // Now it strikes the dead one at once; and after a while everybody does.
+    // The requester now skips the failed node, and eventually so does every node.
     assert_eq!(system.look_up(asker, key), system.owner(key));
     assert_eq!(system.lookups().timeouts, 1);
     system.run_until(at + LATER + LATER, u64::MAX);
     assert!((0..system.pool()).all(|node| !system.is_up(node) || system.knows(node, 0)));
 }
 
-/// Two hundred nodes that come and go fast.
+/// Settings for 200 nodes under heavy churn.
 fn busy(seed: u64) -> Settings {
     Settings { session: Time::millis(1_800_000), lookups: 20, seed, ..Settings::for_nodes(200) }
 }
 
 #[test]
 fn a_table_is_what_its_owner_was_told_and_nothing_else() {
-    // The shared history against a table of its own for every node, kept from the messages alone.
+    // Compares the shared event history with what each node would know from its messages alone.
     for seed in 1..4 {
         let mut system = OneHop::new(Settings { log: true, lookups: 0, ..busy(seed) });
         let until = Time::millis(400_000);
@@ -241,7 +243,7 @@ fn one_hop_19_events_a_second_at_100000_nodes_is_two_a_session() {
     assert_eq!(Settings::for_nodes(100_000).event_rate() / 10, 1915);
     let table = figure("one-hop-events");
     let rate = table.rows[0].cells[0].measured.expect("it was measured");
-    // 2,000 nodes: 0.383 a second.
+    // With 2,000 nodes, the expected rate is 0.383 per second.
     assert!(rate.abs_diff(3_831) < 400, "{rate} in ten thousand seconds");
 }
 
@@ -250,7 +252,7 @@ fn one_hop_at_nine_times_the_size_costs_a_node_no_more_than_by_the_logarithm() {
     let table = figure("one-hop-events");
     let [small, large] = &table.rows[..] else { panic!("two sizes") };
     assert_eq!((small.at, large.at), (2_000, 18_000));
-    // Bytes, and steps of the simulator in an hour: log2 18,000 over log2 2,000 is 1.29.
+    // The columns are bytes and simulator steps per hour. log2 18,000 / log2 2,000 is 1.29.
     for column in [2, 3] {
         let of = |row: &Row| row.cells[column].measured.expect("it was measured");
         let (before, after) = (of(small), of(large));
@@ -281,7 +283,7 @@ fn one_hop_bandwidth_by_role_is_that_of_the_formula() {
     }
     assert!(slice.cells[0].measured > unit.cells[0].measured);
     assert!(unit.cells[0].measured > ordinary.cells[0].measured);
-    // With r = 20 events a second, 10 bytes an event and 20 a message: 240 bytes a second.
+    // With r = 20 events per second, 10 bytes per event and 20 per message: 240 bytes per second.
     let settings = Settings::for_nodes(100_000);
     assert_eq!(formula(Role::Ordinary, &settings, 20_000), 240_000);
 }

@@ -1,5 +1,5 @@
-//! Pastry's figures (Middleware 2001), small, and what must be true of the protocol. The command
-//! `bivalent figures pastry` runs them whole.
+//! Tests small versions of the Pastry paper's figures (Middleware 2001), and properties of the
+//! protocol. `bivalent figures pastry` runs the full versions.
 
 use bivalent::overlay::Node;
 use bivalent::overlay::id::Id;
@@ -12,7 +12,7 @@ use bivalent::papers::{Size, Table, all};
 use bivalent::sim::{Dice, Time};
 use proptest::prelude::*;
 
-/// Runs a figure small, and holds it to the tolerances that stand beside it.
+/// Runs the small version of a figure and asserts that it is within its tolerances.
 fn figure(name: &str) -> Table {
     let figure = all().find(|figure| figure.name == name).expect("the figure is in the list");
     let mut experiment = (figure.start)(Size::Small, 1);
@@ -100,7 +100,7 @@ fn pastry_tables_grow_like_n_log_n_and_lookups_like_log_n() {
         let grew = |column| (measured(&table, pair[0], column), measured(&table, pair[1], column));
         let (before, after) = grew(4);
         assert!(after <= before, "bytes a node over log2 N grew from {before} to {after}");
-        // Ten times the nodes are less than a digit of sixteen more.
+        // Ten times as many nodes add less than one base-16 digit.
         let (before, after) = grew(3);
         assert!(after - before < 10_000, "hops grew from {before} to {after}");
         let (before, after) = grew(1);
@@ -117,7 +117,7 @@ fn leaf_sets(pastry: &Pastry) -> Vec<[Vec<Node>; 2]> {
     nodes.map(|node| Side::BOTH.map(|side| pastry.tables().side(node, side).to_vec())).collect()
 }
 
-/// The leaf sets that those that are up should have.
+/// Returns the correct leaf sets of the live nodes.
 fn ideal_leaf_sets(pastry: &Pastry) -> Vec<[Vec<Node>; 2]> {
     let mut beside = pastry.same_nodes();
     Ideal::new(&beside).finish(&mut beside);
@@ -226,7 +226,7 @@ fn leaf_sets_are_mended_by_messages_after_a_tenth_fell_silent() {
     assert!(repairs.leaves >= 1_600 && repairs.neighbours > 0 && repairs.checks > 0);
 }
 
-/// Whether some lookup for somewhere in an arc that fell silent ends elsewhere than it should.
+/// True if a lookup for a key near an arc of failed nodes is misdelivered.
 fn breaks(base: &Pastry, first: Node, arc: u32) -> bool {
     let mut pastry = base.clone();
     pastry.kill_arc(first, arc);
@@ -348,7 +348,7 @@ fn who_comes_back_joins_anew_and_answers_for_its_keys() {
     assert_eq!(leaf_sets(&pastry), ideal_leaf_sets(&pastry));
 }
 
-/// Notes what it is told, and stops every message at its first hop.
+/// Records its callbacks. If `stops` is set, it stops every message at its first hop.
 #[derive(Default)]
 struct Nosy {
     delivered: Vec<Node>,

@@ -1,5 +1,5 @@
-//! An overlay in somebody's hands: the same link is the same overlay, whatever is done can be taken
-//! back, nothing blocks, and nothing that a stranger writes into a link breaks it.
+//! Tests interactive overlay sessions: a link determines the overlay, every command can be undone,
+//! work is incremental, and untrusted links cause no panic.
 
 use bivalent::overlay::open::{Kind, OverlayError, OverlayLink, OverlaySession};
 use bivalent::session::gallery;
@@ -17,7 +17,7 @@ fn open(link: &str) -> OverlaySession {
     OverlaySession::open(link).unwrap_or_else(|error| panic!("{link}: {error}"))
 }
 
-/// Lets everything that is under way come to its end, in slices of so many steps.
+/// Completes all pending work, `slice` steps at a time.
 fn finish_in(session: &mut OverlaySession, slice: u64) {
     while !session.is_idle() {
         session.advance(slice);
@@ -140,7 +140,6 @@ fn a_hop_says_by_which_place_in_which_table_it_went() {
     }
 }
 
-/// The scenarios of the gallery, but for the one of a hundred thousand nodes.
 #[test]
 fn a_lookup_that_is_sent_on_by_hand_is_told_what_pastry_would_do() {
     let mut session = open("#v1/pastry?nodes=1000&l=8&do=hand.100.d3f");
@@ -150,7 +149,7 @@ fn a_lookup_that_is_sent_on_by_hand_is_told_what_pastry_would_do() {
     assert_eq!((hand(&begun).at, hand(&begun).shared, hand(&begun).next.as_str()), (100, 0, "d"));
     assert_eq!((hand(&begun).usual, begun.ended()), (3, None));
 
-    // A detour: to a neighbour that matches no digit either.
+    // Take a detour to a neighbour that matches no digit either.
     let strayed = act(&mut session, "pass.101");
     let hop = &strayed.route.as_ref().expect("it is shown").hops[0];
     assert!(hop.why.contains("Pastry takes node #846 of the routing table"), "{}", hop.why);
@@ -181,13 +180,13 @@ fn a_lookup_in_hand_goes_only_to_those_its_holder_knows_and_who_answer() {
     assert!(refused(&mut session, "pass.846").contains("does not answer"));
     assert_eq!(view(&session), before, "nothing changed");
 
-    // In a link the same does nothing.
+    // In a link, the same commands are no-ops.
     let mut linked = open("#v1/pastry?nodes=1000&l=8&do=kill.846;hand.100.d3f;pass.500;pass.846");
     finish(&mut linked);
     assert_eq!(view(&linked).hand, before.hand);
     assert_eq!(view(&linked).route, before.route);
 
-    // Who has it falls silent, and so does the lookup.
+    // If the current node fails, the lookup is lost.
     let lost = act(&mut session, "kill.100");
     assert!(lost.ended().is_some_and(|route| !route.right), "{:?}", lost.route);
 }
@@ -240,7 +239,7 @@ fn whatever_is_convicted_has_a_witness_that_shows_it_again() {
         assert!(
             lane.why.contains(&route.key[..8.min(route.key.len())]) || !lane.why.contains("for ")
         );
-        // And so it does for whoever opens the link.
+        // The witness also replays from the link.
         let mut again = open(&shown.link);
         finish(&mut again);
         assert_eq!(view(&again).route, Some(route));
@@ -381,7 +380,7 @@ fn four_overlays_are_compared_while_nodes_come_and_go_and_it_can_be_stopped() {
     let compare = OverlayCommand::Compare { dead: 100, lookups: 60, session: 600, time: 120 };
     let first = command(&mut session, compare.clone());
     assert!(matches!(first, OverlayAnswer::Compared { work: Some(_), nodes: 60, .. }), "{first:?}");
-    // What is done to the open overlay does not end it.
+    // An intervention on the open overlay does not cancel the comparison.
     session.act("kill.3").expect("a good act");
     assert!(view(&session).comparing);
     let mut rounds = 0;
@@ -399,7 +398,7 @@ fn four_overlays_are_compared_while_nodes_come_and_go_and_it_can_be_stopped() {
         assert!(one.lookups > 50 && one.failed * 4 < one.lookups, "{one:?}");
     }
     assert!(!view(&session).comparing);
-    // Another one is stopped half way, and stays as it is.
+    // A comparison that is cancelled midway stays cancelled.
     let other = OverlayCommand::Compare { dead: 0, lookups: 5000, session: 600, time: 3600 };
     command(&mut session, other);
     let stopped = command(&mut session, OverlayCommand::Cancel);
@@ -429,7 +428,7 @@ fn a_comparison_that_is_stopped_while_tables_are_built_goes_on_when_it_is_asked_
     assert!(overlays.iter().all(|one| one.path.len() >= 2 && one.lookups == 100));
 }
 
-/// A link as a stranger may write it: nearly right, or not at all.
+/// Generates untrusted links, from nearly valid to arbitrary.
 fn hostile() -> impl Strategy<Value = String> {
     let name = prop_oneof![Just("pastry"), Just("one-hop"), Just("chord"), Just("kademlia")];
     let number =
@@ -522,7 +521,7 @@ fn an_error_says_what_is_wrong_and_what_is_expected() {
     }
 }
 
-/// What a worker answers.
+/// Sends a command to the worker and returns its answer.
 fn ask(worker: &mut Worker, command: Command) -> Answer {
     let mut answers = Vec::new();
     worker.handle(Request { id: 1, command, lacks: None }, &mut |response| {
@@ -555,7 +554,7 @@ fn a_worker_opens_an_overlay_by_its_link_and_a_run_by_another() {
     let spoken = overlay(ask(&mut worker, Command::Speak { language: Language::Chinese }));
     assert_eq!(spoken.verbs, killed.verbs);
     assert_ne!(spoken.about, killed.about);
-    // What is kept, shared or imported is the link.
+    // Saving, sharing and importing all go through the link.
     let Answer::Kept(kept) = ask(&mut worker, Command::Keep) else { panic!("it can be kept") };
     let Answer::Link(packed) = ask(&mut worker, Command::Link { packed: true }) else {
         panic!("it can be shared")
@@ -566,7 +565,7 @@ fn a_worker_opens_an_overlay_by_its_link_and_a_run_by_another() {
     assert_eq!(overlay(ask(&mut other, Command::Restore { kept })), spoken);
     assert_eq!(overlay(ask(&mut other, Command::Open { link: packed.clone() })), spoken);
     assert_eq!(overlay(ask(&mut other, Command::Import { text: packed })), spoken);
-    // A run takes its place, and another overlay that of the run.
+    // A run replaces the overlay, and another overlay replaces the run.
     let run = ask(&mut worker, Command::Open { link: "#v1/paxos".to_owned() });
     assert!(matches!(run, Answer::View(_)));
     let gone = ask(&mut worker, Command::Overlay(OverlayCommand::Outline));

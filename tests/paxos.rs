@@ -1,4 +1,4 @@
-//! Paxos against everything at once: storms that find nothing.
+//! Runs Paxos under thousands of random fault schedules.
 
 use crate::sweep::{Sums, attempt, sweep};
 use bivalent::check::{Status, Verdict};
@@ -7,7 +7,7 @@ use bivalent::run::{Protocol, Scenario};
 use bivalent::session::{Link, start};
 use bivalent::words::Language;
 
-/// A scenario with everything that can go wrong, different for each seed.
+/// Returns a scenario with all kinds of faults, which depends on the seed.
 fn stormy(seed: u64) -> Scenario {
     let mut scenario = Paxos.plain();
     let elect = if seed.is_multiple_of(4) { "on" } else { "off" };
@@ -26,7 +26,7 @@ fn stormy(seed: u64) -> Scenario {
     scenario
 }
 
-/// Runs one seed until long after the storm: what went wrong, if anything.
+/// Runs one seed until long after its faults end. Returns the violation as an error, if any.
 fn weather(seed: u64, sums: &mut Sums<&'static str>) -> Result<(), String> {
     let link = Link { scenario: stormy(seed), checks: Vec::new() };
     let text = link.write();

@@ -1,5 +1,5 @@
-//! PBFT against everything at once: what the papers count, and storms with traitors that find
-//! nothing.
+//! Tests PBFT: the papers' message counts, Byzantine interventions, and thousands of random fault
+//! schedules with Byzantine replicas.
 
 use crate::sweep::{Sums, attempt, sweep};
 use bivalent::check::{Deed, Status};
@@ -14,7 +14,7 @@ use bivalent::wire::fragment::Form;
 use bivalent::words::Language;
 use std::collections::BTreeMap;
 
-/// The plain scenario with parameters set and acts done.
+/// Returns the default scenario with the given parameters and interventions.
 fn scenario(set: &[(&str, &str)], acts: &str) -> Scenario {
     let mut scenario = Pbft.plain();
     for (name, value) in set {
@@ -37,13 +37,13 @@ fn status(machine: &Machine<Pbft>, lane: &str) -> Status {
     lanes.iter().find(|one| one.name == lane).expect("there is this lane").verdict.status
 }
 
-/// What a replica remembers.
+/// Returns the state of replica `p`.
 fn memory(machine: &Machine<Pbft>, p: u32) -> &Memory {
     let process = &machine.engine().configuration().slot(ProcessId(p)).process;
     &process.replica().expect("it is a replica").memory
 }
 
-/// How many messages of each kind were sent.
+/// Counts the sent messages by kind.
 fn sent(machine: &Machine<Pbft>) -> BTreeMap<&'static str, u32> {
     let mut kinds = BTreeMap::new();
     for step in 0..=machine.log().last() {
@@ -56,7 +56,7 @@ fn sent(machine: &Machine<Pbft>) -> BTreeMap<&'static str, u32> {
     kinds
 }
 
-/// The deeds of a run: (step, who, what).
+/// Returns the replica and client events of a run: (step, process, event).
 fn deeds(machine: &Machine<Pbft>) -> Vec<(u32, ProcessId, Deed)> {
     let steps = 0..=machine.log().last();
     let done = steps.flat_map(|step| machine.log().done(step).iter().map(move |it| (step, it)));
@@ -95,7 +95,7 @@ fn with_one_silent_backup_of_four_it_takes_22() {
     assert_eq!(status(&machine, "termination"), Status::Holds);
 }
 
-/// On how long a chain of messages the first result that a client accepts depends.
+/// Returns the number of message delays before a client accepts its first result.
 fn delays(machine: &Machine<Pbft>) -> u32 {
     let (mut at, mut under_way) = (BTreeMap::new(), BTreeMap::<MessageId, u32>::new());
     for step in 0..=machine.log().last() {
@@ -119,7 +119,7 @@ fn delays(machine: &Machine<Pbft>) -> u32 {
 
 #[test]
 fn it_takes_five_message_delays_four_if_tentative_and_two_to_read() {
-    // All links equally long, so that the chain is that of the fastest way.
+    // Without jitter, the causal chain is that of the fastest path.
     let even = ("jitter", "0");
     let plain = machine(&scenario(&[even], ""), 1000);
     assert_eq!(delays(&plain), 5);
@@ -238,7 +238,7 @@ fn act(session: &mut Session, acts: &[&str]) {
     }
 }
 
-/// The first message of a kind under way from `from`.
+/// Steps until a message of `kind` from `from` is in flight, and returns its id.
 fn under_way(session: &mut Session, kind: &str, from: u32) -> String {
     for _ in 0..2000 {
         let view = session.view(Language::English);
@@ -321,7 +321,7 @@ fn a_run_with_traitors_is_a_link_like_any_other() {
     }
 }
 
-/// What is shown of a run at a step.
+/// Returns the view of a run at `step`.
 fn shown(link: &str, step: u32) -> bivalent::wire::View {
     let mut session = open(link).expect("it opens");
     session.seek(step);
@@ -353,7 +353,7 @@ fn the_log_shows_each_stage_at_each_replica_vote_by_vote_between_the_water_marks
     assert!(done.cells.iter().all(|cell| cell.stage == 4));
 }
 
-/// What the story of a view change says, one line after another.
+/// Returns the explanation of a view change, one line per item.
 fn story(link: &str, step: u32) -> String {
     let account = shown(link, step).account.expect("there is a view change to tell of");
     let lines = account.parts.iter().flat_map(|part| &part.lines);
@@ -416,7 +416,7 @@ fn what_a_request_takes_stands_beside_what_was_sent() {
     }
 }
 
-/// Which kinds of messages were forged in a run: (kind, sender).
+/// Returns the (kind, sender) pairs of the forged messages in a run.
 fn forged(link: &str, steps: u32) -> std::collections::BTreeSet<(String, u32)> {
     let mut session = open(link).expect("it opens");
     session.seek(steps);
@@ -444,22 +444,24 @@ fn what_a_traitor_makes_up_is_marked_and_what_it_does_by_the_rules_is_not() {
     assert_eq!([is_marked("0-1"), is_marked("0-3")], [Some(false), Some(true)]);
 }
 
-/// With MACs a view may begin after a checkpoint for which f+1 vouch. Who forgot its log on their
-/// word was left with neither log nor state when the only correct one among them was gone.
+/// With MACs, a view may start from a checkpoint that only f+1 replicas vouch for. A replica that
+/// discarded its log on that basis would have neither log nor state if the only correct voucher
+/// failed.
 #[test]
 fn a_view_that_begins_after_a_checkpoint_few_vouch_for_does_not_forget_the_log() {
     weather(48_094, &mut Sums::new()).unwrap_or_else(|error| panic!("{error}"));
 }
 
-/// When the faults of a stormy run stop: then f replicas are silent, and everything else is well.
+/// The step at which random faults stop. After it, f replicas are silent and everything else is
+/// correct.
 const CALM: u32 = 300;
-/// The most steps that a stormy run takes after that.
+/// The step limit of a run with random faults.
 const MOST: u32 = 12_000;
 
-/// A scenario with everything that can go wrong, different for each seed.
+/// Returns a scenario with all kinds of faults, which depends on the seed.
 fn stormy(seed: u64) -> Scenario {
     let mut dice = Dice::keyed(seed, Part::Workload, 1, 0);
-    // From four to ten, more often few.
+    // Four to ten replicas, biased towards few.
     let replicas = [4, 4, 7, 4, 5, 4, 7, 6, 4, 8, 9, 10][seed as usize % 12];
     let faults = (replicas - 1) / 3;
     let switch = |on: bool| if on { "on" } else { "off" };
@@ -498,7 +500,7 @@ fn stormy(seed: u64) -> Scenario {
     scenario
 }
 
-/// Before the calm, the traitors turn this way and that, together or each by itself.
+/// Until `FAULTS_END`, gives the Byzantine replicas random behaviours, jointly or individually.
 fn turn_now_and_then(scenario: &mut Scenario, dice: &mut Dice, traitors: &[ProcessId]) {
     let mut step = 1;
     while step < CALM {
@@ -522,7 +524,7 @@ fn turn_now_and_then(scenario: &mut Scenario, dice: &mut Dice, traitors: &[Proce
     }
 }
 
-/// What happened in many runs.
+/// Adds `count` to the statistic `name`.
 fn add(sums: &mut Sums<&'static str>, name: &'static str, count: u64) {
     *sums.entry(name).or_default() += count;
 }
@@ -563,7 +565,7 @@ fn count(machine: &Machine<Pbft>, sums: &mut Sums<&'static str>) {
     add(sums, "views passed", view.into());
 }
 
-/// Runs one seed to its end: what went wrong, if anything, and the link of the run.
+/// Runs one seed to its end. The error has the violation and the run's link.
 fn weather(seed: u64, sums: &mut Sums<&'static str>) -> Result<(), String> {
     let scenario = stormy(seed);
     let played = attempt(|| endures(&scenario, sums)).and_then(|played| played);
@@ -583,7 +585,7 @@ fn endures(scenario: &Scenario, sums: &mut Sums<&'static str>) -> Result<(), Str
     }
     count(&machine, sums);
     for lane in machine.lanes(Language::English) {
-        // With fast reads, one traitor is enough for progress not to be promised.
+        // With read-only requests, one Byzantine replica is enough to void the liveness guarantee.
         let is_promised = !scenario.settings.is_on(&READS);
         let is_bad = match lane.name {
             "termination" => lane.verdict.status != Status::Holds && is_promised,

@@ -1,6 +1,6 @@
-//! The sample post: its runs open, and its pictures are what the program draws of them.
+//! Tests the sample blog post: its runs open, and its images match what the program draws.
 //!
-//! `BIVALENT_BLESS=1` writes the pictures anew.
+//! `BIVALENT_BLESS=1` rewrites the images.
 
 use bivalent::export::of_link;
 use bivalent::session::open;
@@ -11,7 +11,7 @@ use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The step up to which the pictures are drawn: as many as can be told apart in a column of text.
+/// The last step drawn: as many steps as stay legible in a column of text.
 const DRAWN: u32 = 24;
 
 const POSTS: [(&str, Language); 2] =
@@ -21,7 +21,7 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("www/post")
 }
 
-/// The runs of a post: (link, file of its picture).
+/// Returns the runs embedded in a post: (link, image file).
 fn runs(post: &str) -> Vec<(String, String)> {
     let text = fs::read_to_string(folder().join(post)).expect("the post is there");
     let embeds = text.split("<bivalent-run").skip(1);

@@ -1,4 +1,4 @@
-//! What a session says about Raft and Multi-Paxos: reasons, warnings and progress.
+//! Tests a session's explanations, warnings and progress verdicts for Raft and Multi-Paxos.
 
 use bivalent::check::Status;
 use bivalent::session::{Link, arrive, import};
@@ -14,7 +14,7 @@ fn view(link: &str) -> View {
     view_in(link, Language::English)
 }
 
-/// The links have the check digests of a version without the corrections.
+/// These links have the check digests of an earlier version of Raft, which behaved differently.
 #[test]
 fn old_links_name_the_step_from_which_they_differ() {
     for (link, step) in [
@@ -157,7 +157,7 @@ fn progress_counts_members_and_what_others_have_committed() {
             Pending,
             "Not yet at p0, p1 and p2.",
         ),
-        // The leader can still remove a stopped server, which makes the two a majority.
+        // The leader can still remove the stopped server, after which it alone is a majority.
         ("raft?n=2&crashes=stop&do=60:crash.1;ask.0.command.7&at=100", Pending, "Not yet at p0."),
         (
             "raft?n=2&crashes=stop&do=60:crash.1;ask.0.command.7;100:ask.0.remove.1&at=100",

@@ -1,4 +1,5 @@
-//! Raft's figures, small. The command `bivalent figures raft` runs them whole.
+//! Tests small versions of the Raft paper's figures. `bivalent figures raft` runs the full
+//! versions.
 
 use bivalent::papers::{Size, all};
 

@@ -1,8 +1,9 @@
-//! Somebody who tries everything that the page offers, and at times what it does not.
+//! Monkey test: a random user sends every command that the page offers, and some invalid ones.
 //!
-//! What is tried is made of what the last answer showed, so that most of it can be done. Protocols and
-//! overlays come from the gallery: a new one is tried without a word here. Whatever is done, nothing
-//! panics, answers stay small, undo and redo lead back to the same, and so does the link.
+//! Commands are built from the last view, so most of them are valid. Protocols and overlays come
+//! from the gallery, so new ones are covered automatically. The test asserts that nothing panics,
+//! that views stay small, and that undo with redo, and reopening the link, both reproduce the same
+//! view.
 
 use crate::sweep::{Sums, attempt, sweep};
 use bivalent::run::verbs;
@@ -18,17 +19,17 @@ use bivalent::worker::Worker;
 use serde::Serialize;
 use serde_json::Value;
 
-/// How many people there are, and how often each tries something.
+/// The number of simulated users, and the number of actions by each.
 const PEOPLE: u64 = 220;
 const TRIES: u32 = 60;
 
-/// The most bytes of a view.
+/// The maximum size of a view, in bytes.
 const MOST_BYTES: usize = 256 * 1024;
 
-/// The last requests that are told when something went wrong.
+/// The number of recent requests printed on failure.
 const TOLD: usize = 12;
 
-/// What somebody may write who does not know better, or does.
+/// Invalid input, whether accidental or malicious.
 const NONSENSE: [&str; 10] = [
     "",
     ";",
@@ -42,7 +43,7 @@ const NONSENSE: [&str; 10] = [
     "崩溃.0",
 ];
 
-/// What is open.
+/// The latest view of the open run or overlay.
 enum Open {
     Run(Box<View>),
     Overlay(Box<OverlayView>),
@@ -53,13 +54,13 @@ struct Person {
     worker: Worker,
     language: Language,
     open: Open,
-    /// All requests, as scripts write them.
+    /// All requests so far, as JSON.
     asked: Vec<String>,
-    /// How often each thing was done.
+    /// The number of successful commands of each kind.
     done: Sums<String>,
 }
 
-/// What a request is answered.
+/// Sends a command to the worker and returns its answer.
 fn ask(worker: &mut Worker, command: Command) -> Answer {
     let mut answers = Vec::new();
     worker.handle(Request { id: 1, command, lacks: None }, &mut |response| {
@@ -76,14 +77,14 @@ fn run(answer: Answer) -> View {
     }
 }
 
-/// A run without what depends on the way to it.
+/// Clears the fields of a view that depend on how its state was reached.
 fn bare(mut view: View) -> View {
     view.lanes.iter_mut().for_each(|lane| lane.strip.clear());
     let (can_undo, can_redo, branches, warnings) = (false, false, Vec::new(), Vec::new());
     View { can_undo, can_redo, branches, warnings, steps: 0, target: 0, ..view }
 }
 
-/// Two views are the same; if not, it says where they differ.
+/// Asserts that two views are equal, and otherwise reports the fields that differ.
 fn same<View: Serialize>(one: &View, other: &View, when: &str) {
     let fields = |view| match serde_json::to_value(view) {
         Ok(Value::Object(fields)) => fields,
@@ -98,7 +99,8 @@ fn same<View: Serialize>(one: &View, other: &View, when: &str) {
     assert!(told.is_empty(), "{when} it is another: {}", told.join("; "));
 }
 
-/// An overlay once nothing is under way, without what depends on the way to it.
+/// Completes an overlay's pending work, and returns its view without the fields that depend on how
+/// its state was reached.
 fn rest(mut ask: impl FnMut(Command) -> Answer) -> OverlayView {
     for _ in 0..100 {
         let command = Command::Overlay(OverlayCommand::Advance { budget: 100_000 });
@@ -128,7 +130,7 @@ impl Person {
         all.get(self.below(all.len() as u32) as usize)
     }
 
-    /// Asks, and sees what comes of it.
+    /// Sends a command, records it, and updates the open view.
     fn ask(&mut self, command: Command) -> Answer {
         self.asked.push(serde_json::to_string(&command).expect("a command is plain data"));
         if let Command::Speak { language } = command {
@@ -152,7 +154,7 @@ impl Person {
         answer
     }
 
-    /// Opens something of the gallery, another one for each seed in a row, and tries things.
+    /// Opens a gallery entry, cycling through them by seed, and performs random actions.
     fn play(&mut self, seed: u64) {
         let gallery = gallery(Language::English);
         let (runs, overlays) = (gallery.protocols, gallery.overlays);
@@ -184,7 +186,7 @@ impl Person {
     }
 }
 
-/// What is tried with a run.
+/// Actions on a run.
 impl Person {
     fn try_run(&mut self, view: &View) {
         let size = pack(view).len();
@@ -273,13 +275,13 @@ impl Person {
         self.pick(&view.branches).map_or(u32::MAX, |branch| branch.id)
     }
 
-    /// A parameter and another value of it, at times one that is not allowed.
+    /// Picks a parameter and a new value, which is occasionally invalid.
     fn setting(&mut self, parameters: &[ParameterView]) -> (String, String) {
         let Some(parameter) = self.pick(parameters) else { return Default::default() };
         let value = match self.pick(&parameter.options) {
             Some((option, _)) => option.clone(),
             None => {
-                // What takes long is left to tests of its own.
+                // Keep values small: large ones are slow and have their own tests.
                 let now: u64 = parameter.value.parse().unwrap_or_default();
                 let most = now.saturating_mul(2).saturating_add(2).min(parameter.high);
                 self.dice.between(parameter.low, most).to_string()
@@ -311,8 +313,8 @@ impl Person {
         lane.into_iter().chain(count).collect()
     }
 
-    /// Something that can be done here, of all that the page would offer: mostly what was done least
-    /// often so far.
+    /// Picks an applicable intervention among those that the page offers, preferring the least used
+    /// kind.
     fn possible(&mut self, view: &View) -> String {
         let acts = self.offered(view);
         let Answer::Possible(reasons) = self.ask(Command::Possible { acts: acts.clone() }) else {
@@ -333,7 +335,7 @@ impl Person {
         act
     }
 
-    /// An act of every kind.
+    /// Returns a random intervention of every kind.
     fn offered(&mut self, view: &View) -> Vec<String> {
         let n = view.processes.len() as u32;
         let (p, q, number) = (self.below(n), self.below(n), self.below(1000));
@@ -348,7 +350,7 @@ impl Person {
         );
         acts.push(format!("crashduring.{p}.{}", number % 4));
         acts.push(format!("recover.{p}.nothing"));
-        // Coins are seldom in the air.
+        // A pending random choice is rare, so give it more weight.
         acts.extend(std::iter::repeat_n(format!("choose.{p}.{}", number % 2), 4));
         acts.extend(
             self.pick(&FailureModel::ALL).map(|model| format!("fails.{p}.{}", model.name())),
@@ -372,7 +374,7 @@ impl Person {
         }
         let seen: Vec<&str> =
             view.processes.iter().flat_map(|one| &one.seen).map(|one| one.id.as_str()).collect();
-        // Hardly anybody has a traitor, and who has one is to make use of it.
+        // Few runs have a Byzantine process, so give its interventions more weight.
         for _ in 0..6 {
             acts.extend(self.pick(&seen).map(|id| format!("replay.{id}.{q}")));
         }
@@ -397,7 +399,7 @@ impl Person {
         }
     }
 
-    /// Undo and redo lead back to the same.
+    /// Asserts that undo followed by redo restores the view.
     fn leads_back(&mut self, view: &View) {
         if !view.can_undo {
             return;
@@ -408,7 +410,7 @@ impl Person {
         same(&again, &bare(view.clone()), "after undo and redo");
     }
 
-    /// The link, what is kept and the exported file open the same.
+    /// Asserts that the link, the saved state or the exported file opens to the same view.
     fn is_the_same_elsewhere(&mut self, view: &View) {
         let figure = Figure::default();
         let command = match self.below(4) {
@@ -433,7 +435,7 @@ impl Person {
         same(&again, &bare(view.clone()), "opened by somebody else");
     }
 
-    /// A worker of the same language, in which nothing is open.
+    /// Returns a new worker with the same language and nothing open.
     fn somebody_else(&self) -> Worker {
         let mut worker = Worker::default();
         ask(&mut worker, Command::Speak { language: self.language });
@@ -441,7 +443,7 @@ impl Person {
     }
 }
 
-/// What is tried with an overlay.
+/// Actions on an overlay.
 impl Person {
     fn try_overlay(&mut self, view: &OverlayView) {
         let size = pack(view).len();
@@ -471,7 +473,7 @@ impl Person {
         self.ask(command);
     }
 
-    /// Undo and redo lead back to the same, and the link opens it.
+    /// Asserts that reopening the link, and undo followed by redo, both restore the view.
     fn comes_to_the_same(&mut self) {
         let view = rest(|command| self.ask(command));
         let mut other = self.somebody_else();
@@ -499,7 +501,7 @@ impl Person {
     }
 }
 
-/// What went wrong, and how to see it again.
+/// Formats an error with the link and the last requests, for reproduction.
 fn report(person: &Person, error: &str) -> String {
     let link = match &person.open {
         Open::Run(view) => &view.link,

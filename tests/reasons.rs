@@ -1,4 +1,4 @@
-//! What is given as the reason of a verdict is so, and the steps that prove it are named.
+//! Tests that the explanations of verdicts are true and name their witness steps.
 
 use bivalent::check::{Claim, Status, Verdict};
 use bivalent::protocols::{AnyProcess, AnyProtocol};
@@ -7,7 +7,7 @@ use bivalent::session::{Link, open};
 use bivalent::sim::{Dice, Engine, Part, ProcessId};
 use bivalent::words::Language::{Chinese, English};
 
-/// How a lane stands at the step that a link looks at, in English and in Chinese.
+/// Returns a property's verdict at the link's current step, in English and in Chinese.
 fn verdicts(link: &str, lane: &str) -> [Verdict; 2] {
     let mut session = open(link).unwrap_or_else(|error| panic!("{link}: {error}"));
     let at = session.view(English).target;
@@ -18,7 +18,8 @@ fn verdicts(link: &str, lane: &str) -> [Verdict; 2] {
     })
 }
 
-/// Holds a reason against the words that it has to have, in both languages, and against those that it may not have.
+/// Asserts that a verdict's explanation contains the expected text in both languages, and none of
+/// `forbidden`.
 #[track_caller]
 fn says(link: &str, lane: &str, (english, chinese): (&str, &str), false_words: &[&str]) -> Verdict {
     let [here, there] = verdicts(link, lane);
@@ -36,9 +37,9 @@ fn a_value_is_locked_in_only_as_long_as_disks_are_kept() {
     let (only, but) = ("later ballots can only choose 1", "As long as no disk is lost");
     says(&format!("{run}&at=14"), "agreement", (but, "只要没有磁盘数据丢失"), &["remembers"]);
     says(&format!("{run}&at=14"), "agreement", (only, "只能选定 1"), &[]);
-    // With stable storage a process can be brought back without its disk by hand.
+    // Even with stable storage, a user can recover a process without its disk.
     says("#v1/paxos?n=3&proposers=1&at=14", "agreement", (but, "只要没有磁盘数据丢失"), &[]);
-    // Where nobody comes back, nobody forgets.
+    // Under crash-stop, no process recovers, so none loses its state.
     says("#v1/paxos?n=3&proposers=1&crashes=stop&at=14", "agreement", (only, "只能选定 1"), &[but]);
 }
 
@@ -178,7 +179,7 @@ fn a_violation_names_the_rule_that_is_broken_and_who_had_failed() {
     says(traitors, "agreement", (".", "。"), &["Rule broken"]);
 }
 
-/// Lets a run go on by itself from where it stands, and holds what is said of the future against it.
+/// Continues a run without interventions, and returns the monitors' predictions that prove false.
 fn goes_on(link: &str) -> Vec<String> {
     let scenario = Link::read(link).expect("a good link").scenario;
     let protocol = AnyProtocol::named(scenario.protocol).expect("a protocol");
@@ -231,7 +232,7 @@ fn goes_on(link: &str) -> Vec<String> {
     wrong
 }
 
-/// A run in which processes crash, come back, are cut off and lose messages.
+/// Returns the link of a random run with crashes, recoveries, partitions and message loss.
 fn stormy(protocol: &str, seed: u64) -> String {
     let mut dice = Dice::keyed(seed, Part::Workload, 21, 0);
     let n = dice.between(2, 5) as u32;
@@ -258,7 +259,8 @@ fn stormy(protocol: &str, seed: u64) -> String {
 #[test]
 fn what_is_said_of_the_future_is_held_against_it() {
     let mut count = 0;
-    // Where only the dead of the beginning are borne, who hears what it waits for learns of others to wait for.
+    // `initially-dead` is omitted: there, an awaited message can reveal further processes to wait
+    // for.
     for protocol in ["paxos", "ben-or", "chandra-toueg", "dls", "attempts", "commit"] {
         for seed in 0..60 {
             let link = stormy(protocol, seed);

@@ -1,11 +1,11 @@
-//! Nothing that the page says of a run can be refuted.
+//! Tests that the refuter finds no wrong verdict.
 
 use crate::sweep::{Sums, attempt, sweep};
 use bivalent::refute::{examine, refute, refute_until};
 use bivalent::session::Link;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-/// Runs of which something was said once that was not so.
+/// Regression cases: runs that once had a wrong verdict or explanation.
 const MENDED: &[&str] = &[
     "#v1/dls?crashes=stop.lost.kept.lost&do=7:pause.0;12:crash.2;16:crash.3;21:crash.1&at=21",
     "#v1/primary-backup?n=2&crashes=stop.lost.kept.lost&bug=own-copy&do=5:crash.0&at=5",

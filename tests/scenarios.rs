@@ -1,4 +1,5 @@
-//! Every built-in scenario shows what it says it shows, and the broken ones only because of the bug.
+//! Tests that every built-in scenario has its expected verdicts, and that violations are due to the
+//! seeded bug.
 
 use bivalent::check::Status;
 use bivalent::overlay::open::OverlaySession;
@@ -36,19 +37,20 @@ fn every_scenario_shows_what_it_is_expected_to_show() {
 fn the_correct_protocol_survives_every_scenario_that_convicts_a_bug() {
     let gallery = gallery(English);
     let scenarios = gallery.protocols.iter().flat_map(|protocol| &protocol.scenarios);
-    // A scenario that breaks its own assumptions shows where the guarantee ends, not a bug.
+    // A scenario that violates the protocol's assumptions shows the limit of a guarantee, not a
+    // bug.
     let expects = |s: &ScenarioView, verdict| s.expect.iter().any(|e| e.verdict.name() == verdict);
     let convicting = scenarios.filter(|s| expects(s, "violated") && !expects(s, "impossible"));
     let mut tried = 0;
     for scenario in convicting {
         let mut link = Link::read(&scenario.link).expect("a built-in link reads");
         if ["attempts", "memory", "own"].contains(&link.scenario.protocol) {
-            continue; // Nothing is correct there, or the faults are what it is about, or it is to be changed.
+            continue; // These have no correct variant, are about the faults, or are meant to be edited.
         }
         link.scenario.set("bug", "none").expect("every variant can be switched off");
         let mut session = start(link).expect("it opens without the bug");
         session.seek(scenario.until + 400);
-        // No algorithm can know what people tell each other by telephone.
+        // No algorithm can observe causality outside the system, such as a telephone call.
         let judged = session.verdicts(English).into_iter().filter(|(lane, _)| *lane != "telephone");
         for (lane, verdict) in judged {
             let (name, why) = (&scenario.name, &verdict.why);
@@ -59,7 +61,8 @@ fn the_correct_protocol_survives_every_scenario_that_convicts_a_bug() {
     assert!(tried >= 21, "nine variants of Paxos, two of the clocks, ten of PBFT, not {tried}");
 }
 
-/// The scenarios that say what would not happen without something: name, and the run without it.
+/// Returns the names and control runs of the scenarios that have one. A control run omits the cause
+/// that the title blames.
 fn controls(protocol: &AnyProtocol) -> Vec<(&'static str, Scenario)> {
     protocol.scenarios().into_iter().filter_map(|one| Some((one.name, one.control?))).collect()
 }
@@ -82,7 +85,7 @@ fn without_what_a_title_blames_all_is_well() {
     }
 }
 
-/// The faults that a protocol or an overlay can be given: (parameter, value, words).
+/// Returns the seeded bugs of a protocol or overlay: (parameter, value, description).
 fn faults(parameters: &[ParameterView]) -> Vec<(String, String, String)> {
     let variants = parameters.iter().filter(|one| ["bug", "variant"].contains(&one.name.as_str()));
     let faults = variants.flat_map(|one| {
@@ -92,7 +95,7 @@ fn faults(parameters: &[ParameterView]) -> Vec<(String, String, String)> {
     faults.collect()
 }
 
-/// The only rule that is broken, which its title names in these words.
+/// Asserts that there is exactly one seeded bug and that its title ends with `words`.
 fn only(rules: Vec<BrokenRule>, words: &str) -> BrokenRule {
     let [rule] = rules.try_into().expect("one rule is broken");
     assert!(!words.is_empty() && rule.title.ends_with(words), "{}: {words}", rule.title);
@@ -215,7 +218,7 @@ fn a_scenario_that_was_changed_says_how_and_no_longer_what_it_was() {
     session.set("loss", "0").expect("a good value");
     assert_eq!(session.view(English).about, "step 13: p0 crashes");
 
-    // What is done instead of the scenario's own interventions.
+    // An intervention that replaces the scenario's own later ones.
     let mut session =
         open("#v1/pbft?name=view-change&requests=3&do=13:crash.0;58:recover.0").expect("it opens");
     assert_eq!(session.view(English).title, "The primary crashes");
@@ -226,7 +229,7 @@ fn a_scenario_that_was_changed_says_how_and_no_longer_what_it_was() {
     session.undo();
     assert_eq!(session.view(English).title, "The primary crashes");
 
-    // Who is invited to interfere, and does, is still invited.
+    // A scenario that invites interventions keeps its title after one.
     let mut session = open(&first_link()).expect("it opens");
     let invitation = session.view(English).title;
     session.act("crash.0").expect("it is possible");

@@ -1,4 +1,4 @@
-//! Searches of users' programs claim only what they have visited, and state their bounds.
+//! Tests that searches of user programs claim only what they have visited, and state their bounds.
 
 use bivalent::check::Status;
 use bivalent::protocols::own;
@@ -30,7 +30,7 @@ fn session(source: &str, parameters: &str) -> Box<Session> {
     open(&link(source, parameters)).expect("the link opens")
 }
 
-/// Runs the widening search, as the page does.
+/// Runs `rounds` rounds of the portfolio search, as the page does.
 fn widen(run: &Session, rounds: u32) -> Widening {
     let mut search = Widening::new(Sought::Violation, None).with_rounds(rounds);
     while let Some((nth, round)) = search.hand_out() {

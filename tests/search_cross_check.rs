@@ -35,7 +35,7 @@ def never_bad(processes):
     a, b = processes
     return ";
 
-/// Each needs another kind of fault, or combination of faults.
+/// Violation conditions. Each needs a different fault or combination of faults.
 const VIOLATIONS: [&str; 9] = [
     "b.got == [2]",
     "b.got == [2, 1]",
@@ -83,7 +83,8 @@ fn violates(mut run: Moment<Own>, mut left: Faults, seed: u64) -> bool {
     run.statuses().any(|(_, status)| status == Status::Violated)
 }
 
-/// Compares search and simulator. Returns whether the search gave a proof, and whether a random run is a violation.
+/// Compares the search with the simulator. Returns whether the search gave a proof, and whether a
+/// random run violated a property.
 fn compare(link: &str, faults: Faults) -> (bool, bool) {
     let round = Round::Exhaustive { faults, most: 20_000 };
     let mut session = open(link).expect("the link opens");

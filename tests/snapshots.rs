@@ -1,4 +1,5 @@
-//! What Chandy and Lamport (1985) say of their snapshot, with programs that take one.
+//! Tests the claims of Chandy and Lamport (1985) about their snapshot algorithm, using programs
+//! that implement it.
 
 use bivalent::session::{Session, open};
 use bivalent::wire::fragment::pack;
@@ -7,8 +8,8 @@ use bivalent::words::Language::English;
 
 const COINS: &str = include_str!("../src/language/programs/snapshot.py");
 
-/// Example 2.2 of the paper: p is in state A (0) or B (1), q in C (0) or D (1), and whoever leaves its first state sends a
-/// token, which brings the other back to its own.
+/// Example 2.2 of the paper. p is in state A (0) or B (1), and q in C (0) or D (1). A process that
+/// leaves its first state sends a token, which returns the other process to its first state.
 const TOKENS: &str = "state = 0
 recorded = None
 came = 0
@@ -43,7 +44,7 @@ fn run(source: &str, rest: &str, steps: u32) -> Box<Session> {
     session
 }
 
-/// The value of a variable of each process.
+/// Returns the value of variable `name` in each process.
 fn values(view: &View, name: &str) -> Vec<i64> {
     let value = |process: &bivalent::wire::ProcessView| {
         let field = process.state.iter().find(|field| field.name == name);
@@ -86,7 +87,7 @@ fn the_recorded_state_need_never_have_been() {
     let mut session = run(TOKENS, &format!("n=2&fifo=1&do={acts}"), 7);
     let view = session.view(English);
     assert!(view.warnings.is_empty(), "{:?}", view.warnings);
-    // p in A, q in D, and q's token on its way to p.
+    // p is in A, q is in D, and q's token is in flight to p.
     assert_eq!((values(&view, "recorded"), values(&view, "came")), (vec![0, 1], vec![1, 0]));
     for step in 0..=7 {
         session.seek(step);

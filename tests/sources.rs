@@ -1,5 +1,5 @@
-//! What every part of the sources has, and what the compiler cannot hold: the crates below `src/` know only what
-//! their `Cargo.toml` names.
+//! Checks conventions of the source tree that the compiler cannot enforce. Dependencies between the
+//! crates under `src/` are already limited by their `Cargo.toml`.
 
 use bivalent::check::Status;
 use bivalent::protocols::AnyProtocol;
@@ -7,13 +7,13 @@ use bivalent::run::Protocol;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// What a protocol's folder has at least.
+/// The files that every protocol's folder must have.
 const FOLDER: &[&str] = &["mod.rs", "process.rs", "messages.rs", "scenarios.rs", "tests.rs"];
 
-/// The fewest lines that explain a protocol.
+/// The minimum length of a protocol's module documentation, in lines.
 const ESSAY: usize = 12;
 
-/// The Rust sources below a folder of `src/`, with their text.
+/// Returns the Rust files under a folder of `src/`, with their contents.
 fn sources(root: &str) -> Vec<(PathBuf, String)> {
     let mut all = Vec::new();
     let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(root)];
@@ -32,7 +32,7 @@ fn sources(root: &str) -> Vec<(PathBuf, String)> {
     all
 }
 
-/// The folders of the protocols.
+/// Returns the protocols' folders.
 fn protocols() -> Vec<PathBuf> {
     let all = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/protocols");
     let entries = fs::read_dir(all).expect("the protocols can be read");
@@ -50,7 +50,7 @@ fn protocols_do_not_know_each_other() {
     for own in &names {
         for (path, text) in sources(&format!("protocols/{own}")) {
             for other in names.iter().filter(|other| *other != own) {
-                // What several of them share is a file beside their folders.
+                // Shared code belongs in a file next to the protocols' folders.
                 let uses = text.contains(&format!("crate::{other}::"));
                 assert!(!uses, "{}: {own} uses {other}", path.display());
             }
@@ -78,7 +78,7 @@ fn every_protocol_is_a_folder_with_its_essay_and_is_registered() {
     assert_eq!(folders.len(), AnyProtocol::ALL.len(), "folders and registered protocols");
 }
 
-/// The names of a protocol's scenarios in which some lane is expected to be violated.
+/// Returns the names of a protocol's scenarios that expect a violated property.
 fn broken(protocol: AnyProtocol) -> Vec<&'static str> {
     let scenarios = protocol.scenarios().into_iter();
     let broken = scenarios.filter(|s| s.expect.iter().any(|(_, e)| *e == Status::Violated));
@@ -87,7 +87,7 @@ fn broken(protocol: AnyProtocol) -> Vec<&'static str> {
 
 #[test]
 fn every_protocol_has_a_broken_variant_that_a_monitor_convicts() {
-    // Who draws a diagram by hand promises nothing.
+    // A hand-drawn diagram has no properties.
     let promises = |it: &&AnyProtocol| !it.monitors(&it.plain().settings).is_empty();
     for protocol in AnyProtocol::ALL.iter().filter(promises) {
         let name = protocol.about().name;

@@ -1,4 +1,5 @@
-//! Geometry of the stage in real runs: every message in flight can be clicked.
+//! Tests the layout of the stage (the network view) in real runs: every message in flight can be
+//! clicked.
 
 use bivalent::draw::stage::{Drawn, Frame, HIT_RADIUS, Motion, Picture, Rect};
 use bivalent::session::open;

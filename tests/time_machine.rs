@@ -1,8 +1,8 @@
-//! The time machine: wherever one comes from, a step is the same step.
+//! Tests the time machine: the state at a step does not depend on how it was reached.
 //!
-//! Going back restores a snapshot and repeats steps; intervening leaves a branch. None of that may
-//! show: digest, verdicts, view and events are those of a run that went straight there. A failure
-//! prints the link that was open and the moves that were made.
+//! Seeking backwards restores a snapshot and replays steps, and an intervention creates a branch.
+//! Neither may be observable: the digest, verdicts, view and events must equal those of a run that
+//! went straight to the step. A failure prints the open link and the user's moves.
 
 use bivalent::check::Status;
 use bivalent::protocols::AnyProtocol;
@@ -20,7 +20,7 @@ fn opened(link: &str) -> Box<Session> {
     open(link).unwrap_or_else(|error| panic!("{link}: {error}"))
 }
 
-/// The run of a link, taken straight to a step.
+/// Opens a link and steps forward to `step`, one step at a time.
 fn straight(link: &str, step: u32) -> Box<Session> {
     let mut session = opened(link);
     for _ in 0..step {
@@ -29,11 +29,11 @@ fn straight(link: &str, step: u32) -> Box<Session> {
     session
 }
 
-/// What a person sees at a step, less what tells how one came there.
+/// Returns the view without the fields that depend on how its step was reached.
 fn picture(session: &mut Session) -> View {
     let view = session.view(English);
     let lanes = view.lanes.into_iter();
-    // How far the future of a lane is known depends on how far one has been.
+    // A property's future statuses are known only as far as the run has been played.
     let lanes = lanes.map(|mut lane| {
         lane.strip.retain(|(at, _)| *at <= view.step);
         lane
@@ -54,7 +54,7 @@ fn events(session: &Session, to: u32) -> Vec<EventView> {
     session.events(0, to + 1, English).events
 }
 
-/// A run worth travelling in: by protocol, seed and weather.
+/// Generates links with a random protocol, size, seed and fault setting.
 fn link() -> impl Strategy<Value = String> {
     let weather = ["", "&storm=30&loss=50&dup=50&reorder=100", "&schedule=async&storm=8"];
     (0..AnyProtocol::ALL.len(), any::<u16>(), 0..weather.len(), 1..8u32).prop_map(
@@ -68,25 +68,25 @@ fn link() -> impl Strategy<Value = String> {
     )
 }
 
-/// Something that a person does with a run.
+/// A user's action on a run.
 #[derive(Clone, Debug)]
 enum Move {
     Seek(u32),
     Step(u32),
     Back(u32),
-    /// The how-manieth of what can be done here.
+    /// Applies the nth available intervention.
     Act(u32),
     Undo,
     Redo,
     Branch(u32),
     Look,
-    /// The how-manieth message under way, and the step as which it is to arrive.
+    /// Moves the delivery of the nth message in flight to the given step.
     Redeliver(u32, u32),
-    /// Another seed.
+    /// Changes the seed.
     Seed(u32),
-    /// A note, or none.
+    /// Sets or clears a note.
     Note(bool),
-    /// The page is closed and opened again.
+    /// Saves and restores the session, as a page reload does.
     Return,
 }
 
@@ -108,7 +108,7 @@ fn moves() -> impl Strategy<Value = Vec<Move>> {
     vec(one, 1..25)
 }
 
-/// What can be done here, as text: a sample of every kind of gesture.
+/// Returns a sample of every kind of intervention for this view, in link syntax.
 fn gestures(view: &View) -> Vec<String> {
     let mut all: Vec<String> = Vec::new();
     for process in &view.processes {
@@ -316,10 +316,10 @@ fn a_branch_that_was_left_is_found_again_as_it_was() {
             session.seek(80);
             let (root, whole) = (session.view(English).branches[0].id, events(&session, 80));
             if session.at() == 0 {
-                // Nothing happens by itself, so that nothing is left.
+                // This protocol takes no steps on its own, so there is no future to branch from.
                 continue;
             }
-            // Runs of some protocols are over soon: wherever one stops, something followed.
+            // Some protocols finish early, so branch at a fraction of the actual length.
             session.seek(session.at() / 3);
             session.act("crash.1").expect("everybody is up");
             session.step(50);
@@ -337,7 +337,7 @@ fn a_branch_that_was_left_is_found_again_as_it_was() {
     }
 }
 
-/// The machine of a link, taken to a step.
+/// Returns the time machine of a link, advanced by `steps` steps.
 fn long_run<P: Protocol + Default>(link: &str, steps: u32) -> Machine<P> {
     let scenario = Link::read(link).unwrap_or_else(|error| panic!("{link}: {error}")).scenario;
     let mut machine =
@@ -409,7 +409,7 @@ fn is_told_the_same_again<P: Protocol + Default>(link: &str) {
     machine.seek(machine.step() / 2);
     machine.seek(machine.step() / 3);
     assert!(machine.log().bytes_per_event() <= bytes, "{link}: what was read is let go again");
-    // From the end to the beginning, where no page goes on from the one that was read before it.
+    // Read backwards, so that no log page can continue from the one read before it.
     for (step, (record, _)) in (0..).zip(&told).step_by(997).collect::<Vec<_>>().into_iter().rev() {
         assert_eq!(machine.log().record(step), record.as_ref(), "{link}, step {step}");
     }
@@ -457,9 +457,9 @@ fn a_long_run_left_anywhere_goes_on_as_one_that_came_straight_there() {
 
 #[test]
 fn a_vote_that_is_sent_before_it_is_on_disk_is_caught_by_a_crash_in_between() {
-    // An acceptor crashes in the very step in which it votes, between two effects. Whoever sends
-    // first and writes later forgets a vote that counts; as the paper has it, the vote is on the
-    // disk or was never sent, and the same script harms nobody.
+    // An acceptor crashes between two effects of the step in which it votes. If it sends before it
+    // persists, it forgets a vote that others count. In the paper's order, the vote is either
+    // persisted or never sent, so the same script is harmless.
     let scenarios = gallery(English).protocols.into_iter().flat_map(|protocol| protocol.scenarios);
     let mut scenarios = scenarios.filter(|scenario| scenario.name == "late-persist");
     let broken = scenarios.next().expect("there is a scenario for this bug").link;
@@ -490,7 +490,7 @@ fn what_was_done_in_a_link_can_be_taken_back_one_by_one() {
     session.redo();
     assert_eq!(session.link().scenario.interventions.len(), 3, "what lies ahead is still to come");
 
-    // What belongs to the scenario is no gesture of anybody's.
+    // A built-in scenario's own interventions cannot be undone.
     let built_in = "#v1/paxos?name=partition&do=split.0-4;40:join&at=60";
     assert!(!opened(built_in).view(English).can_undo);
 }

@@ -1,10 +1,10 @@
-//! What is said of runs that once were judged wrongly, each of a kind.
+//! Regression tests for verdicts: one run for each kind of error that the monitors once made.
 
 use bivalent::check::{Status, Verdict};
 use bivalent::session::{Link, open};
 use bivalent::words::Language::{Chinese, English};
 
-/// How a lane stands at the step that a link looks at, in English and in Chinese.
+/// Returns a property's verdict at the link's current step, in English and in Chinese.
 fn verdicts(link: &str, lane: &str) -> [Verdict; 2] {
     let mut session = open(link).unwrap_or_else(|error| panic!("{link}: {error}"));
     let at = session.view(English).target;
@@ -16,7 +16,7 @@ fn verdicts(link: &str, lane: &str) -> [Verdict; 2] {
     })
 }
 
-/// Holds a lane against its status and words that its reason has to have.
+/// Asserts a property's status, and that its explanation contains all of `words`.
 #[track_caller]
 fn is(link: &str, lane: &str, status: Status, words: &[&str]) {
     for verdict in verdicts(link, lane) {
@@ -86,7 +86,7 @@ fn impossible_is_said_only_of_what_cannot_come() {
     is(&format!("{split}&at=24"), "termination", Status::Pending, &["with an empty disk"]);
     let stop = format!("{split}&crashes=stop&at=24");
     is(&stop, "termination", Status::Impossible, &["p0 for 1, p1 for 2", "nobody votes twice"]);
-    // One of five can never be told, and all have to decide.
+    // One of five can never learn the decision, and all must decide.
     let one = "#v1/attempts?rule=appointed&crashes=stop&do=2:drop.0-3;crash.0&at=3";
     is(one, "termination", Status::Impossible, &["p2 can never decide"]);
     let half = "#v1/paxos?n=4&crashes=stop&do=crash.2;crash.3&at=2";
@@ -97,15 +97,16 @@ fn impossible_is_said_only_of_what_cannot_come() {
 fn what_the_dead_have_sent_decides_whether_a_decision_can_still_come() {
     let stop = "crashes=stop.lost.kept.lost";
     let is = |run: &str, status| is(run, "termination", status, &[]);
-    // A message can come twice, and the second time it is the value that its receiver holds.
+    // The message can be duplicated, and its second delivery carries the value that the receiver
+    // then holds.
     let twice = format!(
         "#v1/attempts?n=2&seed=1483109120&schedule=async&{stop}&rule=give-way&do=ask.0.propose.2;3:crash.0&at=4"
     );
     is(&twice, Status::Pending);
-    // The coordinator has chosen a value, and this variant needs nobody else to confirm it.
+    // The coordinator has chosen a value, and this variant needs no confirmation from others.
     let alone = format!("#v1/dls?{stop}&bug=hasty&do=9:crash.2;11:crash.3;14:crash.1&at=14");
     is(&alone, Status::Pending);
-    // The living have left the round in which the dead spoke.
+    // The surviving processes have left the round of the crashed processes' messages.
     let round = format!("#v1/ben-or?n=6&{stop}&do=11:crash.5;30:pause.1;44:crash.4;47:crash.0");
     is(&format!("{round}&at=46"), Status::Pending);
     is(&format!("{round}&at=53"), Status::Impossible);
@@ -113,7 +114,7 @@ fn what_the_dead_have_sent_decides_whether_a_decision_can_still_come() {
 
 #[test]
 fn who_may_lose_its_disk_has_to_be_of_help() {
-    // Only p7 can, and the others wait for what p5 heard.
+    // Only p7 can recover, but the others wait for information that only p5 had.
     let run = "#v1/initially-dead?n=8&do=7:crash.7;11:crashes.stop.lost.kept.lost;24:crashduring.5.3&at=80";
     is(run, "termination", Status::Impossible, &["what p5 heard"]);
 }
@@ -207,7 +208,7 @@ fn a_dropped_message_is_called_what_it_is_called_on_the_screen() {
     assert_eq!(session.view(Chinese).happened, "丢弃 p0 发给 p2 的“准备 1.0”。");
 }
 
-/// `bivalent refute` found this one: the value was on its disk when it crashed in the middle of the step.
+/// Found by `bivalent refute`: the process had persisted the value when it crashed mid-step.
 #[test]
 fn what_a_process_wrote_before_it_crashed_in_the_middle_of_a_step_counts() {
     let link = "#v1/attempts?n=7&rule=all&do=13:hurry.4-1.135;15:cut.1-2;18:crashes.stop.lost.kept.lost;24:next.5-2;crash.4;crashes.stable.lost.kept.lost;crash.5;32:hurry.1-5.196;34:crashduring.6.3&at=35";
@@ -216,7 +217,7 @@ fn what_a_process_wrote_before_it_crashed_in_the_middle_of_a_step_counts() {
 
 #[test]
 fn what_a_process_ignores_it_has_not_proposed() {
-    // p4 proposes 5 already when it is asked to propose 0.
+    // p4 has already proposed 5 when it is asked to propose 0.
     let link = "#v1/attempts?loss=100&rule=all-but-one&pick=unanimous&do=9:ask.4.propose.0&at=14";
     let scenario = Link::read(link).expect("it reads").scenario;
     assert_eq!(bivalent::refute::examine(&scenario), Ok(()));
@@ -224,7 +225,7 @@ fn what_a_process_ignores_it_has_not_proposed() {
 
 #[test]
 fn an_answer_to_a_question_from_before_a_crash_counts_for_no_other() {
-    // p0 crashed in the middle of asking, and asks again after p1 has written 2.
+    // p0 crashes while sending a read request, and reads again after p1 has written 2.
     let link = "#v1/register?n=3&operations=0&do=1:crashduring.0.3;ask.0.read;next.0-1;hold.1-1;ask.1.write;16:recover.0;\
                 ask.0.read;next.1-1&at=30";
     is(link, "linearizable", Status::Holds, &[]);
@@ -248,9 +249,9 @@ fn who_begins_anew_needs_words_for_each_stage_up_to_a_decision() {
 #[test]
 fn who_is_behind_catches_up() {
     for link in [
-        // p0 lost its disk, and with it the round that p1 waits for it in.
+        // p0 lost its disk, and with it the round in which p1 is waiting for it.
         "#v1/chandra-toueg?n=2&seed=517622155&reorder=300&patience=173&do=7:crash.0;33:recover.0.nothing&at=100",
-        // Of two replicas one wants another view.
+        // One of the two replicas requests a view change.
         "#v1/pbft?n=3&f=1&do=3:fire.1-1&at=200",
     ] {
         is(link, "termination", Status::Holds, &[]);

@@ -1,17 +1,17 @@
-//! What a view may weigh: it travels to the page with every step, and is drawn there.
+//! Bounds the size of a view, which is sent to the page and rendered at every step.
 
 use bivalent::session::{gallery, open};
 use bivalent::wire::pack;
 use bivalent::words::Language;
 
-/// The most bytes of a view.
+/// The maximum size of a view, in bytes.
 const MOST_BYTES: usize = 256 * 1024;
 
-/// The most messages that it lists.
+/// The maximum number of messages that a view lists.
 const MOST_MESSAGES: usize = 500;
 
-/// Links of as many processes as a protocol allows, with all of its own numbers as high as they can be,
-/// as low, and as usual.
+/// Returns links with the maximum number of processes, and the protocol's own numeric parameters at
+/// their maximum, minimum and default.
 fn largest(protocol: &str) -> Vec<String> {
     let plain = format!("#v1/{protocol}");
     let parameters = open(&plain).expect("a plain link").view(Language::English).parameters;
@@ -27,7 +27,8 @@ fn largest(protocol: &str) -> Vec<String> {
     own.map(|own| format!("{plain}?n=100&dup=300{own}")).into()
 }
 
-/// Many requests at once, a view change after the other, and as many traitors as are tolerated.
+/// Busy PBFT runs: many concurrent requests, repeated view changes, and as many Byzantine replicas
+/// as are tolerated.
 const BUSY: [&str; 3] = [
     "#v1/pbft?n=100&clients=10&requests=10000",
     "#v1/pbft?n=100&clients=10&requests=10000&timeout=1&retry=1",

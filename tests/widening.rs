@@ -1,5 +1,5 @@
-//! The search that widens by itself: it convicts the broken variants of every protocol from a fresh start, without being
-//! told how.
+//! Tests the portfolio search: without any configuration, it finds the seeded bugs of every
+//! protocol from the initial state.
 
 use crate::variants::{
     DEEP_BUGS, UNSEARCHABLE_BUGS, max_states, open_with_bug, run_portfolio, searchable_bugs,
@@ -36,7 +36,7 @@ fn broken_variants_of_the_others_are_convicted_from_a_fresh_start() {
     assert_bugs_are_found(|protocol| protocol != "pbft" && protocol != "multi-paxos");
 }
 
-/// What so many rounds of episodes find.
+/// Returns the counterexamples found by `rounds` rounds of `Method::Episodes`.
 fn finds(run: &Session, rounds: u64) -> Vec<Finding> {
     let limits = Faults { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
     let find = |nth| {
@@ -47,7 +47,7 @@ fn finds(run: &Session, rounds: u64) -> Vec<Finding> {
     (0..rounds).filter_map(find).collect()
 }
 
-/// With timers at any time, about one round in seven would break it.
+/// If timers could fire at any time, about one round in seven would report a violation.
 #[test]
 fn reads_by_lease_are_not_accused_by_timers_that_are_not_on_time() {
     assert_eq!(finds(&open("#v1/raft?n=3&clients=lease").expect("it opens"), 40), []);
@@ -60,7 +60,7 @@ fn a_lease_that_is_kept_is_convicted_by_a_run_that_hands_over() {
     assert!(found.way.contains("transfer") && !found.why.contains("clocks"), "{found:?}");
 }
 
-/// Two elections take a dozen steps. The runs in which episodes come upon them have up to 250.
+/// Two elections take a dozen steps, but the random runs that find them have up to 250.
 #[test]
 fn a_find_is_shortened_by_the_elections_that_it_does_not_need() {
     let mut steps: Vec<u32> =

@@ -1,4 +1,4 @@
-//! The worker, asked as the page asks it.
+//! Tests the worker through the commands that the page sends.
 
 use bivalent::session::gallery;
 use bivalent::wire::{Answer, Command, Content, Figure, Format, Request, Until, View};
@@ -252,7 +252,7 @@ fn a_tree_that_was_kept_is_opened_as_it_was_left() {
     let first = view(&mut other, Command::Branch { branch: 0 });
     assert_eq!(first.warnings, warned, "what the link was checked by is kept too");
 
-    // It is read as carefully as a link.
+    // Saved state is untrusted input, like a link.
     for cut in (0..kept.len()).step_by(7).filter(|cut| kept.is_char_boundary(*cut)) {
         let text = kept[..cut].to_owned();
         ask(&mut other, Command::Restore { kept: text });
@@ -280,8 +280,8 @@ fn a_slow_link_delays_what_is_sent_over_it_and_nothing_else() {
     let mut seen = BTreeSet::new();
     for _ in 0..200 {
         for message in view(&mut worker, Command::Step { steps: 1 }).messages {
-            // 2 ms, and 50 microseconds for each unit of distance, of which no two processes have
-            // more than 1500 between them.
+            // The base latency is 2 ms plus 50 microseconds per unit of distance, and no two
+            // processes are more than 1500 units apart.
             let took = (message.due - message.sent) / 1000;
             let slow = if (message.from, message.to) == (0, 1) { 500 } else { 7 };
             assert!((slow + 2..slow + 2 + 75).contains(&took), "{} took {took} ms", message.id);
@@ -373,7 +373,8 @@ fn a_file_that_cannot_be_imported_leaves_the_open_run_as_it_is_and_a_good_one_re
     assert_eq!((after.digest, after.link), (before.digest, before.link));
 }
 
-/// What a response says of the log, to a page that knows the events before step `lacks`.
+/// Returns a response's log update (first changed step, steps sent) for a page that has the events
+/// before step `lacks`.
 fn news(worker: &mut Worker, command: Command, lacks: u32) -> (Option<u32>, Vec<u32>) {
     let mut news = None;
     let request = Request { id: 1, command, lacks: Some(lacks) };

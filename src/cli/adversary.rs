@@ -1,4 +1,4 @@
-//! `adversary`: plays against a protocol as the proof of FLP's theorem does.
+//! `adversary`: schedules messages against a protocol as in the FLP impossibility proof.
 
 use super::{Format, Outcome, Report, text};
 use bivalent_playground::{Link, arrive};
@@ -9,10 +9,10 @@ use serde_json::json;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The run: a URL, or what follows its #; the play begins at the step that it looks at
+    /// The run: a URL or the part after its #. The adversary starts at the link's current step
     #[arg(default_value = "v1/paxos?n=3&at=0")]
     link: String,
-    /// How often whatever has been under way for longest is delivered
+    /// Number of stages; each ends by delivering the oldest pending message or event
     #[arg(long, value_name = "N", default_value_t = 1000)]
     stages: u32,
     #[command(flatten)]

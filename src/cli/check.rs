@@ -1,4 +1,4 @@
-//! `check`: whether a history of operations is consistent.
+//! `check`: checks the consistency of a history of operations.
 
 use super::{Format, Outcome, Report, UNKNOWN, VIOLATED, import, text};
 use bivalent_history::{Evidence, Model, Question, Record, USUAL_LIMIT, read};
@@ -11,29 +11,30 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use serde_json::{Map, Value, json};
 use std::path::{Path, PathBuf};
 
-/// The numbers that a search writes down for each megabyte that it may take.
+/// The number of values that the checker can store per megabyte of its memory limit.
 const PER_MEGABYTE: usize = 250_000;
 const USUAL_MEGABYTES: usize = USUAL_LIMIT / PER_MEGABYTE;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The history: what a Jepsen test recorded (history.edn, history.txt or jepsen.log), our JSON, or the link of a
-    /// history or of a run whose clients read and write; - for standard input
+    /// The history: a Jepsen file (history.edn, history.txt or jepsen.log), Bivalent's JSON, or the
+    /// link of a history or of a run whose clients read and write; - for standard input
     #[arg(value_name = "FILE|LINK")]
     file: PathBuf,
-    /// What the operations are about [default: as the file tells]
+    /// The data model of the operations [default: inferred from the file]
     #[arg(long, value_name = "MODEL", value_parser = model())]
     model: Option<Model>,
     /// Initial value of each register [default: the file's, or nil; another is assumed only if the history needs one]
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Option<String>,
-    /// Also asks for sequential consistency: an order that keeps each client's own, and not real time
+    /// Also checks sequential consistency, which preserves each client's order but not real-time
+    /// order
     #[arg(long)]
     sequential: bool,
-    /// Also asks for causal consistency and the four session guarantees
+    /// Also checks causal consistency and the four session guarantees
     #[arg(long)]
     weaker: bool,
-    /// How much memory a search may take before it gives up; more lets it search longer
+    /// Memory limit, at which the check ends as inconclusive; a higher limit allows a longer search
     #[arg(long, value_name = "MEGABYTES", default_value_t = USUAL_MEGABYTES)]
     memory: usize,
     #[command(flatten)]
@@ -45,7 +46,7 @@ fn model() -> impl TypedValueParser<Value = Model> {
     names.try_map(|name| Model::named(&name).ok_or("no such model"))
 }
 
-/// Judges the history of a file or of a link.
+/// Checks the history in a file or link.
 pub fn check(arguments: &Arguments, language: Language) -> Outcome {
     let record = record(&arguments.file, arguments.model, language)?;
     let record = match &arguments.initial {
@@ -97,7 +98,7 @@ fn record(
         return linked(&name, language);
     }
     let text = import::text(file).map_err(|error| format!("cannot read {name}: {error}"))?;
-    // A link may also stand in a file, or come from another command.
+    // The file or standard input may itself contain a link.
     let is_line = text.len() < 100_000 && text.trim().lines().count() == 1;
     if is_line && !text.trim_start().starts_with(['{', '[']) && Fragment::read(&text).is_ok() {
         return linked(&text, language);
@@ -105,7 +106,8 @@ fn record(
     Ok(read(&text, model).map_err(|error| error.explain(language))?)
 }
 
-/// The history that a link leads to: one of its own, or what the clients of a run were told.
+/// Returns the history of a link: either the link is a history, or it is a run whose clients'
+/// operations form one.
 fn linked(link: &str, language: Language) -> Result<Record, Box<dyn std::error::Error>> {
     let opened = Opened::open(link).map_err(|error| error.explain(language))?;
     opened.history().ok_or_else(|| {

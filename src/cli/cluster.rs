@@ -1,7 +1,7 @@
-//! An exhaustive search in several threads and processes, on one machine or many.
+//! Parallel exhaustive search across threads and processes, on one machine or many.
 //!
-//! Each configuration is visited by the worker that its fingerprint falls to. All of them go on to the next step
-//! together, so that what is found first is a shortest way.
+//! Configurations are partitioned among the workers by fingerprint. The workers advance one
+//! breadth-first level at a time, so the first counterexample is a shortest one.
 
 use bivalent_playground::{Link, Seen, Session, Shared, Visit, arrive};
 use bivalent_wire::say;
@@ -26,26 +26,27 @@ const DISAGREES: &str =
 
 #[derive(clap::Args)]
 pub struct Cluster {
-    /// Searches in so many threads
+    /// Number of search threads
     #[arg(long, value_name = "N", default_value_t = 1, conflicts_with_all = ["other_than", "reduce", "depth_first"])]
     workers: usize,
-    /// Searches together with other processes: a file with their addresses, host:port, one a line. Each of them is
-    /// started with the same link, the same options and its own --process. While it waits for the others it says so on
-    /// standard output
+    /// Distributes the search over several processes. FILE lists their addresses, one host:port per
+    /// line. Start each with the same link and options and its own --process. A process reports on
+    /// standard output while it waits for the others
     #[arg(long, value_name = "FILE", requires = "process", conflicts_with_all = ["other_than", "reduce", "depth_first"])]
     hosts: Option<PathBuf>,
-    /// Which line of --hosts is this process, from 0. The first tells the result
+    /// This process's line in --hosts, counted from 0. Process 0 prints the result
     #[arg(long, value_name = "I", requires = "hosts")]
     process: Option<usize>,
 }
 
 impl Cluster {
-    /// Whether several workers are to search.
+    /// True if the options request more than one worker.
     pub fn is_asked(&self) -> bool {
         self.workers > 1 || self.hosts.is_some()
     }
 
-    /// Searches until something is found or everything is visited; nothing if this process works alone.
+    /// Searches until a counterexample is found or the state space is exhausted. Returns `None` if
+    /// no parallel search was requested.
     pub fn search(
         &self,
         link: &Link,
@@ -98,28 +99,28 @@ impl Cluster {
     }
 }
 
-/// What workers tell each other.
+/// A message between workers.
 #[derive(Clone, Serialize, Deserialize)]
 enum News {
     Visit(Visit),
-    /// Something is broken where these moves lead.
+    /// A trace of moves that leads to a violation.
     Broken(Vec<u32>),
-    /// How many more configurations one of them has visited.
+    /// The number of configurations that a worker has newly visited.
     Visited(u64),
 }
 
-/// What came of a search, as far as a worker knows.
+/// The search result as known to one worker.
 #[derive(Clone, Default)]
 struct Searched {
-    /// How many configurations were visited in all; only the first worker of the first process knows that.
+    /// The total number of configurations visited. Only worker 0 of process 0 has this count.
     configurations: u64,
-    /// How many steps away the last of them are.
+    /// The depth of the last level, in steps.
     steps: u32,
-    /// The moves that lead to something broken, if there is such a way.
+    /// The moves that lead to a violation, if one was found.
     broken: Option<Vec<u32>>,
 }
 
-/// The search from where a run stands.
+/// Creates a worker's search, starting from the run's current step.
 fn share(
     run: &Session,
     faults: Faults,
@@ -128,7 +129,7 @@ fn share(
     Ok(run.share(faults).map_err(|why| why.say(language))?)
 }
 
-/// Has all workers of this process take part; what the first of them knows in the end.
+/// Runs all workers of this process and returns the result of the first.
 fn work(config: Config, link: &Link, faults: Faults) -> Result<Searched, Box<dyn Error>> {
     let (builders, others) = config.try_build()?;
     let link = link.clone();
@@ -143,9 +144,9 @@ fn work(config: Config, link: &Link, faults: Faults) -> Result<Searched, Box<dyn
     Ok(all?.swap_remove(0))
 }
 
-/// Has a worker take its part in the search.
+/// Builds the dataflow for one worker's part of the search.
 fn join(worker: &mut Worker, link: &Link, faults: Faults, searched: &Rc<RefCell<Searched>>) {
-    // That it can be shared was seen before there were workers.
+    // The caller has already checked that this search can be created.
     let run = arrive(link.clone()).ok();
     let Some(mut shared) = run.and_then(|run| run.share(faults).ok()) else { return };
     let (index, peers, searched) = (worker.index(), worker.peers() as u64, searched.clone());
@@ -194,7 +195,7 @@ fn join(worker: &mut Worker, link: &Link, faults: Faults, searched: &Rc<RefCell<
                             continue;
                         }
                         if shared.is_broken(&visit) {
-                            // All hear of it before they go on to the next step.
+                            // Every worker is notified before it starts the next level.
                             for worker in 0..peers {
                                 output.give((worker, News::Broken(visit.1.clone())));
                             }

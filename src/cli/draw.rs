@@ -1,4 +1,4 @@
-//! `draw`: the space-time diagram of a link's run.
+//! `draw`: draws the space-time diagram of a link's run.
 
 use super::run::{STEPS, named_step};
 use super::{Outcome, Report, text};
@@ -13,29 +13,31 @@ use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The run: a URL, or what follows its #
+    /// The run: a URL or the part after its #
     link: String,
-    /// Writes SVG, to a file or, without one, to standard output
+    /// Writes SVG to FILE, or to standard output if FILE is omitted
     #[arg(long, value_name = "FILE", required = true, num_args = 0..=1)]
     svg: Option<Option<PathBuf>>,
-    /// The step to draw up to [default: the link's `at`; without one, the end, or step 1000]
+    /// The last step to draw [default: the link's `at`, or else the end of the run, up to step
+    /// 1000]
     #[arg(long, value_name = "STEP", value_parser = text::steps)]
     to: Option<u32>,
-    /// Ink on paper, or the other way round
+    /// Colour theme
     #[arg(long, value_name = "THEME", default_value = "light", value_parser = shade())]
     theme: Shade,
-    /// What runs to the right: the steps, Lamport time, or virtual time
+    /// The horizontal axis: step order, Lamport time or virtual time
     #[arg(long, value_name = "AXIS", default_value = "order", value_parser = axis())]
     axis: Axis,
-    /// Whose timestamps stand at the events [default: those of the link]; with `hidden`, a question mark for each
+    /// The clocks whose timestamps label the events; `hidden` shows question marks instead
+    /// [default: the link's]
     #[arg(long, value_name = "CLOCKS", value_delimiter = ',', value_parser = ["lamport", "vector", "hybrid", "hidden"])]
     clocks: Vec<String>,
-    /// A small picture, of a size for lists
+    /// Draws a thumbnail
     #[arg(long)]
     small: bool,
 }
 
-/// The picture.
+/// Draws the diagram.
 pub fn draw(arguments: &Arguments, language: Language) -> Outcome {
     let link = Link::read(&arguments.link)?;
     let at = named_step(&arguments.link, &link).unwrap_or(STEPS);
@@ -54,7 +56,7 @@ pub fn draw(arguments: &Arguments, language: Language) -> Outcome {
     Ok(Report { remarks, ..Report::default() })
 }
 
-/// By day or by night, from an option.
+/// Parses `--theme`.
 pub fn shade() -> impl TypedValueParser<Value = Shade> {
     PossibleValuesParser::new(["light", "dark"]).map(|name| match name.as_str() {
         "dark" => Shade::Dark,
@@ -62,7 +64,7 @@ pub fn shade() -> impl TypedValueParser<Value = Shade> {
     })
 }
 
-/// What runs to the right, from an option.
+/// Parses `--axis`.
 pub fn axis() -> impl TypedValueParser<Value = Axis> {
     PossibleValuesParser::new(["order", "lamport", "time"]).map(|name| match name.as_str() {
         "lamport" => Axis::Lamport,

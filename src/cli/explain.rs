@@ -1,4 +1,4 @@
-//! `explain`: a link in plain words, field by field.
+//! `explain`: describes a link field by field.
 
 use super::{Outcome, Report, text};
 use bivalent_playground::{Link, LinkError, Session, start};
@@ -9,11 +9,12 @@ use bivalent_wire::{ParameterView, View};
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The link to explain: a URL, or what follows its #
+    /// The link to explain: a URL or the part after its #
     link: String,
 }
 
-/// What each field of a link means, and whether its run is still the one that it was.
+/// Explains each field of a link, and reports whether the replay still matches the link's check
+/// digests.
 pub fn explain(arguments: &Arguments, language: Language) -> Outcome {
     let link = Link::read(&arguments.link)?;
     let plain = plain(&link)?;
@@ -34,7 +35,7 @@ pub fn explain(arguments: &Arguments, language: Language) -> Outcome {
     Ok(Report { text: parts.join("\n"), ..Report::default() })
 }
 
-/// The link of the same protocol that says nothing else.
+/// Returns the link of the same protocol with default settings.
 fn plain(link: &Link) -> Result<Link, LinkError> {
     Link::read(&format!("#v1/{}", link.scenario.protocol))
 }
@@ -52,7 +53,7 @@ fn identity(given: &str, link: &Link, view: &View, defaults: &View, language: La
         "{version}\n协议：{title}（{protocol}）。{about}\n",
     );
     if let Some(name) = &link.scenario.name {
-        // A link may name a scenario that is not built in; then its title is the protocol's.
+        // If the link names a scenario that is not built in, the view has the protocol's title.
         let what = match view.title == *title {
             true => say!(language, "none of the built-in ones", "不是内置场景"),
             false => format!("{}. {}", view.title, view.about),
@@ -64,7 +65,7 @@ fn identity(given: &str, link: &Link, view: &View, defaults: &View, language: La
 
 fn parameters(link: &Link, plain: &Link, view: &View, language: Language) -> String {
     let row = |parameter: &ParameterView| {
-        // The view shows choices by their first word; the link has the whole.
+        // The view abbreviates a choice to its first word. The link has the full value.
         let whole = |link: &Link| link.scenario.common(&parameter.name);
         let (now, usual) = match whole(link).is_empty() {
             true => (parameter.value.clone(), parameter.usual.clone()),
@@ -81,7 +82,7 @@ fn parameters(link: &Link, plain: &Link, view: &View, language: Language) -> Str
             (false, Language::English) => format!(" Here: {words}."),
             (false, Language::Chinese) => format!("此处：{words}。"),
         };
-        // The title says what a number stands for that is no number: `f (0: as many as fit)`.
+        // The title explains special values, as in `f (0: as many as fit)`.
         let title = match (parameter.title == parameter.name, language) {
             (true, _) => String::new(),
             (false, Language::English) => format!("{}: ", parameter.title),
@@ -96,8 +97,8 @@ fn parameters(link: &Link, plain: &Link, view: &View, language: Language) -> Str
     text + &say!(language, "  a crash means: {crashes}\n", "  崩溃的含义：{crashes}\n")
 }
 
-/// What was done to the run. Interventions after the step that is looked at are replayed too: what
-/// they do is known only then.
+/// Lists the interventions. Those after the current step are replayed too, because their effect is
+/// only known from the replay.
 fn acts(link: &Link, session: &mut Session, language: Language) -> String {
     let acts = &link.scenario.interventions;
     let Some(last) = acts.last() else {

@@ -1,4 +1,4 @@
-//! `explore`: a search for a run that breaks a promise.
+//! `explore`: model-checks a run, searching for a counterexample to a property.
 
 use super::merge::Part;
 use super::seeds::{Seeds, Shard};
@@ -13,51 +13,53 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::error::Error;
 
-/// So many configurations are visited at once.
+/// Configurations visited per call of the search.
 const PIECE: u32 = 100_000;
 
-/// So many are visited between two words on the progress.
+/// Configurations visited between two progress reports.
 const TOLD: u64 = 1_000_000;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The run: a URL, or what follows its #; the search begins at the step that it looks at. Without any other option it
-    /// allows ever more faults by itself
+    /// The run: a URL or the part after its #. The search starts at the link's current step.
+    /// Without other options, it raises the fault budget automatically
     link: String,
-    /// For how many seconds it goes on by itself at most
+    /// Time limit of the automatic search, in seconds
     #[arg(long, value_name = "N", default_value_t = SECONDS)]
     seconds: u32,
-    /// How often a process may crash and come back
+    /// Maximum number of crashes, each followed by recovery
     #[arg(long, value_name = "N")]
     crashes: Option<u8>,
-    /// How many timers may fire
+    /// Maximum number of timers that fire
     #[arg(long, value_name = "N")]
     timeouts: Option<u8>,
-    /// How many messages may arrive twice
+    /// Maximum number of duplicated messages
     #[arg(long, value_name = "N")]
     duplicates: Option<u8>,
-    /// How often one process may lie, where the algorithm knows traitors
+    /// Maximum number of Byzantine actions by one process, if the protocol models Byzantine faults
     #[arg(long, value_name = "N")]
     lies: Option<u8>,
-    /// Searches for a decision for another value than this, not for a violation
+    /// Searches for a decision on a value other than VALUE, instead of a violation
     #[arg(long, value_name = "VALUE", conflicts_with = "random")]
     other_than: Option<u32>,
-    /// Goes on after a run was found, until none can be shorter or the memory is full
+    /// Continues after the first counterexample until it is known to be a shortest one or memory
+    /// runs out
     #[arg(long, conflicts_with_all = ["random", "other_than"])]
     shortest: bool,
-    /// Follows every run to its end before it takes another one, instead of looking for the shortest
+    /// Searches depth first; the counterexample may not be a shortest one
     #[arg(long, conflicts_with = "random")]
     depth_first: bool,
-    /// What may be left out because it changes no verdict: merging, symmetry, order; or none
+    /// State-space reductions, which preserve verdicts: merging (bisimulation), symmetry, order
+    /// (partial-order); or none
     #[arg(long, value_name = "LIST", value_parser = reductions, conflicts_with = "random")]
     reduce: Option<Reductions>,
-    /// Makes so many small searches at random instead of visiting everything
+    /// Runs N short random searches instead of an exhaustive one
     #[arg(long, value_name = "N")]
     random: Option<u64>,
     /// The seed of the first random search
     #[arg(long, value_name = "SEED", default_value_t = 0, requires = "random")]
     from: u64,
-    /// Only this part of the random searches: I/N; `merge` puts the results of all N together
+    /// Runs only shard I of N of the random searches; `merge` combines the results of all N
     #[arg(long, value_name = "I/N", requires = "random")]
     shard: Option<Shard>,
     #[cfg(feature = "cluster")]
@@ -67,7 +69,7 @@ pub struct Arguments {
     format: Format,
 }
 
-/// Reads a list of reductions.
+/// Parses a comma-separated list of reductions.
 fn reductions(text: &str) -> Result<Reductions, String> {
     let mut all = Reductions::NONE;
     for name in text.split(',').filter(|name| *name != "none") {
@@ -87,7 +89,8 @@ fn reductions(text: &str) -> Result<Reductions, String> {
 }
 
 impl Arguments {
-    /// Whether somebody says how to search, or for what.
+    /// True if an option sets the fault budget, strategy or goal, which disables the automatic
+    /// search.
     fn is_limited(&self) -> bool {
         let faults = [self.crashes, self.timeouts, self.duplicates, self.lies];
         #[cfg(feature = "cluster")]
@@ -104,7 +107,8 @@ impl Arguments {
     }
 }
 
-/// Searches by itself, or as the options say until something is found, everything is visited, or the memory is full.
+/// Runs the automatic search, or the one given by the options, until a counterexample is found, the
+/// state space is exhausted or memory runs out.
 pub fn explore(arguments: &Arguments, language: Language) -> Outcome {
     let Arguments { crashes, timeouts, duplicates, lies, .. } = *arguments;
     let [crashes, timeouts, duplicates, lies] =
@@ -166,12 +170,12 @@ fn warn(run: &Session, faults: Faults, language: Language) {
     }
 }
 
-/// Puts the result of a search after the violations that were there at its start.
+/// Prefixes the search result with the violations that existed before the search.
 fn after(violated: Option<String>, told: &str, language: Language) -> String {
     violated.map(|it| it + language.gap()).unwrap_or_default() + told
 }
 
-/// Formats the result of a search that began where `run` stands.
+/// Formats the result of a search that started at the current step of `run`.
 fn report(
     run: &mut Session,
     explored: Explored,
@@ -203,7 +207,7 @@ fn report(
     Ok(Report { text, remarks: Vec::new(), code })
 }
 
-/// Searches with ever more faults, and tells what came of it.
+/// Runs the portfolio search, which raises the fault budget automatically, and reports its result.
 fn by_itself(link: &Link, arguments: &Arguments, language: Language) -> Outcome {
     let search = widen(link, arguments.seconds, language)?;
     let (finding, mut run) = (search.finding(), arrive(link.clone())?);
@@ -225,7 +229,7 @@ fn by_itself(link: &Link, arguments: &Arguments, language: Language) -> Outcome 
     report(&mut run, explored, Sought::Violation, &arguments.format, language)
 }
 
-/// Searches in this process, and says how far it is.
+/// Searches in a single thread and prints progress.
 fn alone(
     run: &mut Session,
     sought: Sought,
@@ -254,13 +258,13 @@ fn alone(
     }
 }
 
-/// The link of a run that goes the way that was found.
+/// Applies `trace` to the run and returns the resulting link.
 fn broken(run: &mut Session, way: &str) -> Result<String, Box<dyn Error>> {
     run.act(way)?;
     Ok(run.link().text())
 }
 
-/// What random searches came to.
+/// The result of the random searches over a range of seeds.
 #[derive(Serialize, Deserialize)]
 pub struct Searched {
     link: String,
@@ -270,14 +274,14 @@ pub struct Searched {
     totals: Totals,
 }
 
-/// What remains of one random search, or of many.
+/// Statistics of one or more random searches.
 #[derive(Default, Serialize, Deserialize)]
 struct Totals {
     searches: u64,
     steps: u64,
-    /// How many of the searches found a run that breaks a promise.
+    /// The number of searches that found a counterexample.
     found: u64,
-    /// The smallest seed that finds one.
+    /// The smallest seed that found a counterexample.
     violation: Option<Find>,
 }
 
@@ -298,14 +302,14 @@ impl Totals {
     }
 }
 
-/// Searches with every seed.
+/// Runs one random search per seed.
 fn at_random(
     link: &Link,
     faults: Faults,
     seeds: Seeds,
     language: Language,
 ) -> Result<Searched, Box<dyn Error>> {
-    // What is wrong with the link is wrong under every seed: say so before the bar appears.
+    // An invalid link fails with every seed, so report it before the progress bar appears.
     arrive(link.clone())?;
     let one = |run: &mut Option<Box<Session>>, seed| {
         let Some(run) = run else { return Ok(Totals::default()) };

@@ -1,4 +1,4 @@
-//! `export`: a link's run as a file.
+//! `export`: exports a link's run to a file.
 
 use super::draw::{axis, shade};
 use super::run::{STEPS, named_step};
@@ -14,22 +14,23 @@ use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The run: a URL, or what follows its #
+    /// The run: a URL or the part after its #
     link: String,
-    /// What kind of file
+    /// File format
     #[arg(long, value_name = "FORMAT", value_parser = format())]
     format: Format,
-    /// The file to write; without it, standard output if it is text (a folder: a file of the usual
-    /// name in it)
+    /// Output file, or a folder to write it to under its default name [default: standard output,
+    /// for text formats]
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// The step to go to [default: the link's `at`; without one, the end, or step 1000]
+    /// The last step to export [default: the link's `at`, or else the end of the run, up to step
+    /// 1000]
     #[arg(long, value_name = "STEP", value_parser = text::steps)]
     to: Option<u32>,
-    /// Pictures and pages: ink on paper, or the other way round
+    /// Colour theme of images and HTML pages
     #[arg(long, value_name = "THEME", default_value = "light", value_parser = shade())]
     theme: Shade,
-    /// Pictures and pages: what runs to the right in the diagram
+    /// The diagram's horizontal axis in images and HTML pages
     #[arg(long, value_name = "AXIS", default_value = "order", value_parser = axis())]
     axis: Axis,
 }
@@ -40,7 +41,7 @@ fn format() -> impl TypedValueParser<Value = Format> {
         .try_map(move |name| of(name).ok_or("it is none of these"))
 }
 
-/// The file.
+/// Exports the run.
 pub fn export(arguments: &Arguments, language: Language) -> Outcome {
     let link = Link::read(&arguments.link)?;
     let at = named_step(&arguments.link, &link).unwrap_or(STEPS);

@@ -1,4 +1,4 @@
-//! `import`: a run that was exported as JSON.
+//! `import`: opens a run that was exported as JSON.
 
 use super::{Format, Outcome, encoding, run};
 use bivalent_playground::import as read;
@@ -7,18 +7,18 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-/// The most bytes that are taken from a file: more than a recorded history may have.
+/// The maximum number of bytes read from a file. It exceeds the size limit of a recorded history.
 const MOST: u64 = 257 * 1024 * 1024;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The file; - for standard input
+    /// The JSON file; - for standard input
     file: PathBuf,
     #[command(flatten)]
     format: Format,
 }
 
-/// The run of the file, at the step that it looks at.
+/// Reports the file's run at its current step.
 pub fn import(arguments: &Arguments, language: Language) -> Outcome {
     let name = arguments.file.display();
     let text = text(&arguments.file).map_err(|error| format!("cannot read {name}: {error}"))?;
@@ -26,7 +26,8 @@ pub fn import(arguments: &Arguments, language: Language) -> Outcome {
     run::report(&session.view(language), Vec::new(), &arguments.format, language)
 }
 
-/// The text of a file, or of standard input. What is longer than any file of ours is cut off, to be refused for its length.
+/// Reads a file, or standard input for `-`. Input beyond `MAX_FILE_BYTES` is truncated, and the
+/// parser then rejects it as too long.
 pub(super) fn text(file: &Path) -> io::Result<String> {
     let source: Box<dyn Read> =
         if file == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(file)?) };

@@ -1,4 +1,4 @@
-//! `lessons`: the lessons of a folder, checked, and written as the page reads them.
+//! `lessons`: validates a folder of lessons and compiles them for the page.
 
 use super::{Outcome, Report};
 use bivalent_playground::exercises::{self, exercises};
@@ -10,19 +10,20 @@ use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The languages that every lesson is written in.
+/// The languages in which every lesson must be written.
 const LANGUAGES: [&str; 2] = ["en", "zh-Hans"];
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The folder: one folder a lesson in it, with en.md and zh-Hans.md
+    /// A folder with one subfolder per lesson, each with en.md and zh-Hans.md
     folder: PathBuf,
-    /// Where NAME.LANGUAGE.bin, index.LANGUAGE.bin and exercises.LANGUAGE.bin are written; without it nothing is
+    /// Output folder for NAME.LANGUAGE.bin, index.LANGUAGE.bin and exercises.LANGUAGE.bin [default:
+    /// only validate]
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
 }
 
-/// Checks the lessons and the exercises, and writes them; what is wrong with them is the error.
+/// Validates the lessons and exercises and writes them. The error lists all problems found.
 pub fn lessons(arguments: &Arguments) -> Outcome {
     let mut lessons = all(&arguments.folder)?;
     lessons.sort_by_key(|[english, _]| english.order);
@@ -54,7 +55,7 @@ fn trouble(path: &Path, error: &dyn Error) -> Box<dyn Error> {
     format!("{}: {error}", path.display()).into()
 }
 
-/// The lessons of a folder, each in both languages.
+/// Reads all lessons of a folder, each in both languages.
 pub fn all(folder: &Path) -> Result<Vec<[Draft; 2]>, Box<dyn Error>> {
     let entries = fs::read_dir(folder).map_err(|error| trouble(folder, &error))?;
     let mut folders = Vec::new();

@@ -1,15 +1,15 @@
-//! The native command `bivalent`: runs without the page.
+//! The `bivalent` command-line tool.
 //!
-//! It works on links, the same that the page makes and opens, and speaks to runs through
-//! [`wire`](crate::wire) alone: what it prints is what the page would show. So a run that somebody
-//! made by hand can be replayed in a script, checked in a build, tried under a million other
-//! seeds, and what is found there is again a link that opens in the page.
+//! It works on the same links that the page creates and opens, and accesses runs only through
+//! [`wire`](crate::wire), so it prints what the page would show. A run made by hand can be replayed
+//! in a script, checked in a build or swept over a million seeds, and any counterexample is again a
+//! link that opens in the page.
 //!
-//! A subcommand is a function from its arguments to a `Report`: it prints nothing itself. What
-//! it says goes to standard output, remarks about it and the progress of a sweep to standard
-//! error, so that `--json` can be piped on. The exit code is part of the answer: 0 if all went
-//! well, 1 if a sweep, a search or a check found a violation, 2 if what was asked cannot be (a bad link, a bad option),
-//! 4 if a check could not find out, 130 if it was interrupted before it had found anything.
+//! A subcommand is a function from its arguments to a `Report` and prints nothing itself. The
+//! result goes to standard output. Notices and progress go to standard error, so that `--json` can
+//! be piped. The exit code is 0 on success, 1 if a sweep, search or check found a violation, 2 for
+//! invalid input (a bad link or option), 3 if the output could not be written, 4 if a check was
+//! inconclusive, and 130 if the command was interrupted before it found anything.
 
 mod adversary;
 mod check;
@@ -44,19 +44,19 @@ use std::error::Error;
 use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
 
-/// A sweep, a search or a check found a violation, or a claim was refuted.
+/// Exit code: a sweep, search or check found a violation, or a verdict was refuted.
 const VIOLATED: u8 = 1;
-/// What was asked cannot be; clap's own code for bad options is the same.
+/// Exit code: invalid input. clap uses the same code for invalid options.
 const BAD_INPUT: u8 = 2;
-/// The answer could not be written (a full disk).
+/// Exit code: the output could not be written, for example to a full disk.
 const NOT_WRITTEN: u8 = 3;
-/// A check could not find out.
+/// Exit code: a check was inconclusive.
 const UNKNOWN: u8 = 4;
-/// Somebody interrupted it, and nothing had been found until then; what shells say of programs that end so.
+/// Exit code: interrupted before anything was found. Shells report the same code for SIGINT.
 const INTERRUPTED: u8 = 130;
 
 const EXAMPLES: &str = "\
-LINK is a whole URL or what follows its #; quote it, for a shell reads # and & otherwise.
+LINK is a full URL or the part after its #. Quote it, because the shell interprets # and &.
 
 Examples:
   bivalent list
@@ -70,18 +70,19 @@ Examples:
   bivalent explain 'v1/paxos?n=3&do=12:crash.0;30:recover.0&at=60'
 
 Exit codes:
-  0  all went well
-  1  a sweep, a search or a check found a violation, or a claim was refuted
-  2  a link, a file or an option is not what it must be; standard error says which and what is allowed
-  3  the answer could not be written
-  4  a check gave up before it knew
-  130  interrupted before it was done, and nothing was found until then";
+  0  success
+  1  a sweep, search or check found a violation, or a verdict was refuted
+  2  invalid link, file or option; standard error says which, and what is allowed
+  3  the output could not be written
+  4  a check was inconclusive
+  130  interrupted before anything was found";
 
-/// Replays, sweeps and explains runs of distributed algorithms; a run is a link.
+/// A deterministic simulator and model checker for distributed algorithms. Each run is identified
+/// by a link.
 #[derive(Parser)]
 #[command(name = "bivalent", version, after_help = EXAMPLES)]
 struct Arguments {
-    /// The language of what is printed.
+    /// Output language
     #[arg(long, global = true, value_name = "LANGUAGE", default_value = "en",
           value_parser = language())]
     lang: Language,
@@ -91,45 +92,51 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Lists the protocols and their scenarios, with their links
+    /// Lists the protocols and their scenarios, with links
     List(list::Arguments),
-    /// Opens a link and prints what the page shows: verdicts and why, processes, warnings
+    /// Replays a link and prints its verdicts with their reasons, the process states and any
+    /// warnings
     Run(run::Arguments),
-    /// Runs a link's scenario under many seeds, and prints the first violation as a link
+    /// Runs a link's scenario with many seeds and prints the first violation as a link
     Sweep(sweep::Arguments),
-    /// Tries to prove wrong what the page says, by random runs; prints what is refuted as links
+    /// Fuzzes Bivalent's own verdicts with random runs and prints any wrong ones as links
     Refute(refute::Arguments),
-    /// Searches for a run that breaks a promise, from the step that a link looks at; prints it as a link
+    /// Model-checks from a link's current step and prints a counterexample as a link
     Explore(explore::Arguments),
-    /// Puts the results of several machines together, as if one had done it all
+    /// Merges the results of a sweep or random search that was split across machines
     Merge(merge::Arguments),
-    /// Keeps a consensus protocol from deciding by delaying messages alone, as the proof of FLP's theorem does
+    /// Keeps a consensus protocol from deciding by only delaying messages, as in the FLP
+    /// impossibility proof
     Adversary(adversary::Arguments),
-    /// Judges whether a recorded history of operations is consistent, and names the operations that contradict each other
+    /// Checks a recorded history for linearizability or weaker consistency, and lists the
+    /// conflicting operations
     Check(check::Arguments),
     /// Draws the space-time diagram of a link's run
     Draw(draw::Arguments),
-    /// Turns a link's run into a file: JSON, text, a sequence diagram, a picture, a page that plays
+    /// Exports a link's run as JSON, text, a sequence diagram, an image or a playable HTML page
     Export(export::Arguments),
-    /// Opens the JSON that `export` or the page wrote, and prints what `run` prints, its link included
+    /// Reads JSON exported by `export` or the page, and prints the same as `run`, including the
+    /// link
     Import(import::Arguments),
-    /// Checks a protocol of your own, written in a file, and prints its link
+    /// Checks the source file of a user-defined protocol and prints its link
     Program(program::Arguments),
-    /// Says field by field what a link means
+    /// Explains each field of a link
     Explain(explain::Arguments),
-    /// Checks the lessons of a folder, and writes them as the page reads them
+    /// Validates a folder of lessons and compiles them for the page
     Lessons(lessons::Arguments),
-    /// Judges solutions of tasks that were handed in: links, or a table with links
+    /// Grades submitted solutions to tasks, given as links or as a table of links
     Mark(mark::Arguments),
-    /// Runs an overlay of any size (One-Hop, Chord, Kademlia, or all side by side) and prints what it measures
+    /// Simulates an overlay of any size (One-Hop, Chord, Kademlia, Pastry, or a comparison) and
+    /// prints its measurements
     Overlay(overlay::Arguments),
-    /// Reproduces figures of the papers of Raft and the overlays, the papers' values beside what is measured
+    /// Reproduces figures from the Raft and overlay papers, with published and measured values side
+    /// by side
     Figures(figures::Arguments),
-    /// Writes a page with a picture for every scenario and lesson, for programs that preview links
+    /// Writes a link-preview page with an image for every scenario and lesson
     Previews(previews::Arguments),
 }
 
-/// How the answer is printed.
+/// The output format.
 #[derive(Args)]
 struct Format {
     /// Prints JSON, for scripts
@@ -137,19 +144,19 @@ struct Format {
     json: bool,
 }
 
-/// What a subcommand has to say.
+/// The output of a subcommand.
 #[derive(Default)]
 struct Report {
-    /// The answer, for standard output.
+    /// The result, for standard output.
     text: String,
-    /// What to know about the answer, for standard error, a line each.
+    /// Notices for standard error, one per line.
     remarks: Vec<String>,
     /// The exit code.
     code: u8,
 }
 
 impl Report {
-    /// The same of work that was interrupted before it was done, if it was.
+    /// Changes a successful exit code to `INTERRUPTED` if `is_interrupted` is true.
     fn interrupted(self, is_interrupted: bool) -> Self {
         let code = if is_interrupted && self.code == 0 { INTERRUPTED } else { self.code };
         Self { code, ..self }
@@ -158,7 +165,7 @@ impl Report {
 
 type Outcome = Result<Report, Box<dyn Error>>;
 
-/// Runs the command; the program's exit code.
+/// Runs the command and returns its exit code.
 pub fn main() -> ExitCode {
     let Arguments { lang, command } = Arguments::parse();
     let outcome = match command {
@@ -191,7 +198,7 @@ pub fn main() -> ExitCode {
     ExitCode::from(code)
 }
 
-/// Prints a report. A reader that has heard enough (`| head`) is no failure.
+/// Prints a report and returns the exit code. A closed pipe (`| head`) is not an error.
 fn print(report: &Report) -> u8 {
     report.remarks.iter().for_each(|line| remark(line));
     let mut out = io::stdout().lock();
@@ -204,7 +211,7 @@ fn print(report: &Report) -> u8 {
     }
 }
 
-/// Says something on standard error; if nobody listens there, there is nobody to tell.
+/// Prints a line to standard error. Write errors are ignored, since they cannot be reported.
 fn remark(line: &str) {
     let _ = writeln!(io::stderr(), "{}", text::escape_controls(line));
 }

@@ -1,4 +1,4 @@
-//! `list`: the gallery as text.
+//! `list`: prints the gallery of protocols, scenarios and exercises.
 
 use super::{Format, Outcome, Report, text};
 use bivalent_playground::exercises::exercises;
@@ -12,14 +12,14 @@ const EXERCISES: &str = "exercises";
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// Only the protocol, the overlay, `history` or `exercises` of this name
+    /// Lists only this protocol or overlay, or `history` or `exercises`
     #[arg(value_name = "NAME")]
     name: Option<String>,
     #[command(flatten)]
     format: Format,
 }
 
-/// All protocols with their scenarios and links.
+/// Lists the protocols with their scenarios and links.
 pub fn list(arguments: &Arguments, language: Language) -> Outcome {
     let gallery = gallery(language);
     let text = match (&arguments.name, arguments.format.json) {
@@ -53,7 +53,7 @@ pub fn list(arguments: &Arguments, language: Language) -> Outcome {
     Ok(Report { text, ..Report::default() })
 }
 
-/// Each exercise with its link, which asks it.
+/// Formats the exercises, each with the link that opens it.
 fn in_words(exercises: &Exercises, language: Language) -> String {
     let mut text = say!(
         language,
@@ -79,7 +79,7 @@ fn protocol(protocol: &ProtocolView, language: Language) -> String {
         "{title}: {about}\n  {paper}\n  #v1/{name}\n",
         "{title}：{about}\n  {paper}\n  #v1/{name}\n",
     );
-    // All ideas share their columns, so that links stand below each other.
+    // All groups of scenarios share one table, so that the links line up.
     let rows: Vec<Vec<String>> = scenarios.iter().map(row).collect();
     let table = text::columns(4, &rows);
     let mut idea = "";

@@ -1,4 +1,4 @@
-//! What `run` prints of links that open something without steps: an overlay, or a history of operations.
+//! The output of `run` for links without steps: overlays and histories.
 
 use super::overlay::{decimal, drive};
 use super::{Format, Outcome, Report, text};
@@ -9,7 +9,7 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Language, grouped};
 use bivalent_wire::{LabView, OperationView, OrderView};
 
-/// What such a link opens, once all that it asks for is done.
+/// Completes any work that the link requests, and reports the overlay or history.
 pub fn look(mut opened: Opened, format: &Format, language: Language) -> Outcome {
     let text = match &mut opened {
         Opened::Overlay(overlay) => {
@@ -72,7 +72,7 @@ fn of_overlay(view: &OverlayView, language: Language) -> String {
     text
 }
 
-/// The last lookup, hop by hop.
+/// Formats the last lookup, hop by hop.
 fn of_route(route: &RouteView, language: Language) -> String {
     let RouteView { from, key, outcome, hops, .. } = route;
     let hops: Vec<Vec<String>> = hops

@@ -1,4 +1,4 @@
-//! `merge`: the results of several machines as one.
+//! `merge`: combines results that were computed on several machines.
 
 use super::explore::Searched;
 use super::seeds::Seeds;
@@ -11,24 +11,26 @@ use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// What `sweep` or `explore --random` printed with --json, for each part of the seeds
+    /// The --json output of `sweep` or `explore --random`, one file per shard
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     #[command(flatten)]
     format: Format,
 }
 
-/// What some seeds came to. All parts together say the same as one run over all seeds.
+/// The result for a range of seeds. Merging all shards gives the same result as one run over all
+/// seeds.
 pub trait Part: Sized {
     fn seeds(&self) -> Seeds;
 
-    /// With what the next seeds came to; nothing if those do not follow, or something else was asked.
+    /// Merges with the result for the next range. Returns `None` if the ranges are not adjacent, or
+    /// the links or options differ.
     fn and(self, next: Self) -> Option<Self>;
 
     fn report(&self, format: &Format, language: Language) -> Outcome;
 }
 
-/// What a file can hold: what one of these commands printed.
+/// The contents of an input file: the JSON output of one of these commands.
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum Printed {
@@ -48,7 +50,7 @@ enum BadParts {
     Apart,
 }
 
-/// Puts results together and prints what one command over all seeds would print.
+/// Merges the results and reports what a single command over all seeds would print.
 pub fn merge(arguments: &Arguments, language: Language) -> Outcome {
     let (mut swept, mut searched) = (Vec::new(), Vec::new());
     for file in &arguments.files {
@@ -67,7 +69,8 @@ pub fn merge(arguments: &Arguments, language: Language) -> Outcome {
     }
 }
 
-/// All parts as one, if there are any and they fit together.
+/// Merges all shards. Returns `None` if there are none, and `Some(None)` if they do not fit
+/// together.
 fn together<P: Part>(mut parts: Vec<P>) -> Option<Option<P>> {
     parts.sort_by_key(|part| part.seeds().first);
     let mut parts = parts.into_iter();

@@ -1,6 +1,7 @@
-//! `previews`: a small page with a picture for every built-in scenario and lesson, for programs that
-//! show what a link leads to. They read no fragment and run no script, so a link of the playground
-//! itself shows them nothing but its name; such a page opens the playground for everybody else.
+//! `previews`: writes a small Open Graph page with an image for every built-in scenario and lesson.
+//!
+//! Link-preview crawlers ignore URL fragments and run no scripts, so a direct link to the
+//! playground shows them only its name. In a browser, a preview page redirects to the playground.
 
 use super::{Outcome, Report, lessons};
 use bivalent_draw::outline;
@@ -13,15 +14,15 @@ use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The size of a drawing, in the proportions that programs that show links ask for, and how much of
-/// it is made: small enough that all pictures together are a few megabytes.
+/// The drawing's size, in the aspect ratio that link previews use, and the scale (a fraction) at
+/// which it is rasterized. The scale keeps all images together to a few megabytes.
 const SIZE: (u32, u32) = (1200, 630);
 const PART: (u32, u32) = (3, 5);
-/// How far its frame is from the diagram in it.
+/// The horizontal and vertical margins around the diagram.
 const FRAME: (u32, u32) = (40, 60);
 
-/// What opens the playground; a script, since programs that follow forwarding pages would look for
-/// the picture where they are sent to.
+/// Redirects to the playground. It is a script because crawlers follow other redirects and would
+/// look for the image on the target page.
 const OPENER: &str = "location.replace(document.querySelector(\"a\").href);\n";
 
 const OPEN: Phrase = phrase!("Open it in the playground", "打开 Bivalent 自由操作");
@@ -30,27 +31,27 @@ const LANGUAGES: [(Language, &str, &str); 2] =
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The folder of the lessons
+    /// The folder of lessons
     lessons: PathBuf,
-    /// Where the pages are written: a folder named previews beside the playground's index.html
+    /// Output folder: a folder named previews next to the playground's index.html
     #[arg(long, value_name = "FOLDER")]
     out: PathBuf,
-    /// The address that the playground will have, as in https://example.org/bivalent/: most programs
-    /// show only pictures with a whole address [default: pictures are named by their files alone]
+    /// The URL at which the playground will be hosted, such as https://example.org/bivalent/. Most
+    /// link previews need absolute image URLs [default: relative image URLs]
     #[arg(long, value_name = "URL", default_value = "", hide_default_value = true)]
     host: String,
 }
 
-/// What a page shows, and where it leads to.
+/// The content and target of a preview page.
 struct Preview {
     name: String,
-    /// The run of the picture, and its step.
+    /// The link and step of the run that the image shows.
     run: (String, u32),
-    /// In each language: what it is called, what it is about, the query and fragment that open it.
+    /// Per language: the title, the description, and the query and fragment that open it.
     words: [(String, String, String); 2],
 }
 
-/// Writes the pages and the pictures.
+/// Writes the pages and their images.
 pub fn previews(arguments: &Arguments) -> Outcome {
     let out = &arguments.out;
     fs::create_dir_all(out).map_err(|error| trouble(out, &error))?;
@@ -65,7 +66,7 @@ pub fn previews(arguments: &Arguments) -> Outcome {
         }
     }
     bytes += write(out, "open.js", OPENER.as_bytes())?;
-    // The build puts these into the page itself.
+    // The build inlines these into the playground's own page.
     let first = open(&first_link())?.view(Language::English);
     bytes += write(out, "first.svg", outline(&first).as_bytes())?;
     let name = format!("{}-{}", first.protocol, first.scenario.as_deref().unwrap_or_default());
@@ -122,7 +123,7 @@ fn of_lessons(folder: &Path) -> Result<Vec<Preview>, Box<dyn Error>> {
     Ok(lessons::all(folder)?.into_iter().map(preview).collect())
 }
 
-/// The diagram in a frame, without words: one picture serves every language.
+/// Renders the diagram with a margin and no text, so that one image serves all languages.
 fn picture(preview: &Preview) -> Result<Vec<u8>, Box<dyn Error>> {
     let (link, step) = &preview.run;
     let figure = Figure { shade: Shade::Light, small: true, ..Figure::default() };
@@ -145,14 +146,14 @@ fn picture(preview: &Preview) -> Result<Vec<u8>, Box<dyn Error>> {
     Ok(raster(&svg, PART.0 as f32 / PART.1 as f32)?.png)
 }
 
-/// The address of the playground with a slash at its end; nothing if it is not known.
+/// Returns the playground's URL with a trailing slash, or an empty string if it is unknown.
 fn home(host: &str) -> String {
     let host = host.trim_end_matches('/');
     if host.is_empty() { String::new() } else { format!("{}/", escape(host)) }
 }
 
-/// What programs that preview links read: the words and the picture of a preview, its pictures being in `folder`,
-/// and the address `url` for which they stand, if it is a whole one.
+/// Returns the Open Graph tags of a preview whose image is in `folder`. `og:url` is included only
+/// if `url` is absolute.
 fn told(preview: &Preview, place: usize, folder: &str, url: &str) -> String {
     let (title, about, _) = &preview.words[place];
     let (name, title, about) = (&preview.name, escape(title), escape(about));

@@ -1,4 +1,4 @@
-//! `program`: a protocol of one's own, from a file to a link.
+//! `program`: checks the source file of a user-defined protocol and prints its link.
 
 use super::{BAD_INPUT, Format, Outcome, Report, import, text};
 use bivalent_engine::run::Scenario;
@@ -14,23 +14,23 @@ use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The program, as docs/own-protocol.md describes it; - for standard input
+    /// The source file, in the language described in docs/own-protocol.md; - for standard input
     file: PathBuf,
-    /// How many processes run it
+    /// Number of processes
     #[arg(short, long, value_name = "N", default_value = "3")]
     n: String,
     #[command(flatten)]
     format: Format,
 }
 
-/// Checks a program, and prints its link or its mistakes.
+/// Checks a program and prints its link or its diagnostics.
 pub fn program(arguments: &Arguments, language: Language) -> Outcome {
     let name = arguments.file.display();
     let source =
         import::text(&arguments.file).map_err(|error| format!("cannot read {name}: {error}"))?;
     let found = mistakes(&source, language);
     if !found.is_empty() {
-        // A program with mistakes may contain the signs of other formats, but those have no functions.
+        // An invalid program may look like another file format, but those formats contain no `def`.
         if let Some(kind) = FileKind::of(&source).filter(|_| !source.contains("def ")) {
             return Err(kind.explain(language).into());
         }

@@ -1,4 +1,4 @@
-//! `refute`: tries to prove wrong what the page says of runs.
+//! `refute`: fuzzes the verdicts that the page reports.
 #![allow(
     clippy::disallowed_types,
     reason = "it stops after so many minutes; the runs know nothing of that"
@@ -17,43 +17,43 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
-/// How often a line says how far it is where no terminal shows it all the time.
+/// The interval between progress lines when there is no terminal for a progress bar.
 const BETWEEN_LINES: Duration = Duration::from_secs(10);
 
-/// Of each kind of claim so many refutations are printed.
+/// The maximum number of refutations printed per kind of claim.
 const TOLD: usize = 3;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A link to look at instead of random runs
+    /// Checks this link instead of random runs
     #[arg(conflicts_with_all = ["minutes", "from", "runs"])]
     link: Option<String>,
-    /// How long to try
+    /// Time limit, in minutes
     #[arg(long, value_name = "N", default_value_t = 1)]
     minutes: u64,
-    /// The first seed; the run of a seed is always the same
+    /// The first seed; a seed always gives the same run
     #[arg(long, value_name = "SEED", default_value_t = 0)]
     from: u64,
-    /// How many runs to try, however long it takes
+    /// Number of runs, instead of a time limit
     #[arg(long, value_name = "N", conflicts_with = "minutes")]
     runs: Option<u64>,
     #[command(flatten)]
     format: Format,
 }
 
-/// A refuted claim: the seed, and what was found under it.
+/// A refutation and the seed that produced it.
 type Found = (u64, Box<Refutation>);
 
-/// Looks at the clock, and tells how far it is.
+/// Tracks the deadline and reports progress.
 struct Watch {
     language: Language,
     until: Option<Instant>,
-    /// Whether somebody interrupted it.
+    /// Set by SIGINT.
     is_interrupted: Arc<AtomicBool>,
     runs: AtomicU64,
     refuted: AtomicU64,
     bar: ProgressBar,
-    /// When the next line is due.
+    /// The time at which the next progress line is due.
     next_line: Mutex<Instant>,
 }
 
@@ -85,7 +85,7 @@ impl Watch {
         if is_hidden { remark(&line) } else { self.bar.set_message(line) }
     }
 
-    /// Whether it is time for another line; if so, the next one is due later.
+    /// Returns true if a progress line is due, and then schedules the next one.
     fn is_line_due(&self) -> bool {
         let (Ok(mut due), now) = (self.next_line.try_lock(), Instant::now()) else { return false };
         let is_due = *due <= now;
@@ -107,7 +107,8 @@ impl Watch {
     }
 }
 
-/// Tries random runs until the time is up or somebody interrupts it, and prints what was refuted.
+/// Checks random runs until the time is up or the command is interrupted, and reports the
+/// refutations.
 pub fn refute(arguments: &Arguments, language: Language) -> Outcome {
     if let Some(link) = &arguments.link {
         let scenario = Link::read(link)?.scenario;

@@ -1,4 +1,4 @@
-//! `run`: one link, replayed to a step.
+//! `run`: replays a link up to a step.
 
 use super::look::look;
 use super::{Format, Outcome, Report, text};
@@ -8,23 +8,23 @@ use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ChapterView, Field, Lane, LineView, ProcessView, View};
 
-/// How far a run goes if neither the link nor the caller says.
+/// The number of steps to run if neither the link nor an option gives one.
 pub const STEPS: u32 = 1000;
-/// The most steps of a witness that are printed.
+/// The maximum number of witness steps printed.
 const MAX_WITNESS: usize = 8;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The run: a URL, or what follows its #
+    /// The run: a URL or the part after its #
     link: String,
-    /// The step to go to [default: the link's `at`; without one, the end, or step 1000]
+    /// The step to stop at [default: the link's `at`, or else the end of the run, up to step 1000]
     #[arg(long, value_name = "STEP", value_parser = text::steps)]
     to: Option<u32>,
     #[command(flatten)]
     format: Format,
 }
 
-/// The run at the step that was asked for.
+/// Reports the run at the requested step.
 pub fn run(arguments: &Arguments, language: Language) -> Outcome {
     let link = match Link::read(&arguments.link) {
         Err(LinkError::Overlay { .. } | LinkError::History) if arguments.to.is_none() => {
@@ -41,13 +41,14 @@ pub fn run(arguments: &Arguments, language: Language) -> Outcome {
     report(&view, remarks, &arguments.format, language)
 }
 
-/// The step that a link names, if it names one. Only its `text` tells `at=0` from a missing `at`.
+/// Returns the link's `at`, if it has one. Only the raw `text` distinguishes `at=0` from a missing
+/// `at`.
 pub fn named_step(text: &str, link: &Link) -> Option<u32> {
     let has_field = |fragment: Fragment| fragment.fields().any(|(key, _)| key == "at");
     Fragment::read(text).is_ok_and(has_field).then_some(link.scenario.at)
 }
 
-/// A run as it is printed.
+/// Formats a run as text or JSON.
 pub fn report(view: &View, remarks: Vec<String>, format: &Format, language: Language) -> Outcome {
     Ok(match format.json {
         true => Report { text: text::json(view)?, remarks, code: 0 },
@@ -59,7 +60,7 @@ pub fn report(view: &View, remarks: Vec<String>, format: &Format, language: Lang
     })
 }
 
-/// What to know about the step that is shown, if it is not simply the one asked for.
+/// Returns a notice if the step shown is the last one or is not a requested one.
 fn how_far(view: &View, to: u32, asked: bool, language: Language) -> Option<String> {
     let step = view.step;
     if step >= MAX_STEPS {
@@ -104,7 +105,8 @@ fn summary(view: &View, language: Language) -> String {
         view.processes.iter().map(|it| process(it, language)).collect();
     text += &format!("\n{}", text::columns(0, &processes));
     text += &say!(language, "messages in flight: {under_way}\n", "在途消息：{under_way}\n");
-    // Beside logs that can diverge, the account says who could be elected and which entries can be lost.
+    // If logs can diverge, also print which processes could be elected and which entries can be
+    // lost.
     if let (Some(ledger), Some(account)) = (&view.ledger, &view.account)
         && ledger.parts
     {

@@ -1,4 +1,4 @@
-//! Many seeds: which ones, run on all processors, and in parts that other machines can take.
+//! Seed ranges: parsing, sharding across machines, and parallel execution on all cores.
 
 use super::remark;
 use bivalent_wire::words::{Language, grouped};
@@ -13,21 +13,21 @@ use std::str::FromStr;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, LazyLock, Mutex};
 
-/// Seeds from the first to the last, both included.
+/// An inclusive range of seeds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seeds {
     pub first: u64,
     pub last: u64,
 }
 
-/// One of several parts of equal size: `2/5` is the second of five.
+/// One of several equal parts of a seed range: `2/5` is the second of five.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shard {
     nth: u64,
     of: u64,
 }
 
-/// Text that is not a range of seeds, or not a part of one.
+/// An invalid seed range or shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadSeeds {
     #[error("expected A..B or A..=B, as in 0..1000, with whole numbers between 0 and {max}", max = u64::MAX)]
@@ -73,10 +73,10 @@ impl fmt::Display for Seeds {
 }
 
 impl Seeds {
-    /// So many seeds from the first on.
+    /// Returns the range of `count` seeds that starts at `first`.
     ///
     /// # Errors
-    /// If there are none, or not so many.
+    /// Returns an error if `count` is 0 or the range overflows.
     pub fn from(first: u64, count: u64) -> Result<Self, BadSeeds> {
         let last = count.checked_sub(1).ok_or(BadSeeds::Empty)?;
         Ok(Self { first, last: first.checked_add(last).ok_or(BadSeeds::Form)? })
@@ -86,10 +86,10 @@ impl Seeds {
         u128::from(self.last - self.first) + 1
     }
 
-    /// The seeds of a part, or all if none is asked for.
+    /// Returns the seeds of `shard`, or all seeds if it is `None`.
     ///
     /// # Errors
-    /// If some parts would be empty.
+    /// Returns an error if there are more shards than seeds.
     pub fn part(self, shard: Option<Shard>) -> Result<Self, BadSeeds> {
         let Some(Shard { nth, of }) = shard else { return Ok(self) };
         let count = self.count();
@@ -101,16 +101,17 @@ impl Seeds {
         Ok(Self { first: self.first + before(nth - 1), last: self.first + last as u64 })
     }
 
-    /// These seeds and the ones that come right after them; nothing if others do.
+    /// Joins this range with `next`. Returns `None` unless `next` directly follows it.
     pub fn and(self, next: Self) -> Option<Self> {
         (self.last.checked_add(1) == Some(next.first)).then_some(Self { last: next.last, ..self })
     }
 
-    /// Does something with every seed, on all processors, and puts together what comes of it, in any order. Who
-    /// interrupts it gets what came of the first seeds: those that are given back with it.
+    /// Calls `run_seed` for every seed on all cores, and combines the results with `merge` in any
+    /// order. Also returns the seeds that were run, which after an interrupt are a prefix of the
+    /// range.
     ///
     /// # Errors
-    /// What went wrong with one of them.
+    /// Returns an error from `run_seed`, if any.
     pub fn run<S, T: Default + Send, E: Send>(
         self,
         language: Language,
@@ -121,7 +122,7 @@ impl Seeds {
         name_the_seed_in_panics();
         let stop = interruption();
         let bar = bar(self, language);
-        // Seeds are taken one after the other, so that whatever was begun is all that comes before some seed.
+        // Seeds are taken in order, so the started seeds always form a prefix of the range.
         let next = Mutex::new(Some(self.first));
         let take = || {
             let mut next = next.lock().ok()?;
@@ -157,11 +158,11 @@ impl Seeds {
     }
 }
 
-/// Is set once somebody interrupts the command, who ends it at once by doing so again.
+/// Returns a flag that the first SIGINT sets. A second SIGINT ends the process at once.
 pub fn interruption() -> Arc<AtomicBool> {
     static INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| {
         let flag = Arc::new(AtomicBool::new(false));
-        // Where signals cannot be heard, the first one ends the command.
+        // If the handlers cannot be registered, the first signal ends the process.
         let _ = register_conditional_shutdown(SIGINT, super::INTERRUPTED.into(), flag.clone())
             .and_then(|_| register(SIGINT, flag.clone()));
         flag
@@ -174,7 +175,7 @@ thread_local! {
     static SEED: Cell<Option<u64>> = const { Cell::new(None) };
 }
 
-/// Does something that is this seed's.
+/// Calls `run` with `seed` recorded as this thread's current seed.
 pub fn under<T>(seed: u64, run: impl FnOnce() -> T) -> T {
     SEED.set(Some(seed));
     let result = run();
@@ -182,8 +183,8 @@ pub fn under<T>(seed: u64, run: impl FnOnce() -> T) -> T {
     result
 }
 
-/// An assertion of the core that fails under some seed is a find, and worth nothing without the
-/// seed.
+/// Installs a panic hook that prints the current seed, which is needed to reproduce a failed
+/// assertion.
 pub fn name_the_seed_in_panics() {
     let hook = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
@@ -194,7 +195,7 @@ pub fn name_the_seed_in_panics() {
     }));
 }
 
-/// A progress bar on standard error; it hides itself where there is no terminal.
+/// Creates a progress bar on standard error. It is hidden if there is no terminal.
 fn bar(seeds: Seeds, language: Language) -> ProgressBar {
     let template = phrase!(
         "{wide_bar} {human_pos}/{human_len} runs, {eta} left",

@@ -1,9 +1,8 @@
-//! `sweep`: one scenario under many seeds.
+//! `sweep`: runs one scenario with many seeds.
 //!
-//! Runs share nothing, so every core takes its own; of each run only counts remain, and of the
-//! violations only the one of the smallest seed, so memory does not grow with the number of seeds
-//! and the answer does not depend on which core was faster. The violation is then replayed from
-//! its seed.
+//! The runs are independent and execute in parallel. Only counts and the violation with the
+//! smallest seed are kept, so memory does not grow with the number of seeds and the result does not
+//! depend on thread timing. The violation is then replayed from its seed.
 
 use super::merge::Part;
 use super::seeds::{Seeds, Shard};
@@ -17,27 +16,27 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
 
-/// How many steps a run takes if neither the link nor the caller says.
+/// The number of steps per run if neither the link nor an option gives one.
 const STEPS: u32 = 2000;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The scenario: a URL, or what follows its #
+    /// The scenario: a URL or the part after its #
     link: String,
-    /// The seeds: A..B without B, or A..=B with it
+    /// The seed range: A..B excludes B, A..=B includes it
     #[arg(long, value_name = "A..B")]
     seeds: Seeds,
-    /// Only this part of the seeds: I/N; `merge` puts the results of all N together
+    /// Runs only shard I of N of the seeds; `merge` combines the results of all N
     #[arg(long, value_name = "I/N")]
     shard: Option<Shard>,
-    /// The most steps that each run takes [default: the link's `at`; without one, 2000]
+    /// Maximum number of steps per run [default: the link's `at`, or else 2000]
     #[arg(long, value_name = "N", value_parser = text::steps)]
     steps: Option<u32>,
     #[command(flatten)]
     format: Format,
 }
 
-/// The first step of a run at which something is violated.
+/// The first step of a run at which a property is violated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Violation {
     seed: u64,
@@ -45,35 +44,35 @@ struct Violation {
     lane: String,
 }
 
-/// How many runs ended with each verdict on a property.
+/// The number of runs that ended with each verdict on one property.
 #[derive(Serialize, Deserialize)]
 struct Verdicts {
     name: String,
     verdicts: BTreeMap<Status, u64>,
 }
 
-/// What a sweep came to.
+/// The result of a sweep.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Swept {
     link: String,
     seeds: Seeds,
-    /// The most steps that each run took.
+    /// The step limit of each run.
     steps_each: u32,
     #[serde(flatten)]
     totals: Totals,
 }
 
-/// What remains of one run, or of many.
+/// Statistics of one or more runs.
 #[derive(Default, Serialize, Deserialize)]
 struct Totals {
     runs: u64,
     steps: u64,
-    /// Runs in which nothing more could happen before they were cut off.
+    /// Runs that became quiescent before they reached a limit.
     ended: u64,
     tally: BTreeMap<String, u64>,
     lanes: Vec<Verdicts>,
-    /// The violation of the smallest seed.
+    /// The violation with the smallest seed.
     violation: Option<Violation>,
 }
 
@@ -99,17 +98,17 @@ fn add<K: Ord>(counts: &mut BTreeMap<K, u64>, more: BTreeMap<K, u64>) {
     more.into_iter().for_each(|(name, count)| *counts.entry(name).or_default() += count);
 }
 
-/// The scenario under all seeds: what happened, and the first violation.
+/// Runs the scenario with every seed, and reports statistics and the first violation.
 pub fn sweep(arguments: &Arguments, language: Language) -> Outcome {
     let link = plain(Link::read(&arguments.link)?);
     let steps_each = arguments.steps.unwrap_or(match link.scenario.at {
         0 => STEPS,
         at => at,
     });
-    // No run is longer, so that one that gets there has not ended by itself.
+    // No run exceeds `MAX_STEPS`, so a run that reaches it must not count as ended.
     let steps_each = steps_each.min(MAX_STEPS);
     let asked = arguments.seeds.part(arguments.shard)?;
-    // What is wrong with the link is wrong under every seed: say so before the bar appears.
+    // An invalid link fails with every seed, so report it before the progress bar appears.
     start(seeded(&link, asked.first))?;
     let one = |(): &mut (), seed| run_one(seeded(&link, seed), steps_each, language);
     let (seeds, totals) = asked.run(language, || (), one, Totals::and)?;
@@ -147,7 +146,7 @@ impl Part for Swept {
     }
 }
 
-/// The link without what belongs to the run of its own seed only.
+/// Removes the check digests and notes, which apply only to the link's own seed.
 fn plain(mut link: Link) -> Link {
     link.checks.clear();
     link.scenario.notes.clear();
@@ -179,7 +178,7 @@ fn run_one(link: Link, steps: u32, language: Language) -> Result<Totals, OpenErr
     })
 }
 
-/// The run of a violation, at the step at which it happens.
+/// Replays a violating run up to the step of the violation.
 fn replay(link: &Link, violation: &Violation, language: Language) -> Result<View, OpenError> {
     let mut session = start(seeded(link, violation.seed))?;
     session.seek(violation.step);
@@ -222,7 +221,7 @@ impl Swept {
     }
 }
 
-/// What is counted, in words and in the order in which it is printed.
+/// The counters and their labels, in printing order.
 const COUNTED: [(&str, Phrase); 9] = [
     ("delivered", phrase!("messages delivered", "送达的消息")),
     ("lost", phrase!("messages lost", "丢失的消息")),

@@ -1,9 +1,9 @@
-//! Plain text: columns and numbers.
+//! Plain-text formatting: columns, numbers and JSON.
 
 use std::borrow::Cow;
 
-/// Rows in columns, indented by so many spaces. The last cell of a row is not padded, and cells
-/// after it may be missing.
+/// Aligns rows in columns, indented by `indent` spaces. Rows may differ in length, and the last
+/// cell of a row is not padded.
 pub fn columns(indent: usize, rows: &[Vec<String>]) -> String {
     let widest = |column: usize| {
         let padded = rows.iter().filter(|row| column + 1 < row.len());
@@ -26,17 +26,18 @@ fn line(indent: usize, row: &[String], widths: &[usize]) -> String {
     line + "\n"
 }
 
-/// How many places of a terminal a text takes: Chinese characters are twice as wide as others.
+/// Returns the width of `text` in terminal columns. Chinese characters take two.
 fn width(text: &str) -> usize {
     text.chars().map(|c| if c >= '\u{2e80}' { 2 } else { 1 }).sum()
 }
 
-/// Virtual time: `137.250 ms`.
+/// Formats virtual time, as in `137.250 ms`.
 pub fn milliseconds(microseconds: u64) -> String {
     format!("{}.{:03} ms", microseconds / 1000, microseconds % 1000)
 }
 
-/// Somebody else's text, without what would move the cursor or colour the terminal.
+/// Replaces control characters with spaces, so that untrusted text cannot move the cursor or colour
+/// the terminal.
 pub fn printable(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
 }
@@ -58,19 +59,19 @@ pub fn escape_controls(text: &str) -> Cow<'_, str> {
     Cow::Owned(escaped)
 }
 
-/// A number of steps from an option.
+/// Parses a number of steps from an option.
 ///
 /// # Errors
-/// Says what is allowed.
+/// Returns a message with the allowed range.
 pub fn steps(text: &str) -> Result<u32, String> {
     let most = u32::MAX;
     text.parse().map_err(|_| format!("expected a whole number between 0 and {most}"))
 }
 
-/// `JSON` in many lines.
+/// Formats a value as indented JSON.
 ///
 /// # Errors
-/// Never, for the views of `wire`: their keys are text.
+/// Never fails for the views of `wire`, whose map keys are strings.
 pub fn json(value: &impl serde::Serialize) -> Result<String, serde_json::Error> {
     serde_json::to_string_pretty(value).map(|text| text + "\n")
 }

@@ -1,5 +1,5 @@
-//! `explore` without limits: a search that widens by itself, on all processors, until it finds something or the time is
-//! over.
+//! `explore` without options: runs the portfolio search on all cores until it finds a
+//! counterexample or time runs out.
 #![allow(
     clippy::disallowed_types,
     reason = "it stops after so many seconds; what a round finds knows nothing of that"
@@ -18,20 +18,20 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// How long it searches if nobody says otherwise.
+/// The default time limit, in seconds.
 pub const SECONDS: u32 = 10;
 
-/// How often it looks at the clock, and how long it is silent.
+/// The intervals between deadline checks and between progress lines.
 const TICK: Duration = Duration::from_millis(50);
 const BETWEEN_LINES: Duration = Duration::from_secs(2);
 
-/// Searches from where a link looks, for so many seconds at most.
+/// Searches from the link's current step for at most `seconds` seconds.
 ///
 /// # Errors
-/// Why there is nothing to search.
+/// Returns an error if the run cannot be opened or searched.
 pub fn widen(link: &Link, seconds: u32, language: Language) -> Result<Widening, Box<dyn Error>> {
     let shared = Arc::new(Mutex::new(Widening::new(Sought::Violation, None)));
-    // The first says what is wrong with the link, before anybody waits.
+    // Opening the first run reports an invalid link before any thread starts.
     let mut first = Some(arrive(link.clone())?);
     let (done, rounds) = mpsc::channel();
     for _ in 0..thread::available_parallelism().map_or(1, NonZero::get) {
@@ -40,7 +40,7 @@ pub fn widen(link: &Link, seconds: u32, language: Language) -> Result<Widening, 
             None => arrive(link.clone())?,
         };
         let (shared, done) = (shared.clone(), done.clone());
-        // Who is at a round when the time is over ends with the command.
+        // A thread that is still in a round at the deadline ends with the process.
         thread::spawn(move || work(&run, &shared, &done, language));
     }
     drop(done);
@@ -64,7 +64,7 @@ pub fn widen(link: &Link, seconds: u32, language: Language) -> Result<Widening, 
     }
 }
 
-/// Does rounds until there are none.
+/// Runs rounds until none are left.
 fn work(
     run: &Session,
     shared: &Mutex<Widening>,
@@ -76,7 +76,7 @@ fn work(
         let searched = run.search(Sought::Violation, round, language);
         let result = searched.map(|searched| lock(shared).hear(nth, searched));
         let is_refused = result.is_err();
-        // Nobody listens any more when the time is over.
+        // The receiver is dropped when time is up.
         if done.send(result).is_err() || is_refused {
             return;
         }

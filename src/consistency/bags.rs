@@ -1,4 +1,5 @@
-//! Queues without an order, without a search: each value is added as late and taken as soon as possible.
+//! Linearizability of unordered queues (bags) without search: each value is enqueued as late and
+//! dequeued as early as possible.
 
 use crate::conflict::Clash;
 use crate::history::{History, Operation};
@@ -6,39 +7,41 @@ use crate::object::{Bag, QueueAction, Value};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Operations that were called and have not taken effect, those that end first first.
+/// Invoked operations that are not linearized yet, earliest end first.
 type Waiting = BinaryHeap<Reverse<(u64, u32)>>;
 
-/// What is so of one value.
+/// The sweep's state for one value.
 #[derive(Default)]
 struct Item {
     copies: usize,
     adding: Waiting,
     taking: Waiting,
-    /// Who took one, those that end last first.
+    /// The linearized dequeues of this value, latest end first.
     takers: BinaryHeap<Taker>,
 }
 
-/// When an operation ends, how often the queue had been found empty before, its place in the order, and itself.
+/// A linearized dequeue: (end time, number of earlier empty observations, position in the order,
+/// operation index).
 type Taker = (u64, usize, usize, u32);
 
 struct Sweep<'a> {
     operations: &'a [Operation<QueueAction>],
     items: Vec<Item>,
-    /// All copies.
+    /// The total number of elements in the queue.
     count: usize,
-    /// The values that are there, some of them no longer.
+    /// The values in the queue. It may also list values that have been removed.
     there: Vec<usize>,
-    /// Who found the queue empty, and has not done so yet.
+    /// The dequeues that returned "empty" and are not linearized yet.
     found_empty: Vec<u32>,
     times_empty: usize,
-    /// Who may have taken something; nobody knows what.
+    /// The dequeues of unknown outcome, which may have removed any value.
     unknown: Vec<u32>,
     is_done: Vec<bool>,
     order: Vec<Option<u32>>,
 }
 
-/// An order of the operations, or the first that has none. Nothing if somebody took a value and it is not known which.
+/// Returns a linearization, or the first operation that cannot be linearized. Returns `None` if a
+/// completed dequeue has an unknown result.
 pub(crate) fn judge(history: &History<Bag>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
     let operations = &history.operations;
     let operation = |place: u32| &operations[place as usize];
@@ -84,7 +87,8 @@ pub(crate) fn judge(history: &History<Bag>, all: &[u32]) -> Option<Result<Vec<u3
                 None => sweep.empty(),
             };
             if !is_possible {
-                // They may have taken something at a better moment.
+                // A dequeue of unknown outcome could have taken effect at a better time, so this is
+                // not conclusive.
                 let has_choice = all.iter().any(|place| {
                     operation(*place).end.is_none()
                         && matches!(operation(*place).action, QueueAction::Dequeue(_))
@@ -118,7 +122,7 @@ impl Sweep<'_> {
         self.order.push(Some(place));
     }
 
-    /// Lets those who found the queue empty do so, if it is.
+    /// Linearizes the dequeues that returned "empty", if the queue is empty now.
     fn look(&mut self) {
         if self.count == 0 && !self.found_empty.is_empty() {
             self.times_empty += 1;
@@ -128,7 +132,7 @@ impl Sweep<'_> {
         }
     }
 
-    /// Gives what is there of a value to those who take it.
+    /// Linearizes waiting dequeues of a value while copies of it remain.
     fn take(&mut self, at: usize) {
         while self.items[at].copies > 0
             && let Some(Reverse((end, place))) = self.items[at].taking.pop()
@@ -140,7 +144,7 @@ impl Sweep<'_> {
         }
     }
 
-    /// Adds a value.
+    /// Linearizes a waiting enqueue of a value. Returns false if there is none.
     fn add(&mut self, at: usize) -> bool {
         let Some(Reverse((_, place))) = self.items[at].adding.pop() else { return false };
         self.put(place);
@@ -151,7 +155,8 @@ impl Sweep<'_> {
         true
     }
 
-    /// Lets somebody who took a value too soon wait, if he can, since the last time that the queue was found empty.
+    /// Postpones a dequeue that was linearized too early, to free its value. Only a dequeue since
+    /// the last empty observation that ends after `deadline` can move.
     fn replace(&mut self, at: usize, deadline: u64) -> bool {
         while let Some((end, times_empty, nth, place)) = self.items[at].takers.pop() {
             if times_empty == self.times_empty {
@@ -170,7 +175,7 @@ impl Sweep<'_> {
         false
     }
 
-    /// Empties the queue by those of whom nobody knows what they took.
+    /// Empties the queue using dequeues of unknown outcome. Returns false if there are too few.
     fn empty(&mut self) -> bool {
         let Some(left) = self.unknown.len().checked_sub(self.count) else { return false };
         for place in self.unknown.split_off(left) {

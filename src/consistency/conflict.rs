@@ -1,8 +1,9 @@
-//! Why there is no order: a few operations that contradict each other, whatever the others did.
+//! Explains a violation by a minimal conflict: a few operations that contradict each other
+//! regardless of the rest.
 //!
-//! The set begins with the operation at which the judgement failed. As long as its operations have an order if all others
-//! are relaxed, that order ignores something that happened: the latest such operation joins the set. In the end whatever
-//! is not needed leaves it.
+//! The set starts with the operation at which the check failed. While the set can be linearized
+//! with all other operations relaxed, that linearization ignores some real operation, and the
+//! latest such operation is added. Finally, operations that are not needed are removed.
 
 use crate::history::{History, Operation};
 use crate::object::Object;
@@ -10,16 +11,17 @@ use crate::relaxed::{self, Effect, Outcome};
 use crate::verdict::Reason;
 use std::collections::BTreeMap;
 
-/// Why there is no order, as far as a judgement without a search can tell.
+/// A conflict reported by a checker that does not search. It may be inconclusive or not minimal.
 #[derive(Debug)]
 pub struct Clash {
-    /// Operations that cannot all have a place, in increasing order.
+    /// The indexes of operations that cannot all be linearized, in increasing order.
     pub(crate) operations: Vec<u32>,
-    /// Why, if that is known.
+    /// The reason, if it is known.
     pub(crate) reason: Option<Reason>,
-    /// Whether it is certain that there is no order.
+    /// True if there is certainly no linearization.
     pub(crate) is_certain: bool,
-    /// Whether the operations are known to be a smallest conflict, or the reason says more than that would.
+    /// True if the operations are known to be a minimal conflict, or the reason is more informative
+    /// than one.
     pub(crate) is_proven: bool,
 }
 
@@ -31,13 +33,13 @@ impl Clash {
         Self { operations, reason, is_certain: true, is_proven: false }
     }
 
-    /// There is no order with this operation.
+    /// Creates a hint that this operation certainly cannot be linearized.
     pub(crate) fn at(place: u32) -> Self {
         let operations = vec![place];
         Self { operations, reason: None, is_certain: true, is_proven: false }
     }
 
-    /// No order with this operation was found.
+    /// Creates an inconclusive hint: no linearization with this operation was found.
     pub(crate) fn suspect(place: u32) -> Self {
         Self { is_certain: false, ..Self::at(place) }
     }
@@ -46,7 +48,7 @@ impl Clash {
         Self { operations, reason, is_certain: true, is_proven: true }
     }
 
-    /// All operations of two clashes.
+    /// Merges the operations of two hints and drops the reason.
     pub(crate) fn and(mut self, other: Self) -> Self {
         self.operations.extend(other.operations);
         self.operations.sort_unstable();
@@ -59,14 +61,14 @@ impl Clash {
     }
 }
 
-/// More operations than that tell a reader nothing.
+/// The maximum size of a reported conflict. A larger one would not help the reader.
 pub(crate) const MOST: usize = 12;
 
-/// While it grows, the set may be larger.
+/// The maximum size of the set before it is minimized.
 const WIDEST: usize = 3 * MOST;
 
-/// Operations of one object that contradict each other, each of them necessary; nothing if there are too many or the
-/// budget is spent. `first` are operations at which a judgement failed.
+/// Finds a minimal conflict among the operations on one object, starting from the operations
+/// `first` at which a check failed. Returns `None` if it is too large or the budget runs out.
 pub(crate) fn smallest<O: Object>(
     history: &History<O>,
     all: &[u32],
@@ -75,7 +77,7 @@ pub(crate) fn smallest<O: Object>(
 ) -> Option<Vec<u32>> {
     let operation = |place: u32| &history.operations[place as usize];
     let last = first.iter().filter_map(|it| operation(*it).end).max()?;
-    // The latest is looked at first, and what changes the object before what only reads it.
+    // Try updates before reads, and later operations first.
     let mut candidates: Vec<u32> =
         all.iter().copied().filter(|it| operation(*it).start <= last).collect();
     let order = |it: &u32| (O::is_read(&operation(*it).action), u64::MAX - operation(*it).start);
@@ -102,7 +104,7 @@ pub(crate) fn smallest<O: Object>(
         kept.insert(at, ignored);
     }
 
-    // What changes the object explains more than what others read.
+    // Try to remove reads first, because updates make a better explanation.
     let mut leaving = kept.clone();
     leaving.sort_by_key(|it| (!O::is_read(&operation(*it).action), operation(*it).start));
     for place in leaving {
@@ -116,14 +118,14 @@ pub(crate) fn smallest<O: Object>(
     (kept.len() <= MOST).then_some(kept)
 }
 
-/// An order of a few operations, with the state of the object after each.
+/// A linearization of a few operations, replayed to get the object's state after each.
 struct Story<'a, O: Object> {
     history: &'a History<O>,
     object: O,
     effects: &'a [Effect],
-    /// One more than there are effects.
+    /// The initial state, then the state after each effect.
     states: Vec<O::State>,
-    /// How often each operation took effect, and at which place first.
+    /// For each operation: how often it took effect, and its first position.
     uses: BTreeMap<u32, (usize, usize)>,
 }
 
@@ -154,7 +156,8 @@ impl<'a, O: Object> Story<'a, O> {
         }
     }
 
-    /// Whether an operation has no place in it, with the answer that it got, at which it changes nothing.
+    /// True if the order ignores an operation: it cannot be inserted with its recorded result at a
+    /// point where it changes nothing.
     fn ignores(&self, place: u32) -> bool {
         let Operation { client, start, end, action, .. } = &self.history.operations[place as usize];
         let action = if end.is_some() { action.clone() } else { O::unanswered(action) };
@@ -163,13 +166,14 @@ impl<'a, O: Object> Story<'a, O> {
             return uses > 1 || after.as_ref() != Some(&self.states[at + 1]);
         }
         let Some(end) = *end else { return false };
-        // Between the effect before and the one after a place there has to be a moment of the operation.
+        // The operation can be inserted only at positions within its interval.
         let first = self.effects.partition_point(|effect| effect.time < *start);
         let last = self.effects.partition_point(|effect| effect.time <= end);
         let fits = |at: usize| {
             let before = &self.states[at];
             self.object.apply(before, *client, &action).is_some_and(|after| {
-                // What changes it can also stand right before an effect that leads to the same, with its own answer.
+                // An update also fits just before an effect that hides it, by reaching the same
+                // state with its own result.
                 let is_hidden = |next: &Effect| {
                     if next.time > end || O::is_read(&action) {
                         return false;

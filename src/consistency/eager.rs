@@ -1,13 +1,15 @@
-//! Registers in one pass: an order for most histories whose writes overlap widely, and no answer for the others.
+//! A greedy single pass for registers. It linearizes most histories whose writes overlap widely,
+//! and is inconclusive for the others.
 //!
-//! A read takes effect as soon as its value is there. A write waits until it returns, or until a read needs it. If
-//! another write took effect since it was called, it can have come right before that one, where nobody saw it.
+//! A read takes effect as soon as its value is current. A write waits until it returns or a read
+//! needs it. If another write took effect since its invocation, it can be placed just before that
+//! write, where no read observes it.
 
 use crate::history::{History, Operation};
 use crate::object::{Register, RegisterAction, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A write, what it replaced before anybody saw it, and who read it.
+/// A write, the unobserved writes just before it, and the reads of its value.
 #[derive(Default)]
 struct Reign {
     unseen: Vec<u32>,
@@ -15,14 +17,14 @@ struct Reign {
     reads: Vec<u32>,
 }
 
-/// What has taken effect so far, and what was called and has not.
+/// The state of the pass: the linearized operations and the pending ones.
 struct Pass<'a> {
-    /// Nothing as long as nobody knows the first value.
+    /// The register's value; `None` while the initial value is unknown.
     current: Option<&'a Value>,
     reigns: Vec<Reign>,
-    /// When the last write took effect.
+    /// The time at which the last write took effect.
     since: Option<u64>,
-    /// By when they return.
+    /// The pending writes of each value, ordered by end time.
     writes: BTreeMap<&'a Value, BTreeSet<(u64, u32)>>,
     reads: BTreeMap<&'a Value, Vec<u32>>,
     is_done: Vec<bool>,
@@ -37,7 +39,7 @@ impl<'a> Pass<'a> {
         (self.current, self.since) = (Some(value), Some(now));
     }
 
-    /// A write does not wait any longer.
+    /// Removes a write from the pending ones.
     fn forget(&mut self, value: &Value, one: (u64, u32)) {
         self.is_done[one.1 as usize] = true;
         if let Some(waiting) = self.writes.get_mut(value) {
@@ -51,7 +53,7 @@ impl<'a> Pass<'a> {
     }
 }
 
-/// An order of reads and writes, if one pass finds it.
+/// Returns a linearization of reads and writes, if the greedy pass finds one.
 pub(crate) fn order(history: &History<Register>, all: &[u32]) -> Option<Vec<u32>> {
     let operation = |nth: u32| &history.operations[all[nth as usize] as usize];
     let (mut events, mut awaited) = (Vec::new(), Vec::new());
@@ -65,7 +67,7 @@ pub(crate) fn order(history: &History<Register>, all: &[u32]) -> Option<Vec<u32>
             }
             _ => return None,
         }
-        // What touches in time is concurrent.
+        // Operations whose intervals touch are concurrent.
         events.push((*start, false, nth));
         events.extend(end.map(|end| (end, true, nth)));
     }

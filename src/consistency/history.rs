@@ -1,34 +1,35 @@
-//! What clients did with the objects that they share.
+//! Histories of client operations on shared objects.
 
 use crate::Object;
 
 /// An operation of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation<A> {
-    /// Who did it.
+    /// The client that invoked it.
     pub client: u32,
-    /// Which object it is about: the key of a store, or 0 where there is only one object.
+    /// The object that it accesses: the key in a store, or 0 if there is only one object.
     pub object: u32,
-    /// When it was called.
+    /// The invocation time.
     pub start: u64,
-    /// When it returned. Without an end the outcome is unknown: the operation takes effect at any time after its start,
-    /// or never. One that certainly failed does not belong into a history.
+    /// The response time. `None` means that the outcome is unknown: the operation takes effect at
+    /// any time after its start, or never. An operation that certainly failed does not belong in a
+    /// history.
     pub end: Option<u64>,
-    /// What was done, and the answer.
+    /// The request and its result.
     pub action: A,
 }
 
-/// Operations on objects of one kind.
+/// A history of operations on objects of one data type.
 #[derive(Clone, Debug)]
 pub struct History<O: Object> {
-    /// What each object is like before the first operation.
+    /// The data model, including the initial state of each object.
     pub object: O,
     /// The operations, in any order.
     pub operations: Vec<Operation<O::Action>>,
 }
 
 impl<O: Object> History<O> {
-    /// The places of the operations of each object.
+    /// Returns the operation indexes, grouped by object.
     pub(crate) fn by_object(&self) -> Vec<Vec<u32>> {
         let object = |place: &u32| self.operations[*place as usize].object;
         let mut places: Vec<u32> = (0..self.operations.len() as u32).collect();
@@ -38,7 +39,8 @@ impl<O: Object> History<O> {
 }
 
 impl<O: Object> History<O> {
-    /// What was known at a time: what returned later has an unknown outcome.
+    /// Returns the history as known at `time`: operations that return later have an unknown
+    /// outcome.
     pub(crate) fn until(&self, time: u64) -> Self {
         let known = |one: &Operation<O::Action>| {
             let end = one.end.filter(|end| *end <= time);
@@ -53,15 +55,16 @@ impl<O: Object> History<O> {
     }
 }
 
-/// What a checker is asked: is there an order for the operations of `kept`, if those of `all` that are not kept can take
-/// effect at any time, any number of times, or never?
+/// A checking problem: can the operations in `kept` be ordered, if each other operation in `all`
+/// may take effect at any time, any number of times, or never?
 ///
-/// The fewer are kept, the easier it is to find an order. So there is a smallest set for which there is none.
+/// Keeping fewer operations only makes ordering easier, so a violation has a minimal set that
+/// cannot be ordered.
 pub(crate) struct Part<'a, O: Object> {
     pub history: &'a History<O>,
-    /// Places in the history, in increasing order.
+    /// Indexes into the history, in increasing order.
     pub all: &'a [u32],
-    /// Some of `all`, in the same order.
+    /// A subsequence of `all`.
     pub kept: &'a [u32],
 }
 

@@ -1,8 +1,9 @@
-//! Judges a history of registers while it grows: each answer when it comes.
+//! Incremental checker for register histories: checks each response as it arrives.
 //!
-//! The order that explains all answers so far is kept. Most operations can stand at its end when they return. If one
-//! cannot, the end of the order is searched anew: a short end first, since what is further back seldom matters. So an
-//! answer costs about as much late in a history as early.
+//! It maintains an order that explains all responses so far. Most operations can be appended to it
+//! when they return. Otherwise a suffix of the order is searched again, starting with a short one,
+//! since older operations rarely matter. So a response costs about the same late in a history as
+//! early.
 
 use crate::{
     History, Object, Operation, Order, Register, RegisterAction, Value, Verdict, linearizable,
@@ -10,57 +11,61 @@ use crate::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many operations are ordered anew at first, and how many times more whenever that was not enough.
+/// The length of the first suffix that is reordered, and the factor by which it grows after each
+/// failure.
 const SHORTEST: usize = 8;
 const GROWTH: usize = 4;
-/// The limit of such a search, for each operation.
+/// The search budget per operation of the suffix.
 const LIMIT_EACH: usize = 1000;
 
-/// What a register holds; nothing after an addition to a text or an append to a number, which no answer reveals.
+/// The value of a register; `None` after adding to a text or appending to a number, whose result no
+/// response reveals.
 type Content = Option<Value>;
 
 #[derive(Clone, Debug)]
 struct Placed {
     operation: usize,
-    /// What its register held before.
+    /// The value of its register before it.
     before: Content,
 }
 
-/// An order that explains a growing history.
+/// An incremental checker that maintains a legal order of a growing register history.
 ///
-/// Operations are named by their places in the history, and are called and return in the order of time.
+/// Operations are identified by their index in the history. Invocations and responses must be
+/// reported in time order.
 #[derive(Clone, Debug)]
 pub struct Incremental {
     respects: Order,
     initial: Value,
     order: Vec<Placed>,
-    /// What each register holds at the end of the order.
+    /// The value of each register at the end of the order.
     contents: BTreeMap<u32, Content>,
-    /// The operations that have not returned, and whether the order needs them all the same.
+    /// The pending operations, each with a flag that is true if it is already in the order.
     open: BTreeMap<usize, bool>,
-    /// The last operation of each client. An open one that is not among them will never return.
+    /// The last operation of each client. Any other pending operation will never return.
     last: BTreeMap<u32, usize>,
-    /// How many operations were put into searches, all in all.
+    /// The total number of operations passed to searches.
     pub(crate) searched: usize,
 }
 
 impl Incremental {
-    /// An empty history of registers that hold `initial`.
+    /// Creates a checker for an empty history of registers that start with `initial`.
     pub fn new(respects: Order, initial: Value) -> Self {
         let (order, contents, open) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
         Self { respects, initial, order, contents, open, last: BTreeMap::new(), searched: 0 }
     }
 
-    /// Hears that a client called an operation.
+    /// Records the invocation of an operation.
     pub fn call(&mut self, client: u32, operation: usize) {
         self.open.insert(operation, false);
         self.last.insert(client, operation);
     }
 
-    /// Hears that an operation returned. `all` is the history, with its answer.
+    /// Records the response of an operation. `all` is the history, including this response.
     ///
     /// # Errors
-    /// The verdict on the whole history, if no order was found that explains it. There will be none later either.
+    /// Returns the verdict on the whole history if no legal order was found. None will be found
+    /// later either.
     pub fn answer(
         &mut self,
         operation: usize,
@@ -78,7 +83,8 @@ impl Incremental {
                 let Some(last) = self.pop(all) else { return self.start_again(all, limit) };
                 end.push(last);
             }
-            // What was given up long ago seldom takes effect now, and makes a search much harder.
+            // Try without abandoned operations first: they rarely take effect this late, and make
+            // the search much harder.
             let order = self.search(&end, all, false).or_else(|| self.search(&end, all, true));
             if let Some(order) = order {
                 self.extend(order, all);
@@ -88,12 +94,12 @@ impl Incremental {
         }
     }
 
-    /// True if nobody can write down what the registers hold.
+    /// True if the value of some register cannot be represented.
     fn is_lost(&self) -> bool {
         self.contents.values().any(Option::is_none)
     }
 
-    /// Adds an operation to the end of the order, if its answer is right there.
+    /// Appends an operation to the order, if its result is legal there.
     fn push(&mut self, operation: usize, all: &[Operation<RegisterAction>]) -> bool {
         let Operation { object, end, .. } = all[operation];
         let before = self.contents.get(&object).cloned().unwrap_or(Some(self.initial.clone()));
@@ -113,7 +119,7 @@ impl Incremental {
         }
     }
 
-    /// Takes the last operation out of the order.
+    /// Removes the last operation from the order.
     fn pop(&mut self, all: &[Operation<RegisterAction>]) -> Option<usize> {
         let Placed { operation, before } = self.order.pop()?;
         self.contents.insert(all[operation].object, before);
@@ -123,7 +129,7 @@ impl Incremental {
         Some(operation)
     }
 
-    /// Whether an operation that took effect before it returned has the right answer where it stands.
+    /// True if an operation that was ordered before it returned has a legal result at its position.
     fn is_right(&self, operation: usize, all: &[Operation<RegisterAction>]) -> bool {
         let Operation { action, .. } = &all[operation];
         let placed = self.order.iter().rev().find(|placed| placed.operation == operation);
@@ -133,8 +139,9 @@ impl Incremental {
         })
     }
 
-    /// Looks for an order of these operations after all that are still in the order. Open ones may take part, those that
-    /// were given up only if `with_lost`; then nothing is found if there are none.
+    /// Searches for an order of the operations `end` after those still in the order. Pending
+    /// operations may take part. Abandoned ones do only if `with_lost`, in which case the result is
+    /// `None` if there are none.
     fn search(
         &mut self,
         end: &[usize],
@@ -166,7 +173,8 @@ impl Incremental {
         Some(order.into_iter().filter_map(|at| Some(places[at.checked_sub(first)?])).collect())
     }
 
-    /// Operations that lead to what the registers hold, and that come before all others of these clients.
+    /// Returns synthetic operations that set the registers' current values and precede all other
+    /// operations of these clients.
     fn beginning(&self, clients: impl Iterator<Item = u32>) -> Vec<Operation<RegisterAction>> {
         let operation = |client, object, time, action| Operation {
             client,
@@ -180,7 +188,8 @@ impl Incremental {
         };
         let mut all: Vec<_> = self.contents.iter().filter_map(write).collect();
         if self.respects == Order::Program {
-            // Time does not count. So everybody first reads a register that is written last.
+            // Real time does not constrain the order, so make every client first read a flag that
+            // is written last.
             let (sign, flag) = (Value::from("written"), u32::MAX);
             all.push(operation(u32::MAX, flag, 1, RegisterAction::Write(sign.clone())));
             let clients: BTreeSet<u32> = clients.collect();
@@ -197,7 +206,7 @@ impl Incremental {
         }
     }
 
-    /// Judges the whole history; nothing is in the order.
+    /// Checks the whole history from scratch. The order must be empty.
     fn start_again(
         &mut self,
         all: &[Operation<RegisterAction>],
@@ -215,10 +224,10 @@ impl Incremental {
     }
 }
 
-/// How many moments the operations of a beginning take.
+/// The number of time units that the setup operations take.
 const BEGINNING: u64 = 3;
 
-/// What is known of what an operation did.
+/// Returns an operation's action, without its result if it has not returned.
 fn known(operation: &Operation<RegisterAction>) -> RegisterAction {
     match operation.end {
         Some(_) => operation.action.clone(),
@@ -226,7 +235,7 @@ fn known(operation: &Operation<RegisterAction>) -> RegisterAction {
     }
 }
 
-/// What a register holds after an action; nothing if it cannot have given that answer.
+/// Returns a register's value after an action, or `None` if the action's result is not legal.
 fn after(before: &Content, action: &RegisterAction) -> Option<Content> {
     match action {
         RegisterAction::Read(Some(value)) if before.as_ref() != Some(value) => None,

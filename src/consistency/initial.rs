@@ -13,7 +13,8 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The most assumptions that are withdrawn one by one for sequential consistency. Each takes a search of its own.
+/// The maximum number of assumed initial values that the sequential consistency check tries to
+/// withdraw. Each takes a separate search.
 const MAX_RETRIES: usize = 8;
 
 /// The initial values that are ruled out, for each register. The empty value never is.
@@ -150,7 +151,7 @@ fn explains(mut register: Register, history: &History<Register>, order: &[u32]) 
             None => Register::unanswered(&operation.action),
         }
     };
-    // Nothing after the first write depends on the initial value.
+    // No operation after the first write depends on the initial value.
     let is_write = |action: &_| matches!(action, crate::RegisterAction::Write(_));
     let actions: Vec<_> = order.iter().map(action).take_while(|it| !is_write(it)).collect();
     register.prepare(&actions.iter().collect::<Vec<_>>(), &[]);

@@ -1,4 +1,4 @@
-//! The questions that can be asked about a history.
+//! Entry points: checks of linearizability, sequential consistency and proposed orders.
 
 use crate::conflict::{self, Clash};
 use crate::history::{History, Operation, Part};
@@ -7,10 +7,10 @@ use crate::verdict::{Conflict, Reason, Verdict};
 use crate::walk::{Budget, Found, Order, Walk};
 use std::collections::BTreeMap;
 
-/// Whether each operation can have taken effect at one moment between its start and its end. Operations that touch in
-/// time are concurrent, even those of one client.
+/// Checks linearizability: each operation must appear to take effect at one instant between its
+/// start and its end. Operations whose intervals touch are concurrent, even those of one client.
 ///
-/// A search writes down at most `limit` numbers, of four bytes each, beside those that the history itself needs.
+/// The search stores at most `limit` four-byte numbers, besides the history itself.
 pub fn linearizable<O: Object>(history: &History<O>, limit: usize) -> Verdict {
     each_object(history, limit, |all, budget| judge(history, all, budget))
 }
@@ -39,7 +39,8 @@ pub(crate) fn each_object<O: Object>(
     Verdict::Yes { order: order.into_iter().map(|(_, place)| place as usize).collect() }
 }
 
-/// An order of the operations on one object, or why there is none, if that is known.
+/// Returns a linearization of the operations on one object. The error is the conflict, or `None` if
+/// the budget ran out.
 pub(crate) fn judge<O: Object>(
     history: &History<O>,
     all: &[u32],
@@ -49,7 +50,8 @@ pub(crate) fn judge<O: Object>(
         Some(Ok(order)) => return Ok(order),
         Some(Err(clash)) if clash.is_certain => clash,
         quick => {
-            // What has no place may contradict few others, and that is seen sooner than all that can be searched.
+            // The suspect operation may be in a small conflict, which is faster to find than a full
+            // search.
             if let Some(Err(clash)) = quick
                 && let Some(conflict) = smallest(history, all, &clash, budget.left / 4)
             {
@@ -84,7 +86,7 @@ pub(crate) fn judge<O: Object>(
     Err(Some(conflict))
 }
 
-/// The smallest conflict near a clash, if one is found.
+/// Finds a minimal conflict, starting from a hint.
 fn smallest<O: Object>(
     history: &History<O>,
     all: &[u32],
@@ -104,14 +106,16 @@ fn smallest<O: Object>(
     Some(Conflict { operations, is_minimal: true, reason: reason.unwrap_or(Reason::NoOrder) })
 }
 
-/// Whether there is an order of all operations that keeps the order in which each client called its own.
+/// Checks sequential consistency: there must be a legal order of all operations that respects each
+/// client's program order.
 ///
-/// The search writes down at most `limit` numbers, of four bytes each.
+/// The search stores at most `limit` four-byte numbers.
 pub fn sequential<O: Object>(history: &History<O>, limit: usize) -> Verdict {
     let mut budget = Budget::new(limit);
     let all: Vec<u32> = (0..history.operations.len() as u32).collect();
     let mut parts = history.by_object();
-    // Without an order for one object there is none for all, and that is faster to see. The reverse does not hold.
+    // Check each object first: that is faster, and a violation on one object is a violation
+    // overall. The converse does not hold.
     parts.sort_by_key(Vec::len);
     parts.push(all);
     let mut found = Found::Unknown(0);
@@ -129,8 +133,9 @@ pub fn sequential<O: Object>(history: &History<O>, limit: usize) -> Verdict {
     }
 }
 
-/// Operations that have no order which keeps that of each client, even if all others take effect at any time, any number
-/// of times, or never. If those are too many to tell, the first one with which no order is left.
+/// Finds operations that have no legal order respecting program order, even if all others take
+/// effect at any time, any number of times, or never. If there are too many, returns the first
+/// operation whose response leaves no legal order.
 fn out_of_program<O: Object>(history: &History<O>, all: &[u32], limit: usize) -> Conflict {
     let mut budget = Budget::new(limit);
     let mut kept = all.to_vec();
@@ -153,7 +158,7 @@ fn out_of_program<O: Object>(history: &History<O>, all: &[u32], limit: usize) ->
         let operations = kept.into_iter().map(|place| place as usize).collect();
         return Conflict { operations, is_minimal, reason: Reason::NoOrder };
     }
-    // The more of a history there is, the fewer orders are left.
+    // Binary search: a longer prefix of the history has fewer legal orders.
     let mut ends: Vec<(u64, u32)> = all
         .iter()
         .filter_map(|place| Some((history.operations[*place as usize].end?, *place)))
@@ -170,18 +175,19 @@ fn out_of_program<O: Object>(history: &History<O>, all: &[u32], limit: usize) ->
     Conflict { operations: vec![last], is_minimal: false, reason: Reason::Last }
 }
 
-/// What is wrong with an order that somebody proposes.
+/// An error in a proposed order of operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flaw {
-    /// Where it stands, this operation cannot have got its answer.
+    /// This operation's result is not legal at its position.
     Answer(usize),
-    /// A client did the second before the first.
+    /// Violates program order: the same client invoked the second operation before the first.
     Program([usize; 2]),
-    /// The second had returned before the first was called.
+    /// Violates real-time order: the second operation returned before the first was invoked.
     RealTime([usize; 2]),
 }
 
-/// The worst flaw of an order of operations, which may leave some out. Without any it proves that they are linearizable.
+/// Returns the most serious flaw of a proposed order, which may omit operations. `None` means that
+/// the order is a linearization of the operations in it.
 pub fn flaw<O: Object>(history: &History<O>, order: &[usize]) -> Option<Flaw> {
     let (all, mut object) = (&history.operations, history.object.clone());
     let action = |place: &usize| {
@@ -212,7 +218,7 @@ pub fn flaw<O: Object>(history: &History<O>, order: &[usize]) -> Option<Flaw> {
     program.or_else(|| pairs().find(is_late).map(Flaw::RealTime))
 }
 
-/// A moment for each operation of an order that respects real time, none before the one before it.
+/// Assigns non-decreasing linearization points to an order that respects real time.
 fn moments<O: Object>(
     history: &History<O>,
     order: Vec<u32>,

@@ -1,27 +1,16 @@
-//! Consistency checkers: can the answers that clients got be explained by one copy of the object, used by one client
-//! at a time?
+//! Consistency checkers: can the results that clients observed be explained by a single copy of the
+//! object that executes one operation at a time?
 //!
-//! A [`History`] says who did what, when, and with which answer. [`linearizable`] looks for an order of its operations
-//! that respects real time, [`sequential`] for one that keeps each client's own order.
-//! [`kept`] asks whether a store kept a weaker [`Promise`].
+//! A [`History`] records each operation's client, interval and result. [`linearizable`] looks for
+//! an order of the operations that respects real time, [`sequential`] for one that respects each
+//! client's program order. [`kept`] checks a weaker model ([`Promise`]): causal consistency or a
+//! session guarantee. A new data type implements [`Object`].
 //!
-//! | file | what it holds |
-//! |---|---|
-//! | `history` | operations |
-//! | `object/` | registers and entries of key-value stores, queues, locks, sets; a new one implements [`Object`] |
-//! | `judge` | the questions |
-//! | `initial` | registers whose initial value is unknown |
-//! | `zones` | registers whose writes are all different |
-//! | `eager` | registers whose writes overlap widely |
-//! | `stale` | answers of registers that nobody can have given, and simple reasons |
-//! | `locks`, `queues`, `bags`, `sets` | the objects of these names, like registers in O(n log n) |
-//! | `conflict` | which few operations contradict each other |
-//! | `relaxed` | whether some operations have an order if the others can do as they like |
-//! | `incremental` | registers judged while their history grows |
-//! | `weaker` | causal consistency and the session guarantees |
-//! | `walk`, `rows` | everything else: a search over how far each client is |
+//! Registers with distinct writes, locks, queues and sets have specialized O(n log n) checkers.
+//! Everything else falls back to a general search.
 //!
-//! This is a crate of its own because it is compiled for speed where the rest of the page is compiled to be small.
+//! This is a separate crate because it is optimized for speed, while the rest of the page is
+//! optimized for size.
 #![warn(missing_docs)]
 
 mod bags;

@@ -1,4 +1,4 @@
-//! Locks, without a search.
+//! Linearizability of locks without search.
 
 use crate::conflict::Clash;
 use crate::history::History;
@@ -7,8 +7,9 @@ use crate::zones::{Block, in_order};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Orders the operations on a lock that anybody may release: they alternate. Of those that are needed next, the one that
-/// ends first is taken; one of unknown outcome only where there is no other.
+/// Linearizes the operations on a lock that any client may release. Acquires and releases must
+/// alternate. Among the candidates, it picks the one that ends first, and one of unknown outcome
+/// only if there is no other.
 pub(crate) fn judge(history: &History<Lock>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
     let operation = |place: u32| &history.operations[place as usize];
     let mut starts = all.to_vec();
@@ -45,8 +46,9 @@ pub(crate) fn judge(history: &History<Lock>, all: &[u32]) -> Option<Result<Vec<u
     Some(Ok(order))
 }
 
-/// Orders the operations on a lock that only its holder may release. From the end of an acquire to the start of the
-/// release nobody else can hold it. Nothing if outcomes are unknown in between.
+/// Linearizes the operations on a lock that only its holder may release. No other client can hold
+/// it between the end of an acquire and the start of its release. Returns `None` if a client's
+/// operations overlap or one before its last has an unknown outcome.
 pub(crate) fn judge_owned(
     history: &History<OwnedLock>,
     all: &[u32],
@@ -66,7 +68,8 @@ pub(crate) fn judge_owned(
         if !is_one_by_one {
             return None;
         }
-        // What may never have taken effect is needed only to release what the client holds.
+        // A last operation of unknown outcome is needed only if it releases a lock that the client
+        // holds.
         let is_lost = operation(*last).end.is_none()
             && (operation(*last).action == LockAction::Acquire || others.len() % 2 == 0);
         let own = if is_lost { others } else { own };

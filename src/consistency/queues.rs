@@ -1,9 +1,9 @@
-//! Queues, without a search (after Henzinger, Sezgin and Vafeiadis 2013).
+//! Linearizability of FIFO queues without search (after Henzinger, Sezgin and Vafeiadis 2013).
 //!
-//! Where all values differ, each has one operation that adds it and one that takes it. Values are sorted so that each
-//! comes after those of which one of the two had returned before its own was called. Then they are added as late and
-//! taken as soon as possible. Equal values are told apart by the order of their operations: that finds most orders, and
-//! where it does not, the search has the last word.
+//! If all values are distinct, each has one enqueue and at most one dequeue. The values are sorted
+//! so that each follows those whose enqueue (or dequeue) returned before its own was invoked. Then
+//! they are enqueued as late and dequeued as early as possible. Equal values are matched by the
+//! order of their operations. That finds most linearizations; otherwise the general search decides.
 
 use crate::conflict::Clash;
 use crate::history::History;
@@ -11,13 +11,13 @@ use crate::object::{Queue, QueueAction, Value};
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, BinaryHeap};
 
-/// A value that was in the queue.
+/// A queue element: the indexes of its enqueue and its dequeue.
 struct Item {
     added: u32,
     taken: Option<u32>,
 }
 
-/// An order of the operations, or one that has no place. Such a place may exist all the same.
+/// Returns a linearization, or an operation that could not be placed. A failure is inconclusive.
 pub(crate) fn judge(history: &History<Queue>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
     let operation = |place: u32| &history.operations[place as usize];
     let span = |place: u32| (operation(place).start, operation(place).end.unwrap_or(u64::MAX));
@@ -45,7 +45,8 @@ pub(crate) fn judge(history: &History<Queue>, all: &[u32]) -> Option<Result<Vec<
         }
         for (value, _, added) in same {
             let taken = takes.next_if(|(taken, ..)| taken == value).map(|(.., place)| place);
-            // One of unknown outcome whose value nobody took may as well never have taken effect.
+            // An enqueue of unknown outcome whose value was never dequeued can be treated as not
+            // having happened.
             if taken.is_some() || operation(*added).end.is_some() {
                 items.push(Item { added: *added, taken });
             }
@@ -61,7 +62,8 @@ pub(crate) fn judge(history: &History<Queue>, all: &[u32]) -> Option<Result<Vec<
     Some(merged(&items, found_empty, unknown, span).map_err(Clash::suspect))
 }
 
-/// The items in an order in which their operations can have come; or else one that can have no place.
+/// Sorts the elements consistently with the real-time order of their operations, or returns one
+/// that cannot be placed.
 fn sorted(items: &[Item], span: impl Fn(u32) -> (u64, u64)) -> Result<Vec<usize>, usize> {
     let bounds = |place: Option<u32>| place.map_or((0, u64::MAX), &span);
     let spans = [
@@ -104,7 +106,8 @@ fn sorted(items: &[Item], span: impl Fn(u32) -> (u64, u64)) -> Result<Vec<usize>
     Ok(order)
 }
 
-/// Adds the items as late as possible and takes them as soon as possible; or else an operation without a place.
+/// Enqueues the elements as late and dequeues them as early as possible, or returns an operation
+/// that cannot be placed.
 fn merged(
     items: &[&Item],
     found_empty: Vec<u32>,

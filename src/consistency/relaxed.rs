@@ -1,44 +1,44 @@
-//! Whether some operations have an order if all others are relaxed: each of those may take effect within its own
-//! interval, any number of times or never, with any answer.
+//! Checks whether some operations can be linearized if all others are relaxed. A relaxed operation
+//! may take effect within its own interval any number of times, or never, with any result.
 //!
-//! Time is swept once. What is remembered are the configurations that are possible: the state, and which of the
-//! operations that are under way took effect.
+//! It sweeps over time once and tracks the possible configurations: the object's state, and which
+//! pending operations have taken effect.
 
 use crate::history::{History, Operation};
 use crate::object::Object;
 use std::collections::{BTreeMap, VecDeque};
 
-/// How a configuration came about.
+/// A step that leads to a configuration: one operation taking effect.
 pub(crate) struct Effect {
-    /// The configuration before, by its number.
+    /// The number of the preceding configuration.
     before: u32,
     pub place: u32,
-    /// Whether the operation was relaxed.
+    /// True if the operation was relaxed.
     pub is_relaxed: bool,
-    /// Which of the states that the action can lead to.
+    /// The index of the alternative state that the action led to, if it has several.
     pub other: Option<u32>,
-    /// When it took effect.
+    /// The time at which it took effect.
     pub time: u64,
 }
 
 pub(crate) enum Outcome {
-    /// An order, with the relaxed operations that it needs.
+    /// A linearization, including the relaxed operations that it needs.
     Order(Vec<Effect>),
     Nothing,
-    /// The budget was spent.
+    /// The budget ran out.
     Unknown,
 }
 
-/// Those of the operations under way that took effect, in increasing order, and the state.
+/// The pending operations that have taken effect, in increasing order, and the object's state.
 type Configuration<S> = (Vec<u32>, S);
 
 struct Sweep<'a, O: Object> {
     object: O,
     history: &'a History<O>,
     now: u64,
-    /// The operations to be ordered that are under way.
+    /// The pending operations that must be linearized.
     open: Vec<(u32, O::Action)>,
-    /// Relaxed operations that are under way: one of each kind, that which ends last.
+    /// The pending relaxed operations. Of equal ones, only the one that ends last is kept.
     relaxed: Vec<(u64, u32, O::Action)>,
     possible: BTreeMap<Configuration<O::State>, u32>,
     effects: Vec<Effect>,
@@ -46,7 +46,8 @@ struct Sweep<'a, O: Object> {
 
 const BEGINNING: u32 = u32::MAX;
 
-/// Looks for an order of the operations of `kept`, in increasing order, among `all` of one object.
+/// Looks for a linearization of `kept` (sorted indexes), with the rest of `all` relaxed. All
+/// operations are on one object.
 pub(crate) fn order<O: Object>(
     history: &History<O>,
     all: &[u32],
@@ -65,7 +66,7 @@ pub(crate) fn order<O: Object>(
     let actions: Vec<O::Action> = kept.iter().map(|place| action(*place)).collect();
     object.prepare(&actions.iter().collect::<Vec<_>>(), &[]);
 
-    // At one moment operations begin before others end, so that they are concurrent.
+    // At equal times, invocations sort before responses, so that the operations are concurrent.
     let mut events: Vec<(u64, bool, u32)> = Vec::new();
     for place in all {
         let Operation { start, end, action, .. } = operation(*place);
@@ -111,7 +112,7 @@ pub(crate) fn order<O: Object>(
 }
 
 impl<O: Object> Sweep<'_, O> {
-    /// An operation returned: only configurations remain in which it took effect.
+    /// Handles a response: keeps only the configurations in which the operation has taken effect.
     fn finish(&mut self, place: u32) {
         self.open.retain(|(open, _)| *open != place);
         for ((mut done, state), number) in std::mem::take(&mut self.possible) {
@@ -143,7 +144,8 @@ impl<O: Object> Sweep<'_, O> {
         }
     }
 
-    /// Finds what became possible by the last operation that began: a relaxed one, or the last that is open.
+    /// Adds the configurations that the latest invocation makes reachable: the given relaxed
+    /// operation, or else the last one in `open`.
     fn go_on(&mut self, relaxed: Option<usize>, budget: &mut usize) {
         let mut new = VecDeque::new();
         let known: Vec<(Configuration<O::State>, u32)> =

@@ -1,19 +1,20 @@
-//! The configurations that a search has visited, as rows of numbers.
+//! The visited set of the search: configurations as fixed-width rows of numbers.
 
 const NONE: u32 = u32::MAX;
 
-/// Rows of one width, each with what it came from.
+/// A hash set of fixed-width rows, each with a link to its predecessor.
 ///
-/// A row is superfluous if another agrees with it in the first `fixed` numbers and has no greater one after those.
+/// A row is dominated, and not stored, if another has the same first `fixed` numbers and no greater
+/// number after them.
 pub(crate) struct Rows {
     width: usize,
     fixed: usize,
     numbers: Vec<u32>,
     origins: Vec<(u32, u32)>,
-    /// The latest row of each bucket, and for each row the one before it.
+    /// Hash chains: the latest row of each bucket, and for each row the previous one in its bucket.
     buckets: Vec<u32>,
     before: Vec<u32>,
-    /// How many numbers were written or compared.
+    /// The count of numbers written or compared.
     pub work: usize,
 }
 
@@ -31,17 +32,17 @@ impl Rows {
         &self.numbers[row as usize * self.width..][..self.width]
     }
 
-    /// The row that this one came from, and how. The first has none.
+    /// Returns a row's predecessor and the step from it. The initial row has none.
     pub fn origin(&self, row: u32) -> Option<(u32, u32)> {
         Some(self.origins[row as usize]).filter(|(from, _)| *from != NONE)
     }
 
-    /// Adds the first row.
+    /// Adds the initial row.
     pub fn begin(&mut self, row: &[u32]) -> u32 {
         self.add(row, (NONE, NONE))
     }
 
-    /// Adds a row, unless it is superfluous.
+    /// Adds a row, unless it is dominated.
     pub fn insert(&mut self, row: &[u32], origin: (u32, u32)) -> Option<u32> {
         let mut other = self.buckets[self.bucket(row)];
         while other != NONE {
@@ -65,7 +66,7 @@ impl Rows {
         self.origins.push(origin);
         self.before.push(self.buckets[bucket]);
         self.buckets[bucket] = number;
-        // Beside its numbers each row has an origin and a place in a bucket.
+        // Count the row's origin and bucket entry too.
         self.work += self.width + 4;
         number
     }

@@ -1,11 +1,12 @@
-//! Sets that only grow, without a search: reads are ordered by inclusion, and each value is added between two of them.
+//! Linearizability of grow-only sets without search: reads are ordered by inclusion, and each value
+//! is added between two reads.
 
 use crate::conflict::Clash;
 use crate::history::History;
 use crate::object::{Set, SetAction, Value};
 use std::collections::BTreeSet;
 
-/// An order of the operations, or two that contradict each other, or one that contradicts all.
+/// Returns a linearization, or a conflict of one or two operations.
 pub(crate) fn judge(history: &History<Set>, all: &[u32]) -> Result<Vec<u32>, Clash> {
     let operation = |place: u32| &history.operations[place as usize];
     let start = |place: u32| operation(place).start;
@@ -22,14 +23,14 @@ pub(crate) fn judge(history: &History<Set>, all: &[u32]) -> Result<Vec<u32>, Cla
         }
     }
     reads.sort_unstable_by_key(|(count, start, place, _)| (*count, *start, *place));
-    // Those of one value that can have taken effect earlier come first.
+    // Among additions of the same value, the earliest invocation comes first.
     adds.sort_unstable();
     let first = |value: &Value| {
         let at = adds.partition_point(|(other, ..)| *other < value);
         adds.get(at).filter(|(other, ..)| *other == value).map(|(.., place)| *place)
     };
 
-    // A read of a value that nobody had added contradicts everything, and not just another operation.
+    // A read of a value that was not added yet is a conflict on its own.
     let is_alone = |place: &u32| match &operation(*place).action {
         SetAction::Read(Some(values)) => {
             values.iter().any(|value| first(value).is_none_or(|add| start(add) > end(*place)))
@@ -41,7 +42,8 @@ pub(crate) fn judge(history: &History<Set>, all: &[u32]) -> Result<Vec<u32>, Cla
         None => Clash::proven(vec![one.min(other), one.max(other)], None),
     };
 
-    // Reads of the same values are a stage. What has to happen before those of stage n comes at 2n, they come at 2n + 1.
+    // Reads of the same values form a stage. The reads of stage n have position 2n + 1, and the
+    // additions that they need have position 2n.
     let mut stages: Vec<u32> = Vec::new();
     let mut order: Vec<(usize, u64, u32)> = Vec::with_capacity(all.len());
     let nothing = BTreeSet::new();
@@ -69,7 +71,7 @@ pub(crate) fn judge(history: &History<Set>, all: &[u32]) -> Result<Vec<u32>, Cla
     }
     needed.sort_unstable();
     order.extend(needed.iter().map(|(add, stage)| (2 * stage, start(*add), *add)));
-    // When everything that comes at a place or before it has begun.
+    // For each position: the latest invocation time at or before it.
     let mut begun = vec![0; 2 * stages.len() + 1];
     for (at, start, _) in &order {
         begun[*at] = (*start).max(begun[*at]);
@@ -82,7 +84,7 @@ pub(crate) fn judge(history: &History<Set>, all: &[u32]) -> Result<Vec<u32>, Cla
         let needed = needed.binary_search_by_key(&same[0].2, |(add, _)| *add).map(|at| needed[at]);
         let stage = needed.map_or(stages.len(), |(_, stage)| stage);
         for (_, at, place) in &same[usize::from(needed.is_ok())..] {
-            // Once a value is there it can be added again at any time.
+            // Once a value is in the set, it can be added again at any time.
             if operation(*place).end.is_some() {
                 order.push(((2 * stage).max(earliest(*place)), *at, *place));
             }
@@ -95,11 +97,13 @@ pub(crate) fn judge(history: &History<Set>, all: &[u32]) -> Result<Vec<u32>, Cla
     let mut latest: Option<(u64, u32)> = None;
     for (stage, at, place) in &order {
         match latest {
-            // Before an answer that nobody knows there is another operation that came as late.
+            // Skip reads with an unknown result: an earlier operation in the order was invoked at
+            // least as late.
             _ if operation(*place).action == SetAction::Read(None) => {}
             Some((begun, before)) if end(*place) < begun => {
                 let is_read = matches!(operation(before).action, SetAction::Read(_));
-                // The last read before an addition does not have its value, and comes too late for that.
+                // The conflict is with the last read before the addition, which lacks the value
+                // although it is late enough to see it.
                 let read = if is_read { before } else { stages[stage / 2 - 1] };
                 return Err(between(read, *place));
             }

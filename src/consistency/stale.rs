@@ -1,11 +1,12 @@
-//! Registers: answers that a single look refutes, and the simple reasons for a conflict.
+//! Quick checks for registers: results that are impossible on their own, and simple explanations of
+//! conflicts.
 
 use crate::conflict::Clash;
 use crate::history::{History, Operation};
 use crate::object::{Register, RegisterAction, Value};
 use crate::verdict::Reason;
 
-/// The value that an operation found, for certain.
+/// Returns the value that a completed operation certainly observed.
 fn seen(operation: &Operation<RegisterAction>) -> Option<Value> {
     operation.end?;
     match &operation.action {
@@ -18,7 +19,7 @@ fn seen(operation: &Operation<RegisterAction>) -> Option<Value> {
     }
 }
 
-/// The value that an operation can have set, whatever it was told.
+/// Returns the value that an operation may have written, regardless of its result.
 fn set(action: &RegisterAction) -> Option<&Value> {
     match action {
         RegisterAction::Write(value) => Some(value),
@@ -27,7 +28,7 @@ fn set(action: &RegisterAction) -> Option<&Value> {
     }
 }
 
-/// Whether values come about by writes alone.
+/// True if the history has appends or additions, so that values do not come from writes alone.
 fn has_parts(history: &History<Register>, all: &[u32]) -> bool {
     use RegisterAction::{Add, Append};
     let is_part =
@@ -35,7 +36,8 @@ fn has_parts(history: &History<Register>, all: &[u32]) -> bool {
     all.iter().any(is_part)
 }
 
-/// An answer that nobody can have given: a value that was never written, or only later; a sum that is out of reach.
+/// Finds an impossible result: a value that was never written or only written later, a sum out of
+/// range, or a text that lacks an append.
 pub(crate) fn impossible(history: &History<Register>, all: &[u32]) -> Option<Clash> {
     let operation = |place: u32| &history.operations[place as usize];
     if has_parts(history, all) {
@@ -67,7 +69,7 @@ pub(crate) fn impossible(history: &History<Register>, all: &[u32]) -> Option<Cla
                 };
                 return Some(Clash::proven(vec![place], Some(reason)));
             }
-            // One of two such values can have been there from the beginning, but not both.
+            // One such value can be the initial value, but not two.
             Some((_, other)) => {
                 let read = place.max(*other) as usize;
                 let reason = write.is_none().then_some(Reason::NeverWritten { read });
@@ -78,7 +80,7 @@ pub(crate) fn impossible(history: &History<Register>, all: &[u32]) -> Option<Cla
     None
 }
 
-/// A read of a counter that the additions until then do not explain.
+/// Finds a read of a counter that the additions so far cannot explain.
 fn out_of_reach(history: &History<Register>, all: &[u32]) -> Option<Clash> {
     let Some(Value::Number(initial)) = history.object.initial() else { return None };
     let (mut begun, mut ended, mut reads) = (Vec::new(), Vec::new(), Vec::new());
@@ -119,11 +121,12 @@ fn out_of_reach(history: &History<Register>, all: &[u32]) -> Option<Clash> {
     })
 }
 
-/// A text that is too short for all that had been appended before it was read, with a part that it lacks.
+/// Finds a read of a text that is too short to contain all earlier appends, together with an append
+/// that it lacks.
 fn lacking(history: &History<Register>, all: &[u32]) -> Option<Clash> {
     let operation = |place: u32| &history.operations[place as usize];
     let (mut begun, mut ended) = (Vec::new(), Vec::new());
-    // What may replace a text: when it began, and until when.
+    // The intervals of the operations that may overwrite the text.
     let mut replacing: Vec<(u64, u64)> = Vec::new();
     for place in all.iter().copied() {
         let Operation { start, end, action, .. } = operation(place);
@@ -170,7 +173,7 @@ fn lacking(history: &History<Register>, all: &[u32]) -> Option<Clash> {
             if operation(*place).end.is_none_or(|end| end >= *start) {
                 return false;
             }
-            // Most parts stand where the one before them ends.
+            // Most appended parts directly follow the previous one.
             match text[near..].find(&**part) {
                 Some(after) => {
                     near += if after <= NEAR { after } else { 0 };
@@ -182,17 +185,18 @@ fn lacking(history: &History<Register>, all: &[u32]) -> Option<Clash> {
         if let Some(append) = lost {
             let reason = Reason::Lacks { read: read as usize, append: append as usize };
             let clash = Clash::proven(vec![append.min(read), append.max(read)], Some(reason));
-            // Any first value explains one read.
+            // An unknown initial value can explain a single read.
             return Some(Clash { is_proven: history.object.initial().is_none(), ..clash });
         }
     }
     None
 }
 
-/// How many bytes may lie between parts of a text that were appended one after the other.
+/// The maximum gap between consecutively appended parts for the search position to advance, in
+/// bytes.
 const NEAR: usize = 1000;
 
-/// The reason for a smallest conflict of one or two operations.
+/// Returns the reason for a minimal conflict of one or two operations.
 pub(crate) fn reason(history: &History<Register>, all: &[u32], conflict: &[u32]) -> Option<Reason> {
     let operation = |place: u32| &history.operations[place as usize];
     let (read, known) = match *conflict {

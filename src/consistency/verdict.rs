@@ -1,41 +1,43 @@
-//! What a checker answers.
+//! The results of the consistency checkers.
 
-/// A limit that fits a machine of today: 200 MB, and some seconds.
+/// The default search limit: about 200 MB and a few seconds.
 pub const USUAL_LIMIT: usize = 50_000_000;
 
-/// Whether there is an order that explains a history. Operations are named by their places in it.
+/// The result of checking whether a history has a legal order. Operations are identified by their
+/// index in the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// There is one: this. Operations of unknown outcome that it leaves out had no effect.
+    /// A legal order exists. Operations of unknown outcome that it omits had no effect.
     Yes {
         /// The operations in the order in which they took effect.
         order: Vec<usize>,
     },
-    /// There is none.
+    /// No legal order exists.
     No(Conflict),
-    /// The limit was reached before the search had an answer.
+    /// The search reached its limit without a result.
     Unknown {
-        /// How many configurations were visited.
+        /// The number of configurations visited.
         visited: usize,
     },
 }
 
-/// Operations that no order explains, even if each of the others took effect at any times within its own interval, or
-/// never, and with any answer.
+/// Operations that have no legal order, even if each other operation may take effect any number of
+/// times within its interval, or never, with any result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Conflict {
     /// The operations, in increasing order.
     pub operations: Vec<usize>,
-    /// Whether each of them is needed for the conflict. If not, the limit was reached before that was known.
+    /// True if every operation is needed for the conflict. False if the limit was reached before
+    /// that was established.
     pub is_minimal: bool,
-    /// Why they have no order.
+    /// The explanation of the conflict.
     pub reason: Reason,
 }
 
-/// Why operations have no order.
+/// The reason why operations have no legal order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// Nobody wrote the value that was read.
+    /// The value that was read was never written.
     NeverWritten {
         /// The operation that read it.
         read: usize,
@@ -51,48 +53,48 @@ pub enum Reason {
     Stale {
         /// The operation that found the old value.
         read: usize,
-        /// One that had written or read the other, and returned before.
+        /// An earlier, completed operation that wrote or read the newer value.
         known: usize,
     },
-    /// The additions until then do not make the sum that was read.
+    /// A counter read returned a sum that the additions so far cannot produce.
     OutOfReach {
         /// The operation that read the sum.
         read: usize,
-        /// What they make at most, or at least.
+        /// The maximum or minimum possible sum.
         bound: i64,
-        /// Whether that is the most.
+        /// True if `bound` is the maximum.
         is_most: bool,
     },
-    /// A text lacks what had been appended to it before, and was not replaced since.
+    /// A text lacks an earlier append, although it was not overwritten since.
     Lacks {
         /// The operation that found the text.
         read: usize,
-        /// The one whose text is missing in it.
+        /// The append that is missing.
         append: usize,
     },
-    /// Everything that returned before one operation can be explained; with its answer no order is left. Why that is so
-    /// takes too many operations to tell.
+    /// The history can be explained until one operation returns, but not with its response. The
+    /// conflict is too large to list.
     Last,
-    /// Two values had to be current at one time.
+    /// Two values had to be current at the same time.
     BothCurrent {
-        /// An operation that wrote or read the one value, and one for the other.
+        /// For each value, an operation that wrote or read it.
         values: [usize; 2],
-        /// Since when both had to be current.
+        /// The start of the interval in which both had to be current.
         from: u64,
-        /// Until when.
+        /// The end of that interval.
         to: u64,
     },
-    /// There was no moment for a value, because another was current all along.
+    /// A value was never current, because another one had to be current during its whole interval.
     NoMoment {
-        /// An operation that wrote or read the value that has no moment.
+        /// An operation that wrote or read the value that was never current.
         missing: usize,
-        /// One that wrote or read the other.
+        /// An operation that wrote or read the other value.
         current: usize,
-        /// Since when the other was current; without it, from the beginning.
+        /// The time from which the other value was current; `None` for the start of the history.
         from: Option<u64>,
-        /// Until when.
+        /// The time until which it was current.
         to: u64,
     },
-    /// Whatever the order, some answer is wrong.
+    /// Every order makes some result illegal.
     NoOrder,
 }

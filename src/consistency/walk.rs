@@ -1,12 +1,13 @@
-//! The general search: a walk over how far each client is.
+//! Checker for any data model: searches for a legal order of the operations.
 //!
-//! Operations that returned are divided into chains in which one comes after the other. A configuration is a row: how
-//! far each chain is, the state of each object, and how many operations of unknown outcome took effect. Three things
-//! keep the configurations few:
+//! Completed operations are divided into chains, within which the order is fixed. A configuration
+//! is a row of numbers: the position in each chain, the state of each object, and how many
+//! operations of unknown outcome have taken effect. Three reductions keep the search small:
 //!
-//! * A read whose answer is right is taken at once, since waiting makes it no easier.
-//! * Equal operations of unknown outcome are taken in their order, and only where they change something.
-//! * A configuration is dropped if another one differs only in that fewer of those were needed.
+//! * A read whose result is legal is taken at once, since delaying it never helps.
+//! * Equal operations of unknown outcome are taken in a fixed order, and only if they change the
+//!   state.
+//! * A configuration is dropped if another differs only in having used fewer of those.
 
 use crate::history::{Operation, Part};
 use crate::object::Object;
@@ -14,56 +15,57 @@ use crate::rows::Rows;
 use std::cmp::{Ordering, Reverse};
 use std::collections::{BTreeMap, BinaryHeap};
 
-/// Which operations have to come in their order.
+/// The constraint that a legal order must respect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// One that returned before another was called comes first.
+    /// Linearizability: an operation that returned before another was invoked comes first.
     RealTime,
-    /// What one client did comes in the order in which it was called.
+    /// Sequential consistency: each client's operations keep the order of their invocations.
     Program,
 }
 
-/// What came of a search.
+/// The result of a search for a legal order.
 #[derive(Debug)]
 pub(crate) enum Found {
     Order(Vec<u32>),
-    /// Everything was visited. This is the first operation with which no order is left.
+    /// No legal order exists. Holds the first operation that no order gets past.
     Nothing(u32),
-    /// The limit was reached, and no order got beyond this operation.
+    /// The limit was reached. Holds the operation that no order got past so far.
     Unknown(u32),
 }
 
-/// What searches may cost, together.
+/// A work budget shared by several searches.
 pub(crate) struct Budget {
-    /// How many numbers may still be written or compared. That bounds memory and time.
+    /// The count of numbers that may still be written or compared. It bounds memory and time.
     pub left: usize,
-    /// How many that were at first.
+    /// The initial value of `left`.
     pub limit: usize,
-    /// How many configurations were visited.
+    /// The number of configurations visited.
     pub visited: usize,
 }
 
 impl Budget {
     pub fn new(limit: usize) -> Self {
-        // Rows are numbered by 32 bits.
+        // Row numbers have 32 bits.
         let limit = limit.min(u32::MAX as usize);
         Self { left: limit, limit, visited: 0 }
     }
 }
 
-/// An operation as the search needs it.
+/// An operation, prepared for the search.
 struct Step<A> {
-    /// Its place in the history.
+    /// Its index in the history.
     place: u32,
     client: u32,
-    /// The place of its object's state among the states of a row.
+    /// The index of its object among the object states of a row.
     object: usize,
     start: u64,
     end: u64,
-    /// If the outcome is unknown and the order that of the program: how far which chain has to be before.
+    /// For an operation of unknown outcome under program order: (chain, position) that must be
+    /// reached first.
     after: (u32, u32),
     is_read: bool,
-    /// Equal operations have one number.
+    /// An ID shared by equal operations.
     kind: u32,
     action: A,
 }
@@ -73,28 +75,28 @@ type Chains<A> = Vec<Vec<Step<A>>>;
 pub(crate) struct Walk<O: Object> {
     object: O,
     order: Order,
-    /// The operations that returned.
+    /// The completed operations.
     returned: Chains<O::Action>,
-    /// How many objects there are.
+    /// The number of objects.
     objects: usize,
     /// The number of each object's initial state.
     starts: Vec<u32>,
-    /// Those of unknown outcome, equal ones in a chain.
+    /// The operations of unknown outcome. Equal ones share a chain.
     unknown: Chains<O::Action>,
-    /// What can take effect at any time, any number of times.
+    /// The relaxed operations, which may take effect at any time and any number of times.
     free: Vec<Step<O::Action>>,
     states: States<O::State>,
     rows: Rows,
 }
 
-/// The states that objects were in, by number.
+/// An interner of object states.
 struct States<S> {
     numbers: BTreeMap<S, u32>,
     all: Vec<S>,
 }
 
 impl<S: Clone + Ord> States<S> {
-    /// The number of a state, and whether it is new.
+    /// Returns the number of a state, and whether it is new.
     fn number(&mut self, state: S) -> (u32, bool) {
         if let Some(number) = self.numbers.get(&state) {
             return (*number, false);
@@ -111,7 +113,7 @@ impl<O: Object> Walk<O> {
         Self::of(part.history.object.clone(), part, order)
     }
 
-    /// The same with another object.
+    /// Like `new`, with another data model instance than the history's.
     pub fn of(mut object: O, part: &Part<'_, O>, order: Order) -> Self {
         let operations = &part.history.operations;
         let mut objects: Vec<u32> =
@@ -146,7 +148,7 @@ impl<O: Object> Walk<O> {
             .into_iter()
             .filter_map(|mut equal| equal.pop())
             .collect();
-        // What can take effect at any time can stand for an equal operation of unknown outcome.
+        // A relaxed operation subsumes an equal operation of unknown outcome.
         unknown.retain(|step| {
             !step.is_read && free.binary_search_by(|free| compare::<O>(free, step)).is_err()
         });
@@ -171,9 +173,9 @@ impl<O: Object> Walk<O> {
         Self { object, order, returned, objects, starts, unknown, free, states, rows }
     }
 
-    /// Searches until an order is found, everything is visited, or the budget is spent.
+    /// Searches until an order is found, all configurations are visited, or the budget runs out.
     pub fn run(mut self, budget: &mut Budget) -> Found {
-        // One row for each operation is what an order takes at least.
+        // Any order needs at least one row per operation, so that much work is not charged.
         let width = self.returned.len() + self.objects + self.unknown.len();
         let count: usize = self.returned.iter().map(Vec::len).sum();
         let own = (3 * width * count).min(budget.limit);
@@ -211,12 +213,12 @@ impl<O: Object> Walk<O> {
         Found::Nothing(furthest.1)
     }
 
-    /// The next operation of each chain.
+    /// Returns the next operation of each chain.
     fn next<'a>(&'a self, row: &'a [u32]) -> impl Iterator<Item = &'a Step<O::Action>> {
         self.returned.iter().zip(row).filter_map(|(chain, at)| chain.get(*at as usize))
     }
 
-    /// The first row, and what was taken at once.
+    /// Returns the initial row, and the reads that were taken at once.
     fn start(&mut self) -> (Vec<u32>, Vec<u32>) {
         let mut row = vec![0; self.returned.len()];
         row.extend(&self.starts);
@@ -230,7 +232,8 @@ impl<O: Object> Walk<O> {
         self.returned.iter().zip(row).all(|(chain, at)| chain.len() == *at as usize)
     }
 
-    /// The time until which operations can have been called that are next: then the first that is left returned.
+    /// Returns the earliest end of a remaining operation. Only operations invoked by then can be
+    /// next.
     fn deadline(&self, row: &[u32]) -> u64 {
         if self.order == Order::Program {
             return u64::MAX;
@@ -238,7 +241,8 @@ impl<O: Object> Walk<O> {
         self.next(row).map(|step| step.end).min().unwrap_or(u64::MAX)
     }
 
-    /// What can be next, the most promising last: the operations that have to come first in time.
+    /// Returns the possible next operations. The most promising ones, which end earliest, come
+    /// last.
     fn choices(&mut self, row: &[u32]) -> Vec<u32> {
         let deadline = self.deadline(row);
         let end = |choice: &u32| self.step(row, *choice).map(|step| step.end);
@@ -252,7 +256,7 @@ impl<O: Object> Walk<O> {
         let mut first: Vec<u32> = (0..returned).filter(is_open).collect();
         first.sort_unstable_by_key(|choice| Reverse(end(choice)));
         if self.order == Order::RealTime {
-            // Of equal operations the one that ends last can wait as well as any.
+            // Among equal operations, try only the one that ends first: the others can wait.
             let kind = |choice: u32| self.step(row, choice).map(|step| step.kind);
             let mut kinds: Vec<Option<u32>> = Vec::new();
             let mut at = first.len();
@@ -266,7 +270,7 @@ impl<O: Object> Walk<O> {
         }
         let mut choices: Vec<u32> = (returned..all).rev().filter(is_open).chain(first).collect();
         self.rows.work += all as usize;
-        // Where an action can lead to several states, each is a choice.
+        // If an action can lead to several states, each is a separate choice.
         for at in 0..choices.len() {
             let choice = choices[at];
             let others = self.step(row, choice).map_or(0, |step| {
@@ -278,7 +282,7 @@ impl<O: Object> Walk<O> {
         choices
     }
 
-    /// The operation that a choice stands for: the next of a chain, or a free one.
+    /// Returns the operation that a choice denotes: the next of a chain, or a relaxed one.
     fn step(&self, row: &[u32], choice: u32) -> Option<&Step<O::Action>> {
         let choice = choice as usize;
         if let Some(chain) = self.returned.get(choice) {
@@ -291,7 +295,8 @@ impl<O: Object> Walk<O> {
         }
     }
 
-    /// Lets an operation take effect, if it can be next, and all that can follow at once.
+    /// Applies a choice, then all reads that can follow at once. Returns false if the choice is
+    /// illegal or useless.
     fn take(&mut self, row: &mut [u32], choice: u32, taken: &mut Vec<u32>) -> bool {
         let all = (self.returned.len() + self.unknown.len() + self.free.len()) as u32;
         let (other, choice) = (choice / all, choice % all);
@@ -327,7 +332,7 @@ impl<O: Object> Walk<O> {
         true
     }
 
-    /// Takes the reads that can be next and whose answer is right.
+    /// Takes all reads that can be next and whose result is legal.
     fn settle(&mut self, row: &mut [u32], taken: &mut Vec<u32>) {
         loop {
             let (before, deadline) = (taken.len(), self.deadline(row));
@@ -348,13 +353,14 @@ impl<O: Object> Walk<O> {
         }
     }
 
-    /// Whether an answer is right and tells nothing new, not even of a first value that is not known.
+    /// True if a read's result is legal and leaves the state unchanged, including what is known of
+    /// an unknown initial value.
     fn is_right(&self, row: &[u32], step: &Step<O::Action>) -> bool {
         let state = &self.states.all[row[self.returned.len() + step.object] as usize];
         self.object.apply(state, step.client, &step.action).as_ref() == Some(state)
     }
 
-    /// The operations on the way to a row.
+    /// Reconstructs the order of operations that leads to a row.
     fn order(&mut self, to: u32) -> Vec<u32> {
         let mut choices = Vec::new();
         let mut at = to;
@@ -370,7 +376,7 @@ impl<O: Object> Walk<O> {
     }
 }
 
-/// Neighbours that are alike in one chain.
+/// Groups adjacent operations that are `alike` into chains.
 fn grouped<A>(steps: Vec<Step<A>>, alike: impl Fn(&Step<A>, &Step<A>) -> bool) -> Chains<A> {
     let mut chains: Chains<A> = Vec::new();
     for step in steps {
@@ -382,14 +388,14 @@ fn grouped<A>(steps: Vec<Step<A>>, alike: impl Fn(&Step<A>, &Step<A>) -> bool) -
     chains
 }
 
-/// Whether operations can stand for one another, as far as their chains allow; otherwise some order of them.
+/// A total order in which interchangeable operations are equal.
 fn compare<O: Object>(a: &Step<O::Action>, b: &Step<O::Action>) -> Ordering {
     let owner = |step: &Step<_>| if O::HAS_OWNER { step.client } else { 0 };
     let places = (a.object, owner(a), a.after.0).cmp(&(b.object, owner(b), b.after.0));
     places.then_with(|| a.action.cmp(&b.action))
 }
 
-/// Numbers the operations so that equal ones have one number.
+/// Assigns the same `kind` to equal operations.
 fn with_kinds<O: Object>(mut steps: Vec<Step<O::Action>>) -> Vec<Step<O::Action>> {
     steps.sort_unstable_by(|a, b| compare::<O>(a, b));
     for at in 1..steps.len() {
@@ -399,7 +405,7 @@ fn with_kinds<O: Object>(mut steps: Vec<Step<O::Action>>) -> Vec<Step<O::Action>
     steps
 }
 
-/// Operations that can stand for one another in a chain, those that are possible earlier first.
+/// Groups interchangeable operations into chains, the earliest possible first.
 fn equals<O: Object>(mut steps: Vec<Step<O::Action>>) -> Chains<O::Action> {
     steps.sort_by(|a, b| {
         compare::<O>(a, b).then_with(|| (a.after.1, a.start).cmp(&(b.after.1, b.start)))
@@ -412,7 +418,7 @@ fn by_client<A>(mut steps: Vec<Step<A>>) -> Chains<A> {
     grouped(steps, |a, b| a.client == b.client)
 }
 
-/// The chain of an operation's client, and how many operations of it come before.
+/// Returns the chain of an operation's client, and the number of its operations that come before.
 fn before<A>(chains: &Chains<A>, step: &Step<A>) -> (u32, u32) {
     let chain = chains.partition_point(|chain| chain[0].client < step.client);
     let own = chains.get(chain).filter(|own| own[0].client == step.client);
@@ -422,7 +428,7 @@ fn before<A>(chains: &Chains<A>, step: &Step<A>) -> (u32, u32) {
     })
 }
 
-/// As few chains as possible in which each operation returned before the next was called.
+/// Divides operations into the fewest chains in which each returned before the next was invoked.
 fn in_real_time<A>(mut steps: Vec<Step<A>>) -> Chains<A> {
     steps.sort_by_key(|step| step.start);
     let (mut chains, mut ends): (Chains<A>, _) = (Vec::new(), BinaryHeap::new());

@@ -1,38 +1,41 @@
-//! Models that promise less than one order for all: causal consistency and the session guarantees.
+//! Weak consistency models: causal consistency and the session guarantees.
 //!
-//! Every client may see an order of its own, of all writes and its reads, in which each read returns the latest write.
-//! What a model promises says which operations keep their order in it. For registers whose writes are all different that
-//! can be told without a search (Bouajjani, Enea, Guerraoui and Hamza 2017): whatever must come before a read must also
-//! come before the write that it read.
+//! Each client may see its own order of all writes and its own reads, in which each read returns
+//! the latest write. A model specifies which operations must keep their order in it. For registers
+//! whose writes are all distinct this can be decided without search (Bouajjani, Enea, Guerraoui and
+//! Hamza 2017): a write that must precede a read must also precede the write that it read from.
 
 use crate::history::{History, Operation};
 use crate::object::{Register, RegisterAction, Value};
 use std::collections::BTreeMap;
 
-/// More operations than that take too long.
+/// The maximum number of operations. Longer histories take too long.
 const MOST: usize = 2000;
 
-/// How many reads are tried as reads of the first value.
+/// The maximum number of attempts to reinterpret a read as a read of the initial value.
 const MOST_TRIES: u32 = 200;
 
-/// What a store can promise to each client.
+/// A consistency model that is weaker than sequential consistency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Promise {
-    /// Nobody sees an effect without its cause: all of the following together (Ahamad et al. 1995).
+    /// No client sees an effect without its cause. It implies all of the following (Ahamad et al.
+    /// 1995).
     Causal,
-    /// A client sees what it has written itself (this one and the next three: Terry et al. 1994).
+    /// A client sees its own writes. This and the next three are the session guarantees of Terry et
+    /// al. (1994).
     ReadYourWrites,
-    /// What a client has seen does not disappear.
+    /// A write that a client has seen stays visible to it.
     MonotonicReads,
-    /// The writes of a client are seen in the order in which it made them. Like the next one, this can be noticed only by a
-    /// client whose reads are monotonic, so the others are not asked.
+    /// A client's writes are seen in the order in which it made them. Like the next one, this is
+    /// checked only for observers whose reads are monotonic, because only they can notice a
+    /// violation.
     MonotonicWrites,
-    /// A write is not seen without what its client had read before.
+    /// A write is seen only together with the writes that its client had read before.
     WritesFollowReads,
 }
 
 impl Promise {
-    /// All of them, the strongest first.
+    /// All models, the strongest first.
     pub const ALL: [Self; 5] = [
         Self::Causal,
         Self::ReadYourWrites,
@@ -42,37 +45,37 @@ impl Promise {
     ];
 }
 
-/// Whether a promise was kept.
+/// The result of checking a weak consistency model.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Kept {
-    /// It was.
+    /// The history satisfies the model.
     Yes,
-    /// These operations break it, in increasing order. Where one value can have been the first or a written one, they
-    /// break it either way; otherwise none of them can be left out.
+    /// These operations (sorted indexes) violate the model. If a value could be either the initial
+    /// one or a written one, they violate it both ways; otherwise the set is minimal.
     No(Vec<usize>),
-    /// Somebody read a value that nobody wrote. That is told of causal consistency alone: the session guarantees are about
-    /// the order of writes, and judged without such reads.
+    /// This read returned a value that was never written. Only causal consistency reports this: the
+    /// session guarantees concern the order of writes and ignore such reads.
     NeverWritten(usize),
-    /// It cannot be told: a value was written twice, something else was done than to read and write, or there are too many
-    /// operations.
+    /// The check does not apply: a value was written twice, there are operations other than reads
+    /// and writes, or there are too many operations.
     Unknown,
 }
 
-/// What a read has read.
+/// The write that an operation reads from.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Source {
-    /// It is a write.
+    /// The operation is itself a write.
     Itself,
     Initial,
     Write(usize),
 }
 
-/// Whether a promise was kept to every client.
+/// Checks whether a history satisfies a weak model for every client.
 pub fn kept(history: &History<Register>, promise: Promise) -> Kept {
     kept_allowing(history, promise, &|_, _| true)
 }
 
-/// Says whether an object may have started with a value.
+/// A predicate that is true if an object may have started with a value.
 type Allows<'a> = &'a dyn Fn(u32, &Value) -> bool;
 
 /// Like [`kept`], but assumes only the initial values that `allows` accepts.
@@ -89,13 +92,14 @@ pub(crate) fn kept_allowing(history: &History<Register>, promise: Promise, allow
 struct Question<'a> {
     operations: &'a [Operation<RegisterAction>],
     sources: BTreeMap<usize, Source>,
-    /// What objects held at first, as far as that is known.
+    /// The initial values of the objects, as far as they are known.
     firsts: BTreeMap<u32, &'a Value>,
     allows: Allows<'a>,
 }
 
 impl<'a> Question<'a> {
-    /// Finds out what each read has read, and a read of what nobody wrote.
+    /// Computes the reads-from relation. Also returns a read of a value that was never written, if
+    /// any.
     fn new(history: &'a History<Register>, allows: Allows<'a>) -> Option<(Self, Option<usize>)> {
         let operations = &history.operations;
         if operations.len() > MOST {
@@ -114,7 +118,7 @@ impl<'a> Question<'a> {
             }
         }
         let (mut sources, mut unwritten) = (BTreeMap::new(), None);
-        // Where the first value is not known, one value that nobody wrote can have been it.
+        // If the initial value is unknown, it can be one value that was never written.
         let initial = history.object.initial();
         let known = operations.iter().filter_map(|one| Some((one.object, initial?)));
         let mut firsts: BTreeMap<u32, &Value> = known.collect();
@@ -142,14 +146,14 @@ impl<'a> Question<'a> {
         Some((Self { operations, sources, firsts, allows }, unwritten))
     }
 
-    /// Whether the promise was kept, if any reads that can have read the first value did so. `near` are operations that
-    /// broke it before the last of them was chosen.
+    /// Checks the model, letting reads read from the initial value where that helps. `near` is the
+    /// conflict before the last such choice, and is checked first.
     fn judge(&mut self, promise: Promise, near: &[usize], tries: &mut u32) -> Kept {
         let all: Vec<usize> = self.sources.keys().copied().collect();
         let conflict = self.conflict(promise, near).or_else(|| self.conflict(promise, &all));
         let Some(conflict) = conflict else { return Kept::Yes };
         let mut known = conflict.clone();
-        // Only another source for one of these reads can mend it.
+        // Only another source for one of these reads can resolve the conflict.
         for read in conflict.iter().copied() {
             let Operation { object, action, .. } = &self.operations[read];
             let (RegisterAction::Read(Some(value)), source @ Source::Write(_)) =
@@ -182,7 +186,7 @@ impl<'a> Question<'a> {
         Kept::No(known)
     }
 
-    /// A few of these operations that break the promise, if they do.
+    /// Returns a small subset of these operations that violates the model, if they do.
     fn conflict(&self, promise: Promise, all: &[usize]) -> Option<Vec<usize>> {
         let mut clients: Vec<u32> = all.iter().map(|it| self.operations[*it].client).collect();
         clients.sort_unstable();
@@ -195,13 +199,15 @@ impl<'a> Question<'a> {
         self.sources[&place] == Source::Itself
     }
 
-    /// Whether one client did the one before the other. What never returned may take effect later.
+    /// True if `one` precedes `other` in program order. An operation that never returned may take
+    /// effect later.
     fn is_earlier(&self, one: usize, other: usize) -> bool {
         let (a, b) = (&self.operations[one], &self.operations[other]);
         a.client == b.client && a.end.is_some() && (a.start, one) < (b.start, other)
     }
 
-    /// Whether the one comes before the other in what `client` sees, by the promise itself.
+    /// True if the model directly requires `one` to precede `other` in the order that `client`
+    /// sees.
     fn is_promised(&self, promise: Promise, client: u32, one: usize, other: usize) -> bool {
         let is_own = |place: usize| self.operations[place].client == client;
         let (writes, reads) = (self.is_write(one), !self.is_write(other));
@@ -221,7 +227,7 @@ impl<'a> Question<'a> {
         is_asked && self.has_no_order(promise, client, all)
     }
 
-    /// Whether there is no order of these operations that `client` can have seen.
+    /// True if there is no order of these operations that `client` could have seen.
     fn has_no_order(&self, promise: Promise, client: u32, all: &[usize]) -> bool {
         let mut before = Before::new(all.len());
         let nth = |place: usize| all.binary_search(&place).ok();
@@ -277,7 +283,7 @@ impl<'a> Question<'a> {
         }
     }
 
-    /// Leaves out what is not needed to break the promise.
+    /// Removes the operations that the violation does not need.
     fn smallest(&self, promise: Promise, client: u32, mut all: Vec<usize>) -> Vec<usize> {
         let mut at = all.len();
         while at > 0 {
@@ -292,7 +298,7 @@ impl<'a> Question<'a> {
     }
 }
 
-/// Which operations come before which: a row of bits for each.
+/// A precedence relation between operations, as a bit matrix.
 struct Before {
     rows: Vec<Vec<u64>>,
 }
@@ -310,7 +316,7 @@ impl Before {
         self.rows[other][one / 64] >> (one % 64) & 1 == 1
     }
 
-    /// Whatever comes before something comes before all that comes after it.
+    /// Computes the transitive closure.
     fn close(&mut self) {
         for middle in 0..self.rows.len() {
             let earlier = self.rows[middle].clone();

@@ -1,8 +1,9 @@
-//! Registers whose writes are all different (Gibbons and Korach 1997).
+//! Linearizability of registers whose writes are all distinct (Gibbons and Korach 1997).
 //!
-//! The write of a value and its reads follow one another without another write in between. If one of them ended before
-//! another began, the value was current all the time between the two: its zone. Otherwise one moment is enough for it.
-//! So there is an order if no two zones overlap, and if no value has to find its moment inside the zone of another.
+//! A value's write and its reads must be adjacent, with no other write between them. If one of them
+//! ended before another began, the value was current for the whole interval between the two: its
+//! zone. Otherwise it needs to be current for only an instant. A linearization exists if no two
+//! zones overlap and no value must have its instant inside another's zone.
 
 use crate::conflict::Clash;
 use crate::history::History;
@@ -20,15 +21,15 @@ struct Access {
     place: u32,
 }
 
-/// Accesses that follow one another.
+/// Accesses that must be adjacent in the linearization.
 pub(crate) struct Block {
     pub accesses: Range<usize>,
     write: Option<u32>,
-    /// The earliest end of an access; the initial value was there before everything.
+    /// The earliest end of an access; `None` for the initial value.
     from: Option<u64>,
     /// The latest start.
     to: u64,
-    /// The accesses that these belong to.
+    /// The operations that determine `from` and `to`.
     first: u32,
     last: u32,
 }
@@ -48,7 +49,8 @@ impl Block {
         })
     }
 
-    /// The time from when a lock was certainly acquired until its release can have begun.
+    /// Creates the block of a lock that is held, from the end of the acquire to the start of the
+    /// release.
     pub fn hold(
         accesses: Range<usize>,
         from: Option<u64>,
@@ -59,7 +61,7 @@ impl Block {
         Self { accesses, write: None, from, to, first, last: last.unwrap_or(first) }
     }
 
-    /// Whether the value had to be current for longer than a moment.
+    /// True if the value had to be current for longer than an instant.
     fn is_zone(&self) -> bool {
         self.from < Some(self.to)
     }
@@ -72,19 +74,19 @@ impl Block {
     }
 }
 
-/// A time during which a value had to be current all along.
+/// An interval during which a value had to be the register's current value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Zone {
     /// An operation that wrote or read the value.
     pub operation: usize,
-    /// Without it, from the beginning.
+    /// The start of the interval; `None` for the start of the history.
     pub from: Option<u64>,
-    /// Until when.
+    /// The end of the interval.
     pub to: u64,
 }
 
-/// When each value of a register had to be current for longer than a moment. Nothing if there are several registers, or
-/// other operations than writes of different values and reads.
+/// Returns the zones of a register's values. The result is empty unless there is a single register
+/// with only reads and distinct writes.
 pub fn zones(history: &History<Register>) -> Vec<Zone> {
     let [all] = history.by_object().try_into().unwrap_or_default();
     let Some(mut accesses) = accesses(history, &all) else { return Vec::new() };
@@ -96,14 +98,15 @@ pub fn zones(history: &History<Register>) -> Vec<Zone> {
     zones.map(zone).collect()
 }
 
-/// An order for the operations on a register, or why there is none; nothing if this cannot be told from zones.
+/// Returns a linearization of a register's operations, or a conflict. Returns `None` if zones do
+/// not apply.
 pub(crate) fn judge(history: &History<Register>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
     let mut accesses = accesses(history, all)?;
     if let Some(initial) = history.object.initial() {
         return judge_from(&mut accesses, Some(initial));
     }
-    // A value that was read and never written is the first one. Otherwise none of them need be. And if another first
-    // value mends a clash, it is one of the values that clash.
+    // A value that was read but never written must be the initial one. Otherwise try without an
+    // initial value first. If one resolves a conflict, it is among the values of that conflict.
     let orphan = accesses.chunk_by(|a, b| a.value == b.value).find(|group| group[0].is_read);
     if let Some(first) = orphan.map(|group| group[0].value.clone()) {
         return judge_from(&mut accesses, Some(&first));
@@ -120,7 +123,7 @@ pub(crate) fn judge(history: &History<Register>, all: &[u32]) -> Option<Result<V
         accesses.sort_unstable();
         match judge_from(&mut accesses, Some(&first))? {
             Ok(order) => return Some(Ok(order)),
-            // Each clash leaves one first value less.
+            // Each conflict rules out one more initial value.
             Err(other) => clash = clash.and(other),
         }
     }
@@ -138,7 +141,7 @@ fn judge_from(accesses: &mut [Access], first: Option<&Value>) -> Option<Result<V
     }))
 }
 
-/// The writes and reads, sorted; nothing if there is anything else.
+/// Returns the writes and reads, sorted, or `None` if there are other operations.
 fn accesses(history: &History<Register>, all: &[u32]) -> Option<Vec<Access>> {
     let mut accesses = Vec::with_capacity(all.len());
     for place in all.iter().copied() {
@@ -156,9 +159,9 @@ fn accesses(history: &History<Register>, all: &[u32]) -> Option<Vec<Access>> {
     Some(accesses)
 }
 
-/// The accesses of each value; nothing if a value has two writes.
+/// Groups the accesses by value. Returns `None` if a value is written twice.
 fn blocks(accesses: &mut [Access], first: Option<&Value>) -> Option<Result<Vec<Block>, Clash>> {
-    // When the first operation with another value than the first one returned.
+    // The earliest end of a write, or of a read of another value than the initial one.
     let others = accesses.iter().filter(|it| !it.is_read || Some(&it.value) != first);
     let changed = others.map(|it| it.end).min().unwrap_or(u64::MAX);
     let mut blocks = Vec::new();
@@ -174,7 +177,7 @@ fn blocks(accesses: &mut [Access], first: Option<&Value>) -> Option<Result<Vec<B
         }
         let mut begin = begin;
         if first == Some(&value) {
-            // What began before anything else returned can as well have read the first value.
+            // Reads that began by then can be treated as reading the initial value.
             let early = group.iter().skip(writes).take_while(|it| it.start <= changed).count();
             group[..writes + early].rotate_left(writes);
             let reads = if writes == 0 { group.len() } else { early };
@@ -190,7 +193,8 @@ fn blocks(accesses: &mut [Access], first: Option<&Value>) -> Option<Result<Vec<B
                         Reason::ReadTooEarly { read: read as usize, write: write as usize };
                     return Some(Err(Clash::new(vec![read], reason)));
                 }
-                // A write of unknown outcome that nobody read may as well never have taken effect.
+                // A write of unknown outcome that was never read can be treated as not having
+                // happened.
                 if !reads.is_empty() || write.end < u64::MAX {
                     blocks.extend(Block::new(accesses, begin..end, false));
                 }
@@ -204,7 +208,7 @@ fn blocks(accesses: &mut [Access], first: Option<&Value>) -> Option<Result<Vec<B
     Some(Ok(blocks))
 }
 
-/// The blocks in an order that respects real time.
+/// Sorts the blocks in an order that respects real time.
 pub(crate) fn in_order(blocks: &[Block]) -> Result<Vec<&Block>, Clash> {
     let mut zones: Vec<&Block> = blocks.iter().filter(|block| block.is_zone()).collect();
     zones.sort_unstable_by_key(|zone| zone.from);

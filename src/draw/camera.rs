@@ -1,72 +1,71 @@
-//! Which part of a run is seen, and how large.
+//! The viewport of a space-time diagram: scrolling and zoom.
 
 use super::shape::Point;
 use bivalent_wire::Axis;
 
-/// The room before the first step.
+/// The padding before the first step, in pixels.
 pub const LEAD: f64 = 18.0;
 
-/// The room around the lines.
+/// The margins around the process lines, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Margins {
-    /// At the left, for the processes' names.
+    /// The left margin, for the process names.
     pub names: f64,
-    /// Above, for events of no process.
+    /// The top margin, for events that belong to no process.
     pub above: f64,
-    /// Below, for the axis.
+    /// The bottom margin, for the axis.
     pub below: f64,
-    /// The least and the greatest distance of two lines.
+    /// The minimum and maximum distance between two process lines.
     pub rows: (f64, f64),
 }
 
 impl Margins {
-    /// Those of the page, and of pictures of its size.
+    /// The margins of the page's diagram and of full-size pictures.
     pub const USUAL: Self = Self { names: 40.0, above: 20.0, below: 22.0, rows: (14.0, 50.0) };
 
-    /// Those of a small picture.
+    /// The margins of a thumbnail.
     pub const SMALL: Self = Self { names: 26.0, above: 10.0, below: 4.0, rows: (3.0, 34.0) };
 }
 
-/// The distance of two steps at which a run begins to be shown.
+/// The initial distance between two steps, in pixels.
 pub const USUAL: f64 = 26.0;
 
-/// The greatest distance of two steps.
+/// The maximum distance between two steps, in pixels.
 const NEAREST: f64 = 140.0;
 
-/// The most steps that are ever in view: more would be a grey smear, and slow.
+/// The maximum number of steps in view. More would be illegible and slow to draw.
 pub const MOST_STEPS: u32 = 12_000;
 
-/// How long a run is: in steps, and in the units of its axis.
+/// The length of a run, in steps and in axis units.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Extent {
     pub steps: f64,
-    /// How many units: steps, Lamport time or microseconds.
+    /// The length in axis units: steps, Lamport time or microseconds.
     pub units: f64,
 }
 
-/// Where a drawing looks at.
+/// The viewport of a space-time diagram. It maps axis units and process rows to pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Camera {
-    /// What runs to the right.
+    /// The horizontal axis.
     pub axis: Axis,
     /// The drawing's width and height.
     pub size: Point,
-    /// The room around the lines.
     pub margins: Margins,
-    /// Pixels for a unit of the axis.
+    /// The scale, in pixels per axis unit.
     pub per: f64,
-    /// How far it looks from the beginning, in pixels.
+    /// The horizontal scroll offset, in pixels.
     pub left: f64,
-    /// How far it looks from the top, in pixels.
+    /// The vertical scroll offset, in pixels.
     pub top: f64,
-    /// The distance of two lines.
+    /// The distance between two process lines, in pixels.
     pub row: f64,
-    /// How many lines there are.
+    /// The number of process lines.
     pub rows: usize,
 }
 
 impl Camera {
-    /// A camera that looks at the beginning.
+    /// Creates a camera that shows the start of the run.
     pub fn new(axis: Axis, size: Point, rows: usize, extent: Extent) -> Self {
         let (margins, per) = (Margins::USUAL, USUAL / units_a_step(extent));
         let mut camera = Self { axis, size, margins, per, left: 0.0, top: 0.0, row: 0.0, rows };
@@ -74,7 +73,7 @@ impl Camera {
         camera
     }
 
-    /// Takes another size, or another number of lines.
+    /// Sets the size and the number of process lines.
     pub fn resize(&mut self, size: Point, rows: usize) {
         (self.size, self.rows) = (size, rows);
         let (least, most) = self.margins.rows;
@@ -88,60 +87,61 @@ impl Camera {
         (self.row * self.rows as f64 + above + below - self.size.1).max(0.0)
     }
 
-    /// Whether no line is out of view.
+    /// True if all process lines are visible.
     pub fn fits_in_height(&self) -> bool {
         self.most_top() <= 0.0
     }
 
-    /// The width of what is seen of the run.
+    /// Returns the width available for the run, in pixels.
     pub fn room(&self) -> f64 {
         (self.size.0 - self.margins.names).max(1.0)
     }
 
-    /// Where the axis begins, before anything is moved.
+    /// Returns the x coordinate of the axis origin, before scrolling.
     fn origin(&self) -> f64 {
         self.margins.names + LEAD
     }
 
-    /// Where a unit of the axis lies.
+    /// Converts an axis position to an x coordinate.
     pub fn x(&self, unit: f64) -> f64 {
         self.origin() + unit * self.per - self.left
     }
 
-    /// The unit that lies at a point.
+    /// Converts an x coordinate to an axis position.
     pub fn unit(&self, x: f64) -> f64 {
         (x - self.origin() + self.left) / self.per
     }
 
-    /// Where a line lies.
+    /// Returns the y coordinate of a process line.
     pub fn y(&self, row: usize) -> f64 {
         self.margins.above + (row as f64 + 0.5) * self.row - self.top
     }
 
-    /// The line nearest to a point.
+    /// Returns the process line nearest to `y`.
     pub fn row_at(&self, y: f64) -> usize {
         let row = ((y - self.margins.above + self.top) / self.row).floor().max(0.0);
         (row as usize).min(self.rows.saturating_sub(1))
     }
 
-    /// The units at the edges of what is seen.
+    /// Returns the axis positions of the left and right edges of the view.
     pub fn window(&self) -> (f64, f64) {
         (self.unit(self.margins.names), self.unit(self.size.0))
     }
 
-    /// The distance of two steps, on average.
+    /// Returns the mean distance between two steps, in pixels.
     pub fn spacing(&self, extent: Extent) -> f64 {
         self.per * units_a_step(extent)
     }
 
     fn clamp(&mut self, extent: Extent) {
         let long = extent.units * self.per + 2.0 * LEAD;
-        // The end may come as far in as the middle, so that it is seen what has not happened yet.
+        // Allow the end of the run to scroll to the middle, so that there is visible space for
+        // later steps.
         self.left = self.left.clamp(0.0, (long - self.room() * 0.5).max(0.0));
         self.top = self.top.clamp(0.0, self.most_top());
     }
 
-    /// Makes everything larger around a point.
+    /// Zooms by `factor`, keeping the point at `x` fixed.
     pub fn zoom(&mut self, factor: f64, x: f64, extent: Extent) {
         let x = x.max(self.margins.names);
         let unit = self.unit(x);
@@ -150,7 +150,7 @@ impl Camera {
         self.clamp(extent);
     }
 
-    /// A scale that is neither too near nor too far.
+    /// Clamps a scale to the allowed zoom range.
     fn within(&self, per: f64, extent: Extent) -> f64 {
         let step = units_a_step(extent);
         let farthest = self.room() / f64::from(MOST_STEPS);
@@ -158,7 +158,8 @@ impl Camera {
         per.clamp(fitting.min(USUAL).max(farthest) / step, NEAREST / step)
     }
 
-    /// Zooms in until two steps are this far apart, and shows all of a run or what is around `unit`.
+    /// Zooms in until steps are `spacing` pixels apart, then shows the whole run or the part around
+    /// `unit`. Never zooms out.
     pub fn widen(&mut self, spacing: f64, unit: f64, extent: Extent) {
         let per = self.within(spacing / units_a_step(extent), extent);
         if per > self.per {
@@ -167,19 +168,19 @@ impl Camera {
         }
     }
 
-    /// Moves what is seen.
+    /// Scrolls the view.
     pub fn pan(&mut self, (dx, dy): Point, extent: Extent) {
         (self.left, self.top) = (self.left + dx, self.top + dy);
         self.clamp(extent);
     }
 
-    /// Shows all of a run, or as much as can be shown around `unit`.
+    /// Zooms out to show the whole run, or as much as possible around `unit`.
     pub fn fit(&mut self, unit: f64, extent: Extent) {
         self.per = self.within(0.0, extent);
         self.show(unit, extent);
     }
 
-    /// Looks at the beginning, or at `unit` if the end is out of view then.
+    /// Scrolls to the start, or to `unit` if the run does not fit.
     fn show(&mut self, unit: f64, extent: Extent) {
         (self.left, self.top) = (0.0, 0.0);
         if extent.units * self.per + LEAD > self.room() {
@@ -187,7 +188,7 @@ impl Camera {
         }
     }
 
-    /// Moves so that `unit` is in view.
+    /// Scrolls horizontally to bring `unit` into view.
     pub fn follow(&mut self, unit: f64, extent: Extent) {
         let (x, room) = (self.x(unit) - self.margins.names, self.room());
         if x < room * 0.05 || x > room * 0.9 {
@@ -196,7 +197,7 @@ impl Camera {
         self.clamp(extent);
     }
 
-    /// Moves so that a line is in view.
+    /// Scrolls vertically to bring a process line into view.
     pub fn reveal(&mut self, row: usize, extent: Extent) {
         let y = self.y(row);
         let Margins { above, below, .. } = self.margins;
@@ -205,7 +206,8 @@ impl Camera {
         self.clamp(extent);
     }
 
-    /// Looks along another axis: `unit` of it lies where `was` lay.
+    /// Switches to another axis, so that `unit` on the new axis appears where `was` did on the old
+    /// one.
     pub fn turn(&mut self, axis: Axis, was: f64, unit: f64, before: Extent, extent: Extent) {
         let (x, spacing) = (self.x(was), self.spacing(before));
         self.axis = axis;
@@ -215,7 +217,7 @@ impl Camera {
     }
 }
 
-/// How many units a step takes, on average.
+/// Returns the mean number of axis units per step.
 fn units_a_step(extent: Extent) -> f64 {
     (extent.units / extent.steps.max(1.0)).max(1e-3)
 }

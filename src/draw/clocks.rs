@@ -1,8 +1,8 @@
-//! The timestamps that logical clocks give to the events of a run, whatever protocol it is of.
+//! Lamport, vector and hybrid logical timestamps for the events of a run of any protocol.
 //!
-//! A vector clock (Fidge 1988, Mattern 1988) counts for each process how many of its events are known: an event knows
-//! what its causes knew, and itself. A hybrid clock (Kulkarni, Demirbas, Madeppa, Avva, Leone 2014) stays as near to the
-//! physical clocks as they are to each other.
+//! A vector clock (Fidge 1988, Mattern 1988) counts, for each process, its events in the causal
+//! past of an event, including the event itself. A hybrid logical clock (Kulkarni, Demirbas,
+//! Madeppa, Avva, Leone 2014) stays as close to the physical clocks as they are to each other.
 
 use super::diagram::SMALL;
 use super::story::{Relation, Story};
@@ -12,27 +12,27 @@ use bivalent_wire::{Clocks, EventView, Hybrid};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 
-/// What stands between the timestamps of several clocks.
+/// The separator between the timestamps of different clocks.
 const BETWEEN: &str = " · ";
 
 const LAMPORT: Phrase = phrase!("Lamport", "Lamport");
 const HYBRID: Phrase = phrase!("Hybrid", "混合");
 
-/// The timestamps of a run's events, as far as its beginning is known.
+/// The timestamps of a run's events, for the prefix of the run that has been loaded.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Timestamps {
     clocks: Clocks,
     /// The steps that the protocol's own Lamport clocks do not count as events.
     uncounted: BTreeSet<u32>,
-    /// By step.
+    /// The vector timestamps, by step.
     vectors: Vec<Vec<u32>>,
     hybrids: Vec<Hybrid>,
-    /// The width of a usual one.
+    /// The width of a typical label, in pixels.
     width: f64,
 }
 
-/// The timestamps of a run's events by step, as far as its beginning is known. Physical clocks count in ticks of so
-/// many microseconds.
+/// Computes the timestamps by step for the loaded prefix of a run. `tick` is the resolution of the
+/// physical clocks, in microseconds.
 pub fn hybrid_timestamps(story: &Story, tick: u64) -> Vec<Hybrid> {
     let mut stamps: Vec<Hybrid> = Vec::new();
     for (step, event) in story.range(..) {
@@ -42,7 +42,8 @@ pub fn hybrid_timestamps(story: &Story, tick: u64) -> Vec<Hybrid> {
         let known = event.causes.iter().filter_map(|cause| stamps.get(*cause as usize));
         let latest = known.max().copied().unwrap_or_default();
         let own = event.reading.unwrap_or(event.time) / tick;
-        // A copy that the network or a hand made is as old as the original.
+        // Duplicating a message is not an event of a process, so the copy keeps the original's
+        // timestamp.
         stamps.push(if event.process.is_some() { latest.next(own) } else { latest });
     }
     stamps
@@ -79,12 +80,12 @@ impl Timestamps {
         Self { clocks, uncounted, vectors, hybrids, width: width(&sample.join(BETWEEN), SMALL) }
     }
 
-    /// The distance of two steps at which most timestamps have room, above the line or below it.
+    /// Returns the distance between steps at which most labels fit above or below the line.
     pub fn spacing(&self) -> f64 {
         self.width * 0.6
     }
 
-    /// The timestamp of an event as it is written at it; nothing if no clock is chosen.
+    /// Returns the label of an event, or `None` if no selected clock gives it a timestamp.
     pub fn text(&self, event: &EventView) -> Option<String> {
         event.process?;
         let counts = !self.uncounted.contains(&event.step);
@@ -96,7 +97,7 @@ impl Timestamps {
         (!all.is_empty()).then(|| all.join(BETWEEN))
     }
 
-    /// How each clock tells which of two events happened before the other, or that it cannot tell.
+    /// Explains, for each selected clock, what its timestamps reveal about the order of two events.
     pub fn compared(
         &self,
         [one, other]: [&EventView; 2],
@@ -146,14 +147,14 @@ impl Timestamps {
     }
 }
 
-/// Returns true if a step has a timestamp of its own: its process stamped it or advanced its Lamport clock.
+/// True if a step has a timestamp of its own: its process stamped it or advanced its Lamport clock.
 fn ticks(story: &Story, event: &EventView) -> bool {
     let mut causes = event.causes.iter().filter_map(|cause| story.get(cause));
     let previous = causes.rfind(|cause| cause.process == event.process);
     event.clock.is_some() || event.lamport > previous.map_or(0, |previous| previous.lamport)
 }
 
-/// What two timestamps tell of which only the order counts, the lower first.
+/// Explains what two scalar timestamps (the lower one first) reveal about causality.
 fn ordered(clock: Phrase, [a, b]: [String; 2], language: Language) -> String {
     let clock = clock.say(language);
     match a == b {
@@ -179,8 +180,9 @@ fn written(vector: &[u32]) -> String {
 mod tests {
     use super::*;
 
-    /// Nine messages between four nodes, from an exercise of Cambridge's course on distributed systems, with the order of
-    /// events at each node: a message that is sent, or received if it is negative.
+    /// Nine messages between four nodes, from an exercise of Cambridge's distributed systems
+    /// course. Each node's events are listed in order: a positive number sends that message, a
+    /// negative one receives it.
     const ORDER: [(u32, &[i32]); 4] = [
         (0, &[1, 2, 3, -7, 8]),
         (1, &[-1, 4, 5, -8, -9]),
@@ -188,7 +190,7 @@ mod tests {
         (3, &[-3, -4, -6]),
     ];
 
-    /// The timestamps at which each message is received, as in the model answer: Lamport's, and the vector.
+    /// The Lamport and vector timestamp of each receive event, from the model answer.
     const RECEIVED: [(u32, [u32; 4]); 9] = [
         (2, [1, 1, 0, 0]),
         (3, [2, 0, 1, 0]),
@@ -201,7 +203,7 @@ mod tests {
         (11, [5, 5, 5, 0]),
     ];
 
-    /// Plays the exercise: whoever can takes its next step.
+    /// Runs the exercise: each node takes its next step as soon as it can.
     fn exercise() -> (Story, Vec<u32>) {
         let (mut story, mut sent, mut received) = (Story::default(), [0_u32; 10], vec![0; 9]);
         story.insert(EventView::default());

@@ -1,4 +1,4 @@
-//! A cut through a run: what each process had done at some moment, which need not be the same one for all.
+//! Cuts of a run: a prefix of each process's events, and whether it is consistent.
 
 use super::layout::{Layout, Run};
 use super::shape::Point;
@@ -6,46 +6,48 @@ use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Axis, EventView, Passage};
 
-/// How far behind its last event a cut crosses a process's line, where that is not half a step.
+/// The minimum distance between a cut and the last event inside it, in pixels.
 const BEHIND: f64 = 5.0;
 
-/// For each process the last step that lies within.
+/// A cut, given by the last included step of each process.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cut(Vec<u32>);
 
-/// The order of a run's events in which a consistent cut is a moment: all that lies within comes first. The proof of
-/// theorem 1 of Chandy and Lamport (1985) swaps neighbours until it is reached; no process can tell it from the real one.
+/// A reordering of a run's events in which all events inside a consistent cut come first. The proof
+/// of Theorem 1 of Chandy and Lamport (1985) reaches it by swapping adjacent events. No process can
+/// distinguish it from the real order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Straight {
-    /// By step.
+    /// The new position of each step.
     places: Vec<u32>,
-    /// The place of the last event within.
+    /// The position of the last event inside the cut.
     front: u32,
 }
 
 impl Straight {
-    /// Where a step lies in this order.
+    /// Returns the position of a step in this order.
     pub fn place(&self, step: u32) -> f64 {
         f64::from(self.places.get(step as usize).copied().unwrap_or(step))
     }
 }
 
-/// What a cut leaves apart.
+/// The messages that cross a cut.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Severed<'a> {
-    /// The messages that have arrived within and were sent outside: there was no such moment.
+    /// Orphan messages: received inside the cut but sent outside it. They make the cut
+    /// inconsistent.
     pub guilty: Vec<(&'a EventView, &'a Passage)>,
-    /// How many messages are under way at the cut.
+    /// The number of messages in transit at the cut.
     pub under_way: usize,
 }
 
 impl Cut {
-    /// A straight one, behind a step.
+    /// Creates a vertical cut just after `step`.
     pub fn behind(step: u32, processes: usize) -> Self {
         Self(vec![step; processes])
     }
 
-    /// The same cut with another last step of one process.
+    /// Returns a copy in which `step` is the last included step of `process`.
     pub fn moved(&self, process: u32, step: u32) -> Self {
         let mut cut = self.clone();
         if let Some(last) = cut.0.get_mut(process as usize) {
@@ -58,7 +60,7 @@ impl Cut {
         self.0.get(process as usize).is_some_and(|last| step <= *last)
     }
 
-    /// What it leaves apart of a run, as far as that is known.
+    /// Returns the messages that cross the cut, among the loaded events.
     pub fn severed<'a>(&self, run: Run<'a>) -> Severed<'a> {
         let mut severed = Severed::default();
         for event in run.story.values() {
@@ -76,13 +78,13 @@ impl Cut {
         severed
     }
 
-    /// The run's events with all that lies within before all others.
+    /// Reorders the run's events so that those inside the cut come first.
     pub fn straighten(&self, run: Run<'_>) -> Straight {
         let steps = run.end(Axis::Order) as u32;
         let first = self.0.iter().copied().min().unwrap_or_default();
         let is_within = |step: &u32| {
             let process = run.story.get(step).and_then(|event| event.process);
-            // What happens at no process stays before what comes after it in the whole cut.
+            // An event of no process is inside only if it is inside for every process.
             process.map_or(*step <= first, |process| self.contains(process, *step))
         };
         let (within, after): (Vec<u32>, Vec<u32>) = (0..=steps).partition(is_within);
@@ -93,7 +95,7 @@ impl Cut {
         Straight { places, front: (within.len() as u32).saturating_sub(1) }
     }
 
-    /// Where it crosses the line of a process.
+    /// Returns the point at which the cut crosses a process's line.
     pub fn crossing(&self, layout: &Layout<'_>, process: u32) -> Option<Point> {
         let step = *self.0.get(process as usize)?;
         let x = layout.x(step).or_else(|| {
@@ -112,12 +114,12 @@ impl Cut {
 }
 
 impl Severed<'_> {
-    /// True if there could have been a moment at which all looked like this.
+    /// True if no message is received inside the cut and sent outside it.
     pub fn is_consistent(&self) -> bool {
         self.guilty.is_empty()
     }
 
-    /// Whether there could have been a moment at which all looked like this, and if not, because of which message.
+    /// Describes whether the cut is consistent and, if not, names an orphan message.
     pub fn told(&self, run: Run<'_>, language: Language) -> String {
         let Some((event, passage)) = self.guilty.first() else {
             let count = self.under_way;
@@ -184,7 +186,7 @@ mod tests {
         assert!(told.starts_with("Not a consistent cut: "), "{told}");
     }
 
-    /// The proof of Chandy and Lamport: what changes places is never cause and effect.
+    /// As in Chandy and Lamport's proof, the reordering never swaps a cause and its effect.
     #[test]
     fn the_events_of_a_consistent_cut_can_all_come_first() {
         let (view, story) = crossed();

@@ -1,11 +1,11 @@
-//! Another delivery for a message: where its arrow can end, as far as the run so far tells.
+//! Checks where the arrival of a message can be moved while the user drags its arrow.
 //!
-//! The engine has the last word; this is what is shown while an arrow is dragged.
+//! This is a preview based on the loaded events. The engine makes the final decision.
 
 use super::layout::Run;
 use bivalent_wire::{Axis, Turn};
 
-/// A message and what binds its arrival.
+/// A message whose arrival the user is moving.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Delivery {
     pub message: String,
@@ -13,25 +13,25 @@ pub struct Delivery {
     pub sent: u32,
     pub from: u32,
     pub to: u32,
-    /// What it says, in words.
+    /// A description of its content.
     pub text: String,
-    /// The step in which it arrives; nothing if it is under way.
+    /// The step in which it arrives; `None` if it is in transit.
     pub arrival: Option<u32>,
 }
 
-/// Why a message cannot arrive somewhere.
+/// The reason why a message cannot arrive at a given step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Hindrance {
-    /// It is sent in this step.
+    /// The arrival would precede the send, which is in this step.
     BeforeSent(u32),
-    /// The receiver stands still then.
+    /// The receiver is paused at that step.
     Paused,
-    /// The links keep the order of sending, and this message would be on the other side of it.
+    /// Links are FIFO, and the message would be reordered with this one.
     Overtakes(String),
 }
 
 impl Delivery {
-    /// What binds the arrival of a message, if it is under way or arrives in a known step.
+    /// Looks up a message that is in transit or arrives in a loaded step.
     pub fn of(run: Run<'_>, message: &str) -> Option<Self> {
         let arrived = run.story.values().rev().find_map(|event| {
             let passage = event.received.as_ref().filter(|passage| passage.id == message)?;
@@ -57,20 +57,20 @@ impl Delivery {
         })
     }
 
-    /// The step that its arrival would be at a place on an axis.
+    /// Returns the arrival step that corresponds to a position on an axis.
     pub fn step_at(&self, run: Run<'_>, axis: Axis, place: f64) -> u32 {
         let last = run.view.steps;
         if axis == Axis::Order {
             return (place.round().max(0.0) as u32).min(last + 1);
         }
-        // Only the receiver's own events are in its way: it arrives before the next of them.
+        // Only the receiver's own events matter: the message arrives before the next one.
         let at_receiver = |process: Option<u32>| process == Some(self.to);
         let mut after = run.story.values().filter(|event| at_receiver(event.process));
         let next = after.find(|event| run.unit_of(axis, event) >= place);
         next.map_or(last + 1, |event| event.step)
     }
 
-    /// Why it cannot arrive as a step, as far as can be seen from here.
+    /// Returns the reason why the message cannot arrive at `step`, if the loaded events show one.
     pub fn hindrance(&self, run: Run<'_>, step: u32) -> Option<Hindrance> {
         if step <= self.sent {
             return Some(Hindrance::BeforeSent(self.sent));
@@ -82,8 +82,8 @@ impl Delivery {
         overtaken.map(Hindrance::Overtakes)
     }
 
-    /// What stands fast of the run if it arrives as a step: all before, and of what is done by hand
-    /// nothing after.
+    /// True if the receiver is paused at `step`. Only the steps before both the old and the new
+    /// arrival count, because later ones are recomputed.
     fn receiver_is_paused(&self, run: Run<'_>, step: u32) -> bool {
         let fast = step.min(self.arrival.unwrap_or(step));
         let turns = run.story.chunks().flat_map(|(_, chunk)| &chunk.turns);
@@ -105,7 +105,7 @@ impl Delivery {
     }
 }
 
-/// A message's send number, by its name: `2-4`, or `2-4.1` for a copy.
+/// Parses the send number from a message ID: `2-4`, or `2-4.1` for a duplicate.
 fn nth(message: &str) -> Option<u32> {
     message.split_once('-')?.1.split('.').next()?.parse().ok()
 }

@@ -1,5 +1,5 @@
-//! Lamport's space-time diagram: a line for each process, an arrow for each message, time to the
-//! right.
+//! Lamport's space-time diagram: a line per process and an arrow per message, with time running to
+//! the right.
 
 use super::camera::Camera;
 use super::clocks::Timestamps;
@@ -16,62 +16,62 @@ use super::wrap::width;
 use bivalent_wire::{Axis, EventKind, EventView, Turn};
 use std::collections::BTreeMap;
 
-/// The size of a process's name.
+/// The font size of process names.
 const NAME: f64 = 13.0;
 
-/// The size of small words.
+/// The font size of small labels.
 pub const SMALL: f64 = 11.0;
 
-/// The size of the teeth in the lines of what lies.
+/// The amplitude of the zigzag that marks Byzantine processes and forged messages.
 const TEETH: f64 = 2.4;
 
-/// The least height of a row in which timestamps have room beside the events.
+/// The minimum row height at which timestamps are drawn.
 const STAMPED: f64 = 20.0;
 
-/// What stands in the place of a timestamp that is to be worked out.
+/// The placeholder for a hidden timestamp.
 const HIDDEN: &str = "?";
 
-/// The least distance of two numbers of the axis.
+/// The minimum distance between two axis labels.
 const APART: f64 = 76.0;
 
-/// What is set off in a drawing.
+/// The highlights and optional layers of a space-time diagram.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Marks<'a> {
-    /// The event under the pointer, and what has to do with it.
+    /// The event under the pointer, with its causal past and future.
     pub cone: Option<&'a Cone>,
-    /// The steps that prove something.
+    /// The steps highlighted as evidence for a verdict.
     pub lit: &'a [u32],
-    /// The message whose arrow was chosen.
+    /// The ID of the selected message.
     pub chosen: Option<&'a str>,
-    /// Where the arrow would go that is being dragged.
+    /// The preview of the arrow that is being dragged.
     pub ghost: Option<&'a Ghost>,
-    /// The timestamps of the clocks that were chosen.
+    /// The timestamps of the selected clocks.
     pub clocks: Option<&'a Timestamps>,
-    /// Whether timestamps are hidden, but for the event under the pointer.
+    /// True if timestamps are hidden, except at the event under the pointer.
     pub hides: bool,
     /// A cut through the run.
     pub cut: Option<&'a Cut>,
-    /// Whether the present is drawn as such: not in a picture that ends there.
+    /// True to mark the current step. False for a picture that ends there.
     pub present: bool,
 }
 
-/// An arrow that is being dragged to another delivery.
+/// The preview of an arrow that is being dragged to another arrival step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ghost {
     pub message: String,
-    /// Where it is sent, from the left.
+    /// The x coordinate of the arrow's tail.
     pub tail: f64,
     pub from: u32,
     pub to: u32,
-    /// Where the head is, from the left.
+    /// The x coordinate of the arrow's head.
     pub x: f64,
-    /// Whether it cannot arrive there.
+    /// True if the message cannot arrive there.
     pub barred: bool,
-    /// What would happen there, or why it cannot, in words.
+    /// A label that says what would happen, or why the move is impossible.
     pub words: String,
 }
 
-/// The diagram of a run under a camera, as a list of shapes from the lowest to the uppermost.
+/// Draws a run as seen through `camera`. Returns the shapes in painting order.
 pub fn diagram(run: Run<'_>, camera: &Camera, marks: &Marks<'_>) -> Vec<Shape> {
     let layout = Layout::new(run, camera);
     let mut drawing = Drawing { layout, marks, shapes: Vec::new() };
@@ -93,7 +93,7 @@ struct Drawing<'a> {
     shapes: Vec<Shape>,
 }
 
-/// What a process's line says of it.
+/// The process state that a segment of its line shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Being {
     Up,
@@ -115,12 +115,12 @@ impl<'a> Drawing<'a> {
         self.layout.camera
     }
 
-    /// The bottom of the lines.
+    /// Returns the y coordinate of the bottom of the plot area.
     fn floor(&self) -> f64 {
         self.camera().size.1 - self.camera().margins.below
     }
 
-    /// The left end of what is seen of the run.
+    /// Returns the x coordinate of the left edge of the plot area.
     fn left(&self) -> f64 {
         self.camera().margins.names
     }
@@ -129,7 +129,7 @@ impl<'a> Drawing<'a> {
         self.camera().size.0
     }
 
-    /// The tone of something that began in one step and ended in another.
+    /// Returns the tone of an event or message that spans the given steps.
     fn tone(&self, began: u32, ended: u32) -> Tone {
         let Some(cone) = self.marks.cone else {
             let is_later = self.marks.present && ended > self.layout.run.view.step;
@@ -143,11 +143,11 @@ impl<'a> Drawing<'a> {
         }
     }
 
-    /// Parts the run by the kinds of messages, as figures in papers do: where the first one of the next kind
-    /// is sent, another phase begins.
+    /// Divides the run into phases by message kind, as figures in papers do. A phase begins with
+    /// the first message of the next kind.
     fn phases(&mut self) {
         let (layout, kinds) = (self.layout, &self.layout.run.view.kinds);
-        // Small pictures have no axis either.
+        // Thumbnails have neither an axis nor phases.
         if layout.detail.far || self.camera().margins.below < SMALL {
             return;
         }
@@ -176,7 +176,7 @@ impl<'a> Drawing<'a> {
         }
     }
 
-    // Lines.
+    // Process lines.
 
     fn lives(&mut self) {
         let rows = self.camera().rows;
@@ -204,11 +204,11 @@ impl<'a> Drawing<'a> {
                 self.stretch(Role::Unknown, end, self.right(), y);
             }
         }
-        // What looks alike lies together, and is drawn in one go.
+        // Group shapes of the same style, so that they are drawn in one batch.
         self.shapes[first..].sort_by_key(|shape| shape.role);
     }
 
-    /// When each process went down, came back, stood still and went on.
+    /// Returns the x coordinates at which each process crashed, recovered, paused or resumed.
     fn turns(&self) -> BTreeMap<u32, Vec<(f64, Being)>> {
         let mut turns: BTreeMap<u32, Vec<(f64, Being)>> = BTreeMap::new();
         for event in self.turning() {
@@ -225,7 +225,7 @@ impl<'a> Drawing<'a> {
         turns
     }
 
-    /// Since when each traitor is one.
+    /// Returns the x coordinate at which each Byzantine process became Byzantine.
     fn treasons(&self) -> BTreeMap<u32, f64> {
         let mut since = BTreeMap::new();
         for event in self.turning() {
@@ -236,7 +236,7 @@ impl<'a> Drawing<'a> {
         since
     }
 
-    /// The events in which something became of a process that lasts.
+    /// Returns the events that change a process's status, make it Byzantine or change a partition.
     fn turning(&self) -> impl Iterator<Item = &'a EventView> {
         let story = self.layout.run.story;
         let steps = story.chunks().flat_map(|(_, chunk)| &chunk.turns);
@@ -261,7 +261,7 @@ impl<'a> Drawing<'a> {
         }
     }
 
-    /// Shades the rows of processes that are cut off, for as long as they are.
+    /// Shades the rows of partitioned processes for the duration of the partition.
     fn cut_offs(&mut self) {
         let end = self.camera().x(self.layout.run.end(self.camera().axis));
         let mut since: BTreeMap<u32, f64> = BTreeMap::new();
@@ -324,7 +324,7 @@ impl<'a> Drawing<'a> {
             return;
         }
         let role = if matches!(way.fate, Fate::UnderWay(_)) { Role::UnderWay } else { Role::Arrow };
-        // The line ends within the head, which is sharper than the line.
+        // End the line inside the arrowhead, so that it does not blunt the tip.
         let neck = if lost { end } else { short_of(from, end, detail.head * 0.6) };
         if way.forged {
             zigzag(from, neck, TEETH * 0.75).into_iter().for_each(|tooth| add(role, tooth));
@@ -364,7 +364,7 @@ impl<'a> Drawing<'a> {
         self.rings();
     }
 
-    /// Events from afar: what is nearer than a pixel becomes one stroke.
+    /// Draws events as ticks when zoomed out. Events less than a pixel apart merge.
     fn ticks(&mut self) {
         let mut ticks: BTreeMap<(Tone, u64), Vec<(f64, f64)>> = BTreeMap::new();
         for event in self.layout.events().filter(|event| is_drawn(event)) {
@@ -405,13 +405,13 @@ impl<'a> Drawing<'a> {
         self.shapes.append(&mut dots);
     }
 
-    /// Decisions at any distance, proposals from near by.
+    /// Draws badges for decisions at any zoom, and for proposals when zoomed in.
     fn badges(&mut self) {
         let detail = self.layout.detail;
         let radius = (detail.spacing * 0.45).clamp(3.2, 8.0).min(self.camera().row * 0.26);
         let mut badges = Vec::new();
         for event in self.layout.events() {
-            // At the start several may propose at once.
+            // The start step has no badge, because several processes may propose in it.
             let proposed = event.proposed.filter(|_| !detail.far && event.process.is_some());
             let value = event.decided.or(proposed);
             let Some(value) = value else { continue };
@@ -431,7 +431,7 @@ impl<'a> Drawing<'a> {
         self.shapes.append(&mut badges);
     }
 
-    /// The rings around the events that are pointed at, present, or proof of something.
+    /// Draws rings around the hovered event, the current event and the witnesses of a verdict.
     fn rings(&mut self) {
         let radius = self.layout.detail.dot + 5.0;
         let now = self.marks.present.then_some(self.layout.run.view.step);
@@ -448,17 +448,18 @@ impl<'a> Drawing<'a> {
         }
     }
 
-    /// The timestamp of each event, by the clocks that were chosen or by the protocol's own: on the side of the line on which its
-    /// message's arrow is not.
+    /// Draws each event's timestamp, from the selected clocks or the protocol's own, on the side of
+    /// the line away from its arrow.
     fn timestamps(&mut self) {
         let (layout, dot) = (self.layout, self.layout.detail.dot);
         if layout.detail.far || self.camera().row < STAMPED {
             return;
         }
-        // Not beyond the middle between two lines, and clear of the ring around the present event if there is room.
+        // Stay within half a row, and clear the ring of the current event if possible.
         let gap = (self.camera().row * 0.5 - dot - 8.0).clamp(2.0, 7.0);
         let pointed = self.marks.cone.map(|cone| cone.step);
-        // Where they would overlap, the first has the room, by line and side of it.
+        // The right edge of the last label, by line and side. If two labels overlap, the first
+        // wins.
         let mut ends: BTreeMap<(u32, bool), f64> = BTreeMap::new();
         for event in layout.events() {
             let chosen = self.marks.clocks.and_then(|clocks| clocks.text(event));
@@ -474,7 +475,7 @@ impl<'a> Drawing<'a> {
             let is_arrow_above =
                 other.and_then(|other| layout.y(other)).is_some_and(|other| other < y);
             let mut has_room = |is_below: bool| {
-                // The protocol's own are short, and all on one side of their arrows.
+                // The protocol's own timestamps are short and never switch sides.
                 let end = ends.entry((process, is_below && is_chosen)).or_insert(f64::MIN);
                 let has_room = x - half >= *end + 2.0;
                 if has_room {
@@ -504,7 +505,7 @@ impl<'a> Drawing<'a> {
         }
     }
 
-    /// The cut from the uppermost line to the lowest, and the messages that cannot have come by then.
+    /// Draws the cut across all lines and marks its orphan messages.
     fn cut(&mut self) {
         let Some(cut) = self.marks.cut else { return };
         let layout = self.layout;
@@ -523,11 +524,11 @@ impl<'a> Drawing<'a> {
         }
     }
 
-    // An arrow that is dragged.
+    // The dragged arrow.
 
-    /// Shades where the arrow cannot end, since it begins later.
+    /// Shades the part of the receiver's line before the send, where the arrow cannot end.
     fn barred(&mut self) {
-        // A message that is only being drawn can end anywhere.
+        // A new message that is being drawn can end anywhere.
         let Some(ghost) = self.marks.ghost.filter(|ghost| !ghost.message.is_empty()) else {
             return;
         };
@@ -557,7 +558,7 @@ impl<'a> Drawing<'a> {
         self.shapes.push(text(Role::Label, (x, y), ghost.words.clone(), 12.0, anchor));
     }
 
-    // What lies around it.
+    // Margins and axis.
 
     fn margins(&mut self) {
         let (right, floor, bottom) = (self.right(), self.floor(), self.camera().size.1);
@@ -603,7 +604,7 @@ impl<'a> Drawing<'a> {
         }
     }
 
-    /// The present step's name, on the axis.
+    /// Draws the label of the current step on the axis.
     fn flag(&mut self) {
         let (x, floor) = (self.layout.present(), self.floor());
         let name = number(self.layout.run.present(self.camera().axis), self.camera().axis);
@@ -618,7 +619,7 @@ impl<'a> Drawing<'a> {
     }
 }
 
-/// A clasp before the end of a way, which holds what is on it.
+/// Returns the bar in front of the arrow of a held message.
 fn clasp(from: Point, end: Point, size: f64) -> Form {
     let (ux, uy) = direction(from, end);
     let (out, side) = (size * 0.5, size * 0.8);
@@ -626,12 +627,12 @@ fn clasp(from: Point, end: Point, size: f64) -> Form {
     bar(from, tip, side)
 }
 
-/// Whether an event shows at all: that nothing was pending is no event of anybody's.
+/// True if the event has a mark on a process line. Idle steps and the start have none.
 fn is_drawn(event: &EventView) -> bool {
     !matches!(event.kind, EventKind::Idle | EventKind::Start)
 }
 
-/// An event on its line, by what happened.
+/// Draws the symbol of an event, which depends on its kind.
 fn face(event: &EventView, at: Point, radius: f64, add: &mut impl FnMut(Role, Form)) {
     match (event.turn, event.kind) {
         (Some(Turn::Crash), _) => {
@@ -642,14 +643,14 @@ fn face(event: &EventView, at: Point, radius: f64, add: &mut impl FnMut(Role, Fo
         (_, EventKind::Refused) => add(Role::Hollow, square(at, radius)),
         (_, EventKind::Act) => add(Role::Dot, square(at, radius)),
         (_, EventKind::Timer | EventKind::Choose) => add(Role::Dot, diamond(at, radius)),
-        // The bar at the end of its arrow says it.
+        // The bar at the end of its arrow already shows the loss.
         (_, EventKind::Lost) => add(Role::Dot, Form::Circle(at, radius * 0.4)),
         _ if event.ignored.is_some() => add(Role::Hollow, Form::Circle(at, radius * 0.9)),
         _ => add(Role::Dot, Form::Circle(at, radius)),
     }
 }
 
-/// A value's badge; `double` rings a decision.
+/// Draws a value's badge. `double` adds the ring that marks a decision.
 fn badge(
     (value, text): (u32, String),
     at: Point,
@@ -673,7 +674,7 @@ fn badge(
     }
 }
 
-/// A round number of units, at least so many.
+/// Returns the smallest round tick interval that is at least `least` units.
 fn round_step(least: f64, axis: Axis) -> f64 {
     let smallest = if axis == Axis::Time { 100.0 } else { 1.0 };
     let mut step: f64 = smallest;
@@ -687,12 +688,12 @@ fn round_step(least: f64, axis: Axis) -> f64 {
     step
 }
 
-/// A place on an axis, as short as can be.
+/// Formats an axis position compactly.
 fn number(unit: f64, axis: Axis) -> String {
     if axis != Axis::Time {
         return format!("{}", unit.round() as i64);
     }
-    // Cut off and not rounded, as wherever a time is told.
+    // Truncate instead of rounding, as everywhere else that a time is displayed.
     let tenths = unit.round() as i64 / 100;
     match (tenths / 10, tenths % 10) {
         (ms, 0) => format!("{ms} ms"),

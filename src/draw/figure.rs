@@ -1,4 +1,4 @@
-//! A run's diagram as a picture that stands by itself: for the gallery, for exports, for previews.
+//! A run's space-time diagram as a standalone SVG, for the gallery, exports and previews.
 
 use super::camera::{Camera, LEAD, Margins, USUAL};
 use super::clocks::Timestamps;
@@ -13,43 +13,43 @@ use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{EventView, Figure, Note, View, heading};
 
-/// The size of a small picture.
+/// The size of a thumbnail.
 const SMALL: (f64, f64) = (336.0, 168.0);
 
-/// The most steps in a small picture: the last ones, since the end is the news.
+/// The maximum number of steps in a thumbnail. It shows the last ones, which contain the outcome.
 const SMALL_STEPS: u32 = 96;
 
-/// The distance of two lines in a large picture.
+/// The distance between two process lines in a full-size picture.
 const ROW: f64 = 42.0;
 
-/// The least and the greatest width of a large one.
+/// The minimum and maximum width of a full-size picture.
 const WIDTHS: (f64, f64) = (560.0, 20_000.0);
 
-/// The room for the words above and below a large one.
+/// The heights of the header and the footer of a full-size picture.
 const HEADING: f64 = 52.0;
 const FOOTING: f64 = 30.0;
 
-/// How far words are from the sides of a large one, and the size of all but its title.
+/// The side padding of the text, and the font size of all text except the title.
 const SIDE: f64 = 16.0;
 const SIZE: f64 = 12.0;
 
-/// How far the last line is from the bottom.
+/// The distance between the last line of text and the bottom edge.
 const FOOT: f64 = 12.0;
 
-/// The room above the notes, that for the step of each, and the distance of two lines.
+/// The gap above the notes, the width of their step column, and the line height.
 const GAP: f64 = 6.0;
 const STEP: f64 = 80.0;
 const LINE: f64 = 18.0;
 
-/// The diagram of a run up to its present step, as the text of an SVG file. `events` are the last ones
-/// up to that step, at most [`MOST_STEPS`](super::MOST_STEPS).
+/// Renders a run up to its current step as SVG. `events` are the last events up to that step, at
+/// most [`MOST_STEPS`](super::MOST_STEPS).
 pub fn figure(
     mut view: View,
     events: Vec<EventView>,
     figure: Figure,
     language: Language,
 ) -> String {
-    // What may be known of later steps is not in the link.
+    // Later steps may be known, but they are not part of the link.
     view.steps = view.step;
     let mut story = Story::default();
     story.extend(events);
@@ -82,7 +82,8 @@ pub fn figure(
     })
 }
 
-/// All of a run, or of a small picture its end; `spacing` is the distance of two steps.
+/// Returns a camera that shows the whole run, or its end in a thumbnail. `spacing` is the distance
+/// between steps.
 fn camera(run: Run<'_>, figure: Figure, spacing: f64) -> Camera {
     let rows = run.view.processes.len();
     let extent = run.extent(figure.axis);
@@ -91,7 +92,7 @@ fn camera(run: Run<'_>, figure: Figure, spacing: f64) -> Camera {
     if figure.small {
         camera.margins = Margins::SMALL;
         camera.resize(SMALL, rows);
-        // Few lines stand in the middle.
+        // Centre the lines vertically.
         camera.margins.above = (SMALL.1 - camera.row * rows as f64) * 0.5;
         let shown = (f64::from(SMALL_STEPS) / steps).min(1.0);
         camera.per = (camera.room() - 2.0 * LEAD) / (units * shown);
@@ -107,7 +108,7 @@ fn camera(run: Run<'_>, figure: Figure, spacing: f64) -> Camera {
     camera
 }
 
-/// Moves a form down.
+/// Moves a shape down.
 fn lower(form: &mut Form, by: f64) {
     match form {
         Form::Line(from, to) => (from.1, to.1) = (from.1 + by, to.1 + by),
@@ -116,8 +117,7 @@ fn lower(form: &mut Form, by: f64) {
     }
 }
 
-/// What stands around a large picture: what the run is called, which rules are broken in it, where it
-/// stands, how its lanes do.
+/// Returns the text around a full-size picture: title, seeded bugs, current step and verdicts.
 fn words(view: &View, size: Point, language: Language) -> Vec<Shape> {
     let title = Form::Text {
         at: (SIDE, 24.0),
@@ -137,18 +137,18 @@ fn words(view: &View, size: Point, language: Language) -> Vec<Shape> {
     shapes
 }
 
-/// A line of words of the usual size.
+/// Returns a line of text in the default font size.
 fn line(role: Role, at: Point, text: String) -> Shape {
     let form = Form::Text { at, text, size: SIZE, anchor: Anchor::Start, bold: false };
     Shape { role, tone: Tone::Plain, form }
 }
 
-/// The notes that the picture gets as far as.
+/// Returns the notes up to the current step.
 fn notes_of(view: &View) -> impl Iterator<Item = &Note> {
     view.notes.iter().filter(|note| note.step <= view.step)
 }
 
-/// The steps at which there are notes.
+/// Returns a vertical marker for each step that has a note.
 fn noted(run: Run<'_>, camera: &Camera) -> Vec<Shape> {
     let layout = Layout::new(run, camera);
     let floor = camera.size.1 - camera.margins.below;
@@ -157,7 +157,7 @@ fn noted(run: Run<'_>, camera: &Camera) -> Vec<Shape> {
     places.map(|x| Shape { role: Role::Noted, tone: Tone::Plain, form: line(x) }).collect()
 }
 
-/// Adds the notes below everything else; how much higher they make the picture.
+/// Appends the notes at the bottom. Returns the height that they add.
 fn notes(view: &View, size: Point, language: Language, shapes: &mut Vec<Shape>) -> f64 {
     if notes_of(view).next().is_none() {
         return 0.0;
@@ -176,7 +176,7 @@ fn notes(view: &View, size: Point, language: Language, shapes: &mut Vec<Shape>) 
     y + FOOT - size.1
 }
 
-/// Where the run stands, in words.
+/// Describes the current step and time.
 fn place(view: &View, language: Language) -> String {
     let (step, ms, tenths) = (view.step, view.now / 1000, view.now % 1000 / 100);
     say!(language, "step {step}, {ms}.{tenths} ms", "第 {step} 步，{ms}.{tenths} 毫秒")
@@ -190,7 +190,7 @@ fn lanes(view: &View, language: Language) -> String {
     lanes.collect::<Vec<_>>().join(" · ")
 }
 
-/// What the picture shows, and the link that leads to the run.
+/// Returns the picture's description, including the link to the run.
 fn about(view: &View) -> String {
     format!("{} {}", view.about, view.link)
 }

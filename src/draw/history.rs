@@ -1,4 +1,5 @@
-//! The operations of clients as a picture: a line for each client, and on it from when to when it waited for an answer.
+//! A history of operations as SVG: a line per client, with an interval from each invocation to its
+//! response.
 
 use super::shape::{Anchor, Form, Point, Shape, lowered, value_form};
 use super::style::{Role, Tone};
@@ -6,14 +7,14 @@ use super::svg::{Picture, svg};
 use bivalent_wire::words::Language;
 use bivalent_wire::{Deed, Figure, Item, LabView, OperationView, object_name};
 
-/// The size of a small picture, the width of a large one, and there the height of a client's line.
+/// The size of a thumbnail, and the width and row height of a full-size picture.
 const SMALL: Point = (336.0, 168.0);
 const WIDE: f64 = 720.0;
 const ROW: f64 = 64.0;
-/// What a client's name takes, in a large picture.
+/// The width of the column of client names in a full-size picture.
 const NAMES: f64 = 72.0;
 
-/// A history as the text of an SVG file.
+/// Renders a history as SVG.
 pub fn history(view: &LabView, figure: Figure, language: Language) -> String {
     let clients = view.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
     let latest = view.operations.iter().map(|it| it.end.unwrap_or(it.start)).max();
@@ -107,7 +108,7 @@ impl History {
     }
 }
 
-/// What an operation does, as short as in papers.
+/// Returns a short label for an operation, in the style of papers.
 fn short(operation: &OperationView) -> String {
     let expected = &operation.expected;
     match operation.deed {

@@ -1,27 +1,28 @@
-//! What lies under the pointer, and where the arrow keys lead.
+//! Hit testing and keyboard navigation in the space-time diagram.
 
 use super::camera::Camera;
 use super::layout::{Fate, Layout, Run};
 use super::shape::{Point, distance, length, short_of};
 use bivalent_wire::{EventKind, EventView};
 
-/// Something of the diagram.
+/// The element of the diagram under the pointer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Hit {
     /// The event of a step.
     Event(u32),
-    /// The delivery end of a message's arrow.
+    /// The head of a message's arrow.
     Tip(String),
     Way(String),
 }
 
-/// How far beside an arrow a pointer is still on it.
+/// The maximum distance at which the pointer hits an arrow, in pixels.
 const BESIDE: f64 = 5.0;
 
-/// How long the end of an arrow is that can be taken hold of.
+/// The length of the draggable end of an arrow, in pixels.
 const TIP: f64 = 18.0;
 
-/// What lies within `reach` of a point; the nearest, and of what is as near the event.
+/// Returns the nearest element within `reach` of a point. An event wins over an arrow at a similar
+/// distance.
 pub fn hit(run: Run<'_>, camera: &Camera, at: Point, reach: f64) -> Option<Hit> {
     let layout = Layout::new(run, camera);
     let event = nearest_event(&layout, at).filter(|(_, off)| *off <= reach);
@@ -68,7 +69,7 @@ fn nearest_way(layout: &Layout<'_>, at: Point, reach: f64) -> Option<(Hit, f64)>
         } else {
             continue;
         };
-        // An end is taken before a way that passes by.
+        // Prefer the head of an arrow to the shaft of another.
         let rank = |hit: &Hit, off: f64| if matches!(hit, Hit::Tip(_)) { off - 20.0 } else { off };
         let is_nearer = |(hit, off): &(Hit, f64)| rank(&found.0, found.1) < rank(hit, *off);
         if nearest.as_ref().is_none_or(is_nearer) {
@@ -78,19 +79,19 @@ fn nearest_way(layout: &Layout<'_>, at: Point, reach: f64) -> Option<(Hit, f64)>
     nearest
 }
 
-/// Where an arrow key leads.
+/// The direction of an arrow key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
-    /// The event before, at the same process.
+    /// To the previous event of the same process.
     Back,
     On,
-    /// The nearest at the process above.
+    /// To the nearest event of the process above.
     Up,
-    /// The nearest at the process below.
+    /// To the nearest event of the process below.
     Down,
 }
 
-/// The step that an arrow key leads to from a step.
+/// Returns the step that an arrow key moves to from `step`.
 pub fn neighbour(run: Run<'_>, camera: &Camera, step: u32, way: Way) -> Option<u32> {
     let event = run.story.get(&step);
     let row = event.and_then(|event| event.process).and_then(|process| run.row(process));
@@ -109,7 +110,7 @@ pub fn neighbour(run: Run<'_>, camera: &Camera, step: u32, way: Way) -> Option<u
             let later = run.story.range(step + 1..);
             later.map(|(_, event)| &**event).find(is_at(row)).map(|event| event.step)
         }
-        // From an event of no process one comes to the step beside it, whoever's it is.
+        // From an event of no process, move to the adjacent step of any process.
         (Way::Back, None) => step.checked_sub(1).filter(|step| run.story.contains_key(step)),
         (Way::On, None) => Some(step + 1).filter(|step| run.story.contains_key(step)),
         (Way::Up, row) => row?.checked_sub(1).and_then(|row| nearest_at(run, camera, step, row)),
@@ -120,7 +121,7 @@ pub fn neighbour(run: Run<'_>, camera: &Camera, step: u32, way: Way) -> Option<u
     }
 }
 
-/// The event of a row that is nearest to a step along the axis.
+/// Returns the event in `row` that is nearest to `step` along the axis.
 fn nearest_at(run: Run<'_>, camera: &Camera, step: u32, row: usize) -> Option<u32> {
     let here = run.unit(camera.axis, step)?;
     let at_row = run

@@ -1,4 +1,4 @@
-//! Where everything of a run lies: what the drawing and the pointer both ask.
+//! Positions of a run's events and arrows, shared by drawing and hit testing.
 
 use super::camera::{Camera, Extent};
 use super::cut::Straight;
@@ -7,18 +7,18 @@ use super::story::{Chunk, Story};
 use bivalent_wire::{Axis, EventView, MessageView, Passage, View};
 use std::collections::BTreeSet;
 
-/// The distance of two steps below which single events cannot be told apart.
+/// The distance between steps, in pixels, below which single events cannot be distinguished.
 const FAR: f64 = 2.4;
 
-/// The most arrows drawn across a view from afar.
+/// The maximum number of arrows drawn when zoomed out.
 const MOST_THREADS: f64 = 800.0;
 
-/// What is found out once about a run, to be drawn from many times.
+/// Data about a run that is computed once and reused for every frame.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Index {
     /// The row of each process, by its number.
     rows: Vec<Option<usize>>,
-    /// The places in the view of the messages that no known event delivers or loses.
+    /// The indexes in the view of the messages that no loaded event delivers or loses.
     open: Vec<usize>,
     steps: u32,
     lamport: u32,
@@ -26,7 +26,6 @@ pub struct Index {
 }
 
 impl Index {
-    /// What is found out about a run.
     pub fn new(view: &View, story: &Story) -> Self {
         let most = view.processes.iter().map(|process| process.id as usize + 1).max();
         let mut rows = vec![None; most.unwrap_or(0)];
@@ -41,7 +40,7 @@ impl Index {
     }
 }
 
-/// The messages under way of which no later event is known that ends their way.
+/// Returns the indexes of the messages in transit that no later loaded event delivers or loses.
 fn open(view: &View, story: &Story) -> Vec<usize> {
     let mut open: BTreeSet<&str> = view.messages.iter().map(|message| &*message.id).collect();
     for (_, event) in story.range(view.step.saturating_add(1)..) {
@@ -56,20 +55,19 @@ fn open(view: &View, story: &Story) -> Vec<usize> {
     view.messages.iter().enumerate().filter(is_open).map(|(place, _)| place).collect()
 }
 
-/// A run, as far as it is known.
+/// The data from which a space-time diagram is drawn.
 #[derive(Clone, Copy)]
 pub struct Run<'a> {
-    /// The run at the present step.
+    /// The run at the current step.
     pub view: &'a View,
     pub story: &'a Story,
-    /// What was found out about it.
     pub index: &'a Index,
-    /// Another order in which its events are shown, and how far they have slid there, from 0 to 1.
+    /// An animated reordering of the events, with its progress from 0 to 1.
     pub slide: Option<(&'a Straight, f64)>,
 }
 
 impl<'a> Run<'a> {
-    /// How long it is along an axis.
+    /// Returns the length of the run along an axis.
     pub fn extent(&self, axis: Axis) -> Extent {
         let steps = f64::from(self.index.steps.max(1));
         let units = match axis {
@@ -80,18 +78,18 @@ impl<'a> Run<'a> {
         Extent { steps, units }
     }
 
-    /// The messages under way that no known event delivers or loses.
+    /// Returns the messages in transit that no loaded event delivers or loses.
     pub fn open(&self) -> impl Iterator<Item = &'a MessageView> + use<'a> {
         let messages = &self.view.messages;
         self.index.open.iter().filter_map(move |place| messages.get(*place))
     }
 
-    /// The row of a process.
+    /// Returns the row of a process.
     pub fn row(&self, process: u32) -> Option<usize> {
         self.index.rows.get(process as usize).copied().flatten()
     }
 
-    /// Where a step lies on an axis, if that is known.
+    /// Returns the position of a step on an axis, if it is known.
     pub fn unit(&self, axis: Axis, step: u32) -> Option<f64> {
         match axis {
             Axis::Order => Some(self.place(step)),
@@ -99,7 +97,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Where an event lies on an axis.
+    /// Returns the position of an event on an axis.
     pub fn unit_of(&self, axis: Axis, event: &EventView) -> f64 {
         match axis {
             Axis::Order => self.place(event.step),
@@ -108,13 +106,13 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Where a step lies among the others.
+    /// Returns the position of a step in step order, allowing for an animated reordering.
     fn place(&self, step: u32) -> f64 {
         let here = f64::from(step);
         self.slide.map_or(here, |(straight, part)| here + (straight.place(step) - here) * part)
     }
 
-    /// Where the present step lies on an axis.
+    /// Returns the position of the current step on an axis.
     pub fn present(&self, axis: Axis) -> f64 {
         match axis {
             Axis::Time => self.view.now as f64,
@@ -122,68 +120,67 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// The end of what is known, in units of an axis.
+    /// Returns the position of the end of the known run on an axis.
     pub fn end(&self, axis: Axis) -> f64 {
         self.extent(axis).units
     }
 
-    /// The process at whose row a point lies.
+    /// Returns the process in a row.
     pub fn process_at(&self, row: usize) -> Option<u32> {
         self.view.processes.get(row).map(|process| process.id)
     }
 }
 
-/// What becomes of a message on its way.
+/// The way in which a message's arrow ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     Arrives,
-    /// It is lost on arrival.
+    /// The message is lost on arrival.
     LostThere,
-    /// It is lost on its way, or as it is sent.
+    /// The message is lost when it is sent or in transit.
     LostHere,
-    /// It is under way; whether somebody holds it.
+    /// The message is in transit. The flag is true if an intervention holds it back.
     UnderWay(bool),
 }
 
-/// A message's way in the drawing.
+/// The arrow of a message in the diagram.
 #[derive(Clone, Debug)]
 pub struct Way<'a> {
     pub id: &'a str,
-    /// Where it is sent.
+    /// The point at which it is sent.
     pub from: Point,
-    /// Where it arrives, is lost, or is by now.
+    /// The point at which it arrives, is lost, or is now.
     pub to: Point,
     /// The step that sent it.
     pub sent: u32,
-    /// The step in which its way ends; the present one, if it has not ended.
+    /// The step in which it arrives or is lost; the current step if it is in transit.
     pub ended: u32,
     /// The value that it carries.
     pub mark: Option<u32>,
-    /// What becomes of it.
     pub fate: Fate,
-    /// Whether a traitor made it up.
+    /// True if a Byzantine process forged it.
     pub forged: bool,
 }
 
 impl Way<'_> {
-    /// Whether it is a copy that the network or a hand made.
+    /// True if it is a duplicate, made by the network or by an intervention.
     pub fn is_copy(&self) -> bool {
         self.id.contains('.')
     }
 }
 
-/// How much is drawn of each thing.
+/// The level of detail at the current zoom.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Detail {
-    /// The distance of two steps.
+    /// The distance between two steps, in pixels.
     pub spacing: f64,
     /// The radius of an event.
     pub dot: f64,
     /// The length of an arrowhead.
     pub head: f64,
-    /// Whether single events cannot be told apart.
+    /// True if the view is zoomed out too far to distinguish single events.
     pub far: bool,
-    /// One of how many arrows is drawn.
+    /// Only every n-th arrow is drawn.
     pub thin: u32,
 }
 
@@ -192,7 +189,7 @@ impl Detail {
         let spacing = camera.spacing(extent);
         let small = camera.row * 0.11;
         let events = camera.room() / spacing;
-        // By doublings, so that what is drawn from farther away is a part of what was drawn before.
+        // Use powers of two, so that zooming out shows a subset of the arrows shown before.
         let thin = ((events / MOST_THREADS).ceil().max(1.0) as u32).next_power_of_two();
         Self {
             spacing,
@@ -204,48 +201,46 @@ impl Detail {
     }
 }
 
-/// A run under a camera.
+/// The pixel positions of a run's events and arrows under a camera.
 #[derive(Clone, Copy)]
 pub struct Layout<'a> {
     pub run: Run<'a>,
     pub camera: &'a Camera,
-    /// How much is drawn of each thing.
     pub detail: Detail,
 }
 
 impl<'a> Layout<'a> {
-    /// A run under a camera.
     pub fn new(run: Run<'a>, camera: &'a Camera) -> Self {
         Self { run, camera, detail: Detail::new(camera, run.extent(camera.axis)) }
     }
 
-    /// Where a step lies from the left.
+    /// Returns the x coordinate of a step.
     pub fn x(&self, step: u32) -> Option<f64> {
         self.run.unit(self.camera.axis, step).map(|unit| self.camera.x(unit))
     }
 
-    /// Where an event lies from the left.
+    /// Returns the x coordinate of an event.
     pub fn x_of(&self, event: &EventView) -> f64 {
         self.camera.x(self.run.unit_of(self.camera.axis, event))
     }
 
-    /// Where a process's line lies.
+    /// Returns the y coordinate of a process's line.
     pub fn y(&self, process: u32) -> Option<f64> {
         self.run.row(process).map(|row| self.camera.y(row))
     }
 
-    /// Where an event lies; one of no process in the margin above.
+    /// Returns the position of an event. An event of no process is in the top margin.
     pub fn point(&self, event: &EventView) -> Point {
         let y = event.process.and_then(|process| self.y(process));
         (self.x_of(event), y.unwrap_or(self.camera.margins.above * 0.5))
     }
 
-    /// Where the present lies from the left.
+    /// Returns the x coordinate of the current step.
     pub fn present(&self) -> f64 {
         self.camera.x(self.run.present(self.camera.axis))
     }
 
-    /// The least and the greatest unit of a chunk.
+    /// Returns the minimum and maximum axis position of a chunk.
     fn units(&self, number: u32, chunk: &Chunk) -> (f64, f64) {
         match self.camera.axis {
             Axis::Order if self.run.slide.is_some() => (0.0, self.run.end(Axis::Order)),
@@ -258,11 +253,11 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// The events that are in view, and a few that are not.
+    /// Returns the visible events, plus a few just outside the view.
     pub fn events(&self) -> impl Iterator<Item = &'a EventView> + use<'a> {
         let layout = *self;
         let (from, to) = layout.camera.window();
-        // A ring or a badge at the edge reaches in.
+        // The ring or badge of an event just outside the view may still be visible.
         let edge = 12.0 / layout.camera.per;
         let chunks = layout.run.story.chunks().filter(move |(number, chunk)| {
             let (least, most) = layout.units(*number, chunk);
@@ -274,7 +269,7 @@ impl<'a> Layout<'a> {
         })
     }
 
-    /// The ways of messages that can be seen, or nearly.
+    /// Returns the arrows that are visible or nearly so.
     pub fn ways(&self) -> impl Iterator<Item = Way<'a>> + use<'a> {
         let layout = *self;
         let (from, to) = layout.camera.window();
@@ -309,7 +304,7 @@ impl<'a> Layout<'a> {
         Some(self.way(passage, from, to, event.step, fate))
     }
 
-    /// A message that was lost as it was sent, or taken off its way.
+    /// Returns the arrow of a message that was lost when sent or dropped in transit.
     fn loss(&self, event: &'a EventView, passage: &'a Passage) -> Option<Way<'a>> {
         let from = (self.x(passage.sent_step)?, self.y(passage.from)?);
         let reach = self.x_of(event).max(from.0 + self.detail.spacing.max(4.0) * 1.5);
@@ -323,7 +318,8 @@ impl<'a> Layout<'a> {
         Way { id, from, to, sent, ended, mark, fate, forged }
     }
 
-    /// The messages under way: towards their receivers, as far as the present.
+    /// Returns the arrows of the messages in transit, drawn towards their receivers up to the
+    /// current step.
     fn open_ways(&self) -> impl Iterator<Item = Way<'a>> + use<'a> {
         let layout = *self;
         let view = layout.run.view;

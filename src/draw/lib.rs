@@ -1,17 +1,10 @@
-//! Drawings: a run as a list of shapes, and that list as SVG text.
+//! Drawing of runs, overlays and histories: as a list of shapes, and that list as SVG.
 //!
-//! One layout serves the page's canvas, the gallery's pictures and the exported files: it says where
-//! every event, arrow and badge lies and what each means ([`Role`], [`Tone`]), and a table says how
-//! that looks ([`style`]). This room computes with floating point numbers, and only with operations
-//! that agree on every machine (`+ - * /`, roots, rounding), so that a picture is the same bytes
-//! wherever it is drawn.
-//!
-//! `story` holds the events that are known and answers Lamport's question, `clocks` gives them timestamps, `cut` says whether there could have been a moment, `camera` says which part
-//! of them is seen, `layout` where it lies, `diagram` what is drawn of it, `hit` what lies under a
-//! pointer, `delivery` where an arrow may be dragged to, `svg` and `figure` make files of it, and
-//! `wrap` breaks into lines what somebody wrote. `ring` draws an overlay, which has no events to
-//! draw, `history` the operations of clients, and `outline` a run before its page has loaded. `stage`
-//! draws the processes in their places and the messages between them.
+//! One layout serves the page's canvas, the gallery's thumbnails and exported files. It gives each
+//! event, arrow and badge a position and a meaning ([`Role`], [`Tone`]), and [`style`] maps the
+//! meaning to an appearance. The module uses only floating-point operations that give the same
+//! result on every platform (`+ - * /`, square roots, rounding), so a picture is byte-identical
+//! everywhere.
 
 mod camera;
 mod clocks;

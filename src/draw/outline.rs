@@ -1,22 +1,22 @@
-//! The stage of a run without words: what a page shows while its program is loading.
+//! A placeholder picture of a run's processes, without text, shown while the application loads.
 
 use super::svg::number;
 use bivalent_wire::View;
 use std::fmt::Write;
 
-/// The part of the square of places that is always shown, in either direction: without it a run whose
-/// processes stand close together would be drawn as if they stood far apart.
+/// The coordinate range that is always shown on both axes. Without it, processes that are close
+/// together would appear far apart.
 const SHOWN: (i32, i32) = (250, 750);
 
-/// From the least to the greatest place in one direction, and what is always shown.
+/// Returns the range of these coordinates, extended to the minimum visible range.
 pub fn span(places: impl Iterator<Item = i32> + Clone) -> (f64, f64) {
     let least = places.clone().min().unwrap_or(SHOWN.0).min(SHOWN.0);
     let greatest = places.max().unwrap_or(SHOWN.1).max(SHOWN.1);
     (f64::from(least), f64::from(greatest))
 }
 
-/// The processes as dots and the links between them. The style sheet says how thick both are, so that a
-/// dot keeps its size in a larger picture.
+/// Renders the processes as dots joined by links. The style sheet sets the stroke widths, so that
+/// dots keep their size when the picture is scaled.
 pub fn outline(view: &View) -> String {
     let places: Vec<(i32, i32)> =
         view.processes.iter().map(|process| (process.x, process.y)).collect();
@@ -25,7 +25,7 @@ pub fn outline(view: &View) -> String {
     let [width, height] = [east - west, south - north].map(number);
     let (mut links, mut dots) = (String::new(), String::new());
     for (nth, (x, y)) in places.iter().enumerate() {
-        // Writing to a text cannot fail.
+        // Writing to a `String` cannot fail.
         let _ = write!(dots, "M{x} {y}h0");
         for (other_x, other_y) in &places[nth + 1..] {
             let _ = write!(links, "M{x} {y}L{other_x} {other_y}");

@@ -1,4 +1,4 @@
-//! An overlay as a picture: its ring, who answers, and the way of a lookup or of an event.
+//! An overlay as SVG: its ring, which nodes are up, and the path of a lookup or membership event.
 
 use super::shape::{Anchor, Form, Point, Shape, head, short_of};
 use super::style::{Role, Tone};
@@ -7,15 +7,15 @@ use bivalent_wire::overlay::{OutlineView, OverlayView};
 use bivalent_wire::words::Language;
 use bivalent_wire::{Figure, heading};
 
-/// The size of a small picture and of a large one.
+/// The sizes of a thumbnail and of a full-size picture.
 const SMALL: Point = (336.0, 168.0);
 const LARGE: Point = (640.0, 640.0);
-/// The most messages of an event that are drawn.
+/// The maximum number of dissemination messages drawn.
 const MOST_MESSAGES: usize = 400;
-/// Up to so many nodes are named.
+/// Nodes are labelled only if there are at most this many.
 const NAMED: usize = 64;
 
-/// An overlay as the text of an SVG file.
+/// Renders an overlay as SVG.
 pub fn ring(
     view: &OverlayView,
     outline: &OutlineView,
@@ -59,7 +59,7 @@ impl Ring<'_> {
         self.size.1 * 0.5 - if self.size.1 < 200.0 { 14.0 } else { 48.0 }
     }
 
-    /// The place on the ring of an identifier's first bits, so much farther out.
+    /// Returns the point for the highest 32 bits of an identifier, `out` pixels outside the ring.
     fn at(&self, id: u32, out: f64) -> Point {
         let ((x, y), radius) = (turned(id), self.radius() + out);
         let middle = self.middle();
@@ -94,7 +94,7 @@ impl Ring<'_> {
         shapes
     }
 
-    /// Where units begin, and slices.
+    /// Returns the marks at the boundaries of One-Hop's units and slices.
     fn borders(&self) -> Vec<Shape> {
         let border = |arc: &bivalent_wire::overlay::ArcView| {
             let id = *self.outline.ids.get(arc.first as usize)?;
@@ -140,9 +140,10 @@ fn shape(role: Role, form: Form) -> Shape {
     Shape { role, tone: Tone::Plain, form }
 }
 
-/// The point of the unit circle so far around it, in 2^32 parts of a turn, clockwise from the top.
+/// Returns the point on the unit circle at an angle of `part` / 2^32 turns, clockwise from the top.
 ///
-/// Halving an angle takes a root, which agrees on every machine, as a sine need not.
+/// It uses half-angle formulas, because square roots give the same result on every platform and
+/// sines may not.
 pub fn turned(part: u32) -> Point {
     let (mut x, mut y) = (0.0, -1.0);
     let mut cosine: f64 = -1.0;

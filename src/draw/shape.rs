@@ -1,4 +1,4 @@
-//! Shapes: what a drawing is a list of.
+//! The primitive shapes of a drawing, and geometry helpers.
 
 use super::style::{Role, Tone};
 use std::f64::consts::FRAC_1_SQRT_2;
@@ -6,49 +6,46 @@ use std::f64::consts::FRAC_1_SQRT_2;
 /// A point, in pixels from the left and from the top.
 pub type Point = (f64, f64);
 
-/// Where a text stands against its point.
+/// The horizontal alignment of a text relative to its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
-    /// The text begins there.
+    /// The text starts at the position.
     Start,
-    /// Its middle is there.
+    /// The text is centred on the position.
     Middle,
     End,
 }
 
-/// The form of a shape.
+/// The geometry of a shape.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Form {
     Line(Point, Point),
     Polygon(Vec<Point>),
     /// A circle: its centre and its radius.
     Circle(Point, f64),
-    /// A rectangle: its corner and its sides.
+    /// A rectangle: its top left corner and its size.
     Box(Point, Point),
     Text {
-        /// Its point on the baseline.
+        /// The anchor point, on the baseline.
         at: Point,
         text: String,
-        /// The size of its letters.
+        /// The font size.
         size: f64,
-        /// Where it stands against the point.
         anchor: Anchor,
-        /// Whether it is bold.
         bold: bool,
     },
 }
 
-/// A part of a drawing.
+/// A primitive with the role and tone that determine its style.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {
     pub role: Role,
-    /// How it is set off.
     pub tone: Tone,
     pub form: Form,
 }
 
-/// The shapes of values, as corners on a unit circle, (x, y) in thousandths; a circle has none.
-/// Their number and that of the colours have no common divisor, so that thirty values differ.
+/// The badge shapes of values, as corners around a unit circle in thousandths. A circle has no
+/// corners. The numbers of shapes and colours are coprime, so that thirty values look different.
 const VALUE_SHAPES: [&[(i32, i32)]; 6] = [
     &[],
     &[(-840, -840), (840, -840), (840, 840), (-840, 840)],
@@ -58,7 +55,7 @@ const VALUE_SHAPES: [&[(i32, i32)]; 6] = [
     &[(0, -1120), (1070, -350), (660, 920), (-660, 920), (-1070, -350)],
 ];
 
-/// The form of a value's badge, wherever it is shown.
+/// Returns the shape of a value's badge. It is the same in all drawings.
 pub fn value_form(value: u32, (x, y): Point, radius: f64) -> Form {
     let corners = VALUE_SHAPES[value as usize % VALUE_SHAPES.len()];
     if corners.is_empty() {
@@ -69,18 +66,20 @@ pub fn value_form(value: u32, (x, y): Point, radius: f64) -> Form {
     Form::Polygon(corners.iter().map(corner).collect())
 }
 
-/// How far below the centre of a badge its number's baseline lies; a triangle's middle is lower.
+/// Returns the distance from a badge's centre down to the baseline of its label. It is larger for a
+/// triangle.
 pub fn lowered(value: u32, radius: f64) -> f64 {
     let is_triangle = value as usize % VALUE_SHAPES.len() == 3;
     radius * if is_triangle { 0.62 } else { 0.4 }
 }
 
-/// The length of a way. Roots agree on every machine, which `hypot` need not.
+/// Returns the length of a vector. Unlike `hypot`, a square root gives the same result on every
+/// platform.
 pub fn length((dx, dy): Point) -> f64 {
     (dx * dx + dy * dy).sqrt()
 }
 
-/// How far a point lies from a line between two others.
+/// Returns the distance from a point to a line segment.
 pub fn distance(point: Point, from: Point, to: Point) -> f64 {
     let way = (to.0 - from.0, to.1 - from.1);
     let off = (point.0 - from.0, point.1 - from.1);
@@ -90,26 +89,26 @@ pub fn distance(point: Point, from: Point, to: Point) -> f64 {
     length((off.0 - way.0 * part, off.1 - way.1 * part))
 }
 
-/// The direction of a way, of length 1.
+/// Returns the unit vector from `from` towards `to`.
 pub fn direction(from: Point, to: Point) -> Point {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let long = length((dx, dy)).max(0.1);
     (dx / long, dy / long)
 }
 
-/// The point at a part of the way, 0 to 1.
+/// Interpolates linearly between two points.
 pub fn between(from: Point, to: Point, part: f64) -> Point {
     (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part)
 }
 
-/// The point before `to` by so much.
+/// Returns the point `by` pixels before `to`, but not before the middle of the segment.
 pub fn short_of(from: Point, to: Point, by: f64) -> Point {
     let (dx, dy) = direction(from, to);
     let by = by.min(length((to.0 - from.0, to.1 - from.1)) * 0.5);
     (to.0 - dx * by, to.1 - dy * by)
 }
 
-/// The head of an arrow that ends at `tip`.
+/// Returns an arrowhead that ends at `tip`.
 pub fn head(from: Point, tip: Point, size: f64) -> Form {
     let (ux, uy) = direction(from, tip);
     let (bx, by) = (tip.0 - ux * size, tip.1 - uy * size);
@@ -117,20 +116,20 @@ pub fn head(from: Point, tip: Point, size: f64) -> Form {
     Form::Polygon(vec![tip, (bx + sx, by + sy), (bx - sx, by - sy)])
 }
 
-/// A bar across the end of a line.
+/// Returns a bar across the end of a line.
 pub fn bar(from: Point, to: Point, size: f64) -> Form {
     let (ux, uy) = direction(from, to);
     Form::Line((to.0 - uy * size, to.1 + ux * size), (to.0 + uy * size, to.1 - ux * size))
 }
 
-/// A line moved to its side by so much.
+/// Returns a parallel line at a distance of `by`.
 pub fn aside(from: Point, to: Point, by: f64) -> Form {
     let (ux, uy) = direction(from, to);
     let moved = |(x, y): Point| (x - uy * by, y + ux * by);
     Form::Line(moved(from), moved(to))
 }
 
-/// The corners of the outline of what lies, on a unit circle, (x, y) in thousandths.
+/// The corners of the jagged outline, on a unit circle, in thousandths.
 const JAGS: [(i32, i32); 20] = [
     (0, -1000),
     (247, -761),
@@ -154,14 +153,14 @@ const JAGS: [(i32, i32); 20] = [
     (-247, -761),
 ];
 
-/// The outline of what lies: a traitor, or what a traitor made up.
+/// Returns the jagged outline that marks a Byzantine process or a forged message.
 pub fn jagged((x, y): Point, radius: f64) -> Form {
     let part = radius / 1000.0;
     let corner = |(dx, dy): (i32, i32)| (x + f64::from(dx) * part, y + f64::from(dy) * part);
     Form::Polygon(JAGS.map(corner).to_vec())
 }
 
-/// A line with teeth of that size; a few hundred of them at most.
+/// Returns a zigzag line with amplitude `size` and at most 400 segments.
 pub fn zigzag(from: Point, to: Point, size: f64) -> Vec<Form> {
     let long = length((to.0 - from.0, to.1 - from.1));
     let teeth = (long / (size * 2.0)).round().clamp(2.0, 400.0) as u32;
@@ -185,19 +184,19 @@ pub fn cross((x, y): Point, radius: f64) -> [Form; 2] {
     [Form::Line((x - r, y - r), (x + r, y + r)), Form::Line((x + r, y - r), (x - r, y + r))]
 }
 
-/// A square as large as a circle of `radius` looks.
+/// Returns a square with the visual weight of a circle of `radius`.
 pub fn square((x, y): Point, radius: f64) -> Form {
     let r = radius * 0.9;
     Form::Box((x - r, y - r), (2.0 * r, 2.0 * r))
 }
 
-/// A diamond as large as a circle of `radius` looks.
+/// Returns a diamond with the visual weight of a circle of `radius`.
 pub fn diamond((x, y): Point, radius: f64) -> Form {
     let r = radius * 1.2;
     Form::Polygon(vec![(x, y - r), (x + r, y), (x, y + r), (x - r, y)])
 }
 
-/// A triangle that points up, as large as a circle of `radius` looks.
+/// Returns an upward triangle with the visual weight of a circle of `radius`.
 pub fn triangle((x, y): Point, radius: f64) -> Form {
     let r = radius * 1.25;
     Form::Polygon(vec![(x, y - r), (x + r * 0.95, y + r * 0.75), (x - r * 0.95, y + r * 0.75)])

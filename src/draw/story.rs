@@ -1,34 +1,35 @@
-//! The events of a run as far as they are known, and what caused what.
+//! The page's cache of a run's event log, and the happened-before relation on it.
 
 use bivalent_wire::EventView;
 use std::ops::{Bound, RangeBounds};
 use std::rc::Rc;
 
-/// How many steps lie together: what is fetched, forgotten and copied at once.
+/// The number of steps in a chunk, the unit in which events are fetched, evicted and copied.
 pub const CHUNK: u32 = 256;
 
-/// The events known of a run, by step.
+/// The loaded events of a run, by step.
 ///
-/// They lie in chunks that copies share, so that a copy with an event more costs one chunk, however
-/// long the run is.
+/// Events are stored in chunks that clones share, so adding an event to a clone copies only one
+/// chunk, however long the run is.
 #[derive(Clone, Debug, Default)]
 pub struct Story {
     chunks: Vec<Option<Rc<Chunk>>>,
     len: usize,
 }
 
-/// The events of [`CHUNK`] steps, and what tells whether anything of them can be seen.
+/// The events of [`CHUNK`] consecutive steps, with bounds that allow skipping chunks outside the
+/// view.
 #[derive(Clone, Debug)]
 pub struct Chunk {
     events: Vec<Option<Rc<EventView>>>,
-    /// The earliest step that sent what arrives or is lost here.
+    /// The earliest send step of any message that arrives or is lost in this chunk.
     pub earliest_send: u32,
-    /// The least and the greatest virtual time.
+    /// The minimum and maximum virtual time.
     pub times: (u64, u64),
-    /// The least and the greatest Lamport time.
+    /// The minimum and maximum Lamport time.
     pub lamports: (u32, u32),
-    /// The steps in which a process went down, came back, stood still, went on or turned traitor,
-    /// or in which processes were cut off or joined again.
+    /// The steps in which a process crashed, recovered, paused, resumed or became Byzantine, or a
+    /// partition began or healed.
     pub turns: Vec<u32>,
 }
 
@@ -59,7 +60,7 @@ impl Chunk {
         }
     }
 
-    /// Its events, by step.
+    /// Returns the chunk's events in step order.
     pub fn events(&self) -> impl Iterator<Item = &EventView> {
         self.events.iter().flatten().map(|event| &**event)
     }
@@ -84,18 +85,18 @@ fn place(step: u32) -> (usize, usize) {
 }
 
 impl Story {
-    /// The event of a step, if it is known.
+    /// Returns the event of a step, if it is loaded.
     pub fn get(&self, step: &u32) -> Option<&Rc<EventView>> {
         let (chunk, inside) = place(*step);
         self.chunks.get(chunk)?.as_ref()?.events.get(inside)?.as_ref()
     }
 
-    /// Whether the event of a step is known.
+    /// True if the event of a step is loaded.
     pub fn contains_key(&self, step: &u32) -> bool {
         self.get(step).is_some()
     }
 
-    /// How many events are known.
+    /// Returns the number of loaded events.
     pub fn len(&self) -> usize {
         self.len
     }
@@ -104,12 +105,12 @@ impl Story {
         self.len == 0
     }
 
-    /// The step after the last one that may be known.
+    /// Returns an exclusive upper bound of the loaded steps.
     fn end(&self) -> u32 {
         self.chunks.len() as u32 * CHUNK
     }
 
-    /// Adds an event, in place of what was known of its step.
+    /// Inserts an event, replacing any event of the same step.
     pub fn insert(&mut self, event: EventView) {
         let (number, inside) = place(event.step);
         if self.chunks.len() <= number {
@@ -122,7 +123,7 @@ impl Story {
         }
     }
 
-    /// Forgets what came after a step.
+    /// Removes the events after `step`.
     pub fn forget_after(&mut self, step: u32) {
         let (number, inside) = place(step);
         self.chunks.truncate(number + 1);
@@ -139,7 +140,7 @@ impl Story {
         self.count();
     }
 
-    /// Forgets all but the chunks whose numbers are in `keep`.
+    /// Evicts all chunks whose numbers are not in `keep`.
     pub fn keep_chunks(&mut self, keep: impl RangeBounds<u32>) {
         for (number, chunk) in (0..).zip(&mut self.chunks) {
             if !keep.contains(&number) {
@@ -153,7 +154,7 @@ impl Story {
         self.len = self.chunks().map(|(_, chunk)| chunk.events().count()).sum();
     }
 
-    /// The events of these steps that are known.
+    /// Returns the loaded events in a range of steps.
     pub fn range(
         &self,
         steps: impl RangeBounds<u32>,
@@ -171,18 +172,18 @@ impl Story {
         (from..to.min(self.end())).filter_map(|step| Some((step, self.get(&step)?)))
     }
 
-    /// All events that are known.
+    /// Returns all loaded events.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &Rc<EventView>> {
         self.range(..).map(|(_, event)| event)
     }
 
-    /// The chunks in which anything is known, by number.
+    /// Returns the loaded chunks with their numbers.
     pub fn chunks(&self) -> impl Iterator<Item = (u32, &Chunk)> {
         let numbered = (0..).zip(&self.chunks);
         numbered.filter_map(|(number, chunk)| Some((number, &**chunk.as_ref()?)))
     }
 
-    /// The first and the last of these steps that are not known, if any.
+    /// Returns the first and last step in `from..=to` that is not loaded, if any.
     pub fn lacks(&self, from: u32, to: u32) -> Option<(u32, u32)> {
         let mut lacking = (from..=to).filter(|step| !self.contains_key(step));
         let first = lacking.next()?;
@@ -190,35 +191,35 @@ impl Story {
     }
 }
 
-/// What an event has to do with another.
+/// The happened-before relation of an event to a reference event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Relation {
-    /// Neither led to the other.
+    /// Neither happened before the other.
     #[default]
     Apart,
-    /// It led to the other.
+    /// It happened before the reference event.
     Past,
-    /// The other led to it.
+    /// The reference event happened before it.
     Future,
-    /// It is the other.
+    /// It is the reference event.
     Same,
 }
 
-/// What has to do with one event, and how: Lamport's `happened before`, both ways.
+/// The causal past and future of one event, under Lamport's happened-before relation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cone {
     pub step: u32,
     relations: Vec<Relation>,
-    /// How many events led to it.
+    /// The number of events in its causal past.
     pub past: usize,
-    /// How many it led to.
+    /// The number of events in its causal future.
     pub future: usize,
-    /// How many events at processes have nothing to do with it.
+    /// The number of process events that are concurrent with it.
     pub apart: usize,
 }
 
 impl Cone {
-    /// What has to do with the event of a step, as far as events are known.
+    /// Computes the cone of the event of `step`, among the loaded events.
     pub fn new(story: &Story, step: u32) -> Self {
         let mut relations = vec![Relation::Apart; story.end().max(step + 1) as usize];
         mark_past(story, step, &mut relations);
@@ -236,7 +237,7 @@ impl Cone {
         cone
     }
 
-    /// What the event of a step has to do with it.
+    /// Returns the relation of the event of `step` to the cone's event.
     pub fn of(&self, step: u32) -> Relation {
         self.relations.get(step as usize).copied().unwrap_or_default()
     }

@@ -1,35 +1,35 @@
-//! How each part of a drawing looks: one table for the page's canvas and for SVG text.
+//! The style of each part of a drawing. The page's canvas and the SVG output share this table.
 
 use bivalent_wire::Shade;
 
-/// A colour by its meaning, as in `www/style/base.css`.
+/// A semantic colour, as in `www/style/base.css`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Ink {
-    /// What everything lies on.
+    /// The background.
     Paper,
     Ink,
-    /// What is of second rank.
+    /// Secondary content.
     Quiet,
-    /// What is hardly there.
+    /// Barely visible content.
     Faint,
     Rule,
     Wash,
     Highlight,
-    /// What led to the event under the pointer.
+    /// The causal past of the event under the pointer.
     Past,
-    /// What came of it.
+    /// The causal future of the event under the pointer.
     Future,
-    /// What is broken or not allowed.
+    /// Violations and disallowed actions.
     Violated,
     Value(u32),
-    /// What is written on a proposed value.
+    /// Text on the badge of a proposed value.
     OnValue(u32),
 }
 
-/// How many colours there are for values: those of Okabe and Ito without the two that mean verdicts.
+/// The number of colours for values: the Okabe-Ito palette without the two that mark verdicts.
 pub const VALUES: u32 = 5;
 
-/// Every ink but those of values: its custom property, by day, by night.
+/// Every colour except those of values: (colour, CSS custom property, light theme, dark theme).
 pub const INKS: [(Ink, &str, &str, &str); 10] = [
     (Ink::Paper, "paper", "#fbfaf7", "#15171a"),
     (Ink::Ink, "ink", "#1b1b1a", "#e8e6e1"),
@@ -43,7 +43,7 @@ pub const INKS: [(Ink, &str, &str, &str); 10] = [
     (Ink::Violated, "violated", "#b84a00", "#f58a4a"),
 ];
 
-/// The colour of each value, and of what is written on it; the same by day and by night.
+/// The fill and text colour of each value. They are the same in both themes.
 pub const VALUE_INKS: [(&str, &str); VALUES as usize] = [
     ("#0072b2", "#ffffff"),
     ("#e69f00", "#1b1b1a"),
@@ -53,7 +53,7 @@ pub const VALUE_INKS: [(&str, &str); VALUES as usize] = [
 ];
 
 impl Ink {
-    /// The colour, as CSS and SVG write it.
+    /// Returns the colour in the hexadecimal notation of CSS and SVG.
     pub fn colour(self, shade: Shade) -> &'static str {
         match self {
             Self::Value(value) => VALUE_INKS[(value % VALUES) as usize].0,
@@ -69,103 +69,104 @@ impl Ink {
     }
 }
 
-/// What a shape means.
+/// The meaning of a shape, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
-    /// The rows of processes that are cut off from the others.
+    /// The rows of partitioned processes.
     CutOff,
     /// A process's line while it is up.
     Life,
-    /// Its line while it is down.
+    /// A process's line while it is down.
     Death,
-    /// Its line where nothing has happened yet, or nothing is known.
+    /// A process's line beyond the known part of the run.
     Unknown,
-    /// Its line while it stands still.
+    /// A process's line while it is paused.
     Pause,
-    /// Its line since it turned traitor, and the outline of its name.
+    /// The line of a process since it became Byzantine, and the outline of its name.
     Treason,
     Arrow,
-    /// One of many messages' ways, seen from afar.
+    /// A message's arrow when zoomed out.
     Thread,
     /// The head of an arrow.
     Head,
-    /// The way of a message that has not arrived.
+    /// The arrow of a message in transit.
     UnderWay,
-    /// The clasp of a message that is held.
+    /// The bar in front of a held message.
     Clasp,
-    /// Where a message was lost.
+    /// The mark at which a message was lost.
     Loss,
     Dot,
     /// An event that the process ignored, or that was not possible.
     Hollow,
     Cross,
-    /// An event seen from afar.
+    /// An event when zoomed out.
     Tick,
     Value(u32),
     /// The second ring of a decision.
     Ring,
     Number(u32),
     Cursor,
-    /// Where a cut crosses the lines.
+    /// The line of a cut.
     Cut,
-    /// The present step's name.
+    /// The background of the current step's label.
     Flag,
-    /// What stands on the flag.
+    /// The text of the current step's label.
     FlagText,
     /// The ring around the event under the pointer.
     Pointed,
-    /// The ring around an event that proves something.
+    /// The ring around an event that is evidence for a verdict.
     Witness,
-    /// An arrow that was chosen, and what can be taken hold of.
+    /// The selected arrow and its drag handle.
     Chosen,
-    /// Where an arrow would go.
+    /// The preview of a dragged arrow.
     Ghost,
-    /// Where it cannot go.
+    /// An arrow that is not possible.
     Barred,
-    /// Where it cannot go, as a ground.
+    /// The area in which a dragged arrow cannot end.
     BarredGround,
-    /// A step at which there is a note.
+    /// The marker of a step that has a note.
     Noted,
-    /// The ground of the margins.
+    /// The background of the margins.
     Ground,
     Name,
-    /// The rule of the axis.
+    /// The axis line and its ticks.
     Rule,
-    /// A number of the axis.
+    /// A label on the axis.
     Scale,
-    /// Words in the drawing.
+    /// A text label inside the drawing.
     Label,
     Title,
-    /// What must be known to judge what is drawn.
+    /// A warning, such as an enabled seeded bug.
     Warning,
 }
 
-/// What a shape has to do with the event under the pointer or with the present step.
+/// The emphasis of a shape, from its relation to the event under the pointer or to the current
+/// step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tone {
-    /// It neither led to the event under the pointer nor came of it.
+    /// Concurrent with the event under the pointer.
     Apart,
-    /// It lies after the present step.
+    /// After the current step.
     Later,
     #[default]
     Plain,
-    /// It came of the event under the pointer.
+    /// In the causal future of the event under the pointer.
     Future,
-    /// It led to it.
+    /// In the causal past of the event under the pointer.
     Past,
 }
 
-/// How a shape is drawn.
+/// The fill and stroke of a shape.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Style {
     pub fill: Option<Ink>,
-    /// What draws its outline.
+    /// The colour of the outline.
     pub stroke: Option<Ink>,
-    /// How wide the outline is.
+    /// The stroke width.
     pub width: f64,
     /// The lengths of dashes and of the gaps between them.
     pub dash: Option<(f64, f64)>,
-    /// How much of it is seen, 0 to 1.
+    /// The opacity, from 0 to 1.
     pub opacity: f64,
 }
 
@@ -225,7 +226,8 @@ fn plain(role: Role) -> Style {
     }
 }
 
-/// Whether a role stands for what happened, and so takes the tint of the event under the pointer.
+/// True for the roles of events and messages, which are tinted by their causal relation to the
+/// event under the pointer.
 fn takes_tint(role: Role) -> bool {
     matches!(
         role,
@@ -241,7 +243,7 @@ fn takes_tint(role: Role) -> bool {
     )
 }
 
-/// How a shape of a role and a tone is drawn.
+/// Returns the style for a role and a tone.
 pub fn style(role: Role, tone: Tone) -> Style {
     let style = plain(role);
     let tint = match tone {

@@ -1,27 +1,25 @@
-//! Shapes as SVG text. The same shapes give the same bytes on every machine.
+//! Serializes shapes as SVG. The same shapes give the same bytes on every platform.
 
 use super::shape::{Anchor, Form, Point, Shape};
 use super::style::{Ink, Style, style};
 use bivalent_wire::Shade;
 use std::fmt::Write;
 
-/// A picture: its size, what it is called, and its shapes.
+/// The contents of an SVG file.
 pub struct Picture<'a> {
     /// Its width and height.
     pub size: Point,
-    /// What it is called.
     pub title: &'a str,
-    /// What it shows, for who does not see it.
+    /// The description for screen readers.
     pub about: &'a str,
-    /// The language of both, as a document names it.
+    /// The language tag of the title and description.
     pub language: &'a str,
-    /// By day or by night.
     pub shade: Shade,
-    /// From the lowest to the uppermost.
+    /// The shapes in painting order.
     pub shapes: &'a [Shape],
 }
 
-/// A picture as the text of an SVG file.
+/// Renders a document as SVG text.
 pub fn svg(picture: &Picture<'_>) -> String {
     let (width, height) = (number(picture.size.0), number(picture.size.1));
     let (title, about, language) =
@@ -50,12 +48,12 @@ pub fn svg(picture: &Picture<'_>) -> String {
     text + "</svg>\n"
 }
 
-/// Writes to a text, which cannot fail.
+/// Appends formatted text. Writing to a `String` cannot fail.
 fn put(text: &mut String, what: std::fmt::Arguments<'_>) {
     let _ = text.write_fmt(what);
 }
 
-/// Adds a form to a path; texts are written apart.
+/// Appends a shape to SVG path data. Text is written separately.
 fn trace(form: &Form, path: &mut String) {
     match form {
         Form::Line(from, to) => {
@@ -69,7 +67,8 @@ fn trace(form: &Form, path: &mut String) {
             path.push('z');
         }
         Form::Circle((x, y), radius) => {
-            // Two halves of exactly this radius: with another rounding they would make an oval.
+            // Round the radius first: two half circles with differently rounded sizes would form an
+            // oval.
             let radius = (radius * 10.0).round() / 10.0;
             let (r, two) = (number(radius), number(2.0 * radius));
             let start = point((x - radius, *y));
@@ -91,7 +90,7 @@ fn write_text(form: &Form, look: &Style, shade: Shade, to: &mut String) {
         Anchor::End => " text-anchor=\"end\"",
     };
     let bold = if *bold { " font-weight=\"600\"" } else { "" };
-    // What surrounds letters lies under them.
+    // Paint the text's outline below its fill.
     let under = if look.stroke.is_some() { " paint-order=\"stroke\"" } else { "" };
     let (x, y, size) = (number(at.0), number(at.1), number(*size));
     let (look, text) = (attributes(look, shade), escape(text));
@@ -125,7 +124,7 @@ fn point((x, y): Point) -> String {
     format!("{} {}", number(x), number(y))
 }
 
-/// A number with at most one decimal place.
+/// Formats a number with at most one decimal place.
 pub(super) fn number(value: f64) -> String {
     let tenths = (value * 10.0).round() as i64;
     let sign = if tenths < 0 { "-" } else { "" };
@@ -133,12 +132,12 @@ pub(super) fn number(value: f64) -> String {
     if tenth == 0 { format!("{sign}{whole}") } else { format!("{sign}{whole}.{tenth}") }
 }
 
-/// A number between 0 and 1 with two decimal places.
+/// Formats a number between 0 and 1 with two decimal places.
 fn hundredths(value: f64) -> String {
     format!("0.{:02}", (value * 100.0).round() as i64 % 100)
 }
 
-/// A text as SVG writes it: somebody else's text is never markup.
+/// Escapes a text for SVG, so that user input never becomes markup.
 fn escape(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {

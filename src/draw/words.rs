@@ -1,4 +1,4 @@
-//! What the stage says, and the page beside it.
+//! Localized labels used by the stage and the page around it.
 
 use bivalent_wire::ProcessView;
 use bivalent_wire::words::{Language, Phrase};
@@ -7,7 +7,8 @@ use bivalent_wire::{phrase, say};
 pub const TRAITOR: Phrase = phrase!("traitor", "叛徒");
 const FORGED: Phrase = phrase!("forged", "伪造");
 
-/// What a traitor is called, and how it misbehaves at present.
+/// Returns the label of a Byzantine process, with its current behaviour. `None` for other
+/// processes.
 pub fn traitor(language: Language, process: &ProcessView) -> Option<String> {
     let traitor = TRAITOR.say(language);
     process.traitor.then(|| match &process.conduct {
@@ -16,7 +17,7 @@ pub fn traitor(language: Language, process: &ProcessView) -> Option<String> {
     })
 }
 
-/// The kind of a message in words, and whether a traitor made it up.
+/// Returns the label of a message kind, marked as forged if it is.
 pub fn kind(language: Language, title: &str, is_forged: bool) -> String {
     let forged = FORGED.say(language);
     match is_forged {
@@ -25,28 +26,28 @@ pub fn kind(language: Language, title: &str, is_forged: bool) -> String {
     }
 }
 
-/// How many answers a process has of those that it needs.
+/// Describes a process's progress towards a quorum.
 pub fn gathered(language: Language, title: &str, have: usize, need: u32) -> String {
     say!(language, "{title}: {have} of {need} needed", "{title}：需要 {need} 个，已有 {have} 个")
 }
 
-/// What a value is called, of all those that have names; the others are numbers.
+/// Returns a value's name, or its number if it has none.
 pub fn value(names: &[String], value: u32) -> String {
     names.get(value as usize).cloned().unwrap_or_else(|| value.to_string())
 }
 
-/// What stands on a value's badge: its number, or the first letter of its name.
+/// Returns the text on a value's badge: its number, or the first letter of its name.
 pub fn on_badge(names: &[String], value: u32) -> String {
     let name = names.get(value as usize);
     name.map_or_else(|| value.to_string(), |name| name.chars().take(1).collect())
 }
 
-/// What a process decided.
+/// Returns the label of a decision.
 pub fn decided(language: Language, value: &str) -> String {
     say!(language, "decided {value}", "已决定 {value}")
 }
 
-/// A process that is to crash within its next event.
+/// Returns the label of a process that will crash during its next event.
 pub fn doomed(language: Language, effects: u32) -> String {
     say!(
         language,
@@ -59,7 +60,7 @@ pub fn from_to(language: Language, from: &str, to: &str) -> String {
     say!(language, "from {from} to {to}", "从 {from} 到 {to}")
 }
 
-/// A span of virtual time, in microseconds.
+/// Formats a duration of virtual time, given in microseconds.
 pub fn time(language: Language, microseconds: u64) -> String {
     let (whole, tenths) = (microseconds / 1000, microseconds % 1000 / 100);
     if whole < 10_000 {

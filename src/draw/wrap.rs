@@ -1,7 +1,7 @@
-//! Somebody's text in lines of a width. How wide letters are is the business of whoever shows a
-//! drawing, in a font that is not known here, so these are widths that hardly any font exceeds.
+//! Line wrapping for user text. The font is not known here, so character widths are upper bounds
+//! that hardly any font exceeds.
 
-/// A text in lines that are at most so wide, in letters of a size.
+/// Wraps a text into lines of at most `width` pixels at font size `size`.
 pub fn wrap(text: &str, size: f64, width: f64) -> Vec<String> {
     let most = (width / size * 100.0) as u32;
     let (mut lines, mut line, mut used) = (Vec::new(), String::new(), 0);
@@ -22,28 +22,28 @@ pub fn wrap(text: &str, size: f64, width: f64) -> Vec<String> {
     lines
 }
 
-/// How wide a text is at most, in letters of a size.
+/// Returns an upper bound of a text's width at font size `size`.
 pub fn width(text: &str, size: f64) -> f64 {
     f64::from(text.chars().map(wide).sum::<u32>()) * size / 100.0
 }
 
-/// What is not divided, and its width in hundredths of the letters' size.
+/// An unbreakable piece of text, with its width in hundredths of the font size.
 struct Piece {
     text: String,
     width: u32,
-    /// Whether a space stands before it.
+    /// True if it starts a word, so that a space precedes it.
     is_first: bool,
 }
 
 /// The width of a space.
 const SPACE: u32 = 35;
 
-/// What does not begin a line, and what does not end one.
+/// Punctuation that must not start a line, and punctuation that must not end one.
 const CLOSING: &str = "，。、；：？！）》」』】…”’％";
 const OPENING: &str = "（《「『【“‘";
 
-/// A word in pieces between which a line may end: around each letter that stands for a word itself, and
-/// anywhere in what is wider than a line.
+/// Splits a word at its break opportunities: around CJK characters, and anywhere in a word that is
+/// wider than a line.
 fn pieces(word: &str, most: u32) -> Vec<Piece> {
     let mut pieces: Vec<Piece> = Vec::new();
     let mut before = None;
@@ -65,20 +65,20 @@ fn pieces(word: &str, most: u32) -> Vec<Piece> {
     pieces
 }
 
-/// Whether a line may end between two letters of a word.
+/// True if a line may break between two characters of a word.
 fn may_end(before: char, after: char) -> bool {
     let is_word = |letter: char| ('\u{2e80}'..'\u{fb00}').contains(&letter) || letter >= '\u{ff00}';
     (is_word(before) || is_word(after)) && !CLOSING.contains(after) && !OPENING.contains(before)
 }
 
-/// How wide a letter is at most, in hundredths of its size.
+/// Returns an upper bound of a character's width, in hundredths of the font size.
 fn wide(letter: char) -> u32 {
     match letter {
         'm' | 'w' | 'M' | 'W' | '@' | '%' => 100,
         'A'..='Z' | '&' => 78,
         ' ' => SPACE,
         '!'..='~' => 62,
-        // Pictures are wider than words.
+        // Emoji are wider than letters.
         '\u{1f000}'.. => 140,
         _ => 100,
     }

@@ -1,10 +1,11 @@
-//! The engine: processes exchange messages step by step, and monitors judge what happens. It knows no protocol.
+//! The engine: processes exchange messages step by step, and monitors check properties. It is
+//! independent of any protocol.
 //!
-//! | module | look here for |
+//! | module | contents |
 //! |---|---|
-//! | [`sim`] | processes, messages, network, schedule, clocks, dice, what an intervention does |
+//! | [`sim`] | processes, messages, network, schedule, clocks, random numbers, the effects of interventions |
 //! | [`check`] | properties and their verdicts: agreement, validity, termination, total order, consistency, assumptions |
-//! | [`run`] | a run over time: scenario, parameters, interventions as text and in words, log, snapshots, undo, branches |
+//! | [`run`] | a run over time: scenario, parameters, interventions as text, event log, snapshots, undo, branches |
 #![deny(clippy::float_arithmetic)]
 
 pub mod check;

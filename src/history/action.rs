@@ -1,4 +1,4 @@
-//! What can be done with an object, as files say it.
+//! Converts the operations of each data model from and to their representation in files.
 
 use super::form::Form;
 use super::{Model, Operations};
@@ -11,55 +11,57 @@ use bivalent_wire::words::Phrase;
 use std::borrow::Cow;
 use std::sync::Arc;
 
-/// An action as it stands in a file.
+/// An operation as read from a file, before its data model interprets it.
 #[derive(Clone, Debug, Default)]
 pub struct Written<'a> {
     pub name: Cow<'a, str>,
-    /// What the client asked for, and what came back.
+    /// The argument of the invocation, and the value of the response.
     pub asked: Option<Form<'a>>,
     pub answered: Option<Form<'a>>,
     pub error: Option<Form<'a>>,
-    /// Whether a compare-and-set found what it expected.
+    /// True if a compare-and-set found the expected value.
     pub was_set: Option<bool>,
-    /// What an append was told that the text had been before.
+    /// The previous text that an append returned.
     pub before: Option<Form<'a>>,
 }
 
-/// An action as it is written into a file.
+/// An operation as it is written to a file.
 #[derive(Default)]
 pub struct Fields<'a> {
     pub name: &'static str,
     pub asked: Option<Form<'a>>,
     pub answered: Option<Form<'a>>,
-    /// Further fields of our JSON.
+    /// An extra field of Bivalent's JSON format.
     pub more: Option<(&'static str, Form<'a>)>,
 }
 
 impl<'a> Fields<'a> {
-    /// A further field.
+    /// Returns the extra field if it has this name.
     pub fn more_named(&self, name: &str) -> Option<&Form<'a>> {
         self.more.as_ref().filter(|(named, _)| *named == name).map(|(_, value)| value)
     }
 }
 
-/// An object whose actions can be read and written.
+/// A data model whose operations can be read from and written to files.
 pub trait InFiles: Object {
-    /// The action; or else what was expected.
+    /// Interprets a raw operation. The error describes what was expected.
     fn read(model: Model, written: &Written) -> Result<Self::Action, Phrase>;
     fn write(model: Model, action: &Self::Action) -> Fields<'_>;
     fn wrap(history: History<Self>) -> Operations;
 
-    /// All that is done at once, where that is more: a queue is drained by taking one value after the other.
+    /// Like `read`, but may expand one operation into several: draining a queue becomes one dequeue
+    /// per value.
     fn read_all(model: Model, written: &Written, _: usize) -> Result<Vec<Self::Action>, Phrase> {
         Self::read(model, written).map(|action| vec![action])
     }
 
-    /// What was read as several actions of one moment, as one; nothing if they are as many in files.
+    /// The inverse of `read_all`: merges simultaneous operations into one. `None` if they are
+    /// written separately.
     fn write_all<'a>(_actions: &[&'a Self::Action]) -> Option<Fields<'a>> {
         None
     }
 
-    /// Whether an action was refused, which Jepsen calls a failure.
+    /// True if the object rejected the operation, which Jepsen records as `:fail`.
     fn is_refused(_action: &Self::Action) -> bool {
         false
     }
@@ -73,7 +75,7 @@ const VALUES: Phrase = phrase!("a list of values", "值的列表");
 const VERSIONED: Phrase =
     phrase!("a value and its version, as [\"a\" 1]", "值及其版本，如 [\"a\" 1]");
 
-/// What actions there are, for an error.
+/// Lists the operation names of a data model, for error messages.
 pub fn names(model: Model) -> Phrase {
     match model {
         Model::Register => phrase!("read or write", " read 或 write"),
@@ -87,7 +89,7 @@ pub fn names(model: Model) -> Phrase {
     }
 }
 
-/// How many values an action of this name takes; nothing if there is none.
+/// Returns the number of arguments of the operation with this name, or `None` if it is unknown.
 pub fn arity(name: &str) -> Option<usize> {
     match name {
         "read" | "get" | "dequeue" | "drain" | "acquire" | "release" => Some(0),
@@ -97,7 +99,8 @@ pub fn arity(name: &str) -> Option<usize> {
     }
 }
 
-/// A value; in stores all are texts, so that one can be appended to another. Elsewhere a number may also stand in quotes.
+/// Converts a form to a value. In key-value stores all values are strings, so that they can be
+/// appended. In other models a quoted number counts as a number.
 pub fn value(model: Model, form: &Form) -> Value {
     match form {
         Form::Nil => Value::default(),
@@ -132,7 +135,7 @@ fn answered(model: Model, written: &Written) -> Option<Value> {
     written.answered.as_ref().map(|answer| value(model, answer))
 }
 
-/// What asks nothing and is told nothing else.
+/// Returns the fields of an operation whose response only echoes its argument.
 fn done<'a>(name: &'static str, value: Form<'a>) -> Fields<'a> {
     Fields { name, asked: Some(value.clone()), answered: Some(value), more: None }
 }
@@ -247,7 +250,8 @@ impl InFiles for Bag {
         read_queue(model, written)
     }
 
-    /// Who drains takes all there is, and then finds nothing. Without an answer it may have taken up to `most`.
+    /// A drain dequeues every value and then finds the queue empty. Without a response it may have
+    /// dequeued up to `max_taken` values.
     fn read_all(model: Model, written: &Written, most: usize) -> Result<Vec<QueueAction>, Phrase> {
         if written.name != "drain" {
             return Self::read(model, written).map(|action| vec![action]);
@@ -333,7 +337,7 @@ impl InFiles for Versioned {
                 _ if error == "ErrNoKey" => Some(None),
                 None => None,
                 Some(Form::Nil) => Some(None),
-                // Version 0 is that of a key which is not there.
+                // Version 0 means that the key does not exist.
                 Some(answer) => Some(Some(pair(answer)?).filter(|it| *it != (Value::default(), 0))),
             })),
             "put" => {

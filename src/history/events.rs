@@ -1,4 +1,4 @@
-//! From events, the beginnings and ends of operations as Jepsen records them, to operations.
+//! Pairs Jepsen's invocation and completion events into operations.
 
 use super::BadHistory;
 use super::action::Written;
@@ -9,10 +9,10 @@ use bivalent_wire::words::Phrase;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// The beginning or the end of an operation.
+/// The invocation or completion of an operation.
 pub struct Event<'a> {
     pub line: usize,
-    /// Its `:index`.
+    /// The event's `:index`.
     pub index: Option<u64>,
     pub process: Form<'a>,
     pub kind: Kind,
@@ -20,9 +20,10 @@ pub struct Event<'a> {
     pub key: Option<Form<'a>>,
     pub value: Option<Form<'a>>,
     pub error: Option<Form<'a>>,
-    /// False if a compare-and-set found another value, which Jepsen does not tell from other failures.
+    /// False if a compare-and-set found another value. Jepsen does not distinguish this from other
+    /// failures.
     pub was_set: Option<bool>,
-    /// Whether it only gives an object its first value.
+    /// True if the operation only sets an object's initial value.
     pub is_initial: bool,
 }
 
@@ -40,7 +41,7 @@ const NAME: Phrase = phrase!(":f with a name", " :f 和一个名称");
 const INVOKE: Phrase = phrase!("the :invoke of this operation before", "该操作之前的 :invoke");
 
 impl Kind {
-    /// The type of this name, with or without its colon.
+    /// Parses an event type, with or without its leading colon.
     pub fn named(name: &str) -> Option<Self> {
         match name.strip_prefix(':').unwrap_or(name) {
             "invoke" => Some(Self::Invoke),
@@ -57,7 +58,7 @@ impl Kind {
 }
 
 impl<'a> Event<'a> {
-    /// Reads an event that is a map.
+    /// Parses an event from a map.
     pub fn of(mut map: Map<'a>) -> Result<Self, BadHistory> {
         let line = map.line;
         let process = map.take("process").ok_or_else(|| wrong(line, PROCESS, None))?;
@@ -69,7 +70,7 @@ impl<'a> Event<'a> {
             process,
             kind: Kind::read(kind.as_ref().and_then(Form::name).unwrap_or_default(), line)?,
             name: match name {
-                // Of the nemesis nobody needs it.
+                // Nemesis events need no `:f`.
                 None => "".into(),
                 Some(name) => name.into_name().ok_or_else(|| wrong(line, NAME, None))?,
             },
@@ -82,11 +83,11 @@ impl<'a> Event<'a> {
     }
 }
 
-/// Puts events together to operations. The numbers of events serve as times.
+/// Pairs events into operations. Event numbers serve as timestamps.
 #[derive(Default)]
 pub struct Pairing<'a> {
     clients: Clients,
-    /// The operation that each client is at.
+    /// The index of each client's pending operation.
     open: BTreeMap<u32, usize>,
     entries: Vec<Entry<'a>>,
     lines: Vec<usize>,
@@ -96,14 +97,15 @@ pub struct Pairing<'a> {
 }
 
 impl<'a> Pairing<'a> {
-    /// Takes the next event.
+    /// Adds the next event.
     ///
     /// # Errors
-    /// If it ends what has not begun, or begins something while its client is at something else.
+    /// Returns an error if it completes an operation that was not invoked, or if its client already
+    /// has a pending operation.
     pub fn take(&mut self, event: Event<'a>) -> Result<(), BadHistory> {
         let index = event.index.unwrap_or(self.count);
         self.count += 1;
-        // It is no client, and does not need to do what clients do.
+        // The nemesis is not a client, so its events need not pair up.
         if event.process.name() == Some("nemesis") {
             return Ok(());
         }

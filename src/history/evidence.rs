@@ -1,4 +1,5 @@
-//! The operations that are listed under a "no": the conflict, and the writes of the values that it names.
+//! The evidence listed for a violation: the conflicting operations, and the writes of the values
+//! that they observed.
 
 use super::failure::{Failure, FailureKind};
 use super::tell::{quoted, shown};
@@ -11,18 +12,18 @@ use std::collections::BTreeSet;
 /// The largest conflict for which writes are looked up. Each lookup scans the history.
 const MAX_CONFLICT: usize = 60;
 
-/// One listed operation.
+/// One operation listed as evidence for a violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Evidence {
     /// The line on which it was invoked; 0 if the history is not from a file.
     pub line: usize,
     /// Its `index`, or else its position counted from 0, if the file has several operations on one line.
     pub index: Option<u64>,
-    /// `client 3`.
+    /// The client, such as `client 3`.
     pub client: String,
-    /// `wrote 4`.
+    /// The operation, such as `wrote 4`.
     pub action: String,
-    /// Empty if the history has no keys.
+    /// The key, or an empty string if the history has no keys.
     pub key: String,
     /// False for an operation that is listed only to show where a value came from.
     pub is_in_conflict: bool,
@@ -74,7 +75,8 @@ impl Access for QueueAction {
     }
 }
 
-/// Finds the write of the value that `read` observed: the last that began in time, or else the first that began too late.
+/// Finds the write of the value that `read` observed: the last one invoked before the read
+/// completed, or else the first one invoked afterwards.
 fn source<A: Access>(operations: &[Operation<A>], read: usize) -> Option<usize> {
     let Operation { object, end, action, .. } = &operations[read];
     let (value, end) = (action.observed()?, (*end)?);
@@ -160,7 +162,8 @@ impl Record {
             .is_some_and(|it| it.kind != FailureKind::Absent && Some(it.start) <= end)
     }
 
-    /// Finds the failure that is most relevant to a read of a value that nobody had written successfully.
+    /// Finds the most relevant failed operation for a read of a value that no successful operation
+    /// had written.
     fn failure_behind(&self, read: usize) -> Option<&Failure> {
         let Operations::Register(history) = &self.operations else { return None };
         let Operation { object, end, action, .. } = &history.operations[read];

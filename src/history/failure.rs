@@ -6,7 +6,7 @@ use super::form::Form;
 use bivalent_consistency::{Exclusions, Value};
 use std::sync::Arc;
 
-/// A failed operation that says something about its object.
+/// A failed operation that carries information about its object.
 #[derive(Clone, Debug)]
 pub struct Failure {
     pub line: usize,

@@ -1,19 +1,19 @@
-//! Reads the data of Clojure (EDN), in which Jepsen writes, and JSON. One reader for both, so that every mistake in a
-//! history has its line.
+//! A parser for EDN (Clojure's data notation, in which Jepsen writes) and JSON. One parser reads
+//! both, so that every error in a history has a line number.
 //!
-//! Files hold much that no verdict needs, such as what a shell printed while a fault was injected. So the reader is
-//! lenient: unknown escapes, raw control characters and regular expressions are taken as text. It is strict about
-//! brackets and quotes alone, without which nobody knows where something ends.
+//! Files contain much that no verdict needs, such as shell output from fault injection. So the
+//! parser is lenient: unknown escapes, raw control characters and regular expressions are read as
+//! strings. It is strict only about brackets and quotes, which delimit values.
 
 use super::{BadHistory, number};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Phrase, clip};
 use std::borrow::Cow;
 
-/// How deep lists and maps may stand in one another.
+/// The maximum nesting depth of lists and maps.
 const DEEPEST: usize = 32;
 
-/// A piece of data; texts are borrowed from the file where they stand there as they are.
+/// A parsed EDN or JSON value. Strings without escapes are borrowed from the input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Form<'a> {
     Nil,
@@ -27,7 +27,7 @@ pub enum Form<'a> {
     Map(Map<'a>),
 }
 
-/// Fields by name, and the line in which they begin.
+/// The fields of an EDN map or JSON object, and the line on which it starts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Map<'a> {
     pub line: usize,
@@ -35,7 +35,7 @@ pub struct Map<'a> {
 }
 
 impl<'a> Form<'a> {
-    /// The text, the keyword or the symbol.
+    /// Returns the content of a string, keyword or symbol.
     pub fn name(&self) -> Option<&str> {
         match self {
             Self::Text(text) => Some(text),
@@ -65,7 +65,8 @@ impl<'a> Form<'a> {
         if let Self::List(all) = self { Some(all) } else { None }
     }
 
-    /// The form as JSON or EDN, which differ in what they call nothing.
+    /// Formats the value as JSON or EDN. `nil` is the spelling of the null value, in which the two
+    /// differ.
     pub fn write(&self, nothing: &str) -> String {
         match self {
             Self::Nil => nothing.to_owned(),
@@ -86,7 +87,7 @@ impl<'a> Form<'a> {
         }
     }
 
-    /// The form as an error quotes it.
+    /// Returns the value as an error message quotes it, shortened if long.
     pub fn quoted(&self) -> String {
         clip(&self.name().map_or_else(|| self.write("nil"), str::to_owned))
     }
@@ -104,9 +105,10 @@ impl<'a> Map<'a> {
     }
 }
 
-/// Hands over each map of a text that begins in line `line`: one after the other, in a list, or in the list `operations` or `history` of a map.
-/// Returns the other fields of that last one. Nothing is kept of what was handed over, so that a file takes no more
-/// memory than what is made of it.
+/// Calls `visit` for each operation map in `text`, which starts at line `line`. The maps may be at
+/// the top level, in a list, or in the `operations` or `history` list of an enclosing map, whose
+/// other fields are returned. The maps are streamed, so the parsed file is never held in memory as
+/// a whole.
 pub fn each_map<'a>(
     text: &'a str,
     line: usize,
@@ -165,7 +167,7 @@ fn closing(opening: char) -> Option<char> {
     }
 }
 
-/// The forms of one line of a log, as many as can be read.
+/// Parses as many forms as possible from one line of a log.
 pub fn line(text: &str, line: usize) -> Vec<Form<'_>> {
     let mut reader = Reader { rest: text, line };
     let mut forms = Vec::new();
@@ -201,11 +203,11 @@ impl<'a> Reader<'a> {
         self.skip(self.rest.find(|c| !is_part(c)).unwrap_or(self.rest.len()))
     }
 
-    /// The next character that is neither space nor comment.
+    /// Skips whitespace and comments, and returns the next character.
     fn peek(&mut self, depth: usize) -> Result<Option<char>, BadHistory> {
         loop {
             self.skip_while(|c| c.is_whitespace() || c == ',' || c == '\u{feff}');
-            // Who pastes from a page may bring the marks around it.
+            // Pasted text may include Markdown code fences.
             if self.rest.starts_with(';') || self.rest.starts_with("```") {
                 self.skip_while(|c| c != '\n');
             } else if self.rest.starts_with("#_") {
@@ -235,7 +237,7 @@ impl<'a> Reader<'a> {
             Some('[') => self.list(']', depth),
             Some('(') => self.list(')', depth),
             Some('#') => self.tagged(depth),
-            // A character: the one after the backslash belongs to it, whatever it is.
+            // A character literal: any character may follow the backslash.
             Some('\\') => {
                 let after = self.rest[1..].chars().next().map_or(0, char::len_utf8);
                 let word = &self.rest[1 + after..];
@@ -253,8 +255,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// What begins with `#`: a set, a regular expression, a number such as `##Inf`, or a tag that says of which type the
-    /// next value is.
+    /// Parses a form that starts with `#`: a set, a regular expression, a symbolic number such as
+    /// `##Inf`, or a tagged value.
     fn tagged(&mut self, depth: usize) -> Result<Form<'a>, BadHistory> {
         self.skip(1);
         match self.rest.chars().next() {
@@ -278,7 +280,7 @@ impl<'a> Reader<'a> {
         Ok(Form::List(forms))
     }
 
-    /// Hands over the maps up to the end of a list that has begun.
+    /// Calls `visit` for each map up to the closing bracket `end` of an opened list.
     fn each(
         &mut self,
         end: char,
@@ -296,7 +298,7 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// Hands over the key of each field of a map; what takes it reads the value.
+    /// Calls `visit` with the key of each field of a map. `visit` must parse the value.
     fn fields(
         &mut self,
         depth: usize,
@@ -305,7 +307,7 @@ impl<'a> Reader<'a> {
         self.skip(1);
         while self.peek(depth)? != Some('}') {
             let key = self.form(depth + 1)?;
-            // After a text as its key, the colon is that of JSON.
+            // A colon after a string key is JSON's separator.
             if matches!(key, Form::Text(_)) && self.peek(depth)? == Some(':') {
                 self.skip(1);
             }
@@ -315,7 +317,7 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// What stands between quotes.
+    /// Parses a string literal and returns the raw text between its quotes.
     fn text(&mut self) -> Result<&'a str, BadHistory> {
         let mut end = 1;
         loop {
@@ -325,7 +327,7 @@ impl<'a> Reader<'a> {
                     end += at + 1;
                     return Ok(&self.skip(end)[1..end - 1]);
                 }
-                // The character after a backslash belongs to it.
+                // Skip the escaped character.
                 Some(at) => {
                     let escaped = self.rest[end + at + 1..].chars().next();
                     end += at + 1 + escaped.map_or(0, char::len_utf8);
@@ -348,7 +350,7 @@ fn ends_word(c: char) -> bool {
     c.is_whitespace() || matches!(c, ',' | ';' | '"' | '(' | ')' | '[' | ']' | '{' | '}')
 }
 
-/// A text without its escapes, those of JSON and of EDN; others stay as they are.
+/// Resolves the escapes of JSON and EDN in a string. Unknown escapes are kept.
 fn unescaped(text: &str) -> Cow<'_, str> {
     if !text.contains('\\') {
         return text.into();
@@ -377,7 +379,8 @@ fn unescaped(text: &str) -> Cow<'_, str> {
     all.into()
 }
 
-/// The character of four hexadecimal digits, or of two such escapes, and what follows.
+/// Decodes four hexadecimal digits, or a surrogate pair of two such escapes. Returns the character
+/// and the remaining text.
 fn unicode(text: &str) -> Option<(char, &str)> {
     let unit = |text: &str| u16::from_str_radix(text.get(..4)?, 16).ok();
     let first = unit(text)?;

@@ -1,23 +1,7 @@
-//! Histories from files, and the verdicts of [`bivalent_consistency`] in words.
+//! Reads and writes history files (Jepsen's formats and Bivalent's JSON), and describes the
+//! verdicts of [`bivalent_consistency`] in text.
 //!
-//! `docs/histories.md` describes the files that are read, and the models.
-//!
-//! | file | what it holds |
-//! |---|---|
-//! | `form` | a reader of EDN and JSON |
-//! | `number` | one spelling for each number |
-//! | `foreign` | files of other kinds, named in errors |
-//! | `log` | events in the lines of logs |
-//! | `events` | from beginnings and ends to operations |
-//! | `source` | operations before it is known what they are about; our JSON |
-//! | `action` | what can be done with an object, as files say it |
-//! | `read` | which form a file has, and what its operations are about |
-//! | `failure` | failed operations, and the initial values that they rule out |
-//! | `touching` | operations of one client that touch in time |
-//! | `write` | our JSON and Jepsen's EDN |
-//! | `question` | what can be asked, and the answers |
-//! | `tell` | operations and verdicts in words |
-//! | `evidence` | the operations that are listed under a "no" |
+//! `docs/histories.md` describes the supported files and data models.
 
 mod action;
 mod events;
@@ -49,10 +33,10 @@ use bivalent_consistency::{
 use bivalent_wire::words::{Explain, Language, Phrase};
 use bivalent_wire::{phrase, say};
 
-/// The longest file that is read, in bytes: more than a million operations.
+/// The maximum file size in bytes, enough for more than a million operations.
 const MAX_FILE: usize = 256 * 1024 * 1024;
 
-/// What the clients of a history share.
+/// The data model of a history: the type of object that its clients share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Model {
     Register,
@@ -62,7 +46,7 @@ pub enum Model {
     Counter,
     Set,
     Queue,
-    /// A queue without an order.
+    /// An unordered queue.
     Bag,
     Lock,
     OwnedLock,
@@ -107,7 +91,7 @@ impl Model {
     }
 }
 
-/// A history by the type of its objects.
+/// A history, by the type of its objects.
 #[derive(Clone, Debug)]
 pub enum Operations {
     Register(History<Register>),
@@ -119,7 +103,7 @@ pub enum Operations {
     OwnedLock(History<OwnedLock>),
 }
 
-/// Evaluates an expression with the history of any type.
+/// Evaluates an expression for a history of any object type.
 macro_rules! with {
     ($operations:expr, $history:ident => $body:expr) => {
         match $operations {
@@ -135,16 +119,17 @@ macro_rules! with {
 }
 pub(crate) use with;
 
-/// A history that was read from a file.
+/// A history with the information needed to describe it: names of keys and clients, source lines
+/// and times.
 #[derive(Clone, Debug)]
 pub struct Record {
     pub model: Model,
     pub operations: Operations,
-    /// The names of the objects, by their numbers.
+    /// The object names, by index.
     keys: Vec<String>,
-    /// The names of the clients, by their numbers, where these are not their names.
+    /// The client names, by index, if they differ from the indices.
     clients: Vec<String>,
-    /// The line of each operation, where it was called.
+    /// The line on which each operation was invoked.
     lines: Vec<usize>,
     /// The index of each operation, if the file has several on one line. Otherwise empty.
     indices: Vec<u64>,
@@ -154,27 +139,28 @@ pub struct Record {
     events: Events,
 }
 
-/// What the times of a history are.
+/// The meaning of a history's timestamps.
 #[derive(Clone, Debug)]
 enum Events {
-    /// Times, with so many digits behind the point.
+    /// Real times with this many decimal places.
     Timed(u32),
-    /// In logs, events are numbered from 1: the line of each.
+    /// Event numbers in a log, from 1. Holds the line of each event.
     Lines(Vec<usize>),
-    /// Like `Lines`, if several events share a line: the index of each.
+    /// Like `Lines`, if several events share a line. Holds the index of each event.
     Indices(Vec<u64>),
-    /// In a run, they are numbered from 0: the step of each. Its clients are processes.
+    /// Event numbers in a simulated run, from 0. Holds the step of each event. The clients are
+    /// processes.
     Steps(Vec<u32>),
 }
 
 impl Record {
-    /// A history of a file that has no operations yet.
+    /// Creates a history without operations.
     fn empty(model: Model) -> Self {
         let operations = History { object: Lock, operations: Vec::new() };
         Self { model, ..Self::of(Operations::Lock(operations), Vec::new()) }
     }
 
-    /// A history that does not come from a file, with the names of its objects.
+    /// Creates a history that does not come from a file. `keys` names its objects.
     pub fn of(operations: Operations, keys: Vec<String>) -> Self {
         let model = match &operations {
             Operations::Register(_) => Model::CasRegister,
@@ -199,7 +185,7 @@ impl Record {
         }
     }
 
-    /// A history of registers in a run; times are places in `steps`.
+    /// Creates a register history from a simulated run. Its timestamps are indices into `steps`.
     pub fn of_run(
         initial: Value,
         operations: Vec<Operation<RegisterAction>>,
@@ -211,10 +197,11 @@ impl Record {
         Self { events: Events::Steps(steps), ..record }
     }
 
-    /// The same with registers that hold a value at first, written as in a file.
+    /// Sets the initial value of the registers, written as in a history file.
     ///
     /// # Errors
-    /// If they are no registers: all other objects begin in one way.
+    /// Returns an error if the objects are not registers: all other models have a fixed initial
+    /// state.
     pub fn beginning_with(mut self, initial: &str) -> Result<Self, BadHistory> {
         let Operations::Register(history) = &mut self.operations else {
             return Err(BadHistory::NoInitial { model: self.model });
@@ -224,7 +211,7 @@ impl Record {
         Ok(self)
     }
 
-    /// How many operations there are.
+    /// The number of operations.
     pub fn len(&self) -> usize {
         self.lines.len()
     }
@@ -233,7 +220,7 @@ impl Record {
         self.lines.is_empty()
     }
 
-    /// Whether one order that respects real time explains every answer.
+    /// Checks linearizability: whether one order that respects real time explains every response.
     pub fn linearizable(&self, limit: usize) -> Verdict {
         if let Operations::Register(history) = &self.operations {
             return touching::judge(history, |it| self.exclusions.linearizable(it, limit));
@@ -241,12 +228,13 @@ impl Record {
         with!(&self.operations, history => touching::judge(history, |it| linearizable(it, limit)))
     }
 
-    /// What is wrong with an order that somebody proposes.
+    /// Checks a proposed order of the operations and returns its flaw, if any.
     pub fn flaw(&self, order: &[usize]) -> Option<Flaw> {
         with!(&self.operations, history => flaw(history, order))
     }
 
-    /// Whether one order that keeps each client's own explains every answer.
+    /// Checks sequential consistency: whether one order that respects each client's program order
+    /// explains every response.
     pub fn sequential(&self, limit: usize) -> Verdict {
         if let Operations::Register(history) = &self.operations {
             return self.exclusions.sequential(history, limit);
@@ -255,10 +243,10 @@ impl Record {
     }
 }
 
-/// An operation as an error names it: its line, if it has one, and what it did.
+/// An operation as cited in an error: its line (0 if it has none) and its description.
 pub type Named = (usize, String);
 
-/// Why a file is no history.
+/// The reason why a file cannot be read as a history.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadHistory {
     #[error("the file is too large: at most {} MiB", MAX_FILE / 1024 / 1024)]

@@ -1,4 +1,5 @@
-//! Events in the logs that a Jepsen test leaves behind: `history.txt`, `jepsen.log`, and the terminal's output.
+//! Reads events from the logs of a Jepsen test: `history.txt`, `jepsen.log`, and the terminal
+//! output.
 //!
 //! ```text
 //! 3 :invoke :write 4
@@ -7,8 +8,9 @@
 //! INFO [2026-05-01 10:00:00,300] jepsen worker 0 - jepsen.print 3 :fail :cas [4 5]
 //! ```
 //!
-//! In all of them an event is a process, a type, the name of an operation, a value and perhaps an error, with tabs between
-//! them, behind whatever the logger writes. If a text has an event of Jepsen's logger, all its other lines are skipped.
+//! In all of them an event consists of a process, a type, an operation name, a value and an
+//! optional error, separated by tabs and preceded by the logger's prefix. If a text has an event
+//! from Jepsen's logger, all its other lines are skipped.
 
 use super::BadHistory;
 use super::events::{Event, Kind, Pairing};
@@ -22,7 +24,7 @@ const LOGGERS: [&str; 2] = ["jepsen.util", "jepsen.print"];
 /// The message with which `jepsen.core` starts a test.
 pub const TEST_BEGINS: &str = "Running test";
 
-/// Whether a text has an event in one of its lines.
+/// True if any line of the text is an event.
 pub fn is_log(text: &str) -> bool {
     let is_logged = |line| message(line).is_some_and(|it| Parts::of(&it, true).is_some());
     text.split(['\n', '\r']).any(|line| is_event(line) || is_logged(line))
@@ -102,10 +104,11 @@ fn without_colors(line: &str) -> Cow<'_, str> {
     plain.into()
 }
 
-/// Reads all events. `is_logged` says that `text` comes from [`logged_events`], where a process may have any name.
+/// Reads all events. `is_logged` says that `text` comes from [`logged_events`], where a process may
+/// have any name.
 ///
 /// # Errors
-/// Says which line has an event that is none.
+/// Returns an error with the line number of a malformed event.
 pub fn read<'a>(
     text: &'a str,
     is_logged: bool,
@@ -117,7 +120,7 @@ pub fn read<'a>(
             continue;
         };
         let line = at + 1;
-        // Where a spreadsheet has put quotes around everything, the value stands between them.
+        // If a spreadsheet has quoted every column, the value is inside the quotes.
         let (value, error) = match field(rest) {
             Some((value, rest)) if is_quoted => {
                 (forms(value, line).into_iter().next(), forms(rest, line).into_iter().next())
@@ -151,7 +154,7 @@ pub fn read<'a>(
     Ok(())
 }
 
-/// The parts of an event: columns of a table, whatever separates them.
+/// The columns of an event line, with any separator.
 struct Parts<'a> {
     process: &'a str,
     kind: &'a str,
@@ -177,7 +180,7 @@ fn is_separator(c: char) -> bool {
     c.is_whitespace() || matches!(c, ',' | ';')
 }
 
-/// The next column of a line, without quotes, and what follows.
+/// Splits off the next column of a line, without its quotes.
 fn field(text: &str) -> Option<(&str, &str)> {
     let text = text.trim_start_matches(is_separator);
     match text.strip_prefix('"') {

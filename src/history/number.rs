@@ -2,7 +2,7 @@
 //!
 //! Digits are handled as text: floating point would conflate different large integers.
 
-/// The most zeros that are written out. Beyond that a number keeps an exponent.
+/// The maximum number of zeros that are written out. Beyond that a number keeps an exponent.
 const MAX_ZEROS: u64 = 40;
 
 /// Returns the canonical spelling of a JSON or EDN number, or `None` if `word` is not a number.

@@ -1,4 +1,4 @@
-//! What can be asked of a history, and the answers in words.
+//! The consistency models against which a history is checked, and the verdicts as text.
 
 use super::{Operations, Record, Verdict};
 
@@ -7,19 +7,19 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{OrderView, Status};
 use bivalent_wire::{phrase, say};
 
-/// A consistency model.
+/// A consistency model to check a history against.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Question {
-    /// One order that respects real time.
+    /// Linearizability: a total order that respects real time.
     Linearizable,
-    /// One order that keeps each client's own.
+    /// Sequential consistency: a total order that respects each client's program order.
     Sequential,
-    /// Less than one order for all.
+    /// Causal consistency or a session guarantee, neither of which needs a total order.
     Kept(Promise),
 }
 
 impl Question {
-    /// Those that ask for one order.
+    /// The models that require a total order.
     pub const STRONG: [Self; 2] = [Self::Linearizable, Self::Sequential];
     pub const WEAK: [Self; 5] = [
         Self::Kept(Promise::Causal),
@@ -29,7 +29,7 @@ impl Question {
         Self::Kept(Promise::WritesFollowReads),
     ];
 
-    /// Its name in conditions and in JSON.
+    /// The identifier used in conditions and in JSON.
     pub fn name(self) -> &'static str {
         match self {
             Self::Linearizable => "linearizable",
@@ -55,7 +55,7 @@ impl Question {
     }
 }
 
-/// What a promise says.
+/// Returns a one-sentence definition of a guarantee.
 fn meaning(promise: Promise) -> Phrase {
     match promise {
         Promise::Causal => {
@@ -78,7 +78,7 @@ fn meaning(promise: Promise) -> Phrase {
     }
 }
 
-/// What went wrong where a promise was broken.
+/// Returns a sentence that describes a violation of a guarantee.
 fn broken(promise: Promise, came_late: bool) -> Phrase {
     match promise {
         Promise::Causal => phrase!(
@@ -107,7 +107,8 @@ fn broken(promise: Promise, came_late: bool) -> Phrase {
     }
 }
 
-/// Whether two clients read the same value: then whoever did not see it at first has seen it later.
+/// True if two clients in the conflict read the same value, so that the client that missed it at
+/// first saw it later.
 fn came_late(operations: &[Operation<RegisterAction>], conflict: &[usize]) -> bool {
     let reads = || {
         let all = conflict.iter().map(|place| &operations[*place]);
@@ -120,7 +121,7 @@ fn came_late(operations: &[Operation<RegisterAction>], conflict: &[usize]) -> bo
 }
 
 impl Record {
-    /// The answer to a question. A search visits at most so many configurations.
+    /// Checks the history against a consistency model. The search visits at most `limit` states.
     pub fn judge(&self, question: Question, limit: usize, language: Language) -> OrderView {
         let (status, why, conflict) = match question {
             Question::Linearizable => {
@@ -134,7 +135,7 @@ impl Record {
         view(question, status, why, (&[], &conflict), language)
     }
 
-    /// Whether a promise was kept, with what it means, and the operations that break it.
+    /// Checks a guarantee. Returns the status, an explanation and the operations that violate it.
     fn promised(&self, promise: Promise, language: Language) -> (Status, String, Vec<usize>) {
         let (kept, operations) = match &self.operations {
             Operations::Register(history) => {
@@ -169,7 +170,7 @@ impl Record {
         (status, say!(language, "{meaning} {why}", "{meaning}{why}"), conflict)
     }
 
-    /// A verdict as the answer to its question.
+    /// Converts a checker's verdict for a consistency model into its view.
     pub fn answer(&self, question: Question, verdict: &Verdict, language: Language) -> OrderView {
         let (status, order, conflict): (_, &[usize], &[usize]) = match verdict {
             Verdict::Yes { order } => (Status::Holds, order, &[]),

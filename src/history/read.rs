@@ -1,4 +1,4 @@
-//! From the text of a file to a history: which form it has, and what its operations are about.
+//! Reads a history file: detects its format and infers its data model.
 
 use super::action::{InFiles, arity, names, value};
 use super::events::{Event, Pairing};
@@ -13,7 +13,7 @@ use bivalent_wire::phrase;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Whether a text means to be a history of operations, right or wrong.
+/// True if the text is meant to be a history, even a malformed one.
 pub fn is_history(text: &str) -> bool {
     let signs = ["\"bivalent-history\"", "\"operations\"", ":process", "\"process\""];
     let is_blank = text.trim().is_empty();
@@ -21,10 +21,12 @@ pub fn is_history(text: &str) -> bool {
     is_blank || is_own || signs.iter().any(|sign| text.contains(sign)) || log::is_log(text)
 }
 
-/// Reads a history. Without a model, the file or the names of its operations tell it.
+/// Reads a history. If `model` is `None`, it is taken from the file or inferred from the operation
+/// names.
 ///
 /// # Errors
-/// Says which line is wrong and what was expected there, or why there is nothing to judge.
+/// Returns an error that names the faulty line and what was expected there, or says why there is
+/// nothing to check.
 pub fn read(text: &str, model: Option<Model>) -> Result<Record, BadHistory> {
     if let Some(kind) = FileKind::by_signature(text) {
         return Err(BadHistory::OtherKind(kind));
@@ -32,7 +34,7 @@ pub fn read(text: &str, model: Option<Model>) -> Result<Record, BadHistory> {
     if text.len() > MAX_FILE {
         return Err(BadHistory::TooLarge);
     }
-    // Old line ends of the Mac.
+    // Classic Mac OS line endings.
     let text = match text.contains('\r') && !text.trim_end().contains('\n') {
         true => text.replace('\r', "\n").into(),
         false => Cow::Borrowed(text),
@@ -86,7 +88,8 @@ pub fn read(text: &str, model: Option<Model>) -> Result<Record, BadHistory> {
     }
 }
 
-/// The first line of a text that begins as data do, and all from there on: a title may stand above.
+/// Finds the first line that starts like EDN or JSON, skipping any title above it. Returns its
+/// number and the text from there on.
 fn first_data(text: &str) -> Option<(usize, &str)> {
     let mut rest = text;
     for (at, line) in text.split_inclusive('\n').enumerate() {
@@ -109,7 +112,7 @@ fn other_kind(text: &str, error: BadHistory) -> BadHistory {
         .map_or(error, BadHistory::OtherKind)
 }
 
-/// The events of Jepsen, or our own JSON. `rest` is the part of `text` from line `line` on.
+/// Parses Jepsen's event maps or Bivalent's JSON. `rest` is the part of `text` from line `line` on.
 fn data<'a>(text: &str, rest: &'a str, line: usize) -> Result<Source<'a>, BadHistory> {
     let (mut events, mut own) = (Pairing::default(), Own::default());
     let head = each_map(rest, line, |map| {
@@ -126,7 +129,7 @@ fn data<'a>(text: &str, rest: &'a str, line: usize) -> Result<Source<'a>, BadHis
             events.take(Event::of(map)?)
         }
     });
-    // After the first operation an error is a mistake in a history, and not a sign of another format.
+    // After the first operation, an error means a malformed history and not another format.
     let is_unread = events.is_empty() && own.is_empty();
     let head = head.map_err(|error| if is_unread { other_kind(text, error) } else { error })?;
     Ok(match events.is_empty() {
@@ -135,7 +138,7 @@ fn data<'a>(text: &str, rest: &'a str, line: usize) -> Result<Source<'a>, BadHis
     })
 }
 
-/// What operations of such names are about.
+/// Infers the data model from the operation names.
 fn guess(entries: &[Entry]) -> Result<Model, BadHistory> {
     let mut has: BTreeSet<&str> = BTreeSet::new();
     for Entry { line, written, .. } in entries {
@@ -171,7 +174,7 @@ fn guess(entries: &[Entry]) -> Result<Model, BadHistory> {
     model.ok_or(BadHistory::Empty)
 }
 
-/// Whether every put names a version beside its value.
+/// True if every put has a version besides its value.
 fn is_versioned(entries: &[Entry]) -> bool {
     let mut puts = entries.iter().filter(|entry| entry.written.name == "put").peekable();
     let has_version = |entry: &Entry| {
@@ -181,7 +184,7 @@ fn is_versioned(entries: &[Entry]) -> bool {
     puts.peek().is_some() && puts.all(has_version)
 }
 
-/// Whether what is added are no numbers, or reads return many values.
+/// True if an argument is not a number or a read returns a list.
 fn adds_to_a_set(entries: &[Entry]) -> bool {
     entries.iter().any(|Entry { written, .. }| match &*written.name {
         "read" => written.answered.as_ref().and_then(Form::list).is_some(),
@@ -189,7 +192,8 @@ fn adds_to_a_set(entries: &[Entry]) -> bool {
     })
 }
 
-/// Takes out the writes that only give objects their first value, if it is the same for all.
+/// Moves the writes that only set initial values into `source.initial`, if they all write the same
+/// value.
 fn take_initial<'a>(source: &mut Source<'a>) {
     let initial = |entry: &&Entry<'a>| entry.is_initial;
     let mut values = source.entries.iter().filter(initial).map(|entry| entry.written.asked.clone());
@@ -200,7 +204,7 @@ fn take_initial<'a>(source: &mut Source<'a>) {
     }
 }
 
-/// Whether appends were told what the text had been before. In other files each is told what it appended.
+/// True if appends return the previous text. In other files they echo their argument.
 fn tells_before(entries: &[Entry]) -> bool {
     let mut appends = entries.iter().filter(|entry| entry.written.name == "append");
     appends.any(|Entry { written, .. }| {
@@ -230,7 +234,8 @@ fn record<O: InFiles>(object: O, model: Model, source: Source) -> Result<Record,
         if tells_before {
             written.before = written.answered.clone().filter(|answer| *answer != Form::Nil);
         }
-        // One drain of unknown outcome stands for all: it began first, and may have taken everything.
+        // One drain with unknown outcome stands for all: it was invoked first and may have dequeued
+        // everything.
         let is_endless = written.name == "drain" && end.is_none();
         let most = if is_endless && !drained.insert(object) { 0 } else { enqueued };
         let actions = O::read_all(model, &written, most).map_err(|expected| {

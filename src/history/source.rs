@@ -1,4 +1,5 @@
-//! What a file says, whatever its form, before it is known what its operations are about.
+//! The contents of a history file in a format-independent form, before a data model interprets
+//! them.
 
 use super::BadHistory;
 use super::action::{self, Written};
@@ -14,15 +15,15 @@ pub struct Source<'a> {
     pub initial: Option<Form<'a>>,
     pub clients: Clients,
     pub entries: Vec<Entry<'a>>,
-    /// The line of each event, where times are the numbers of events.
+    /// The line of each event, if timestamps are event numbers.
     pub lines: Vec<usize>,
     /// The index of each of those events.
     pub indices: Vec<u64>,
-    /// How many digits of the times stand behind the point.
+    /// The number of decimal places of the timestamps.
     pub decimals: u32,
 }
 
-/// An operation.
+/// An operation as read from a file.
 pub struct Entry<'a> {
     pub line: usize,
     /// Its `index` field, or else its position in the file, counted from 0.
@@ -31,9 +32,9 @@ pub struct Entry<'a> {
     pub key: Option<Form<'a>>,
     pub start: u64,
     pub end: Option<u64>,
-    /// Whether it certainly did not take place.
+    /// True if the operation definitely did not take effect.
     pub has_failed: bool,
-    /// Whether it only gives its object the first value.
+    /// True if the operation only sets its object's initial value.
     pub is_initial: bool,
     pub written: Written<'a>,
 }
@@ -60,7 +61,7 @@ impl<'a> Entry<'a> {
         }
     }
 
-    /// What was asked, as an error names it.
+    /// Describes the invocation for an error message.
     fn told(&self) -> String {
         let value = self.written.asked.as_ref().filter(|value| **value != Form::Nil);
         let value = value.map_or(String::new(), |value| format!(" {}", value.quoted()));
@@ -68,7 +69,7 @@ impl<'a> Entry<'a> {
     }
 }
 
-/// The names of clients, by their numbers.
+/// Assigns consecutive ids to client names.
 #[derive(Clone, Debug, Default)]
 pub struct Clients {
     numbers: BTreeMap<String, u32>,
@@ -76,7 +77,7 @@ pub struct Clients {
 }
 
 impl Clients {
-    /// The number of a client that has a number or a name in the file.
+    /// Returns the id of the client with this name or number in the file.
     pub fn number(
         &mut self,
         name: &Form,
@@ -103,14 +104,14 @@ impl Clients {
 }
 
 impl Source<'_> {
-    /// Takes keys out of the values, where every operation has one there: `[k v]`, `[k nil]` for what only asks, and
-    /// `[k [a b]]` or `[k a b]` for what takes two.
+    /// Extracts keys from the values if every operation has one there: `[k v]`, `[k nil]` for
+    /// operations without an argument, and `[k [a b]]` or `[k a b]` for those with two.
     pub fn split_keys(&mut self) {
         let has_key = |entry: &Entry| {
             let Some(items) = entry.written.asked.as_ref().and_then(Form::list) else {
                 return false;
             };
-            // A value that has a version is two as well.
+            // A versioned put has two arguments too.
             let takes_two = matches!(&*entry.written.name, "cas" | "put");
             match (items, action::arity(&entry.written.name)) {
                 ([_, asked], Some(0)) => *asked == Form::Nil,
@@ -135,16 +136,16 @@ impl Source<'_> {
         }
     }
 
-    /// Finds operations of one client that overlap.
+    /// Checks that no two operations of one client overlap.
     ///
     /// # Errors
-    /// Names the first two.
+    /// Returns an error that cites the first overlapping pair.
     pub fn check_overlaps(&self) -> Result<(), BadHistory> {
         let mut all: Vec<&Entry> = self.entries.iter().collect();
         all.sort_by_key(|entry| (entry.client, entry.start, entry.end.unwrap_or(u64::MAX)));
         for pair in all.windows(2) {
             let (one, other) = (pair[0], pair[1]);
-            // Whose outcome is unknown, its client has given up.
+            // A client has abandoned an operation whose outcome is unknown.
             let is_over = one.end.is_none_or(|end| end <= other.start);
             if one.client == other.client && !is_over {
                 return Err(overlap(self.clients.name(one.client), one, other));
@@ -154,7 +155,7 @@ impl Source<'_> {
     }
 }
 
-/// The first item of a list, and the rest of it.
+/// Splits a list into its first item and the rest.
 fn split(value: Option<Form>) -> (Option<Form>, Option<Form>) {
     let Some(Form::List(mut items)) = value else { return (None, value) };
     let rest = items.split_off(1);
@@ -181,20 +182,20 @@ const DO: Phrase = phrase!("\"do\" with a name", " \"do\" 和一个名称");
 const CLIENT: Phrase =
     phrase!("\"client\" with a number or a name", " \"client\" 和一个编号或名称");
 
-/// Reads operations of our own JSON, each with its start and its end.
+/// Collects the operations of Bivalent's JSON format, each with its start and end time.
 #[derive(Default)]
 pub struct Own<'a> {
     clients: Clients,
     entries: Vec<Entry<'a>>,
-    /// Start and end of each as they stand there, if some are no whole numbers.
+    /// The start and end time of each operation as written, which may have decimal places.
     times: Vec<[Option<Decimal>; 2]>,
 }
 
 impl<'a> Own<'a> {
-    /// Takes the next operation.
+    /// Adds the next operation.
     ///
     /// # Errors
-    /// What is missing or wrong.
+    /// Returns an error if a field is missing or invalid.
     pub fn take(&mut self, mut map: Map<'a>) -> Result<(), BadHistory> {
         let line = map.line;
         let time = |value: Option<&Form>, expected| match value {
@@ -220,7 +221,7 @@ impl<'a> Own<'a> {
         let client = self.clients.number(&client, line, CLIENT)?;
         let value = map.take("value");
         let (key, value) = match (map.take("key"), &value) {
-            // A compare-and-set may name its key beside what it expects and sets.
+            // A compare-and-set may list its key before the expected and the new value.
             (None, Some(Form::List(items))) if name == "cas" && items.len() == 3 => split(value),
             (key, _) => (key, value),
         };
@@ -242,7 +243,7 @@ impl<'a> Own<'a> {
         self.entries.is_empty()
     }
 
-    /// All of them, with the other fields of the file.
+    /// Combines the operations with the file's top-level fields.
     pub fn source(self, mut head: Map<'a>) -> Source<'a> {
         let Self { clients, mut entries, times } = self;
         let decimals = times.iter().flatten().flatten().map(|time| time.decimals).max();
@@ -260,10 +261,10 @@ fn map_model<'a>(head: &mut Map<'a>) -> Option<Form<'a>> {
     head.take("model").filter(|model| !matches!(model.name(), None | Some("")))
 }
 
-/// So many digits behind the point are read: nanoseconds.
+/// The maximum number of decimal places that are read (nanoseconds).
 const DIGITS: u32 = 9;
 
-/// A number that is not negative and may have a fraction: `number` / 10^`decimals`.
+/// A non-negative fixed-point number: `number` / 10^`decimals`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Decimal {
     number: u64,
@@ -294,7 +295,7 @@ impl Decimal {
         Some(Self { number, decimals: fraction.len() as u32 })
     }
 
-    /// The number times 10^`decimals`; the greatest one that there is instead of a greater one.
+    /// Returns the number times 10^`decimals`, saturating at `u64::MAX`.
     fn scaled(self, decimals: u32) -> u64 {
         self.number.saturating_mul(10_u64.pow(decimals.saturating_sub(self.decimals)))
     }

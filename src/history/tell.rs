@@ -1,4 +1,4 @@
-//! Operations and verdicts in words.
+//! Describes operations and verdicts in text.
 
 use super::evidence::Access;
 use super::{Events, Operations, Record, Verdict, with};
@@ -10,13 +10,13 @@ use bivalent_consistency::{
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, clip, list};
 
-/// An object whose actions have words.
+/// A data model whose operations can be described in text.
 pub trait Told: Object {
-    /// What an action did: `wrote 3`.
+    /// Describes an operation, such as `wrote 3`.
     fn told(action: &Self::Action, language: Language) -> String;
 }
 
-/// A history of any objects, as far as that does not matter.
+/// A type-erased view of a history of any data model.
 trait Telling {
     fn client(&self, place: usize) -> u32;
     fn object(&self, place: usize) -> u32;
@@ -49,7 +49,7 @@ impl Operations {
 }
 
 impl Record {
-    /// Who did an operation: `client 3`.
+    /// Returns the display name of an operation's client, such as `client 3`.
     pub fn client(&self, place: usize, language: Language) -> String {
         self.client_title(self.client_number(place), language)
     }
@@ -66,23 +66,23 @@ impl Record {
         self.operations.telling().client(place)
     }
 
-    /// What a client is called in its file.
+    /// Returns a client's name as written in the file.
     pub fn client_name(&self, client: u32) -> String {
         self.clients.get(client as usize).cloned().unwrap_or_else(|| client.to_string())
     }
 
-    /// The object that an operation is about, if it has a name.
+    /// Returns the name of an operation's object, which may be empty.
     pub fn key(&self, place: usize) -> &str {
         let object = self.operations.telling().object(place);
         &self.keys[object as usize]
     }
 
-    /// The line of the file in which an operation begins.
+    /// Returns the line on which an operation was invoked.
     pub fn line(&self, place: usize) -> usize {
         self.lines[place]
     }
 
-    /// What an operation did: `wrote 3`.
+    /// Describes an operation without its client and key, such as `wrote 3`.
     pub fn deed(&self, place: usize, language: Language) -> String {
         let operations = self.operations.telling();
         let deed = operations.deed(place, language);
@@ -92,7 +92,7 @@ impl Record {
         }
     }
 
-    /// Who did what, and to which object if they have names.
+    /// Describes an operation with its client and, if it has one, its key.
     pub fn told(&self, place: usize, language: Language) -> String {
         let (client, deed) = (self.client(place, language), self.deed(place, language));
         match self.key(place) {
@@ -101,7 +101,7 @@ impl Record {
         }
     }
 
-    /// A verdict in a sentence.
+    /// Explains a verdict in one sentence.
     pub fn explain(&self, verdict: &Verdict, language: Language) -> String {
         match verdict {
             Verdict::Yes { order } => match self.first_values(order, language) {
@@ -125,7 +125,8 @@ impl Record {
         }
     }
 
-    /// What objects must have held at first, where the history does not say: `it began with 0`.
+    /// Describes the initial values that `order` assumes where the history gives none, such as
+    /// `it began with 0`.
     fn first_values(&self, order: &[usize], language: Language) -> Option<String> {
         let Operations::Register(history) = &self.operations else { return None };
         let firsts = self.exclusions.assumed(history, order);
@@ -148,7 +149,7 @@ impl Record {
             Reason::ReadTooEarly { read, .. } if self.is_aborted_read(read) => {
                 self.never_written(read, language)
             }
-            // It could have been the first value, but for what had come before.
+            // It could have been the initial value, but earlier operations rule that out.
             Reason::Stale { read, .. } if !self.was_there(read) => {
                 self.never_written(read, language)
             }
@@ -244,7 +245,7 @@ impl Record {
         }
     }
 
-    /// What is wrong with locks and queues, where it takes few words.
+    /// Returns a short explanation of a conflict on a lock or a queue, if there is one.
     fn simply(&self, conflict: &[usize], language: Language) -> Option<String> {
         let client = |place: usize| self.client(place, language);
         match (&self.operations, conflict) {
@@ -272,7 +273,7 @@ impl Record {
         }
     }
 
-    /// That a value which somebody took from a queue was not there.
+    /// Explains that a dequeued value was not in the queue, if that is so.
     fn taken_in_vain(
         &self,
         operations: &[Operation<QueueAction>],
@@ -315,7 +316,7 @@ impl Record {
         })
     }
 
-    /// The value that an operation on a register was told of, or else the one that it set.
+    /// Returns the value that a register operation observed, or else the one that it stored.
     fn seen_or_set(&self, place: usize) -> Option<Value> {
         let Operations::Register(history) = &self.operations else { return None };
         let action = &history.operations[place].action;
@@ -343,7 +344,7 @@ impl Record {
         }
     }
 
-    /// That somebody read a value which was not written, or not with success.
+    /// Explains a read of a value that was never written successfully.
     fn never_written(&self, read: usize, language: Language) -> String {
         let observation = self.observation(read, language);
         match self.is_aborted_read(read) {
@@ -360,7 +361,8 @@ impl Record {
         }
     }
 
-    /// Whether the value that an operation read was ever written, or is known to have been there at first.
+    /// True if the value that an operation read was ever written, or is known to be the initial
+    /// value.
     fn was_there(&self, read: usize) -> bool {
         let (Operations::Register(history), Some(value)) =
             (&self.operations, self.seen_or_set(read))
@@ -382,7 +384,7 @@ impl Record {
         value == history.object.initial().unwrap_or(&Value::default())
     }
 
-    /// That somebody read a value when another one was known to have replaced it.
+    /// Explains a stale read: `read` returned a value that `known` shows to have been replaced.
     fn stale(&self, [read, known]: [usize; 2], language: Language) -> Option<String> {
         let Operations::Register(history) = &self.operations else { return None };
         let (old, observation) = (self.shown_value(read), self.observation(read, language));
@@ -415,7 +417,8 @@ impl Record {
         })
     }
 
-    /// A time of the history: in a log the line of the event.
+    /// Describes a timestamp: as a line, an index, a step or a time, depending on the history's
+    /// source.
     fn moment(&self, time: u64, language: Language) -> String {
         let nth = usize::try_from(time).unwrap_or(usize::MAX);
         let line = |lines: &Vec<usize>| lines.get(nth.checked_sub(1)?).copied();

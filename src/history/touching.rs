@@ -1,11 +1,12 @@
-//! Operations that touch in time. For the checkers they are concurrent, since a clock that is read in seconds does not
-//! tell which was first. But one client does one thing after the other.
+//! Handles operations that touch in time: one ends at the timestamp at which the next starts. The
+//! checkers treat them as concurrent, since a coarse clock cannot order them. But the operations of
+//! one client are sequential.
 
 use super::Verdict;
 use bivalent_consistency::{Conflict, History, Object, Reason};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Whether one order explains every answer that respects real time and does not turn around what a client did.
+/// Checks linearizability such that touching operations of one client keep their program order.
 pub fn judge<O: Object>(
     history: &History<O>,
     linearizable: impl Fn(&History<O>) -> Verdict,
@@ -18,8 +19,9 @@ pub fn judge<O: Object>(
     }
 }
 
-/// The history with twice as many moments, in which no two operations of a client touch; nothing if none do. Also whether
-/// all others are as concurrent as before, which cannot be if two clients touch at one moment.
+/// Returns the history with doubled timestamps, in which no two operations of a client touch, or
+/// `None` if none do. The flag is true if all other operations stay as concurrent as before, which
+/// fails if two clients have touching operations at the same time.
 fn apart<O: Object>(history: &History<O>) -> Option<(History<O>, bool)> {
     let mut ends: BTreeMap<u32, BTreeSet<u64>> = BTreeMap::new();
     for one in &history.operations {

@@ -1,4 +1,4 @@
-//! Our JSON, and the form of Jepsen.
+//! Writes histories as Bivalent's JSON and as Jepsen's EDN.
 
 use super::action::{Fields, InFiles, form};
 use super::form::Form;
@@ -7,7 +7,8 @@ use bivalent_consistency::{History, Operation};
 use std::collections::BTreeMap;
 
 impl Record {
-    /// The history in the form that is described at the head of this module, an operation a line.
+    /// Returns the history in Bivalent's JSON format (see `docs/histories.md`), one operation per
+    /// line.
     pub fn json(&self) -> String {
         let initial = self.initial().map(|initial| initial.write("null"));
         let initial =
@@ -21,19 +22,19 @@ impl Record {
         )
     }
 
-    /// The history as Jepsen writes it, a line for each beginning and end. Its checkers know no first value, so that a
-    /// write before all others gives it.
+    /// Returns the history in Jepsen's EDN format, one line per invocation or completion. Jepsen's
+    /// checkers take no initial value, so the export begins with a write of it.
     pub fn edn(&self) -> String {
         with!(&self.operations, history => self.events_of(history))
     }
 
-    /// What registers hold at first, if that is known.
+    /// Returns the initial value of the registers, if it is known.
     fn initial(&self) -> Option<Form<'_>> {
         let Operations::Register(history) = &self.operations else { return None };
         history.object.initial().map(form)
     }
 
-    /// Client and key of an operation, as they stand in files.
+    /// Returns the client and the key of an operation as they are written in files.
     fn names<A>(&self, one: &Operation<A>) -> (Form<'_>, Option<Form<'_>>) {
         let name = self.clients.get(one.client as usize);
         let name = name.map_or(Form::Number(one.client.into()), |name| match name.parse() {
@@ -45,7 +46,8 @@ impl Record {
         (name, has_keys.then(|| Form::Text(key.into())))
     }
 
-    /// What each operation is in files; several of one moment can be one there.
+    /// Returns the file representation of each operation. Simultaneous operations may be merged
+    /// into one, such as a drain.
     fn fields<'a, O: InFiles>(
         &self,
         history: &'a History<O>,
@@ -94,12 +96,13 @@ impl Record {
                 "{{:process {client}, :type :{kind}, :f :{name}, :value {value}{more}}}\n"
             );
         };
-        // At one moment operations begin before others end, so that they are concurrent; but a client does one at a time.
+        // At equal times invocations precede completions, so that the operations are concurrent.
+        // But a client's own operations stay sequential.
         all.sort_by_key(|(one, _)| one.start);
         let mut ends: Vec<usize> = (0..all.len()).filter(|at| all[*at].0.end.is_some()).collect();
         ends.sort_by_key(|at| all[*at].0.end);
         let mut ends = ends.into_iter().peekable();
-        // What each client is at.
+        // The pending operation of each client.
         let mut open: BTreeMap<u32, usize> = BTreeMap::new();
         for (at, next) in all.iter().enumerate() {
             let (start, client) = (Some(next.0.start), next.0.client);
@@ -120,7 +123,8 @@ impl Record {
         lines
     }
 
-    /// The events that give each register its first value: `:initial` tells them from what clients did.
+    /// Returns the events that write each register's initial value. `:initial` distinguishes them
+    /// from client operations.
     fn first_writes<O: InFiles>(&self, history: &History<O>) -> String {
         let Some(initial) = self.initial() else { return String::new() };
         let clients = history.operations.iter().map(|one| self.names(one).0);
@@ -171,7 +175,7 @@ impl Record {
         self.fields(history).into_iter().map(line).collect()
     }
 
-    /// A time as it stands in files.
+    /// Formats a timestamp as it is written in files.
     pub(super) fn time(&self, time: u64) -> String {
         let Events::Timed(decimals @ 1..) = self.events else { return time.to_string() };
         let unit = 10_u64.pow(decimals);

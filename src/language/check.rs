@@ -1,4 +1,4 @@
-//! The checks that need the whole program: whether its parts fit together.
+//! Semantic checks that need the whole program.
 
 use crate::mistake::{Hint, Mistake, mistake};
 use crate::parse::{Storage, Use, Used, User, similar};
@@ -7,7 +7,7 @@ use crate::token::MOST_MISTAKES;
 use crate::uses::Uses;
 use std::sync::Arc;
 
-/// Finds messages, timers, calls and promises that do not fit their functions.
+/// Checks messages, timers, calls and properties against the functions that they refer to.
 pub fn check(program: &Program, uses: &Uses) -> Vec<Mistake> {
     let functions = (0..program.functions.len()).filter_map(|place| check_function(program, place));
     let used = uses.all.iter().filter_map(|one| check_use(program, one));
@@ -15,7 +15,7 @@ pub fn check(program: &Program, uses: &Uses) -> Vec<Mistake> {
     functions.chain(used).chain(promises).take(MOST_MISTAKES).collect()
 }
 
-/// Checks the parameters of a function whose name says what it is for.
+/// Checks the parameters of a handler or property.
 fn check_function(program: &Program, place: usize) -> Option<Mistake> {
     let function = &program.functions[place];
     let (at, name, given) = (function.at, &function.name, function.parameters.len());
@@ -103,7 +103,7 @@ fn check_use(program: &Program, one: &Use) -> Option<Mistake> {
     }
 }
 
-/// A message and the function that receives it have to fit.
+/// Checks that a sent message has a handler with matching parameters.
 fn check_message(program: &Program, one: &Use, kind: &Arc<str>, given: usize) -> Option<Mistake> {
     let Some(handler) = program.messages.iter().find(|handler| handler.name == *kind) else {
         let hint = Hint(similar(kind, program.messages.iter().map(|handler| &*handler.name)));
@@ -144,7 +144,7 @@ fn plural(count: usize) -> &'static str {
     if count == 1 { "" } else { "s" }
 }
 
-/// `p.leader` needs a variable `leader`.
+/// Checks that `p.leader` refers to a declared variable `leader`.
 fn check_attribute(program: &Program, one: &Use, name: &str) -> Option<Mistake> {
     let names = program.variables.iter().map(|variable| variable.name.as_str());
     if names.clone().any(|known| known == name) {
@@ -166,7 +166,7 @@ fn check_attribute(program: &Program, one: &Use, name: &str) -> Option<Mistake> 
     ))
 }
 
-/// Initial values are computed from top to bottom.
+/// Rejects an initializer that reads a variable declared further down, or the variable itself.
 fn check_order(program: &Program, one: &Use, place: usize) -> Option<Mistake> {
     let is_later = matches!(one.by, User::Variable(variable) if variable <= place);
     let name = &program.variables[place].name;
@@ -179,7 +179,7 @@ fn check_order(program: &Program, one: &Use, place: usize) -> Option<Mistake> {
     })
 }
 
-/// A promise speaks of all processes, so that it cannot read a variable that each has for itself.
+/// Rejects a property that directly uses a variable whose value can differ between processes.
 fn check_promise(program: &Program, promise: &Promise, uses: &Uses) -> Option<Mistake> {
     uses.reached_from(promise.function).into_iter().find_map(|one| {
         let (Used::Read(place) | Used::Change(place)) = one.what else { return None };

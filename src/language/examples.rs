@@ -1,12 +1,12 @@
-//! The programs that come with the language: to run, to change, and to finish.
+//! The built-in example programs and exercises.
 
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 
-/// A program that comes with the language. Its comments are in both languages.
+/// A built-in example program, with comments in both languages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
-    /// Its name in links and files.
+    /// The name used in links and file names.
     pub name: &'static str,
     pub title: Phrase,
     text: &'static str,
@@ -14,18 +14,18 @@ pub struct Example {
 }
 
 impl Example {
-    /// The program with comments in one language.
+    /// Returns the source with comments in `language`.
     pub fn source(&self, language: Language) -> String {
         in_language(self.text, language)
     }
 
-    /// The same program with one idea missing, for visitors to find. A comment asks for it.
+    /// Returns the program with one idea left out as an exercise, which a comment describes.
     pub fn exercise(&self, language: Language) -> Option<String> {
         self.exercise.map(|text| in_language(text, language))
     }
 }
 
-/// Keeps one side of comments such as `# a vote | 一票`.
+/// Keeps one language of bilingual comments such as `# a vote | 一票`.
 fn in_language(text: &str, language: Language) -> String {
     let mut source = String::new();
     for line in text.lines() {
@@ -40,7 +40,7 @@ fn in_language(text: &str, language: Language) -> String {
     source
 }
 
-/// All of them, simple ones first.
+/// All examples, simplest first.
 pub const EXAMPLES: [Example; 11] = [
     Example {
         name: "lamport_clocks",

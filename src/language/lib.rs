@@ -1,16 +1,16 @@
-//! The language in which visitors write their own protocols: a small part of Python, for processes that react.
+//! The language for user-defined protocols: a small subset of Python for event-driven processes.
 //!
-//! A program is read once, and then each process is a value: a stimulus goes in, effects come out. It has no clock,
-//! no randomness and no I/O, and a step ends within a budget of time and memory, whatever was typed.
+//! A program is compiled once. Each process is then a state machine: a stimulus goes in, effects come out. It has no
+//! clock, randomness or I/O, and every step ends within a budget of time and memory, for any program.
 //!
-//! Names say what a function is for. `on_start` runs when a process starts, `on_KIND(sender, ...)` receives what
-//! `send(to, "KIND", ...)` sends, and `on_NAME()` runs when `set_timer("NAME", ...)` runs out. Any other `on_...` is an
-//! input: a button on the page. `never_...`, `always_...` and `eventually_...` are promises over all processes.
+//! A function's name gives its role. `on_start` runs when a process starts, `on_KIND(sender, ...)` handles messages from
+//! `send(to, "KIND", ...)`, and `on_NAME()` runs when `set_timer("NAME", ...)` expires. Any other `on_...` is an input:
+//! a button on the page. `never_...`, `always_...` and `eventually_...` are properties over all processes.
 //!
 //! ```
-//! use bivalent_language::{Effect, Process, Stimulus, read};
+//! use bivalent_language::{Effect, Process, Stimulus, compile};
 //!
-//! let program = read(
+//! let program = compile(
 //!     "seen: disk = 0\n\
 //!      \n\
 //!      def on_tell(value):\n    \
@@ -19,21 +19,21 @@
 //!      def on_news(sender, value):\n    \
 //!          seen = max(seen, value)\n",
 //! )?;
-//! let mut teller = Process::new(&program, 0, 2, &[]);
-//! let mut listener = Process::new(&program, 1, 2, &[]);
+//! let mut sender = Process::new(&program, 0, 2, &[]);
+//! let mut receiver = Process::new(&program, 1, 2, &[]);
 //!
-//! let told = teller.react(Stimulus::Input("tell".into(), Some(7)));
-//! let [Effect::Send { to: 1, message }] = &told.effects[..] else { panic!("{told:?}") };
-//! let heard = listener.react(Stimulus::Receive(0, message.clone()));
-//! assert_eq!(heard.effects, [Effect::Persist(listener.disk())]);
-//! assert_eq!(heard.lines, Some((6, 7)));
-//! # Ok::<(), Vec<bivalent_language::Mistake>>(())
+//! let sent = sender.react(Stimulus::Input("tell".into(), Some(7)));
+//! let [Effect::Send { to: 1, message }] = &sent.effects[..] else { panic!("{sent:?}") };
+//! let received = receiver.react(Stimulus::Receive(0, message.clone()));
+//! assert_eq!(received.effects, [Effect::Persist(receiver.disk())]);
+//! assert_eq!(received.lines, Some((6, 7)));
+//! # Ok::<(), Vec<bivalent_language::Diagnostic>>(())
 //! ```
 //!
 //! # Version 1
 //!
-//! Links carry programs, so that what a program means never changes. New syntax is added only where today's programs
-//! get a mistake.
+//! Links contain programs, so the meaning of a program must never change. New syntax may be added only where it is
+//! an error today.
 //!
 //! ```text
 //! program   = { variable | function }
@@ -50,30 +50,30 @@
 //!           | "[" items "]" | "{" items "}" | "{" value ":" value, ... "}"
 //! call      = [ value "." ] NAME "(" items ")"
 //! items     = values | value "for" names "in" value [ "if" value ]
-//! OPERATOR  = or and == != < <= > >= in, not in, is, is not | & + - * // %     (weakest first)
+//! OPERATOR  = or and == != < <= > >= in, not in, is, is not | & + - * // %     (lowest precedence first)
 //! ```
 //!
-//! * A variable at the top belongs to each process. With `disk` it survives a crash; with `setting` it is a control on
-//!   the page. Functions change it without `global`.
-//! * Every process is given `me`, `n`, `everyone`, `others`, `majority`, `decided` and `proposed`.
-//! * Effects: `send`, `set_timer`, `cancel_timer`, `propose`, `decide`, `deliver`, `stamp`, `ignore`, `log`. What changed
-//!   on disk is written before the next message, proposal, decision or delivery, and at the end of the step.
-//! * `choice(items)` picks one at random: the engine draws, or a search tries all.
+//! * Each process has its own instance of a top-level variable. With `disk` it survives a crash; with `setting` it is a
+//!   control on the page. Functions assign to it without `global`.
+//! * The predefined variables are `me`, `n`, `everyone`, `others`, `majority`, `decided` and `proposed`.
+//! * Effects: `send`, `set_timer`, `cancel_timer`, `propose`, `decide`, `deliver`, `stamp`, `ignore`, `log`. Changed `disk`
+//!   variables are persisted before the next message, proposal, decision or delivery, and at the end of the step.
+//! * `choice(items)` is a nondeterministic choice: the simulator picks at random, and the model checker tries all items.
 //! * Functions: `len min max sum any all sorted range list set`. Methods: `append add remove discard pop get keys values
 //!   items count`.
-//! * Values are None, True and False, whole numbers of 64 bits, texts, tuples, lists, sets and dicts. Unlike in Python
-//!   they are never shared (`b = a` copies), sets and dicts are walked in order, and values of different types can be
+//! * Values are None, booleans, 64-bit integers, strings, tuples, lists, sets and dicts. Unlike in Python, they are
+//!   never aliased (`b = a` copies), sets and dicts iterate in sorted order, and values of different types can be
 //!   sorted.
-//! * A step has a budget of [`STEPS`], a process of [`MEMORY`]. What exceeds them is a mistake with its line.
+//! * A step is limited to [`MAX_OPERATIONS`] and a process to [`MAX_MEMORY`]. Exceeding either is a runtime error.
 //!
-//! | module | what it does |
+//! | module | role |
 //! |---|---|
-//! | `token`, `parse`, `tree` | from a text to a syntax tree, or to mistakes in a teacher's words |
-//! | `uses`, `check`, `program` | whether the parts of a program fit together, and what it says of itself |
-//! | `warnings` | valid code that probably does not do what its author meant |
-//! | `run`, `value` | the interpreter and its values |
+//! | `lexer`, `parse`, `ast` | from source text to a syntax tree with resolved names, or to diagnostics |
+//! | `references`, `check`, `program` | whole-program checks, and the compiled program |
+//! | `warnings` | valid code that is probably unintended |
+//! | `interpreter`, `value` | the interpreter and its values |
 //! | `process` | a process that runs a program |
-//! | `examples` | the programs that come with the language |
+//! | `examples` | the built-in example programs |
 
 mod check;
 mod examples;
@@ -96,5 +96,5 @@ pub use program::{Demand, Handler, Program, Promise, read};
 pub use run::{Effect, MEMORY, STEPS, operations};
 pub use value::{Items, Value};
 
-/// The version of the language, as links name it.
+/// The language version, as written in links.
 pub const VERSION: u32 = 1;

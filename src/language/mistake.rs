@@ -1,10 +1,10 @@
-//! What is wrong with a program, where, in both languages.
+//! Diagnostics: errors and warnings with a source location, in both languages.
 
 use bivalent_wire::say;
 use bivalent_wire::words::{Explain, Language};
 use std::fmt;
 
-/// A place in a program. Lines and columns count from 1.
+/// A location in the source. Lines and columns count from 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Spot {
     pub line: u32,
@@ -12,17 +12,18 @@ pub struct Spot {
 }
 
 impl Spot {
-    /// The place `columns` further right.
+    /// Returns the location `columns` further to the right.
     pub(crate) fn right(self, columns: usize) -> Self {
         Self { line: self.line, column: self.column + columns as u32 }
     }
 }
 
-/// A mistake in a program: found while reading it, or when a process ran into it.
+/// A compile error, runtime error or warning in a program.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Mistake {
     pub at: Spot,
-    /// In English and in Chinese. Nearly every function of the parser hands a mistake on, so it is small.
+    /// The English and Chinese messages. They are boxed because nearly every parser function
+    /// returns this type.
     sentences: Box<(String, String)>,
 }
 
@@ -32,12 +33,12 @@ impl Mistake {
         Self { at, sentences: Box::new((fmt::format(english), fmt::format(chinese))) }
     }
 
-    /// True if it says the same, wherever it is.
+    /// True if both have the same message, regardless of location.
     pub(crate) fn is_same(&self, other: &Self) -> bool {
         self.sentences.0 == other.sentences.0
     }
 
-    /// The explanation without its place.
+    /// Returns the message without the location.
     pub fn sentence(&self, language: Language) -> &str {
         match language {
             Language::English => &self.sentences.0,
@@ -60,8 +61,9 @@ impl Explain for Mistake {
     }
 }
 
-/// A [`Mistake`] at a place, told in both languages: `mistake!(at, "There is no `{name}`.", "没有 `{name}`。")`.
-/// Phrases are named after the sentences: `kind = value.kind()`.
+/// Creates a [`Diagnostic`] with a message in both languages:
+/// `diagnostic!(at, "There is no `{name}`.", "没有 `{name}`。")`. Translated arguments follow by name:
+/// `kind = value.kind()`.
 macro_rules! mistake {
     ($at:expr, $en:literal, $zh:literal $(, $name:ident = $phrase:expr)* $(,)?) => {
         $crate::mistake::Mistake::new(
@@ -74,7 +76,7 @@ macro_rules! mistake {
 
 pub(crate) use mistake;
 
-/// A hint that follows a sentence, or nothing: ` Did you mean `ballot`?`.
+/// An optional spelling suggestion that is appended to a message, such as "Did you mean `ballot`?".
 pub(crate) struct Hint<'a>(pub Option<&'a str>);
 
 impl Hint<'_> {

@@ -8,7 +8,7 @@ use crate::tree::Function;
 use crate::value::Value;
 use std::sync::Arc;
 
-/// The places of given variables.
+/// The indexes of predefined variables.
 pub(crate) const ME: usize = 0;
 pub(crate) const N: usize = 1;
 pub(crate) const DECIDED: usize = 5;
@@ -21,38 +21,39 @@ pub struct Message {
     pub fields: Arc<Vec<Value>>,
 }
 
-/// What happens to a process.
+/// An event that a process handles.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Stimulus {
-    /// It starts, for the first time or after a crash.
+    /// The process starts, for the first time or after a crash.
     Start,
-    /// A message of this process arrives.
+    /// A message arrives from the given sender.
     Receive(u32, Message),
-    /// This timer runs out.
+    /// The named timer expires.
     Timer(Arc<str>),
-    /// A person asks for something, perhaps with a number.
+    /// A user input, with an optional number.
     Input(Arc<str>, Option<u32>),
     /// The result of [`Effect::Choose`].
     Chosen(u32),
 }
 
-/// What a process did in a step.
+/// The result of one step of a process.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reaction {
-    /// Its effects, in order.
+    /// The effects, in order.
     pub effects: Vec<Effect>,
     /// The line that caused each effect.
     pub effect_lines: Vec<u32>,
-    /// The line in which the function begins that ran, and the last line that it reached.
+    /// The first line of the handler that ran, and the last line that it reached.
     pub lines: Option<(u32, u32)>,
 }
 
-/// Answers that a process gathers, as its program counts them: `len(votes) >= majority`.
+/// A quorum that a process is collecting, inferred from a condition such as
+/// `len(votes) >= majority`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quorum {
-    /// The kind of message that brings them.
+    /// The kind of message that carries the replies.
     pub name: Arc<str>,
-    /// Who has answered.
+    /// The processes that have replied.
     pub have: Vec<u32>,
     pub need: u32,
 }
@@ -63,14 +64,14 @@ pub struct Process {
     program: Arc<Program>,
     /// In the order of [`Program::variables`].
     variables: Vec<Value>,
-    /// Steps that wait for a random choice, with the choices before it.
+    /// Steps that are waiting for a random choice, each with the choices made so far.
     pending: Vec<(Stimulus, Vec<u32>)>,
     failure: Option<Arc<Mistake>>,
 }
 
 impl Process {
-    /// Process `me` of `n`, before its start. Settings are in the program's order; those that are missing keep their
-    /// initial values.
+    /// Creates process `me` of `n`, not yet started. `settings` are in declaration order; missing
+    /// ones keep their initial values.
     pub fn new(program: &Arc<Program>, me: u32, n: u32, settings: &[Value]) -> Self {
         let number = |number: u32| Value::Int(number.into());
         let all = |but: u32| Value::list((0..n).filter(|p| *p != but).map(number).collect());
@@ -98,7 +99,7 @@ impl Process {
         machine.count_operations();
     }
 
-    /// The same process after a crash, before its new start: `disk` is what it wrote last.
+    /// Returns this process after a crash, not yet restarted. `disk` is its last persisted state.
     pub fn recovered(&self, disk: &[Value]) -> Self {
         let number = |place: usize| match self.variables[place] {
             Value::Int(number) => number as u32,
@@ -118,12 +119,12 @@ impl Process {
         &self.program
     }
 
-    /// The number of processes in its system.
+    /// Returns the number of processes in the system.
     pub fn processes(&self) -> u32 {
         consensus_value(&self.variables[N]).unwrap_or(0)
     }
 
-    /// The values of its variables, in the order of [`Program::variables`].
+    /// Returns the values of the variables, in the order of [`Program::variables`].
     pub fn variables(&self) -> &[Value] {
         &self.variables
     }
@@ -133,17 +134,17 @@ impl Process {
         self.program.disk.iter().map(|place| self.variables[*place].clone()).collect()
     }
 
-    /// Its decision, if it has decided.
+    /// Returns the decided value, if any.
     pub fn decision(&self) -> Option<u32> {
         consensus_value(&self.variables[DECIDED])
     }
 
-    /// What it proposed, if it did.
+    /// Returns the proposed value, if any.
     pub fn proposal(&self) -> Option<u32> {
         consensus_value(&self.variables[PROPOSED])
     }
 
-    /// The mistake of the program that stopped this process.
+    /// Returns the runtime error that halted this process, if any.
     pub fn failure(&self) -> Option<&Mistake> {
         self.failure.as_deref()
     }
@@ -154,7 +155,8 @@ impl Process {
         }
     }
 
-    /// Reacts to a stimulus. After a mistake of the program it keeps its variables, and does nothing more.
+    /// Handles a stimulus. After a runtime error, the process keeps its variables and ignores all
+    /// stimuli.
     pub fn react(&mut self, stimulus: Stimulus) -> Reaction {
         let (stimulus, choices) = match stimulus {
             Stimulus::Chosen(option) if !self.pending.is_empty() => {
@@ -181,7 +183,7 @@ impl Process {
         let Machine { effects, effect_lines, line, .. } = machine;
         match done {
             Err(Stop::Choice(options)) => {
-                // The step is undone, and repeated when the choice has fallen.
+                // Roll the step back. It is rerun once the choice has been made.
                 self.variables = before;
                 self.pending.push((stimulus, choices));
                 let (effects, effect_lines) = (vec![Effect::Choose(options)], vec![line]);
@@ -193,7 +195,7 @@ impl Process {
         Reaction { effects, effect_lines, lines }
     }
 
-    /// What a promise that reads these variables sees of the process: `p.leader`.
+    /// Returns the process as a property sees it (`p.leader`): a dict of the variables in `reads`.
     pub fn view(&self, reads: &[usize]) -> Value {
         let name = |place: usize| Value::text(&self.program.variables[place].name);
         Value::dict(
@@ -201,7 +203,7 @@ impl Process {
         )
     }
 
-    /// Calls a promise.
+    /// Evaluates a property function.
     pub(crate) fn judge(&self, promise: usize, processes: Value) -> Result<Value, Mistake> {
         let mut variables = self.variables.clone();
         let mut machine = Machine::asking(&self.program, &mut variables);
@@ -213,7 +215,7 @@ impl Process {
         })
     }
 
-    /// The quorums that it gathers.
+    /// Returns the quorums that the process is collecting.
     pub fn quorums(&self) -> Vec<Quorum> {
         let mut variables = self.variables.clone();
         let gatherings = self.program.gatherings.iter();
@@ -231,12 +233,12 @@ impl Process {
     }
 }
 
-/// Values of consensus, and processes, are whole numbers from 0.
+/// Converts a value to a consensus value or process id, which is a non-negative integer.
 pub(crate) fn consensus_value(value: &Value) -> Option<u32> {
     if let Value::Int(number) = value { u32::try_from(*number).ok() } else { None }
 }
 
-/// The function for a stimulus, with its arguments.
+/// Returns the handler for a stimulus, and its arguments.
 fn handler<'p>(program: &'p Program, stimulus: &Stimulus) -> Option<(&'p Function, Vec<Value>)> {
     let find = |handlers: &'p [Handler], name: &str| {
         let handler = handlers.iter().find(|handler| *handler.name == *name)?;

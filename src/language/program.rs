@@ -1,4 +1,4 @@
-//! A program that can run, and what it says of itself: messages, timers, inputs, settings, promises.
+//! A compiled program, with its messages, timers, inputs, settings and properties.
 
 use crate::check::check;
 use crate::mistake::{Mistake, Spot, mistake};
@@ -13,14 +13,14 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// A function that reacts: to a message, a timer or an input.
+/// A function that handles a message, a timer or an input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Handler {
     /// `prepare` for `def on_prepare(...)`.
     pub name: Arc<str>,
     /// The names of its parameters, without `sender`.
     pub fields: Arc<[String]>,
-    /// Where the function begins.
+    /// The location of the function's definition.
     pub at: Spot,
     /// True if a function of the program also calls it directly.
     pub is_called: bool,
@@ -28,7 +28,7 @@ pub struct Handler {
     pub(crate) function: usize,
 }
 
-/// What a promise demands of the runs.
+/// The temporal operator of a property, given by the prefix of its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Demand {
     /// `never_...` is false in every state.
@@ -39,61 +39,61 @@ pub enum Demand {
     Eventually,
 }
 
-/// A property of the program's own: a function over all processes.
+/// A user-defined property: a predicate over all processes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Promise {
-    /// The whole name of the function, which is its title: `never_two_leaders`.
+    /// The function's full name, which is also the property's title: `never_two_leaders`.
     pub name: Arc<str>,
     pub demand: Demand,
     pub at: Spot,
-    /// The variables of processes on which it depends, by their places in [`Program::variables`].
+    /// The process variables that it reads, as indexes into [`Program::variables`].
     pub reads: Vec<usize>,
     pub(crate) function: usize,
 }
 
-/// A quorum that processes gather: `len(votes) >= majority`.
+/// A quorum condition in the source, such as `len(votes) >= majority`.
 #[derive(Clone, Debug)]
 pub(crate) struct Gathering {
-    /// The kind of message that brings the answers.
+    /// The kind of message that carries the replies.
     pub name: Arc<str>,
     pub threshold: Threshold,
 }
 
-/// A program without mistakes.
+/// A program that compiled without errors.
 pub struct Program {
     source: Box<str>,
-    /// The variables of each process: first those that it is given, then its own in the program's order.
+    /// The variables of each process: the predefined ones, then the declared ones in source order.
     pub variables: Vec<Variable>,
     pub messages: Vec<Handler>,
     pub timers: Vec<Handler>,
-    /// What a person can ask of a process: functions `on_...` that no message and no timer calls.
+    /// User inputs: the `on_...` functions that handle no message or timer.
     pub inputs: Vec<Handler>,
     pub promises: Vec<Promise>,
-    /// Probable mistakes that do not keep the program from running.
+    /// Probable bugs that do not prevent the program from running.
     pub warnings: Vec<Mistake>,
-    /// True if it solves consensus: it calls `decide`.
+    /// True if the program calls `decide`, and so implements consensus.
     pub decides: bool,
-    /// True if it delivers the messages of a broadcast.
+    /// True if the program calls `deliver`, and so implements a broadcast.
     pub delivers: bool,
-    /// True if it gives events timestamps.
+    /// True if the program calls `stamp` to timestamp events.
     pub stamps: bool,
     pub(crate) functions: Vec<Function>,
     pub(crate) start: Option<usize>,
     pub(crate) gatherings: Vec<Gathering>,
-    /// The variables in stable storage.
+    /// The indexes of the variables in stable storage.
     pub(crate) disk: Vec<usize>,
-    /// True if it ever makes a random choice, so that a step may have to be repeated.
+    /// True if the program calls `choice`, so that a step may have to be rerun.
     pub(crate) is_random: bool,
 }
 
-/// Every process has its program with it, and a printed state is not to repeat it.
+/// Omits the contents, which would otherwise be repeated in the state of every process.
 impl fmt::Debug for Program {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Program")
     }
 }
 
-/// Programs with the same text are the same.
+/// Programs are equal if their sources are.
 impl PartialEq for Program {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other) || self.source == other.source
@@ -102,16 +102,16 @@ impl PartialEq for Program {
 
 impl Eq for Program {}
 
-/// All processes of a run have the same program, so that their hashes need none.
+/// Hashes nothing, because all processes of a run share one program.
 impl Hash for Program {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-/// Reads a program.
+/// Compiles a program.
 ///
 /// # Errors
 ///
-/// All mistakes that were found, at most one for each line.
+/// Returns all errors found, at most one per line.
 pub fn read(source: &str) -> Result<Arc<Program>, Vec<Mistake>> {
     if source.len() > MOST_SOURCE {
         return Err(vec![mistake!(
@@ -145,13 +145,14 @@ pub fn read(source: &str) -> Result<Arc<Program>, Vec<Mistake>> {
     }
 }
 
-/// Lines without comments; those that have nothing else are left out.
+/// Removes comments and blank lines.
 fn bare<'a>(lines: impl Iterator<Item = &'a str>) -> String {
     let code = lines.map(|line| line.split('#').next().unwrap_or_default().trim_end());
     code.filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
 }
 
-/// The first mistake of each line: others in it may follow from it. The same sentence is told once.
+/// Sorts errors by line, and drops repeated messages. Keeps only the first error of a line, which
+/// may have caused the others.
 fn sorted(mistakes: Vec<Mistake>) -> Vec<Mistake> {
     let mut all: Vec<Mistake> = Vec::new();
     for mistake in mistakes {
@@ -201,7 +202,7 @@ impl Program {
         program
     }
 
-    /// Finds out by its name what a function is for.
+    /// Determines a function's role from its name.
     fn classify(&mut self, place: usize, uses: &Uses) {
         let function = &self.functions[place];
         if let Some(demand) = demand(&function.name) {
@@ -233,7 +234,7 @@ impl Program {
         }
     }
 
-    /// The variables of processes that a promise reads, also by the functions that it calls.
+    /// Returns the process variables that a property reads, directly or through calls.
     fn read_by(&self, promise: usize, uses: &Uses) -> Vec<usize> {
         let mut names = BTreeSet::new();
         for one in uses.reached_from(promise) {
@@ -245,7 +246,8 @@ impl Program {
         (0..self.variables.len()).filter(is_read).collect()
     }
 
-    /// The quorums that the program waits for. Each has the name of the message that brings its answers.
+    /// Finds the quorums that the program waits for, and names each after the message that carries
+    /// its replies.
     fn find_gatherings(&mut self, thresholds: Vec<Threshold>, uses: &Uses) {
         let mut bringers = BTreeMap::new();
         for message in &self.messages {
@@ -266,12 +268,13 @@ impl Program {
         &self.source
     }
 
-    /// The program without comments and empty lines.
+    /// Returns the source without comments and blank lines.
     pub fn bare(&self) -> String {
         bare(self.source.lines())
     }
 
-    /// The functions by which a run is judged, each without comments: the promises, and all that they call.
+    /// Returns the sources, without comments, of the properties and of all functions that they
+    /// call.
     pub fn judges(&self) -> BTreeSet<String> {
         let text = |function: &Function| {
             let mut lines = self.source.lines().skip(function.at.line as usize - 1);
@@ -293,19 +296,20 @@ impl Program {
         found
     }
 
-    /// The settings with their initial values, which are whole numbers from 0, or True and False.
+    /// Returns the settings with their initial values, which are non-negative integers or booleans.
     pub fn settings(&self) -> impl Iterator<Item = (&Variable, Value)> {
         let variables = self.variables.iter().filter(|one| one.storage == Storage::Setting);
         variables.filter_map(|variable| Some((variable, variable.constant()?)))
     }
 
-    /// Judges a promise in a state of the whole system.
+    /// Evaluates a property in a global state.
     ///
-    /// `views` has the [`Process::view`] of each process. `one` is any of them: it knows n and the settings.
+    /// `views` has the [`Process::view`] of each process. `process` is any of them, and supplies
+    /// `n` and the settings.
     ///
     /// # Errors
     ///
-    /// The mistake that the promise ran into.
+    /// Returns the runtime error of the property function, if any.
     pub fn holds(
         &self,
         promise: &Promise,
@@ -317,7 +321,7 @@ impl Program {
     }
 }
 
-/// What the name of a function promises.
+/// Returns the temporal operator if `name` is the name of a property.
 pub(crate) fn demand(name: &str) -> Option<Demand> {
     let demands = [
         ("never_", Demand::Never),

@@ -1,4 +1,4 @@
-//! The lexer: splits a program into words, numbers and signs, and marks where blocks begin and end.
+//! The lexer: splits source text into tokens, including `Indent` and `Dedent`.
 
 use crate::mistake::{Mistake, Spot, mistake};
 use bivalent_wire::phrase;
@@ -9,10 +9,10 @@ pub enum Token<'a> {
     Word(&'a str),
     Number(i64),
     Text(&'a str),
-    /// An f-string, whose values in braces are not read yet.
+    /// An f-string, whose embedded expressions are not yet tokenized.
     Template(&'a str),
     Sign(&'static str),
-    /// The end of a line.
+    /// The end of a logical line.
     End,
     Indent,
     Dedent,
@@ -20,16 +20,17 @@ pub enum Token<'a> {
 
 pub type Placed<'a> = (Token<'a>, Spot);
 
-/// After so many mistakes nobody reads on.
+/// The number of errors after which compilation stops.
 pub const MOST_MISTAKES: usize = 20;
 
-/// The signs of the language, longer ones first.
+/// The operators and punctuation, longest first.
 const SIGNS: [&str; 29] = [
     "//=", "==", "!=", "<=", ">=", "+=", "-=", "*=", "%=", "|=", "//", "(", ")", "[", "]", "{",
     "}", ",", ":", ".", "=", "<", ">", "+", "-", "*", "%", "|", "&",
 ];
 
-/// Signs of other languages, or of the rest of Python: how to read on, and what to write.
+/// Symbols from other languages or from unsupported Python, each with a token for error recovery
+/// and advice.
 const FOREIGN: [(&str, Option<Token<'static>>, Phrase); 20] = [
     ("===", Some(Token::Sign("==")), phrase!("Write `==`.", "请写 `==`。")),
     ("!==", Some(Token::Sign("!=")), phrase!("Write `!=`.", "请写 `!=`。")),
@@ -129,7 +130,7 @@ const FOREIGN: [(&str, Option<Token<'static>>, Phrase); 20] = [
     ),
 ];
 
-/// Splits a program into tokens, as far as possible, and collects its mistakes.
+/// Tokenizes a program, recovering from errors where possible. Returns the tokens and the errors.
 pub fn tokens(source: &str) -> (Vec<Placed<'_>>, Vec<Mistake>) {
     let mut lexer = Lexer::default();
     lexer.blocks.push(("", 0));
@@ -150,7 +151,7 @@ pub fn tokens(source: &str) -> (Vec<Placed<'_>>, Vec<Mistake>) {
     (lexer.tokens, lexer.mistakes)
 }
 
-/// Splits what stands between the braces of an f-string.
+/// Tokenizes an expression embedded in an f-string.
 pub fn fragment(text: &str, at: Spot) -> Result<Vec<Placed<'_>>, Mistake> {
     let mut lexer = Lexer::default();
     lexer.words(text, at);
@@ -168,13 +169,13 @@ struct Lexer<'a> {
     blocks: Vec<(&'a str, usize)>,
     /// Open brackets.
     open: Vec<(&'static str, Spot)>,
-    /// Where a line ended within brackets, to go on there if they are never closed: the number of tokens, and the
-    /// brackets.
+    /// The recovery point if a bracket is never closed: the token count and the open brackets at
+    /// the first line break inside brackets.
     torn: Option<(usize, Vec<(&'static str, Spot)>)>,
-    /// The quotes of a text over several lines.
+    /// The delimiter of the triple-quoted string that is currently open.
     quotes: Option<&'static str>,
     mixes_tabs: bool,
-    /// True if blocks stand in braces. Then the closing ones are no further mistakes.
+    /// True if the source delimits blocks with braces. Closing braces are then not reported again.
     has_braces: bool,
 }
 
@@ -200,14 +201,14 @@ impl<'a> Lexer<'a> {
         if self.open.is_empty() {
             self.torn = None;
             let end = Spot { line, column: 1 }.right(text.trim_end().chars().count());
-            // A line of which nothing could be read is as good as empty.
+            // A line without tokens counts as blank.
             self.tokens.extend((self.tokens.len() > before).then_some((Token::End, end)));
         } else if self.torn.is_none() {
             self.torn = Some((self.tokens.len(), self.open.clone()));
         }
     }
 
-    /// `if x {` is how other languages begin a block.
+    /// Reports a block that is opened with a brace, as in `if x {`.
     fn refuse_braces(&mut self, line: &str) {
         let line = line.trim_start_matches(['}', ' ']);
         let word = line.split(|c| !is_word(c)).next().unwrap_or_default();
@@ -226,7 +227,7 @@ impl<'a> Lexer<'a> {
         ));
     }
 
-    /// True if a bracket is open and this line can only be a new one.
+    /// True if a bracket is open although this line must start a new statement.
     fn is_torn(&self, text: &str) -> bool {
         let text = text.trim();
         let length = text.find(|c: char| !is_word(c)).unwrap_or(text.len());
@@ -239,7 +240,8 @@ impl<'a> Lexer<'a> {
         !self.open.is_empty() && (is_assignment || changes || begins || is_head)
     }
 
-    /// Closes brackets that nobody closed at the end of their first line. Returns the line after it.
+    /// Reports unclosed brackets and closes them at the end of the line that opened them. Returns
+    /// the index of the next line.
     fn mend(&mut self) -> usize {
         let (length, open) = self.torn.take().unwrap_or_default();
         self.tokens.truncate(length);
@@ -255,7 +257,7 @@ impl<'a> Lexer<'a> {
         last.line as usize
     }
 
-    /// Closes all open brackets. Returns the place of the last token.
+    /// Closes all open brackets. Returns the location of the last token.
     fn close(&mut self) -> Spot {
         let last = self.tokens.last().map_or(Spot::default(), |(_, at)| *at);
         while let Some((sign, _)) = self.open.pop() {
@@ -264,7 +266,7 @@ impl<'a> Lexer<'a> {
         last
     }
 
-    /// Compares the indentation of a line with that of the blocks around it.
+    /// Emits `Indent` and `Dedent` tokens for a line's indentation.
     fn indent(&mut self, indentation: &'a str, at: Spot) {
         let width = indentation.chars().fold(0, |all, c| match c {
             '\t' => all / 4 * 4 + 4,
@@ -293,7 +295,7 @@ impl<'a> Lexer<'a> {
         self.blocks.last().map_or(0, |(_, width)| *width)
     }
 
-    /// Python refuses a mixture, because editors show tabs in different widths.
+    /// Rejects mixed tabs and spaces, as Python does, because tab width depends on the editor.
     fn compare_tabs(&mut self, indentation: &str, at: Spot) {
         let is_mixed = self.blocks.iter().any(|(block, _)| !indentation.starts_with(block));
         if is_mixed && !self.mixes_tabs {
@@ -306,7 +308,7 @@ impl<'a> Lexer<'a> {
         }
     }
 
-    /// Splits a line, or what is left of it.
+    /// Tokenizes the rest of a line.
     fn words(&mut self, mut rest: &'a str, mut at: Spot) {
         while !rest.is_empty() && !rest.starts_with(['#', '＃']) {
             let (token, length) = self.next(rest, at);
@@ -356,7 +358,7 @@ impl<'a> Lexer<'a> {
         }
     }
 
-    /// The token with which `rest` begins, if it can be read, and its length.
+    /// Returns the token at the start of `rest`, if it is valid, and its length in bytes.
     fn next(&mut self, rest: &'a str, at: Spot) -> (Option<Token<'a>>, usize) {
         let first = rest.chars().next().unwrap_or_default();
         let is_template = matches!(first, 'f' | 'F');
@@ -376,7 +378,7 @@ impl<'a> Lexer<'a> {
     fn sign(&mut self, rest: &str, first: char, at: Spot) -> (Option<Token<'a>>, usize) {
         let sign = SIGNS.iter().find(|sign| rest.starts_with(**sign));
         let foreign = FOREIGN.iter().find(|(sign, ..)| rest.starts_with(sign));
-        // `a - -1` may stand without the space.
+        // Allow `a - -1` to be written `a --1`.
         let is_number = rest.trim_start_matches('-').starts_with(is_word);
         match (sign, foreign) {
             (sign, Some((name, token, why)))
@@ -445,7 +447,7 @@ impl<'a> Lexer<'a> {
         }
         let begin = start + quote.len_utf8();
         let is_end = |c| c == quote || !quote.is_ascii() && is_quote(c);
-        // A text may begin with one kind of quotes and end with another.
+        // Recover from a string whose closing quote differs from its opening one.
         let Some(end) = rest[begin..].find(is_end).or_else(|| rest[begin..].rfind(is_quote)) else {
             self.mistakes.push(mistake!(
                 at,
@@ -478,7 +480,7 @@ impl<'a> Lexer<'a> {
         }
     }
 
-    /// A text in three quotes, which Python uses for comments.
+    /// Reports a triple-quoted string, which Python uses for docstrings.
     fn long_text(
         &mut self,
         rest: &str,
@@ -498,10 +500,10 @@ impl<'a> Lexer<'a> {
     }
 }
 
-/// The space that Chinese keyboards type.
+/// The full-width space that Chinese input methods produce.
 const WIDE_BLANK: char = '\u{3000}';
 
-/// Spaces, also those that are copied from web pages.
+/// True for any whitespace, including non-breaking spaces copied from web pages.
 fn is_blank(c: char) -> bool {
     c.is_whitespace()
 }
@@ -522,7 +524,7 @@ fn partner(sign: &str) -> &'static str {
     }
 }
 
-/// What to type in place of a sign that looks like one of the language.
+/// Returns the ASCII symbol that a Unicode look-alike stands for.
 fn plain(c: char) -> Option<&'static str> {
     const ASCII: &str = "!\"#$%&'()*+,-./0123456789:;<=>?@";
     Some(match c {

@@ -1,19 +1,19 @@
-//! The syntax tree of a program. Every name is resolved to the place of its variable.
+//! The abstract syntax tree. Every name is resolved to the index of its variable.
 
 use crate::mistake::Spot;
 use crate::value::Value;
 use std::sync::Arc;
 
-/// A function of the program, or the initial value of a variable.
+/// A function, or the initializer of a variable.
 #[derive(Clone, Debug, Default)]
 pub struct Function {
     pub name: String,
     pub at: Spot,
     pub parameters: Vec<String>,
-    /// The number of its local variables, parameters first.
+    /// The number of local variables, including the parameters, which come first.
     pub locals: usize,
     pub body: Block,
-    /// How deep the interpreter recurses in its body at most.
+    /// The maximum recursion depth of the interpreter within the body.
     pub height: u32,
 }
 
@@ -29,16 +29,16 @@ pub struct Statement {
 pub enum Action {
     Pass,
     Evaluate(Expression),
-    /// `place = value`
+    /// `target = value`
     Assign(Expression, Expression),
-    /// `place += value`
+    /// `target += value`
     Update(Expression, Operator, Expression),
     /// The conditions with their blocks, and the block of `else`.
     If(Vec<(Expression, Block)>, Block),
     /// The loop variables, the items, and the body.
     For(Expression, Expression, Block),
     Return(Expression),
-    /// The condition, and the text if it is false.
+    /// The condition, and the message to report if it is false.
     Assert(Expression, Option<Expression>),
 }
 
@@ -51,13 +51,13 @@ pub struct Expression {
     pub height: u32,
 }
 
-/// What an expression is, and what its parts are.
+/// The kind of an expression, which determines the meaning of its `parts`.
 #[derive(Clone, Debug)]
 pub enum Kind {
     Constant(Value),
-    /// A variable of the process.
+    /// A process variable, by index.
     Own(u16),
-    /// A local variable of the function.
+    /// A local variable, by index.
     Local(u16),
     Operation(Operator),
     /// `a < b <= c`
@@ -70,18 +70,18 @@ pub enum Kind {
     Choice,
     /// `votes[sender]`
     Item,
-    /// `log[from:to]`: the list, from, to. A bound that is left out is None.
+    /// `log[from:to]`: the list, from, to. An omitted bound is None.
     Slice,
-    /// An f-string with its pieces.
+    /// An f-string; the parts are its pieces.
     Text,
-    /// The entries of a dict are pairs.
+    /// A collection literal. The entries of a dict are pairs.
     Collection(Collection),
     /// A comprehension: the element, its variables, the items, the condition.
     Comprehension(Collection),
     Call(u16),
     Builtin(Builtin),
     Method(Method),
-    /// A message of this kind: the receivers, and its fields.
+    /// `send` with this message kind: the receivers, then the fields.
     Send(Arc<str>),
 }
 
@@ -113,7 +113,7 @@ pub enum Operator {
 }
 
 impl Operator {
-    /// The binary operators, with how strongly they bind.
+    /// The binary operators, with their symbols and precedences.
     pub const ALL: [(&str, Self, u8); 14] = [
         ("==", Self::Equal, 4),
         ("!=", Self::Unequal, 4),
@@ -132,10 +132,11 @@ impl Operator {
     ];
 }
 
-/// How strongly comparisons bind. They form chains.
+/// The precedence of comparisons, which can be chained.
 pub const COMPARISON: u8 = 4;
 
-/// Defines functions or methods with their names, and how many values they take.
+/// Defines an enum of functions or methods, with their names and their minimum and maximum argument
+/// counts.
 macro_rules! callables {
     ($(#[$doc:meta])* $name:ident { $($text:literal $variant:ident $least:literal $most:literal,)* }) => {
         $(#[$doc])*
@@ -152,7 +153,7 @@ macro_rules! callables {
 }
 
 callables! {
-    /// The functions that every program can call.
+    /// The built-in functions.
     Builtin {
         "len" Len 1 1,
         "min" Min 1 9,
@@ -177,7 +178,7 @@ callables! {
 }
 
 callables! {
-    /// The methods of values. Those from `get` on change nothing.
+    /// The built-in methods. `get` and those after it do not mutate.
     Method {
         "append" Append 1 1,
         "add" Add 1 1,
@@ -193,7 +194,7 @@ callables! {
 }
 
 impl Method {
-    /// True if it changes the value in its place.
+    /// True if the method mutates its receiver.
     pub fn changes(self) -> bool {
         !matches!(self, Self::Get | Self::Keys | Self::Values | Self::Items | Self::Count)
     }
@@ -204,7 +205,8 @@ impl Expression {
         Self { at, kind: Kind::Constant(value), parts: Vec::new(), height: 1 }
     }
 
-    /// The variable of which this is a part, and the keys that lead there: `log` and `[2]` for `log[2]`.
+    /// If this expression can be assigned to, returns its variable and subscripts: `log` and `[2]`
+    /// for `log[2]`.
     pub fn place(&self) -> Option<(&Kind, Vec<&Expression>)> {
         match self.kind {
             Kind::Own(_) | Kind::Local(_) => Some((&self.kind, Vec::new())),

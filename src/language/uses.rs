@@ -1,9 +1,10 @@
-//! What the functions of a program refer to, indexed.
+//! An index of the references in a program: which functions use which variables, messages, timers
+//! and functions.
 
 use crate::parse::{GIVEN, Use, Used, User, Variable};
 use std::collections::BTreeSet;
 
-/// The given variables that are the same at all processes: `n`, `everyone`, `majority`.
+/// The predefined variables that are equal in all processes: `n`, `everyone`, `majority`.
 const COMMON: [usize; 3] = [1, 2, 4];
 
 pub struct Uses<'a> {
@@ -13,7 +14,7 @@ pub struct Uses<'a> {
     pub timers: BTreeSet<&'a str>,
     /// For each variable, whether a function changes it.
     pub changed: Vec<bool>,
-    /// For each variable, whether it has the same value at all processes at all times.
+    /// For each variable, whether it always has the same value in all processes.
     pub common: Vec<bool>,
     /// For each function, whether it is called from outside itself.
     pub called: Vec<bool>,
@@ -46,7 +47,7 @@ impl<'a> Uses<'a> {
         &self.by_function[function]
     }
 
-    /// What a function uses, and all functions that it calls.
+    /// Returns the references in `function` and in all functions that it calls, transitively.
     pub fn reached_from(&self, function: usize) -> Vec<&'a Use> {
         let mut is_known = vec![false; self.by_function.len()];
         is_known[function] = true;
@@ -65,7 +66,8 @@ impl<'a> Uses<'a> {
     }
 }
 
-/// Initial values read only variables further up, so that one pass is enough.
+/// Computes `ReferenceIndex::common`. One pass suffices, because initializers read only earlier
+/// variables.
 fn common(all: &[Use], changed: &[bool]) -> Vec<bool> {
     let is_common = |place: usize| {
         if place < GIVEN.len() { COMMON.contains(&place) } else { !changed[place] }

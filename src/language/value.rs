@@ -1,4 +1,4 @@
-//! The values of the language. They are never shared: after `b = a`, changing `b` leaves `a` alone.
+//! Runtime values. They have value semantics: after `b = a`, changing `b` does not change `a`.
 
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -8,7 +8,7 @@ use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// A value of the language. Cloning one counts a reference.
+/// A runtime value. Cloning only increments a reference count.
 ///
 /// Sets and dicts are sorted, so that equal ones compare and hash alike on every target.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -23,19 +23,19 @@ pub enum Value {
     Dict(Arc<Items<(Value, Value)>>),
 }
 
-/// The items of a collection. Their size is counted once, so that checking a limit costs nothing.
+/// The items of a collection. Their size is cached, which makes limit checks cheap.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Items<T> {
     all: Vec<T>,
     size: Size,
 }
 
-/// The size of a value. It follows from the value, so that comparisons and hashes leave it out.
+/// The size of a value. It is derived data, so comparisons and hashes ignore it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Size {
-    /// The number of values in it, itself included. Texts count by their length.
+    /// The number of values contained, including the value itself. Strings count by their length.
     pub values: u32,
-    /// How deep collections are nested in it.
+    /// The nesting depth of collections.
     pub depth: u32,
 }
 
@@ -63,7 +63,7 @@ impl Hash for Size {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-/// What has a size.
+/// A type whose `Size` can be computed.
 pub trait Measure {
     fn size(&self) -> Size;
 }
@@ -86,7 +86,7 @@ impl Measure for (Value, Value) {
     }
 }
 
-/// The size of a text of so many bytes.
+/// Returns the size of a string of `bytes` bytes.
 pub fn text_size(bytes: usize) -> u32 {
     u32::try_from(1 + bytes / 16).unwrap_or(u32::MAX)
 }
@@ -97,7 +97,7 @@ impl<T: Measure> Items<T> {
         Self { all, size }
     }
 
-    /// Changes the items, and counts them anew.
+    /// Mutates the items and recomputes the size.
     pub fn change<R>(&mut self, change: impl FnOnce(&mut Vec<T>) -> R) -> R {
         let result = change(&mut self.all);
         self.size = measure(&self.all);
@@ -139,7 +139,7 @@ impl Value {
         Self::Set(Arc::new(Items::new(items)))
     }
 
-    /// A dict. Of several entries with the same key the last one stays.
+    /// Creates a dict. Among entries with the same key, the last one wins.
     pub fn dict(mut entries: Vec<(Value, Value)>) -> Self {
         // The sort is stable, and `dedup_by` keeps the first of equal ones.
         entries.reverse();
@@ -148,14 +148,15 @@ impl Value {
         Self::Dict(Arc::new(Items::new(entries)))
     }
 
-    /// An upper estimate of its memory and of its text in a view, in bytes. It is the same on every platform.
+    /// Returns an upper estimate of the bytes that the value takes in memory and as text in a view.
+    /// It is the same on every platform.
     pub fn bytes(&self) -> u64 {
         let Size { values, depth } = self.size();
         // Each nested collection is an allocation of its own.
         u64::from(values) * if depth > 1 { 80 } else { 48 }
     }
 
-    /// Its type in words, with the article.
+    /// Returns the name of the value's type, with its article.
     pub fn kind(&self) -> Phrase {
         match self {
             Self::None => phrase!("None", "None"),
@@ -169,7 +170,7 @@ impl Value {
         }
     }
 
-    /// The number of its items, or of the characters of a text.
+    /// Returns the number of items, or of characters in a string.
     pub fn length(&self) -> Option<usize> {
         match self {
             Self::Tuple(items) | Self::List(items) | Self::Set(items) => Some(items.len()),
@@ -179,7 +180,7 @@ impl Value {
         }
     }
 
-    /// True if an `if` takes it for true.
+    /// Returns the truth value, as in Python.
     pub fn is_true(&self) -> bool {
         match self {
             Self::None | Self::Bool(false) | Self::Int(0) => false,
@@ -188,7 +189,7 @@ impl Value {
         }
     }
 
-    /// Its items, as a loop takes them. Those of a dict are its keys.
+    /// Returns the items that a loop iterates over. For a dict, these are its keys.
     pub fn items(&self) -> Option<Arc<Items<Value>>> {
         match self {
             Self::Tuple(items) | Self::List(items) | Self::Set(items) => Some(items.clone()),
@@ -199,7 +200,7 @@ impl Value {
         }
     }
 
-    /// The beginning of the value as text, for a sentence.
+    /// Formats the value for a message, truncated to 40 characters.
     pub fn brief(&self) -> String {
         let mut text = Clipped { text: String::new(), left: 40 };
         if write!(text, "{self}").is_err() {
@@ -208,7 +209,7 @@ impl Value {
         text.text
     }
 
-    /// Writes it as a program would: texts in quotes.
+    /// Writes the value as a literal, with strings in quotes.
     fn write(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::None => f.write_str("None"),
@@ -243,14 +244,14 @@ fn write_all(f: &mut fmt::Formatter<'_>, open: &str, items: &[Value], close: &st
     f.write_str(close)
 }
 
-/// A text by itself stands without quotes.
+/// A top-level string is written without quotes.
 impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Self::Text(text) = self { f.write_str(text) } else { self.write(f) }
     }
 }
 
-/// A text that takes only so many characters.
+/// A string buffer that accepts a limited number of characters.
 struct Clipped {
     text: String,
     left: usize,
@@ -266,7 +267,7 @@ impl Write for Clipped {
     }
 }
 
-/// The index of the entry with this key in a dict, or where it belongs.
+/// Binary-searches a dict for `key`. Returns the entry's index, or `Err` with the insertion point.
 pub fn find(entries: &[(Value, Value)], key: &Value) -> Result<usize, usize> {
     entries.binary_search_by(|(known, _)| known.cmp(key))
 }

@@ -1,4 +1,4 @@
-//! Warnings: valid code that probably does not do what its author meant. They never change how a program runs.
+//! Warnings about valid code that is probably unintended. They never change how a program runs.
 
 use crate::mistake::{Mistake, mistake};
 use crate::parse::Used;

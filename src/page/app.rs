@@ -40,7 +40,7 @@ pub fn App() -> Html {
     let has_cover =
         state.selection.menu || state.layout.has_dialog_or_drawer() || state.layout.alone.is_some();
     use_effect_with((page.session.clone(), has_cover), |(session, is)| session.cover(*is));
-    // Beside panels, a lesson or a question the run is one thing of several; without them it is all there is.
+    // The header is minimal when the run is shown without panels, a lesson or a question.
     let is_narrow = use_narrow();
     let is_free =
         state.course.reading.is_none() && state.overlay().is_none() && state.course.asked.is_none();
@@ -71,8 +71,8 @@ pub fn App() -> Html {
                 <Failure {failure} link={link(&state)} />
             }
             if state.layout.black { <div class="black" onclick={light} /> }
-            // Last, as it may be empty: what is inserted before an empty component while what follows it is
-            // removed ends the program (yewstack/yew#4092).
+            // This comes last because it may be empty. Yew panics if a node is inserted before an
+            // empty component while the node after it is removed (yewstack/yew#4092).
             <SheetOver state={(*state).clone()} />
         </ContextProvider<Page>>
     }
@@ -99,17 +99,17 @@ fn document(state: &State) -> Html {
 }
 
 fn link(state: &State) -> AttrValue {
-    // Before there is a run, what the address asks for is what failed.
+    // Until a run is open, the link that failed is the URL fragment.
     state.link().cloned().unwrap_or_else(browser::fragment).into()
 }
 
-/// Follows who goes back or forth, or puts a link into the address bar.
+/// Follows history navigation and links entered in the address bar.
 fn listen_to_address(session: &Handle) {
     let session = session.clone();
     browser::on("popstate", move |_: Event| session.follow_address());
 }
 
-/// Who leaves the full screen by the browser's own key is back among all views.
+/// Restores all views when the user leaves full screen with the browser's own key.
 fn listen_to_screen(session: &Handle) {
     let session = session.clone();
     let hear = Closure::<dyn Fn()>::new(move || {

@@ -1,22 +1,22 @@
-//! What every component finds in its context.
+//! The Yew context that all components share.
 
 use crate::session::Handle;
 use bivalent_wire::words::Language;
 use yew::prelude::*;
 
-/// The page that a component belongs to.
+/// The session and the settings that every component needs.
 #[derive(Clone, PartialEq)]
 pub struct Page {
     pub session: Handle,
     pub language: Language,
-    /// What the values of the run are called; nothing where they are numbers.
+    /// The names of the run's values. Empty if values are shown as numbers.
     pub values: Vec<String>,
 }
 
-/// The page, for as long as the component lives; another language draws it anew.
+/// Returns the page context. The component re-renders when it changes.
 ///
 /// # Panics
-/// If nobody around the component provides a [`Page`].
+/// Panics if no ancestor provides a [`Page`].
 #[hook]
 pub fn use_page() -> Page {
     use_context().expect("every component belongs to a page")

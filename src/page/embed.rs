@@ -1,8 +1,8 @@
-//! A run or an overlay in somebody else's page: its picture, what happened, its verdicts and what moves it,
-//! and the way to all the rest.
+//! The root component of an embed. It shows a run, overlay or history in a host page, with its
+//! latest event, verdicts, controls and a link to the full page.
 //!
-//! The page around it says by the address how it is to be: `embed/embed.js` writes that address.
-//! Nothing plays that is out of view.
+//! The host page configures it through the URL, which `embed/embed.js` writes. Playback pauses
+//! while the embed is out of view.
 
 use crate::components::{Tool, icons, play, scrubber, speed, strip};
 use crate::context::Page;
@@ -29,13 +29,13 @@ use yew::prelude::*;
 
 const IN_FULL: Phrase = phrase!("Open full version", "打开完整版");
 
-/// What there is to move the run with.
+/// The set of playback controls that an embed shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Controls {
     None,
-    /// Play, step, back, and the track.
+    /// Play, step forward, step back and the scrubber.
     Min,
-    /// All of the timeline that has room.
+    /// Also first and last step, undo, redo and speed.
     Full,
 }
 
@@ -57,7 +57,7 @@ impl Controls {
     }
 }
 
-/// How the page around it wants it.
+/// The options that the host page passes in the URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Wishes {
     controls: Controls,
@@ -77,7 +77,7 @@ impl Wishes {
     }
 }
 
-/// The run, in the place that the page around it has for it.
+/// The root component of an embed.
 #[component]
 pub fn Embed() -> Html {
     let wanted = use_state_eq(Wishes::of_address);
@@ -108,7 +108,7 @@ pub fn Embed() -> Html {
 
     let place = use_node_ref();
     let (_, height) = use_size(&place);
-    // While nothing is there yet the page around it keeps about as much room as there will be.
+    // Until there is content, the host page keeps its estimated height.
     let is_open = state.is_open();
     let settled = is_open || state.toast.is_some() || state.failure.is_some();
     use_effect_with((height, settled), |(height, settled)| {
@@ -132,7 +132,7 @@ pub fn Embed() -> Html {
     use_effect_with(state.toast.as_ref().map(|(number, _)| *number), {
         let session = session.clone();
         move |number| {
-            // Why there is nothing stays: there is nothing else to read.
+            // If nothing could be opened, the error stays: it is the only content.
             if let Some(number) = number.filter(|_| is_open) {
                 session.calm_later(number);
             }
@@ -163,12 +163,11 @@ pub fn Embed() -> Html {
     }
 }
 
-/// What is embedded, as its own kind shows it.
+/// The rendered parts of an embedded run, overlay or history.
 struct Parts {
     rules: Vec<BrokenRule>,
     picture: Html,
     happened: Html,
-    /// What a reader ought to know about it.
     warnings: Vec<String>,
     lanes: Html,
     controls: Html,
@@ -184,12 +183,12 @@ impl Parts {
         }
     }
 
-    /// All parts, in the same places for every kind.
+    /// Renders the parts in a layout that is the same for every kind of document.
     fn show(self, state: &State, wishes: Wishes) -> Html {
         let language = state.language;
         html! {
             <>
-                // What is broken may answer the question.
+                // The seeded bugs may give away the answer.
                 if !state.course.awaits_answer() && !self.rules.is_empty() {
                     <BrokenRules rules={self.rules} restorable={!wishes.readonly} />
                 }
@@ -267,7 +266,7 @@ fn of_overlay(page: &Page, state: &State, overlay: &Overlay, wishes: Wishes) -> 
     }
 }
 
-/// What moves the run.
+/// The playback controls of an embedded run.
 fn controls(page: &Page, state: &State, view: &View, wishes: Wishes) -> Html {
     let language = page.language;
     if wishes.controls == Controls::None {
@@ -304,7 +303,7 @@ fn controls(page: &Page, state: &State, view: &View, wishes: Wishes) -> Html {
     }
 }
 
-/// Each lane as a thin strip over the steps, and the way to any of them.
+/// The scrubber, over one thin verdict strip per property.
 fn track(session: &Handle, language: Language, view: &View) -> Html {
     let lane = |(row, lane): (usize, &Lane)| strip(row, lane, view.steps);
     html! {

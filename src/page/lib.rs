@@ -53,12 +53,12 @@ pub fn start() {
     show::<app::App>();
 }
 
-/// Starts a run in somebody else's page.
+/// Starts the embedded version, which runs in an iframe of a host page.
 pub fn start_embed() {
     show::<embed::Embed>();
 }
 
-/// Shows a component in place of what the document showed while the program was loading.
+/// Mounts a component in place of the placeholder that was shown during loading.
 fn show<C: BaseComponent<Properties = ()>>() {
     console_error_panic_hook::set_once();
     let place = browser::document().and_then(|document| document.get_element_by_id("app"));

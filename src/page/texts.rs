@@ -1,4 +1,5 @@
-//! The interface's own words.  What a run says about itself comes from the worker in words already.
+//! Interface texts that several views share. Texts about a run arrive from the worker already
+//! localized.
 
 use bivalent_wire::View;
 use bivalent_wire::phrase;
@@ -9,7 +10,7 @@ pub use bivalent_draw::words::{
     TRAITOR, decided, doomed, from_to, gathered, kind, time, traitor, value,
 };
 
-/// A language as the document and the address name it.
+/// Returns the language tag used in the `lang` attribute and in URLs.
 pub fn code(language: Language) -> &'static str {
     match language {
         Language::English => "en",
@@ -17,7 +18,7 @@ pub fn code(language: Language) -> &'static str {
     }
 }
 
-/// The language of a name such as `zh-CN`, if it is one of ours.
+/// Parses a language tag such as `zh-CN`. Returns `None` for unsupported languages.
 pub fn language(name: &str) -> Option<Language> {
     match name.get(..2)?.to_ascii_lowercase().as_str() {
         "en" => Some(Language::English),
@@ -130,7 +131,8 @@ pub const SIGN_PAUSED: Phrase = phrase!("paused", "暂停");
 pub const SIGN_CRASHED: Phrase = phrase!("crashed", "崩溃");
 pub const SIGN_STOPPED: Phrase = phrase!("crashed for good", "永久停止");
 
-/// Where a run stands. At the latest step their number would say nothing: more may come.
+/// Formats the position in a run. At the latest step the total is omitted, because more steps may
+/// follow.
 pub fn step_of(language: Language, at: u32, steps: u32) -> String {
     if at == steps {
         return step(language, at);
@@ -138,17 +140,17 @@ pub fn step_of(language: Language, at: u32, steps: u32) -> String {
     say!(language, "step {at} of {steps}", "第 {at} 步，共 {steps} 步")
 }
 
-/// Where a branch left the one before it, and how far it goes.
+/// Describes the step at which a branch forks and its length.
 pub fn left_at(language: Language, at: u32, steps: u32) -> String {
     say!(language, "from step {at}, {steps} steps so far", "自第 {at} 步起，目前共 {steps} 步")
 }
 
-/// A jump to a step.
+/// Formats a step number.
 pub fn step(language: Language, step: u32) -> String {
     say!(language, "step {step}", "第 {step} 步")
 }
 
-/// That not all messages under way are shown, where that is so.
+/// Returns a notice if some in-flight messages are not shown.
 pub fn unlisted(language: Language, view: &View) -> Option<String> {
     let (all, shown) = (view.under_way, view.messages.len());
     (view.unlisted() > 0).then(|| {
@@ -160,17 +162,17 @@ pub fn unlisted(language: Language, view: &View) -> Option<String> {
     })
 }
 
-/// What comes of a message that is drawn from one process to another.
+/// Describes the message that dragging from one process to another sends.
 pub fn sends(language: Language, from: &str, to: &str) -> String {
     say!(language, "{from} sends a message to {to}", "{from} 向 {to} 发送消息")
 }
 
-/// How long a link is.
+/// Formats the length of a link.
 pub fn length(language: Language, characters: usize) -> String {
     say!(language, "{characters} characters", "{characters} 个字符")
 }
 
-/// The button that gives a view all the room.
+/// Returns the label of a pane's maximize button.
 pub fn alone(language: Language, title: &str) -> String {
     say!(language, "Maximize {title}", "最大化{title}")
 }

@@ -6,13 +6,13 @@ use bivalent_overlay::open::OverlayError;
 use bivalent_session::{BadFile, BadKept, LinkError, LoadError};
 use bivalent_wire::words::Explain;
 
-/// Why a link cannot be opened.
+/// The reason why a link, a file or a saved session cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum OpenError {
     /// The link cannot be read.
     #[error(transparent)]
     Link(#[from] LinkError),
-    /// It asks something of a process that cannot be asked.
+    /// The link contains an input that the protocol does not accept.
     #[error(transparent)]
     Input(#[from] BadInput),
     /// What was kept cannot be read.

@@ -1,4 +1,5 @@
-//! Whatever a link can open, with what can be done to a run and to an overlay alike.
+//! The document that a link opens (a run, an overlay or a history), with the operations common to
+//! all three.
 
 use super::{
     Facts, Link, LinkError, OpenError, Session, arrive, first_link, import, mend, restore,
@@ -25,10 +26,10 @@ pub enum Opened {
 }
 
 impl Opened {
-    /// Opens a link at the step that it looks at; an empty one is that of the first scenario.
+    /// Opens a link at its own step. An empty link opens the default scenario.
     ///
     /// # Errors
-    /// What is wrong with the link, and what is expected.
+    /// Returns an error that says what is wrong with the link and what was expected.
     pub fn open(link: &str) -> Result<Self, OpenError> {
         let first = link.is_empty().then(first_link);
         let fragment = Fragment::read(first.as_deref().unwrap_or(link)).map_err(LinkError::from)?;
@@ -41,10 +42,10 @@ impl Opened {
         Ok(Self::Run(arrive(Link::of_fragment(&fragment)?)?))
     }
 
-    /// Opens what can be read of a link that was cut off or changed.
+    /// Salvages a truncated or altered link: opens the part that can be read.
     ///
     /// # Errors
-    /// What is wrong, if nothing can be shown.
+    /// Returns the link's error if no part of it can be opened.
     pub fn mend(link: &str) -> Result<Self, OpenError> {
         match Fragment::mend(link) {
             Some(fragment) if is_overlay(&fragment) => {
@@ -57,10 +58,10 @@ impl Opened {
         }
     }
 
-    /// Opens what [`Opened::keep`] gave.
+    /// Opens the text that [`Opened::keep`] returned.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns an error if the text is malformed.
     pub fn restore(kept: &str) -> Result<Self, OpenError> {
         if is_link(kept) { Self::open(kept) } else { Ok(Self::Run(restore(kept)?)) }
     }
@@ -68,7 +69,7 @@ impl Opened {
     /// Opens an exported run, a link, or a recorded history of operations.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns an error if the text is none of these or is malformed.
     pub fn import(text: &str) -> Result<Self, OpenError> {
         match is_link(text) {
             true => Self::open(text),
@@ -83,10 +84,10 @@ impl Opened {
         Self::Overlay(Box::new(overlay))
     }
 
-    /// Intervenes.
+    /// Applies an intervention, or an edit if a history is open.
     ///
     /// # Errors
-    /// Why that is not possible; nothing is changed then.
+    /// Returns the reason if it is not possible. The document is then unchanged.
     pub fn act(&mut self, act: &str, language: Language) -> Result<(), String> {
         match self {
             Self::Run(run) => run.act(act).map_err(|error| error.explain(language)),
@@ -98,7 +99,8 @@ impl Opened {
     /// Sets a parameter.
     ///
     /// # Errors
-    /// Names the parameter and what it allows; nothing is changed then.
+    /// Returns a message that names the parameter and its allowed values. The document is then
+    /// unchanged.
     pub fn set(&mut self, parameter: &str, value: &str, language: Language) -> Result<(), String> {
         match self {
             Self::Run(run) => run.set(parameter, value).map_err(|error| error.explain(language)),
@@ -109,7 +111,7 @@ impl Opened {
         }
     }
 
-    /// Takes the last gesture back.
+    /// Reverts the last undo group.
     pub fn undo(&mut self) {
         match self {
             Self::Run(run) => run.undo(),
@@ -118,7 +120,7 @@ impl Opened {
         }
     }
 
-    /// Makes the gesture that was taken back again.
+    /// Reapplies the last reverted undo group.
     pub fn redo(&mut self) {
         match self {
             Self::Run(run) => run.redo(),
@@ -127,7 +129,8 @@ impl Opened {
         }
     }
 
-    /// What clients read and wrote, as the checkers take it; nothing where there are no such clients.
+    /// Returns the clients' history of operations for the checkers, or `None` if there are no
+    /// operations.
     pub fn history(&self) -> Option<lab::Record> {
         let record = match self {
             Self::Run(run) => lab::record(run.history()),
@@ -137,7 +140,7 @@ impl Opened {
         Some(record).filter(|record| !record.is_empty())
     }
 
-    /// What is open, as it is now.
+    /// Returns the current view of the document.
     pub fn look(&mut self, language: Language) -> Answer {
         match self {
             Self::Run(run) => Answer::View(Box::new(run.view(language))),
@@ -148,7 +151,7 @@ impl Opened {
         }
     }
 
-    /// The link of exactly this.
+    /// Returns the link that opens exactly this document.
     pub fn link(&self, form: Form) -> String {
         match self {
             Self::Run(run) => run.link().write_as(form),
@@ -157,7 +160,7 @@ impl Opened {
         }
     }
 
-    /// All of it as text, to be kept.
+    /// Serializes the document for saving. For a run this includes all its branches.
     pub fn keep(&self) -> String {
         match self {
             Self::Run(run) => run.keep(),
@@ -166,7 +169,7 @@ impl Opened {
         }
     }
 
-    /// What conditions are judged by.
+    /// Returns the facts against which conditions are evaluated.
     pub fn facts(&mut self, language: Language) -> Facts {
         match self {
             Self::Run(run) => Facts::of(run.as_mut()),
@@ -175,10 +178,10 @@ impl Opened {
         }
     }
 
-    /// The open run, for what only runs have.
+    /// Returns the open run, for commands that apply only to runs.
     ///
     /// # Errors
-    /// Says that something else is open.
+    /// Returns a message if an overlay or a history is open.
     pub fn run(&mut self, language: Language) -> Result<&mut Session, String> {
         match self {
             Self::Run(run) => Ok(run.as_mut()),
@@ -187,7 +190,8 @@ impl Opened {
     }
 }
 
-/// Whether a text is a link of something that is kept and given away as a link alone. Files quote such links.
+/// True if the text is a link to an overlay or a history, which are saved and shared only as links.
+/// A file that quotes such a link does not count.
 fn is_link(text: &str) -> bool {
     !text.trim_start().starts_with('{')
         && !text.contains("\"bivalent-run\"")

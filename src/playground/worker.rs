@@ -1,7 +1,7 @@
-//! The worker: owns what is open and serves requests, one after the other.
+//! The worker: owns the open run, overlay or history and serves the page's requests in order.
 //!
-//! It is a function of the requests alone, so it is tested natively; what carries requests to it
-//! and answers from it (the browser's messages) lies outside.
+//! Its responses depend only on the requests, so it is tested natively. The transport (the
+//! browser's `postMessage`) lives elsewhere.
 
 use crate::export::{Raster, export, export_history, export_overlay, figure, of_link};
 use crate::{Condition, Link, OpenError, Opened, Session, failures, gallery, task};
@@ -13,7 +13,8 @@ use bivalent_wire::words::{Explain, Language};
 use bivalent_wire::{Answer, Command, Figure, Format, News, Request, Response};
 use std::rc::Rc;
 
-/// How many missing events a response brings on either side of the present step.
+/// The maximum number of steps, before and after the current step, whose events a response
+/// includes.
 const AROUND: u32 = 512;
 
 #[derive(Default)]
@@ -24,12 +25,12 @@ pub struct Worker {
 }
 
 impl Worker {
-    /// Lends it what draws in pixels.
+    /// Provides the rasterizer for PNG exports.
     pub fn lend(&mut self, raster: Rc<Raster>) {
         self.raster = Some(raster);
     }
 
-    /// Carries out one request and sends what it leads to.
+    /// Executes one request and passes the response to `send`.
     pub fn handle(&mut self, request: Request, send: &mut dyn FnMut(Response)) {
         let Request { id, command, lacks } = request;
         let before = lacks.and_then(|_| self.shown());
@@ -40,13 +41,14 @@ impl Worker {
         send(Response { id, answer, news });
     }
 
-    /// What the events of the open run depend on.
+    /// Returns the language and the link of the open run, which together determine its event log.
     fn shown(&mut self) -> Option<(Language, Link)> {
         let run = self.run().ok()?.link();
         Some((self.language, run))
     }
 
-    /// What changed in the log since `before`, for somebody who lacks the events from a step on.
+    /// Returns the changes to the event log since `before`, for a client that is missing the events
+    /// from step `lacks` on.
     fn news(&mut self, before: Option<(Language, Link)>, lacks: u32) -> Option<News> {
         let (language, now) = self.shown()?;
         let changed = match before {
@@ -180,13 +182,13 @@ impl Worker {
         }
     }
 
-    /// Moves the open run to where that cannot fail.
+    /// Applies an infallible change to the open run and returns the new view.
     fn go(&mut self, go: impl FnOnce(&mut Session)) -> Result<Answer, String> {
         go(self.run()?);
         self.look()
     }
 
-    /// Changes the open run, or says why that is not possible.
+    /// Applies a fallible change to the open run and returns the new view or the error message.
     fn change<E: Explain>(
         &mut self,
         change: impl FnOnce(&mut Session) -> Result<(), E>,
@@ -195,7 +197,7 @@ impl Worker {
         self.look()
     }
 
-    /// Asks the open run something.
+    /// Runs a query on the open run.
     fn ask(&mut self, ask: impl FnOnce(&mut Session) -> Answer) -> Result<Answer, String> {
         Ok(ask(self.run()?))
     }
@@ -233,7 +235,7 @@ impl Worker {
         Ok(Answer::Judged(read.iter().map(|condition| condition.judge(&facts)).collect()))
     }
 
-    /// Has something open from now on.
+    /// Replaces whatever is open with `opened` and returns its view.
     fn show(&mut self, opened: Result<Opened, OpenError>) -> Result<Answer, String> {
         self.opened = Some(opened.map_err(|error| error.explain(self.language))?);
         self.look()

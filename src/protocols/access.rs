@@ -1,4 +1,5 @@
-//! How processes read and write what they share: what they are asked, what they tell, and what they do by themselves.
+//! Client operations on shared registers: read and write requests, their invocations and responses,
+//! and the automatic workload.
 
 use bivalent_engine::check::{Event, Key, Moment, Value};
 use bivalent_engine::run::{BadInput, Entry, InputForm, Parameter, Settings};
@@ -8,10 +9,10 @@ use bivalent_wire::{phrase, say};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-/// How many keys a store has.
+/// The number of keys in a key-value store.
 pub const KEYS: usize = 2;
 
-/// Which key something is about; nothing where there is only one register.
+/// The key that an operation refers to, or `None` if there is only one register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Of(pub Option<Key>);
 
@@ -20,13 +21,14 @@ impl Of {
         self.0.unwrap_or(Key(0))
     }
 
-    /// A value together with its key.
+    /// Formats `key sign value`, such as `a := 3`, or only the value if there is no key.
     pub fn holds(self, sign: &str, value: Value) -> String {
         self.0.map_or_else(|| value.to_string(), |key| format!("{key} {sign} {value}"))
     }
 }
 
-/// The digest of a run with one register is the same as before there were several.
+/// Hashes only the key, if any, so that digests of single-register runs in existing links stay
+/// valid.
 impl Hash for Of {
     fn hash<H: Hasher>(&self, state: &mut H) {
         if let Some(key) = self.0 {
@@ -35,18 +37,18 @@ impl Hash for Of {
     }
 }
 
-/// What follows a verb.
+/// Formats the key with a leading space, to follow a verb. Empty if there is no key.
 impl fmt::Display for Of {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.map_or(Ok(()), |key| write!(f, " {key}"))
     }
 }
 
-/// What a process can be asked to do.
+/// An operation that a process can be asked to perform.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
     Read(Of),
-    /// To write a value that nobody has written yet.
+    /// Writes a fresh value that no earlier write has used.
     Write(Of),
 }
 
@@ -54,7 +56,7 @@ const fn asks(name: &'static str, title: Phrase) -> InputForm {
     InputForm { name, title, number: None, high: 0, is_process: false }
 }
 
-/// What can be asked where there is one register, and after those where there is a store.
+/// The inputs for a single register (the first two), then those for a key-value store.
 pub const INPUTS: [InputForm; 6] = [
     asks("read", phrase!("read", "读取")),
     asks("write", phrase!("write a new value", "写入一个新值")),
@@ -64,10 +66,10 @@ pub const INPUTS: [InputForm; 6] = [
     asks("write-b", phrase!("write a new value to b", "向 b 写入新值")),
 ];
 
-/// Reads an input from a link.
+/// Parses an input from a link.
 ///
 /// # Errors
-/// Says what can be asked.
+/// Returns an error that lists the valid inputs if `text` matches none of `forms`.
 pub fn parse(forms: &[InputForm], text: &str) -> Result<Input, BadInput> {
     let (name, _) = InputForm::read(forms, text)?;
     let (verb, key) = name.split_once('-').unwrap_or((name, ""));
@@ -79,7 +81,7 @@ pub fn parse(forms: &[InputForm], text: &str) -> Result<Input, BadInput> {
     Ok(if verb == "read" { Input::Read(of) } else { Input::Write(of) })
 }
 
-/// What is asked of a process, in words.
+/// Describes a request to `p`.
 pub fn asked(p: ProcessId, input: Input, language: Language) -> String {
     match input {
         Input::Read(of) => say!(language, "{p} is to read{of}", "要求 {p} 读取{of}"),
@@ -87,17 +89,17 @@ pub fn asked(p: ProcessId, input: Input, language: Language) -> String {
     }
 }
 
-/// An operation begins or ends.
+/// The invocation or response of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Output(pub Of, pub Moment);
 
 impl Output {
-    /// The same for those who judge the answers.
+    /// Converts the output to an event for the consistency checker.
     pub fn event(self) -> (Key, Event) {
         (self.0.key(), self.1.into())
     }
 
-    /// What was read.
+    /// Returns the value read, if this is the response to a read.
     pub fn answer(self) -> Option<Value> {
         if let Moment::HasRead(value) = self.1 { Some(value) } else { None }
     }
@@ -122,12 +124,12 @@ impl Output {
     }
 }
 
-/// What a process does by itself.
+/// The operations that a client issues automatically.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Habit {
-    /// How many operations it begins.
+    /// The total number of operations.
     operations: u32,
-    /// The shortest time between two of them, in milliseconds; the longest is twice that.
+    /// The minimum pause between two operations, in milliseconds. The maximum is twice as long.
     pause: u32,
 }
 
@@ -136,12 +138,12 @@ impl Habit {
         Self { operations: settings.get(operations), pause: settings.get(&Parameter::PAUSE) }
     }
 
-    /// The operations that it will still begin, after so many.
+    /// Returns the numbers (from 0) of the operations that remain after `begun` operations.
     pub fn left(self, begun: u32) -> std::ops::Range<u32> {
         begun..self.operations
     }
 
-    /// Sets the timer for its next operation, if there is one.
+    /// Sets the timer for the next operation, if any remain.
     pub fn rest<P: Process>(self, begun: u32, next: P::Timer, fx: &mut Effects<P>) {
         if !self.left(begun).is_empty() {
             let pause = u64::from(self.pause);
@@ -150,23 +152,24 @@ impl Habit {
     }
 }
 
-/// Whether a process writes, after so many operations, if nobody says what to do: every third time, and not all at once.
+/// True if the automatic operation that follows `begun` earlier ones is a write. Every third
+/// operation is a write, staggered across processes.
 pub fn would_write(me: ProcessId, begun: u32) -> bool {
     (me.0 + begun).is_multiple_of(3)
 }
 
-/// What the process writes in its operation of this number, from 1. No other write has this value, so that an answer
-/// tells which one it comes from.
+/// Returns the value that `p` writes in its `nth` operation, counted from 1. Values are unique, so
+/// a read identifies the write that it observed.
 pub fn written(cx: Context, p: ProcessId, nth: u32) -> Value {
     Value((nth - 1) * cx.processes + p.0 + 1)
 }
 
-/// A value, coloured by who wrote it; the first one is nobody's.
+/// Returns the colour mark of a value, or `None` for the initial value 0, which has no writer.
 pub fn mark(value: Value) -> Option<Value> {
     Some(value).filter(|value| value.0 > 0)
 }
 
-/// What a store holds, key by key.
+/// Returns one display entry per key of a store.
 pub fn entries(values: [Value; KEYS]) -> Vec<Entry> {
     let names = [phrase!("a", "a"), phrase!("b", "b")];
     let entries = names.into_iter().zip(values);

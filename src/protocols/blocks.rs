@@ -1,16 +1,17 @@
-//! A list of which a copy shares all but the last few items, so that a run can keep a log with a hundred thousand entries at
-//! every step.
+//! A list with structural sharing. Clones share all but the last few items, so a run can keep a log
+//! of 100,000 entries at every step.
 
 use std::sync::Arc;
 
-/// How many items a block holds.
+/// The number of items in a full block.
 const BLOCK: usize = 128;
 
-/// A list of blocks. A copy shares those that are full; the last one is copied when it changes.
+/// A copy-on-write list of fixed-size blocks. Clones share the blocks, and a block is copied when
+/// it changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Blocks<T> {
     full: Arc<Vec<Arc<Vec<T>>>>,
-    /// Shorter than a block.
+    /// The final block, which is never full.
     last: Arc<Vec<T>>,
 }
 
@@ -58,7 +59,7 @@ impl<T: Clone + Eq> Blocks<T> {
         Arc::make_mut(&mut self.last).truncate(length % BLOCK);
     }
 
-    /// Replaces an item that is there.
+    /// Replaces an item. Does nothing if the index is out of bounds.
     pub fn set(&mut self, place: usize, item: T) {
         let (block, place) = (place / BLOCK, place % BLOCK);
         let items = match Arc::make_mut(&mut self.full).get_mut(block) {
@@ -70,12 +71,12 @@ impl<T: Clone + Eq> Blocks<T> {
         }
     }
 
-    /// True if both are the same list in memory.
+    /// True if both lists share all their storage.
     pub fn is(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.full, &other.full) && Arc::ptr_eq(&self.last, &other.last)
     }
 
-    /// How many items at the beginning are the same in both.
+    /// Returns the length of the common prefix.
     pub fn shared(&self, other: &Self) -> usize {
         let blocks = self.full.iter().zip(&*other.full);
         let same = blocks.take_while(|(ours, theirs)| Arc::ptr_eq(ours, theirs)).count() * BLOCK;

@@ -1,12 +1,14 @@
-//! Atomic broadcast: whoever has something to say gives it to all, and all hear everything in the same order.
+//! Monitors for atomic broadcast (total order broadcast): all processes deliver the same messages
+//! in the same order.
 //!
-//! Servers that copy one log solve it. What a client asks for is *broadcast*, and what a server executes is *delivered*.
-//! Four properties say what that has to be like:
+//! A replicated log implements atomic broadcast. A client's request is *broadcast*, and an entry
+//! that a server executes is *delivered*. The four properties are:
 //!
-//! * **Validity**: who broadcasts something and stays up delivers it in the end.
-//! * **Agreement**: what one server delivers, every server that stays up delivers in the end.
-//! * **Integrity**: only what was broadcast is delivered, and only once.
-//! * **Total order**: all deliver the same, in the same order.
+//! * **Validity**: a process that broadcasts a message and stays up eventually delivers it.
+//! * **Agreement**: if one server delivers a message, every server that stays up eventually
+//!   delivers it.
+//! * **Integrity**: a message is delivered at most once, and only if it was broadcast.
+//! * **Total order**: all servers deliver the same messages in the same order.
 
 use crate::blocks::Blocks;
 use crate::service::{Client, Request, Store};
@@ -23,17 +25,17 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::hash::Hash;
 
-/// A server that executes the entries of one log in order.
+/// A server that executes the entries of a replicated log in order.
 pub trait Delivers: Process {
     type Entry: Copy + Debug + PartialEq + Hash + Send + Sync;
 
-    /// What the protocol's paper calls total order: (name in links, name in words).
+    /// The name of the total order property in the protocol's paper: (name in links, title).
     const ORDER: (&'static str, Phrase);
 
-    /// Up to which index it has executed the log since it started.
+    /// Returns the highest log index executed since the server last started.
     fn delivered(&self) -> u32;
 
-    /// What it executed at an index; nothing if it no longer has that.
+    /// Returns the entry executed at `index`, or `None` if the server no longer has it.
     fn entry(&self, index: u32) -> Option<Self::Entry>;
 
     /// True if stable storage has an entry at this index, or a snapshot that covers it.
@@ -53,14 +55,14 @@ pub trait Delivers: Process {
     /// True if a message ends a client's operation.
     fn is_reply(message: &Self::Message) -> bool;
 
-    /// The operation of a client in an entry.
+    /// Returns the client request in an entry, if it has one.
     fn request(entry: Self::Entry) -> Option<Request>;
 
     fn store(&self) -> &Store;
 
     fn client(&self) -> &Client;
 
-    /// True if others have to send it the log.
+    /// True if the server is a member, so that others must replicate the log to it.
     fn takes_part(&self, _: ProcessId) -> bool {
         true
     }
@@ -69,13 +71,13 @@ pub trait Delivers: Process {
     fn heeded(state: LocalState<'_, Self>) -> u128;
 }
 
-/// Why a server can get no further, where that is so.
+/// The explanation for a server that cannot make progress because no quorum is left.
 pub const TOO_FEW: Phrase = phrase!(
     "a majority of all servers has to take part, and too few are left",
     "需要所有服务器中的多数参与，而剩下的太少"
 );
 
-/// The properties besides total order, for servers with clients.
+/// Returns the monitors for validity, agreement and integrity. They require servers with clients.
 pub fn broadcast_monitors<P: Delivers>() -> [Box<dyn Monitor<P>>; 3] {
     let is_answered = |it: LocalState<'_, P>| it.process.client().operation.is_none();
     [
@@ -114,9 +116,10 @@ fn unanswered<P: Delivers>(
 /// No two servers execute different entries at one index.
 #[derive(Clone, Debug)]
 pub struct TotalOrder<E> {
-    /// By index, less 1; nothing where no entry was seen.
+    /// The first execution seen at each index, as (entry, server, step). Index 1 is at position 0.
+    /// `None` if the entry was not seen.
     applied: Blocks<Option<(E, ProcessId, u32)>>,
-    /// Up to where each server has executed its log since it started.
+    /// The highest index that each server has executed since it last started.
     upto: BTreeMap<ProcessId, u32>,
 }
 
@@ -132,7 +135,7 @@ where
 {
     const NAME: &'static str = P::ORDER.0;
     const TITLE: Phrase = P::ORDER.1;
-    /// The index, and who executed what there, and when.
+    /// The index, and the (server, step) of the two conflicting executions.
     type Breach = (u32, (ProcessId, u32), (ProcessId, u32));
 
     fn look(&mut self, step: u32, p: ProcessId, state: LocalState<'_, P>) -> Option<Self::Breach> {
@@ -171,16 +174,18 @@ where
     }
 }
 
-/// What one server executed, every server that stays up executes in the end, even if the first one crashes.
+/// The uniform agreement monitor: an entry executed by one server is eventually executed by every
+/// server that stays up, even if the first one crashes.
 #[derive(Clone, Debug, Default)]
 struct Agreement {
-    /// The most that any server ever executed.
+    /// The highest index that any server has ever executed.
     most: u32,
-    /// The server that first executed entry `most`, and the step.
+    /// The server that first executed entry `max_applied`, and the step.
     first: Option<(ProcessId, u32)>,
-    /// True once entry `most` has vanished from all logs and messages. A later entry at its index is another one.
+    /// True once entry `max_applied` has vanished from all logs and messages. A later entry at that
+    /// index is a different entry.
     is_lost: bool,
-    /// How far those are that have not crashed for good.
+    /// The highest executed index of each member that has not crashed permanently.
     upto: BTreeMap<ProcessId, u32>,
 }
 
@@ -195,7 +200,8 @@ impl Agreement {
         lacking.map(|(p, _)| *p).collect()
     }
 
-    /// The waiting servers that can never execute entry `most`, because too few are left.
+    /// Returns the waiting servers that can never execute entry `max_applied`, because no quorum is
+    /// left.
     fn stuck<P: Delivers>(&self, all: &dyn GlobalState<P>) -> ProcessSet {
         if !is_stalled(all) {
             return ProcessSet::default();
@@ -297,19 +303,20 @@ impl<P: Delivers> Monitor<P> for Agreement {
     }
 }
 
-/// Each operation takes effect once at most, and only if a client asked for it.
+/// The integrity invariant: each operation takes effect at most once, and only if a client
+/// requested it.
 #[derive(Clone, Debug, Default)]
 struct Integrity {
-    /// Up to where each server has executed its log, and what that came to.
+    /// The highest executed index of each server, and the resulting state machine.
     upto: BTreeMap<ProcessId, (u32, Store)>,
-    /// How many operations each client has begun.
+    /// The number of operations that each client has invoked.
     begun: BTreeMap<ProcessId, u32>,
 }
 
 impl<P: Delivers> Invariant<P> for Integrity {
     const NAME: &'static str = "integrity";
     const TITLE: Phrase = phrase!("integrity", "完整性");
-    /// The step, who executed the operation, the operation, and whether it was asked for.
+    /// The step, the executing server, the operation, and whether a client requested it.
     type Breach = (u32, ProcessId, Request, bool);
 
     fn look(&mut self, step: u32, p: ProcessId, state: LocalState<'_, P>) -> Option<Self::Breach> {
@@ -317,7 +324,8 @@ impl<P: Delivers> Invariant<P> for Integrity {
         self.begun.insert(p, server.client().begun);
         let after = (delivered, server.store().clone());
         let (before, mut store) = self.upto.insert(p, after)?;
-        // Who restarts, or gets a snapshot, begins with what others executed.
+        // After a restart or a snapshot, a server starts from state that others computed, so there
+        // is nothing to check.
         let new: Option<Vec<P::Entry>> =
             (before + 1..=delivered).map(|at| server.entry(at)).collect();
         let new = new.filter(|_| before <= delivered)?;

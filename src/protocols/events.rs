@@ -1,4 +1,4 @@
-//! What people ask of processes in protocols that are about the order of events alone.
+//! The inputs of the protocols that only order events: an internal event and a send.
 
 use bivalent_engine::run::{InputForm, MAX_PROCESSES};
 use bivalent_wire::phrase;

@@ -1,4 +1,5 @@
-//! Logs that a run begins with: `1112/113` are the numbers of the entries of p0 and of p1. Exams begin like this.
+//! Parses the initial logs of a run, as used in exam questions. `1112/113` gives the terms (or
+//! ballots) of the entries of p0 and p1.
 
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{MAX_PROCESSES, TextError};
@@ -6,19 +7,19 @@ use bivalent_engine::sim::ProcessId;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, clip, or_dash};
 
-/// The most entries of a log that is given.
+/// The maximum length of an initial log.
 const MOST: usize = 99;
 
-/// The highest number of a given entry.
+/// The maximum term or ballot of an initial entry.
 const HIGHEST: u32 = 9999;
 
-/// The numbers of each log of a validated text; 0 where there is no entry.
+/// Returns the terms of each log in an already validated text. 0 marks a missing entry.
 pub fn read(text: &str) -> Vec<Vec<u32>> {
     parse(text).map(|(_, logs)| logs).unwrap_or_default()
 }
 
-/// Parses logs as in a link (`112/9.10`) or as the stage prints them (`1 1 2 / 9 10`, also with commas). Returns them as
-/// in a link, and the numbers of each log.
+/// Parses logs in link syntax (`112/9.10`) or as the page displays them (`1 1 2 / 9 10`, also with
+/// commas). Returns the text in link syntax and the terms of each log.
 pub fn parse(text: &str) -> Result<(String, Vec<Vec<u32>>), TextError> {
     if text.split('/').count() > MAX_PROCESSES as usize {
         return Err(TextError::rule(|language| {
@@ -45,7 +46,7 @@ fn is_separator(c: char) -> bool {
     c.is_whitespace() || matches!(c, ',' | '，' | '、')
 }
 
-/// The numbers of one log: between dots or separators, or else a digit each.
+/// Parses the terms of one log: separated by dots or separators, or else one digit each.
 fn numbers(p: ProcessId, text: &str, is_separated: bool) -> Result<Vec<u32>, TextError> {
     let words: Vec<&str> = if text == or_dash(None::<u32>) {
         Vec::new()
@@ -66,7 +67,7 @@ fn numbers(p: ProcessId, text: &str, is_separated: bool) -> Result<Vec<u32>, Tex
         }));
     }
     let number = |(index, word): (u32, &str)| {
-        // The stage prints a gap as a dot.
+        // The page displays a gap as a dot.
         let number = if word == "·" { Some(0) } else { word.parse().ok() };
         number.filter(|number| *number <= HIGHEST).ok_or_else(|| {
             let word = clip(word);
@@ -82,7 +83,7 @@ fn numbers(p: ProcessId, text: &str, is_separated: bool) -> Result<Vec<u32>, Tex
     (1..).zip(words).map(number).collect()
 }
 
-/// One log as in a link.
+/// Formats one log in link syntax.
 fn write(log: &[u32]) -> String {
     let numbers: Vec<String> = log.iter().map(u32::to_string).collect();
     match log {
@@ -104,7 +105,8 @@ pub fn surplus(logs: &[Vec<u32>], n: u32, language: Language) -> Option<String> 
     })
 }
 
-/// The command of a given entry says where it stands and under which number: 203 is entry 3 of term 2.
+/// Returns the command of an initial entry, which encodes its term and index: 203 is entry 3 of
+/// term 2.
 pub fn command(number: u32, index: u32) -> Value {
     Value(number * 100 + index)
 }

@@ -1,7 +1,8 @@
-//! The protocols, a folder each, and their registry.
+//! The protocols, one folder each, and their registry.
 //!
-//! A protocol is added by a folder, a `mod` line and a line in the registry below. Gallery, links, sweeps, determinism
-//! tests and the browser's smoke test all walk this list. What several protocols share is a file beside their folders.
+//! To add a protocol, add a folder, a `mod` line and a line in the registry below. The gallery,
+//! links, sweeps, determinism tests and the browser smoke test all iterate over this list. Code
+//! shared by several protocols is in the files next to the folders.
 #![deny(clippy::float_arithmetic)]
 
 pub mod access;
@@ -60,7 +61,8 @@ macro_rules! registry {
     };
 }
 
-// Each protocol with how its messages and its disks are kept: from 40 bytes on behind an `Arc`.
+// Each protocol, with the storage of its messages and persistent state: types over 40 bytes go
+// behind an `Arc`.
 registry! {
     paxos::Paxos Inline Inline,
     raft::Raft Arc Inline,
@@ -85,7 +87,7 @@ registry! {
 }
 
 impl AnyProtocol {
-    /// The protocol of this name in links.
+    /// Returns the protocol that has this name in links.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|one| one.about().name == name)
     }

@@ -1,4 +1,5 @@
-//! The picture of logs that can part: a row for each server, a box for each entry.
+//! The side-by-side view of replicated logs that may diverge: one row per server, one box per
+//! entry.
 
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::ProcessId;
@@ -8,13 +9,13 @@ use bivalent_wire::{
     AccountView, ChapterView, HolderView, HoldingView, LedgerView, LineView, RowView,
 };
 
-/// The most places that are shown.
+/// The maximum number of log indices shown.
 pub const MOST: u32 = 16;
 
-/// The most numbers of a log that are shown at a glance.
+/// The maximum number of terms in the one-line summary of a log.
 const MOST_NUMBERS: u32 = 12;
 
-/// The terms or ballots of a log's last entries, from behind an index on: `1 1 · 2`.
+/// Formats the terms or ballots of the last log entries after index `after`, such as `1 1 · 2`.
 pub fn numbers(after: u32, length: u32, number: impl Fn(u32) -> Option<u32>) -> String {
     let hidden = length.saturating_sub(MOST_NUMBERS).max(after);
     let shown = (hidden + 1..=length)
@@ -24,7 +25,8 @@ pub fn numbers(after: u32, length: u32, number: impl Fn(u32) -> Option<u32>) -> 
     or_dash((!all.is_empty()).then(|| all.join(" ")))
 }
 
-/// What courses ask of logs, with the answers of this step.
+/// Builds the "What could happen now?" panel from typical course questions and their answers at
+/// this step. Omits questions without answers.
 pub fn account(questions: [(Phrase, Vec<LineView>); 2], language: Language) -> AccountView {
     let say = |title: Phrase| title.say(language).to_owned();
     let answered = questions.into_iter().filter(|(_, lines)| !lines.is_empty());
@@ -34,31 +36,32 @@ pub fn account(questions: [(Phrase, Vec<LineView>); 2], language: Language) -> A
     }
 }
 
-/// What an entry has come through, in this order.
+/// The stages of a log entry, in order.
 const STAGES: [Phrase; 2] = [phrase!("in the log", "在日志中"), phrase!("committed", "已提交")];
 
-/// One entry of one server.
+/// One log entry of one server, for display.
 pub struct Cell {
-    /// The term or the ballot under which it stands there.
+    /// The term or ballot of the entry.
     pub number: u32,
     pub what: String,
     pub mark: Option<Value>,
     pub is_committed: bool,
-    /// What is odd about it.
+    /// A remark on anything unusual about the entry.
     pub note: Option<Phrase>,
 }
 
-/// The log of a server.
+/// The log of one server, for display.
 pub struct Log<'a> {
     pub p: ProcessId,
-    /// What the server is at, in words.
+    /// The server's role, as text.
     pub part: String,
     pub leads: bool,
     pub length: u32,
     pub cell: Box<dyn Fn(u32) -> Option<Cell> + 'a>,
 }
 
-/// The last places of all logs. `number` is what the protocol calls the numbers of entries.
+/// Builds the view of the last entries of all logs. `number` is the protocol's word for an entry's
+/// number, such as "term".
 pub fn side_by_side(number: Phrase, logs: &[Log<'_>], language: Language) -> LedgerView {
     let last = logs.iter().map(|log| log.length).max().unwrap_or_default();
     let held = |cell: Cell| HoldingView {

@@ -1,9 +1,9 @@
-//! What Lamport's mutual exclusion and his total order of commands have in common: timestamps, channels on which nothing
-//! is overtaken, and the question whether anything earlier can still come.
+//! Shared parts of Lamport's mutual exclusion and totally ordered multicast: timestamps, FIFO
+//! channels, and the test that no earlier message can still arrive.
 //!
-//! The paper presupposes that messages arrive in the order in which they were sent, and that all arrive. Here each has a
-//! number on its channel, and one that comes too early is kept until its turn. Nobody sends a lost one again: whoever
-//! waits for it waits for ever, and nothing wrong is done.
+//! The paper assumes reliable FIFO channels. Here each message has a per-channel sequence number
+//! and is buffered if it arrives early. Lost messages are not retransmitted, so a loss blocks the
+//! receiver forever but never violates safety.
 
 use bivalent_engine::sim::{Effects, GlobalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::phrase;
@@ -11,7 +11,7 @@ use bivalent_wire::words::Phrase;
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// A timestamp with its process, which decides between equal ones: the total order of the paper.
+/// A Lamport timestamp with the process ID as a tie-breaker: the paper's total order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp {
     pub clock: u64,
@@ -26,39 +26,39 @@ impl fmt::Display for Stamp {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message<B> {
-    /// Its number on its channel, from 1.
+    /// The per-channel sequence number, from 1.
     pub nth: u32,
     /// Tm in the paper.
     pub timestamp: u64,
     pub body: B,
 }
 
-/// What the arrival of a message means.
+/// The outcome of receiving a message on a FIFO channel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Arrival<B> {
-    /// These messages count now, in this order.
+    /// These messages are delivered now, in this order.
     Counts(Vec<Message<B>>),
-    /// An earlier one of its channel is missing.
+    /// An earlier message on the channel is missing, so this one is buffered.
     Early,
     /// The same message has arrived before.
     Again,
 }
 
-/// The clock of a process and its ends of the channels.
+/// A process's Lamport clock and its endpoints of the FIFO channels.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Peer<B> {
     pub clock: u64,
-    /// True if it came back from a crash. It has forgotten everything, and takes no part any more.
+    /// True after a restart. The process has lost all its state and no longer participates.
     pub is_out: bool,
-    /// False if messages count as they arrive.
+    /// False if messages are delivered in arrival order.
     pub is_fifo: bool,
-    /// False if a receipt does not set the clock past the timestamp of the message.
+    /// False if receiving a message does not advance the clock past the message's timestamp.
     pub jumps: bool,
     /// The latest timestamp from each process.
     heard: Vec<u64>,
-    /// How many messages it has sent to each process.
+    /// The number of messages sent to each process.
     sent: Vec<u32>,
-    /// How many messages from each process have counted.
+    /// The number of messages delivered from each process.
     received: Vec<u32>,
     early: BTreeMap<(ProcessId, u32), Message<B>>,
 }
@@ -83,7 +83,7 @@ impl<B: Clone> Peer<B> {
         Self { is_out: true, ..Self::new(self.sent.len() as u32) }
     }
 
-    /// Sends a message with the present time.
+    /// Sends a message stamped with the current clock value.
     pub fn send<P>(&mut self, to: ProcessId, body: B, fx: &mut Effects<P>)
     where
         P: Process<Message = Message<B>>,
@@ -111,7 +111,7 @@ impl<B: Clone> Peer<B> {
         if all.is_empty() { Arrival::Early } else { Arrival::Counts(all) }
     }
 
-    /// IR2 (b): a receipt is later than the sending.
+    /// Rule IR2 (b): advances the clock past the timestamp of a received message.
     pub fn hear(&mut self, from: ProcessId, timestamp: u64) {
         let heard = &mut self.heard[from.0 as usize];
         *heard = timestamp.max(*heard);
@@ -119,13 +119,13 @@ impl<B: Clone> Peer<B> {
         self.clock = self.clock.max(least) + 1;
     }
 
-    /// True if nothing from `q` can come before `stamp` any more.
+    /// True if no message from `q` that is ordered before `stamp` can still arrive.
     pub fn is_past(&self, q: ProcessId, stamp: Stamp) -> bool {
         Stamp { clock: self.heard[q.0 as usize], process: q } >= stamp
     }
 }
 
-/// A process with channels of this kind.
+/// A process that uses a Lamport clock and FIFO channels.
 pub trait Ordered: Process<Message = Message<Self::Body>> {
     type Body: Clone;
 
@@ -137,11 +137,11 @@ pub const FORGOTTEN: Phrase = phrase!(
     "它崩溃后忘记了一切，而论文没有给出恢复的办法"
 );
 
-/// With more processes than this, lost messages are looked for only once the run is quiescent: that takes
-/// a look at every message in every step.
+/// The largest system in which lost messages are detected at every step. Detection scans all
+/// messages, so larger systems wait until the run is quiescent.
 const MANY: u32 = 20;
 
-/// Those from whom it may be in vain to wait.
+/// Returns the processes whose messages may never arrive.
 pub fn suspects<P: Ordered>(all: &dyn GlobalState<P>) -> ProcessSet {
     let is_gone = |q: &ProcessId| {
         let it = all.slot(*q);
@@ -151,7 +151,7 @@ pub fn suspects<P: Ordered>(all: &dyn GlobalState<P>) -> ProcessSet {
     all.ids().filter(|q| looks_for_losses || is_gone(q)).collect()
 }
 
-/// From whom the next message that counts is under way to each process.
+/// Returns, for each process, the senders whose next deliverable message is in flight.
 pub fn coming<P: Ordered>(all: &dyn GlobalState<P>) -> Vec<ProcessSet> {
     let mut coming = vec![ProcessSet::default(); all.processes() as usize];
     for (_, it) in all.messages() {
@@ -178,8 +178,9 @@ fn last_messages<P: Ordered>(
     messages
 }
 
-/// Why `p` can never get what it needs from `q`, if that is so. `coming` is what [`coming`] says of `p`, and `is_enough`
-/// tells whether the last messages of a crashed `q` suffice.
+/// Returns the reason why `p` can never get the message that it needs from `q`, or `None` if it
+/// still can. `coming` is the entry of `p` in [`senders_in_flight`]. `is_enough` decides whether
+/// the last messages of a crashed `q` suffice.
 pub fn silence<P: Ordered>(
     all: &dyn GlobalState<P>,
     (p, coming): (ProcessId, ProcessSet),
@@ -190,7 +191,7 @@ pub fn silence<P: Ordered>(
     let theirs = sender.process.peer();
     let is_gone = sender.status.is_down() || theirs.is_out;
     if coming.contains(q) {
-        // Reading the last messages of a process takes another look at every message.
+        // Collecting the last messages of a process takes another scan of all messages.
         let is_readable = is_gone && mine.is_fifo && all.processes() <= MANY;
         if !is_readable || is_enough(&last_messages(all, p, q)) {
             return None;

@@ -13,9 +13,9 @@ use bivalent_wire::{phrase, say};
 pub struct Replication {
     /// The commit index.
     pub committed: u32,
-    /// True if its log has entries that are still to be committed.
+    /// True if the log has uncommitted entries.
     pub has_open_entries: bool,
-    /// The servers that take part, according to this one.
+    /// The cluster members, according to this server.
     pub members: ProcessSet,
     /// Orders the servers by how recent their `members` are.
     pub recency: (u32, u32, bool),
@@ -25,7 +25,8 @@ pub struct Replication {
 pub trait Replica: Process {
     fn replication(state: LocalState<'_, Self>) -> Replication;
 
-    /// The waiting servers that can never commit both their logs and the entries up to `target`, because too few are left.
+    /// Returns the waiting servers that can never commit both their logs and the entries up to
+    /// `target`, because no quorum is left.
     fn stuck(all: &dyn GlobalState<Self>, waiting: ProcessSet, target: u32) -> ProcessSet;
 }
 
@@ -34,7 +35,7 @@ pub fn monitor<P: Replica>() -> Box<dyn Monitor<P>> {
     Box::new(Progress::default())
 }
 
-/// A server that has not crashed for good.
+/// The observed state of a server that has not crashed permanently.
 #[derive(Clone, Copy, Debug, Hash)]
 struct Observed {
     is_down: bool,
@@ -52,7 +53,7 @@ struct Progress {
 }
 
 impl Progress {
-    /// The members that have not crashed for good.
+    /// Returns the members that have not crashed permanently.
     fn members(&self) -> impl Iterator<Item = (ProcessId, &Observed)> {
         let all = self.servers.iter().flatten().map(|it| it.replication);
         let members = all.max_by_key(|it| it.recency).map(|it| it.members).unwrap_or_default();

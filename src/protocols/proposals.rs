@@ -1,4 +1,4 @@
-//! What processes propose, as scenarios of consensus say it.
+//! The initial values that processes propose in consensus scenarios.
 
 use bivalent_engine::run::{Choice, Parameter};
 use bivalent_engine::sim::ProcessId;
@@ -6,7 +6,7 @@ use bivalent_wire::Group;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-/// What each process proposes.
+/// Maps a process to the value that it proposes.
 pub type Proposal = fn(ProcessId) -> u32;
 
 pub const DISTINCT: Choice<Proposal> =
@@ -15,7 +15,7 @@ pub const MIXED: Choice<Proposal> =
     (|p| p.0 % 2, "mixed", phrase!("0 and 1 in turn", "0 和 1 交替"));
 pub const SAME: Choice<Proposal> = (|_| 1, "same", phrase!("all 1", "全部为 1"));
 
-/// Which values they propose.
+/// Returns the `values` parameter, which selects the proposed values.
 pub const fn values(options: &'static [(&'static str, Phrase)]) -> Parameter {
     let help = phrase!("Which values the processes propose.", "各个进程提出哪些值。");
     Parameter::choice("values", phrase!("values", "提出的值"), help, options).of(Group::Basics)

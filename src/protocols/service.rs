@@ -1,7 +1,9 @@
-//! The service that servers with one log offer: a register, and a client beside each server that reads and writes it.
+//! The replicated state machine of the log-based protocols: a register, and one client per server
+//! that reads and writes it.
 //!
-//! A client looks for the leader, and repeats what it asks until it is answered. The store remembers the last operation of
-//! each client and its answer, so that one that is in the log twice is executed once.
+//! A client looks for the leader and retries its request until it gets a reply. The state machine
+//! records each client's last operation and its result, so a request that appears twice in the log
+//! is executed only once.
 
 use crate::access::{self, Habit, Of, Output, would_write, written};
 use bivalent_engine::check::{Event, Key, Moment, Value};
@@ -11,13 +13,13 @@ use bivalent_wire::words::{Language, or_dash};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
-/// An operation of a client. It has the same number whenever the client repeats it.
+/// A client request. Retries use the same serial number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
     pub client: ProcessId,
-    /// From 1.
+    /// The serial number, from 1.
     pub number: u32,
-    /// What it writes; it reads if this is nothing.
+    /// The value to write, or `None` for a read.
     pub writes: Option<Value>,
 }
 
@@ -25,7 +27,7 @@ pub struct Request {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Store {
     pub value: Value,
-    /// The number of the operation, and its answer.
+    /// The serial number and result of each client's last operation.
     done: BTreeMap<ProcessId, (u32, Value)>,
 }
 
@@ -36,12 +38,13 @@ impl Default for Store {
 }
 
 impl Store {
-    /// True if the client has had an answer to this operation, or to a later one.
+    /// True if this request, or a later one from the same client, has been executed.
     pub fn has_executed(&self, request: Request) -> bool {
         self.done.get(&request.client).is_some_and(|(last, _)| *last >= request.number)
     }
 
-    /// Returns the answer. An operation that was executed before gets its old one, unless the store `is_lax`.
+    /// Executes a request and returns its result. A duplicate returns the cached result, unless
+    /// `skip_deduplication` is set.
     pub fn execute(&mut self, request: Request, is_lax: bool) -> Value {
         let Request { client, number, writes } = request;
         if let Some((last, answer)) = self.done.get(&client)
@@ -58,23 +61,23 @@ impl Store {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
-    /// What it waits for: the value that it writes; nothing if it reads.
+    /// The pending operation, if any: `Some(value)` for a write, `None` for a read.
     pub operation: Option<Option<Value>>,
-    /// How many operations it has begun.
+    /// The number of operations invoked so far.
     pub begun: u32,
-    /// Whom it asks.
+    /// The server that the last request was sent to.
     pub asks: Option<ProcessId>,
-    /// True if that one does not lead, and knows nobody else to ask.
+    /// True if that server is not the leader and could not redirect the client.
     pub is_refused: bool,
 }
 
 impl Client {
-    /// The client after a crash of the server beside it. Numbers stay used.
+    /// Returns the client's state after a crash of its server. Serial numbers are not reused.
     pub fn rebooted(self) -> Self {
         Self { begun: self.begun, ..Self::default() }
     }
 
-    /// What people see of a server and its client.
+    /// Returns the display entries for the register and the client.
     pub fn portrait(self, store: &Store, language: Language) -> [Entry; 2] {
         let does = match self.operation {
             Some(Some(value)) => say!(language, "writes {value}", "写入 {value}"),
@@ -86,14 +89,14 @@ impl Client {
     }
 }
 
-/// What a server tells.
+/// An output of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Notice {
-    /// It leads this term, or this ballot.
+    /// The server became leader of this term or ballot.
     Leads(u32),
-    /// It applies the entries up to this index, of which this was the last command.
+    /// The server applied the entries up to this index. The value is the last command among them.
     Commits(u32, Option<Value>),
-    /// A client begins or ends an operation.
+    /// A client invoked or completed an operation.
     Client(Output),
     /// Marks a step that earlier versions took differently. Outputs are part of the digest, so the check digests of their
     /// links stop matching at exactly this step.
@@ -101,7 +104,7 @@ pub enum Notice {
 }
 
 impl Notice {
-    /// The same for those who judge the answers.
+    /// Converts the output to an event for the consistency checker.
     pub fn event(&self) -> Option<(Key, Event)> {
         if let Self::Client(output) = self { Some(output.event()) } else { None }
     }
@@ -120,7 +123,7 @@ impl Notice {
         })
     }
 
-    /// The value that it settles.
+    /// Returns the command applied or the value read, if any.
     pub fn settles(&self) -> Option<Value> {
         match self {
             Self::Commits(_, command) => *command,
@@ -130,32 +133,33 @@ impl Notice {
     }
 }
 
-/// Why a client, or a server for it, ignores something.
+/// The reason why a client ignores an input or a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Refusal {
     /// There are no clients.
     NoClients,
-    /// The client is at another operation.
+    /// The client has another operation pending.
     Busy,
-    /// The client does not need this answer any more.
+    /// The reply is for an operation that is no longer pending.
     NotNeeded,
 }
 
-/// A server with a client beside it.
+/// A server with a co-located client. The provided methods implement the client.
 pub trait Hosts: Process {
-    /// The client begins its next operation.
+    /// The timer that starts the client's next operation.
     const NEXT: Self::Timer;
-    /// The client has waited long enough for an answer.
+    /// The timer that makes the client retry its request.
     const AGAIN: Self::Timer;
 
     fn client(&mut self) -> &mut Client;
 
-    /// Who leads, as far as the server knows.
+    /// Returns the leader, if the server knows one.
     fn leader(&self) -> Option<ProcessId>;
 
     fn habit(&self) -> Habit;
 
-    /// How long the client waits for an answer before it asks the next server; `None` if there are no clients.
+    /// Returns the time that the client waits for a reply before it tries the next server, or
+    /// `None` if there are no clients.
     fn patience(&self) -> Option<Time>;
 
     fn ask(request: Request) -> Self::Message;
@@ -169,7 +173,7 @@ pub trait Hosts: Process {
         self.habit().rest(begun, Self::NEXT, fx);
     }
 
-    /// Begins an operation: the one that somebody asks for, or its next.
+    /// Invokes the operation given by `input`, or the next one of the workload.
     fn begin(&mut self, cx: Context, input: Option<access::Input>, fx: &mut Effects<Self>) {
         if self.patience().is_none() {
             return fx.ignored(Self::refusal(Refusal::NoClients));
@@ -200,13 +204,13 @@ pub trait Hosts: Process {
         fx.set_timer(Self::AGAIN, patience, patience);
     }
 
-    /// No answer came: it asks the next server.
+    /// Resends the request to the next server after a timeout.
     fn repeat(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let last = self.client().asks.unwrap_or(cx.me);
         self.send_request(cx, ProcessId((last.0 + 1) % cx.processes), fx);
     }
 
-    /// The server that it asked does not lead.
+    /// Handles a reply from a server that is not the leader.
     fn on_elsewhere(
         &mut self,
         cx: Context,
@@ -220,7 +224,7 @@ pub trait Hosts: Process {
                 fx.ignored(Self::refusal(Refusal::NotNeeded));
             }
             Some(leader) if Some(leader) != client.asks => self.send_request(cx, leader, fx),
-            // It will ask the next server in a while.
+            // The retry timer will try the next server.
             _ => self.client().is_refused = true,
         }
     }
@@ -238,7 +242,7 @@ pub trait Hosts: Process {
     }
 }
 
-/// To give the leader a command, where there is no client.
+/// The input that submits a command directly to the leader, for runs without clients.
 pub const COMMAND: InputForm = InputForm {
     name: "command",
     title: phrase!("give it a command", "给它一条命令"),
@@ -251,7 +255,7 @@ pub fn given(p: ProcessId, value: Value, language: Language) -> String {
     say!(language, "{p} is given the command {value}", "给 {p} 命令 {value}")
 }
 
-/// A request as an entry of a log.
+/// Describes a request as a log entry.
 pub fn entry(Request { client, writes, .. }: Request, language: Language) -> String {
     match writes {
         Some(value) => say!(language, "{client} writes {value}", "{client} 写入 {value}"),
@@ -259,7 +263,7 @@ pub fn entry(Request { client, writes, .. }: Request, language: Language) -> Str
     }
 }
 
-/// A request on its way to a server.
+/// Describes a request message.
 pub fn asked(Request { number, writes, .. }: Request, language: Language) -> String {
     match writes {
         Some(value) => {
@@ -269,12 +273,12 @@ pub fn asked(Request { number, writes, .. }: Request, language: Language) -> Str
     }
 }
 
-/// An answer on its way to a client.
+/// Describes a reply message.
 pub fn answered(number: u32, value: Value, language: Language) -> String {
     say!(language, "operation {number}: {value}", "操作 {number}：{value}")
 }
 
-/// Why a server that does not lead takes no command.
+/// Explains why a server that is not the leader rejects a command.
 pub fn no_leader(leader: Option<ProcessId>, language: Language) -> String {
     match leader {
         Some(p) => say!(language, "it does not lead, {p} does", "它不是领导者，{p} 才是"),
@@ -284,7 +288,7 @@ pub fn no_leader(leader: Option<ProcessId>, language: Language) -> String {
     }
 }
 
-/// The answer of a server that does not lead.
+/// Describes the redirect from a server that is not the leader.
 pub fn sent_on(leader: Option<ProcessId>, language: Language) -> String {
     match leader {
         Some(leader) => say!(language, "ask {leader}", "去问 {leader}"),

@@ -1,14 +1,13 @@
-//! SVG as PNG, the same bytes on every machine.
+//! Rasterizes SVG to PNG, with identical bytes on every machine.
 //!
-//! Nothing of the machine is asked: the letters are those of the font in `font/`, which is in the
-//! program. What is computed with floating point numbers agrees everywhere, but for cosines, which
-//! every system's library rounds in its own way. The renderer takes them in two cases, and neither
-//! comes here: where a curve is cut at the edge of what is drawn (so that is drawn in tiles, each with
-//! a margin around it that is thrown away), and where a curve is thinner than a pixel (so nothing is
-//! drawn much smaller than it is).
+//! No system resources are used: text is drawn with the embedded font in `font/`. Floating-point
+//! results agree everywhere except for cosines, which each system library rounds differently. The
+//! renderer uses them in two cases, and both are avoided. One is a curve clipped at the image's
+//! edge, so the image is drawn in tiles with a margin that is discarded. The other is a curve
+//! thinner than a pixel, so drawings are never scaled down much.
 //!
-//! The native command calls this room; the page fetches it as a program of its own (`main.rs`) once
-//! somebody asks for a picture in pixels, since it is larger than all that the page needs besides.
+//! The command line links this crate directly. The page loads it as a separate WebAssembly module
+//! (`main.rs`) on the first PNG export, because it is larger than the rest of the page.
 
 use resvg::tiny_skia::{Color, Pixmap, Transform};
 use resvg::usvg::fontdb::Source;
@@ -16,24 +15,25 @@ use resvg::usvg::{Group, Node, Options, Tree};
 use std::error::Error;
 use std::sync::{Arc, LazyLock};
 
-/// The most pixels that are made; each is three bytes, until the file is written.
+/// The maximum number of pixels. Each takes three bytes until the file is encoded.
 const MOST: f32 = 33_554_432.0;
-/// The least that a drawing is scaled by to have no more: its thinnest curves are one pixel wide.
+/// The lowest scale to which a drawing is reduced to fit `MAX_PIXELS`. Its thinnest curves are then
+/// one pixel wide.
 const LEAST: f32 = 1.05;
-/// The width and height of a tile, and the margin around it, which holds any letter and circle. The
-/// renderer makes tiles of its own of what is 8,192 pixels wide.
+/// The width and height of a tile, and the margin around it, which is large enough for any glyph or
+/// circle. The renderer would itself tile images that are 8,192 pixels wide.
 const TILE: (usize, usize) = (8000, 1024);
 const MARGIN: usize = 64;
 
-/// Why something is not drawn.
+/// The error message for an image that is too large.
 const TOO_LARGE: &str = "it would have too many pixels";
 
-/// What words are written with. There is one weight: what is to stand out is larger, too.
+/// The embedded font. It has a single weight, so emphasized text is also drawn larger.
 const FONT: &[u8] = include_bytes!("font/letters.otf");
-/// What it calls itself.
+/// The family name of the embedded font.
 const FAMILY: &str = "Noto Sans CJK SC";
 
-/// Reading a font takes longer than drawing.
+/// The parser options, created once because loading the font takes longer than drawing.
 static OPTIONS: LazyLock<Options<'static>> = LazyLock::new(|| {
     let mut options = Options::default();
     let fonts = options.fontdb_mut();
@@ -42,18 +42,19 @@ static OPTIONS: LazyLock<Options<'static>> = LazyLock::new(|| {
     options
 });
 
-/// A picture in pixels.
+/// A rasterized image.
 pub struct Picture {
     /// The bytes of a PNG file.
     pub png: Vec<u8>,
-    /// How many of its characters the font has not: each is drawn as a box.
+    /// The number of characters that the font lacks. Each is drawn as a box.
     pub missing: usize,
 }
 
-/// A drawing that fills its ground, in pixels: `scale` times as large, or as large as can be.
+/// Rasterizes an SVG that paints its own background. It is scaled by `scale`, or by less if it
+/// would have too many pixels.
 ///
 /// # Errors
-/// If it is no SVG, or too large.
+/// Returns an error if `svg` is invalid or too large.
 pub fn picture(svg: &str, scale: f32) -> Result<Picture, Box<dyn Error>> {
     let tree = Tree::from_str(svg, &OPTIONS)?;
     let (width, height) = (tree.size().width(), tree.size().height());
@@ -67,7 +68,7 @@ pub fn picture(svg: &str, scale: f32) -> Result<Picture, Box<dyn Error>> {
     Ok(Picture { png: canvas.png()?, missing: missing(tree.root()) })
 }
 
-/// Colours, three bytes a pixel, row by row.
+/// An RGB image with three bytes per pixel, in row-major order.
 struct Canvas {
     width: usize,
     height: usize,
@@ -75,8 +76,9 @@ struct Canvas {
 }
 
 impl Canvas {
-    /// Encodes the pixels. The `png` crate's usual compressor depends on the features that other crates enable in
-    /// `flate2`, so its fast output is compressed anew: the page and the command must write the same bytes.
+    /// Encodes the image as PNG. The page and the command line must produce the same bytes, but the
+    /// `png` crate's default compressor depends on the `flate2` features that other crates enable.
+    /// So its fast output is recompressed.
     fn png(&self) -> Result<Vec<u8>, png::EncodingError> {
         /// The bytes before the image data (signature, IHDR, head of IDAT) and after it (checksum, IEND).
         const FRAME: (usize, usize) = (8 + 25 + 8, 4 + 12);
@@ -101,7 +103,7 @@ impl Canvas {
         encoder.write_header()
     }
 
-    /// Takes over what a tile has within its margin.
+    /// Copies a tile into the image, without its margin.
     fn put(&mut self, tile: &Pixmap, left: usize, top: usize) {
         let right = (left + TILE.0).min(self.width);
         let bottom = (top + TILE.1).min(self.height);
@@ -132,7 +134,7 @@ fn canvas(tree: &Tree, scale: f32, width: usize, height: usize) -> Result<Canvas
     Ok(canvas)
 }
 
-/// How many characters in a group are drawn as boxes.
+/// Counts the characters in a group that the font lacks.
 fn missing(group: &Group) -> usize {
     let of = |node: &Node| match node {
         Node::Group(group) => missing(group),

@@ -1,9 +1,9 @@
-//! What the page fetches to draw in pixels: a program of one function, for scripts.
+//! The WebAssembly module that the page loads to export PNG. It exposes one function to JavaScript.
 
 use js_sys::Uint8Array;
 use wasm_bindgen::{JsError, prelude::wasm_bindgen};
 
-/// A picture in pixels.
+/// A rasterized image.
 #[wasm_bindgen]
 pub struct Picture {
     picture: bivalent_raster::Picture,
@@ -17,17 +17,17 @@ impl Picture {
         Uint8Array::from(&self.picture.png[..])
     }
 
-    /// How many of its characters the font has not.
+    /// The number of characters that the font lacks.
     #[wasm_bindgen(getter)]
     pub fn missing(&self) -> usize {
         self.picture.missing
     }
 }
 
-/// A drawing in pixels, `scale` times as large.
+/// Rasterizes an SVG at the given scale.
 ///
 /// # Errors
-/// If it is no SVG, or too large for the memory there is.
+/// Returns an error if `svg` is invalid or too large.
 #[wasm_bindgen]
 pub fn picture(svg: &str, scale: f32) -> Result<Picture, JsError> {
     let picture = bivalent_raster::picture(svg, scale);

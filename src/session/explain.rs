@@ -1,4 +1,4 @@
-//! What is wrong with a link or a file, in Chinese.
+//! The Chinese error messages for links, files and saved sessions.
 
 use super::LoadError;
 use super::file::BadFile;

@@ -1,35 +1,36 @@
-//! A run as a JSON file: all that it is, to be read by scripts and imported again.
+//! Exports a run as a JSON file, which scripts can read and which can be imported again.
 //!
-//! # Form of version 1
+//! # Format, version 1
 //!
 //! ```text
 //! {
 //!   "format": "bivalent-run", "version": 1,
-//!   "engine": "0.1.0",           which version of this program wrote it
-//!   "language": "en",            which language its sentences are in
+//!   "engine": "0.1.0",           the version of the program that wrote it
+//!   "language": "en",            the language of its texts
 //!   "title": "...", "about": "...",
-//!   "broken_rules": [...],       which rules of the algorithm are broken, as in a view
+//!   "broken_rules": [...],       the seeded bugs, as in a view
 //!   "link": "#v1/...",           the same run as a link
 //!   "scenario": {
 //!     "protocol": "paxos",
-//!     "parameters": { "n": "3" },              those that are not by default, as in a link
-//!     "name": "duel",                          the built-in scenario that it began as, or null
-//!     "do": ["12:crash.0"],                    what was done: step, verb, arguments
-//!     "at": 41,                                the step to look at
+//!     "parameters": { "n": "3" },              non-default parameters, as in a link
+//!     "name": "duel",                          the built-in scenario it started from, or null
+//!     "do": ["12:crash.0"],                    the interventions: step, verb, arguments
+//!     "at": 41,                                the step to open at
 //!     "checks": ["5f3c"],                      check digests, as in a link
 //!     "notes": [{ "step": 12, "text": "..." }]
 //!   },
 //!   "step": 41, "time": 137250, "digest": "16 hexadecimal digits",
-//!   "verdicts": [...],           the lanes at that step, as in a view
-//!   "events": [...]              what happened, an event a step, as in a view
+//!   "verdicts": [...],           the properties at that step, as in a view
+//!   "events": [...]              the event log, one event per step, as in a view
 //! }
 //! ```
 //!
-//! Only `format`, `version` and `scenario` are read when it is imported, since all else follows from
-//! them; what is missing in `scenario` is by default, and fields that are not known are skipped. Its
-//! words (`parameters`, `do`, `checks`) are read by the same lines that read a link's.
+//! An import reads only `format`, `version` and `scenario`, since everything else is derived from
+//! them. Missing fields of `scenario` take their defaults, and unknown fields are ignored.
+//! `parameters`, `do` and `checks` are parsed by the same code as in a link.
 //!
-//! A file is hostile input: it is bounded, never evaluated, and never panics.
+//! Files are untrusted input: their size is bounded, they are never evaluated, and they cannot
+//! cause a panic.
 
 use crate::link::{Link, LinkError};
 use crate::{LoadError, Session, arrive};
@@ -42,48 +43,48 @@ use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// What tells such a file from others.
+/// The value of the `format` field, which identifies these files.
 const FORMAT: &str = "bivalent-run";
 /// The version that is written, and the only one that is read.
 const VERSION: u64 = 1;
-/// The longest file that is read, in bytes.
+/// The maximum file size, in bytes.
 const MAX_FILE: usize = 32 * 1024 * 1024;
-/// The most events that a file holds: the last ones.
+/// The maximum number of events in a file. The latest ones are kept.
 const MOST_EVENTS: u32 = 10_000;
-/// The most events that are asked for at once.
+/// The maximum number of events requested from the session at once.
 const PIECE: u32 = 4000;
 
-/// Why a file cannot be imported.
+/// The reason why a file cannot be imported as a run.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadFile {
-    /// It is longer than any run's.
+    /// The file exceeds the size limit.
     #[error("the file is too large: at most {} MiB", MAX_FILE / 1024 / 1024)]
     TooLarge,
     #[error("the file is empty")]
     Empty,
-    /// It is not JSON, or not all of it.
+    /// The file is not valid JSON, or is truncated.
     #[error(
         "this is not a JSON file: something is wrong at line {line}, column {column}; it may have been cut off or changed"
     )]
     NotJson { line: usize, column: usize },
-    /// It is JSON, but of something else.
+    /// The file is JSON but not an exported run.
     #[error("this is no run of Bivalent: `\"format\": \"{FORMAT}\"` is missing")]
     NotARun,
-    /// It was written by a version that this one does not know.
+    /// The file has an unsupported format version.
     #[error("this file has version {0}; this page reads version {VERSION}: reload the page")]
     Version(u64),
-    /// Something in it is of another kind than it should be.
+    /// A field has the wrong type.
     #[error("in `scenario`, line {line}, column {column}: {what}")]
     Form { what: String, line: usize, column: usize },
-    /// Its scenario cannot be.
+    /// The scenario is invalid.
     #[error("in `scenario`: {0}")]
     Scenario(#[from] LinkError),
-    /// It is a file of another kind.
+    /// The file was recognized as another kind of file.
     #[error("{0}")]
     OtherKind(FileKind),
 }
 
-/// A scenario as it stands in a file.
+/// A scenario as it is stored in a file.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 struct Told {
@@ -96,7 +97,7 @@ struct Told {
     notes: Vec<Note>,
 }
 
-/// What is looked at first.
+/// The fields that are checked before the rest is parsed.
 #[derive(Deserialize)]
 struct Head {
     format: Option<serde_json::Value>,
@@ -108,7 +109,7 @@ struct Body {
     scenario: Told,
 }
 
-/// The open run up to its present step, as the text of a JSON file: an event a line.
+/// Returns the open run up to its current step as JSON, one event per line.
 pub fn json(session: &mut Session, language: Language) -> String {
     let view = session.view(language);
     let events = events_of(session, MOST_EVENTS, language);
@@ -134,7 +135,7 @@ pub fn json(session: &mut Session, language: Language) -> String {
     format!("{{\n{}\n}}\n", fields.join(",\n"))
 }
 
-/// The last events up to the present step, `most` of them at most.
+/// Returns the last `max_events` events up to the current step.
 pub fn events_of(session: &Session, most: u32, language: Language) -> Vec<EventView> {
     let end = session.at() + 1;
     let first = end.saturating_sub(most);
@@ -142,10 +143,10 @@ pub fn events_of(session: &Session, most: u32, language: Language) -> Vec<EventV
     pieces.flat_map(|from| session.events(from, (from + PIECE).min(end), language).events).collect()
 }
 
-/// Opens what [`json`] wrote, or a link, at the step that it looks at.
+/// Opens a file written by [`json`], or a link, at the step that it specifies.
 ///
 /// # Errors
-/// What is wrong, and what is expected; nothing is opened then.
+/// Returns an error that says what is wrong and what was expected.
 pub fn import(text: &str) -> Result<Box<Session>, LoadError> {
     let text = text.trim_start_matches('\u{feff}').trim();
     if text.is_empty() {
@@ -189,7 +190,7 @@ fn unwrapped(text: &str) -> Cow<'_, str> {
     text.into()
 }
 
-/// What is wrong with a text that is neither a link nor the beginning of a file.
+/// Returns the error for a text that is neither a link nor starts like a JSON object.
 fn no_json(text: &str) -> LoadError {
     let error = serde_json::from_str::<serde::de::IgnoredAny>(text).err();
     error.map_or(BadFile::NotARun, |error| not_json(&error)).into()
@@ -203,7 +204,7 @@ fn read(text: &str) -> Result<Link, BadFile> {
     if text.len() > MAX_FILE {
         return Err(BadFile::TooLarge);
     }
-    // Whether it is ours comes before whether it is right.
+    // Check the format and version first, so that foreign files get a better error.
     let head: Head = serde_json::from_str(text).map_err(|error| match error.is_data() {
         true => BadFile::NotARun,
         false => not_json(&error),
@@ -240,7 +241,7 @@ fn told(link: &Link) -> Told {
 fn link(told: &Told) -> Result<Link, LinkError> {
     let mut fields: Vec<(&str, String)> =
         told.parameters.iter().map(|(name, value)| (name.as_str(), value.clone())).collect();
-    // A program's settings are known once it is.
+    // The program comes first, because it defines which other parameters exist.
     fields.sort_by_key(|(name, _)| *name != own::CODE.name);
     fields.extend(told.name.iter().map(|name| ("name", name.clone())));
     fields.push(("do", told.r#do.join(";")));
@@ -260,7 +261,7 @@ fn list(items: impl Iterator<Item = String>) -> String {
     if items.is_empty() { "[]".to_owned() } else { format!("[\n{}\n  ]", items.join(",\n")) }
 }
 
-/// As JSON, on one line. Every value here has text for keys, so that nothing can be refused.
+/// Serializes a value as JSON on one line. This cannot fail, since all maps here have string keys.
 fn text<T: Serialize + ?Sized>(value: &T) -> String {
     serde_json::to_string(value).unwrap_or_default()
 }

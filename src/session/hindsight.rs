@@ -1,15 +1,15 @@
-//! Whether what went wrong could still have been avoided at an earlier step.
+//! Estimates whether a violation was still avoidable at an earlier step.
 
 use crate::Session;
 use bivalent_engine::check::Status;
 
-/// How many other runs are played from a step, and how many steps each may have.
+/// The number of alternative runs from a step, and the maximum number of steps in each.
 const RUNS: u32 = 50;
 const STEPS: u32 = 300;
 
 impl Session {
-    /// Plays on from a step with everything in another order; in how many runs a property is violated, and of how
-    /// many.
+    /// Continues the run from `step` under other random schedules. Returns (runs that violate the
+    /// property, runs in total).
     pub fn retry(&mut self, property: &str, step: u32) -> (u32, u32) {
         let machine = self.tree.machine_mut();
         let here = machine.step();

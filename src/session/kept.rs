@@ -1,39 +1,39 @@
-//! A tree of branches as text, to be kept while nobody is at the page.
+//! Saves a tree of branches as text, so that it can be restored in a later visit.
 //!
-//! # Form
+//! # Format
 //!
 //! ```text
-//! kept   = "v1" TAB current TAB step NEWLINE *( branch NEWLINE )
+//! saved  = "v1" TAB current TAB step NEWLINE *( branch NEWLINE )
 //! branch = id TAB ( parent / "-" ) TAB at TAB known TAB departure TAB link
 //! ```
 //!
-//! Branches stand in the order in which they were made, parents first. It is read as carefully as a
-//! link: whoever keeps it may have changed it.
+//! Branches are listed in order of creation, parents first. The text is validated like a link,
+//! since it may have been modified in storage.
 
 use crate::link::{Link, LinkError};
 use bivalent_engine::run::{Branch, Departure, MAX_STEPS, Protocol, Tree};
 
-/// The longest text that is read, in bytes.
+/// The maximum length of the text, in bytes.
 const MAX_LENGTH: usize = 4 * 1024 * 1024;
-/// The most branches that are read.
+/// The maximum number of branches.
 const MAX_BRANCHES: usize = 500;
 
-/// Why what was kept cannot be read.
+/// The reason why a saved tree cannot be parsed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadKept {
-    /// It has another form.
+    /// The line with this number is malformed.
     #[error("what was kept of this run cannot be read (line {0})")]
     Form(usize),
-    /// A link in it cannot be read.
+    /// A branch's link cannot be parsed.
     #[error("what was kept of this run cannot be read (line {line}): {error}")]
     Link {
         line: usize,
-        /// What is wrong with its link.
+        /// The error in the link.
         error: LinkError,
     },
 }
 
-/// A tree of branches of one protocol, and where in it somebody was.
+/// A saved tree of branches of one protocol, with the user's position in it.
 #[derive(Clone, Debug)]
 pub struct Kept {
     /// The branch that was shown.
@@ -45,7 +45,7 @@ pub struct Kept {
 }
 
 impl Kept {
-    /// A tree as text.
+    /// Serializes a tree.
     pub fn write<P: Protocol>(tree: &Tree<P>) -> String {
         let (current, step) = (tree.current().id, tree.machine().step());
         let mut text = format!("v1\t{current}\t{step}\n");
@@ -60,10 +60,10 @@ impl Kept {
         text
     }
 
-    /// Reads what [`Kept::write`] wrote.
+    /// Parses the output of [`Kept::write`].
     ///
     /// # Errors
-    /// The line that cannot be read.
+    /// Returns an error with the number of the malformed line.
     pub fn read(text: &str) -> Result<Self, BadKept> {
         let mut lines = text.lines();
         let head = lines.next().filter(|_| text.len() <= MAX_LENGTH);
@@ -88,7 +88,7 @@ impl Kept {
         }
     }
 
-    /// The protocol that all branches are of.
+    /// Returns the protocol, which is the same for all branches.
     pub fn protocol(&self) -> &'static str {
         self.branches.first().map_or("", |branch| branch.scenario.protocol)
     }

@@ -30,13 +30,13 @@ use kept::Kept;
 /// An error from opening a run.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LoadError {
-    /// The link cannot be read.
+    /// The link cannot be parsed.
     #[error(transparent)]
     Link(#[from] LinkError),
-    /// It asks something of a process that cannot be asked.
+    /// The link contains an input that the protocol does not accept.
     #[error(transparent)]
     Input(#[from] BadInput),
-    /// What was kept cannot be read.
+    /// The saved tree of branches cannot be parsed.
     #[error(transparent)]
     Kept(#[from] BadKept),
     /// A file cannot be imported.
@@ -47,28 +47,28 @@ pub enum LoadError {
 /// Opens a link (a whole URL or its fragment) at its first step.
 ///
 /// # Errors
-/// What is wrong with the link, and what is expected.
+/// Returns an error that says what is wrong with the link and what was expected.
 pub fn open(text: &str) -> Result<Box<Session>, LoadError> {
     start(Link::read(text)?)
 }
 
-/// The link of a scenario.
+/// Returns the link of a scenario.
 pub fn link_of(scenario: Scenario) -> String {
     Link { scenario, checks: Vec::new() }.text()
 }
 
-/// Opens what a link says at its first step.
+/// Opens a parsed link at its first step.
 ///
 /// # Errors
-/// If it asks something of a process that cannot be asked.
+/// Returns an error if the link contains an input that the protocol does not accept.
 pub fn start(link: Link) -> Result<Box<Session>, LoadError> {
     begin(link, None)
 }
 
-/// Opens what a link says at the step that it looks at.
+/// Opens a parsed link at the step given by its `at` field.
 ///
 /// # Errors
-/// If it asks something of a process that cannot be asked.
+/// Returns an error if the link contains an input that the protocol does not accept.
 pub fn arrive(link: Link) -> Result<Box<Session>, LoadError> {
     let at = link.scenario.at;
     let mut session = start(link)?;
@@ -76,7 +76,7 @@ pub fn arrive(link: Link) -> Result<Box<Session>, LoadError> {
     Ok(session)
 }
 
-/// Opens what a link says; `damage` is why that is not all that was asked for.
+/// Opens a parsed link. `damage` is the error that made it incomplete, if it was salvaged.
 fn begin(link: Link, damage: Option<LoadError>) -> Result<Box<Session>, LoadError> {
     let name = link.scenario.protocol;
     let unknown = || LoadError::Link(LinkError::Protocol { name: name.to_owned() });
@@ -84,10 +84,11 @@ fn begin(link: Link, damage: Option<LoadError>) -> Result<Box<Session>, LoadErro
     Ok(Box::new(Session::new(protocol, link, damage)?))
 }
 
-/// Opens a tree of branches that was kept.
+/// Opens a saved tree of branches.
 ///
 /// # Errors
-/// What is wrong with it.
+/// Returns an error if the text is malformed or contains an input that the protocol does not
+/// accept.
 pub fn restore(text: &str) -> Result<Box<Session>, LoadError> {
     let kept = Kept::read(text)?;
     let name = kept.protocol();

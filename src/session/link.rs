@@ -1,26 +1,26 @@
-//! The link of a run: a scenario, readable and versioned.
+//! The link of a run: a readable, versioned encoding of its scenario.
 //!
 //! # Fields of version 1
 //!
 //! ```text
-//! field     = parameter "=" value              ; n, seed, bug, ...: what is not by default
-//!           / "name=" word                     ; the built-in scenario that it began as
-//!           / "event-clocks=" clock *( "." clock )  ; lamport, vector, hybrid, and hidden if they are to be worked out
-//!           / "do=" act *( ";" act )           ; what was done
-//!           / "at=" step                       ; the step to look at
+//! field     = parameter "=" value              ; n, seed, bug, ...: non-default values only
+//!           / "name=" word                     ; the built-in scenario it started from
+//!           / "event-clocks=" clock *( "." clock )  ; lamport, vector, hybrid; hidden for exercises
+//!           / "do=" intervention *( ";" intervention )
+//!           / "at=" step                       ; the step to open at
 //!           / "d=" hex4 *( "." hex4 )          ; check digests
 //!           / "notes=" note *( ";" note )
-//! act       = [ step ":" ] verb *( "." argument )  ; 12:crash.0, in the order of steps; without
-//!                                                  ; a step: the one after that of the act before
-//! short     = steps since the act before, a letter for the verb, arguments  ; 3c0, see `run/intervention.rs`:
-//!                                                  ; an act of a packed link
+//! intervention = [ step ":" ] verb *( "." argument )  ; 12:crash.0, in step order; the default
+//!                                                     ; step follows the previous intervention
+//! short     = steps since the previous one, a letter for the verb, arguments  ; 3c0: an intervention
+//!                                                     ; in a packed link
 //! note      = step ":" percent-encoded text
 //! ```
 //!
-//! The `k`-th of `m` check digests is that of step `at * k / m`, cut to 16 bits. A reader of another
-//! version finds by them from where on it replays differently, and says so.
+//! The `k`-th of `m` check digests is the digest of step `at * k / m`, truncated to 16 bits.
+//! Another version of the program uses them to find where its replay diverges, and warns about it.
 //!
-//! [`Fragment`] reads the text around the fields.
+//! [`Fragment`] parses the text around the fields.
 
 use bivalent_engine::run::{
     BadIntervention, BadScenario, BuiltIn, Intervention, MAX_INTERVENTIONS, MAX_STEPS, Protocol,
@@ -33,30 +33,30 @@ use bivalent_wire::overlay::OVERLAY_NAMES;
 use bivalent_wire::words::{Language, clip};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-/// The most notes in a link, and the most characters in each.
+/// The maximum number of notes in a link, and of characters in each.
 pub(super) const MAX_NOTES: usize = 100;
 const MAX_NOTE: usize = 500;
-/// The most check digests in a link.
+/// The maximum number of check digests accepted in a link.
 const MAX_CHECKS: usize = 64;
-/// A check digest is written for about so many steps, and at most so many in all.
+/// A link gets one check digest per `STEPS_PER_CHECK` steps, and at most `MAX_CHECKS_WRITTEN`.
 const STEPS_A_CHECK: u32 = 16;
 const CHECKS_WRITTEN: u32 = 6;
 
-/// What a link says: a scenario, and how its run is to be recognised.
+/// A parsed link: a scenario, and digests for verifying its replay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
     pub scenario: Scenario,
-    /// Check digests, evenly spread up to the step that is to be looked at.
+    /// Digests of the run, evenly spaced up to the scenario's step `at`.
     pub checks: Vec<u16>,
 }
 
-/// Whatever a link may open: the protocols, the overlays, and a history of operations.
+/// Returns all names that a link may open: the protocols, the overlays and the history editor.
 pub(super) fn known() -> Vec<&'static str> {
     let protocols = AnyProtocol::ALL.iter().map(|one| one.about().name);
     protocols.chain(OVERLAY_NAMES).chain([lab::NAME]).collect()
 }
 
-/// Why a link cannot be read. Each says what is wrong and what is expected.
+/// The reason why a link cannot be parsed. Each message says what is wrong and what was expected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LinkError {
     #[error(transparent)]
@@ -64,15 +64,15 @@ pub enum LinkError {
     /// There is no such protocol.
     #[error("there is no protocol `{name}`; there are: {known}", known = known().join(", "))]
     Protocol {
-        /// The one asked for.
+        /// The requested name.
         name: String,
     },
-    /// It leads to an overlay, where a run of processes is asked for.
+    /// The link opens an overlay, but a run of processes is needed.
     #[error(
         "`{name}` is an overlay, not a run of processes, and has no steps: the page and `bivalent run` open its links, and `bivalent overlay {name}` runs it at any size"
     )]
     Overlay { name: &'static str },
-    /// It leads to a history of operations, where a run is asked for.
+    /// The link opens a history of operations, but a run is needed.
     #[error(
         "`{}` is a history of operations, not a run, and has no steps: the page and `bivalent run` open its links, and `bivalent check` judges files",
         lab::NAME
@@ -81,7 +81,7 @@ pub enum LinkError {
     /// A parameter is unknown or out of its range.
     #[error(transparent)]
     Scenario(#[from] BadScenario),
-    /// Something was done that cannot be.
+    /// An intervention cannot be parsed.
     #[error(transparent)]
     Act(#[from] BadIntervention),
     /// Interventions are not in the order of their steps.
@@ -90,36 +90,36 @@ pub enum LinkError {
     /// A number was expected.
     #[error("`{field}` must be a whole number between 0 and {high}, not `{text}`")]
     Number { field: &'static str, text: String, high: u32 },
-    /// A field has another form.
+    /// A field has the wrong syntax.
     #[error("`{field}`: expected {form}")]
     Form {
         field: &'static str,
-        /// The form it should have.
+        /// The expected syntax.
         form: &'static str,
     },
-    /// There are too many of something.
+    /// A field has too many entries.
     #[error("`{field}` has too many entries: at most {most}")]
     TooMany { field: &'static str, most: usize },
 }
 
 impl Link {
-    /// Reads a link: a whole URL or its fragment.
+    /// Parses a link: a whole URL or its fragment.
     ///
     /// # Errors
-    /// What is wrong, and what is expected.
+    /// Returns an error that says what is wrong and what was expected.
     pub fn read(text: &str) -> Result<Self, LinkError> {
         Self::of_fragment(&Fragment::read(text)?)
     }
 
-    /// Reads the text of a link.
+    /// Parses the fields of a link's fragment.
     ///
     /// # Errors
-    /// What is wrong, and what is expected.
+    /// Returns an error that says what is wrong and what was expected.
     pub fn of_fragment(fragment: &Fragment) -> Result<Self, LinkError> {
         assemble(fragment.name(), fragment.fields(), fragment.form)
     }
 
-    /// The link of a protocol with these fields, each its name and what stands after its `=`.
+    /// Builds the link of a protocol from (name, value) fields.
     pub(super) fn of<'a>(
         protocol: &str,
         fields: impl Iterator<Item = (&'a str, &'a str)>,
@@ -127,7 +127,7 @@ impl Link {
         assemble(protocol, fields, Form::Readable)
     }
 
-    /// Adds a note, in the length that a link carries.
+    /// Adds a note at a step, truncated to the length that a link allows.
     pub(super) fn note(&mut self, at: u32, text: &str) -> Result<(), LinkError> {
         let notes = &mut self.scenario.notes;
         if at > MAX_STEPS {
@@ -144,29 +144,29 @@ impl Link {
         }
     }
 
-    /// The readable form: the fragment, `#` included.
+    /// Returns the fragment in readable form, including `#`.
     pub fn write(&self) -> String {
         self.write_as(Form::Readable)
     }
 
-    /// The fragment in one form, `#` included.
+    /// Returns the fragment in the given form, including `#`.
     pub fn write_as(&self, form: Form) -> String {
         fragment::write(form, self.scenario.protocol, &self.fields(form))
     }
 
-    /// The form to give to somebody: readable, unless that is long.
+    /// Returns the fragment for sharing: readable, or packed if the readable form is long.
     pub fn text(&self) -> String {
         fragment::offer(|form| self.write_as(form))
     }
 
-    /// The steps to which the check digests belong.
+    /// Returns each check digest with its step.
     pub fn checked_steps(&self) -> impl Iterator<Item = (u32, u16)> {
         let (at, count) = (u64::from(self.scenario.at), self.checks.len() as u64);
         let step = move |k: u64| (at * (k + 1) / count.max(1)) as u32;
         self.checks.iter().enumerate().map(move |(k, &digest)| (step(k as u64), digest))
     }
 
-    /// The steps whose digests a link that looks at step `at` carries.
+    /// Returns the steps whose digests are written into a link that opens at step `at`.
     pub fn steps_to_check(at: u32) -> impl Iterator<Item = u32> {
         let count = if at == 0 { 0 } else { (at / STEPS_A_CHECK).clamp(1, CHECKS_WRITTEN) };
         (1..=count).map(move |k| (u64::from(at) * u64::from(k) / u64::from(count)) as u32)
@@ -200,7 +200,7 @@ impl Link {
     }
 }
 
-/// An act as it stands in a link after one at step `before`.
+/// Formats an intervention for a link. `before` is the step of the previous one.
 fn write_act(before: u32, act: &Intervention, form: Form) -> String {
     let doing = act.action.to_string();
     let since = act.step.saturating_sub(before);
@@ -212,7 +212,7 @@ fn write_act(before: u32, act: &Intervention, form: Form) -> String {
     }
 }
 
-/// Reads an act that stands in a link after one at step `before`.
+/// Parses an intervention of a link. `before` is the step of the previous one.
 pub(super) fn read_act(before: u32, text: &str, form: Form) -> Result<Intervention, LinkError> {
     if text.contains(':') {
         return Ok(text.parse()?);
@@ -243,7 +243,7 @@ fn assemble<'a>(
     Ok(link)
 }
 
-/// The plain scenario of a protocol.
+/// Returns the link of a protocol's default scenario.
 pub(super) fn plain(name: &str) -> Result<Link, LinkError> {
     let unknown = || match OVERLAY_NAMES.into_iter().find(|it| *it == name) {
         Some(name) => LinkError::Overlay { name },
@@ -272,7 +272,7 @@ pub(super) fn set(link: &mut Link, key: &str, value: &str, form: Form) -> Result
     Ok(())
 }
 
-/// The text of a note in the length that a link carries; one that was cut ends in `…`.
+/// Truncates a note to the length that a link allows, marking the cut with `…`.
 pub(super) fn note_text(text: &str) -> String {
     match text.char_indices().nth(MAX_NOTE - 1) {
         Some((end, last)) if text.len() > end + last.len_utf8() => format!("{}…", &text[..end]),
@@ -331,7 +331,7 @@ fn step(field: &'static str, text: &str) -> Result<u32, LinkError> {
     text.parse().ok().filter(|&step| step <= high).ok_or_else(bad)
 }
 
-/// The link of a scenario, at its beginning.
+/// Returns the link of a built-in scenario at step 0.
 pub fn built_in_link(built_in: &BuiltIn, language: Language) -> String {
     let scenario = own::in_language(&built_in.scenario, language);
     built_in_link_at(&BuiltIn { scenario, ..built_in.clone() }, 0)

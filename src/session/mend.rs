@@ -1,18 +1,18 @@
-//! What can still be shown of a link that was cut off or changed.
+//! Salvages links that were truncated or altered.
 //!
-//! A link that somebody sent is worth more than an error: what stands before the damage is a run, the
-//! very one that was meant as far as it goes.
+//! The part before the damage still describes a prefix of the intended run, which is more useful
+//! than an error.
 
 use crate::link::{Link, LinkError, plain, read_act, set};
 use crate::{LoadError, Session, begin};
 use bivalent_engine::run::{MAX_INTERVENTIONS, MAX_STEPS};
 use bivalent_wire::fragment::{BadFragment, Form, Fragment, without_end};
 
-/// Opens a link as far as it can be read, at the step that it looks at or the last one before the
-/// damage. The run warns of what is wrong.
+/// Opens the readable part of a link, at its own step or at the last step before the damage. The
+/// session warns about the damage.
 ///
 /// # Errors
-/// What is wrong, if nothing can be shown.
+/// Returns the link's error if no part of it can be opened.
 pub fn mend(text: &str) -> Result<Box<Session>, LoadError> {
     let error = match Link::read(text) {
         Ok(link) => match begin(link.clone(), None) {
@@ -28,7 +28,7 @@ pub fn mend(text: &str) -> Result<Box<Session>, LoadError> {
         Err(error) => error.into(),
     };
     let Some(link) = what_is_left(text) else { return Err(error) };
-    // What is asked of a process is read only when the run is opened.
+    // Inputs are parsed only when the run is opened, so search for the longest prefix that opens.
     let opens = |acts: &usize| begin(with_acts(&link, *acts), None).is_ok();
     let all: Vec<usize> = (0..=link.scenario.interventions.len()).collect();
     let Some(good) = all.partition_point(opens).checked_sub(1) else { return Err(error) };
@@ -39,7 +39,8 @@ pub fn mend(text: &str) -> Result<Box<Session>, LoadError> {
     Ok(session)
 }
 
-/// A link with its first acts only, which looks no farther than they reach if some are left out.
+/// Returns the link with only its first `count` interventions. If any are dropped, its step is
+/// limited to the last one kept.
 fn with_acts(link: &Link, acts: usize) -> Link {
     let mut link = link.clone();
     if acts < link.scenario.interventions.len() {
@@ -53,14 +54,15 @@ fn last_act(link: &Link) -> u32 {
     link.scenario.interventions.last().map_or(0, |act| act.step)
 }
 
-/// The fields of a damaged link that can be read, and its acts up to the first that cannot.
+/// Parses the readable fields of a damaged link, and its interventions up to the first unreadable
+/// one.
 fn what_is_left(text: &str) -> Option<Link> {
     let fragment = Fragment::mend(text)?;
     let mut link = plain(fragment.name()).ok()?;
     let form = fragment.form;
     let mut is_cut = false;
     for (key, value) in fragment.fields() {
-        // A field that cannot be read is left out. Without it digests say nothing.
+        // Unreadable fields are skipped. The digests are meaningless without them.
         if set(&mut link, key, value, form).is_err() && key == "do" {
             read_acts(&mut link, value, form);
             is_cut = true;
@@ -77,7 +79,7 @@ fn what_is_left(text: &str) -> Option<Link> {
     Some(link)
 }
 
-/// Reads acts up to the first that cannot be read.
+/// Parses interventions up to the first invalid one.
 fn read_acts(link: &mut Link, value: &str, form: Form) {
     let acts = &mut link.scenario.interventions;
     for text in value.split(';').take(MAX_INTERVENTIONS) {

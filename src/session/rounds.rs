@@ -1,10 +1,11 @@
-//! Fairness, counted: nobody is kept waiting for ever.
+//! Counts fair rounds, as a measure of how fair a run's schedule has been.
 
 use bivalent_wire::{EventKind, EventView};
 use std::collections::BTreeSet;
 
-/// How many fair rounds passed before a process decided. A round is over when everything that was under way at its
-/// beginning has arrived and each of the processes has taken a step; what is lost never arrives.
+/// Returns the number of fair rounds before the first decision. A round ends when every message
+/// that was in transit at its start has been delivered and every process has taken a step. A lost
+/// message blocks the round forever.
 pub fn fair_rounds(processes: u32, events: &[EventView]) -> u32 {
     let (mut under_way, mut awaited) = (BTreeSet::new(), BTreeSet::new());
     let mut idle: BTreeSet<u32> = (0..processes).collect();

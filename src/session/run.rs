@@ -13,25 +13,25 @@ use bivalent_wire::fragment::pack;
 use bivalent_wire::words::Language;
 use bivalent_wire::{EventView, Events, Matrix, OperationView, Until};
 
-/// The most events that one answer holds.
+/// The maximum number of events in one response.
 const MAX_EVENTS: u32 = 5000;
 
-/// The most interventions of a link that can be taken back one by one.
+/// The maximum number of a link's interventions that can be undone individually.
 const MAX_GESTURES: usize = 50;
 
-/// The configuration before a step, to tell what the step changed.
+/// The configuration before a step, used to show what the step changed.
 pub(crate) struct Earlier {
     pub(crate) branch: u32,
     pub(crate) step: u32,
     pub(crate) configuration: Configuration<AnyProcess>,
 }
 
-/// One open run: what the page, the command line and the tests work with.
+/// An open run with its tree of branches. The page, the CLI and the tests all work through it.
 pub struct Session {
     pub(crate) tree: Tree<AnyProtocol>,
     pub(crate) target: u32,
     pub(crate) earlier: Option<Earlier>,
-    /// Why this is not all that the link asked for, if it is not.
+    /// The error that made the link incomplete, if it was salvaged.
     pub(crate) damage: Option<LoadError>,
 }
 
@@ -56,7 +56,8 @@ impl Session {
         Ok(Self { tree, target, earlier: None, damage: None })
     }
 
-    /// Takes one step, and remembers what there was before it; false if there is none.
+    /// Takes one step and remembers the configuration before it. Returns false if no step is
+    /// possible.
     fn advance(&mut self) -> bool {
         self.remember();
         self.tree.machine_mut().advance()
@@ -82,8 +83,8 @@ impl Session {
     }
 }
 
-/// The steps up to the one that is looked at in which somebody did something that is no part of the built-in
-/// scenario: the last ones, if they are many.
+/// Returns the steps, up to `scenario.at`, of the interventions that are not part of the built-in
+/// scenario. At most the last `MAX_UNDO_GROUPS` are returned.
 fn gestures(protocol: &AnyProtocol, scenario: &Scenario) -> Vec<u32> {
     let built_in = |name: &str| protocol.scenarios().into_iter().find(|one| one.name == name);
     let original = scenario.name.as_deref().and_then(built_in);
@@ -96,56 +97,58 @@ fn gestures(protocol: &AnyProtocol, scenario: &Scenario) -> Vec<u32> {
 }
 
 impl Session {
-    /// Takes up to so many steps; how many were taken.
+    /// Takes up to `steps` steps and returns the number taken.
     pub fn step(&mut self, steps: u32) -> u32 {
         (0..steps.min(MAX_STEPS)).take_while(|_| self.advance()).count() as u32
     }
 
-    /// Takes up to so many steps until a condition holds; whether it does.
+    /// Takes up to `steps` steps, stopping when the condition holds. Returns true if it does.
     pub fn run_until(&mut self, until: &Until, steps: u32, language: Language) -> bool {
         (0..steps.min(MAX_STEPS))
             .map_while(|_| self.advance().then(|| self.holds(until, language)))
             .any(|holds| holds)
     }
 
-    /// Whether an intervention is possible here.
+    /// Checks whether an intervention is possible at the current step.
     ///
     /// # Errors
-    /// Why not.
+    /// Returns the reason if it is not.
     pub fn possible(&self, text: &str) -> Result<(), RunError> {
         self.tree.possible(&text.parse()?)
     }
 
-    /// Has a message arrive as another step.
+    /// Moves the delivery of a message to another step.
     ///
     /// # Errors
-    /// Why that is not possible; nothing is changed then.
+    /// Returns the reason if that is not possible. The run is then unchanged.
     pub fn redeliver(&mut self, message: &str, step: u32) -> Result<(), RunError> {
         let id = MessageId::parse(message);
         let id = id.ok_or_else(|| RunError::NotAMessage(message.chars().take(40).collect()))?;
         self.tree.redeliver(id, step)
     }
 
-    /// Has a process send a message to another: where it is drawn, if the run is a drawing.
+    /// Makes one process send a message to another, given as `(from, to)`. In a hand-drawn diagram
+    /// it is sent at step `sent` and delivered at step `arrival`.
     ///
     /// # Errors
-    /// Why that is not possible; nothing is changed then.
+    /// Returns the reason if that is not possible. The run is then unchanged.
     pub fn send(&mut self, way: (u32, u32), sent: u32, arrival: u32) -> Result<(), RunError> {
         self.tree.send(way, sent, arrival)
     }
 
-    /// Sets a parameter of the scenario, which starts anew as a branch.
+    /// Sets a parameter of the scenario, which restarts the run as a new branch.
     ///
     /// # Errors
-    /// Names the parameter and what it allows; nothing is changed then.
+    /// Returns an error that names the parameter and its allowed values. The run is then unchanged.
     pub fn set(&mut self, parameter: &str, value: &str) -> Result<(), RunError> {
         self.tree.set(parameter, value)
     }
 
-    /// Changes the program of a visitor's own protocol, and goes to the same step of the run that it leads to.
+    /// Replaces the source of a user-written protocol and goes to the same step of the resulting
+    /// run.
     ///
     /// # Errors
-    /// If the run is one of another protocol, or an intervention is impossible.
+    /// Returns an error if the run is of a built-in protocol, or an intervention is impossible.
     pub fn program(&mut self, source: &str) -> Result<(), RunError> {
         let step = self.at();
         self.set(own::CODE.name, &pack(source))?;
@@ -153,17 +156,17 @@ impl Session {
         Ok(())
     }
 
-    /// Who sent what to whom, up to the present step.
+    /// Returns the message counts between each pair of processes, up to the current step.
     pub fn matrix(&self, language: Language) -> Matrix {
         matrix(self.tree.machine(), language)
     }
 
-    /// The tree of branches as text, to be kept.
+    /// Serializes the tree of branches for saving.
     pub fn keep(&self) -> String {
         Kept::write(&self.tree)
     }
 
-    /// Goes to a step, taking new ones if needed.
+    /// Goes to a step, simulating new steps if needed.
     pub fn seek(&mut self, step: u32) {
         self.tree.machine_mut().seek(step);
     }
@@ -172,15 +175,16 @@ impl Session {
         self.tree.machine().step()
     }
 
-    /// The message for a run that a memory limit ends at the present step.
+    /// Returns a message if the run cannot continue past the current step because of a memory
+    /// limit.
     pub fn memory_limit(&self, language: Language) -> Option<String> {
         self.tree.machine().memory_limit(language)
     }
 
-    /// Intervenes here.
+    /// Applies an intervention, given in link syntax, at the current step.
     ///
     /// # Errors
-    /// Why that is not possible; nothing is changed then.
+    /// Returns the reason if it is not possible. The run is then unchanged.
     pub fn act(&mut self, text: &str) -> Result<(), RunError> {
         let actions: Vec<Action> = text.split(';').map(str::parse).collect::<Result<_, _>>()?;
         self.apply(&actions)
@@ -194,14 +198,14 @@ impl Session {
         self.remember();
         let at = self.tree.machine().step();
         self.tree.intervene(actions)?;
-        // What was remembered is what there was before the step, now of another branch.
+        // The remembered configuration still precedes this step, which now belongs to a new branch.
         let branch = self.tree.current().id;
         self.earlier = self.earlier.take().filter(|earlier| earlier.step == at);
         self.earlier.iter_mut().for_each(|earlier| earlier.branch = branch);
         Ok(())
     }
 
-    /// Takes the last gesture back.
+    /// Reverts the last undo group.
     pub fn undo(&mut self) {
         self.tree.undo();
     }
@@ -210,18 +214,19 @@ impl Session {
         self.tree.redo();
     }
 
-    /// Shows another branch.
+    /// Switches to another branch.
     ///
     /// # Errors
-    /// If there is none of this number.
+    /// Returns an error if there is no branch with this id.
     pub fn branch(&mut self, id: u32) -> Result<(), RunError> {
         self.tree.show(id)
     }
 
-    /// Sets or removes the note here, in the length that a link carries.
+    /// Sets the note at the current step, truncated to the length that a link allows. An empty text
+    /// removes it.
     ///
     /// # Errors
-    /// If there are as many notes as a link carries.
+    /// Returns an error if the run already has the maximum number of notes.
     pub fn note(&mut self, text: &str) -> Result<(), RunError> {
         let notes = &self.scenario().notes;
         let fits = notes.len() < MAX_NOTES || notes.contains_key(&self.at()) || text.is_empty();
@@ -232,7 +237,7 @@ impl Session {
         Ok(())
     }
 
-    /// Events of the known run.
+    /// Returns the events of steps `from..to` that have been simulated, at most 5,000.
     pub fn events(&self, from: u32, to: u32, language: Language) -> Events {
         let log = self.tree.machine().log();
         let to = to.min(from.saturating_add(MAX_EVENTS));
@@ -241,18 +246,19 @@ impl Session {
         Events { branch: self.tree.current().id, from, events }
     }
 
-    /// Each lane's name and verdict here.
+    /// Returns each property's name and verdict at the current step.
     pub fn verdicts(&self, language: Language) -> Vec<(&'static str, Verdict)> {
         let machine = self.tree.machine();
         machine.strips().map(|(name, _)| name).zip(machine.verdicts(language)).collect()
     }
 
-    /// What clients read and wrote up to the present step, if they do; times are steps.
+    /// Returns the clients' operations up to the current step, with steps as timestamps. Empty if
+    /// there are no clients.
     pub fn history(&self) -> Vec<OperationView> {
         self.tree.machine().history()
     }
 
-    /// The first step at which a lane had this status, if it ever had.
+    /// Returns the property that had this status first, and the step. `None` if none ever had it.
     pub fn first(&self, status: Status) -> Option<(&'static str, u32)> {
         let first = self.tree.machine().strips().filter_map(|(name, strip)| {
             let (at, _) = strip.iter().find(|(_, found)| *found == status)?;
@@ -261,12 +267,12 @@ impl Session {
         first.min_by_key(|(_, at)| *at)
     }
 
-    /// A digest of everything up to the present step.
+    /// Returns a digest of the whole run up to the current step.
     pub fn digest(&self) -> u64 {
         self.tree.machine().engine().digest()
     }
 
-    /// How often each thing happened in the known run: (name, count).
+    /// Returns (name, count) for each kind of event in all simulated steps.
     pub fn tally(&self) -> Vec<(&'static str, u64)> {
         let log = self.tree.machine().log();
         let mut tally = Tally::default();
@@ -279,7 +285,7 @@ impl Session {
         tally.named()
     }
 
-    /// The link of exactly this run at this step.
+    /// Returns the link that opens exactly this run at the current step.
     pub fn link(&self) -> Link {
         let machine = self.tree.machine();
         let at = machine.step();

@@ -1,10 +1,10 @@
-//! What happened in a run, counted.
+//! Counts of the events in a run.
 
 use bivalent_engine::run::{Happening, Words};
 use bivalent_engine::sim::{Action, Event, Process};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 
-/// How often things happened, so that one sees that a run was not empty.
+/// Event counts by kind, which show that a run exercised the protocol.
 #[derive(Default)]
 pub struct Tally {
     delivered: u64,
@@ -19,7 +19,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// Counts what happened in a step.
+    /// Counts the event of a step.
     pub fn event<P: Process>(&mut self, event: &Event<P>) {
         match event {
             Event::Deliver { .. } => self.delivered += 1,
@@ -38,7 +38,7 @@ impl Tally {
         }
     }
 
-    /// Counts one thing done in it.
+    /// Counts one effect of a step.
     pub fn happening(&mut self, protocol: &AnyProtocol, happening: &Happening<AnyProcess>) {
         match happening {
             Happening::Lost { .. } => self.lost += 1,
@@ -52,7 +52,7 @@ impl Tally {
         }
     }
 
-    /// The counts by name.
+    /// Returns the counts with their names.
     pub fn named(&self) -> Vec<(&'static str, u64)> {
         vec![
             ("delivered", self.delivered),

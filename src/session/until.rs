@@ -1,4 +1,4 @@
-//! What a run is played for: that something happens.
+//! The stop conditions of `Session::run_until`.
 
 use crate::Session;
 use bivalent_engine::check::Status;
@@ -9,7 +9,7 @@ use bivalent_wire::Until;
 use bivalent_wire::words::Language;
 
 impl Session {
-    /// Whether something that is waited for happened in the present step.
+    /// True if the stop condition was met in the current step.
     pub(super) fn holds(&self, until: &Until, language: Language) -> bool {
         let machine = self.tree.machine();
         let (log, step) = (machine.log(), machine.step());

@@ -1,18 +1,19 @@
-//! A row of a table of answers.
+//! A sparse row of the transition cache.
 
 use crate::tables::Id;
 
 const UNKNOWN: Id = Id::MAX;
 
-/// A row has room for so many columns, and for so many more with each answer.
+/// The size limit of a row's dense part: (base number of columns, additional columns per entry).
 const ROOM: (usize, usize) = (256, 32);
 
-/// Answers by column. An exhaustive search fills most of a few rows, and a random one little of very many: so columns
-/// that lie far out for what the row holds stand in a list, and memory grows only with the answers.
+/// A map from columns to ids. An exhaustive search fills most of a few rows, and a random search
+/// little of very many. So low columns are stored densely and the others in a sorted list, and
+/// memory grows only with the number of entries.
 #[derive(Default)]
 pub(crate) struct Answers {
     near: Vec<Id>,
-    /// In the order of their columns, which all lie beyond `near`.
+    /// Entries sorted by column, all beyond the end of `dense`.
     far: Vec<(u32, Id)>,
     count: usize,
 }
@@ -44,7 +45,7 @@ impl Answers {
         }
     }
 
-    /// In the order of their columns.
+    /// Returns all entries in column order.
     pub fn all(&self) -> Vec<Id> {
         let near = self.near.iter().copied().filter(|answer| *answer != UNKNOWN);
         near.chain(self.far.iter().map(|(_, answer)| *answer)).collect()

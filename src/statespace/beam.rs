@@ -1,7 +1,7 @@
-//! Beam search: breadth first, with a random sample of each depth kept.
+//! Beam search: breadth-first search that keeps only a random sample of the states at each depth.
 //!
-//! Different orders of the same steps lead to one configuration, which counts once. That is why it finds violations
-//! that lie deeper than an exhaustive search gets, and are rarer than those that random walks find.
+//! Different interleavings of the same steps lead to one state, which counts once. So it finds
+//! violations that are too deep for exhaustive search and too rare for random walks.
 
 use crate::seen::Seen;
 use crate::tables::{Id, Model, Tables, scatter};
@@ -12,24 +12,25 @@ use std::collections::BTreeMap;
 /// The parameters of a beam search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Beam {
-    /// How many configurations of each depth are kept.
+    /// The number of states kept at each depth.
     pub width: usize,
     /// The maximum depth.
     pub depth: usize,
-    /// It goes no deeper once the model has given so many answers.
+    /// The number of model evaluations after which the search goes no deeper.
     pub answers: u64,
     /// The seed of the sample.
     pub seed: u64,
 }
 
-/// The predecessor of a configuration at the depth before, and the move from there.
+/// A back pointer: the index of a state's predecessor at the previous depth, and of the move from
+/// there.
 #[derive(Clone, Copy)]
 struct Origin {
     before: u32,
     by: u32,
 }
 
-/// The configurations of one depth, each after its length, and where each begins.
+/// The states of one depth, each prefixed by its length, and their start offsets.
 #[derive(Default)]
 struct Level {
     rows: Vec<u32>,
@@ -44,13 +45,13 @@ impl Level {
         write(&mut self.rows);
     }
 
-    /// A configuration after its length.
+    /// Returns the `nth` state, including its length prefix.
     fn row(&self, nth: usize) -> &[u32] {
         let start = self.starts[nth];
         &self.rows[start..=start + self.rows[start] as usize]
     }
 
-    /// Only the candidates that were kept.
+    /// Returns a level with only the kept candidates.
     fn only(&self, kept: &[Candidate]) -> Self {
         let mut only = Self::default();
         for one in kept {
@@ -60,16 +61,16 @@ impl Level {
     }
 }
 
-/// A configuration that may be kept.
+/// A state that competes for a place in the beam.
 struct Candidate {
-    /// Those of the lowest rank are kept.
+    /// The candidates with the lowest ranks are kept.
     rank: u64,
     nth: usize,
     memory: Id,
 }
 
-/// Keeps `width` candidates, sampled evenly over the states of the monitors: in most configurations of a depth,
-/// nothing that they observe has happened.
+/// Keeps `width` candidates, sampled evenly over the monitor states, because in most states of a
+/// depth the monitors have observed nothing yet.
 fn thin(candidates: &mut Vec<Candidate>, width: usize) {
     if candidates.len() <= width {
         return;
@@ -86,8 +87,8 @@ fn thin(candidates: &mut Vec<Candidate>, width: usize) {
 }
 
 impl Walk {
-    /// Runs a beam search from the initial configuration. Messages from a process to itself arrive first, so that it
-    /// gets deeper in fewer steps.
+    /// Runs a beam search from the initial state. Messages from a process to itself are delivered
+    /// first, so that the search gets deeper with fewer states.
     pub fn beam(&self, model: &mut dyn Model, tables: &mut Tables, beam: Beam) -> Wandered {
         let mut level = Level::default();
         let first = |rows: &mut Vec<u32>| {
@@ -131,7 +132,7 @@ impl Walk {
         Wandered { steps, way: None }
     }
 
-    /// The steps that lead to the last configuration.
+    /// Reconstructs the trace to the state that `last` leads to.
     fn trace(
         &self,
         model: &mut dyn Model,

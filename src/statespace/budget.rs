@@ -1,15 +1,16 @@
 //! The fault budget.
 
-/// How many faults of each kind one run may have.
+/// A fault budget: the maximum number of faults of each kind in one run. Also used for the cost of
+/// a step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Budget {
     /// Crashes with recovery.
     pub crashes: u8,
-    /// Timers that fire.
+    /// Timeouts: timers that fire.
     pub timeouts: u8,
     /// Messages that are duplicated.
     pub duplicates: u8,
-    /// Lies, all by the same process.
+    /// Byzantine faults, all by the same process.
     pub lies: u8,
 }
 
@@ -17,7 +18,7 @@ impl Budget {
     /// No faults.
     pub const NONE: Self = Self { crashes: 0, timeouts: 0, duplicates: 0, lies: 0 };
 
-    /// The rest after `cost`; `None` if that exceeds the budget.
+    /// Returns the budget that remains after `cost`, or `None` if `cost` exceeds it.
     pub fn pay(self, cost: Self) -> Option<Self> {
         Some(Self {
             crashes: self.crashes.checked_sub(cost.crashes)?,
@@ -43,7 +44,7 @@ impl Budget {
         Self::unpack(u32::from_le_bytes(picked))
     }
 
-    /// The budget as one number of a row.
+    /// Packs the budget into one word of a state vector.
     pub(crate) fn pack(self) -> u32 {
         u32::from_le_bytes([self.crashes, self.timeouts, self.duplicates, self.lies])
     }

@@ -1,20 +1,22 @@
-//! An over-approximation of the reachable local states and messages, which ignores the order of deliveries.
+//! An over-approximation of the reachable local states and messages, which ignores the order of
+//! deliveries.
 //!
-//! Every process is asked beforehand how it reacts to each message that may ever reach it. The reductions of the
-//! search follow from the answers.
+//! Before the search, the model is evaluated for every local state and every message that may ever
+//! reach it. The state-space reductions are derived from the results.
 
 use crate::Budget;
 use crate::tables::{Id, Model, Tables, scatter};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// Bounds how often the monitors are asked for their reactions.
+/// The maximum number of monitor transitions that are evaluated.
 const MOST_HEARD: usize = 100_000;
 
-/// The initial configuration: local states, state of the monitors, messages in transit.
+/// The initial global state: local states, monitor state, messages in transit.
 pub type Beginning = (Vec<Id>, Id, Vec<Id>);
 
-/// For each thing that is reachable, the largest budget that can be left then.
+/// For each reachable local state or message, the largest fault budget that can remain when it is
+/// reached.
 #[derive(Default)]
 struct Reach(Vec<Option<Budget>>);
 
@@ -23,7 +25,7 @@ impl Reach {
         self.0.get(id as usize).copied().flatten()
     }
 
-    /// Returns true if the bound rose.
+    /// Raises the bound of `id` to at least `left`. Returns true if it changed.
     fn raise(&mut self, id: Id, left: Budget) -> bool {
         let place = id as usize;
         if self.0.len() <= place {
@@ -34,7 +36,8 @@ impl Reach {
     }
 }
 
-/// The outcomes of a message in a local state, or of the process's own steps there.
+/// The outcomes of delivering a message in a local state, or of the process's spontaneous steps if
+/// `message` is `None`.
 pub(crate) struct Reaction {
     pub state: Id,
     pub message: Option<Id>,
@@ -49,11 +52,12 @@ pub struct Closure {
     pub(crate) reactions: Vec<Reaction>,
     /// The outcomes of all reactions that are within the budget.
     outcomes: Vec<Id>,
-    /// What the monitors observe of each deed in any state of theirs; 0 if they ignore it.
+    /// For each transition, a hash of its effect on all monitor states; 0 if the monitors ignore
+    /// it.
     pub(crate) deeds: Vec<u64>,
-    /// For each deed, the first one that no monitor can tell from it.
+    /// For each transition, the first one that the monitors cannot distinguish from it.
     pub(crate) heard_as: Vec<Id>,
-    /// All reachable states of the monitors; `None` if there are too many.
+    /// All reachable monitor states; `None` if there are too many.
     pub(crate) memories: Option<Vec<Id>>,
 }
 
@@ -79,14 +83,14 @@ impl MessageSets {
         self.0[state as usize][message as usize / 64] |= 1 << (message % 64);
     }
 
-    /// True if a set lacks a message.
+    /// True if the set of `state` does not contain `message`.
     #[inline]
     pub fn lacks(&self, state: Id, message: Id) -> bool {
         let word = self.0.get(state as usize).and_then(|set| set.get(message as usize / 64));
         word.is_some_and(|word| word >> (message % 64) & 1 == 0)
     }
 
-    /// True if a set is a superset of another.
+    /// True if the set of `state` is a superset of that of `other`.
     pub fn has_all(&self, state: Id, other: Id) -> bool {
         let (all, some) = (&self.0[state as usize], &self.0[other as usize]);
         all.iter().zip(some).all(|(all, some)| some & !all == 0)
@@ -98,7 +102,8 @@ impl MessageSets {
         one.iter().zip(two).any(|(one, two)| one & two != 0)
     }
 
-    /// Adds to the set of each state those of its successors by some of the reactions, up to a fixpoint.
+    /// Adds to each state's set the sets of its successors under the selected reactions, until a
+    /// fixpoint is reached.
     pub fn spread_back(
         &mut self,
         tables: &Tables,
@@ -124,7 +129,8 @@ impl MessageSets {
 }
 
 impl Tables {
-    /// Computes the closure. `None` if that takes more than `most` questions or fills the model, or if links are FIFO.
+    /// Computes the reachable set. Returns `None` if that takes more than `max_calls` model calls
+    /// or too much memory, or if links are FIFO.
     pub fn close(
         &mut self,
         model: &mut dyn Model,
@@ -180,8 +186,8 @@ impl Tables {
         Some(it)
     }
 
-    /// Finds out which deeds the monitors can tell apart. If their state space is too large, deeds are compared by
-    /// what the monitors are told.
+    /// Determines which transitions the monitors can distinguish. If the monitors have too many
+    /// states, transitions are compared by the monitors' inputs instead.
     fn observe(&mut self, model: &mut dyn Model, memory: Id, closure: &mut Closure, most: usize) {
         let outcomes = closure.outcomes.iter();
         let deeds: Vec<Id> = outcomes.map(|outcome| self.outcome(*outcome).deed).collect();

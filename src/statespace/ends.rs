@@ -5,34 +5,37 @@ use crate::walk::{Move, Row, Step, Walk};
 use crate::wander::Dice;
 use std::collections::BTreeMap;
 
-/// Random runs that are tried before the exhaustive search: most deadlocks are easy to find.
+/// The number of random runs tried before the exhaustive search, since most deadlocks are easy to
+/// find.
 const PLAYED: u64 = 200;
 
-/// The length at which such a run is given up.
+/// The maximum length of such a run, in steps.
 const LONGEST: usize = 1000;
 
-/// How runs end. Here the awaited event counts as a violation, so that the search stops at it.
+/// The result of a search for deadlocks and livelocks. The awaited event is encoded as a violation,
+/// so that runs stop at it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum End {
     /// The awaited event happens in every run.
     Always,
-    /// A deadlock: after these steps nothing more can happen.
+    /// A deadlock: after these steps no transition is enabled.
     Stuck(Vec<Step>),
-    /// A livelock: after these steps the run has returned to where it was so many steps before. Everything in transit
-    /// then has arrived since, so that the cycle is fair and can go on for ever.
+    /// A livelock: a trace, and the length of the cycle at its end. Every message in transit is
+    /// delivered within the cycle, so the cycle is fair and can repeat forever.
     Circle(Vec<Step>, usize),
-    /// Too many configurations, processes that set timers, or only unfair cycles.
+    /// Inconclusive: there are too many states, processes set timers, or all cycles are unfair.
     Unknown,
 }
 
 impl Walk {
-    /// How the runs from the initial configuration end. Gives up after `most` configurations.
+    /// Searches for a deadlock or livelock from the initial state. Gives up after `max_states`
+    /// states.
     pub fn ends(&self, model: &mut dyn Model, tables: &mut Tables, most: usize) -> End {
         let end = (0..PLAYED).find_map(|seed| self.play(model, tables, seed));
         end.unwrap_or_else(|| self.visit(model, tables, most))
     }
 
-    /// Plays a random run, and returns the deadlock or livelock that it ends in.
+    /// Simulates one random run and returns the deadlock or livelock that it ends in, if any.
     fn play(&self, model: &mut dyn Model, tables: &mut Tables, seed: u64) -> Option<End> {
         let (mut dice, mut here) = (Dice::new(seed), self.start.clone());
         let (mut possible, mut way) = (Vec::new(), Vec::new());
@@ -46,7 +49,7 @@ impl Walk {
                 let length = way.len() - since;
                 return Some(End::Circle(way, length));
             }
-            // A fault may happen, but nobody can rely on it.
+            // A fault may happen, but progress must not depend on it.
             if !possible.iter().any(|one| row.is_free(one)) {
                 return (!row.has_timer(model, tables)).then_some(End::Stuck(way));
             }
@@ -62,12 +65,12 @@ impl Walk {
         None
     }
 
-    /// Explores all configurations.
+    /// Explores all states breadth first.
     fn visit(&self, model: &mut dyn Model, tables: &mut Tables, most: usize) -> End {
         let first = Row::of(&self.start, self.processes).print(tables);
         let mut known = BTreeMap::from([(first, 0)]);
-        // By configuration: its row with its predecessor and the move from there, its successors, and the number of
-        // moves that lead to it.
+        // Per state: its vector with its predecessor and the move from there, its successors, and
+        // its in-degree.
         let mut rows = vec![(self.start.clone(), 0, 0u32)];
         let (mut next, mut before, mut possible) = (Vec::new(), vec![0u32], Vec::new());
         while next.len() < rows.len() {
@@ -107,7 +110,8 @@ impl Walk {
 }
 
 impl Row<'_> {
-    /// True if the steps are all deliveries, and every message that can arrive here is among them: the cycle is fair.
+    /// True if the cycle is fair: all its steps are deliveries, and every message that is
+    /// deliverable here is among them.
     fn has_all_arrived(&self, tables: &Tables, possible: &[Move], way: &[Step]) -> bool {
         let free = possible.iter().filter(|one| self.is_free(one));
         let mut awaited = free.map(|one| self.step(one, tables).message);
@@ -137,7 +141,8 @@ mod tests {
     use super::*;
     use crate::{Budget, Id, Outcome};
 
-    /// A process that sends itself the same message again, for ever or once.
+    /// A process that receives a message from itself and resends it forever (`true`) or never
+    /// (`false`).
     struct Again(bool);
 
     impl Model for Again {

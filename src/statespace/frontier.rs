@@ -1,14 +1,14 @@
-//! The frontier of the search: configurations that are known and not yet expanded.
+//! The frontier of the search: states that are visited but not yet expanded.
 
-/// A queue (breadth first) or a stack (depth first) of rows.
+/// A queue (breadth first) or a stack (depth first) of state vectors.
 pub(crate) struct Frontier {
     /// True for a stack.
     is_deep: bool,
-    /// The rows of the present depth, each after its length.
+    /// The states of the current depth, each prefixed by its length.
     level: Vec<u32>,
     at: usize,
-    /// The rows of the next depth in the same form. In a stack, all rows, each followed by its number, its depth and
-    /// its length.
+    /// The states of the next depth, in the same form. For a stack: all states, each followed by
+    /// its index, its depth and its length.
     next: Vec<u32>,
     taken: u32,
     depth: u32,
@@ -27,22 +27,23 @@ impl Frontier {
         frontier
     }
 
-    /// True if the newest row is taken first.
+    /// True if the newest state is taken first.
     pub fn is_deep(&self) -> bool {
         self.is_deep
     }
 
-    /// The depth of the row that was taken last.
+    /// The depth of the state that was popped last.
     pub fn depth(&self) -> u32 {
         self.depth
     }
 
-    /// The capacity, in numbers.
+    /// The allocated capacity, in `u32` words.
     pub fn room(&self) -> usize {
         self.level.capacity() + self.next.capacity()
     }
 
-    /// Takes the next row out. Returns its number, if there is one.
+    /// Removes the next state and copies it into `row`. Returns its index, or `None` if the
+    /// frontier is empty.
     pub fn take(&mut self, row: &mut Vec<u32>) -> Option<u32> {
         row.clear();
         if self.is_deep {
@@ -69,7 +70,8 @@ impl Frontier {
         Some(self.taken - 1)
     }
 
-    /// Adds the row with this number, which `write` appends after its length. Returns how long it is.
+    /// Adds the state with this index, which `write` appends with its length prefix. Returns the
+    /// number of words written.
     pub fn add(&mut self, number: u32, write: impl FnOnce(&mut Vec<u32>)) -> usize {
         let start = self.next.len();
         write(&mut self.next);

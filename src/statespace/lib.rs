@@ -1,11 +1,13 @@
-//! Explicit-state model checking over configurations that are written as numbers.
+//! Explicit-state model checking over states encoded as integers.
 //!
-//! A configuration is a row: the local state of each process, the rest of the fault [`Budget`], the state of the
-//! monitors, and the messages in transit in increasing order. The transitions of a process are computed by a
-//! [`Model`] once for each pair of local state and message, and cached in [`Tables`]. Seven million configurations of
-//! Paxos need a few thousand such calls; the rest is arithmetic.
+//! A global state is a vector of ids: the local state of each process, the remaining fault budget
+//! ([`Budget`]), the state of the monitors, and the messages in transit in increasing order. A
+//! [`Model`] computes the transitions of a process once for each pair of local state and message,
+//! and [`Tables`] caches them. Seven million states of Paxos need a few thousand such calls; the
+//! rest is arithmetic.
 //!
-//! This is a crate of its own because it is compiled for speed where the rest of the page is compiled for size.
+//! This is a separate crate because it is compiled for speed, while the rest of the page is
+//! compiled for size.
 #![warn(missing_docs)]
 
 mod answers;

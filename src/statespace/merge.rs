@@ -1,20 +1,20 @@
 //! Bisimulation reduction: equivalent states count as one.
 //!
-//! Partition refinement merges local states that react alike, and messages to which every state reacts alike.
-//! Messages that their receiver will never react to again are dropped.
+//! Partition refinement merges local states that react alike, and messages to which every state
+//! reacts alike. Dead messages, to which their receiver will never react again, are dropped.
 
 use crate::closure::{Closure, MessageSets, Reaction};
 use crate::tables::{Id, Model, Tables, scatter};
 use std::collections::BTreeSet;
 
-/// A partition: equivalent things have the same number.
+/// A partition: equivalent local states, and equivalent messages, have the same class number.
 struct Classes {
     states: Vec<u64>,
     messages: Vec<u64>,
 }
 
 impl Tables {
-    /// Gives equivalent states and messages the same weight, and drops dead messages.
+    /// Gives equivalent states and messages the same hash, and drops dead messages.
     pub fn merge(&mut self, model: &mut dyn Model, closure: &Closure) {
         let classes = self.refine(closure);
         for reaction in &closure.reactions {
@@ -78,7 +78,7 @@ impl Tables {
         }
     }
 
-    /// True if an outcome changes nothing that can be observed.
+    /// True if an outcome has no observable effect (a stuttering step).
     fn is_idle(&self, closure: &Closure, classes: &Classes, state: Id, outcome: Id) -> bool {
         let known = self.outcome(outcome);
         known.cost == 0
@@ -98,7 +98,8 @@ impl Tables {
         parts.into_iter().fold(scatter(seen), |sum, part| scatter(sum ^ part))
     }
 
-    /// Liveness analysis: finds the messages that can still matter in each local state.
+    /// Finds the messages that can still have an effect in each local state, as in a live-variable
+    /// analysis.
     fn forget(&mut self, model: &mut dyn Model, closure: &Closure) {
         let mut alive = MessageSets::of(self);
         for Reaction { state, message, .. } in &closure.reactions {

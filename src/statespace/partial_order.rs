@@ -5,17 +5,18 @@ use crate::tables::{Id, Model, Tables};
 use crate::walk::{Move, Row};
 use std::collections::BTreeSet;
 
-/// Bounds how often the monitors are asked whether two deeds commute.
+/// The maximum number of checks of whether two transitions commute for the monitors.
 const MOST_COMPARED: usize = 1_000_000;
 
 /// The dependencies between steps, computed once before the search.
 pub(crate) struct Dependencies {
     /// The messages that a process reacts to in each local state.
     answered: MessageSets,
-    /// The messages that it may send in each local state or later: for each process, without hearing from that one,
-    /// and in any case.
+    /// The messages that a process may send from each local state on. Entry `p` assumes that no
+    /// message from process `p` is received; the last entry assumes nothing.
     sent: Vec<MessageSets>,
-    /// True for deeds that are visible: a monitor may judge them differently if another process's deed comes first.
+    /// True for visible transitions: those whose order relative to another process's transition
+    /// matters to a monitor.
     is_visible: Vec<bool>,
 }
 
@@ -48,7 +49,7 @@ impl Tables {
         self.dependencies = Some(Dependencies { answered, sent, is_visible });
     }
 
-    /// Finds the visible deeds.
+    /// Finds the visible transitions.
     fn visible(&mut self, model: &mut dyn Model, closure: &Closure) -> Vec<bool> {
         let mut is_visible: Vec<bool> = closure.deeds.iter().map(|deed| *deed != 0).collect();
         let Some(memories) = &closure.memories else { return is_visible };
@@ -81,8 +82,8 @@ impl Tables {
 }
 
 impl Row<'_> {
-    /// An ample set: a process whose moves suffice for now. Whatever the others do first, it can do the same
-    /// afterwards, and the monitors judge it the same.
+    /// Returns a process whose enabled moves form an ample set: they stay enabled regardless of
+    /// what the other processes do first, and the order does not matter to the monitors.
     pub fn ample(&self, tables: &Tables, possible: &[Move]) -> Option<u32> {
         let dependencies = tables.dependencies.as_ref()?;
         (0..self.states.len()).find_map(|process| {

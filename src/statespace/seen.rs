@@ -1,6 +1,6 @@
-//! The set of visited configurations, by fingerprint.
+//! The visited set, which stores states by fingerprint.
 
-/// The set grows one segment at a time, so that it never needs room for a second copy of itself.
+/// The set grows one segment at a time, so that it never needs memory for a second copy of itself.
 const SEGMENTS: usize = 256;
 const FIRST_ROOM: usize = 16;
 
@@ -51,14 +51,14 @@ impl Seen {
         true
     }
 
-    /// The memory that it takes.
+    /// The allocated memory, in bytes.
     pub fn bytes(&self) -> usize {
         self.segments.iter().map(|segment| segment.places.capacity() * size_of::<u64>()).sum()
     }
 }
 
 impl Segment {
-    /// The slot that holds a fingerprint, or the empty one for it.
+    /// Returns the slot that holds a fingerprint, or the empty slot where it belongs.
     #[inline]
     fn place_of(&self, print: u64) -> usize {
         let room = self.places.len();

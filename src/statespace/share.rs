@@ -1,23 +1,24 @@
-//! Distributed search: each worker expands the configurations whose fingerprints are assigned to it.
+//! Distributed search: each worker expands the states whose fingerprints are assigned to it.
 
 use crate::tables::{Model, Tables};
 use crate::walk::{Row, Walk};
 
-/// A configuration on its way to its worker: the fingerprint, the moves that lead there, and the row.
+/// A state sent to the worker that owns it: its fingerprint, the move indices that lead to it, and
+/// its vector.
 pub type Visit = (u64, Vec<u32>, Vec<u32>);
 
 impl Walk {
-    /// The initial configuration.
+    /// Returns the initial state.
     pub fn first(&self, tables: &Tables) -> Visit {
         (Row::of(&self.start, self.processes).print(tables), Vec::new(), self.start.clone())
     }
 
-    /// True if a property is violated there.
+    /// True if a property is violated in this state.
     pub fn is_broken(&self, tables: &Tables, (_, _, row): &Visit) -> bool {
         tables.is_broken(Row::of(row, self.processes).memory)
     }
 
-    /// Passes every successor to `hand_on`.
+    /// Passes every successor state to `emit`.
     pub fn expand(
         &self,
         model: &mut dyn Model,

@@ -10,38 +10,40 @@ use std::ops::Range;
 /// The id of a local state, of a message, or of a state of the monitors.
 pub type Id = u32;
 
-/// The system being checked.
+/// The system being checked, as transitions on interned ids.
 pub trait Model {
-    /// The outcomes of a message that reaches a process in `state`, or without one, of the process's own steps.
-    /// Outcomes that change nothing are left out.
+    /// Returns the outcomes of delivering `message` to a process in `state`, or of its spontaneous
+    /// steps if `message` is `None`. Outcomes that change nothing are omitted.
     fn react(&mut self, tables: &mut Tables, state: Id, message: Option<Id>) -> Vec<Outcome>;
 
-    /// A hash of all that monitors can observe of a deed; 0 if they ignore it.
+    /// Returns a hash of everything that the monitors can observe of a transition; 0 if they ignore
+    /// it.
     fn heard(&self, deed: Id) -> u64;
 
-    /// True if what it keeps takes more memory than it may.
+    /// True if the model has reached its resource limit, so that the search must stop.
     fn is_full(&self) -> bool {
         false
     }
 
-    /// The state of the monitors after a deed.
+    /// Returns the monitor state after a transition.
     fn hear(&mut self, tables: &mut Tables, memory: Id, deed: Id) -> Id;
 }
 
-/// An outcome of a step.
+/// One possible outcome of a local step.
 #[derive(Clone, Debug)]
 pub struct Outcome {
     /// The local state after the step.
     pub after: Id,
     /// The messages that are sent.
     pub sent: Vec<Id>,
-    /// The faults that it takes.
+    /// The fault budget that the step consumes.
     pub cost: Budget,
-    /// The model's id of what happened.
+    /// The model's id of the transition.
     pub deed: Id,
 }
 
-/// All answers of the model.
+/// The cache of everything the model has computed: local states, messages, monitor states and their
+/// transitions.
 #[derive(Default)]
 pub struct Tables {
     states: Vec<State>,
@@ -50,7 +52,7 @@ pub struct Tables {
     reactions: Vec<Range<u32>>,
     outcomes: Vec<Known>,
     sent: Vec<Id>,
-    /// How many answers the model gave.
+    /// The number of model evaluations so far.
     answers: u64,
     /// True if links are FIFO.
     is_ordered: bool,
@@ -67,9 +69,9 @@ pub struct Tables {
 struct State {
     weight: u64,
     process: u32,
-    /// True if the process has lied.
+    /// True if the process is Byzantine.
     is_liar: bool,
-    /// The reactions by message; the first is that without one.
+    /// The reactions by message id plus 1. Column 0 holds the spontaneous steps.
     reactions: Answers,
 }
 
@@ -84,11 +86,11 @@ struct Message {
 struct Memory {
     weight: u64,
     is_broken: bool,
-    /// The state after each deed.
+    /// The next monitor state for each transition.
     after: Answers,
 }
 
-/// An outcome as it is cached.
+/// A step outcome in its cached form.
 #[derive(Clone)]
 pub(crate) struct Known {
     pub process: u32,
@@ -96,14 +98,14 @@ pub(crate) struct Known {
     pub deed: Id,
     pub cost: u32,
     sent: Range<u32>,
-    /// The change of the configuration's fingerprint.
+    /// The amount that the step adds to the global state's fingerprint.
     pub weight: u64,
-    /// True if a message can become dead by it.
+    /// True if the step can make a message dead.
     pub forgets: bool,
 }
 
 impl Tables {
-    /// Adds a local state of a process, and whether that has lied. The weight is its part of fingerprints.
+    /// Adds a local state of a process. `hash` is its contribution to fingerprints.
     pub fn add_state(&mut self, weight: u64, process: u32, is_liar: bool) -> Id {
         self.states.push(State { weight, process, is_liar, reactions: Answers::default() });
         self.states.len() as Id - 1
@@ -125,18 +127,19 @@ impl Tables {
         self.is_lossy
     }
 
-    /// Has a message count as one that a process sent to itself.
+    /// Treats a message as if its receiver had sent it to itself, so that it may be delivered
+    /// first.
     pub fn make_own(&mut self, message: Id) {
         self.messages[message as usize].is_own = true;
     }
 
-    /// Adds a state of the monitors, and whether a property is violated in it.
+    /// Adds a monitor state, and whether a property is violated in it.
     pub fn add_memory(&mut self, weight: u64, is_broken: bool) -> Id {
         self.memories.push(Memory { weight, is_broken, after: Answers::default() });
         self.memories.len() as Id - 1
     }
 
-    /// How many answers the model gave. Each takes far longer than a step that is looked up.
+    /// The number of model evaluations so far. Each takes far longer than a cached transition.
     pub fn answers(&self) -> u64 {
         self.answers
     }
@@ -192,7 +195,8 @@ impl Tables {
         &self.sent[start as usize..end as usize]
     }
 
-    /// The outcomes of a message, or of the process's own steps.
+    /// Returns the outcome ids for a message, or for the process's spontaneous steps. Calls the
+    /// model on a cache miss.
     #[inline]
     pub(crate) fn react(
         &mut self,
@@ -232,7 +236,7 @@ impl Tables {
         self.note(state, column, first)
     }
 
-    /// The change of a fingerprint when a process changes its state and sends messages.
+    /// The amount added to a fingerprint when a process changes its state and sends messages.
     fn change(&self, before: Id, after: Id, sent: &[Id]) -> u64 {
         let weigh = |state: Id| self.states[state as usize].weight;
         let moved = weigh(after).wrapping_sub(weigh(before));
@@ -251,12 +255,10 @@ impl Tables {
         self.is_ordered
     }
 
-    /// The number of local states.
     pub(crate) fn states(&self) -> Id {
         self.states.len() as Id
     }
 
-    /// The number of messages.
     pub(crate) fn messages(&self) -> Id {
         self.messages.len() as Id
     }
@@ -266,14 +268,14 @@ impl Tables {
         self.states[state as usize].process as usize
     }
 
-    /// Replaces the outcomes of a reaction.
+    /// Replaces the cached outcomes of a reaction.
     pub(crate) fn limit(&mut self, state: Id, message: Option<Id>, outcomes: &[Id]) {
         let first = self.outcomes.len() as u32;
         outcomes.iter().for_each(|it| self.outcomes.push(self.outcomes[*it as usize].clone()));
         self.note(state, message.map_or(0, |message| message + 1), first);
     }
 
-    /// Replaces the weights by those of equivalence classes.
+    /// Replaces the hashes of local states and messages by those of their equivalence classes.
     pub(crate) fn weigh(&mut self, states: &[u64], messages: &[u64]) {
         self.states.iter_mut().zip(states).for_each(|(state, weight)| state.weight = *weight);
         let messages = self.messages.iter_mut().zip(messages);
@@ -314,7 +316,7 @@ impl Tables {
         self.alive.as_ref().is_some_and(|alive| alive.lacks(state, message))
     }
 
-    /// The state of the monitors after a deed.
+    /// Returns the monitor state after a transition. Calls the model on a cache miss.
     #[inline]
     pub(crate) fn hear(&mut self, model: &mut dyn Model, memory: Id, deed: Id) -> Id {
         self.memories[memory as usize].after.get(deed).unwrap_or_else(|| {
@@ -325,8 +327,8 @@ impl Tables {
         })
     }
 
-    /// The fingerprint of a configuration: a sum, so that it does not depend on the order of the parts and can be
-    /// updated.
+    /// The fingerprint of a global state. It is a sum of hashes, so that it is independent of the
+    /// order of the parts and can be updated incrementally.
     #[inline]
     pub(crate) fn print(
         &self,
@@ -341,7 +343,7 @@ impl Tables {
         states.chain(messages).chain(rest).fold(0, u64::wrapping_add)
     }
 
-    /// The change of a fingerprint when the state of the monitors changes.
+    /// The amount added to a fingerprint when the monitor state changes.
     #[inline]
     pub(crate) fn recall(&self, before: Id, after: Id) -> u64 {
         let weight = |memory: Id| self.memories[memory as usize].weight;
@@ -349,7 +351,7 @@ impl Tables {
     }
 }
 
-/// splitmix64: a hash of a number.
+/// The splitmix64 hash of a number.
 pub(crate) fn scatter(number: u64) -> u64 {
     let mut bits = number.wrapping_add(1).wrapping_mul(0x9E37_79B9_7F4A_7C15);
     bits = (bits ^ (bits >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);

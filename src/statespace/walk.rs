@@ -1,72 +1,72 @@
-//! Exhaustive search.
+//! Exhaustive search of the state space, breadth first or depth first.
 
 use crate::frontier::Frontier;
 use crate::seen::Seen;
 use crate::tables::{Id, Known, Model, Tables, scatter};
 use crate::{Beginning, Budget};
 
-/// The usual length of a row.
+/// The typical length of a state vector, in words.
 const USUAL_LENGTH: usize = 50;
 
-/// The state of a search.
+/// The status of an exhaustive search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// There is more to explore.
+    /// The frontier is not empty yet.
     Going,
-    /// Every configuration within the budget was visited, without a violation.
+    /// Every state within the fault budget was visited, and none violates a property.
     Exhausted,
-    /// A property is violated in the configuration with this number.
+    /// A property is violated in the visited state with this index.
     Broken(u32),
 }
 
-/// A step of a counterexample.
+/// One step of a trace, as interned ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The message that arrives, if one does.
+    /// The delivered message, if any.
     pub message: Option<Id>,
-    /// True if the message stays in transit as well: the network duplicated it.
+    /// True if the network duplicated the message, so that a copy stays in transit.
     pub is_copy: bool,
-    /// The model's id of what happens.
+    /// The model's id of the transition.
     pub deed: Id,
 }
 
-/// A transition that is enabled in a configuration.
+/// A transition that is enabled in a global state.
 pub(crate) struct Move {
     pub outcome: Id,
-    /// The index of the message that arrives.
+    /// The index of the delivered message among those in transit.
     pub place: Option<usize>,
     is_copy: bool,
     /// True if earlier messages of a FIFO link are dropped.
     pub drops: bool,
     left: u32,
     pub memory: Id,
-    /// The change of the fingerprint.
+    /// The amount that the move adds to the fingerprint.
     pub weight: u64,
 }
 
-/// An exhaustive search that can be interrupted and resumed.
+/// An exhaustive search, with its visited set and frontier. It can be paused and resumed.
 pub struct Walk {
     pub(crate) processes: usize,
     own_first: bool,
     pub(crate) start: Vec<u32>,
     seen: Seen,
-    /// The predecessor of each configuration, and the move from there.
+    /// For each visited state, its predecessor and the index of the move from there.
     parents: Vec<u32>,
     moves: Vec<u32>,
     frontier: Frontier,
-    /// The configuration that is expanded, and a successor.
+    /// Buffers for the state being expanded and for a successor.
     here: Vec<u32>,
     next: Vec<u32>,
-    /// True if moves were left out because processes receive their own messages first.
+    /// True if moves were omitted because of `own_first`.
     left_out: bool,
     possible: Vec<Move>,
 }
 
 impl Walk {
-    /// A breadth-first search from a configuration: the local states, the state of the monitors, and the messages.
+    /// Creates a breadth-first search from an initial state.
     ///
-    /// With `own_first`, a process receives its own messages before any other. That leaves out the runs in which they
-    /// are slow, and gets much deeper.
+    /// With `own_first`, a process receives the messages it sent to itself before any other. This
+    /// omits the runs in which those are delayed and lets the search go much deeper.
     pub fn new(
         tables: &Tables,
         (states, memory, mut messages): Beginning,
@@ -95,33 +95,35 @@ impl Walk {
         }
     }
 
-    /// Makes the search depth first. It finds deep violations sooner, and not by the shortest run.
+    /// Switches to depth-first search, which finds deep violations sooner but not by a shortest
+    /// trace.
     pub fn depth_first(self) -> Self {
         Self { frontier: Frontier::new(&self.start, true), ..self }
     }
 
-    /// The number of visited configurations.
+    /// The number of visited states.
     pub fn visited(&self) -> usize {
         self.seen.len()
     }
 
-    /// The depth of the configurations that are being expanded.
+    /// The depth of the states being expanded.
     pub fn depth(&self) -> u32 {
         self.frontier.depth()
     }
 
-    /// True if the search is incomplete: runs in which a process is slow to receive its own messages were left out.
+    /// True if the search is incomplete because `own_first` has omitted runs.
     pub fn left_out(&self) -> bool {
         self.left_out
     }
 
-    /// The memory that the search takes.
+    /// The memory used by the visited set, the frontier and the back pointers, in bytes.
     pub fn bytes(&self) -> usize {
         let rows = self.frontier.room() * size_of::<u32>();
         self.seen.bytes() + rows + (self.parents.capacity() + self.moves.capacity()) * 4
     }
 
-    /// Visits about `more` configurations; fewer if they are large, or if the model is full.
+    /// Visits about `more` further states; fewer if they are large or the model reaches its
+    /// resource limit.
     pub fn go_on(&mut self, model: &mut dyn Model, tables: &mut Tables, more: usize) -> Progress {
         let until = self.seen.len() + more;
         let mut room = more.saturating_mul(USUAL_LENGTH);
@@ -133,7 +135,8 @@ impl Walk {
             self.left_out |= row.moves(model, tables, self.own_first, &mut self.possible);
             let last = self.possible.len().saturating_sub(1);
             if self.frontier.is_deep() {
-                // The last one is taken first: deliveries come before faults.
+                // The last state pushed is expanded first, so reverse to try deliveries before
+                // faults.
                 self.possible.reverse();
             }
             let print = row.print(tables);
@@ -145,8 +148,8 @@ impl Walk {
             let first = all().filter(|(_, one)| is_ample(one));
             let mut is_news = false;
             for (nth, one) in first.chain(all().filter(|(_, one)| !is_ample(one))) {
-                // If the ample set leads only to known configurations, the other moves are explored too, so that a
-                // cycle postpones none for ever.
+                // Cycle proviso: if the ample set leads only to visited states, explore the other
+                // moves too, so that no cycle postpones them forever.
                 if is_news && !is_ample(one) {
                     break;
                 }
@@ -171,7 +174,7 @@ impl Walk {
         Progress::Going
     }
 
-    /// The steps to the configuration with this number.
+    /// Returns the trace to the visited state with index `to`.
     pub fn way(&self, model: &mut dyn Model, tables: &mut Tables, to: u32) -> Vec<Step> {
         let before = |&at: &u32| (at > 0).then(|| self.parents[at as usize]);
         let mut moves: Vec<u32> = std::iter::successors(Some(to), before)
@@ -182,7 +185,7 @@ impl Walk {
         self.follow(model, tables, &moves, self.own_first)
     }
 
-    /// The steps that a sequence of moves stands for.
+    /// Converts a sequence of move indices, starting at the initial state, into a trace.
     pub fn follow(
         &self,
         model: &mut dyn Model,
@@ -204,7 +207,7 @@ impl Walk {
     }
 }
 
-/// The parts of a row.
+/// A global state: a view of the parts of a state vector.
 pub(crate) struct Row<'a> {
     pub states: &'a [Id],
     pub left: u32,
@@ -218,18 +221,17 @@ impl<'a> Row<'a> {
         Self { states, left: rest[0], memory: rest[1], messages: &rest[2..] }
     }
 
-    /// The fingerprint.
     pub fn print(&self, tables: &Tables) -> u64 {
         let [states, messages] = [self.states, self.messages].map(|ids| ids.iter().copied());
         tables.print(states, self.left, self.memory, messages)
     }
 
-    /// True if a move is no fault.
+    /// True if a move involves no fault.
     pub fn is_free(&self, one: &Move) -> bool {
         one.left == self.left && !one.drops
     }
 
-    /// True if a process waits for a timer.
+    /// True if some process has a pending timeout.
     pub fn has_timer(&self, model: &mut dyn Model, tables: &mut Tables) -> bool {
         self.states.iter().any(|state| {
             let mut own = tables.react(model, *state, None);
@@ -237,7 +239,7 @@ impl<'a> Row<'a> {
         })
     }
 
-    /// Lists the enabled moves. Returns true if any were left out because of `own_first`.
+    /// Lists the enabled moves. Returns true if any were omitted because of `own_first`.
     pub fn moves(
         &self,
         model: &mut dyn Model,
@@ -267,7 +269,7 @@ impl<'a> Row<'a> {
         false
     }
 
-    /// Adds the moves that a process makes without a message.
+    /// Adds the spontaneous moves of a process: those that consume no message.
     pub fn act(
         &self,
         model: &mut dyn Model,
@@ -280,7 +282,7 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Adds the moves by which a message arrives.
+    /// Adds the moves that deliver the message at this index.
     pub fn deliver(
         &self,
         model: &mut dyn Model,
@@ -346,14 +348,14 @@ impl<'a> Row<'a> {
         possible.push(Move { outcome, place, is_copy, drops: false, left, memory, weight });
     }
 
-    /// True if an outcome is no lie, or no other process has lied.
+    /// True if the outcome is not a Byzantine fault, or no other process is Byzantine.
     fn may_lie(&self, tables: &Tables, known: &Known) -> bool {
         let mut others = self.states.iter().enumerate();
         Budget::unpack(known.cost).lies == 0
             || !others.any(|(p, state)| p != known.process as usize && tables.is_liar(*state))
     }
 
-    /// The weight of the messages that become dead by an outcome.
+    /// The sum of the hashes of the messages that an outcome makes dead.
     fn forgotten(&self, tables: &Tables, outcome: Id, arrived: Option<usize>) -> u64 {
         let known = tables.outcome(outcome);
         let places = if known.forgets { 0..self.messages.len() } else { 0..0 };
@@ -372,27 +374,27 @@ impl<'a> Row<'a> {
             && tables.is_dead(known.after, message)
     }
 
-    /// True if a message is dead when it is sent.
+    /// True if a message is already dead when it is sent.
     fn is_futile(&self, tables: &Tables, known: &Known, message: Id) -> bool {
         let (to, _) = tables.receiver(message);
         let is_moved = to == known.process as usize;
         tables.is_dead(if is_moved { known.after } else { self.states[to] }, message)
     }
 
-    /// A move as a step of a counterexample.
+    /// Converts a move into a step of a trace.
     pub fn step(&self, one: &Move, tables: &Tables) -> Step {
         let message = one.place.map(|place| self.messages[place]);
         Step { message, is_copy: one.is_copy, deed: tables.outcome(one.outcome).deed }
     }
 
-    /// The successor by a move.
+    /// Returns the successor state, using `to` as its buffer.
     fn after<'b>(&self, one: &Move, tables: &Tables, to: &'b mut Vec<u32>) -> Row<'b> {
         to.clear();
         self.write(one, tables, to);
         Row::of(&to[1..], self.states.len())
     }
 
-    /// Appends the successor by a move, after its length.
+    /// Appends the successor state to `to`, prefixed by its length.
     pub fn write(&self, one: &Move, tables: &Tables, to: &mut Vec<u32>) {
         let start = to.len();
         to.push(0);

@@ -1,40 +1,43 @@
-//! Random walks, for state spaces that are too large to explore.
+//! Random walks, for state spaces that are too large to explore exhaustively.
 //!
-//! A scheduler that picks any message at any time hardly ever starves a process for long, and so misses what only a
-//! slow process does. Therefore a walk has moods: in each of them some links deliver nothing. It restarts after a
-//! while, or when nothing else can happen, which is also when timers fire.
+//! A scheduler that picks any message at any time hardly ever starves a process for long, and so
+//! misses bugs that need a slow process. A walk therefore goes through network phases, in each of
+//! which some links deliver nothing. It restarts after a fixed length or when nothing else can
+//! happen, which is also when timers fire.
 //!
-//! No single distribution finds everything, so each seed has a [`Style`] of its own (swarm testing). Every second one is
-//! curious: it prefers steps that it has taken seldom, and so gets to where ordinary runs hardly ever go.
+//! No single distribution finds everything, so each seed has its own [`Style`] (swarm testing). Odd
+//! seeds prefer transitions that were rarely taken, and so reach states that ordinary runs hardly
+//! ever do.
 
 use crate::tables::{Model, Tables, scatter};
 use crate::walk::{Move, Row, Step, Walk};
 
-/// The length at which a walk restarts: short ones find early violations.
+/// The lengths at which a walk may restart. Short walks find shallow violations.
 const LONGEST: [usize; 2] = [100, 400];
 
-/// One in so many steps is the process's own, although messages could arrive.
+/// One in this many steps is a spontaneous one, although messages could be delivered.
 const RESTLESS: [usize; 2] = [8, 64];
 
-/// The mean length of a mood, unless nothing more can happen in it before.
+/// The mean length of a network phase in steps, unless it runs out of enabled moves.
 const LASTING: usize = 32;
 
-/// One in so many deliveries has a fault: a duplicate, a crash, a lie, or a loss on a FIFO link.
+/// One in this many deliveries may have a fault: a duplicate, a crash, a forgery, or a loss on a
+/// FIFO link.
 const UNUSUAL: usize = 8;
 
-/// A curious walk takes the rarest of so many steps.
+/// The number of random moves from which a walk that prefers rare transitions takes the rarest.
 const RAREST_OF: usize = 4;
 
-/// The result of random walks.
+/// The result of random walks or of a beam search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wandered {
-    /// The number of steps in all.
+    /// The total number of steps taken.
     pub steps: u64,
-    /// The steps to a violation, if one was found.
+    /// The trace to a violation, if one was found.
     pub way: Option<Vec<Step>>,
 }
 
-/// A pseudorandom generator.
+/// A small pseudorandom number generator, based on splitmix64.
 pub(crate) struct Dice(u64);
 
 impl Dice {
@@ -58,11 +61,11 @@ impl Dice {
 struct Style {
     longest: usize,
     restless: usize,
-    /// True if processes receive their own messages first.
+    /// True if processes receive the messages they sent to themselves first.
     own_first: bool,
-    /// True if links have different speeds during a mood.
+    /// True if links have different priorities during a phase.
     is_ranked: bool,
-    /// True if rare steps are preferred.
+    /// True if rarely taken transitions are preferred.
     is_curious: bool,
 }
 
@@ -77,7 +80,7 @@ impl Style {
         }
     }
 
-    /// The priority of a message by its link; the least comes first.
+    /// The priority of a message by its link; the lowest is delivered first.
     fn rank(self, mood: &Mood, (from, to): (u32, u32)) -> (bool, u64) {
         let link = u64::from(from) << 32 | u64::from(to);
         let speed = if self.is_ranked { scatter(!mood.key ^ link) } else { 0 };
@@ -85,14 +88,15 @@ impl Style {
     }
 }
 
-/// The links that deliver nothing at present: `slow` in four.
+/// A network phase: a random set of links that deliver nothing. Each candidate is slow with
+/// probability `slow`/4.
 struct Mood {
     key: u64,
     slow: u64,
     kind: Kind,
 }
 
-/// How the slow links are chosen.
+/// The pattern by which the slow links are chosen.
 #[derive(Clone, Copy)]
 enum Kind {
     Nothing,
@@ -121,7 +125,7 @@ impl Mood {
     }
 }
 
-/// How often each outcome was taken.
+/// The number of times that each outcome was taken.
 #[derive(Default)]
 struct Taken(Vec<u32>);
 
@@ -138,8 +142,8 @@ impl Taken {
 }
 
 impl Walk {
-    /// Repeats random walks until a property is violated, or for `most` steps in all. Deterministic for a seed if the
-    /// tables are those of the initial configuration.
+    /// Repeats random walks until a property is violated or `max_steps` steps were taken in total.
+    /// Deterministic for a seed if the tables hold only the initial state.
     pub fn wander(
         &self,
         model: &mut dyn Model,
@@ -188,7 +192,7 @@ impl Walk {
 }
 
 impl Row<'_> {
-    /// Picks a random move, if one is enabled in this mood.
+    /// Picks a random move that is enabled in this phase, if there is one.
     fn choose(
         &self,
         model: &mut dyn Model,
@@ -198,7 +202,7 @@ impl Row<'_> {
         possible: &mut Vec<Move>,
     ) -> Option<usize> {
         possible.clear();
-        // A liar or a crash often matters most at the start.
+        // A Byzantine fault or a crash often matters most at the start.
         if dice.below(if taken == 0 { 2 } else { style.restless }) == 0 {
             self.act_somewhere(model, tables, dice, possible);
             if !possible.is_empty() {
@@ -226,7 +230,7 @@ impl Row<'_> {
         (!possible.is_empty()).then(|| dice.below(possible.len()))
     }
 
-    /// Picks the rarest of a few moves that are enabled in this mood, if there is one.
+    /// Picks the least taken of a few random moves that are enabled in this phase, if there is one.
     fn seek(
         &self,
         model: &mut dyn Model,
@@ -247,7 +251,8 @@ impl Row<'_> {
         few.min_by_key(|nth| taken.times(&possible[*nth]))
     }
 
-    /// Lists the own moves of the first process from a random one on that has any.
+    /// Lists the spontaneous moves of one process, trying the processes from a random one on until
+    /// one has any.
     fn act_somewhere(
         &self,
         model: &mut dyn Model,

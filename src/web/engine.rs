@@ -1,4 +1,5 @@
-//! The engine: runs the algorithms in a worker, and answers the page's requests.
+//! The entry point of the engine's web worker, which runs the simulations and answers the page's
+//! requests.
 
 use bivalent_playground::export::Picture;
 use bivalent_playground::worker::Worker;
@@ -36,7 +37,7 @@ fn request(data: &JsValue) -> Option<Request> {
     unpack(&data.dyn_ref::<Uint8Array>()?.to_vec())
 }
 
-/// Answers a request for pixels once what draws them is there, and others meanwhile.
+/// Answers a PNG export once the rasterizer is loaded. Other requests are served in the meantime.
 fn draw(worker: Rc<RefCell<Worker>>, request: Request, scope: DedicatedWorkerGlobalScope) {
     spawn_local(async move {
         let raster = raster(&scope).await;
@@ -51,21 +52,21 @@ fn draw(worker: Rc<RefCell<Worker>>, request: Request, scope: DedicatedWorkerGlo
     });
 }
 
-/// What draws in pixels: www/worker.js fetches it.
+/// Returns the rasterizer function, which www/worker.js loads.
 async fn raster(scope: &DedicatedWorkerGlobalScope) -> Result<Function, JsValue> {
     let fetch = Reflect::get(scope, &"bivalentRaster".into())?.dyn_into::<Function>()?;
     let raster = JsFuture::from(fetch.call0(scope)?.dyn_into::<Promise>()?).await?;
     raster.dyn_into()
 }
 
-/// A picture as `src/raster/main.rs` gives it.
+/// Converts the object that the rasterizer module returns.
 fn picture(drawn: &JsValue) -> Result<Picture, JsValue> {
     let png = Reflect::get(drawn, &"png".into())?.dyn_into::<Uint8Array>()?.to_vec();
     let missing = Reflect::get(drawn, &"missing".into())?.as_f64().unwrap_or_default();
     Ok(Picture { png, missing: missing as usize })
 }
 
-/// What an error of a script says.
+/// Returns the message of a JavaScript error.
 fn words(error: JsValue) -> String {
     error.dyn_into::<js_sys::Error>().map_or_else(
         |other| other.as_string().unwrap_or_default(),
@@ -75,15 +76,15 @@ fn words(error: JsValue) -> String {
 
 fn answer(scope: &DedicatedWorkerGlobalScope, response: &Response) {
     let response = Uint8Array::from(&pack(response)[..]);
-    // The block changes hands and is not copied once more.
+    // Transfer the buffer instead of copying it.
     let posted = scope.post_message_with_transfer(&response, &Array::of1(&response.buffer()));
     if let Err(error) = posted {
         web_sys::console::error_1(&error);
     }
 }
 
-/// Tells the page why the worker ends: what reaches it otherwise is only that something was
-/// `unreachable`.
+/// The panic hook. It sends the panic message to the page, which would otherwise see only an
+/// `unreachable` trap.
 fn last_words(info: &std::panic::PanicHookInfo<'_>) {
     console_error_panic_hook::hook(info);
     if let Ok(scope) = js_sys::global().dyn_into::<DedicatedWorkerGlobalScope>() {

@@ -1,4 +1,4 @@
-//! A run in somebody else's page.
+//! The entry point of an embed.
 
 fn main() {
     bivalent_page::start_embed();

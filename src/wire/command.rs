@@ -1,4 +1,4 @@
-//! What can be asked of a run.
+//! Commands that the page sends to the engine.
 
 use super::explore::{Assumed, Faults, Round, Sought};
 use super::overlay::OverlayCommand;
@@ -6,66 +6,69 @@ use crate::words::Language;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A command for what is open, as the page, the embed's script interface and the tests send it. Whatever can be done
-/// with a mouse can be done with one of these.
+/// A command for the open run, overlay or history, sent by the page, the embed's script interface
+/// or a test. Every action of the user interface has a command.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum Command {
-    /// Opens a link (a whole URL or its fragment) in place of what is open; an empty one is that of
+    /// Opens a link (a whole URL or its fragment), replacing the open session. An empty link opens
     /// the gallery's first scenario.
     Open { link: String },
-    /// Opens what can be read of a link that was cut off or changed, in place of what is open.
+    /// Opens the readable part of a truncated or damaged link, replacing the open session.
     Mend { link: String },
     /// Takes up to `steps` steps.
     Step { steps: u32 },
     /// Goes back by `steps` steps.
     Back { steps: u32 },
-    /// Goes to a step, and extends the run if it is not that long yet.
+    /// Goes to a step, extending the run if necessary.
     Seek {
         /// The step to go to.
         step: u32,
     },
-    /// Intervenes here: `crash.0`, `drop.2-4`, `ask.1.propose.7`, ... as in a link; several with `;`
-    /// between them are one gesture. `src/overlay/open/act.rs` has what can be done to an overlay.
+    /// Applies an intervention at the current step, written as in a link: `crash.0`, `drop.2-4`,
+    /// `ask.1.propose.7`, ... Several, separated by `;`, form one undo group. For overlays see
+    /// `src/overlay/open/act.rs`.
     Act {
-        /// The intervention, without its step.
+        /// The intervention, without a step number.
         act: String,
     },
-    /// Undoes the last gesture.
+    /// Undoes the last group of interventions.
     Undo,
-    /// Redoes the gesture that was undone last.
+    /// Redoes the last undone group of interventions.
     Redo,
     /// Steps until a condition holds.
     Until {
         /// The condition to stop at.
         until: Until,
-        /// The most steps that are taken: a longer search is asked for piece by piece, so that it
-        /// can be shown and broken off.
+        /// The maximum number of steps. Callers split a longer run into several commands, so that
+        /// they can show progress and cancel.
         steps: u32,
     },
-    /// Searches for a violation from here. Resumes a search for the same that was interrupted.
+    /// Runs the model checker from the current step. Resumes an interrupted search with the same
+    /// parameters.
     Explore {
         #[serde(default)]
         #[cfg_attr(test, ts(optional, as = "Option<_>"))]
         sought: Sought,
         /// The fault budget.
         faults: Faults,
-        /// How many more configurations are visited before the answer comes.
+        /// The number of further configurations to visit before answering.
         more: u32,
     },
-    /// Runs one round of a search that widens step by step, from here.
+    /// Runs one round of the search portfolio from the current step.
     Search {
         #[serde(default)]
         #[cfg_attr(test, ts(optional, as = "Option<_>"))]
         sought: Sought,
         round: Round,
     },
-    /// Restricts later searches of the open run.
+    /// Sets the assumptions that restrict later searches of the open run.
     Assume { assumed: Assumed },
-    /// Asks how each protocol fares in a failure model: a row of a table, from 0.
+    /// Returns one row (from 0) of the table that compares the protocols under each failure model.
     Fail { row: u32 },
-    /// Asks for the valence of the run: the decision for each process that may be silent from now on.
+    /// Returns the valence of the run: for each process, the value decided if it is silent from now
+    /// on.
     Foresee {
         /// True to look for a choice that keeps the run undecided.
         advise: bool,
@@ -82,69 +85,74 @@ pub enum Command {
         /// The new step of its arrival.
         step: u32,
     },
-    /// Has a process send a message to another. In a run by hand (`by_hand` of the view) it can be sent and arrive
-    /// anywhere, and all other events stay in their order; in any other it is sent now, and arrives when it is due.
+    /// Makes one process send a message to another. In a manual run (`by_hand` in the view) it can
+    /// be sent and delivered at any step, and all other events keep their order. In other runs it
+    /// is sent now and arrives when it is due.
     Send {
         from: u32,
         to: u32,
-        /// The step that sends it; any number beyond the last for the end of the run.
+        /// The step that sends it. Any number beyond the last step means the end of the run.
         sent: u32,
-        /// The step in which it arrives, counted with the one that sends it.
+        /// The step in which it arrives, numbered after the sending step is inserted.
         arrival: u32,
     },
-    /// Asks which of these interventions are possible here, and why the others are not.
+    /// Checks which of these interventions are possible at the current step, and why the others are
+    /// not.
     Possible {
         /// The interventions, as `act` takes them.
         acts: Vec<String>,
     },
-    /// Asks which of these conditions hold here: `agreement is violated`, `decided >= 3`, ...; the
-    /// documentation of `src/session/condition.rs` has their grammar.
+    /// Evaluates conditions at the current step: `agreement is violated`, `decided >= 3`, ... The
+    /// grammar is documented in `src/session/condition.rs`.
     Judge { conditions: Vec<String> },
-    /// Asks how what is open stands to the task that a link sets.
+    /// Grades the open session against the task in a link.
     Attempt {
-        /// The link, with its task.
+        /// The link that contains the task.
         task: String,
     },
-    /// Lists the conditions of the task that a link sets, and which of them hold. Runs no search.
+    /// Lists the conditions of the task in a link, and which of them hold. Runs no search.
     Checklist {
-        /// The link, with its task.
+        /// The link that contains the task.
         task: String,
     },
-    /// Asks for the tasks of which what is open would be a solution.
+    /// Returns the tasks that the open session would solve, to help an author write one.
     Pose {
-        /// The step after which the task begins, or for an overlay the number of acts before it; null for the step
-        /// before the first intervention.
+        /// The step after which the task begins; for an overlay, the number of interventions before
+        /// it. Null means the step before the first intervention.
         from: Option<u32>,
     },
-    /// Asks for what the run shows if it goes on by itself; the run stays as it is.
+    /// Returns the outcome of continuing the run without further interventions. The open run is
+    /// unchanged.
     Outcome {
-        /// The step up to which it goes on; null for its end.
+        /// The step to continue to; null for the end of the run.
         until: Option<u32>,
     },
-    /// Asks for the differences between two branches.
+    /// Returns the differences between two branches.
     Compare {
         /// The number of the first branch.
         left: u32,
         /// The number of the second branch.
         right: u32,
     },
-    /// Asks for the message counts up to the present step.
+    /// Returns the message counts up to the current step.
     Matrix,
-    /// Asks for the story of a built-in run under its own protocol and under the one beside it.
+    /// Returns the same built-in scenario played by its own protocol and by the protocol it is
+    /// paired with.
     SideBySide,
-    /// Asks for the tree of branches as text, to be stored.
+    /// Serializes the tree of branches, so that the caller can save it.
     Keep,
-    /// Opens a stored tree of branches, in place of what is open.
+    /// Opens a saved tree of branches, replacing the open session.
     Restore {
         /// The answer to `keep`.
         kept: String,
     },
     /// Switches to another branch of the tree.
     Branch { branch: u32 },
-    /// Sets the note at the present step. An empty text removes it.
+    /// Sets the note at the current step. An empty text removes it.
     Note { text: String },
-    /// Starts a branch with another value of a parameter (`n`, `seed`, `bug`, `loss`, ...), from the start. Only
-    /// `event-clocks`, the timestamps that stand at the events, changes nothing else.
+    /// Restarts the run in a new branch with another value of a parameter (`n`, `seed`, `bug`,
+    /// `loss`, ...). The exception is `event-clocks`, which only selects the timestamps shown at
+    /// events.
     Set {
         /// The parameter's name in a link.
         parameter: String,
@@ -152,43 +160,44 @@ pub enum Command {
     },
     /// Sets the language.
     Speak { language: Language },
-    /// Asks for the events of these steps.
+    /// Returns the events of a range of steps.
     Events {
         from: u32,
-        /// The step after the last.
+        /// The end of the range, exclusive.
         to: u32,
     },
-    /// Asks for a run's space-time diagram up to its present step, as SVG text.
+    /// Returns a run's space-time diagram up to its current step, as SVG text.
     Draw {
-        /// The run; null for the open one.
+        /// The link of the run to draw; null for the open run.
         link: Option<String>,
-        /// The last step to draw of a run that is given as a link; null for the one in the link.
+        /// The last step to draw, if `link` is given; null for the step in the link.
         step: Option<u32>,
-        /// How it is drawn.
+        /// The drawing options.
         figure: Figure,
     },
-    /// Asks for the link of this run at this step.
+    /// Returns the link to this run at the current step.
     Link {
-        /// True for the packed form, which is shorter after many interventions; false for the readable one.
+        /// True for the compressed form, which is shorter after many interventions; false for the
+        /// readable form.
         packed: bool,
     },
-    /// Asks for the run up to its present step, or a picture of the overlay, as a file.
+    /// Exports the run up to the current step, or a picture of the overlay, as a file.
     Export {
         /// The format of the file.
         format: Format,
-        /// How a diagram in it is drawn.
+        /// The drawing options, if the file contains a diagram.
         figure: Figure,
     },
-    /// Opens what [`Format::Json`] wrote, or a link, in place of what is open.
+    /// Opens a [`Format::Json`] export or a link, replacing the open session.
     Import { text: String },
-    /// Asks for the protocols and their scenarios.
+    /// Returns the protocols and their scenarios.
     List,
-    /// Asks for the present view again.
+    /// Returns the current view.
     Look,
-    /// A command for the overlay that is open.
+    /// A command for the open overlay.
     Overlay(OverlayCommand),
-    /// Changes the program of a visitor's own protocol: the same run with it, up to the same step. One that cannot be read
-    /// changes nothing; its mistakes are the answer.
+    /// Replaces the source of a user-written protocol and replays the run up to the current step.
+    /// If the source has errors, nothing changes and the answer lists the diagnostics.
     Program { source: String },
 }
 
@@ -197,20 +206,21 @@ pub enum Command {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum Format {
-    /// All of it, to be imported again; `src/session/file.rs` has its form.
+    /// The complete run, which can be imported again. The format is defined in
+    /// `src/session/file.rs`.
     Json,
-    /// A line an event.
+    /// Plain text, one line per event.
     Text,
-    /// A sequence diagram of [Mermaid](https://mermaid.js.org/syntax/sequenceDiagram.html).
+    /// A [Mermaid](https://mermaid.js.org/syntax/sequenceDiagram.html) sequence diagram.
     Mermaid,
-    /// A sequence diagram of [PlantUML](https://plantuml.com/sequence-diagram).
+    /// A [PlantUML](https://plantuml.com/sequence-diagram) sequence diagram.
     Plantuml,
     Svg,
-    /// The space-time diagram in pixels.
+    /// The space-time diagram as a bitmap.
     Png,
-    /// A page of its own that plays, without a server and without this program.
+    /// A self-contained web page that plays the run without a server.
     Html,
-    /// The operations of clients, in the form of Jepsen.
+    /// The clients' operations as a Jepsen history.
     Edn,
 }
 
@@ -226,12 +236,12 @@ impl Format {
         Self::Edn,
     ];
 
-    /// Whether it is a picture, which there is of overlays too.
+    /// True for the image formats, which overlays support too.
     pub fn is_picture(self) -> bool {
         matches!(self, Self::Svg | Self::Png)
     }
 
-    /// Its name in scripts.
+    /// Returns the format's name in scripts.
     pub fn name(self) -> &'static str {
         match self {
             Self::Json => "json",
@@ -245,7 +255,7 @@ impl Format {
         }
     }
 
-    /// What the names of such files end in.
+    /// Returns the file name extension.
     pub fn extension(self) -> &'static str {
         match self {
             Self::Json => "bivalent.json",
@@ -259,7 +269,7 @@ impl Format {
         }
     }
 
-    /// What such a file is, as the web writes it.
+    /// Returns the media (MIME) type.
     pub fn media(self) -> &'static str {
         match self {
             Self::Json => "application/json",
@@ -272,7 +282,7 @@ impl Format {
 }
 
 impl Command {
-    /// Whether it opens something in place of what is open.
+    /// True if the command replaces the open session.
     pub fn opens(&self) -> bool {
         matches!(
             self,
@@ -280,7 +290,7 @@ impl Command {
         )
     }
 
-    /// Whether it takes the run elsewhere or changes it, instead of asking something about it.
+    /// True if the command changes the run or its current step; false for queries.
     pub fn moves(&self) -> bool {
         !matches!(
             self,
@@ -310,7 +320,7 @@ impl Command {
     }
 }
 
-/// How a space-time diagram is drawn as a picture.
+/// Options for drawing a space-time diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
@@ -321,15 +331,16 @@ pub struct Figure {
     /// Light or dark colours.
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
     pub shade: Shade,
-    /// True for a thumbnail, which has no words but names.
+    /// True for a thumbnail, which has no text except names.
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
     pub small: bool,
-    /// The clocks whose timestamps stand at the events.
+    /// The clocks whose timestamps are shown at events.
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
     pub clocks: Clocks,
 }
 
-/// Logical clocks that can be read at the events of any run. In a link: `lamport.vector.hidden`.
+/// The logical clocks whose timestamps are shown at the events of a run. In a link:
+/// `lamport.vector.hidden`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
@@ -340,17 +351,17 @@ pub struct Clocks {
     pub vector: bool,
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
     pub hybrid: bool,
-    /// True if the timestamps are hidden, to be worked out first.
+    /// True if the timestamps are hidden, so that the reader can work them out first.
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
     pub hidden: bool,
 }
 
 impl Clocks {
-    /// The name in links of the field that says which clocks are shown. No program of a visitor can have a setting of
-    /// that name.
+    /// The link field that selects the clocks. User-written programs cannot have a setting of this
+    /// name.
     pub const FIELD: &'static str = "event-clocks";
 
-    /// Each part by its name in links.
+    /// Returns each flag with its name in links.
     fn parts(&mut self) -> [(&'static str, &mut bool); 4] {
         [
             ("lamport", &mut self.lamport),
@@ -365,7 +376,7 @@ impl Clocks {
         self.lamport || self.vector || self.hybrid
     }
 
-    /// The clocks of these names, with dots between them; `None` if there is another name.
+    /// Parses dot-separated flag names. Returns `None` if a name is unknown.
     pub fn read(text: &str) -> Option<Self> {
         let mut clocks = Self::default();
         for name in text.split('.').filter(|name| !name.is_empty()) {
@@ -389,14 +400,14 @@ impl fmt::Display for Clocks {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum Axis {
-    /// The order of the steps, in which every cause stands before its effect.
+    /// Step order, in which every cause precedes its effect.
     #[default]
     Order,
     Lamport,
     Time,
 }
 
-/// Light or dark drawing colours.
+/// The colour theme of a drawing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
@@ -412,30 +423,30 @@ pub enum Shade {
 #[serde(rename_all = "camelCase")]
 pub enum Until {
     Decision,
-    /// A property is violated that was not.
+    /// A property becomes violated.
     Violation,
-    /// A message of a kind arrives.
+    /// A message of the given kind arrives.
     Message {
         /// The kind, as in code: `prepare`.
         kind: String,
     },
-    /// A labelled value of a process changes.
+    /// A field of a process's state changes.
     Field {
         process: u32,
-        /// The value's label, in the words of the language spoken.
+        /// The field's label, in the current language.
         field: String,
         /// The value to wait for; null for any change.
         value: Option<String>,
     },
 }
 
-/// A command with a number, by which its answer is known.
+/// A command with an ID that identifies its response.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Request {
-    /// The number; answers bear the same.
+    /// The ID, which the response repeats.
     pub id: u32,
     pub command: Command,
-    /// The first step whose event the sender lacks: the response to a command that shows a run then
-    /// brings the events that are missing. `None` if the sender wants no events.
+    /// The first step whose event the sender does not have. If the command returns a view of a run,
+    /// the response includes the missing events. `None` requests no events.
     pub lacks: Option<u32>,
 }

@@ -1,18 +1,19 @@
-//! A measure over the time of a run.
+//! A time series measured during a run.
 
 use serde::{Deserialize, Serialize};
 
-/// A measure over the time of a run, beside the bound that is promised for it. All numbers are in microseconds.
+/// A quantity plotted over virtual time, with the bound that the protocol guarantees for it. All
+/// numbers are in microseconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct CurveView {
-    /// What is measured, in words.
+    /// The display name of the quantity.
     pub title: String,
-    /// (virtual time, value) in order. Each value is the largest since the point before.
+    /// (virtual time, value) pairs in order. Each value is the maximum since the previous point.
     pub points: Vec<(u64, u64)>,
     pub bound: u64,
-    /// The virtual time from which on the bound is promised.
+    /// The virtual time from which the bound is guaranteed.
     pub since: u64,
-    /// How the bound comes about, in words.
+    /// An explanation of the bound.
     pub promised: String,
 }

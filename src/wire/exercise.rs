@@ -1,4 +1,4 @@
-//! Exercises as the page lists them: made at build time, fetched when somebody opens them.
+//! The list of exercises. It is generated at build time and fetched by the page on demand.
 
 use serde::{Deserialize, Serialize};
 
@@ -17,7 +17,7 @@ impl Exercises {
         self.all().find(|it| it.link == link || it.previous_link.as_deref() == Some(link))
     }
 
-    /// Finds an exercise by its name in addresses.
+    /// Finds an exercise by its name in URLs.
     pub fn named(&self, name: &str) -> Option<&ExerciseView> {
         self.all().find(|exercise| exercise.name == name)
     }
@@ -29,19 +29,19 @@ pub struct Topic {
     pub exercises: Vec<ExerciseView>,
 }
 
-/// An exercise, as a list names it.
+/// An entry of the exercise list.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ExerciseView {
-    /// Its name in addresses.
+    /// The exercise's name in URLs.
     pub name: String,
     pub title: String,
     pub text: String,
-    /// How many minutes it takes.
+    /// The estimated duration, in minutes.
     pub minutes: u32,
-    /// True if something is to be brought about, false if a question is to be answered.
+    /// True for a task (reach a goal in a run), false for a question.
     pub is_task: bool,
-    /// The link that asks it.
+    /// The link that opens the exercise.
     pub link: String,
     /// The link of its earlier version, if it was revised.
     pub previous_link: Option<String>,

@@ -1,4 +1,4 @@
-//! The search for a run that breaks a promise, as it is asked for and told of.
+//! Parameters and results of the model checker's search for a counterexample.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize};
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Sought {
-    /// A property is violated that is not yet.
+    /// A violation of a property that is not violated yet.
     #[default]
     Violation,
-    /// A process decides another value than this.
+    /// A decision for any value other than this one.
     DecisionOtherThan(u32),
 }
 
@@ -19,13 +19,13 @@ pub enum Sought {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
 pub struct Faults {
-    /// How many crashes with recovery.
+    /// The maximum number of crashes with recovery.
     pub crashes: u8,
-    /// How many timers may fire.
+    /// The maximum number of timers that fire.
     pub timeouts: u8,
-    /// How many messages may be duplicated.
+    /// The maximum number of duplicated messages.
     pub duplicates: u8,
-    /// How often one process may lie.
+    /// The maximum number of Byzantine actions by one process.
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
     pub lies: u8,
 }
@@ -40,7 +40,8 @@ pub struct Assumed {
 }
 
 impl Assumed {
-    /// The assumptions of a program task with this fault budget. A task link states message loss as two timeouts.
+    /// Returns the assumptions of a programming task with this fault budget. A task link encodes
+    /// message loss as a budget of two timeouts.
     pub fn of_task(faults: Faults) -> Self {
         Self { lossless_fifo: faults.timeouts < 2 }
     }
@@ -56,7 +57,7 @@ pub struct Scope {
     pub has_buttons: bool,
     /// True if no message is lost.
     pub is_lossless: bool,
-    /// The program's properties that are not searched for violations, as a list in words.
+    /// The program's properties that the search does not check, as a list for display.
     pub unchecked: String,
 }
 
@@ -64,42 +65,44 @@ pub struct Scope {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Explored {
-    /// How many configurations were visited.
+    /// The number of configurations visited.
     pub configurations: u64,
     /// The depth that was reached, in steps.
     pub steps: u32,
-    /// The result in words; null while the search goes on.
+    /// A description of the result; null while the search is running.
     pub told: Option<String>,
-    /// The run that was found: interventions as `act` takes them.
+    /// The trace that was found, as interventions in the syntax of `act`.
     pub way: Option<String>,
-    /// True if that run violates nothing, but cannot make progress any more.
+    /// True if the trace violates no property but ends in a state that cannot make progress.
     pub is_stuck: bool,
-    /// True if the search can go on for a shorter run.
+    /// True if the search can continue, to look for a shorter trace.
     pub goes_on: bool,
 }
 
-/// One round of a search that widens step by step. Its result depends only on where the search begins.
+/// One round of the search portfolio. Its result depends only on the state in which the search
+/// starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Round {
-    /// An exhaustive search within these faults, of so many configurations at most.
+    /// An exhaustive search within the budget `faults` that visits at most `most` configurations.
     Exhaustive { faults: Faults, most: u32 },
-    /// Small searches at random, one for each seed from `from` on, until so much work is done. Each allows other faults
-    /// within these limits. A configuration that is only looked up is a unit of work.
+    /// Small randomized searches, one per seed starting at `from`, until `work` units are spent.
+    /// Each has its own fault budget within `limits`. Looking up one configuration costs one unit.
     Random { method: Method, limits: Faults, from: u64, work: u32 },
 }
 
-/// A way to search at random.
+/// A strategy of randomized search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Method {
-    /// Breadth first, with a sample of each depth.
+    /// Beam search: breadth first, keeping a sample of the configurations at each depth.
     Beam,
-    /// Runs of which each step is drawn.
+    /// Random walks: each step is chosen at random.
     Walks,
-    /// Runs of which it is drawn who begins something, who hears of it, and where it breaks off.
+    /// Random episodes: each chooses a process that starts an activity, the processes that hear
+    /// from it, and the point at which it is interrupted.
     Episodes,
 }
 
@@ -107,25 +110,25 @@ pub enum Method {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Searched {
-    /// How many configurations were visited.
+    /// The number of configurations visited.
     pub configurations: u64,
-    /// How many searches at random were made.
+    /// The number of randomized searches.
     pub samples: u32,
-    /// If the search was exhaustive: the largest fault budget under which nothing is violated, with 255 for a kind of
-    /// fault that changes nothing.
+    /// For an exhaustive search: the largest fault budget within which no violation exists. 255
+    /// marks a kind of fault that has no effect.
     pub excluded: Option<Faults>,
-    /// True if processes could be asked for something, which an exhaustive search does not do.
+    /// True if the processes accept client requests, which an exhaustive search does not issue.
     pub omits_requests: bool,
     /// True if an exhaustive search gave up because its memory was full.
     pub is_full: bool,
-    /// The properties that were searched for violations, as a list in words.
+    /// The properties that were checked, as a list for display.
     pub properties: String,
-    /// What else an exhaustive search without a violation found, in words.
+    /// A description of other findings of an exhaustive search that found no violation.
     pub besides: String,
-    /// The interventions that lead to the run without progress that `besides` mentions, if it does.
+    /// The interventions that lead to a stuck state, if `besides` reports one.
     pub stuck: Option<String>,
     pub finding: Option<Finding>,
-    /// If the search was random: its fault budget, with 255 for a kind of fault that cannot occur.
+    /// For a randomized search: its fault budget. 255 marks a kind of fault that cannot occur.
     #[serde(default)]
     pub sampled: Option<Faults>,
     #[serde(default)]
@@ -135,20 +138,21 @@ pub struct Searched {
     pub unreached: Vec<String>,
 }
 
-/// A run that a search found.
+/// A counterexample that a search found.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Finding {
-    /// What was found, in words.
+    /// A description of the finding.
     pub told: String,
-    /// The interventions that lead there, as `act` takes them.
+    /// The trace, as interventions in the syntax of `act`.
     pub way: String,
-    /// The number of those interventions.
+    /// The number of interventions in the trace.
     pub steps: u32,
-    /// Why the property is violated.
+    /// An explanation of why the property is violated.
     pub why: String,
-    /// The faults in the run, a sentence each; of many the most unusual, and their number. Late messages are not listed.
+    /// The faults in the trace, one sentence each. If there are many, only the most unusual ones
+    /// and their number. Delays are not listed.
     pub faults: Vec<String>,
-    /// True if the same steps violate nothing once the broken rule of the algorithm is restored.
+    /// True if the same trace violates no property once the seeded bug is fixed.
     pub is_rule_at_fault: bool,
 }

@@ -1,30 +1,30 @@
-//! Which protocol survives which way to fail.
+//! The table that shows which protocol tolerates which failure model.
 
 use super::status::Status;
 use serde::{Deserialize, Serialize};
 
-/// A failure model, and how each protocol fares when one process fails in that way.
+/// A failure model, and the result for each protocol when one process fails that way.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct FailureRow {
     pub title: String,
     pub about: String,
-    /// How many processes are needed in theory to tolerate one such failure.
+    /// The number of processes needed in theory to tolerate one such failure.
     pub needed: String,
     pub cells: Vec<FailureCell>,
 }
 
-/// How one protocol fares.
+/// The result for one protocol under one failure model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct FailureCell {
-    /// The protocol's name in words.
+    /// The protocol's display name.
     pub protocol: String,
-    /// `holds` if the other processes finish, `pending` if they wait in vain, `violated` if a property is; null if no
-    /// process of the protocol fails in this way.
+    /// `holds` if the other processes finish, `pending` if they block, `violated` if a property is
+    /// violated. Null if no process of the protocol fails this way.
     pub fate: Option<Status>,
-    /// What was tried, and its result, in words.
+    /// A description of the experiment and its result.
     pub told: String,
-    /// A run that shows it.
+    /// The link to a run that shows the result.
     pub link: String,
 }

@@ -1,4 +1,4 @@
-//! The text of a link: a version, the name of what it opens, and fields.
+//! The URL fragment of a link: a version, the name of a protocol or overlay, and fields.
 //!
 //! ```text
 //! link      = [ anything "#" ] ( "v1/" body / "v1z/" base64url( deflate( body ) ) ) [ question ]
@@ -6,9 +6,9 @@
 //! field     = key "=" value
 //! ```
 //!
-//! What the fields mean is for whoever opens it: a run (`session/link.rs`) or an overlay
-//! (`overlay/open/link.rs`). A question (`question.rs`) is for the page alone. A link is hostile input: it
-//! is bounded, never evaluated, and never panics.
+//! The fields are interpreted by the code that opens a run (`session/link.rs`) or an overlay
+//! (`overlay/open/link.rs`). Only the page reads the question (`question.rs`). A link is untrusted
+//! input: its size is limited, it is never evaluated, and parsing never panics.
 
 use super::question::{unescaped, without_question};
 use crate::phrase;
@@ -17,48 +17,48 @@ use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
-/// What is said of a link that could be read only in part, to somebody who did not write it. What exactly is
-/// wrong with it, those learn who hand it to the command line.
+/// The warning shown when only part of a link could be read. The command line reports the exact
+/// error instead.
 pub const READ_IN_PART: Phrase = phrase!(
     "Part of this link could not be read; a chat program may have cut it off. The rest is shown.",
     "链接有一部分无法读取，可能被聊天软件截断了。这里显示的是其余部分。"
 );
-/// The same of a link that a later version made.
+/// The warning shown for a link that a newer version created.
 pub const FROM_LATER: Phrase = phrase!(
     "This link was made by a newer version. What this version understands of it is shown.",
     "这个链接由更新的版本生成。这里显示的是当前版本能读懂的部分。"
 );
 
-/// The longest link that is read, in bytes, as it stands and unpacked. The largest run that the other limits
-/// allow needs less: 5,000 interventions, and 100 notes of 500 characters.
+/// The maximum length of a link in bytes, before and after decompression. The largest run that the
+/// other limits allow (5,000 interventions and 100 notes of 500 characters) needs less.
 const MAX_LENGTH: usize = 2 * 1024 * 1024;
-/// A readable link is offered up to this length; a longer one is packed.
+/// Links longer than this are shared in compressed form.
 const LONG: usize = 2000;
-/// The longest name of a built-in scenario.
+/// The maximum length of a built-in scenario's name.
 const MAX_NAME: usize = 40;
 
-/// How a link is written: to be read by people, or short.
+/// The encoding of a link: readable or compressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
     Readable,
     Packed,
 }
 
-/// The text of a link, unpacked.
+/// The decompressed URL fragment of a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fragment {
     pub form: Form,
     body: String,
 }
 
-/// A text that is no link.
+/// An error from parsing a link's fragment.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadFragment {
     #[error("this is not a link: expected #v1/PROTOCOL?..., as in #v1/paxos?n=5")]
     NotALink,
     #[error("the link is too long: at most {MAX_LENGTH} characters, also when it is unpacked")]
     TooLong,
-    /// It was made by a version that this one does not know.
+    /// The link has a format version that this build does not know.
     #[error(
         "this link has version `{0}`; this page reads v1: reload it, or open the link where it was made"
     )]
@@ -72,10 +72,11 @@ pub enum BadFragment {
 }
 
 impl Fragment {
-    /// Reads a whole URL or its fragment.
+    /// Parses a whole URL or its fragment.
     ///
     /// # Errors
-    /// What is wrong, and what is expected.
+    /// Returns an error if the text is not a link, is too long, has an unknown version or cannot be
+    /// decompressed.
     pub fn read(text: &str) -> Result<Self, BadFragment> {
         if text.len() > MAX_LENGTH {
             return Err(BadFragment::TooLong);
@@ -93,7 +94,7 @@ impl Fragment {
         }
     }
 
-    /// What can be read of a link that was cut off or changed.
+    /// Salvages the readable part of a truncated or damaged link.
     pub fn mend(text: &str) -> Option<Self> {
         if text.len() > MAX_LENGTH {
             return None;
@@ -101,7 +102,7 @@ impl Fragment {
         let fragment = unescaped(text);
         let fragment = after_hash(&fragment);
         let (version, rest) = fragment.split_once('/')?;
-        // A link of a version to come may still say in the old words what it begins with.
+        // A link from a future version may still begin with fields that this version understands.
         version.strip_prefix('v')?;
         match version.ends_with('z') {
             true => Some(Self { form: Form::Packed, body: unpack_beginning(rest)? }),
@@ -113,12 +114,12 @@ impl Fragment {
         Self { form: Form::Readable, body: body.to_owned() }
     }
 
-    /// The name of the protocol or the overlay.
+    /// Returns the name of the protocol or overlay.
     pub fn name(&self) -> &str {
         self.body.split('?').next().unwrap_or_default()
     }
 
-    /// The fields, each its key and its value.
+    /// Returns the fields as (key, value) pairs.
     pub fn fields(&self) -> impl Iterator<Item = (&str, &str)> {
         let (_, fields) = self.body.split_once('?').unwrap_or_default();
         let fields = fields.split('&').filter(|field| !field.is_empty());
@@ -126,7 +127,7 @@ impl Fragment {
     }
 }
 
-/// A link of this name and these fields, `#` included.
+/// Builds a link, including the `#`, from a name and fields.
 pub fn write(form: Form, name: &str, fields: &[String]) -> String {
     let body = match fields.is_empty() {
         true => name.to_owned(),
@@ -138,41 +139,42 @@ pub fn write(form: Form, name: &str, fields: &[String]) -> String {
     }
 }
 
-/// Packs a text to letters, digits, `-` and `_`.
+/// Compresses a text and encodes it as base64url.
 pub fn pack(body: &str) -> String {
     Base64UrlUnpadded::encode_string(&compress_to_vec(body.as_bytes(), 10))
 }
 
-/// Packs a body to text that ends in a letter or a digit: programs that find addresses in a text leave out
-/// punctuation at their end.
+/// Compresses a body so that the result ends in a letter or digit, because programs that detect
+/// URLs in text drop trailing punctuation.
 fn pack_for_addresses(mut body: String) -> String {
     loop {
         let packed = pack(&body);
         if !packed.ends_with(['_', '-']) {
             return packed;
         }
-        // An empty field means nothing.
+        // An empty field is ignored, but changes the compressed text.
         body.push('&');
     }
 }
 
-/// The form to give to somebody: readable, unless that is long.
+/// Returns the link to share: the readable form, or the compressed form if that is too long.
 pub fn offer(write: impl Fn(Form) -> String) -> String {
     let readable = write(Form::Readable);
     if readable.len() <= LONG { readable } else { write(Form::Packed) }
 }
 
-/// Reads the name of a built-in scenario.
+/// Validates the name of a built-in scenario.
 ///
 /// # Errors
-/// If it has other characters than letters, digits and hyphens, or too many.
+/// Returns an error if the name is empty, too long, or has characters other than letters, digits
+/// and hyphens.
 pub fn scenario_name(text: &str) -> Result<String, BadFragment> {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || c == '-';
     let is_name = (1..=MAX_NAME).contains(&text.len()) && text.chars().all(is_plain);
     if is_name { Ok(text.to_owned()) } else { Err(BadFragment::Name) }
 }
 
-/// A readable link without its last piece, which is all that is damaged of one that was cut off.
+/// Removes the last field or intervention of a readable link. Truncation damages only that part.
 pub fn without_end(text: &str) -> &str {
     text.rfind([';', '&', '?']).map_or("", |end| &text[..end])
 }
@@ -181,16 +183,16 @@ fn after_hash(text: &str) -> &str {
     without_question(text.trim().rsplit('#').next().unwrap_or_default())
 }
 
-/// Unpacks what [`pack`] gave.
+/// Reverses [`pack`].
 ///
 /// # Errors
-/// If it was cut off or changed, or is too long.
+/// Returns an error if the text is truncated, damaged or too long.
 pub fn unpack(text: &str) -> Result<String, BadFragment> {
     unpack_whole(text).or_else(|damage| unpack_without_end(text).ok_or(damage))
 }
 
-/// Unpacks a link that lost the `_` at its end. That it did is no guess: what comes out ends as a field does, and
-/// packs to the same text again.
+/// Decompresses a link that lost its trailing `_`. The repair is accepted only if the result ends
+/// like a field and compresses to the same text again.
 fn unpack_without_end(text: &str) -> Option<String> {
     ["_", "__", "___"].into_iter().find_map(|lost| {
         let whole = format!("{text}{lost}");
@@ -210,12 +212,13 @@ fn unpack_whole(text: &str) -> Result<String, BadFragment> {
     String::from_utf8(plain).map_err(|_| BadFragment::Damaged)
 }
 
-/// The beginning of a packed body, without what may be only the beginning of an act.
+/// Decompresses the intact prefix of a damaged body, dropping the last intervention or field, which
+/// may be incomplete.
 fn unpack_beginning(text: &str) -> Option<String> {
     let good = |c: &char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     let mut letters: String = text.chars().take_while(good).collect();
     let packed = loop {
-        // The last letter of some lengths stands for no whole byte.
+        // Truncated base64 may end in a character that does not complete a byte.
         match Base64UrlUnpadded::decode_vec(&letters) {
             Ok(packed) => break packed,
             Err(_) => letters.pop()?,
@@ -249,7 +252,7 @@ impl Explain for BadFragment {
 mod tests {
     use super::*;
 
-    /// Bodies of many lengths.
+    /// Returns link bodies of many different lengths.
     fn bodies() -> impl Iterator<Item = String> {
         let acts = |count: u32| (0..count).map(|i| format!("{}c{}", 1 + i * i % 7, i * 31 % 9));
         (1..600).map(move |count| {
@@ -285,7 +288,7 @@ mod tests {
             lost += u32::from(shown != packed);
             let read = Fragment::read(&format!("#v1z/{shown}")).expect("nothing else is missing");
             assert_eq!(read.body, body);
-            // Whatever else is missing is damage.
+            // Any other truncation is reported as damage.
             for end in (shown.len().saturating_sub(40)..shown.len()).filter(|end| *end > 0) {
                 let cut = Fragment::read(&format!("#v1z/{}", &packed[..end]));
                 assert_eq!(cut, Err(BadFragment::Damaged), "{} of {packed}", end);

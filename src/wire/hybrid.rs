@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-/// A timestamp of a hybrid clock, in the order of their fields. Written `12+3`.
+/// A hybrid logical clock timestamp, ordered by its fields and written `12+3`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Hybrid {
-    /// The highest reading of a physical clock that the event knows of (l in the paper).
+    /// The highest physical clock reading in the event's causal past (l in the paper).
     pub reading: u64,
-    /// Tells events apart that know of no higher one (c in the paper).
+    /// The counter that orders events with the same `reading` (c in the paper).
     pub count: u32,
 }
 
@@ -19,10 +19,11 @@ impl fmt::Display for Hybrid {
 }
 
 impl Hybrid {
-    /// The ticks of a hybrid clock as people read it, in microseconds.
+    /// The resolution of displayed hybrid timestamps, in microseconds.
     pub const TICK: u64 = 1000;
 
-    /// The timestamp of an event at this reading of its physical clock, where `self` is the latest that it knows of.
+    /// Returns the timestamp of an event whose physical clock shows `reading`, where `self` is the
+    /// highest timestamp among its causes.
     pub fn next(self, reading: u64) -> Self {
         match reading > self.reading {
             true => Self { reading, count: 0 },

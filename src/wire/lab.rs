@@ -1,40 +1,43 @@
-//! A history of operations on objects that clients share: who did what, when, and whether one order explains it.
+//! Views for the history editor: clients' operations on shared objects, and the consistency
+//! verdicts on them.
 
 use super::Status;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The most clients that a history has here.
+/// The maximum number of clients in the history editor.
 pub const MOST_CLIENTS: u32 = 24;
 
-/// The most objects, which are called a, b, c and so on.
+/// The maximum number of objects in the history editor. They are named a, b, c and so on.
 pub const MOST_OBJECTS: u32 = 10;
 
-/// The history of operations that is open, with its verdicts.
+/// The open history of operations, with its verdicts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LabView {
     pub title: String,
     pub about: String,
-    /// The name of the built-in history, as long as nothing was changed.
+    /// The name of the built-in history, until it is edited.
     pub scenario: Option<String>,
-    /// The link of exactly this: the fragment, `#` included.
+    /// The link to exactly this state: the URL fragment, including `#`.
     pub link: String,
     pub object: Object,
     /// The initial value of each register.
     pub initial: Item,
     pub operations: Vec<OperationView>,
-    /// Names of the clients that have one.
+    /// The names of the clients that have one.
     pub clients: Vec<String>,
-    /// False for files that are too large to draw, or about other objects. They have verdicts only.
+    /// False for imported files that are too large to draw or use other data types. Only their
+    /// verdicts are shown.
     pub is_drawn: bool,
-    /// The operations that contradict each other, where `is_drawn` is false.
+    /// Descriptions of the conflicting operations, if `is_drawn` is false.
     pub listed: Vec<String>,
-    /// When each value had to be current, if there is one register and all values differ.
+    /// The interval in which each value had to be current, if there is one register and all values
+    /// are distinct.
     pub zones: Vec<ZoneView>,
-    /// The beginning of the order that the reader proposes, as indexes of `operations`.
+    /// A prefix of the linearization that the user proposes, as indexes into `operations`.
     pub proposed: Vec<u32>,
-    /// The verdicts; that on the proposed order comes last.
+    /// The verdicts. The last one is on the proposed order.
     pub lanes: Vec<OrderView>,
     /// Verdicts on weaker consistency models, for registers.
     pub weaker: Vec<OrderView>,
@@ -49,11 +52,11 @@ pub struct ZoneView {
     pub value: Item,
     pub from: u32,
     pub to: u32,
-    /// The same in words.
+    /// A description of the interval.
     pub told: String,
 }
 
-/// The type of the objects that clients share.
+/// The data type of the shared objects in a history.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HistoryObject"))]
 #[serde(rename_all = "snake_case")]
@@ -67,7 +70,7 @@ pub enum Object {
 impl Object {
     pub const ALL: [Self; 3] = [Self::Register, Self::Queue, Self::Lock];
 
-    /// What can be done with it, what changes it first.
+    /// Returns the kinds of operation on this type, starting with one that modifies it.
     pub fn deeds(self) -> &'static [Deed] {
         match self {
             Self::Register => {
@@ -116,7 +119,7 @@ impl Deed {
         ('u', Self::Release),
     ];
 
-    /// The letter that it has in links.
+    /// Returns the letter that encodes this kind in links.
     pub fn letter(self) -> char {
         Self::LETTERS.iter().find(|(_, deed)| *deed == self).map_or('r', |(letter, _)| *letter)
     }
@@ -125,28 +128,28 @@ impl Deed {
         Self::LETTERS.iter().find(|(known, _)| *known == letter).map(|(_, deed)| *deed)
     }
 
-    /// What it is done to.
+    /// Returns the data type that this kind of operation applies to.
     pub fn object(self) -> Object {
         let mut all = Object::ALL.into_iter();
         all.find(|object| object.deeds().contains(&self)).unwrap_or_default()
     }
 
-    /// Whether it names a value: locks have none.
+    /// True if the operation has a value. Lock operations have none.
     pub fn has_value(self) -> bool {
         self.object() != Object::Lock
     }
 
-    /// Whether it names the value that it expects.
+    /// True if the operation has an expected value (compare-and-set).
     pub fn has_expected(self) -> bool {
         matches!(self, Self::Swap | Self::Miss)
     }
 
-    /// Whether its value is not what the object holds then, but what comes to it.
+    /// True if the operation's value is added to the object's state instead of replacing it.
     pub fn adds(self) -> bool {
         matches!(self, Self::Append | Self::Add)
     }
 
-    /// Whether its value is an answer.
+    /// True if the operation's value is a result and not an argument.
     pub fn asks(self) -> bool {
         matches!(self, Self::Read | Self::Dequeue)
     }
@@ -169,7 +172,7 @@ impl Item {
     const GREATEST: u32 = 999;
     const LONGEST: usize = 24;
 
-    /// Reads what [`fmt::Display`] writes.
+    /// Parses the output of [`fmt::Display`].
     pub fn read(text: &str) -> Option<Self> {
         if text.is_empty() {
             return Some(Self::Nothing);
@@ -182,7 +185,7 @@ impl Item {
         number.map(Self::Number)
     }
 
-    /// The number, where it is one.
+    /// Returns the value if it is a number.
     pub fn number(&self) -> Option<u32> {
         if let Self::Number(number) = self { Some(*number) } else { None }
     }
@@ -198,13 +201,14 @@ impl fmt::Display for Item {
     }
 }
 
-/// An operation of a client. As text it is `1.w5.10-25`: client 1 wrote 5 from 10 to 25.
+/// An operation of a client. In text form, `1.w5.10-25` means that client 1 wrote 5 between times
+/// 10 and 25.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct OperationView {
     pub client: u32,
     pub start: u32,
-    /// When it returned; null if its outcome is unknown.
+    /// The time at which it returned; null if its outcome is unknown.
     pub end: Option<u32>,
     /// The index of its object.
     pub of: u32,
@@ -213,14 +217,14 @@ pub struct OperationView {
     pub value: Item,
     /// The expected value of a compare-and-set.
     pub expected: Item,
-    /// The same in words.
+    /// A description of the operation.
     pub told: String,
     /// The results with which the history stays linearizable, in increasing order.
     pub may_return: Vec<Item>,
 }
 
 impl OperationView {
-    /// The operation as [`Command::Act`](super::Command::Act) takes it.
+    /// Returns the text form, which [`Command::Act`](super::Command::Act) accepts.
     pub fn text(&self) -> String {
         let Self { client, start, end, of, deed, value, expected, .. } = self;
         let expected = if deed.has_expected() { format!("{expected}-") } else { String::new() };
@@ -230,7 +234,7 @@ impl OperationView {
         format!("{client}.{}{expected}{value}{of}.{start}-{end}", deed.letter())
     }
 
-    /// Reads such a text; nothing if it is none, or if something in it is too large.
+    /// Parses the text form. Returns `None` if it is malformed or a number is out of range.
     pub fn read(text: &str) -> Option<Self> {
         const LATEST: u32 = 9999;
         let mut parts = text.split('.');
@@ -253,14 +257,14 @@ impl OperationView {
             expected: Item::read(expected)?,
             ..Self::default()
         };
-        // Only who asks can be told that there is nothing.
+        // Only a read or dequeue can have the empty value.
         let has_value = operation.value != Item::Nothing || deed.asks() || !deed.has_value();
         let is_forward = operation.end.is_none_or(|end| end >= operation.start);
         (parts.next().is_none() && has_value && is_forward).then_some(operation)
     }
 }
 
-/// What an object is called where there are several.
+/// Returns the letter that names an object in a history with several objects.
 pub fn object_name(object: u32) -> char {
     char::from(b'a' + (object % MOST_OBJECTS) as u8)
 }
@@ -269,7 +273,7 @@ pub fn object_name(object: u32) -> char {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct OrderView {
-    /// Its name in conditions.
+    /// The model's name in conditions.
     pub name: String,
     pub title: String,
     pub status: Status,

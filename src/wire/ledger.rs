@@ -1,5 +1,5 @@
-//! What a protocol shows of all its processes together: who holds what, how far it has come, and the
-//! story of what is going on.
+//! Views that span all processes: the replicated log of each replica, and a text summary of the
+//! protocol's progress.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,19 +7,19 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LedgerView {
-    /// The kind of log, in words.
+    /// The display name of the log.
     pub title: String,
-    /// The stages in order, in words.
+    /// The display names of the stages, in order.
     pub stages: Vec<String>,
     /// The replicas.
     pub holders: Vec<HolderView>,
     /// The entries in order.
     pub rows: Vec<RowView>,
-    /// The place of the entry that is worked on.
+    /// The index of the entry in progress.
     pub focus: Option<u32>,
     /// True if the logs can diverge. They are compared by the terms of their entries.
     pub parts: bool,
-    /// What the protocol calls a term, in words; empty if logs cannot diverge.
+    /// The protocol's word for a term; empty if logs cannot diverge.
     pub number: String,
 }
 
@@ -29,7 +29,7 @@ pub struct LedgerView {
 pub struct HolderView {
     /// The process.
     pub process: u32,
-    /// Its role, in words.
+    /// The display name of its role.
     pub part: String,
     /// True for the leader.
     pub leads: bool,
@@ -37,73 +37,69 @@ pub struct HolderView {
     pub room: (u32, u32),
 }
 
-/// One place of the log.
+/// One log index, across all replicas.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RowView {
-    /// The place.
+    /// The log index.
     pub place: u32,
-    /// What each replica has there, in the order of `holders`.
+    /// Each replica's entry at this index, in the order of `holders`.
     pub cells: Vec<HoldingView>,
 }
 
-/// What one replica has at one place.
+/// One replica's entry at one log index.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct HoldingView {
-    /// The entry in words; null if it has none.
+    /// A description of the entry; null if the replica has none.
     pub what: Option<String>,
-    /// The proposed value in it, for its colour and shape.
+    /// The proposed value in the entry, which determines its colour and shape.
     pub mark: Option<u32>,
     /// The term of the entry, if logs can diverge.
     pub term: Option<u32>,
-    /// How many stages the entry has passed.
+    /// The number of stages that the entry has passed.
     pub stage: u32,
     /// The quorums being gathered: (index of the stage, votes).
     pub votes: Vec<(u32, Gathering)>,
-    /// A remark in words.
+    /// An optional remark for display.
     pub note: Option<String>,
 }
 
-/// What the processes are doing together, as a short text.
+/// A short text summary of the protocol's progress across all processes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct AccountView {
-    /// Its title.
     pub title: String,
-    /// Its parts.
+    /// The sections.
     pub parts: Vec<ChapterView>,
 }
 
-/// A section of an account.
+/// A section of a progress summary.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ChapterView {
-    /// Its heading.
     pub title: String,
-    /// Its lines.
     pub lines: Vec<LineView>,
 }
 
-/// A line of an account.
+/// A line of a progress summary.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LineView {
     /// The process that the line is about.
     pub who: Option<u32>,
-    /// The line.
     pub text: String,
-    /// The proposed value in it, for its colour and shape.
+    /// The proposed value in the line, which determines its colour and shape.
     pub mark: Option<u32>,
 }
 
-/// A quorum that a process is gathering.
+/// The progress of a process towards a quorum.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Gathering {
-    /// The kind of answer, in words.
+    /// The display name of the kind of reply.
     pub title: String,
-    /// The processes that answered.
+    /// The processes that have replied.
     pub have: Vec<u32>,
     /// The size of the quorum.
     pub need: u32,
@@ -111,23 +107,23 @@ pub struct Gathering {
     pub mark: Option<u32>,
 }
 
-/// A story as one protocol plays it.
+/// One protocol's column in a side-by-side comparison of the same scenario.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Telling {
-    /// The protocol, in words.
+    /// The protocol's display name.
     pub title: String,
-    /// As many as every other telling of the story has.
+    /// The scenes. Every run of a comparison has the same number.
     pub scenes: Vec<SceneView>,
 }
 
-/// One moment of a story.
+/// One point in a side-by-side comparison.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SceneView {
-    /// What there is to see.
+    /// The caption.
     pub about: String,
-    /// The link of the run at this moment.
+    /// The link to the run at this point.
     pub link: String,
     pub ledger: LedgerView,
 }

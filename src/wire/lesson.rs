@@ -1,98 +1,95 @@
-//! Lessons as the page reads them: made at build time from `www/lessons/`, fetched when one is
-//! opened. Text is HTML that the build made from Markdown in which HTML is refused.
+//! Lessons, generated at build time from `www/lessons/` and fetched by the page on demand. Texts
+//! are HTML, rendered from Markdown in which raw HTML is rejected.
 
 use serde::{Deserialize, Serialize};
 
-/// The lessons there are.
+/// The list of all lessons.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Lessons {
-    /// In the order in which they are to be read.
+    /// The lessons in reading order.
     pub lessons: Vec<LessonEntry>,
 }
 
-/// A lesson, as a list names it.
+/// An entry of the lesson list.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LessonEntry {
-    /// Its name in links.
+    /// The lesson's name in links.
     pub id: String,
-    /// What it is called.
     pub title: String,
-    /// What it is about, in a sentence.
+    /// A one-sentence summary.
     pub about: String,
-    /// How many minutes it takes.
+    /// The estimated duration, in minutes.
     pub minutes: u32,
-    /// How many beats it has.
+    /// The number of sections.
     pub beats: u32,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Lesson {
-    /// Its name in links.
+    /// The lesson's name in links.
     pub id: String,
-    /// What it is called.
     pub title: String,
-    /// What it is about, in a sentence.
+    /// A one-sentence summary.
     pub about: String,
-    /// How many minutes it takes.
+    /// The estimated duration, in minutes.
     pub minutes: u32,
-    /// Its beats, in order.
+    /// The sections, in order.
     pub beats: Vec<Beat>,
 }
 
-/// One beat: a thought beside a live run.
+/// One section of a lesson: a short text shown next to a live run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Beat {
-    /// Its name within the lesson.
+    /// The section's name within the lesson.
     pub id: String,
-    /// What it is called.
     pub title: String,
-    /// The run that it opens; nothing if it goes on with the one before.
+    /// The run that the section opens; `None` to continue with the previous one.
     pub run: Option<String>,
-    /// The step to which the run plays when the reader goes on.
+    /// The step to which the run plays when the reader continues.
     pub until: Option<u32>,
-    /// What is done to the overlay when the reader goes on: acts with `;` between them.
+    /// The interventions applied to the overlay when the reader continues, separated by `;`.
     pub does: Option<String>,
-    /// The node of the overlay that is chosen when the beat begins.
+    /// The overlay node that is selected when the section begins.
     pub look: Option<u32>,
-    /// What is read first.
+    /// The introductory text.
     pub text: String,
     /// A question to be answered before the run plays.
     pub prediction: Option<Prediction>,
-    /// What is read when the run has played, or that was done.
+    /// The text shown after the run has played or the interventions were applied.
     pub then: Option<String>,
-    /// What the reader is to bring about.
+    /// A task for the reader.
     pub task: Option<Task>,
-    /// The word with which the controls are handed over.
+    /// The text that invites the reader to take over the controls.
     pub yours: Option<String>,
 }
 
-/// A question with answers to choose from.
+/// A multiple-choice question about what the run will do.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Prediction {
     pub question: String,
     pub options: Vec<Choice>,
 }
 
-/// An answer that can be chosen.
+/// An option of a multiple-choice question.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
     pub text: String,
-    /// Whether the run bears it out.
+    /// True if this option is correct.
     pub right: bool,
-    /// What is said to those who chose it.
+    /// The feedback shown after this option is chosen.
     pub reveal: String,
 }
 
-/// Something to bring about, which the engine checks.
+/// A task in a lesson: goals that the reader must reach in a run. The engine checks them.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Task {
-    /// What is to be done.
+    /// The instructions.
     pub text: String,
-    /// What has to hold, all at one step.
+    /// The conditions that must all hold at the same step.
     pub goals: Vec<Goal>,
-    /// How to begin, for those who ask.
+    /// A hint, shown on request.
     pub hint: String,
-    /// A run that shows one way.
+    /// A run that solves the task.
     pub solution: String,
 }
 

@@ -1,8 +1,8 @@
-//! What the page and the engine exchange: plain data, in the words of one language.
+//! The types that the page and the engine exchange: plain data, with texts in one language.
 //!
-//! A [`Request`] carries a [`Command`] to the engine, a [`Response`] brings the [`Answer`] back. The
-//! embed's script interface and the browser tests read the same types. Nothing here computes: whoever
-//! knows this room knows all that the page can know of a run.
+//! A [`Request`] carries a [`Command`] to the engine, and a [`Response`] brings the [`Answer`]
+//! back. The embed's script interface and the browser tests use the same types. The page learns
+//! about a run only through them.
 
 mod command;
 mod curve;

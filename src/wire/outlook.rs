@@ -1,47 +1,49 @@
-//! What a run may still come to, as it is told of.
+//! The valence of a run, in the sense of the FLP proof: the decisions that are still reachable.
 
 use serde::{Deserialize, Serialize};
 
-/// The valence of a run: which value is decided, for each process that may be silent from now on.
+/// The valence of a run: for each process, the value decided if it is silent from now on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Outlook {
-    /// Empty once a process has decided, or if none ever will.
+    /// The possible continuations. Empty once a process has decided, or if none ever will.
     pub futures: Vec<Future>,
-    /// How many fair rounds have passed without a decision. In each, all messages that were in transit at its beginning
-    /// arrived, and every process took a step.
+    /// The number of fair rounds without a decision. In a fair round, every message that was in
+    /// transit at its start arrives and every process takes a step.
     pub rounds: u32,
-    /// The step up to which the run goes on until somebody has to choose who is silent, or a process decides.
+    /// The step at which the silent process must next be chosen, or a process decides.
     pub until: u32,
-    /// True if it is about the next answer of a store instead of a decision.
+    /// True if the values are a store's next response instead of a decision.
     pub is_answer: bool,
-    /// The choice that keeps the run bivalent, as an index of `futures`, if it was asked for and there is one.
+    /// The index in `futures` of the choice that keeps the run bivalent, if it was requested and
+    /// exists.
     pub advice: Option<u32>,
 }
 
-/// The decision if this process is silent and nobody intervenes again.
+/// The decision reached if one process stays silent and there are no further interventions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Future {
     /// The silent process; null if there is none.
     pub silent: Option<u32>,
-    /// The value that is decided first; null if there is no decision for long.
+    /// The first value decided; null if there is no decision within the look-ahead.
     pub value: Option<u32>,
-    /// The interventions that bring it about, as `act` takes them; null if none are needed.
+    /// The interventions that cause this continuation, in the syntax of `act`; null if none are
+    /// needed.
     pub act: Option<String>,
 }
 
-/// What became of the attempt to keep a run undecided, as the proof of FLP's theorem does.
+/// The result of the adversary's attempt to keep a run undecided, as in the FLP proof.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Resisted {
-    /// How often what had been under way for longest was delivered.
+    /// The number of stages completed. Each ends by delivering the oldest pending event.
     pub stages: u32,
-    /// How many steps each process took.
+    /// The number of steps that each process took.
     pub steps: Vec<u32>,
-    /// The most things that were done while something was under way.
+    /// The largest number of steps for which an event stayed pending.
     pub longest_wait: u32,
-    /// What came of it, in words.
+    /// A description of the result.
     pub told: String,
-    /// The first of all that happened, as `act` takes it.
+    /// A prefix of the trace, in the syntax of `act`.
     pub way: String,
 }

@@ -1,4 +1,4 @@
-//! What is asked of an overlay and what is seen of it: plain data, the same for all four.
+//! Commands and views for peer-to-peer overlays. All four overlays use the same types.
 
 use super::{BrokenRule, ParameterView, Status};
 use serde::{Deserialize, Serialize};
@@ -11,102 +11,102 @@ pub const OVERLAY_NAMES: [&str; 4] = ["pastry", "one-hop", "chord", "kademlia"];
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum OverlayCommand {
-    /// Goes on with the work under way, for about so many steps of it: joins, lookups, events.
+    /// Continues the current job for about `budget` units of work (joins, lookups or events).
     Advance { budget: u32 },
-    /// Gives up the work under way: what it did so far stays, and so does the act in the link, cut to
-    /// what was done; tables that are still being built have nothing that could stay, and go on.
+    /// Cancels the current job. Its effects so far remain, and its intervention in the link is
+    /// shortened to match. Building the routing tables has no partial result, so it continues.
     Cancel,
-    /// Asks for everybody's identifiers and places.
+    /// Returns the identifiers and positions of all nodes.
     Outline,
-    /// Asks for all that one node knows.
+    /// Returns the state of one node.
     Look { node: u32 },
-    /// Asks for the four overlays side by side on nodes like these, with so many of a thousand dead:
-    /// work of its own, which leaves the open overlay as it is. `Advance`, or the same again, goes on
-    /// with it, a slice each time, until the answer has no work left; `Cancel` leaves it as it is.
+    /// Compares the four overlays on networks like the open one, which stays unchanged. This is a
+    /// separate job: each `Advance`, or repeating this command, does a slice of it until the answer
+    /// reports no work left. `Cancel` does not affect it.
     Compare {
-        /// How many of a thousand nodes die before the lookups.
+        /// The fraction of nodes that fail before the lookups, in thousandths.
         dead: u16,
         lookups: u32,
-        /// If nodes come and go, how long one is up on average, in seconds; 0 if they are at rest.
+        /// The mean session length under churn, in seconds; 0 for no churn.
         #[serde(default)]
         #[cfg_attr(test, ts(optional, as = "Option<_>"))]
         session: u32,
-        /// How long they come and go, in seconds of virtual time.
+        /// The duration of the churn, in seconds of virtual time.
         #[serde(default)]
         #[cfg_attr(test, ts(optional, as = "Option<_>"))]
         time: u32,
     },
 }
 
-/// What an overlay answers.
+/// The answer to a command for an overlay.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum OverlayAnswer {
-    /// The overlay as it is now.
+    /// The overlay's current state.
     View(Box<OverlayView>),
-    /// Everybody's identifiers and places.
+    /// The identifiers and positions of all nodes.
     Outline(OutlineView),
-    /// All that one node knows.
+    /// The state of one node.
     Node(Box<NodeView>),
-    /// Overlays side by side, and how far that work is.
+    /// The results and progress of a comparison of overlays.
     Compared {
         work: Option<WorkView>,
-        /// How many nodes each of them has.
+        /// The number of nodes in each overlay.
         nodes: u32,
-        /// What was measured so far, an overlay each.
+        /// The measurements so far, one entry per overlay.
         overlays: Vec<ComparedView>,
     },
 }
 
-/// An overlay at the present moment.
+/// The current state of an overlay.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct OverlayView {
     /// The overlay's name in links: `pastry`, `one-hop`, `chord`, `kademlia`.
     pub name: String,
-    /// What it is called.
+    /// The display name.
     pub title: String,
-    /// What there is to see in it.
+    /// A description of the scenario.
     pub about: String,
-    /// The rules of the overlay that are switched off.
+    /// The seeded bugs that are enabled.
     pub broken_rules: Vec<BrokenRule>,
     /// The paper that describes it.
     pub paper: String,
-    /// The link of exactly this: the fragment, `#` included.
+    /// The link to exactly this state: the URL fragment, including `#`.
     pub link: String,
-    /// What is wrong with the link that it was opened by, if only a part of it could be read.
+    /// Warnings about the link that opened the overlay, if only part of it could be read.
     pub warnings: Vec<String>,
     pub parameters: Vec<ParameterView>,
-    /// How many nodes there are, those that are down included.
+    /// The number of nodes, including those that are down.
     pub nodes: u32,
-    /// How many nodes are up.
+    /// The number of nodes that are up.
     pub live: u32,
-    /// A bit per node, the lowest of the first byte first: 1 if it is up.
+    /// A bitmap of the nodes that are up, least significant bit first.
     pub up: Vec<u8>,
-    /// The nodes that drop what they should forward.
+    /// The nodes that drop messages instead of forwarding them.
     pub droppers: Vec<u32>,
-    /// The progress of the job under way, if one takes long.
+    /// The progress of the current job, if it is a long one.
     pub work: Option<WorkView>,
-    /// True if a comparison is under way beside it. `advance` goes on with both.
+    /// True if a comparison is also running. `advance` continues both.
     pub comparing: bool,
     /// Virtual time, in microseconds.
     pub now: u64,
-    /// How many messages and timers were handled.
+    /// The number of messages and timers handled.
     pub events: u64,
-    /// The memory that all routing tables take here, in bytes.
+    /// The simulator's memory for all routing tables, in bytes.
     pub bytes: u64,
-    /// True if there is a gesture to undo.
+    /// True if there is an intervention to undo.
     pub can_undo: bool,
-    /// True if there is a gesture to redo.
+    /// True if there is an intervention to redo.
     pub can_redo: bool,
-    /// The verbs that this overlay knows: `kill`, `move`, ...
+    /// The kinds of intervention that this overlay supports: `kill`, `move`, ...
     pub verbs: Vec<String>,
     /// The properties with their verdicts.
     pub lanes: Vec<LaneView>,
-    /// The last lookup made by hand.
+    /// The last lookup that the user started.
     pub route: Option<RouteView>,
-    /// The present holder of that lookup, if it is forwarded by hand.
+    /// The state of that lookup, if the user forwards it hop by hop.
     pub hand: Option<HandView>,
     /// Statistics of all lookups since the last change.
     pub measured: MeasureView,
@@ -114,7 +114,7 @@ pub struct OverlayView {
     pub samples: Vec<SampleView>,
     /// The slices and units of the ring, in One-Hop.
     pub arcs: Vec<ArcView>,
-    /// The dissemination of the last membership event, where the overlay tells all nodes: who told whom.
+    /// The messages that disseminated the last membership event, in overlays that notify all nodes.
     pub wave: Vec<WaveView>,
     /// The fewest adjacent nodes whose simultaneous failure may break delivery, if the paper gives a bound: half of
     /// `|L|` in Pastry.
@@ -122,12 +122,12 @@ pub struct OverlayView {
 }
 
 impl OverlayView {
-    /// How many nodes do not answer.
+    /// Returns the number of nodes that are down.
     pub fn silent(&self) -> u64 {
         self.nodes.saturating_sub(self.live).into()
     }
 
-    /// The most nodes next to each other around the ring that do not answer.
+    /// Returns the length of the longest sequence of adjacent nodes on the ring that are down.
     pub fn adjacent(&self) -> u64 {
         let nodes = self.nodes as usize;
         let is_up =
@@ -141,25 +141,25 @@ impl OverlayView {
         longest
     }
 
-    /// The lookup that was made last by hand, if it has ended.
+    /// Returns the last lookup that the user started, if it has ended.
     pub fn ended(&self) -> Option<&RouteView> {
         self.route.as_ref().filter(|_| self.hand.as_ref().is_none_or(|hand| hand.over))
     }
 }
 
-/// A lookup that is forwarded by hand.
+/// A lookup that the user forwards hop by hop.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct HandView {
-    /// The node that holds it.
+    /// The node that currently holds the lookup.
     pub at: u32,
-    /// How many digits of the key the holder shares.
+    /// The length of the prefix that this node shares with the key, in digits.
     pub shared: u32,
     /// The next digit of the key.
     pub next: String,
     /// True if the lookup has ended.
     pub over: bool,
-    /// How many hops the overlay itself takes from the same start.
+    /// The number of hops that the overlay's own routing takes from the same start.
     pub usual: u32,
 }
 
@@ -167,11 +167,11 @@ pub struct HandView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct WorkView {
-    /// The job, in words.
+    /// A description of the job.
     pub what: String,
     /// The steps done.
     pub done: u64,
-    /// The steps in all, estimated if the number cannot be known.
+    /// The total number of steps, estimated if it is not known.
     pub total: u64,
     /// True if cancelling keeps what was done.
     pub can_cancel: bool,
@@ -193,14 +193,14 @@ pub struct OutlineView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LaneView {
-    /// Its name in code.
+    /// The property's name in code.
     pub name: String,
-    /// The property, in words.
+    /// The property's display name.
     pub title: String,
     pub status: Status,
-    /// The reason, in a sentence.
+    /// The reason for the verdict, in one sentence.
     pub why: String,
-    /// The act that shows the evidence: `route.3.9f2c...`.
+    /// An intervention that demonstrates the verdict: `route.3.9f2c...`.
     pub witness: Option<String>,
 }
 
@@ -216,13 +216,13 @@ pub struct RouteView {
     pub at: u32,
     /// The bits per digit of identifiers; null if they are not compared by digits.
     pub bits: Option<u32>,
-    /// How many digits of the key the first node shares.
+    /// The length of the prefix that the first node shares with the key, in digits.
     pub shared: u32,
     /// The hops in order.
     pub hops: Vec<HopView>,
     /// The node at which it ended.
     pub end: u32,
-    /// How it ended, in words.
+    /// A description of how it ended.
     pub outcome: String,
     /// True if it ended at the owner of the key.
     pub right: bool,
@@ -230,11 +230,11 @@ pub struct RouteView {
     pub owner: Option<u32>,
     /// The distance travelled, in thousandths of a unit.
     pub travelled: u64,
-    /// The direct distance to where it ended.
+    /// The direct distance from the first node to the last.
     pub direct: u64,
-    /// How many timeouts occurred.
+    /// The number of timeouts.
     pub timeouts: u32,
-    /// How many messages it took, those without an answer included.
+    /// The number of messages, including unanswered ones.
     pub messages: u32,
 }
 
@@ -250,7 +250,8 @@ pub struct HopView {
     pub rule: String,
     /// The rule and its reason, in a sentence.
     pub why: String,
-    /// How many digits of the key the receiver shares, or bits where there are no digits.
+    /// The length of the prefix that the receiver shares with the key, in digits (bits if the
+    /// overlay has no digits).
     pub shared: u32,
     /// The entry that was used in the sender's tables: (table, row, column).
     pub used: Option<(u32, u32, u32)>,
@@ -270,7 +271,7 @@ pub struct NodeView {
     pub place: (u32, u32),
     /// True if it is up.
     pub up: bool,
-    /// Its roles, in words: joined, joining, unit leader, ...
+    /// The display names of its roles: joined, joining, unit leader, ...
     pub roles: Vec<String>,
     /// Its tables, as the paper draws them.
     pub tables: Vec<TableView>,
@@ -282,7 +283,7 @@ pub struct NodeView {
 pub struct TableView {
     /// Its name, as in code: `leaf-set`, `routing-table`, `neighbourhood`, `fingers`, `buckets`, ...
     pub name: String,
-    /// Its name in words.
+    /// The display name.
     pub title: String,
     /// Its purpose, in a sentence.
     pub about: String,
@@ -330,7 +331,7 @@ pub struct EntryView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MeasureView {
-    /// How many there were.
+    /// The number of lookups.
     pub lookups: u64,
     /// Delivered to the owner of the key.
     pub right: u64,
@@ -338,7 +339,7 @@ pub struct MeasureView {
     pub wrong: u64,
     /// Dropped, lost or given up.
     pub failed: u64,
-    /// A histogram: how many lookups took 0, 1, 2, ... hops.
+    /// A histogram: the number of lookups that took 0, 1, 2, ... hops.
     pub hops: Vec<u64>,
     /// The distribution of hops that a paper gives for this setting.
     pub published: Option<PublishedView>,
@@ -346,7 +347,7 @@ pub struct MeasureView {
     pub mean: u64,
     /// The distance travelled relative to the direct one, in thousandths.
     pub stretch: u64,
-    /// How many timeouts occurred.
+    /// The number of timeouts.
     pub timeouts: u64,
     /// The mean number of entries in a node's tables, in thousandths, from a sample.
     pub state: u64,
@@ -360,7 +361,7 @@ pub struct MeasureView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct PublishedView {
-    /// The figure, in words.
+    /// A reference to the figure.
     pub source: String,
     /// The values, in ten thousandths.
     pub values: Vec<u64>,
@@ -370,7 +371,7 @@ pub struct PublishedView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TrafficView {
-    /// The kind, in words.
+    /// The display name of the kind.
     pub kind: String,
     pub messages: u64,
     pub bytes: u64,
@@ -380,7 +381,7 @@ pub struct TrafficView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RateView {
-    /// The role, in words.
+    /// The display name of the role.
     pub role: String,
     pub measured: u64,
     /// The paper's prediction.
@@ -393,7 +394,7 @@ pub struct RateView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SampleView {
-    /// Its end, in microseconds.
+    /// The end of the interval, in microseconds.
     pub until: u64,
     pub lookups: u64,
     /// Lookups that failed or were delivered to another node. In One-Hop, those whose first attempt failed.
@@ -402,11 +403,11 @@ pub struct SampleView {
     pub hops: u64,
     /// Bytes sent by all nodes.
     pub bytes: u64,
-    /// How many nodes were up at its end.
+    /// The number of nodes up at the end of the interval.
     pub live: u32,
 }
 
-/// A unit of a slice of the ring.
+/// A unit of a slice of One-Hop's ring.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ArcView {
@@ -415,7 +416,7 @@ pub struct ArcView {
     pub unit: u32,
     /// Its first node.
     pub first: u32,
-    /// How many nodes it has, up or down.
+    /// The number of its nodes, up or down.
     pub count: u32,
     /// The unit leader.
     pub leader: Option<u32>,
@@ -429,9 +430,9 @@ pub struct ArcView {
 pub struct WaveView {
     pub from: u32,
     pub to: u32,
-    /// When it was sent, in microseconds.
+    /// The send time, in microseconds.
     pub sent: u64,
-    /// When it arrives, in microseconds.
+    /// The arrival time, in microseconds.
     pub arrived: u64,
     /// Its purpose, as in code: `report`, `across`, `to unit`, `keep-alive`.
     pub kind: String,
@@ -443,11 +444,11 @@ pub struct WaveView {
 pub struct ComparedView {
     /// Its name in links.
     pub name: String,
-    /// Its name in words.
+    /// The display name.
     pub title: String,
-    /// A histogram: how many lookups took 0, 1, 2, ... hops.
+    /// A histogram: the number of lookups that took 0, 1, 2, ... hops.
     pub hops: Vec<u64>,
-    /// How many lookups have ended.
+    /// The number of lookups that have ended.
     pub lookups: u64,
     /// The mean number of hops, in thousandths.
     pub mean: u64,
@@ -465,7 +466,7 @@ pub struct ComparedView {
     pub upkeep: u64,
     /// Lookup traffic, in the same unit.
     pub looking: u64,
-    /// The memory that the tables take here, without churn.
+    /// The simulator's memory for the tables without churn, in bytes.
     pub bytes: u64,
     /// The route of the open lookup's key in this overlay.
     pub path: Vec<u32>,

@@ -1,19 +1,19 @@
-//! What travels between a page and its worker: bytes, which cross as one block instead of as
-//! thousands of the browser's objects.
+//! Binary encoding of the messages between the page and its worker. One byte array crosses the
+//! boundary instead of thousands of JavaScript objects.
 //!
-//! The form is [postcard](https://postcard.jamesmunns.com/wire-format)'s: fields in the order in which
-//! they are declared, without their names. So both ends must be of one build, which they are: the page loads
-//! the worker that was built with it.
+//! The format is [postcard](https://postcard.jamesmunns.com/wire-format), which writes fields in
+//! declaration order without names. Both ends must therefore come from the same build. They do,
+//! because the page loads the worker that was built with it.
 
 use serde::{Serialize, de::DeserializeOwned};
 
-/// A request or a response as bytes.
+/// Serializes a request or response.
 pub fn pack(value: &impl Serialize) -> Vec<u8> {
-    // Every length is known and memory is all it takes, so that nothing can be refused.
+    // This cannot fail: every length is known and the output is in memory.
     postcard::to_allocvec(value).unwrap_or_default()
 }
 
-/// The request or the response that was packed; nothing if these bytes are none.
+/// Deserializes a request or response. Returns `None` if the bytes are malformed.
 pub fn unpack<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
     postcard::from_bytes(bytes).ok()
 }

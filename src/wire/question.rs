@@ -1,19 +1,19 @@
-//! What a link asks of whoever opens it, and a solution that is handed in.
+//! Questions and tasks embedded in links, and submitted solutions.
 //!
 //! ```text
-//! asking    = link "&ask=" base64url( lines )  ; the end of a link, which opens as it would without
-//! lines     = ( "?" text *( NL answer ) [ NL "#" ] [ NL "@" step ] [ NL ";" acts ]
-//!           / "!" text NL condition            ; something to bring about, see src/session/condition.rs
-//!             [ NL "~" means ] [ NL "%" hint ] )
-//!             [ NL "*" what the solver signs with ]
-//!             [ NL "=" link NL "<" signature NL ">" answer ]  ; a solution: where the question stood, whose it is
-//!             NL NL                            ; so that one that was cut off is not taken for another
-//! answer    = ( "+" / "-" ) text [ TAB remark ]  ; a right one has the +; with several, all are to be chosen
+//! asking    = link "&ask=" base64url( lines )  ; a suffix that does not change what the link opens
+//! lines     = ( "?" text *( NL answer ) [ NL "#" ] [ NL "@" step ] [ NL ";" interventions ]
+//!           / "!" text NL condition            ; a task, see src/session/condition.rs
+//!             [ NL "~" restrictions ] [ NL "%" hint ] )
+//!             [ NL "*" label of the solver's ID ]
+//!             [ NL "=" link NL "<" ID NL ">" answer ]  ; a solution, with the question's link
+//!             NL NL                            ; a terminator, to detect truncation
+//! answer    = ( "+" / "-" ) text [ TAB remark ]  ; "+" is correct; all correct ones must be chosen
 //! ```
 //!
-//! With `#` the answer is typed: the answers are those that are expected. After the answer the run plays to the step
-//! after `@`, or the acts after `;` are done. The encoding keeps the right answer out of plain sight, and no more:
-//! whoever wants to can read it.
+//! With `#` the answer is typed, and the listed answers are the expected ones. Once the question is
+//! answered, the run plays to the step after `@`, or the interventions after `;` are applied. The
+//! encoding only keeps the correct answer out of plain sight: anyone can decode it.
 
 use super::{Choice, Faults};
 use crate::words::Explain;
@@ -21,66 +21,66 @@ use base64ct::{Base64UrlUnpadded, Encoding};
 use percent_encoding::percent_decode_str;
 use std::borrow::Cow;
 
-/// What stands between a link and its question.
+/// The separator between a link and its question.
 const ASKS: &str = "&ask=";
-/// What the lines of a question end with.
+/// The terminator of an encoded question.
 const END: &str = "\n\n";
-/// The fewest and the most answers of a question.
+/// The minimum and maximum number of options of a question.
 pub const ANSWERS: (usize, usize) = (2, 8);
-/// The most characters of each text.
+/// The maximum length of each text of a question, in characters.
 pub const MOST: usize = 300;
-/// The most characters of a condition, and of acts.
+/// The maximum length of a condition or a list of interventions, in bytes.
 const MOST_CONDITION: usize = 500;
-/// The longest question that is read, in bytes.
+/// The maximum length of an encoded question, in bytes.
 const MAX_LENGTH: usize = 64 * 1024;
 
-/// A question. Its texts are plain text and no HTML, unlike those of lessons.
+/// A question or task in a link. Unlike in lessons, its texts are plain text and not HTML.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
     pub text: String,
     pub asks: Asks,
-    /// What solvers sign their solution with, as in "Your student number".
+    /// The label of the field in which solvers identify themselves, such as "Your student number".
     pub signed: Option<String>,
-    /// Whose solution this is, if it is one.
+    /// The submission, if this link is a solution.
     pub solution: Option<Signature>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Asks {
-    /// Which of the answers is right?
+    /// A multiple-choice or typed question.
     Answers(Answers),
-    /// Something to bring about, which the engine judges.
+    /// A goal to reach in the run, checked by the engine.
     Task(Assignment),
 }
 
-/// Answers to choose from, or to expect from who types one.
+/// The options of a multiple-choice question, or the expected answers of a typed one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answers {
     pub options: Vec<Choice>,
     pub is_typed: bool,
-    /// The step to which the run plays once an answer was given; without one it plays on.
+    /// The step to which the run plays after the answer. With `None` it keeps playing.
     pub until: Option<u32>,
-    /// What is done once an answer was given, with `;` between the acts.
+    /// The interventions applied after the answer, separated by `;`.
     pub does: Option<String>,
 }
 
-/// Something to bring about.
+/// A task: a condition to reach in a run, with restrictions on how.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Assignment {
-    /// The condition under which it is done.
+    /// The condition that solves the task.
     pub condition: String,
     pub means: Means,
     pub hint: Option<String>,
 }
 
-/// What makes the link of a run a solution.
+/// The data that turns a run's link into a submitted solution.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Signature {
-    /// The link at which the question stood.
+    /// The link at which the question was asked.
     pub start: String,
-    /// What its solver signed with; empty if nothing was asked for.
+    /// The solver's name or ID; empty if none was requested.
     pub by: String,
-    /// The numbers of the chosen answers, from 1, or what was typed; empty for a task.
+    /// The numbers of the chosen options (from 1) or the typed text; empty for a task.
     pub answer: String,
 }
 
@@ -93,20 +93,22 @@ impl Signature {
     }
 }
 
-/// What may be done to solve a task. Without limits everything but to change the settings and to search.
+/// Restrictions on how a task may be solved. The default allows everything except changing the
+/// settings and running the model checker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Means {
-    /// Only the timing may be changed: delays, pauses, another order.
+    /// True if only the timing may be changed: delays, pauses and reordering.
     pub only_timing: bool,
-    /// The most crashes.
+    /// The maximum number of crashes.
     pub crashes: Option<u32>,
-    /// The most interventions.
+    /// The maximum number of interventions.
     pub acts: Option<u32>,
-    /// The settings may be changed.
+    /// True if the settings may be changed.
     pub setup: bool,
-    /// The search may be used.
+    /// True if the model checker may be used.
     pub search: bool,
-    /// The task is to write the program, and a search within these faults has to find nothing that it breaks.
+    /// For a programming task: the fault budget within which the model checker must find no
+    /// violation.
     pub program: Option<Faults>,
 }
 
@@ -122,7 +124,7 @@ impl Explain for BadQuestion {
     }
 }
 
-/// A link as it was written: some programs write the `/`, `?` and `=` of an address as `%2F`, `%3F` and `%3D`.
+/// Undoes the percent-encoding that some programs apply to the `/`, `?` and `=` of a URL.
 pub(super) fn unescaped(link: &str) -> Cow<'_, str> {
     let fragment = link.rsplit('#').next().unwrap_or_default();
     match fragment.contains('/') {
@@ -131,12 +133,13 @@ pub(super) fn unescaped(link: &str) -> Cow<'_, str> {
     }
 }
 
-/// A link without its question.
+/// Returns the link without its question.
 pub fn without_question(link: &str) -> &str {
     parted(link).map_or(link, |(link, _)| link)
 }
 
-/// A link and the text of its question, which may be the first of its fields where somebody wrote it by hand.
+/// Splits a link from its encoded question. In a hand-written link the question may be the first
+/// field.
 fn parted(link: &str) -> Option<(&str, &str)> {
     link.split_once(ASKS).or_else(|| link.split_once("?ask="))
 }
@@ -169,7 +172,8 @@ impl Means {
                     let [timeouts, crashes, duplicates] = counts[..] else { return None };
                     means.program = Some(Faults { timeouts, crashes, duplicates, lies: 0 });
                 }
-                // A limit of a later version: who does not know it cannot judge.
+                // A restriction from a newer version. The task cannot be graded without
+                // understanding it.
                 _ => return None,
             }
         }
@@ -178,12 +182,13 @@ impl Means {
 }
 
 impl Answers {
-    /// Whether all right answers are to be chosen, and not the only one.
+    /// True if several options are correct, so that all of them must be chosen.
     pub fn has_several(&self) -> bool {
         !self.is_typed && self.options.iter().filter(|option| option.right).count() > 1
     }
 
-    /// True if these are the places of the right answers: of all if several are right, of one if it is typed.
+    /// True if the options with these indexes are a correct answer. If several are correct, all
+    /// must be chosen, unless the answer is typed.
     pub fn is_right(&self, chosen: &[usize]) -> bool {
         let is_chosen = |place: usize| chosen.contains(&place);
         match self.has_several() {
@@ -192,7 +197,7 @@ impl Answers {
         }
     }
 
-    /// The places of the answers in a signature.
+    /// Returns the indexes of the options in a submitted answer.
     pub fn given(&self, answer: &str) -> Vec<usize> {
         if self.is_typed {
             return self.typed(answer).into_iter().collect();
@@ -202,7 +207,7 @@ impl Answers {
         places.filter(|place| *place < self.options.len()).collect()
     }
 
-    /// The place of the answer that somebody typed, if it is one that was expected.
+    /// Returns the index of the expected answer that matches a typed text.
     pub fn typed(&self, text: &str) -> Option<usize> {
         let text = plain(text);
         self.options.iter().position(|option| plain(&option.text) == text)
@@ -291,23 +296,23 @@ impl Question {
         Self { text: text.to_owned(), asks, signed: None, solution: None }
     }
 
-    /// A task that is done when a condition holds.
+    /// Creates a task that is solved when `condition` holds.
     pub fn task(text: &str, condition: &str) -> Self {
         let condition = condition.to_owned();
         Self::new(text, Asks::Task(Assignment { condition, ..Assignment::default() }))
     }
 
-    /// The question of a link, if it asks one.
+    /// Parses the question in a link, if there is one.
     ///
     /// # Errors
-    /// If it cannot be read.
+    /// Returns an error if the question is malformed or truncated.
     pub fn of_link(link: &str) -> Result<Option<Self>, BadQuestion> {
         let link = unescaped(link);
         let question = parted(&link).map(|(_, text)| Self::read(text).ok_or(BadQuestion));
         question.transpose()
     }
 
-    /// A link that asks this; nothing if something is missing in the question.
+    /// Appends this question to `link`. Returns `None` if the question is incomplete or too long.
     pub fn in_link(self, link: &str) -> Option<String> {
         let Self { text, asks, signed, solution } = self.tidy()?;
         let (mark, mut lines) = match asks {
@@ -323,8 +328,8 @@ impl Question {
         (text.len() <= MAX_LENGTH).then(|| format!("{}{ASKS}{text}", without_question(link)))
     }
 
-    /// The link that is handed in: the run of `way` as the solution of what the link `asked` asks, or the answer
-    /// that was given; nothing if that one asks nothing.
+    /// Builds the link to submit: the run `way`, or the given answer, as a solution of the question
+    /// in `asked`. Returns `None` if `asked` has no question.
     pub fn solution(asked: &str, way: &str, by: &str, answer: &str) -> Option<String> {
         let question = Self::of_link(asked).ok()??;
         let [start, by, answer] = [without_question(asked), by, answer].map(str::to_owned);
@@ -366,7 +371,8 @@ impl Question {
         Self { text: first.to_owned(), asks, signed, solution }.tidy()
     }
 
-    /// The same in texts of one line and bounded length; nothing if something is missing.
+    /// Limits each text to one line of bounded length. Returns `None` if a required part is
+    /// missing.
     fn tidy(self) -> Option<Self> {
         let asks = match self.asks {
             Asks::Answers(answers) => Asks::Answers(answers.tidy()?),
@@ -419,14 +425,15 @@ fn ungrouped(text: &str) -> Option<String> {
     is_number.then(|| format!("{prefix}{}{fraction}{suffix}", integer.replace(separator, "")))
 }
 
-/// A text that means nothing once it is cut: whole on one line, or nothing.
+/// Validates a text that must not be truncated. Returns `None` if it is empty, too long or not a
+/// single line.
 fn whole(text: &str) -> Option<String> {
     let text = text.trim();
     let fits = text.len() <= MOST_CONDITION && !text.chars().any(char::is_control);
     (fits && !text.is_empty()).then(|| text.to_owned())
 }
 
-/// Somebody else's text on one line, without characters that turn the text around them.
+/// Reduces untrusted text to one line of bounded length, without bidirectional control characters.
 fn line(text: &str) -> Option<String> {
     let turns = |c: &char| matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let seen = |c: char| if c.is_control() { ' ' } else { c };

@@ -1,20 +1,19 @@
-//! What many look at and nobody copies.
+//! A shared pointer that is compared by address.
 
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// Something large that is compared by where it lies, not by what it holds.
+/// A reference-counted pointer to a large value. Equality compares the address, not the contents.
 pub struct Shared<T>(Rc<T>);
 
 impl<T> Shared<T> {
-    /// Shares `value`.
     pub fn new(value: T) -> Self {
         Self(Rc::new(value))
     }
 }
 
 impl<T: Clone> Shared<T> {
-    /// What is shared, to be changed: a copy of its own, if somebody else looks at it.
+    /// Returns a mutable reference, cloning the value first if it is shared.
     pub fn make_mut(&mut self) -> &mut T {
         Rc::make_mut(&mut self.0)
     }

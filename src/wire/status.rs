@@ -1,4 +1,4 @@
-//! How properties, processes and events stand, as the page and scripts read it.
+//! Status enums for properties, processes and events, as the page and scripts see them.
 
 use crate::phrase;
 use crate::property::ASSUMPTIONS;
@@ -18,7 +18,7 @@ pub enum Status {
     /// The awaited event has not happened, but still may.
     #[default]
     Pending,
-    /// Violated, whatever follows.
+    /// Violated. No continuation of the run can change that.
     Violated,
     /// The awaited event cannot happen any more under the faults in force.
     Impossible,
@@ -30,12 +30,12 @@ impl Status {
     pub const ALL: [Self; 5] =
         [Self::Holds, Self::Pending, Self::Violated, Self::Impossible, Self::Unknown];
 
-    /// The status of this name.
+    /// Parses a status from its name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|status| status.name() == name)
     }
 
-    /// Its name in scripts and JSON.
+    /// Returns the name used in scripts and JSON.
     pub const fn name(self) -> &'static str {
         match self {
             Status::Holds => "holds",
@@ -46,7 +46,7 @@ impl Status {
         }
     }
 
-    /// Its name in words.
+    /// Returns the display name.
     pub const fn title(self) -> Phrase {
         match self {
             Status::Holds => phrase!("holds", "成立"),
@@ -57,7 +57,8 @@ impl Status {
         }
     }
 
-    /// The word for it on the lane of this name. In Chinese an assumption is not impossible: it fails.
+    /// Returns the display name for the given property. Chinese says that an assumption "fails",
+    /// not that it is impossible.
     pub fn title_on(self, lane: &str) -> Phrase {
         match (self, lane) {
             (Status::Impossible, ASSUMPTIONS) => phrase!("impossible", "不成立"),
@@ -66,7 +67,7 @@ impl Status {
     }
 }
 
-/// Whether a process is running.
+/// The state of a process: up, paused or crashed.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
@@ -86,12 +87,12 @@ pub enum ProcessStatus {
 impl ProcessStatus {
     pub const ALL: [Self; 4] = [Self::Up, Self::Paused, Self::Crashed, Self::Stopped];
 
-    /// Crashed, for now or for ever.
+    /// True if the process has crashed, temporarily or permanently.
     pub const fn is_down(self) -> bool {
         matches!(self, Self::Crashed | Self::Stopped)
     }
 
-    /// Its name in scripts and JSON.
+    /// Returns the name used in scripts and JSON.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Up => "up",
@@ -101,7 +102,7 @@ impl ProcessStatus {
         }
     }
 
-    /// Its name in words.
+    /// Returns the display name.
     pub const fn title(self) -> Phrase {
         match self {
             Self::Up => phrase!("up", "正常"),
@@ -112,14 +113,15 @@ impl ProcessStatus {
     }
 }
 
-/// How a process may fail, from the weakest assumption to the strongest. Each model includes those below it.
+/// The ways in which a process may fail, from the weakest assumption to the strongest. Each model
+/// includes those below it.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum FailureModel {
-    /// Byzantine failures. Crashes erase what the scenario says.
+    /// Byzantine failures. The scenario determines what a crash erases.
     #[default]
     Any,
     Amnesia,
@@ -134,7 +136,7 @@ impl FailureModel {
     pub const ALL: [Self; 6] =
         [Self::Any, Self::Amnesia, Self::Recovery, Self::Omission, Self::Stop, Self::Correct];
 
-    /// Its name in links and scripts.
+    /// Returns the name used in links and scripts.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Any => "any",
@@ -146,7 +148,7 @@ impl FailureModel {
         }
     }
 
-    /// Its name, and what it allows.
+    /// Returns the display name, with a short explanation.
     pub const fn title(self) -> Phrase {
         match self {
             Self::Any => {
@@ -195,7 +197,7 @@ pub enum EventKind {
 }
 
 impl EventKind {
-    /// Its name in scripts and JSON.
+    /// Returns the name used in scripts and JSON.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Start => "start",

@@ -1,9 +1,9 @@
-//! How a run stands to the task of a link, and what an author can ask for.
+//! Results of grading a run against a task, and suggestions for task authors.
 
 use super::Status;
 use serde::{Deserialize, Serialize};
 
-/// Every condition that a task checks, with its state in what is open.
+/// The conditions that a task checks, each with its current state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Checklist {
@@ -13,7 +13,8 @@ pub struct Checklist {
     pub rules: Vec<Check>,
     /// True if the task is solved. Always false for a program task, which needs a search.
     pub solved: bool,
-    /// An explanation of the first broken rule; null if there is none, and for a program task.
+    /// An explanation of the first violated restriction; null if there is none, and for a program
+    /// task.
     pub refused: Option<String>,
 }
 
@@ -22,25 +23,25 @@ pub struct Checklist {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Check {
     pub text: String,
-    /// `holds` if it is met, `pending` if it is not met yet, `violated` for a broken rule.
+    /// `holds` if it is met, `pending` if it is not met yet, `violated` for a violated restriction.
     pub status: Status,
     /// The current value of the quantity that it constrains, if any.
     pub current: Option<u32>,
 }
 
-/// How what is open stands to a task.
+/// The result of grading the open session against a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Attempt {
-    /// True if the task is solved, with nothing that it forbids.
+    /// True if the goal is reached and no restriction is violated.
     pub solved: bool,
-    /// For a task that counts something: (present number, required number).
+    /// For a task that counts: (current number, required number).
     pub progress: Option<(u32, u32)>,
-    /// What was done that the task forbids, in words; null if nothing was.
+    /// A description of the violated restriction; null if there is none.
     pub refused: Option<String>,
-    /// How many interventions were made since the task began.
+    /// The number of interventions since the task began.
     pub acts: u32,
-    /// These interventions by kind: (kind in words, number).
+    /// Those interventions by kind: (display name, count).
     pub means: Vec<(String, u32)>,
     /// For a program that solves its task: the bounds of the search that found no counterexample.
     #[serde(default)]
@@ -51,54 +52,54 @@ pub struct Attempt {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Bounds {
-    /// The result with its bounds, in words.
+    /// A description of the result and its bounds.
     pub told: String,
     /// True if every run within the fault budget was visited; false if the search was cut off.
     pub is_complete: bool,
 }
 
-/// A task as its author could set it: the open run is its solution.
+/// A draft of a task that the open run solves, offered to its author.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Posed {
     /// The link at which the task begins.
     pub start: String,
-    /// How many steps of the run come before the task; of an overlay, how many acts.
+    /// The number of steps before the task begins; for an overlay, the number of interventions.
     pub from: u32,
-    /// The moments at which it could begin: (as in `from`, in words).
+    /// The possible starting points: (value of `from`, description).
     pub begins: Vec<(u32, String)>,
-    /// How many interventions the solution has.
+    /// The number of interventions in the solution.
     pub acts: u32,
-    /// How many of them are crashes.
+    /// The number of crashes among them.
     pub crashes: u32,
-    /// True if they change the timing alone.
+    /// True if the interventions change only the timing.
     pub only_timing: bool,
-    /// What holds now, and can be asked for.
+    /// The conditions that hold now and could serve as goals.
     pub aims: Vec<Aim>,
 }
 
-/// A condition that holds in the open run.
+/// A condition that holds in the open run and could be the goal of a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Aim {
     pub condition: String,
-    /// The condition in words.
+    /// A description of the condition.
     pub title: String,
     /// True if it already holds when the task begins.
     pub at_start: bool,
-    /// True if it also comes about when nobody intervenes.
+    /// True if it also becomes true without any intervention.
     pub by_itself: bool,
 }
 
-/// What the run shows if it goes on by itself.
+/// The outcome of continuing a run without further interventions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Outcome {
-    /// The step at which this is so.
+    /// The step that was reached.
     pub step: u32,
-    /// The decisions and the properties, in words.
+    /// A description of the decisions and verdicts.
     pub told: String,
-    /// The value that was decided, if it is only one.
+    /// The decided value, if there is exactly one.
     pub decided: Option<String>,
     /// The process that decided first.
     pub first: Option<String>,

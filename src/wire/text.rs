@@ -1,6 +1,7 @@
-//! Text files as people save them.
+//! Decoding of text files in UTF-8 and UTF-16.
 
-/// The text of a file: UTF-8, or UTF-16 as some editors on Windows save it. Returns `None` for anything else.
+/// Decodes UTF-8, or UTF-16 with a byte order mark as some Windows editors write it. Returns `None`
+/// for anything else.
 pub fn read_text(bytes: Vec<u8>) -> Option<String> {
     let units = |unit: fn([u8; 2]) -> u16| {
         let pairs = bytes.chunks_exact(2).skip(1).map(move |pair| unit([pair[0], pair[1]]));

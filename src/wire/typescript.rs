@@ -1,5 +1,6 @@
-//! Writes `embed/embed.d.ts`: the hand-written types of the element, then those of everything that a
-//! [`Command`] or an [`Answer`] holds. `BIVALENT_BLESS=1` writes the file, otherwise it is compared.
+//! Generates `embed/embed.d.ts`: the hand-written types of the custom element, then every type
+//! reachable from a [`Command`] or an [`Answer`]. With `BIVALENT_BLESS=1` the file is written;
+//! otherwise it is compared.
 
 use crate::{Answer, Command};
 use std::{collections::BTreeMap, env, fs};
@@ -7,7 +8,7 @@ use ts_rs::{Config, TS, TypeVisitor};
 
 const ELEMENT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../embed/element.d.ts");
 const PACKAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../embed/embed.d.ts");
-/// The longest line of a declaration.
+/// The maximum line length of a declaration.
 const WIDTH: usize = 100;
 
 #[test]
@@ -36,7 +37,7 @@ const HEAD: &str = "\
 // Generated from element.d.ts and the Rust types of src/wire/.
 ";
 
-/// Types and all that they mention, by name.
+/// TypeScript declarations of the visited types and their dependencies, by name.
 struct Declarations {
     config: Config,
     texts: BTreeMap<String, String>,
@@ -73,7 +74,7 @@ impl TypeVisitor for Declarations {
     }
 }
 
-/// A type of ts-rs, which writes all on one line, with a member or an alternative a line where it is long.
+/// Formats a one-line type from ts-rs. A long type gets one member or alternative per line.
 fn layout(text: &str, indent: usize) -> String {
     let space = " ".repeat(indent);
     let fits = |line: &str| !line.contains('\n') && indent + line.len() <= WIDTH;
@@ -93,7 +94,7 @@ fn layout(text: &str, indent: usize) -> String {
     if fits(&line) { line } else { format!("{{\n{}{space}}}", lines.collect::<String>()) }
 }
 
-/// A member of an object with its comment, without needless quotes around its name.
+/// Formats an object member with its comment, removing needless quotes around its name.
 fn member(text: &str, indent: usize) -> String {
     let comment_and_member = text.strip_prefix("/**").and_then(|text| text.split_once("*/"));
     let (docs, text) = match comment_and_member {
@@ -104,7 +105,7 @@ fn member(text: &str, indent: usize) -> String {
     format!("{docs}{}: {}", name.trim_matches('"'), layout(value, indent))
 }
 
-/// A comment of ts-rs on one line, if it has only one.
+/// Formats a doc comment from ts-rs. A single-line comment stays on one line.
 fn comment(text: &str, indent: usize) -> String {
     let space = " ".repeat(indent);
     let lines = text.lines().map(|line| line.trim().trim_start_matches(['/', '*']).trim());
@@ -116,7 +117,7 @@ fn comment(text: &str, indent: usize) -> String {
     }
 }
 
-/// The parts of a type between separators that are in no bracket and no comment.
+/// Splits a type at the separators that are outside brackets and comments.
 fn split(text: &str, separator: char) -> Vec<&str> {
     let (mut parts, mut start, mut depth, mut is_comment) = (Vec::new(), 0, 0, false);
     for (at, c) in text.char_indices() {

@@ -1,4 +1,4 @@
-//! What a person is shown: plain data, in the words of one language.
+//! Responses of the engine and views of a run: plain data, with texts in one language.
 
 use super::command::Clocks;
 use super::curve::CurveView;
@@ -17,19 +17,19 @@ use serde::{Deserialize, Serialize};
 /// The answer to a [`Request`](super::Request).
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Response {
-    /// The number of the request.
+    /// The ID of the request.
     pub id: u32,
     pub answer: Answer,
-    /// What the run's log has that the sender of the request lacks.
+    /// The events of the run's log that the requester does not have yet.
     pub news: Option<News>,
 }
 
-/// How a command changed the log of the run that is shown.
+/// An incremental update of the page's copy of the event log.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct News {
-    /// The first step that may have changed: events known from there on no longer hold.
+    /// The first step that may have changed. Cached events from this step on are stale.
     pub changed: Option<u32>,
-    /// The missing events around the present step.
+    /// The missing events around the current step.
     pub events: Events,
 }
 
@@ -38,15 +38,15 @@ pub struct News {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum Answer {
-    /// The run at its present step.
+    /// The run at its current step.
     View(Box<View>),
-    /// Events that were asked for.
+    /// The requested events.
     Events(Events),
     /// The protocols and their scenarios.
     Gallery(Gallery),
     /// The run after stepping until a condition held.
     Ran {
-        /// The run as it is now.
+        /// The run at the step where it stopped.
         view: Box<View>,
         met: bool,
     },
@@ -58,7 +58,7 @@ pub enum Answer {
     Searched(Box<Searched>),
     /// The valence of the run.
     Outlook(Outlook),
-    /// How many of the reruns violated the property.
+    /// The number of reruns, and of those that violated the property.
     Retried { violated: u32, runs: u32 },
     /// A row of the table of failure models; null after the last one.
     Failures(Option<FailureRow>),
@@ -66,38 +66,38 @@ pub enum Answer {
     Comparison(Box<Comparison>),
     /// Message counts by sender and receiver.
     Matrix(Matrix),
-    /// One story under two protocols; empty if the run has none beside it.
+    /// The same scenario under two protocols; empty if the run has no counterpart.
     SideBySide(Vec<super::Telling>),
-    /// The tree of branches, to be kept.
+    /// The serialized tree of branches, to be saved.
     Kept(String),
     /// A run's space-time diagram, as SVG text.
     Drawing(String),
-    /// The run's link in the form that was asked for: the fragment, `#` included.
+    /// The run's link in the requested form: the URL fragment, including `#`.
     Link(String),
     /// The run as a file.
     File(File),
     /// The state of each condition.
     Judged(Vec<Judgement>),
-    /// How what is open stands to a task.
+    /// The result of grading a task.
     Attempted(Attempt),
     /// The conditions of a task.
     Checklist(Checklist),
-    /// The tasks of which what is open would be a solution.
+    /// The tasks that the open session would solve.
     Posed(Box<Posed>),
-    /// What the run shows if it goes on by itself.
+    /// The outcome of continuing without further interventions.
     Outcome(Outcome),
     /// The answer of an overlay: its view, if it was opened or changed.
     Overlay(OverlayAnswer),
-    /// A history of operations as it is now.
+    /// The open history of operations.
     Lab(Box<LabView>),
     /// Done, without a result.
     Nothing,
-    /// The mistakes in a program, which changed nothing.
+    /// The diagnostics of a program that was rejected. Nothing changed.
     Mistakes(Vec<MistakeView>),
-    /// The command could not be carried out; nothing changed. Scripts get a rejected promise instead.
+    /// The command failed and changed nothing. Scripts get a rejected JavaScript `Promise` instead.
     #[cfg_attr(test, ts(skip))]
     Error {
-        /// What is wrong and what to do, in words.
+        /// The error message.
         message: String,
     },
 }
@@ -111,7 +111,7 @@ pub struct File {
     /// The media type.
     pub media: String,
     pub content: Content,
-    /// What to know about it, in words.
+    /// A remark to show to the user.
     pub remark: Option<String>,
 }
 
@@ -126,7 +126,7 @@ pub enum Content {
 }
 
 impl Content {
-    /// The bytes of the file.
+    /// Returns the content as bytes.
     pub fn bytes(&self) -> &[u8] {
         match self {
             Self::Text(text) => text.as_bytes(),
@@ -135,35 +135,35 @@ impl Content {
     }
 }
 
-/// The state of a condition.
+/// The result of evaluating a condition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Judgement {
     /// True if it holds.
     pub met: bool,
-    /// For a condition that counts something: (present number, required number).
+    /// For a condition that counts: (current number, required number).
     pub progress: Option<(u32, u32)>,
 }
 
-/// A run at one step.
+/// The state of a run at one step, as the page displays it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct View {
     /// The protocol's name in links.
     pub protocol: String,
-    /// The lesson about it, by name.
+    /// The name of the lesson about this protocol.
     pub lesson: Option<String>,
-    /// What the run is called.
+    /// The run's display name.
     pub title: String,
-    /// What there is to see in it.
+    /// A description of the scenario.
     pub about: String,
-    /// The same story under another protocol.
+    /// The same scenario under another protocol.
     pub beside: Option<Beside>,
-    /// The rules of the algorithm that are switched off.
+    /// The seeded bugs that are enabled.
     pub broken_rules: Vec<BrokenRule>,
-    /// The built-in scenario that it began as.
+    /// The built-in scenario that the run started from.
     pub scenario: Option<String>,
-    /// The program of a protocol that a visitor wrote.
+    /// The program, if the protocol is user-written.
     pub program: Option<ProgramView>,
     /// The step that is shown.
     pub step: u32,
@@ -187,7 +187,7 @@ pub struct View {
     pub processes: Vec<ProcessView>,
     /// The messages in transit. Of very many, only the next to arrive and those that are held.
     pub messages: Vec<MessageView>,
-    /// How many messages are in transit, unlisted ones included.
+    /// The number of messages in transit, including unlisted ones.
     pub under_way: u32,
     /// The links that the protocol uses, (from, to); empty if each process sends to all others.
     pub topology: Vec<(u32, u32)>,
@@ -197,9 +197,10 @@ pub struct View {
     pub quality: QualityView,
     /// The links that have a quality of their own.
     pub links: Vec<LinkView>,
-    /// True if nothing happens by itself, so that messages can be drawn anywhere in the run.
+    /// True for a manual run: nothing happens by itself, so the user can draw messages anywhere in
+    /// it.
     pub by_hand: bool,
-    /// The clocks whose timestamps stand at the events.
+    /// The clocks whose timestamps are shown at events.
     pub clocks: Clocks,
     /// The minimum latency of a link, in microseconds.
     pub base: u64,
@@ -209,17 +210,17 @@ pub struct View {
     pub jitter: u32,
     /// True if links are FIFO.
     pub fifo: bool,
-    /// What happened in this step, in one sentence.
+    /// A one-sentence description of this step.
     pub happened: String,
     /// The branches in the order in which they were made.
     pub branches: Vec<BranchView>,
-    /// True if there is a gesture to undo.
+    /// True if there is an intervention to undo.
     pub can_undo: bool,
-    /// True if there is a gesture to redo.
+    /// True if there is an intervention to redo.
     pub can_redo: bool,
-    /// The link of exactly this run at this step: the fragment, `#` included.
+    /// The link to exactly this run and step: the URL fragment, including `#`.
     pub link: String,
-    /// What to know about this run: an intervention that did not apply, a link of another version.
+    /// Warnings, such as an intervention that did not apply or a link from another version.
     pub warnings: Vec<String>,
     /// The notes that the link carries.
     pub notes: Vec<Note>,
@@ -229,31 +230,31 @@ pub struct View {
     pub inputs: Vec<InputView>,
     /// The timing model as in a link: `timed`, `async`, `gst.300`.
     pub schedule: String,
-    /// The timing model in words.
+    /// A description of the timing model.
     pub schedule_title: String,
-    /// What a crash erases, as in a link: `stable.lost.kept.lost`.
+    /// The crash semantics (which state a crash erases), as in a link: `stable.lost.kept.lost`.
     pub crashes: String,
-    /// What a crash erases, in words.
+    /// A description of the crash semantics.
     pub crashes_title: String,
-    /// The kinds of messages in the run so far: (as in code, in words).
+    /// The kinds of message in the run so far: (name in code, display name).
     pub kinds: Vec<(String, String)>,
     /// The names of proposed values, by number; empty if they are shown as numbers.
     pub values: Vec<String>,
-    /// The Byzantine behaviours that a process can be given: (as in a link, in words). Empty if the protocol has no
-    /// Byzantine faults.
+    /// The Byzantine behaviours that a process can be given: (name in links, display name). Empty
+    /// if the protocol has no Byzantine faults.
     pub conducts: Vec<(String, String)>,
-    /// How many Byzantine processes are tolerated, if the protocol has such faults.
+    /// The number of Byzantine processes tolerated, if the protocol has such faults.
     pub tolerated: Option<u32>,
     /// The replicated log, if the protocol has one.
     pub ledger: Option<LedgerView>,
-    /// What the processes are doing together, if the protocol tells it.
+    /// A summary of the protocol's progress, if it provides one.
     pub account: Option<AccountView>,
-    /// A measure over time, if a property is about one.
+    /// A time series, if a property bounds one.
     pub curve: Option<CurveView>,
 }
 
 impl View {
-    /// How many messages are under way that are not listed.
+    /// Returns the number of messages in transit that are not in `messages`.
     pub fn unlisted(&self) -> usize {
         (self.under_way as usize).saturating_sub(self.messages.len())
     }
@@ -262,18 +263,18 @@ impl View {
         self.processes.iter().find(|process| process.id == id)
     }
 
-    /// A message under way by its name.
+    /// Finds a message in transit by its ID.
     pub fn message(&self, id: &str) -> Option<&MessageView> {
         self.messages.iter().find(|message| message.id == id)
     }
 
-    /// A process's name, also of one that is not in the view.
+    /// Returns a process's display name, even if the process is not in the view.
     pub fn name(&self, id: u32) -> String {
         self.process(id).map_or_else(|| format!("p{id}"), |process| process.name.clone())
     }
 }
 
-/// The next step.
+/// A preview of the next step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Coming {
@@ -292,11 +293,11 @@ pub struct Coming {
 }
 
 impl Coming {
-    /// How long the step is shown when a run plays at normal speed, in milliseconds. Virtual time does
-    /// not count: steps arranged by hand all happen at one moment, and a reader follows events.
+    /// Returns the duration of the step in playback at normal speed, in milliseconds. Virtual time
+    /// is ignored: manually ordered steps all have the same time, and viewers follow events.
     pub fn duration(&self) -> u32 {
         match (self.violates, self.matters, self.process) {
-            // Whoever watches is to see what leads to it.
+            // Slow down, so that the viewer sees what causes the violation.
             (true, ..) => 1500,
             (_, true, _) => 500,
             (_, false, Some(_)) => 200,
@@ -306,25 +307,26 @@ impl Coming {
     }
 }
 
-/// A rule of the algorithm that is switched off. What happens in such a run says nothing against the algorithm.
+/// A seeded bug: a rule of the algorithm that is deliberately disabled. A violation in such a run
+/// is not a flaw of the algorithm.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct BrokenRule {
-    /// The rule in a sentence: `Rule broken: promises are not written to disk`.
+    /// A one-sentence description: `Rule broken: promises are not written to disk`.
     pub title: String,
-    /// The parameter that switches it off.
+    /// The parameter that enables the bug.
     pub parameter: String,
-    /// The value of that parameter that restores it.
+    /// The value of that parameter that restores the correct algorithm.
     pub restored: String,
 }
 
-/// A title and the rules that are broken, for a place that has one line for both.
+/// Joins a title and the enabled seeded bugs into one line.
 pub fn heading(title: &str, broken_rules: &[BrokenRule]) -> String {
     let rules = broken_rules.iter().map(|rule| rule.title.as_str());
     std::iter::once(title).chain(rules).collect::<Vec<_>>().join(" · ")
 }
 
-/// Link quality as it is set. Probabilities are in thousandths.
+/// The configured quality of a network link. Probabilities are in thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct QualityView {
@@ -338,7 +340,7 @@ pub struct QualityView {
     pub slow: u32,
 }
 
-/// One direction of a link.
+/// One direction of a network link.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LinkView {
@@ -346,7 +348,6 @@ pub struct LinkView {
     pub from: u32,
     /// The receiver.
     pub to: u32,
-    /// How well it works.
     pub quality: QualityView,
 }
 
@@ -354,20 +355,20 @@ pub struct LinkView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Lane {
-    /// Its name in scripts: `agreement`.
+    /// The property's name in scripts: `agreement`.
     pub name: String,
-    /// Its name in words.
+    /// The property's display name.
     pub title: String,
     pub verdict: Status,
-    /// The verdict in words.
+    /// The verdict's display name.
     pub verdict_title: String,
-    /// The reason, in a sentence.
+    /// The reason for the verdict, in one sentence.
     pub why: String,
     /// The evidence: steps that prove the verdict.
     pub witness: Vec<u32>,
     /// The changes of the verdict: (first step, verdict).
     pub strip: Vec<(u32, Status)>,
-    /// The history of operations that it judges, as a link under which it can be edited.
+    /// A link that opens the checked history of operations in the history editor.
     pub history: Option<String>,
 }
 
@@ -380,7 +381,7 @@ pub struct ProcessView {
     /// Its name.
     pub name: String,
     pub status: ProcessStatus,
-    /// Its status in words.
+    /// The display name of its status.
     pub status_title: String,
     /// Its horizontal position, 0 to 1000.
     pub x: i32,
@@ -400,19 +401,19 @@ pub struct ProcessView {
     pub stable: Vec<Field>,
     /// Its pending timers.
     pub timers: Vec<TimerView>,
-    /// The possible outcomes of its next random choice, in words; empty if it makes none.
+    /// Descriptions of the possible outcomes of its next random choice; empty if it makes none.
     pub choices: Vec<String>,
     /// The quorum that it is gathering.
     pub gathering: Option<Gathering>,
     /// The value that it decided.
     pub decided: Option<u32>,
-    /// If it will crash during its next event: after how many effects.
+    /// If it will crash during its next event: the number of effects that happen before the crash.
     pub doomed: Option<u32>,
     /// Its failure model.
     pub fails: FailureModel,
     /// True if it is or was Byzantine. No property covers it.
     pub traitor: bool,
-    /// Its present Byzantine behaviour: (as in a link, in words).
+    /// Its current Byzantine behaviour: (name in links, display name).
     pub conduct: Option<(String, String)>,
     /// The messages that it can replay, the oldest first.
     pub seen: Vec<Memento>,
@@ -422,27 +423,27 @@ pub struct ProcessView {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Memento {
-    /// Its name: `2-4`.
+    /// The message ID: `2-4`.
     pub id: String,
     /// The sender.
     pub from: u32,
     /// The receiver.
     pub to: u32,
-    /// Its kind in words.
+    /// The display name of its kind.
     pub title: String,
-    /// Its content in words.
+    /// A description of its content.
     pub text: String,
 }
 
-/// A part of a message that a Byzantine sender can forge.
+/// A field of a message that a Byzantine sender can forge.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Part {
     /// Its name in links.
     pub name: String,
-    /// Its name in words.
+    /// The display name.
     pub title: String,
-    /// Its present value, if that is a number.
+    /// Its current value, if that is a number.
     pub value: Option<u32>,
     /// The values that it can take, by number; empty if it takes any number.
     pub options: Vec<String>,
@@ -450,15 +451,15 @@ pub struct Part {
     pub sealed: Option<u32>,
 }
 
-/// A labelled value.
+/// A labelled value of a process's state.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Field {
-    /// Its label, in words.
+    /// The label.
     pub name: String,
-    /// Its present value.
+    /// The current value.
     pub value: String,
-    /// The proposed value in it, for its colour and shape.
+    /// The proposed value in it, which determines its colour and shape.
     pub mark: Option<u32>,
     /// True if this step changed it.
     pub changed: bool,
@@ -470,11 +471,11 @@ pub struct Field {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TimerView {
-    /// Its name: `2-4`.
+    /// The timer ID: `2-4`.
     pub id: String,
-    /// Its purpose, in words.
+    /// A description of its purpose.
     pub title: String,
-    /// When it fires, in microseconds.
+    /// The time at which it fires, in microseconds.
     pub due: u64,
 }
 
@@ -482,7 +483,7 @@ pub struct TimerView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageView {
-    /// Its name: `2-4`.
+    /// The message ID: `2-4`.
     pub id: String,
     /// The sender.
     pub from: u32,
@@ -490,27 +491,27 @@ pub struct MessageView {
     pub to: u32,
     /// Its kind, as in code: `prepare`.
     pub kind: String,
-    /// Its kind in words.
+    /// The display name of its kind.
     pub title: String,
-    /// Its content in words.
+    /// A description of its content.
     pub text: String,
     /// The proposed value that it carries.
     pub mark: Option<u32>,
-    /// When it was sent, in microseconds.
+    /// The send time, in microseconds.
     pub sent: u64,
-    /// When it arrives, in microseconds.
+    /// The arrival time, in microseconds.
     pub due: u64,
-    /// True if it is held back by hand.
+    /// True if an intervention holds it back.
     pub held: bool,
     /// The step that sent it.
     pub sent_step: u32,
-    /// True if a Byzantine process forged it or sent it out of turn.
+    /// True if a Byzantine process forged it or sent it outside the protocol.
     pub forged: bool,
-    /// What can be forged in it, if its sender is Byzantine.
+    /// The fields that can be forged, if its sender is Byzantine.
     pub parts: Vec<Part>,
 }
 
-/// Events of one branch.
+/// Consecutive events of one branch.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Events {
@@ -518,11 +519,11 @@ pub struct Events {
     pub branch: u32,
     /// The step of the first event in the list.
     pub from: u32,
-    /// The events, one a step.
+    /// The events, one per step.
     pub events: Vec<EventView>,
 }
 
-/// An event: what happened in one step.
+/// The event of one step.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct EventView {
@@ -531,9 +532,9 @@ pub struct EventView {
     /// Virtual time, in microseconds.
     pub time: u64,
     pub kind: EventKind,
-    /// Where it happened.
+    /// The process at which it happened.
     pub process: Option<u32>,
-    /// The event in a sentence.
+    /// A one-sentence description.
     pub text: String,
     /// The message that arrived or was lost.
     pub received: Option<Passage>,
@@ -543,7 +544,7 @@ pub struct EventView {
     pub decided: Option<u32>,
     /// The value that the process proposed.
     pub proposed: Option<u32>,
-    /// Why the process ignored it.
+    /// The reason why the process ignored the event, if it did.
     pub ignored: Option<String>,
     /// Its direct predecessors in the happened-before order: the last step of the same process, and the one that sent
     /// the message.
@@ -562,11 +563,11 @@ pub struct EventView {
     pub turned: Vec<u32>,
 }
 
-/// A message at its sender or receiver.
+/// A message as part of a send or receive event.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Passage {
-    /// Its name: `2-4`.
+    /// The message ID: `2-4`.
     pub id: String,
     /// The sender.
     pub from: u32,
@@ -574,15 +575,15 @@ pub struct Passage {
     pub to: u32,
     /// Its kind, as in code.
     pub kind: String,
-    /// Its content in words.
+    /// A description of its content.
     pub text: String,
     /// The proposed value that it carries.
     pub mark: Option<u32>,
     /// The step that sent it.
     pub sent_step: u32,
-    /// Why it was lost at this end, in words, if it was.
+    /// The reason why it was lost at this end, if it was.
     pub lost: Option<String>,
-    /// True if a Byzantine process forged it or sent it out of turn.
+    /// True if a Byzantine process forged it or sent it outside the protocol.
     pub forged: bool,
 }
 
@@ -592,9 +593,9 @@ pub struct Passage {
 pub struct Comparison {
     /// The last step that they have in common; null if they begin differently.
     pub same_until: Option<u32>,
-    /// The one.
+    /// The first branch.
     pub left: Side,
-    /// The other.
+    /// The second branch.
     pub right: Side,
 }
 
@@ -609,7 +610,7 @@ pub struct Side {
     pub step: u32,
     /// Virtual time at that step, in microseconds.
     pub time: u64,
-    /// How many messages were sent.
+    /// The number of messages sent.
     pub messages: u64,
     /// The properties with their verdicts at that step.
     pub lanes: Vec<Lane>,
@@ -623,7 +624,7 @@ pub struct Side {
 pub struct Matrix {
     /// The step.
     pub step: u32,
-    /// The kinds of messages: (as in code, in words).
+    /// The kinds of message: (name in code, display name).
     pub kinds: Vec<(String, String)>,
     /// The cells that are not empty.
     pub cells: Vec<Cell>,
@@ -631,19 +632,19 @@ pub struct Matrix {
     pub tariff: Option<TariffView>,
 }
 
-/// Message complexity: how many messages a request takes without faults.
+/// Message complexity: the number of messages per request in a run without faults.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TariffView {
-    /// By kind: (index in `kinds`, formula, value of the formula here).
+    /// For each kind of message: (index in `kinds`, formula, value of the formula in this run).
     pub prices: Vec<(u32, String, u32)>,
     /// The formula of the total.
     pub formula: String,
-    /// How many requests were made up to this step.
+    /// The number of requests up to this step.
     pub requests: u32,
 }
 
-/// The messages of one kind from one process to another.
+/// Counts of the messages of one kind from one process to another.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Cell {
@@ -653,13 +654,13 @@ pub struct Cell {
     pub to: u32,
     /// An index in `kinds`.
     pub kind: u32,
-    /// How many were sent, without duplicates made by the network.
+    /// The number sent, excluding duplicates made by the network.
     pub sent: u32,
-    /// How many arrived, duplicates included.
+    /// The number delivered, including duplicates.
     pub delivered: u32,
-    /// How many were lost, duplicates included.
+    /// The number lost, including duplicates.
     pub lost: u32,
-    /// The total size of their contents.
+    /// The total size of their contents, in bytes.
     pub bytes: u64,
 }
 
@@ -669,11 +670,11 @@ pub struct Cell {
 pub struct BranchView {
     /// Its number.
     pub id: u32,
-    /// The branch that it grew from.
+    /// The branch that it forked from.
     pub parent: Option<u32>,
-    /// The step at which it left its parent.
+    /// The step at which it forked.
     pub at: u32,
-    /// Its interventions, in words.
+    /// A description of its interventions.
     pub title: String,
     /// Its known length.
     pub steps: u32,
@@ -681,19 +682,19 @@ pub struct BranchView {
     pub current: bool,
 }
 
-/// Another run that tells the same story.
+/// A run of the same scenario under another protocol.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Beside {
-    /// Its protocol, in words.
+    /// The protocol's display name.
     pub protocol: String,
-    /// What it is called.
+    /// The run's display name.
     pub title: String,
     /// Its link.
     pub link: String,
 }
 
-/// A note at a step.
+/// A user's note attached to a step.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Note {
@@ -703,12 +704,12 @@ pub struct Note {
     pub text: String,
 }
 
-/// The topic of a parameter, by which they are grouped.
+/// The group under which a parameter is listed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ParameterGroup"))]
 #[serde(rename_all = "lowercase")]
 pub enum Group {
-    /// What people change most, whatever its topic.
+    /// The most frequently changed parameters, of any topic.
     Basics,
     #[default]
     Algorithm,
@@ -720,7 +721,7 @@ pub enum Group {
 }
 
 impl Group {
-    /// All of them, in the order in which they are shown.
+    /// All groups, in display order.
     pub const ALL: [Self; 7] = [
         Self::Basics,
         Self::Algorithm,
@@ -731,7 +732,7 @@ impl Group {
         Self::Churn,
     ];
 
-    /// Its name in words.
+    /// Returns the display name.
     pub const fn title(self) -> Phrase {
         match self {
             Self::Basics => phrase!("Basics", "基本设置"),
@@ -745,29 +746,29 @@ impl Group {
     }
 }
 
-/// The program that the processes run, if it can be read and changed.
+/// The editable program that the processes run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ProgramView {
     pub source: String,
-    /// What keeps it from running.
+    /// The errors that prevent it from running.
     pub mistakes: Vec<MistakeView>,
-    /// Probable mistakes that do not keep it from running.
+    /// Probable errors that do not prevent it from running.
     #[serde(default)]
     pub warnings: Vec<MistakeView>,
-    /// The first and the last line that the last step ran, from 1.
+    /// The first and last line (from 1) that the last step executed.
     pub ran: Option<(u32, u32)>,
 }
 
-/// A mistake in a program.
+/// An error or warning in a user-written program.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MistakeView {
-    /// From 1.
+    /// The line, counted from 1.
     pub line: u32,
-    /// From 1, in characters.
+    /// The column in characters, counted from 1.
     pub column: u32,
-    /// What is wrong, and what to write instead.
+    /// The message, with a suggested fix.
     pub text: String,
 }
 
@@ -777,16 +778,16 @@ pub struct MistakeView {
 pub struct ParameterView {
     /// Its name in links.
     pub name: String,
-    /// Its name in words.
+    /// The display name.
     pub title: String,
-    /// Its effect, in words.
+    /// A description of its effect.
     pub help: String,
     pub group: Group,
     /// Its value as in a link.
     pub value: String,
     /// Its default value.
     pub usual: String,
-    /// The allowed values: (as in a link, in words); empty for a number.
+    /// The allowed values: (name in links, display name). Empty for a number.
     pub options: Vec<(String, String)>,
     /// True for a switch: `options` has its two values, off first.
     pub flag: bool,
@@ -794,20 +795,20 @@ pub struct ParameterView {
     pub low: u64,
     /// The maximum, for a number.
     pub high: u64,
-    /// True if its number is in thousandths, which people read and type in percent.
+    /// True if the number is in thousandths. It is displayed and typed as a percentage.
     pub per_mille: bool,
     /// True for a text.
     pub text: bool,
 }
 
 impl ParameterView {
-    /// That it is set to a value, in words.
+    /// Formats the parameter with a value for display: `title: value`.
     pub fn set_to(&self, value: &str, language: Language) -> String {
         let (title, value) = (&self.title, self.words(value));
         say!(language, "{title}: {value}", "{title}：{value}")
     }
 
-    /// One of its values as people read it.
+    /// Formats a value of this parameter for display.
     pub fn words(&self, value: &str) -> String {
         let option = self.options.iter().find(|(name, _)| name == value);
         match (option, value.parse::<u64>()) {
@@ -818,15 +819,15 @@ impl ParameterView {
     }
 }
 
-/// A request that a process accepts.
+/// A kind of client request that a process accepts.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct InputView {
     /// Its verb in links: `propose`.
     pub name: String,
-    /// Its name in words.
+    /// The display name.
     pub title: String,
-    /// The label of its argument, in words, if it takes one.
+    /// The label of its argument, if it takes one.
     pub number: Option<String>,
     /// The maximum of its argument.
     pub high: u32,
@@ -835,7 +836,7 @@ pub struct InputView {
 }
 
 impl InputView {
-    /// True if it has the process send a message to the one that its number names.
+    /// True if the request makes the process send a message to the process in its argument.
     pub fn is_send(&self) -> bool {
         self.is_process && self.name == "send"
     }
@@ -845,7 +846,7 @@ impl InputView {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Gallery {
-    /// The first scenarios for newcomers: (protocol, scenario).
+    /// The scenarios recommended for newcomers: (protocol, scenario).
     pub start: Vec<(String, String)>,
     /// The protocols.
     pub protocols: Vec<ProtocolView>,
@@ -857,22 +858,22 @@ pub struct Gallery {
     pub subjects: Vec<Subject>,
 }
 
-/// A topic that people search for.
+/// A topic in the gallery's search index.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Subject {
     /// Its names and abbreviations in both languages, in lower case.
     pub names: Vec<String>,
-    /// What shows it: names of protocols, or `protocol/scenario`.
+    /// The runs that illustrate it: protocol names, or `protocol/scenario`.
     pub runs: Vec<String>,
     /// The lessons about it, by name.
     pub lessons: Vec<String>,
-    /// If it is not in the gallery: that, and what comes closest, in words.
+    /// If the gallery does not cover the topic: a note that says so and names the closest match.
     pub missing: Option<String>,
 }
 
 impl Gallery {
-    /// Whatever can be opened.
+    /// Returns all entries: protocols, histories and overlays.
     pub fn all(&self) -> impl Iterator<Item = &ProtocolView> {
         self.protocols.iter().chain([&self.histories]).chain(&self.overlays)
     }
@@ -884,7 +885,7 @@ impl Gallery {
 pub struct ProtocolView {
     /// Its name in links.
     pub name: String,
-    /// Its name in words.
+    /// The display name.
     pub title: String,
     /// Its purpose, in a sentence.
     pub about: String,
@@ -892,26 +893,26 @@ pub struct ProtocolView {
     pub paper: String,
     /// Its scenarios.
     pub scenarios: Vec<ScenarioView>,
-    /// Its papers' places in the tour of the field.
+    /// Its papers' entries in the timeline of the field.
     pub milestones: Vec<MilestoneView>,
-    /// The link of a program that does the same and lacks one idea, for who wants to write it.
+    /// The link to an exercise: the protocol as a user-written program with one idea left out.
     pub exercise: Option<String>,
 }
 
-/// A paper's place in the history of the field.
+/// A paper in the timeline of the field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MilestoneView {
     pub year: u32,
-    /// What the paper asked or found, in a sentence.
+    /// The paper's question or result, in one sentence.
     pub idea: String,
     /// Its authors and its title.
     pub paper: String,
-    /// What shows it.
+    /// The lesson or run that illustrates it.
     pub play: Play,
 }
 
-/// Something to play.
+/// The lesson or link that a milestone opens.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
@@ -928,19 +929,19 @@ pub enum Play {
 pub struct ScenarioView {
     /// Its name in scripts.
     pub name: String,
-    /// Its name in words.
+    /// The display name.
     pub title: String,
-    /// What there is to see, in a sentence.
+    /// A one-sentence description.
     pub about: String,
-    /// The idea that it illustrates, in words.
+    /// The idea that it illustrates.
     pub idea: String,
-    /// Its link, at its beginning: the fragment, `#` included.
+    /// The link to its first step: the URL fragment, including `#`.
     pub link: String,
-    /// The step at which it shows what is expected.
+    /// The step at which the expected verdicts hold.
     pub until: u32,
-    /// The verdicts that are expected there.
+    /// The verdicts expected at that step.
     pub expect: Vec<Expectation>,
-    /// The rules of the algorithm that are switched off: (parameter, value), as in a link.
+    /// The seeded bugs that are enabled: (parameter, value), as in a link.
     pub broken: Vec<(String, String)>,
 }
 
@@ -950,7 +951,7 @@ pub struct ScenarioView {
 pub struct Expectation {
     /// The property's name in scripts.
     pub lane: String,
-    /// The property's name in words.
+    /// The property's display name.
     pub title: String,
     pub verdict: Status,
 }

@@ -1,11 +1,11 @@
-//! Languages, and how a sentence is said in each.
+//! Localization: the two languages, and helpers that format text in them.
 //!
-//! A sentence stands in the room that says it, in both languages side by side: the compiler
-//! refuses one that lacks a language, and nothing is looked up or parsed at run time.
+//! Each text is written in the module that uses it, in both languages side by side. A missing
+//! translation is a compile error, and nothing is looked up or parsed at run time.
 
 use serde::{Deserialize, Serialize};
 
-/// A language of the page.
+/// A language of the user interface.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Language {
@@ -17,7 +17,8 @@ pub enum Language {
 }
 
 impl Language {
-    /// What stands between two sentences: Chinese stops carry their own space.
+    /// Returns the separator between sentences: empty in Chinese, whose punctuation includes the
+    /// space.
     pub fn gap(self) -> &'static str {
         match self {
             Self::English => " ",
@@ -26,7 +27,7 @@ impl Language {
     }
 }
 
-/// A fixed piece of text in every language.
+/// A static text in both languages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Phrase {
     pub en: &'static str,
@@ -34,7 +35,7 @@ pub struct Phrase {
 }
 
 impl Phrase {
-    /// The text in `language`.
+    /// Returns the text in `language`.
     pub const fn say(&self, language: Language) -> &'static str {
         match language {
             Language::English => self.en,
@@ -43,7 +44,7 @@ impl Phrase {
     }
 }
 
-/// A [`Phrase`]: `phrase!("crash", "崩溃")`.
+/// Creates a [`Phrase`]: `phrase!("crash", "崩溃")`.
 #[macro_export]
 macro_rules! phrase {
     ($en:literal, $zh:literal $(,)?) => {
@@ -51,7 +52,8 @@ macro_rules! phrase {
     };
 }
 
-/// A sentence with what is in scope put in: `say!(language, "{p} decided {v}", "{p} 决定了 {v}")`.
+/// Like `format!`, with one format string per language:
+/// `say!(language, "{p} decided {v}", "{p} 决定了 {v}")`.
 #[macro_export]
 macro_rules! say {
     ($language:expr, $en:literal, $zh:literal $(,)?) => {
@@ -62,12 +64,12 @@ macro_rules! say {
     };
 }
 
-/// An error that can be told in every language. In English it is the error's own text.
+/// An error with a message in both languages. The English one is its `Display` text.
 pub trait Explain: ToString {
-    /// What is wrong and what is possible, in Chinese.
+    /// Returns the error message in Chinese.
     fn chinese(&self) -> String;
 
-    /// What is wrong and what is possible.
+    /// Returns the error message in `language`.
     fn explain(&self, language: Language) -> String {
         match language {
             Language::English => self.to_string(),
@@ -76,28 +78,28 @@ pub trait Explain: ToString {
     }
 }
 
-/// The beginning of a text that may be hostile, to be quoted in an error.
+/// Truncates untrusted text to 40 characters, for quoting in an error message.
 pub fn clip(text: &str) -> String {
     text.chars().take(40).collect()
 }
 
-/// Up to so many items are named one by one; of more the first few, and how many there are besides.
+/// The longest list that is written in full. Longer ones are abbreviated.
 const MANY: usize = 12;
 
-/// So many are named of many.
+/// The number of items that an abbreviated list shows.
 const NAMED: usize = 4;
 
-/// Items in a row: `p1, p2 and p3`; of many `p1, p2, p3, p4 and 20 more`.
+/// Joins items with "and": `p1, p2 and p3`. A long list becomes `p1, p2, p3, p4 and 20 more`.
 pub fn list(language: Language, items: impl IntoIterator<Item = impl ToString>) -> String {
     joined(items, language, "和", " and ")
 }
 
-/// Items to pick from: `p1, p2 or p3`.
+/// Joins items with "or": `p1, p2 or p3`.
 pub fn one_of(language: Language, items: impl IntoIterator<Item = impl ToString>) -> String {
     joined(items, language, "或", " or ")
 }
 
-/// Parts of a thousand as a percentage, without its sign.
+/// Formats thousandths as a percentage, without the percent sign.
 pub fn percent(thousandths: impl Into<u64>) -> String {
     let thousandths = thousandths.into();
     match (thousandths / 10, thousandths % 10) {
@@ -106,7 +108,7 @@ pub fn percent(thousandths: impl Into<u64>) -> String {
     }
 }
 
-/// A whole number with a comma between thousands.
+/// Formats an integer with commas as thousands separators.
 pub fn grouped(value: u64) -> String {
     let digits = value.to_string();
     let mut text = String::new();
@@ -119,15 +121,15 @@ pub fn grouped(value: u64) -> String {
     text
 }
 
-/// What stands where there is nothing.
+/// The placeholder for a missing value.
 const NOTHING: &str = "–";
 
-/// Something, or a dash.
+/// Formats the value, or returns a dash for `None`.
 pub fn or_dash(something: Option<impl ToString>) -> String {
     something.map_or_else(|| NOTHING.to_owned(), |it| it.to_string())
 }
 
-/// Items with `between` between them, or a dash if there are none.
+/// Joins items with a separator, or returns a dash if there are none.
 pub fn row(items: impl IntoIterator<Item = String>, between: &str) -> String {
     let row = items.into_iter().collect::<Vec<_>>().join(between);
     or_dash(Some(row).filter(|row| !row.is_empty()))
@@ -153,7 +155,7 @@ fn joined(
     }
 }
 
-/// One after the other, with a space where a Chinese character and a Latin one would meet.
+/// Concatenates two texts, with a space where a Chinese and a Latin character would meet.
 pub fn spaced(left: &str, right: &str) -> String {
     let (last, first) = (left.chars().next_back(), right.chars().next());
     let meet = last.zip(first).is_some_and(|(a, b)| a.is_ascii() != b.is_ascii());

@@ -1,7 +1,7 @@
-//! Several questions and tasks behind one link, in order.
+//! Worksheets: an ordered list of questions and tasks in one link.
 //!
 //! ```text
-//! worksheet = "#v1/sheet?of=" packed( title *( NL link ) )  ; each link asks something, or is the solution of it
+//! worksheet = "#v1/sheet?of=" packed( title *( NL link ) )  ; each link is a question or a solution
 //! ```
 
 use super::fragment::{Fragment, pack, unpack};
@@ -9,23 +9,23 @@ use super::question::{BadQuestion, Question};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 const NAME: &str = "sheet";
-/// The most tasks of a worksheet.
+/// The maximum number of tasks in a worksheet.
 pub const MOST_TASKS: usize = 50;
-/// The most characters of a title.
+/// The maximum length of a title, in characters.
 const MOST_TITLE: usize = 100;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Worksheet {
     pub title: String,
-    /// Their links, `#` included.
+    /// The links of the tasks, including `#`.
     pub tasks: Vec<String>,
 }
 
 impl Worksheet {
-    /// The worksheet of a link; `None` if the link leads to something else.
+    /// Parses a worksheet link. Returns `None` for other links.
     ///
     /// # Errors
-    /// If it cannot be read whole.
+    /// Returns an error if the worksheet is malformed or truncated.
     pub fn of_link(link: &str) -> Result<Option<Self>, BadQuestion> {
         let Some(fragment) = Fragment::read(link).ok().filter(|it| it.name() == NAME) else {
             return Ok(None);
@@ -37,11 +37,12 @@ impl Worksheet {
         Self { title, tasks: lines.collect() }.checked().map(Some).ok_or(BadQuestion)
     }
 
-    /// The link of the worksheet; nothing if it has no task, too many, or one that asks nothing.
+    /// Returns the worksheet's link, or `None` if it has no tasks, too many, or a link without a
+    /// question.
     pub fn link(self) -> Option<String> {
         let Self { title, tasks } = self.checked()?;
         let mut text = [title].into_iter().chain(tasks).collect::<Vec<_>>().join("\n");
-        // Programs that find addresses in a text leave out punctuation at their end.
+        // Programs that detect URLs in text drop trailing punctuation.
         while pack(&text).ends_with(['_', '-']) {
             text.push('\n');
         }
@@ -57,7 +58,7 @@ impl Worksheet {
         }
     }
 
-    /// Reads the names of built-in exercises from an address with such a query and without a fragment.
+    /// Reads the names of built-in exercises from a URL that has such a query and no fragment.
     pub fn names_in_address(address: &str) -> Option<Vec<String>> {
         let address = address.trim().trim_end_matches('#');
         let (_, query) = address.split_once('?').filter(|_| !address.contains('#'))?;

@@ -1,4 +1,4 @@
-//! The same protocol code in another model checker, which our own search has to agree with.
+//! Runs Bivalent's protocol code in stateright, as an independent reference for the model checker.
 
 use bivalent::run::{Protocol, Scenario};
 use bivalent::sim::{Configuration, Context, Effect, Effects, Process, ProcessId};
@@ -7,7 +7,7 @@ use stateright::{Checker, Expectation, Model};
 use std::borrow::Cow;
 use std::fmt::Debug;
 
-/// A process as an actor.
+/// Adapts a process to a stateright actor.
 #[derive(Clone)]
 struct Host<P>(P, Context);
 
@@ -58,15 +58,15 @@ where
     }
 }
 
-/// What came of a search.
+/// The result of a stateright search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Counted {
     pub configurations: usize,
     pub agrees: bool,
 }
 
-/// Visits every configuration that messages alone lead to, breadth first and in so many threads; `decision` reads what a
-/// process decided.
+/// Visits every configuration reachable by message deliveries alone, breadth first on `threads`
+/// threads. `decision` returns a process's decided value.
 pub fn exhaust<P: Protocol + Default, D: PartialEq + Debug + 'static>(
     scenario: &Scenario,
     threads: usize,

@@ -1,20 +1,20 @@
-//! Sweeps over many seeds, for every test that makes one.
+//! A helper that runs a check on many seeds.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// How often each thing happened, by its name.
+/// Event counts, by name.
 pub type Sums<Name> = BTreeMap<Name, u64>;
 
-/// How many seeds are played at once.
+/// The number of threads.
 const WORKERS: usize = 2;
 
-/// The most failures that are told.
+/// The maximum number of failures reported.
 const TOLD: usize = 10;
 
-/// The same seeds for everybody, so many from 0 on, unless `BIVALENT_SEED_START` and `BIVALENT_SWEEP`
-/// ask for others and for another number of them.
+/// Returns the seeds `0..default_count`, unless `BIVALENT_SEED_START` and `BIVALENT_SWEEP` override
+/// the start and the count.
 fn seeds(usual: u64) -> Range<u64> {
     let asked = |name| {
         let text = std::env::var(name).ok()?;
@@ -24,8 +24,8 @@ fn seeds(usual: u64) -> Range<u64> {
     start..start + asked("BIVALENT_SWEEP").unwrap_or(usual)
 }
 
-/// Plays every seed, and fails if `play` finds anything wrong. How many seeds there were, and what
-/// happened in them.
+/// Calls `play` for every seed, and panics if any call fails. Returns the number of seeds and the
+/// total event counts.
 pub fn sweep<Name: Ord + Send>(
     usual: u64,
     play: impl Fn(u64, &mut Sums<Name>) -> Result<(), String> + Sync,
@@ -61,7 +61,7 @@ pub fn sweep<Name: Ord + Send>(
     (total, sums)
 }
 
-/// Does something; if it panics, what it says.
+/// Calls `action`, and converts a panic into an error with its message.
 pub fn attempt<T>(deed: impl FnOnce() -> T) -> Result<T, String> {
     catch_unwind(AssertUnwindSafe(deed)).map_err(|cause| {
         let text = cause.downcast_ref::<String>().map(String::as_str);

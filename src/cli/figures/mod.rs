@@ -1,4 +1,5 @@
-//! `figures`: figures of the papers, run and printed beside the papers' values.
+//! `figures`: reproduces figures from the papers and prints measured and published values side by
+//! side.
 
 mod plot;
 
@@ -13,23 +14,23 @@ use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// Only the figures whose names begin so: `chord`, `chord-figure-10a`, `one-hop`
+    /// Only the figures whose names start with NAME: `chord`, `chord-figure-10a`, `one-hop`
     #[arg(value_name = "NAME")]
     name: Option<String>,
-    /// Writes a plot of each as SVG into this folder
+    /// Writes an SVG plot of each figure into this folder
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// As little as still decides, instead of as much as the papers did
+    /// Runs the smallest experiments that are still conclusive, instead of the papers' full sizes
     #[arg(long)]
     small: bool,
-    /// The seed of every draw
+    /// Random seed
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
     format: Format,
 }
 
-/// Runs the figures, and says where they are too far from the papers'.
+/// Runs the experiments and reports where they differ from the papers by more than the tolerance.
 pub fn figures(arguments: &Arguments, language: Language) -> Outcome {
     let prefix = arguments.name.as_deref().unwrap_or_default();
     let size = if arguments.small { Size::Small } else { Size::Whole };
@@ -75,7 +76,7 @@ fn decimal(value: i64) -> String {
     format!("{sign}{whole}.{part:04}")
 }
 
-/// The same for people, without zeros at the end.
+/// Like `decimal`, but without trailing zeros.
 fn short(value: i64) -> String {
     let text = decimal(value);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()

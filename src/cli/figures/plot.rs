@@ -1,20 +1,20 @@
-//! A figure as SVG: a panel a column, what was measured as dots on a line, or as bars where the rows
-//! have names, and the source's values as hollow diamonds, so that where they meet a dot sits in a
-//! diamond. How it was run and what to know about it stands below.
+//! Plots a figure as SVG, with one panel per column.
+//!
+//! Measurements are dots on a line, or bars if the rows have names. Published values are hollow
+//! diamonds, so a dot inside a diamond shows agreement. The setup and notes are printed below.
 
 use bivalent_validation::papers::{Cell, Figure, Over, Row, Table};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::fmt::Write;
 
-/// The size of a panel, and of the margins in which its axes are labelled.
+/// The size of a panel, and the margins that hold its axis labels.
 const PANEL: (f64, f64) = (380.0, 260.0);
 const MARGIN: (f64, f64, f64, f64) = (64.0, 34.0, 16.0, 46.0); // left, top, right, bottom
-/// Panels in a row.
 const ACROSS: usize = 3;
-/// The title, the source and the legend above the panels.
+/// The height of the title, source and legend above the panels.
 const HEAD: f64 = 84.0;
-/// A line of text below them, and the room beside it.
+/// The line height and side margin of the text below the panels.
 const LINE: f64 = 17.0;
 const SIDE: f64 = 16.0;
 
@@ -27,11 +27,11 @@ text { font: 12px system-ui, sans-serif; fill: var(--ink) }
 .bar { fill: var(--line); fill-opacity: .75 } .line { fill: none; stroke: var(--line); stroke-width: 1.5 } .dot { fill: var(--line) }
 .mark { fill: none; stroke: var(--mark); stroke-width: 1.5 }";
 
-/// The whole figure.
+/// Renders a figure as SVG.
 pub fn svg(figure: &Figure, table: &Table, language: Language) -> String {
     let columns = table.columns.len().max(1);
     let (across, down) = (columns.min(ACROSS), columns.div_ceil(ACROSS));
-    // A single panel is as wide as two: a title needs room.
+    // A single panel has double width, so that the title fits.
     let wide = if columns == 1 { 2.0 * PANEL.0 } else { PANEL.0 };
     let width = wide * across as f64;
     let told = std::iter::once(&figure.setup).chain(&table.notes);
@@ -76,11 +76,11 @@ fn has_source(table: &Table) -> bool {
     table.rows.iter().flat_map(|row| &row.cells).any(|cell| cell.paper.is_some())
 }
 
-/// A text in lines of so many pixels: about as many as its letters take.
+/// Wraps text into lines of `width` pixels, using estimated character widths.
 fn lines(words: &str, width: f64) -> Vec<String> {
     let mut lines = vec![String::new()];
     let mut taken = 0.0;
-    // Chinese breaks anywhere, the rest between words.
+    // Chinese may break anywhere, other text only between words.
     for word in words.split_inclusive(|letter: char| letter == ' ' || !letter.is_ascii()) {
         let needed: f64 = word.chars().map(|c| if c.is_ascii() { 6.4 } else { 12.0 }).sum();
         if taken + needed > width {
@@ -93,7 +93,7 @@ fn lines(words: &str, width: f64) -> Vec<String> {
     lines
 }
 
-/// One column over the rows.
+/// The plot of one table column.
 struct Panel<'a> {
     rows: &'a [Row],
     column: usize,
@@ -116,7 +116,7 @@ impl<'a> Panel<'a> {
         let cells = rows.iter().filter_map(|row| row.cells.get(column));
         let values = cells.flat_map(|cell| [cell.measured, cell.paper]).flatten().map(value);
         let (mut x, mut y) = (range(places), range(values));
-        // Nothing is where the axis begins, unless all values lie close together far above it.
+        // The y axis starts at zero, unless all values are clustered far above it.
         y.0 = if y.0 > 0.6 * y.1 { y.0 - (y.1 - y.0) * 0.3 } else { y.0.min(0.0) };
         y.1 += (y.1 - y.0) * 0.06;
         for (low, high) in [(&mut x.0, &mut x.1), (&mut y.0, &mut y.1)] {
@@ -154,7 +154,7 @@ impl<'a> Panel<'a> {
         }
     }
 
-    /// A bar for each row, with its name, and its value behind it.
+    /// Draws one bar per row, labelled with its name and value.
     fn bars(&self, out: &mut String, language: Language) {
         let (left, right) = (self.corner.0 + SIDE, self.corner.0 + self.wide - 84.0);
         let each = (PANEL.1 - 40.0) / self.rows.len().max(1) as f64;
@@ -204,7 +204,7 @@ impl<'a> Panel<'a> {
     }
 }
 
-/// Where a row lies on its axis.
+/// Returns a row's position on the x axis.
 fn place(at: u64, over: Over) -> f64 {
     match over {
         Over::Magnitude(_) => (at.max(1) as f64).log2(),
@@ -223,7 +223,7 @@ fn range(values: impl Iterator<Item = f64>) -> (f64, f64) {
     if low > high { (0.0, 1.0) } else { (low, high) }
 }
 
-/// Round numbers between two values: four or so.
+/// Returns about four round tick values between `low` and `high`.
 fn ticks((low, high): (f64, f64)) -> Vec<f64> {
     let rough = (high - low) / 4.0;
     let power = 10_f64.powf(rough.log10().floor());
@@ -233,7 +233,7 @@ fn ticks((low, high): (f64, f64)) -> Vec<f64> {
     (first..).map(|nth| nth as f64 * step).take_while(|&tick| tick <= high).collect()
 }
 
-/// A label: thousands and millions by letter, and no more decimals than are needed.
+/// Formats a label, with `k` and `M` suffixes and without trailing zeros.
 fn number(value: f64) -> String {
     let (scaled, unit) = match value.abs() {
         size if size >= 1e6 => (value / 1e6, "M"),
@@ -249,7 +249,7 @@ fn number(value: f64) -> String {
     format!("{text}{unit}")
 }
 
-/// The source's value.
+/// Draws the diamond that marks a published value.
 fn mark(out: &mut String, (x, y): (f64, f64)) {
     let top = y - 6.0;
     let _ = write!(out, "<path class=\"mark\" d=\"M{x:.1} {top:.1}l6 6l-6 6l-6 -6z\"/>");
@@ -297,7 +297,7 @@ mod tests {
         assert_eq!(drawn.matches("<circle").count(), 4);
         assert_eq!(drawn.matches("class=\"mark\"").count(), 1);
         assert!(!drawn.contains("NaN") && !drawn.contains("inf"));
-        // A table without rows is a picture too.
+        // An empty table also renders.
         let empty = svg(figure, &Table { rows: Vec::new(), ..table }, Language::Chinese);
         assert!(!empty.contains("NaN") && !empty.contains("inf"));
     }

@@ -1,4 +1,4 @@
-//! Finds equal solutions, over all files.
+//! Finds identical solutions across all files.
 
 use super::Mark;
 use super::names::canonical;
@@ -12,7 +12,7 @@ const MAX_NAMED: usize = 8;
 /// The maximum length of `sameAs` in JSON, which would otherwise grow with the square of a group.
 const MAX_LISTED: usize = 100;
 
-/// Groups equal solutions, and remarks on links that several students handed in.
+/// Groups identical solutions, and flags links that several students submitted.
 pub fn compare(marks: &mut [Mark], language: Language) {
     let mut ways: BTreeMap<(Option<usize>, &str), Vec<usize>> = BTreeMap::new();
     for (nth, mark) in marks.iter().enumerate().filter(|(_, mark)| !mark.way.is_empty()) {

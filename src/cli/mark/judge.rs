@@ -1,4 +1,4 @@
-//! One link that was handed in: whether it solves what it was asked, and how.
+//! Grades one submitted link against its task.
 
 use bivalent_playground::task::{Deeds, judge};
 use bivalent_playground::{Link, Opened};
@@ -11,9 +11,9 @@ use serde::Serialize;
 use sha2::{Digest, Sha256};
 use std::sync::Arc;
 
-/// The longest run that is judged, in steps: so a file of a thousand hostile links ends.
+/// The longest run that is graded, in steps. It bounds the time that hostile links can take.
 const MOST_STEPS: u32 = 20_000;
-/// The most work for the overlay of a link, in pieces of 100,000 steps.
+/// The work limit for an overlay link, in batches of 100,000 steps.
 const MOST_PIECES: u32 = 50;
 
 const CUT: Phrase = phrase!(
@@ -34,13 +34,13 @@ const TOO_LONG: Phrase = phrase!(
 );
 const NOT_MET: Phrase = phrase!("The run ends before it is done.", "运行结束时任务尚未完成。");
 
-/// How a link stands.
+/// The outcome of grading a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Result {
     Solved,
     NotSolved,
-    /// It is no solution, or none that can be read.
+    /// The link is not a solution, or cannot be read.
     Unread,
 }
 
@@ -54,18 +54,18 @@ impl Result {
     }
 }
 
-/// What a link came to.
+/// The grade of a link, with details.
 #[derive(Clone, Debug)]
 pub struct Judged {
     pub result: Result,
-    /// What it is a solution of, and where that began.
+    /// The task that the link answers, and the task's starting link.
     pub task: Option<(Question, String)>,
     pub steps: u32,
     pub acts: u32,
     pub means: Vec<(String, u32)>,
-    /// The answer that was given, in words.
+    /// The given answer, as text.
     pub answer: String,
-    /// What was done, written in one way: the same for the same solution.
+    /// A canonical form of the solution, which is equal for identical solutions.
     pub way: Arc<str>,
     pub why: Option<String>,
 }
@@ -78,7 +78,8 @@ impl Judged {
     }
 }
 
-/// The signature of a link, and a hash of everything else in it. Links with the same hash are judged alike.
+/// Returns a link's signature and a hash of the rest of it. Links with the same hash get the same
+/// grade.
 pub fn identify(link: &str) -> (String, [u8; 32]) {
     let mut question = Question::of_link(link);
     let solution = question.as_mut().ok().and_then(|it| it.as_mut()?.solution.as_mut());
@@ -86,7 +87,7 @@ pub fn identify(link: &str) -> (String, [u8; 32]) {
     (signed, Sha256::digest(format!("{question:?} {}", without_question(link))).into())
 }
 
-/// Judges a link.
+/// Grades a link.
 pub fn link(link: &str, language: Language) -> Judged {
     let unread = |why: Phrase| Judged::unread(why.say(language).to_owned());
     let question = match Question::of_link(link) {
@@ -119,7 +120,7 @@ pub fn link(link: &str, language: Language) -> Judged {
             let steps = if let Opened::Run(run) = &opened { run.at() } else { 0 };
             let limit =
                 if let Opened::Run(run) = &opened { run.memory_limit(language) } else { None };
-            // Judging a program would run it to the limit a second time.
+            // Grading a program would run it to the limit a second time.
             let mut attempt = match limit.is_some() && task.means.program.is_some() {
                 true => Attempt::default(),
                 false => judge(task, &start, &mut opened, language)?,
@@ -145,12 +146,12 @@ pub fn link(link: &str, language: Language) -> Judged {
     judged
 }
 
-/// The program of a link without comments.
+/// Returns a link's program without its comments.
 fn program(link: &str) -> Option<String> {
     own::bare(Link::read(link).ok()?.scenario.settings.text(&own::CODE))
 }
 
-/// Opens a link whose run is not too long; otherwise the error is empty.
+/// Opens a link. The error is an empty string if the run is too long.
 fn open(link: &str) -> std::result::Result<Opened, String> {
     if Link::read(link).is_ok_and(|link| link.scenario.at > MOST_STEPS) {
         return Err(String::new());
@@ -167,7 +168,7 @@ fn open(link: &str) -> std::result::Result<Opened, String> {
     Ok(opened)
 }
 
-/// What somebody signed with that stands in another row, or in none.
+/// Describes a signature that belongs to the student in another `line`, or to no student.
 pub fn of_somebody_else(line: Option<&str>, signed: &str, language: Language) -> String {
     match line {
         Some(line) => say!(

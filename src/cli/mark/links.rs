@@ -16,7 +16,7 @@ const MAX_LAYERS: usize = 8;
 const BREAKS: [&str; 8] =
     ["<wbr>", "<wbr/>", "<wbr />", "\u{ad}", "\u{200b}", "\u{200c}", "\u{2060}", "\u{feff}"];
 
-/// The content of a link.
+/// The kind of content in a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A solution, or a worksheet with at least one.
@@ -27,14 +27,14 @@ pub enum Kind {
     Other,
 }
 
-/// A link from its `#` on.
+/// A link found in text, starting at its `#`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
     pub link: Arc<str>,
     pub kind: Kind,
 }
 
-/// The distinct links in a text.
+/// Returns the distinct links in `text`.
 pub fn find(text: &str) -> Vec<Found> {
     if !text.contains("v1") {
         return text.split_whitespace().find_map(built_in_sheet).into_iter().collect();
@@ -56,7 +56,7 @@ fn built_in_sheet(word: &str) -> Option<Found> {
     Some(Found { link: link.into(), kind: Kind::Task })
 }
 
-/// True if a text has a solution.
+/// True if `text` contains a solution link.
 pub fn has_solution(text: &str) -> bool {
     find(text).iter().any(|found| found.kind == Kind::Solution)
 }

@@ -1,15 +1,4 @@
-//! `mark`: solutions that were handed in, each replayed and judged.
-//!
-//! | file | what it holds |
-//! |---|---|
-//! | `workbook` | Excel files as rows |
-//! | `table` | rows as students with their links |
-//! | `titles` | the meaning of column titles |
-//! | `links` | the links in a cell |
-//! | `judge` | one link |
-//! | `names` | the student that a signature belongs to |
-//! | `copies` | equal solutions |
-//! | `totals` | solved tasks per student |
+//! `mark`: grades submitted solutions by replaying each one.
 
 mod copies;
 mod judge;
@@ -40,21 +29,22 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// The most bytes that are taken from a file.
+/// The maximum number of bytes read from a file.
 const MAX_FILE_BYTES: u64 = 256 * 1024 * 1024;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The solutions: links, one a line, or a table (CSV or .xlsx) as learning platforms export it; - for standard input
+    /// The submissions: one link per line, or a table (CSV or .xlsx) exported by a learning
+    /// platform; - for standard input
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
-    /// The link of the task or the worksheet that was set; solutions of anything else do not count
+    /// The link of the assigned task or worksheet; solutions to other tasks do not count
     #[arg(long, value_name = "LINK")]
     task: Option<String>,
-    /// The column with the names: its title or its number [default: as the titles tell]
+    /// The column with student names, by title or number [default: inferred from the column titles]
     #[arg(long, value_name = "COLUMN")]
     name: Option<String>,
-    /// Prints a table for spreadsheets
+    /// Prints CSV, for spreadsheets
     #[arg(long, conflicts_with = "json")]
     csv: bool,
     /// Prints the number of solved tasks per student, instead of a row per solution; JSON has both
@@ -64,7 +54,7 @@ pub struct Arguments {
     format: Format,
 }
 
-/// A solution, or a row without one.
+/// The grade of one submission, or of a row without a submission.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Mark {
@@ -79,9 +69,9 @@ struct Mark {
     acts: u32,
     means: BTreeMap<String, u32>,
     answer: String,
-    /// The first other lines of its file with the same solution.
+    /// Other lines of the same file with an identical solution; long lists are truncated.
     same_as: Vec<usize>,
-    /// A number that it shares with all solutions that are the same, in whichever file.
+    /// A group number shared by all identical solutions, across files.
     group: Option<usize>,
     why: Option<String>,
     link: Arc<str>,
@@ -89,7 +79,8 @@ struct Mark {
     id: String,
     #[serde(skip)]
     way: Arc<str>,
-    /// Where it stands, and where the same solution does, for people.
+    /// Display text: this submission's location, and in `same` the locations of identical
+    /// solutions.
     #[serde(skip)]
     place: String,
     #[serde(skip)]
@@ -112,17 +103,17 @@ struct Json<'a> {
     totals: Option<&'a [Total]>,
 }
 
-/// A row of one of the files.
+/// A row of an input file.
 struct Row<'a> {
     file: &'a str,
-    /// Its line, after its file if there are several.
+    /// The line number, prefixed with the file name if there are several files.
     place: String,
     entry: &'a Entry,
-    /// True if its table says whose it is.
+    /// True if the table identifies the student.
     is_named: bool,
 }
 
-/// A task, and how it went.
+/// A task, with the numbers of correct and of all submissions.
 #[derive(Debug, Serialize)]
 struct Task {
     number: usize,
@@ -131,7 +122,7 @@ struct Task {
     of: usize,
 }
 
-/// All solutions of some files.
+/// Grades all submissions in the given files.
 pub fn mark(arguments: &Arguments, language: Language) -> Outcome {
     let (mut tables, mut empty) = (Vec::new(), Vec::new());
     let mut tasks = set(arguments.task.as_deref(), language)?;
@@ -139,7 +130,7 @@ pub fn mark(arguments: &Arguments, language: Language) -> Outcome {
     for file in &arguments.files {
         let name = file.display().to_string();
         let read = read(file, arguments.name.as_deref(), language);
-        // Among the files of a class, one that cannot be read does not stop the others.
+        // One unreadable file must not stop the grading of the others.
         let read = read?.unwrap_or_else(|why| {
             empty.push(format!("{name}: {why}"));
             Vec::new()
@@ -154,7 +145,7 @@ pub fn mark(arguments: &Arguments, language: Language) -> Outcome {
         }
         tables.extend(read);
     }
-    // One student who hands in nothing does not keep the others from their marks.
+    // Fail only if no file has a submission, so that one empty file does not block the others.
     if empty.len() == arguments.files.len() {
         return Err(empty.join("\n").into());
     }
@@ -176,7 +167,7 @@ pub fn mark(arguments: &Arguments, language: Language) -> Outcome {
     Ok(Report { text, remarks: empty, ..Report::default() })
 }
 
-/// The tables of a file with their names, or the reason why its format is not read.
+/// The named tables of a file, or the reason why its format is not supported.
 type Tables = std::result::Result<Vec<(String, Table)>, String>;
 
 /// Reads a text file, or the sheets of a workbook that have solutions.
@@ -217,7 +208,7 @@ fn read(
     sheets.into_iter().map(table).collect::<std::result::Result<_, String>>().map(Ok)
 }
 
-/// The bytes of a file, or of standard input.
+/// Reads a file, or standard input for `-`.
 fn bytes(file: &Path) -> io::Result<Vec<u8>> {
     let source: Box<dyn Read> =
         if file == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(file)?) };
@@ -229,7 +220,7 @@ fn bytes(file: &Path) -> io::Result<Vec<u8>> {
     }
 }
 
-/// What tells tasks apart: the question, and where it begins.
+/// Returns a key that identifies a task by its question and its starting link.
 fn key(question: &Question, start: &str) -> String {
     // A built-in exercise is the same task in both languages and in its earlier versions.
     if let Some(name) = exercises::name_of(question, start) {
@@ -239,7 +230,7 @@ fn key(question: &Question, start: &str) -> String {
     format!("{question:?} {start}")
 }
 
-/// The tasks that were set: (what tells it apart, its text).
+/// Returns the key and text of each assigned task.
 fn set(
     link: Option<&str>,
     language: Language,
@@ -264,7 +255,7 @@ fn set(
     })
 }
 
-/// The rows of all files, each of which has a name.
+/// Returns the rows of all named tables.
 fn rows(tables: &[(String, Table)]) -> Vec<Row<'_>> {
     let all = tables.iter().flat_map(|(file, table)| {
         table.entries.iter().map(move |entry| {
@@ -276,7 +267,8 @@ fn rows(tables: &[(String, Table)]) -> Vec<Row<'_>> {
     all.collect()
 }
 
-/// Judges the solutions in these rows, in their order. Tasks that are new are added unless they were set.
+/// Grades the submissions in `rows`, in order. Unless tasks were assigned, appends each newly seen
+/// task to `tasks`.
 fn of_rows(
     rows: &[Row],
     tasks: &mut Vec<(String, String)>,
@@ -383,7 +375,7 @@ const NO_LINK: Phrase = phrase!(
     "有文字，但其中没有解答的链接；链接中应含有 #v1/。"
 );
 
-/// The links of a worksheet, or the link itself.
+/// Returns the links of a worksheet's tasks, or the link itself if it is not a worksheet.
 fn single(link: &Arc<str>) -> Vec<Arc<str>> {
     match Worksheet::of_link(link) {
         Ok(Some(sheet)) => sheet.tasks.into_iter().map(Arc::from).collect(),
@@ -420,7 +412,8 @@ fn cells(mark: &Mark, language: Language) -> [String; 9] {
     ]
 }
 
-/// The titles and the rows of the printed table: the totals if they were asked for, or else the solutions.
+/// Returns the header and rows of the printed table: the totals if requested, or else the
+/// submissions.
 fn table_rows<'a>(
     marks: &'a [Mark],
     totals: Option<&'a [Total]>,

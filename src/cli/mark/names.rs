@@ -1,4 +1,4 @@
-//! Matches the signature of a solution with the rows of a class.
+//! Matches the signature on a solution to a row of the class roster.
 
 use super::table::Entry;
 use std::collections::BTreeMap;
@@ -10,7 +10,7 @@ use unicode_normalization::char::is_combining_mark;
 pub enum Signer {
     /// The row of the solution; also if there is no signature.
     Own,
-    /// The row with this index, whose whole name or number it is.
+    /// The signature is the full name or number of the student in the row with this index.
     Other(usize),
     Unknown,
 }
@@ -18,7 +18,7 @@ pub enum Signer {
 /// The rows of all files.
 pub struct Roster<'a> {
     entries: Vec<&'a Entry>,
-    /// The first row with each whole name or number.
+    /// Maps each full name or student number to its first row.
     rows: BTreeMap<String, usize>,
 }
 
@@ -57,7 +57,7 @@ impl<'a> Roster<'a> {
     }
 }
 
-/// A text in lower case and without accents, with full-width characters as ordinary ones.
+/// Converts text to lower case, removes accents and normalizes full-width characters.
 pub fn fold(text: &str) -> String {
     let mut folded = String::new();
     for c in text.nfkd().filter(|c| !is_combining_mark(*c)).flat_map(char::to_lowercase) {
@@ -76,12 +76,12 @@ pub fn fold(text: &str) -> String {
     folded
 }
 
-/// A value that is equal for the spellings of one name.
+/// Returns a canonical form that is equal for all spellings of one name.
 pub fn canonical(name: &str) -> String {
     sorted(words(name).iter().map(String::as_str).collect())
 }
 
-/// Joins words in alphabetical order. Han characters keep their order, which tells names apart.
+/// Joins words in alphabetical order. Han characters keep their order, which distinguishes names.
 fn sorted(mut words: Vec<&str>) -> String {
     words.sort_by_key(|word| if word.starts_with(is_han) { "" } else { *word });
     words.concat()
@@ -108,7 +108,7 @@ fn is_number(word: &str) -> bool {
     word.starts_with('<')
 }
 
-/// The forms under which a whole name is looked up, and a student number that is written beside it.
+/// Returns the lookup keys of a full name, and of any student number written next to it.
 fn keys(words: &[String]) -> impl Iterator<Item = String> {
     let is_student_number = |word: &&String| is_number(word) && word.len() >= "<1000>".len();
     let name: Vec<&str> =
@@ -133,7 +133,7 @@ fn consists_of(text: &str, words: &[String]) -> bool {
     is_reached[text.len()]
 }
 
-/// True if a signature adds something to the row's name or number, abbreviates it, or writes `ue` for `ü`.
+/// True if the signature extends the row's name or number, abbreviates it, or writes `ue` for `ü`.
 fn resembles(signed: &[String], own: &Entry, identity: &[String]) -> bool {
     let is_included = |text: &String| {
         let words = words(text);

@@ -1,4 +1,4 @@
-//! Files of solutions as people save them: links, one a line, or a table that a learning platform exported.
+//! Parses files of submissions: one link per line, or a table exported by a learning platform.
 
 use super::links::{self, Found, Kind};
 use super::names::fold;
@@ -7,30 +7,30 @@ use crate::encoding::decode;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The separators of tables; without one each line is a row of one cell.
+/// The candidate column separators. With `None`, each line is a row of one cell.
 const SEPARATORS: [Option<u8>; 5] = [None, Some(b','), Some(b';'), Some(b'\t'), Some(b'|')];
 
 /// The number of rows with links from which the separator is chosen.
 const SAMPLE: usize = 100;
 
-/// Something that was handed in.
+/// One student's row.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
     /// The line of the file, from 1.
     pub line: usize,
-    /// Whose it is, as far as the table says.
+    /// The student's name, if the table has one.
     pub name: String,
     /// The student's number, user name and email address.
     pub ids: Vec<String>,
-    /// Everything else in its row.
+    /// The text of all cells without links.
     pub about: Vec<String>,
-    /// The links in it.
+    /// The submitted links.
     pub links: Vec<Arc<str>>,
     /// True if the cell for the solution has text, but no link.
     pub has_text: bool,
 }
 
-/// What a file holds.
+/// The parsed contents of a file.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Table {
     pub entries: Vec<Entry>,
@@ -38,12 +38,12 @@ pub struct Table {
     pub has_names: bool,
 }
 
-/// A row as text: the line at which it begins, and its cells.
+/// A raw row: its first line number and its cells.
 pub type Line = (usize, Vec<String>);
 
 #[derive(Default)]
 struct Cell {
-    /// Its text; empty if it has a solution.
+    /// The cell's text; empty if it contains a solution.
     text: String,
     links: Vec<Found>,
 }
@@ -62,12 +62,12 @@ impl Cell {
         !self.text.is_empty() || !self.links.is_empty()
     }
 
-    /// True if it has words, and a task's link among them.
+    /// True if the cell has a task's link along with other text.
     fn is_question(&self) -> bool {
         self.has(Kind::Task) && self.text.contains(char::is_whitespace)
     }
 
-    /// Its text without addresses.
+    /// Returns the cell's text without links.
     fn title(&self) -> String {
         let words = self.text.split_whitespace().filter(|word| !word.contains("#v1"));
         words.collect::<Vec<_>>().join(" ")
@@ -79,7 +79,7 @@ struct Row {
     cells: Vec<Cell>,
 }
 
-/// The number of cells of each sort in a column.
+/// The number of cells of each kind in a column.
 #[derive(Clone, Copy, Default)]
 struct Counts {
     solutions: usize,
@@ -102,10 +102,10 @@ fn answer_column(counts: &[Counts]) -> usize {
     (0..counts.len()).rev().max_by_key(|it| (counts[*it].solutions, counts[*it].links)).unwrap_or(0)
 }
 
-/// Reads a text file. `column` is the title or the number of the column with the names.
+/// Reads a text file. `column` is the title or number of the column with the names.
 ///
 /// # Errors
-/// If there is no such column: the titles that there are.
+/// Returns the list of column titles if `column` does not exist.
 pub fn read(bytes: Vec<u8>, column: Option<&str>) -> Result<Table, String> {
     let mut text = decode(bytes);
     if !text.contains('\n') {
@@ -125,7 +125,7 @@ pub fn read(bytes: Vec<u8>, column: Option<&str>) -> Result<Table, String> {
         }
         (intact, widths.into_iter().max_by_key(|(_, count)| *count).map(|(width, _)| width))
     };
-    // Of equals the first is taken.
+    // On a tie, the first separator wins.
     let separator = SEPARATORS.into_iter().rev().max_by_key(rank).flatten();
     of_lines(lines(&text, separator), column)
 }
@@ -164,14 +164,14 @@ pub fn of_lines(lines: impl Iterator<Item = Line>, column: Option<&str>) -> Resu
     })
 }
 
-/// The index of the row of titles, if there is one, and that of the first student.
+/// Returns the index of the header row, if any, and the index of the first student's row.
 fn header(rows: &[Row], answers: usize, width: usize) -> (Option<usize>, usize) {
     let first = |test: fn(&Cell) -> bool| rows.iter().position(|row| row.cells.iter().any(test));
     let first = first(|cell| cell.has(Kind::Solution))
         .or_else(|| first(|cell| !cell.links.is_empty()).map(|row| row + 1));
     let above = &rows[..first.unwrap_or(0)];
     let filled = |row: &Row| row.cells.iter().filter(|cell| cell.is_filled()).count();
-    // A student who handed in nothing has an empty cell where a title would be.
+    // A student who submitted nothing has an empty cell where a header row has a title.
     let answer =
         |row: &'_ Row| row.cells.get(answers).is_some_and(Cell::is_filled) && filled(row) > 1;
     let is_personal = |cell: &Cell| {
@@ -203,7 +203,7 @@ impl Columns {
         self.titles.get(column).copied().unwrap_or(Title::Unknown)
     }
 
-    /// The columns with the name; failing that one with an id, or the first that is not a time.
+    /// Returns the name columns, or else an id column, or else the first column that is not a time.
     fn find_names(&self, rows: &[Row]) -> Vec<usize> {
         let has_text =
             |at: &usize| *at != self.answers && self.counts[*at].texts > self.counts[*at].links;
@@ -259,7 +259,7 @@ impl Columns {
     }
 }
 
-/// The rows that are not empty.
+/// Returns the non-empty rows.
 fn lines(text: &str, separator: Option<u8>) -> Box<dyn Iterator<Item = Line> + '_> {
     let tidy = |cell: &str| cell.trim().to_owned();
     let Some(separator) = separator else {
@@ -277,7 +277,7 @@ fn lines(text: &str, separator: Option<u8>) -> Box<dyn Iterator<Item = Line> + '
     let (mut from, mut line) = (0, 1);
     let row = move |record: csv::StringRecord| {
         let begin = record.position().map_or(0, |position| position.byte() as usize);
-        // A record may be said to begin at the line break before it.
+        // The CSV reader may place a record's start at the line break before it.
         let breaks =
             text.as_bytes()[begin..].iter().take_while(|byte| matches!(byte, b'\n' | b'\r'));
         let begin = begin + breaks.count();

@@ -2,12 +2,12 @@
 
 use super::names::fold;
 
-/// The content of a column.
+/// The role of a column, inferred from its title.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Title {
     /// Exactly "Name" in some language: the whole name, or the part that no other column has.
     Name,
-    /// The name of the student, in so many words.
+    /// Explicitly the student's name.
     FullName,
     /// A name that may be the student's.
     OtherName,
@@ -80,7 +80,7 @@ const OTHER_PEOPLE: &[&str] = &[
     "组长",
     "队友",
 ];
-/// Things that have names or numbers.
+/// Words for other things that have names or numbers, such as groups and courses.
 const THINGS: &[&str] = &[
     "group",
     "team",
@@ -137,7 +137,7 @@ impl Title {
     }
 }
 
-/// The columns that together hold the student's name, from left to right.
+/// Returns the columns that together hold the student's name, from left to right.
 pub fn name_columns(titles: &[(usize, Title)]) -> Vec<usize> {
     use Title::{FamilyName, FullName, GivenName, Name, OtherName};
     const PREFERENCE: [&[Title]; 8] = [

@@ -27,7 +27,7 @@ const ARCHIVES: [(&str, Phrase); 4] = [
     ("Index/Document.iwa", phrase!("a Numbers or Pages document", "Numbers 或 Pages 文稿")),
 ];
 
-/// The reason why a file is not read.
+/// The reason why a file cannot be read.
 #[derive(Debug)]
 pub enum WorkbookError {
     Unsupported(Phrase),
@@ -82,7 +82,7 @@ impl WorkbookError {
     }
 }
 
-/// A worksheet: its name and its rows that are not empty.
+/// A worksheet: its name and its non-empty rows.
 pub type Sheet = (String, Vec<Line>);
 
 /// The visible sheets of a workbook; `None` if the file is not binary.
@@ -136,7 +136,8 @@ fn check_archive(bytes: &[u8]) -> Result<(), WorkbookError> {
     Ok(())
 }
 
-/// The cells and text that may still be read. Cells can share a string, so the size of the archive bounds neither.
+/// The remaining budget of cells and text bytes. Cells can share a string, so the size of the
+/// archive bounds neither.
 struct Budget {
     cells: u64,
     bytes: u64,

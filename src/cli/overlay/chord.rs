@@ -1,4 +1,4 @@
-//! `overlay chord`.
+//! `overlay chord`: measures Chord.
 
 use super::super::Outcome;
 use super::usual::Usual;
@@ -12,15 +12,15 @@ use bivalent_wire::words::Language;
 pub struct Arguments {
     #[command(flatten)]
     usual: Usual,
-    /// The mean time between two rounds of stabilizing
+    /// Mean time between stabilization rounds
     #[arg(long, value_name = "SECONDS", default_value = "30", value_parser = seconds)]
     stabilize: Time,
-    /// How many successors a node keeps
+    /// Length of the successor list
     #[arg(long, value_name = "N", default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=1000))]
     list: u32,
 }
 
-/// Runs Chord and says what was measured.
+/// Simulates Chord and reports its measurements.
 pub fn run(arguments: &Arguments, language: Language) -> Outcome {
     match arguments.usual.session {
         Some(session) => living(arguments, session, language),
@@ -55,7 +55,8 @@ fn at_rest(arguments: &Arguments, language: Language) -> Outcome {
     facts.report(&usual.format, language, rested.remark(language))
 }
 
-/// The mean of hops as all overlays count them, in thousandths, and as the paper does.
+/// Adds the mean hop count (`hops`, in thousandths), and the paper's mean path length, which omits
+/// the last hop.
 fn add_means(facts: &mut Facts, hops: u64) {
     let to_owner = phrase!("mean hops to the key's node", "到键所在节点的平均跳数");
     facts.add_thousandths("mean_hops", to_owner, hops);

@@ -1,4 +1,4 @@
-//! `overlay compare`: four overlays, one population.
+//! `overlay compare`: runs all four overlays on the same population of nodes.
 
 use super::super::{Format, Outcome, Report, text};
 use super::{decimal, drive, seconds};
@@ -12,29 +12,29 @@ use serde_json::{Value, json};
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// How many nodes; if they come and go, how many are up on average
+    /// Number of nodes; under churn, the mean number of live nodes
     #[arg(long, value_name = "N", default_value_t = 1000, value_parser = clap::value_parser!(u32).range(2..=1_000_000))]
     nodes: u32,
-    /// How many of a thousand nodes die before the lookups, all at once
+    /// Nodes per thousand that fail simultaneously before the lookups
     #[arg(long, value_name = "N", default_value_t = 0, value_parser = clap::value_parser!(u16).range(0..1000))]
     dead: u16,
-    /// How many lookups, the same in each
+    /// Number of lookups; each overlay gets the same ones
     #[arg(long, value_name = "N", default_value_t = 10_000)]
     lookups: u64,
-    /// Nodes come and go, and every overlay mends itself: the mean time that one is up
+    /// Enables churn and each overlay's maintenance, with this mean session length
     #[arg(long, value_name = "SECONDS", value_parser = seconds)]
     session: Option<Time>,
-    /// How long they do, in virtual time
+    /// Duration of the churn, in virtual time
     #[arg(long, value_name = "SECONDS", default_value = "1800", value_parser = seconds)]
     time: Time,
-    /// The seed of nodes, keys and failures
+    /// Random seed for nodes, keys and failures
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
     format: Format,
 }
 
-/// Compares, and says what was measured.
+/// Runs the comparison and reports its measurements.
 pub fn run(arguments: &Arguments, language: Language) -> Outcome {
     let &Arguments { nodes, dead, lookups, session, time, seed, .. } = arguments;
     let coming = session.map(|session| Coming { session, time });
@@ -67,7 +67,7 @@ fn as_json(summary: &Summary) -> Value {
     })
 }
 
-/// A measure of an overlay, as text.
+/// Formats one measurement of an overlay.
 type Measure = fn(&Summary) -> String;
 
 fn percent(part: u64, summary: &Summary) -> String {
@@ -89,7 +89,7 @@ const MEASURES: [(Phrase, Measure); 9] = [
 ];
 
 fn table(summaries: &[Summary], language: Language) -> String {
-    // At rest nobody sends anything but lookups, and these not in time.
+    // Without churn there is no maintenance traffic and lookups are not timed, so omit the rates.
     let is_alive = summaries.iter().any(|one| one.upkeep > 0);
     let shown = if is_alive { &MEASURES[..] } else { &MEASURES[..7] };
     let mut rows = vec![shown.iter().map(|(name, _)| name.say(language).to_owned()).collect()];

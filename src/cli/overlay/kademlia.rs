@@ -1,4 +1,4 @@
-//! `overlay kademlia`.
+//! `overlay kademlia`: measures Kademlia.
 
 use super::super::Outcome;
 use super::usual::Usual;
@@ -12,15 +12,15 @@ use bivalent_wire::words::Language;
 pub struct Arguments {
     #[command(flatten)]
     usual: Usual,
-    /// The size of a bucket, and of an answer
+    /// Bucket size, and the number of contacts in a reply
     #[arg(short, long, value_name = "K", default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=1000))]
     k: u32,
-    /// How many nodes are asked at a time
+    /// Number of parallel queries in a lookup
     #[arg(long, value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=100))]
     alpha: u32,
 }
 
-/// Runs Kademlia and says what was measured.
+/// Simulates Kademlia and reports its measurements.
 pub fn run(arguments: &Arguments, language: Language) -> Outcome {
     match arguments.usual.session {
         Some(session) => living(arguments, session, language),

@@ -1,7 +1,7 @@
-//! `overlay`: one overlay, headless, at any size.
+//! `overlay`: simulates an overlay network of any size, without the page.
 //!
-//! Every overlay answers with facts: names and numbers, as text for people and as JSON for scripts.
-//! How long the machine took is among the remarks, so that the answer is the same everywhere.
+//! Each overlay reports named measurements, as text or JSON. Elapsed time goes to standard error,
+//! so that standard output is the same on every machine.
 
 mod chord;
 mod compare;
@@ -26,19 +26,20 @@ pub struct Arguments {
 
 #[derive(Subcommand)]
 enum Overlay {
-    /// Pastry: prefixes, leaf sets and neighbourhoods
+    /// Pastry: prefix routing with leaf sets and neighbourhood sets
     Pastry(pastry::Arguments),
-    /// One-Hop: everybody knows everybody; events told through slice and unit leaders
+    /// One-Hop: every node has the full membership table; changes spread through slice and unit
+    /// leaders
     OneHop(one_hop::Arguments),
-    /// Chord: fingers at doubling distances
+    /// Chord: a ring with finger tables at doubling distances
     Chord(chord::Arguments),
-    /// Kademlia: distances by exclusive or
+    /// Kademlia: routing by XOR distance
     Kademlia(kademlia::Arguments),
-    /// Pastry, One-Hop, Chord and Kademlia on the same nodes, keys and failures
+    /// Compares Pastry, One-Hop, Chord and Kademlia on the same nodes, keys and failures
     Compare(compare::Arguments),
 }
 
-/// Runs an overlay, and says what was measured.
+/// Simulates an overlay and reports its measurements.
 pub fn overlay(arguments: &Arguments, language: Language) -> Outcome {
     match &arguments.overlay {
         Overlay::Pastry(arguments) => pastry::run(arguments, language),
@@ -49,7 +50,7 @@ pub fn overlay(arguments: &Arguments, language: Language) -> Outcome {
     }
 }
 
-/// What was measured: a name for scripts, one for people, and the value.
+/// A list of measurements, each with a JSON key, a label and a value.
 #[derive(Default)]
 struct Facts {
     rows: Vec<(&'static str, Phrase, Value)>,
@@ -60,7 +61,7 @@ impl Facts {
         self.rows.push((key, name, value.into()));
     }
 
-    /// A value in thousandths.
+    /// Adds a value that is given in thousandths.
     fn add_thousandths(&mut self, key: &'static str, name: Phrase, value: u64) {
         self.add(key, name, decimal(value, 3));
     }
@@ -91,16 +92,16 @@ fn printed(value: &Value) -> String {
     }
 }
 
-/// A whole number of parts as a decimal with so many places.
+/// Formats a fixed-point number with `places` decimal places.
 pub(super) fn decimal(parts: u64, places: u32) -> String {
     let one = 10_u64.pow(places);
     format!("{}.{:0width$}", parts / one, parts % one, width = places as usize)
 }
 
-/// How many steps are taken between two looks at the bar.
+/// The number of steps between two updates of the progress bar.
 const SLICE: u64 = 20_000;
 
-/// Does a piece of work to its end, with a bar; how long it took.
+/// Calls `advance` until the work is done, showing a progress bar. Returns the elapsed seconds.
 pub(super) fn drive(what: &str, mut advance: impl FnMut(u64) -> Progress) -> f64 {
     let bar = ProgressBar::new(0);
     if let Ok(style) = ProgressStyle::with_template("{msg} [{wide_bar}] {percent}% {eta}") {
@@ -120,10 +121,10 @@ pub(super) fn drive(what: &str, mut advance: impl FnMut(u64) -> Progress) -> f64
     seconds
 }
 
-/// So many seconds of virtual time, from an option.
+/// Parses an option as seconds of virtual time.
 ///
 /// # Errors
-/// Says what is allowed.
+/// Returns a message with the allowed format.
 fn seconds(text: &str) -> Result<Time, String> {
     let bad = || "expected a number of seconds above 0, such as 23 or 0.5".to_owned();
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));

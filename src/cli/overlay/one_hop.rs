@@ -1,4 +1,4 @@
-//! `overlay one-hop`.
+//! `overlay one-hop`: measures One-Hop.
 
 use super::super::{Format, Outcome};
 use super::{Facts, decimal, drive, seconds};
@@ -9,43 +9,44 @@ use bivalent_wire::{phrase, say};
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// How many nodes are up on average
+    /// Mean number of live nodes
     #[arg(long, value_name = "N", default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..=10_000_000))]
     nodes: u32,
-    /// How long it runs in virtual time, after warming up
+    /// Duration in virtual time, after the warm-up
     #[arg(long, value_name = "SECONDS", default_value = "600", value_parser = seconds)]
     time: Time,
-    /// How many slices [default: as many as make units of about 20 nodes]
+    /// Number of slices [default: enough for units of about 20 nodes]
     #[arg(long, value_name = "K", value_parser = clap::value_parser!(u32).range(1..=100_000))]
     slices: Option<u32>,
-    /// How many units a slice has, an odd number [default: grows with the nodes]
+    /// Number of units per slice, which is odd [default: grows with the number of nodes]
     #[arg(long, value_name = "U", value_parser = clap::value_parser!(u32).range(1..=1_000))]
     units: Option<u32>,
-    /// A slice leader tells each other one once in this time
+    /// Interval at which a slice leader sends events to each other slice leader
     #[arg(long, value_name = "SECONDS", default_value = "23", value_parser = seconds)]
     t_big: Time,
-    /// How long a slice leader waits for more to tell its unit leaders
+    /// Time for which a slice leader batches events for its unit leaders
     #[arg(long, value_name = "SECONDS", default_value = "5", value_parser = seconds)]
     t_wait: Time,
-    /// The time between two keep-alives
+    /// Keep-alive interval
     #[arg(long, value_name = "SECONDS", default_value = "1", value_parser = seconds)]
     t_small: Time,
-    /// The mean time that a node is up
+    /// Mean session length of a node
     #[arg(long, value_name = "SECONDS", default_value = "10440", value_parser = seconds)]
     session: Time,
-    /// Lookups a second, of all nodes together [default: one for 100 nodes, 1000 at most]
+    /// Lookups per second, over all nodes [default: one per 100 nodes, at most 1000]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(0..=100_000))]
     lookups: Option<u32>,
-    /// Nobody asks again for what died with a leader
+    /// Disables catch-up: events lost in a leader's failure are not requested again
     #[arg(long)]
     no_catch_up: bool,
-    /// The two-hop scheme, with so many representatives of each slice
+    /// Uses the two-hop scheme, with N representatives per slice
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000))]
     two_hops: Option<u32>,
-    /// Prints the way of the n-th event from node to node (keeps every message: for small systems)
+    /// Prints how membership event N spread from node to node (logs every message, so use a small
+    /// system)
     #[arg(long, value_name = "N")]
     event: Option<u32>,
-    /// The seed of every draw
+    /// Random seed
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
@@ -72,11 +73,12 @@ impl Arguments {
     }
 }
 
-/// Runs the system and says what was measured.
+/// Simulates One-Hop and reports its measurements.
 pub fn run(arguments: &Arguments, language: Language) -> Outcome {
     let mut system = OneHop::new(arguments.settings());
     let settings = system.settings().clone();
-    // Four t_big and the longest way: by then the first events have reached everybody.
+    // Warm up for four `t_big` plus the longest dissemination path, so that the first events have
+    // reached every node.
     let warm = Time(4 * settings.t_big.0 + 2 * settings.t_wait.0 + 60 * settings.t_small.0);
     let until = warm + arguments.time;
     let mut took = drive("one-hop", |budget| system.run_until(warm, budget));
@@ -86,7 +88,8 @@ pub fn run(arguments: &Arguments, language: Language) -> Outcome {
     let facts = facts(&system, arguments.time, system.history().len() - before);
     let done = system.done();
     let heard = system.spread().heard;
-    // What was told: each hearing is one, though those of a unit are done at a stroke.
+    // Count each delivery of an event to a node, although a whole unit is notified in one
+    // simulation task.
     let rate = (done + heard) as f64 / took.max(0.001);
     let remarks = vec![say!(
         language,
@@ -205,7 +208,7 @@ fn bandwidth(facts: &mut Facts, system: &OneHop, role: Role, rate: u64) {
     }
 }
 
-/// The way of an event, a line a message.
+/// Formats the dissemination of an event, one line per message.
 fn way(system: &OneHop, event: u32, language: Language) -> String {
     if event >= system.history().len() {
         let count = system.history().len();

@@ -1,4 +1,4 @@
-//! `overlay pastry`.
+//! `overlay pastry`: measures Pastry.
 
 use super::super::{Format, Outcome, VIOLATED};
 use super::{Facts, drive, seconds};
@@ -13,80 +13,81 @@ use clap::ValueEnum;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// How many nodes
+    /// Number of nodes
     #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(1..=10_000_000))]
     nodes: u32,
-    /// Bits in a digit
+    /// Bits per digit of a node id
     #[arg(long, value_name = "BITS", default_value_t = 4, value_parser = clap::value_parser!(u32).range(1..=8))]
     b: u32,
-    /// Leaves, both sides together
+    /// Size of the leaf set, both sides together
     #[arg(long, value_name = "N", default_value_t = 16, value_parser = clap::value_parser!(u32).range(2..=128))]
     leaves: u32,
-    /// Neighbours in the plane
+    /// Size of the neighbourhood set (nearest nodes by network proximity)
     #[arg(long, value_name = "N", default_value_t = 32, value_parser = clap::value_parser!(u32).range(0..=128))]
     neighbours: u32,
-    /// How tables come about: as if at rest, or by joins with messages
+    /// Construction of the routing tables: ideal, or by the join protocol
     #[arg(long, value_enum, default_value_t = Join::Ideal)]
     join: Join,
-    /// How many join at the same instant
+    /// Number of concurrent joins
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     at_once: u32,
-    /// How many lookups
+    /// Number of lookups
     #[arg(long, value_name = "N", default_value_t = 200_000)]
     lookups: u64,
-    /// Looks up any keys, not only those of nodes
+    /// Looks up uniformly random keys, not only node ids
     #[arg(long)]
     any_key: bool,
-    /// Ends a lookup at the first of so many closest nodes, with the heuristic for the nearest
+    /// Ends a lookup at the first of the K replicas closest to the key, using the heuristic for the
+    /// nearest replica
     #[arg(long, value_name = "K", value_parser = clap::value_parser!(u32).range(1..=64))]
     copies: Option<u32>,
-    /// How many of a thousand nodes fall silent before the lookups
+    /// Nodes per thousand that fail silently before the lookups
     #[arg(long, value_name = "N", default_value_t = 0, value_parser = clap::value_parser!(u16).range(0..1000))]
     fail: u16,
-    /// How many nodes next to each other around the ring fall silent before the lookups
+    /// Number of adjacent nodes on the ring that fail silently before the lookups
     #[arg(long, value_name = "N", default_value_t = 0)]
     fail_arc: u32,
-    /// Nobody repairs anything
+    /// Disables the repair of routing state
     #[arg(long)]
     no_repair: bool,
-    /// How many of a thousand nodes drop what they should send on
+    /// Nodes per thousand that drop messages instead of forwarding them
     #[arg(long, value_name = "N", default_value_t = 0, value_parser = clap::value_parser!(u16).range(0..1000))]
     malicious: u16,
-    /// How many of a thousand hops go to the best; the others to anybody allowed
+    /// Hops per thousand that go to the best next node; the rest go to a random valid one
     #[arg(long, value_name = "N", default_value_t = 1000, value_parser = clap::value_parser!(u16).range(0..=1000))]
     best: u16,
-    /// How often a lookup that is dropped is tried
+    /// Maximum attempts for a lookup that is dropped
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
     attempts: u32,
-    /// Table 1 of the paper, or one of the ways to build it wrongly
+    /// The routing algorithm: `sound` (Table 1 of the paper), or a variant with a seeded bug
     #[arg(long, value_name = "NAME", default_value = "sound", value_parser = variant)]
     variant: Variant,
-    /// Nodes come and go instead: the mean time that one is up
+    /// Enables churn, with this mean session length
     #[arg(long, value_name = "SECONDS", value_parser = seconds)]
     session: Option<Time>,
-    /// How long they do, in virtual time
+    /// Duration of the churn, in virtual time
     #[arg(long, value_name = "SECONDS", default_value = "3600", value_parser = seconds)]
     time: Time,
-    /// How often a node asks its leaves and neighbours whether they are there
+    /// Interval at which a node probes its leaf set and neighbourhood set
     #[arg(long, value_name = "SECONDS", default_value = "30", value_parser = seconds)]
     keep_alive: Time,
-    /// The seed of every draw
+    /// Random seed
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
     format: Format,
 }
 
-/// How tables come about.
+/// The method that builds the routing tables.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Join {
-    /// As if everybody had been there forever
+    /// Ideal tables, as in a network that has fully converged
     Ideal,
-    /// By messages; of each node on the way one row
+    /// Join protocol: takes one routing table row from each node on the route
     Sl,
-    /// By messages; of each node on the way all it knows
+    /// Join protocol: takes the whole state of each node on the route
     Wt,
-    /// That, and the tables of those found: the paper's own
+    /// Like wt, and also fetches the tables of the nodes found; the paper's method
     Wtf,
 }
 
@@ -98,7 +99,7 @@ fn variant(name: &str) -> Result<Variant, String> {
     })
 }
 
-/// Runs Pastry and says what was measured.
+/// Simulates Pastry and reports its measurements.
 pub fn run(arguments: &Arguments, language: Language) -> Outcome {
     let mut pastry = Pastry::new(settings(arguments), arguments.nodes);
     let mut facts = Facts::default();
@@ -111,7 +112,7 @@ pub fn run(arguments: &Arguments, language: Language) -> Outcome {
     };
     describe(&mut facts, &pastry, &found);
     let all: f64 = seconds.iter().sum();
-    // Messages, time-outs, and the hops of lookups.
+    // Events are messages, timeouts and lookup hops.
     let rate = (pastry.events() + found.all_hops) as f64 / all.max(0.001);
     let times = seconds.iter().map(|it| format!("{it:.1}")).collect::<Vec<_>>().join(" + ");
     let remarks = vec![say!(
@@ -148,12 +149,12 @@ fn settings(arguments: &Arguments) -> Settings {
     }
 }
 
-/// Does a job to its end, with a bar; how many seconds it took.
+/// Runs a job to completion with a progress bar. Returns the elapsed seconds.
 fn work(what: &str, job: &mut impl Job, pastry: &mut Pastry, slice: u64) -> f64 {
     drive(what, |budget| job.advance(pastry, budget.div_ceil(slice)))
 }
 
-/// Everybody's tables: at rest, or by joins.
+/// Builds the tables of all nodes, ideally or by joins. Returns the elapsed seconds.
 fn come_up(pastry: &mut Pastry, arguments: &Arguments) -> f64 {
     if arguments.join != Join::Ideal {
         let mut joins = Joins::of_everybody(pastry, arguments.at_once);
@@ -176,7 +177,7 @@ fn weigh(facts: &mut Facts, pastry: &Pastry) {
     }
 }
 
-/// Lookups one after the other, after failures if there are to be some.
+/// Injects any requested failures, then runs the lookups in sequence.
 fn look_up(
     pastry: &mut Pastry,
     arguments: &Arguments,
@@ -203,11 +204,11 @@ fn look_up(
     lookups.outcome().clone()
 }
 
-/// What is drawn here is keyed by these.
+/// RNG keys for choosing the failed and the malicious nodes.
 const FAILS: u64 = 71;
 const DROPS: u64 = 72;
 
-/// Some fall silent, some turn malicious; how many fell silent.
+/// Fails some nodes and makes some malicious. Returns the number that failed.
 fn fail(pastry: &mut Pastry, arguments: &Arguments) -> u32 {
     let before = pastry.joined().len();
     let drawn = |what, chance| {
@@ -216,7 +217,7 @@ fn fail(pastry: &mut Pastry, arguments: &Arguments) -> u32 {
         drawn.collect::<Vec<_>>()
     };
     let (fails, drops) = (drawn(FAILS, arguments.fail), drawn(DROPS, arguments.malicious));
-    // Somebody has to be left to ask.
+    // At least one node must survive to start lookups.
     let most = before.saturating_sub(1) as usize;
     fails.into_iter().take(most).for_each(|node| pastry.kill(node));
     drops.into_iter().for_each(|node| pastry.set_dropper(node, true));
@@ -225,7 +226,7 @@ fn fail(pastry: &mut Pastry, arguments: &Arguments) -> u32 {
     before - pastry.joined().len()
 }
 
-/// Nodes come and go, and look things up meanwhile.
+/// Runs lookups under churn.
 fn live(
     pastry: &mut Pastry,
     arguments: &Arguments,

@@ -1,4 +1,5 @@
-//! What Chord and Kademlia are asked alike: lookups at rest, or while nodes come and go.
+//! Options and measurements shared by Chord and Kademlia: lookups in a static network or under
+//! churn.
 
 use super::super::Format;
 use super::{Facts, decimal, drive, seconds};
@@ -13,31 +14,31 @@ use bivalent_wire::{phrase, say};
 
 #[derive(clap::Args)]
 pub struct Usual {
-    /// How many nodes
+    /// Number of nodes
     #[arg(long, value_name = "N", default_value_t = 1000, value_parser = clap::value_parser!(u32).range(2..=10_000_000))]
     pub nodes: u32,
-    /// How many lookups among nodes at rest
+    /// Number of lookups in the static network (without --session)
     #[arg(long, value_name = "N", default_value_t = 20_000)]
     lookups: u64,
-    /// How many of a thousand nodes die before the lookups, unrepaired
+    /// Nodes per thousand that fail before the lookups, without repair
     #[arg(long, value_name = "N", default_value_t = 0, value_parser = clap::value_parser!(u16).range(0..1000))]
     dead: u16,
-    /// Nodes come and go instead: the mean time that one is up
+    /// Enables churn, with this mean session length
     #[arg(long, value_name = "SECONDS", value_parser = seconds)]
     pub session: Option<Time>,
-    /// How long they do, in virtual time
+    /// Duration of the churn, in virtual time
     #[arg(long, value_name = "SECONDS", default_value = "3600", value_parser = seconds)]
     time: Time,
-    /// The seed of every draw
+    /// Random seed
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     pub seed: u64,
     #[command(flatten)]
     pub format: Format,
 }
 
-/// What was measured of an overlay at rest.
+/// The measurements of an overlay without churn.
 pub struct Rested {
-    /// What came of the lookups.
+    /// Lookup statistics.
     pub found: Findings,
     nodes: Node,
     dead: usize,
@@ -47,12 +48,12 @@ pub struct Rested {
 }
 
 impl Usual {
-    /// The identifiers of the nodes.
+    /// Returns the node ids.
     pub fn ids(&self) -> Vec<Id> {
         Population::draw(self.nodes, self.seed).ids().to_vec()
     }
 
-    /// Builds the tables, kills some, and looks keys up.
+    /// Builds the tables, fails some nodes and runs the lookups.
     pub fn rest(&self, overlay: &mut dyn AtRest) -> Rested {
         let nodes = self.nodes;
         let built = drive(overlay.name(), |budget| overlay.build(budget));
@@ -83,7 +84,8 @@ impl Usual {
         Rested { found, nodes, dead, timeouts, built, took }
     }
 
-    /// Lets nodes come and go, and says what all overlays can say of it; and how long it took.
+    /// Runs the overlay under churn. Returns the measurements common to all overlays, and the
+    /// elapsed seconds.
     pub fn live(&self, overlay: &mut dyn Living) -> (Facts, f64) {
         let took = drive(overlay.name(), |budget| overlay.run_until(self.time, budget));
         let (found, [upkeep, lookups]) = (overlay.findings(), overlay.sent());
@@ -112,14 +114,14 @@ impl Usual {
         (facts, took)
     }
 
-    /// What is said of the time that a life took.
+    /// Formats the elapsed time of a run under churn.
     pub fn remark(took: f64, language: Language) -> Vec<String> {
         vec![say!(language, "in {took:.1} s", "用时 {took:.1} 秒")]
     }
 }
 
 impl Rested {
-    /// How many nodes there are, and how many of them are dead.
+    /// Returns the numbers of all nodes and of failed nodes.
     pub fn nodes(&self) -> Facts {
         let mut facts = Facts::default();
         facts.add("nodes", phrase!("nodes", "节点"), self.nodes);
@@ -127,7 +129,7 @@ impl Rested {
         facts
     }
 
-    /// What lookups met, and what tables take.
+    /// Adds timeouts, failed lookups and table sizes.
     pub fn tables(&self, facts: &mut Facts, overlay: &dyn AtRest) {
         facts.add("timeouts", phrase!("messages without a reply", "未获答复的消息"), self.timeouts);
         facts.add("failed", phrase!("lookups failed", "失败的查找"), self.found.failed);
@@ -142,7 +144,7 @@ impl Rested {
         facts.add("bytes_per_node", phrase!("bytes a node", "每节点字节数"), each);
     }
 
-    /// What is said of the time that it took.
+    /// Formats the time taken to build the tables and to run the lookups.
     pub fn remark(&self, language: Language) -> Vec<String> {
         let (built, took, lookups) = (self.built, self.took, self.found.total());
         vec![say!(

@@ -1,16 +1,16 @@
-//! A queue without an order.
+//! An unordered queue (multiset).
 
 use super::{Object, QueueAction, Value};
 use crate::conflict::Clash;
 use crate::{History, bags};
 use std::collections::BTreeMap;
 
-/// A queue that is empty at first, and from which any value that is there can be taken.
+/// An initially empty queue from which a dequeue may remove any element.
 #[derive(Clone, Debug, Default)]
 pub struct Bag {
-    /// How many operations certainly take each value.
+    /// The number of completed dequeues of each value.
     taken: BTreeMap<Value, usize>,
-    /// How many operations certainly take a value that nobody knows.
+    /// The number of completed dequeues with an unknown result.
     unknown: usize,
 }
 
@@ -27,7 +27,7 @@ fn without(state: &BTreeMap<Value, usize>, value: &Value) -> Option<BTreeMap<Val
 impl Object for Bag {
     type Action = QueueAction;
 
-    /// How often it holds each value.
+    /// The number of copies of each value.
     type State = BTreeMap<Value, usize>;
 
     fn start(&self) -> Self::State {
@@ -90,7 +90,8 @@ impl Object for Bag {
         bags::judge(history, all)
     }
 
-    /// A value is added for nothing if there are more copies of it than operations that take one.
+    /// An enqueue is useless if there are then more copies of its value than dequeues that can
+    /// remove one.
     fn can_help(&self, action: &QueueAction, after: &Self::State) -> bool {
         let QueueAction::Enqueue(value) = action else { return true };
         let taken = self.taken.get(value).copied().unwrap_or_default();

@@ -4,16 +4,16 @@ use super::Object;
 use crate::conflict::Clash;
 use crate::{History, locks};
 
-/// What can be done with a lock.
+/// An operation on a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LockAction {
     /// Waits until the lock is free, and takes it.
     Acquire,
-    /// Gives it back.
+    /// Releases the lock.
     Release,
 }
 
-/// A lock that is free at first and that anybody may release, as Jepsen's `mutex`.
+/// An initially free lock that any client may release, like Jepsen's `mutex`.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Lock;
 
@@ -41,7 +41,7 @@ impl Object for Lock {
     }
 }
 
-/// A lock that is free at first and that only its holder may release.
+/// An initially free lock that only its holder may release.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct OwnedLock;
 

@@ -1,4 +1,4 @@
-//! What clients can share.
+//! Data models (sequential specifications): register, queue, bag, set, lock and versioned entry.
 
 mod bag;
 mod lock;
@@ -19,35 +19,36 @@ use crate::History;
 use crate::conflict::Clash;
 use crate::verdict::Reason;
 
-/// A kind of object: what can be done with it, and what it answers.
+/// The sequential specification of a data type: its operations and their legal results.
 pub trait Object: Clone {
-    /// What was done, with the answer as far as it is known.
+    /// An operation, with its result if that is known.
     type Action: Clone + Ord;
-    /// What the object remembers.
+    /// The state of one object.
     type State: Clone + Ord;
 
-    /// Whether it matters which client does something.
+    /// True if an operation's effect depends on its client.
     const HAS_OWNER: bool = false;
 
-    /// The state before the first operation.
+    /// Returns the initial state.
     fn start(&self) -> Self::State;
 
-    /// The initial state of one object, where objects differ in it.
+    /// Returns the initial state of one object, for models in which objects start differently.
     fn start_of(&self, _object: u32) -> Self::State {
         self.start()
     }
 
-    /// The state after an action; nothing if the object cannot give that answer.
+    /// Returns the state after an action, or `None` if its result is not legal in `state`.
     fn apply(&self, state: &Self::State, client: u32, action: &Self::Action)
     -> Option<Self::State>;
 
-    /// The other states that an action of unknown answer may lead to.
+    /// Returns the states other than that from `apply` to which an action with an unknown result
+    /// may lead.
     fn others(&self, _state: &Self::State, _client: u32, _: &Self::Action) -> Vec<Self::State> {
         Vec::new()
     }
 
-    /// The state after an action that may have taken effect several times, with any answer. It includes what `apply`
-    /// leads to, or else nothing was done.
+    /// Returns the state after an action that may have taken effect several times, with any result.
+    /// It must cover the state from `apply`, unless the action had no effect.
     fn repeat(
         &self,
         state: &Self::State,
@@ -57,56 +58,58 @@ pub trait Object: Clone {
         self.apply(state, client, action)
     }
 
-    /// The action with its answer unknown.
+    /// Returns the action with its result unknown.
     fn unanswered(action: &Self::Action) -> Self::Action;
 
-    /// Whether the action never changes the object, except for what is known of its first state. Searches are faster if
-    /// they know.
+    /// True if the action never changes the object, apart from what is known of its initial state.
+    /// This speeds up searches.
     fn is_read(_action: &Self::Action) -> bool {
         false
     }
 
-    /// Called before a search with the actions that took effect and with those that can be left out. The search is
-    /// faster if states that no answer tells apart are equal.
+    /// Called before a search, with the actions that took effect and those that may be omitted. A
+    /// model can use them to merge states that no result distinguishes, which speeds up the search.
     fn prepare(&mut self, _certain: &[&Self::Action], _possible: &[&Self::Action]) {}
 
-    /// What it takes to compare an action with all answers that `prepare` was told of, in units of a budget: in `state`, or
-    /// for `matters`.
+    /// Returns the cost, in budget units, of comparing an action with all results passed to
+    /// `prepare`: in `state`, or with `None` for `matters`.
     fn effort(&self, _state: Option<&Self::State>, _action: &Self::Action) -> usize {
         0
     }
 
-    /// The object with its first state guessed, where that is not known and a guess makes the search much shorter.
+    /// Returns the model with a guessed initial state, if that is unknown and a guess shortens the
+    /// search a lot.
     fn guess(_history: &History<Self>, _all: &[u32]) -> Option<Self> {
         None
     }
 
-    /// Whether an action can make a difference to the answers that `prepare` was told of.
+    /// True if an action can affect the results passed to `prepare`.
     fn matters(&self, _action: &Self::Action) -> bool {
         true
     }
 
-    /// The object with its first state known, if these actions tell it.
+    /// Returns the model with its initial state fixed, if these actions determine it.
     fn begun(&self, _actions: &[Self::Action]) -> Self {
         self.clone()
     }
 
-    /// Whether an action that can be left out may help later answers, if it leads to `after`.
+    /// True if an optional action that leads to `after` may help to explain later results.
     fn can_help(&self, _action: &Self::Action, _after: &Self::State) -> bool {
         true
     }
 
-    /// The memory that a state takes, in units of four bytes.
+    /// Returns the memory that a state takes, in units of four bytes.
     fn size(_state: &Self::State) -> usize {
         1
     }
 
-    /// An order of some operations on one object, or why there is none, where that can be told without a search.
+    /// Checks the operations on one object without search, if possible. Returns a linearization or
+    /// a conflict.
     fn quick(_history: &History<Self>, _all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
         None
     }
 
-    /// Why operations of a smallest conflict have no order, if there is a simple reason.
+    /// Returns a simple explanation of a minimal conflict, if there is one.
     fn reason(_history: &History<Self>, _all: &[u32], _conflict: &[u32]) -> Option<Reason> {
         None
     }

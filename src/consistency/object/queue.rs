@@ -4,12 +4,13 @@ use super::{Object, Value};
 use crate::conflict::Clash;
 use crate::{History, queues};
 
-/// What can be done with a queue.
+/// An operation on a queue.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum QueueAction {
     /// Adds a value at the end.
     Enqueue(Value),
-    /// Takes the first value: `Some(None)` if the queue was empty, `None` if the answer is unknown.
+    /// Removes the first value: `Some(None)` if the queue was empty, `None` if the result is
+    /// unknown.
     Dequeue(Option<Option<Value>>),
 }
 
@@ -22,14 +23,15 @@ impl QueueAction {
     }
 }
 
-/// A queue that is empty at first.
+/// An initially empty FIFO queue.
 #[derive(Clone, Debug, Default)]
 pub struct Queue {
-    /// The values that answers name, in increasing order, with how many operations certainly add or take them.
+    /// The values that dequeues return, sorted, each with its number of completed enqueues and
+    /// dequeues.
     named: Vec<(Value, usize)>,
-    /// How many operations certainly add another value.
+    /// The number of completed enqueues of other values.
     unnamed: usize,
-    /// How many operations certainly take a value that nobody knows.
+    /// The number of completed dequeues with an unknown result.
     unknown: usize,
 }
 
@@ -42,7 +44,7 @@ impl Queue {
 impl Object for Queue {
     type Action = QueueAction;
 
-    /// The values as places in `named`; those that no answer names are all the same.
+    /// The elements as indexes into `named`. Values that no dequeue returns are all `None`.
     type State = Vec<Option<usize>>;
 
     fn start(&self) -> Self::State {
@@ -109,7 +111,8 @@ impl Object for Queue {
         queues::judge(history, all)
     }
 
-    /// A value is added for nothing if there are more copies of it than operations that certainly add or take one.
+    /// An enqueue is useless if there are then more copies of its value than completed operations
+    /// on it.
     fn can_help(&self, action: &QueueAction, after: &Self::State) -> bool {
         let QueueAction::Enqueue(value) = action else { return true };
         let place = self.place(value);

@@ -1,4 +1,4 @@
-//! A register, which is also what a key-value store has for each key.
+//! A register, which also models one key of a key-value store.
 
 use super::Object;
 use crate::conflict::Clash;
@@ -7,17 +7,18 @@ use crate::{Exclusions, History, eager, stale, zones};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What a register or a queue can hold.
+/// A value in a register, queue or set.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Value {
-    /// A whole number.
+    /// An integer.
     Number(i64),
-    /// A text. The empty one stands for nothing as well: stores return either for a key that nobody wrote.
+    /// A text. The empty text also means "no value", since stores return either for a key that was
+    /// never written.
     Text(Arc<str>),
 }
 
 impl Value {
-    /// The bytes of a text.
+    /// Returns the length of a text in bytes; 0 for a number.
     fn length(&self) -> usize {
         match self {
             Self::Number(_) => 0,
@@ -39,7 +40,7 @@ impl Value {
         }
     }
 
-    /// What comes after a text that the value starts with.
+    /// Returns the rest of a text after the prefix `start`.
     fn after(&self, start: &str) -> Option<&str> {
         match self {
             Self::Number(_) => None,
@@ -66,21 +67,21 @@ impl From<&str> for Value {
     }
 }
 
-/// What can be done with a register.
+/// An operation on a register.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RegisterAction {
-    /// Returns the value; without one it is unknown.
+    /// Reads the value; `None` if the result is unknown.
     Read(Option<Value>),
     /// Sets the value.
     Write(Value),
     /// Adds to the end of a text.
     Append {
-        /// What is added.
+        /// The appended text.
         end: Arc<str>,
-        /// What the text had been before, if the client was told.
+        /// The previous text, if the operation returned it.
         before: Option<Arc<str>>,
     },
-    /// Adds to a number. Where the sum is known, this is a compare-and-set.
+    /// Adds to a number. An addition that returns the sum is recorded as a compare-and-set instead.
     Add(i64),
     /// Sets the value if it is the expected one.
     CompareAndSet {
@@ -88,48 +89,49 @@ pub enum RegisterAction {
         expected: Value,
         /// The value to set.
         new: Value,
-        /// Whether it was the expected one, if that is known.
+        /// True if the comparison succeeded; `None` if that is unknown.
         was_set: Option<bool>,
     },
 }
 
-/// A register.
+/// The data model of a register with read, write, append, add and compare-and-set.
 #[derive(Clone, Debug)]
 pub struct Register {
     initial: Option<Value>,
     /// Restrictions on an unknown initial value. Only [`Object::start_of`] applies them.
     exclusions: Option<Arc<Exclusions>>,
-    /// The values that answers depend on, in increasing order.
+    /// The values that results depend on, sorted.
     observed: Vec<Value>,
-    /// The bytes of these values.
+    /// The total length of these values, in bytes.
     length: usize,
-    /// Whether a compare-and-set was refused. Any other value explains that.
+    /// True if a compare-and-set failed. Any value other than the expected one explains that.
     has_refusal: bool,
-    /// Whether something is added to numbers. Then any of them can become an observed one.
+    /// True if the history has additions. Then any number can become an observed one.
     has_sums: bool,
 }
 
-/// What a register holds, as far as answers tell it apart.
+/// The state of a register, abstracted to what the recorded results can distinguish.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Held {
-    /// The first observed value that starts with it, and its length.
+    /// A prefix of an observed value: (index of the first observed value with this prefix, prefix
+    /// length).
     Observed(u32, u32),
-    /// A number, where something is added to numbers.
+    /// A number, in a history with additions.
     Number(i64),
-    /// Nothing that an observed value starts with.
+    /// A value that is not a prefix of any observed value.
     Other,
-    /// What it held at first, and nobody knows what that was.
+    /// The unknown initial value, possibly modified.
     First(Box<First>),
 }
 
-/// What is known of a first value and what was done to it.
+/// The constraints on an unknown initial value, and the modifications applied to it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct First {
-    /// Something was added to it.
+    /// True if a number was added to it.
     is_number: bool,
-    /// What was appended to it.
+    /// The text appended to it.
     end: String,
-    /// What it is not by now, in increasing order.
+    /// Values that it is known not to have now, sorted.
     not: Vec<Value>,
     /// Texts that the initial value did not contain.
     lacks: Arc<[Arc<str>]>,
@@ -187,12 +189,13 @@ impl Default for Register {
 }
 
 impl Register {
-    /// A register that holds `initial` at first.
+    /// Creates a register with the initial value `initial`.
     pub fn new(initial: Value) -> Self {
         Self { initial: Some(initial), ..Self::unknown() }
     }
 
-    /// A register of which nobody knows what it holds at first. Each object may begin with another value.
+    /// Creates a register whose initial value is unknown. Each object may start with a different
+    /// value.
     pub fn unknown() -> Self {
         Self {
             initial: None,
@@ -209,7 +212,7 @@ impl Register {
         Self { exclusions: Some(Arc::new(exclusions)), ..Self::unknown() }
     }
 
-    /// What it holds at first, if that is known.
+    /// Returns the initial value, if it is known.
     pub fn initial(&self) -> Option<&Value> {
         self.initial.as_ref()
     }
@@ -236,7 +239,8 @@ impl Register {
         }
     }
 
-    /// Whether a text that ends like this can still become an observed one.
+    /// True if `end` occurs in an observed text, so that a text ending in it can still become an
+    /// observed one.
     fn is_part(&self, end: &str) -> bool {
         let has = |value: &Value| matches!(value, Value::Text(text) if text.contains(end));
         self.observed.iter().any(has)
@@ -315,7 +319,7 @@ impl Object for Register {
         }
     }
 
-    /// Who does not know the first value does not know either whether it was the expected one.
+    /// If the initial value is unknown, a compare-and-set of unknown outcome may also have failed.
     fn others(&self, state: &Held, _: u32, action: &RegisterAction) -> Vec<Held> {
         match (action, state) {
             (RegisterAction::CompareAndSet { expected, was_set: None, .. }, Held::First(first))
@@ -327,7 +331,7 @@ impl Object for Register {
         }
     }
 
-    /// What was added to any number of times can be any number.
+    /// After any number of additions, the register can hold any number.
     fn repeat(&self, state: &Held, client: u32, action: &RegisterAction) -> Option<Held> {
         match action {
             RegisterAction::Add(_) => Some(First::default().add(0)),
@@ -372,7 +376,7 @@ impl Object for Register {
         self.length = self.observed.iter().map(Value::length).sum();
     }
 
-    /// Texts are searched for what was appended to a first value that is not known.
+    /// Appending to an unknown initial value requires a scan of the observed texts.
     fn effort(&self, state: Option<&Held>, action: &RegisterAction) -> usize {
         let is_searched = matches!(state, None | Some(Held::First(_)));
         match action {
@@ -381,7 +385,7 @@ impl Object for Register {
         }
     }
 
-    /// Most texts begin empty.
+    /// Guesses the empty text, with which most appended texts start.
     fn guess(history: &History<Self>, all: &[u32]) -> Option<Self> {
         let is_append = |place: &u32| {
             matches!(history.operations[*place as usize].action, RegisterAction::Append { .. })
@@ -429,8 +433,8 @@ impl Object for Register {
     }
 }
 
-/// What each object must have held at first for an order that explains all answers: object and value, where the first
-/// value is unknown and matters.
+/// Returns the (object, initial value) pairs that `order` requires, for objects whose initial value
+/// is unknown and matters.
 pub fn first_values(history: &History<Register>, order: &[usize]) -> Vec<(u32, Value)> {
     allowed_first_values(history, order, |_, _| true)
 }
@@ -457,16 +461,16 @@ pub(crate) fn allowed_first_values(
     firsts.into_iter().filter_map(value).collect()
 }
 
-/// What was done to an object before its first value was gone or known.
+/// Infers an object's initial value from the operations before it is overwritten or observed.
 #[derive(Default)]
 struct Beginning {
     actions: Vec<RegisterAction>,
-    /// What was added or appended so far.
+    /// The sum added and the text appended so far.
     sum: i64,
     end: String,
-    /// The first values that answers speak of.
+    /// The initial values that the results suggest.
     candidates: Vec<Value>,
-    /// Whether the last of them was certainly seen.
+    /// True if the last candidate was certainly observed.
     is_seen: bool,
     is_over: bool,
 }
@@ -502,10 +506,11 @@ impl Beginning {
         self.actions.push(action);
     }
 
-    /// The first value that explains the answers, if not every one does.
+    /// Returns an initial value that explains the results, or `None` if they do not determine one.
     fn value(self, is_allowed: impl Fn(&Value) -> bool) -> Option<Value> {
         let Self { actions, candidates, is_seen, .. } = self;
-        // A compare-and-set of unknown outcome may have replaced the first value before another one was seen.
+        // A compare-and-set of unknown outcome may have replaced the initial value before another
+        // one was observed.
         let explains = |first: &&Value| {
             let mut register = Register::new((*first).clone());
             register.prepare(&actions.iter().collect::<Vec<_>>(), &[]);

@@ -1,4 +1,4 @@
-//! A set that only grows.
+//! A grow-only set.
 
 use super::{Object, Value};
 use crate::conflict::Clash;
@@ -6,16 +6,16 @@ use crate::{History, sets};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// What can be done with a set.
+/// An operation on a set.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SetAction {
     /// Adds a value.
     Add(Value),
-    /// Returns all values; `None` if the answer is unknown.
+    /// Returns all values; `None` if the result is unknown.
     Read(Option<Arc<BTreeSet<Value>>>),
 }
 
-/// A set that is empty at first.
+/// An initially empty grow-only set.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Set;
 

@@ -2,39 +2,40 @@
 
 use super::{Object, Value};
 
-/// What can be done with a versioned entry.
+/// An operation on a versioned entry.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum VersionedAction {
-    /// Returns value and version: `Some(None)` if there is no such key, `None` if the answer is unknown.
+    /// Returns the value and version: `Some(None)` if the key does not exist, `None` if the result
+    /// is unknown.
     Get(Option<Option<(Value, u64)>>),
-    /// Sets the value and increases the version, if that is the one named.
+    /// Sets the value and increments the version, if the current version is the expected one.
     Put {
         /// The value to set.
         value: Value,
-        /// The version that is expected; 0 for a key that is not there yet.
+        /// The expected version; 0 for a key that does not exist yet.
         version: u64,
-        /// What the client was told.
+        /// The result that the client received.
         answer: PutAnswer,
     },
 }
 
-/// What a client is told of its put.
+/// The result of a conditional put.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PutAnswer {
     /// It took effect.
     Done,
-    /// There was another version.
+    /// The version did not match.
     Refused,
-    /// It is over, and nobody knows whether it took effect (`ErrMaybe`).
+    /// It returned, but may or may not have taken effect (`ErrMaybe`).
     Maybe,
 }
 
-/// An entry that is not there at first.
+/// A versioned key-value entry that does not exist initially.
 #[derive(Clone, Debug, Default)]
 pub struct Versioned {
-    /// The versions that answers depend on.
+    /// The versions that results depend on.
     named: Vec<u64>,
-    /// Whether a put was refused. Any other version explains that.
+    /// True if a put was refused. Any other version explains that.
     has_refusal: bool,
 }
 
@@ -65,7 +66,7 @@ impl Object for Versioned {
         }
     }
 
-    /// With any answer, any version can have been the expected one.
+    /// A relaxed put may have any result, so it can succeed in any version.
     fn repeat(&self, state: &Self::State, _: u32, action: &VersionedAction) -> Option<Self::State> {
         match action {
             VersionedAction::Put { value, version, .. } => Some((value.clone(), version + 1)),

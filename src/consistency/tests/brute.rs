@@ -1,4 +1,4 @@
-//! The definitions, tried out in every way, for histories of a few operations.
+//! Brute-force checkers that follow the definitions directly, for histories of a few operations.
 
 use crate::{
     Bag, History, Lock, LockAction, Object, Operation, OwnedLock, PutAnswer, Queue, QueueAction,
@@ -6,24 +6,24 @@ use crate::{
 };
 use std::collections::BTreeSet;
 
-/// An object said once more, as simply as possible.
+/// An independent, minimal implementation of a data model.
 pub trait Plain: Object {
     type Now: Clone + Ord;
-    /// All that it can be like at first.
+    /// Returns all possible initial states.
     fn firsts(&self) -> Vec<Self::Now>;
-    /// What an action can make of the object, if the answer is right.
+    /// Returns the states to which an action can lead; empty if its result is not legal.
     fn act(now: &Self::Now, client: u32, action: &Self::Action) -> Vec<Self::Now>;
-    /// The same if it can take effect several times.
+    /// Like `step`, for an action that may take effect several times.
     fn again(now: &Self::Now, client: u32, action: &Self::Action) -> Vec<Self::Now> {
         Self::act(now, client, action)
     }
-    /// How much it holds. No answer of a test names more than six things.
+    /// Returns the number of elements in a state. No result in the tests has more than six.
     fn holds(_: &Self::Now) -> usize {
         1
     }
 }
 
-/// The numbers that tests speak of, with some to spare.
+/// A range that covers the numbers in the tests, with a margin.
 const NUMBERS: std::ops::RangeInclusive<i64> = -8..=12;
 
 impl Plain for Register {
@@ -57,7 +57,7 @@ impl Plain for Register {
                 vec![format!("{text}{end}").as_str().into()]
             }
             (RegisterAction::Add(more), Value::Number(number)) => vec![(number + more).into()],
-            // Nobody reads what comes of these.
+            // No read returns the result of these.
             (RegisterAction::Append { .. }, Value::Number(_))
             | (RegisterAction::Add(_), Value::Text(_)) => vec!["nonsense".into()],
             (RegisterAction::CompareAndSet { expected, new, was_set }, _) => {
@@ -222,12 +222,12 @@ impl Plain for Versioned {
     }
 }
 
-/// What has to keep its order.
+/// The constraint that a legal order must respect.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Order {
-    /// An operation that returned before another was called comes first.
+    /// An operation that returned before another was invoked comes first.
     RealTime,
-    /// What one client did.
+    /// Each client's operations keep their order.
     Program,
 }
 
@@ -240,8 +240,8 @@ impl Order {
     }
 }
 
-/// Whether there is an order for the operations of `kept`, if all others may take effect however often: whenever, or in
-/// real time within their own intervals.
+/// True if the operations in `kept` have a legal order when all others may take effect any number
+/// of times: at any point under program order, or within their own intervals under real time.
 pub fn has_order<O: Plain>(history: &History<O>, kept: &[usize], time: Order) -> bool {
     let operations = &history.operations;
     let is_done = |done: u32, place: usize| done >> place & 1 == 1;
@@ -294,7 +294,7 @@ pub fn has_order<O: Plain>(history: &History<O>, kept: &[usize], time: Order) ->
     false
 }
 
-/// Whether an order is one that `has_order` looks for.
+/// True if `order` is a legal order of the history.
 pub fn is_order<O: Plain>(history: &History<O>, order: &[usize], time: Order) -> bool {
     let operations = &history.operations;
     let is_complete =

@@ -30,7 +30,7 @@ fn read(value: i64) -> RegisterAction {
     RegisterAction::Read(Some(value.into()))
 }
 
-/// Whether a history is linearizable, and whether it is sequentially consistent.
+/// Asserts the expected verdicts: (linearizable, sequentially consistent).
 fn check<O: Object>(name: &str, object: O, rows: Vec<Row<O::Action>>, expected: (bool, bool)) {
     let history = history(object, rows);
     let verdicts = (linearizable(&history, USUAL_LIMIT), sequential(&history, USUAL_LIMIT));
@@ -195,7 +195,7 @@ fn a_conflict_has_its_reason() {
     );
 }
 
-/// Two clients take turns to append to one text, which is read at the end.
+/// Two clients append to one text in turn, and it is read at the end.
 fn appended(count: u64, lost: Option<u64>) -> History<Register> {
     let part = |nth: u64| format!("{nth}.");
     let text: String = (0..count).filter(|nth| Some(*nth) != lost).map(part).collect();
@@ -220,7 +220,7 @@ fn long_texts_are_judged_with_little_work() {
     assert_eq!(conflict.reason, Reason::Lacks { read: 20_000, append: 12_345 });
 }
 
-/// So many writes overlap that a search has no room for all orders.
+/// Too many writes overlap for a search to try all orders.
 #[test]
 fn where_everything_overlaps_the_last_reads_decide() {
     let all = 30_000;

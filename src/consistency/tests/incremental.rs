@@ -1,4 +1,4 @@
-//! Judging answer by answer against judging the whole.
+//! Compares the incremental checker with checking the whole history.
 
 use super::random::Dice;
 use crate::{
@@ -6,10 +6,11 @@ use crate::{
     linearizable, sequential,
 };
 
-/// A store that answers at once, whenever it likes between call and return.
+/// A store that executes each operation atomically at a random time between its invocation and
+/// response.
 struct Store {
     contents: [i64; 2],
-    /// One answer in so many is wrong, and one in so many gets lost.
+    /// One result in `errs` is wrong, and one response in `loses` is lost.
     errs: u64,
     loses: u64,
 }
@@ -38,10 +39,10 @@ impl Store {
     }
 }
 
-/// What a client is at: its operation, and the answer once the store has done it.
+/// A client's pending operation, with its result once the store has executed it.
 type Call = Option<(usize, Option<RegisterAction>)>;
 
-/// Lets four clients use a store, and shows each answer to `look` with the history until then.
+/// Simulates four clients of a store, and passes each event to `observe` with the history so far.
 fn play(
     seed: u64,
     events: u64,

@@ -1,4 +1,4 @@
-//! Verdicts against reference histories and against brute force.
+//! Tests of the verdicts against reference histories and brute force.
 
 mod brute;
 mod golden;

@@ -1,4 +1,4 @@
-//! Random histories, judged by brute force as well.
+//! Compares the checkers with brute force on random histories.
 
 use super::brute::{Order, Plain, has_order, is_order};
 use crate::history::Part;
@@ -11,7 +11,7 @@ use crate::{
 };
 use std::sync::Arc;
 
-/// Random numbers that are the same on every run.
+/// A deterministic random number generator (SplitMix64).
 pub struct Dice(pub u64);
 
 impl Dice {
@@ -32,7 +32,7 @@ impl Dice {
     }
 }
 
-/// Up to six operations of up to three clients, of whom each does one thing after the other. One outcome in eight is
+/// Generates up to six operations of up to three sequential clients. One outcome in eight is
 /// unknown.
 pub fn history<O: Plain>(
     dice: &mut Dice,
@@ -120,7 +120,7 @@ fn versioned(dice: &mut Dice) -> VersionedAction {
     }
 }
 
-/// Checks a verdict, its order or its conflict; whether it was yes.
+/// Validates a verdict's order or conflict by brute force. Returns true if the verdict is `Yes`.
 fn agrees<O: Plain + std::fmt::Debug>(history: &History<O>, verdict: &Verdict, time: Order) -> bool
 where
     O::Action: std::fmt::Debug,
@@ -151,7 +151,7 @@ where
     matches!(verdict, Verdict::Yes { .. })
 }
 
-/// Judges `count` histories. Both verdicts have to be frequent, or the test would show little.
+/// Checks `count` random histories. Both verdicts must be frequent, or the test would prove little.
 fn compare<O: Plain + std::fmt::Debug>(
     count: u64,
     object: &O,
@@ -273,7 +273,7 @@ fn exclusions_agree_with_trying_each_allowed_initial_value() {
     assert!(assumed > 100 && refused > 100, "{assumed} {refused}");
 }
 
-/// Makes the values of all writes different.
+/// Makes the values of all writes distinct.
 pub fn distinct(mut history: History<Register>) -> History<Register> {
     for (place, operation) in history.operations.iter_mut().enumerate() {
         if let RegisterAction::Write(value) = &mut operation.action {
@@ -293,7 +293,7 @@ fn zones_agree_with_the_general_search_and_with_brute_force() {
         };
         let register = match seed % 3 {
             0 => Register::unknown(),
-            // The first value may be written once more.
+            // The initial value may also be written.
             first => Register::new(Value::from(first as i64 - 2)),
         };
         let history = distinct(history(&mut Dice(seed), register, 1, action));

@@ -1,4 +1,4 @@
-//! Weaker promises, judged by trying every order that a client can have seen.
+//! Compares the weak model checker with trying every order that a client could have seen.
 
 use super::random::{Dice, distinct, history};
 use crate::{History, Kept, Operation, Promise, Register, RegisterAction, Value, kept};
@@ -9,7 +9,7 @@ fn is_write(one: &Operation<Action>) -> bool {
     matches!(one.action, Action::Write(_))
 }
 
-/// Which operation wrote what this one read, if one did.
+/// Returns the write that this read reads from, if any.
 fn source(history: &History<Register>, read: usize) -> Option<usize> {
     history.operations[read].end?;
     let Action::Read(Some(value)) = &history.operations[read].action else { return None };
@@ -20,7 +20,7 @@ fn source(history: &History<Register>, read: usize) -> Option<usize> {
     history.operations.iter().position(wrote)
 }
 
-/// The pairs whose order a promise keeps in what `client` sees.
+/// Returns the pairs of operations whose order a model preserves in the view of `client`.
 fn pairs(history: &History<Register>, promise: Promise, client: u32) -> Vec<(usize, usize)> {
     let all = &history.operations;
     let program: Vec<(usize, usize)> = (0..all.len())
@@ -49,7 +49,7 @@ fn pairs(history: &History<Register>, promise: Promise, client: u32) -> Vec<(usi
         Promise::Causal => {
             let read = (0..all.len()).filter_map(|it| Some((source(history, it)?, it)));
             let mut causes: Vec<(usize, usize)> = program.iter().copied().chain(read).collect();
-            // Causes of causes are causes.
+            // Transitive closure.
             loop {
                 let further = |(a, b): &(usize, usize)| {
                     let next = causes.iter().filter(|(c, _)| c == b);
@@ -68,7 +68,7 @@ fn pairs(history: &History<Register>, promise: Promise, client: u32) -> Vec<(usi
     }
 }
 
-/// Whether a client can have seen all writes and its own reads in some order.
+/// True if there is a legal order of all writes and the client's own reads that respects `pairs`.
 fn can_see(history: &History<Register>, client: u32, pairs: &[(usize, usize)]) -> bool {
     let all = &history.operations;
     let is_seen =
@@ -104,14 +104,14 @@ fn can_see(history: &History<Register>, client: u32, pairs: &[(usize, usize)]) -
 }
 
 fn sees(history: &History<Register>, promise: Promise, client: u32) -> bool {
-    // Who only waits for an answer has seen nothing.
+    // A client whose only operations are pending reads has observed nothing.
     let mut own = history.operations.iter().filter(|one| one.client == client);
     let pairs = pairs(history, promise, client);
     !own.any(|one| is_write(one) || one.end.is_some())
         || pairs.iter().all(|(a, b)| a != b) && can_see(history, client, &pairs)
 }
 
-/// Whether each client can have seen an order that keeps the promise.
+/// True if each client has a legal order that satisfies the model.
 fn is_seen(history: &History<Register>, promise: Promise) -> bool {
     (0..3).all(|client| sees(history, promise, client))
 }
@@ -159,7 +159,8 @@ fn weaker_promises_agree_with_brute_force() {
     }
 }
 
-/// What a history can have been if some reads returned the first value, which is -1 here and may have been written as well.
+/// Returns the variants of a history in which some reads read from the initial value. That value is
+/// renamed to -1, since it may also be written.
 fn readings(history: &History<Register>) -> Vec<History<Register>> {
     let value = |it: &usize| match &history.operations[*it] {
         Operation { end: Some(_), action: Action::Read(Some(value)), .. } => Some(value.clone()),

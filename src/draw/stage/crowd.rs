@@ -1,4 +1,4 @@
-//! A crowd of messages: too many for an element each, so that one path has all of a colour.
+//! Drawing of very many messages: one SVG path per colour instead of one element per message.
 
 use super::element::{Element, group, mark_class, path};
 use super::geometry::{Tenths, Way, line, tenths};
@@ -7,13 +7,16 @@ use crate::shape::{Form, Point, jagged};
 use crate::style::VALUES;
 use std::fmt::Write;
 
-/// So many ways are drawn in full strength; of more each is fainter, so that what travels on them is seen.
+/// Up to this many tracks are drawn at full opacity. More are drawn fainter, so that the messages
+/// stay visible.
 const FAINT: f64 = 80.0;
 
-/// How many paths [`points`] has: one for each colour, and one for messages that carry no value.
+/// The number of paths that [`points`] returns: one per colour, and one for messages without a
+/// value.
 const PATHS: usize = VALUES as usize + 1;
 
-/// A crowd where it is at a moment: the ways, and the paths whose `d` [`points`] gives for any moment.
+/// Draws the tracks and all messages at the given positions. For animation, [`points`] recomputes
+/// the paths' `d` attributes.
 pub fn crowd(picture: &Picture, places: &[Point]) -> Element {
     let mut ways = String::new();
     for Lane { way, .. } in &picture.lanes {
@@ -27,7 +30,8 @@ pub fn crowd(picture: &Picture, places: &[Point]) -> Element {
         .holding(points.map(|(nth, points)| path("points", points).class(&colour(nth))))
 }
 
-/// A single way of a crowd, as a drawing has it in which each comes and goes for itself.
+/// Draws one track in the style of a batch, for drawings in which tracks appear and disappear
+/// separately.
 pub fn lone_way(picture: &Picture, lane: &Lane) -> Element {
     path("ways", line(lane.way.from, lane.way.to)).with("opacity", strength(picture))
 }
@@ -36,7 +40,8 @@ fn strength(picture: &Picture) -> Tenths {
     tenths((FAINT / picture.lanes.len().max(1) as f64).clamp(0.2, 1.0))
 }
 
-/// All messages as one path for each colour: each a triangle that points the way it goes.
+/// Returns one path per colour for all messages. Each message is a triangle that points in its
+/// direction of travel.
 pub fn points(picture: &Picture, places: &[Point]) -> [String; PATHS] {
     let mut paths: [String; PATHS] = std::array::from_fn(|_| String::new());
     for lane in &picture.lanes {
@@ -49,7 +54,7 @@ pub fn points(picture: &Picture, places: &[Point]) -> [String; PATHS] {
     paths
 }
 
-/// A single message of a crowd, around the point where it is.
+/// Draws one message in the style of a batch, centred on the origin.
 pub fn lone_point(picture: &Picture, lane: &Lane, token: &Token) -> Element {
     let mut form = String::new();
     point(picture, lane, token, (0.0, 0.0), &mut form);
@@ -70,7 +75,7 @@ fn point(picture: &Picture, lane: &Lane, token: &Token, at: Point, to: &mut Stri
     closed(&[(x + ax, y + ay), (bx - sx, by + sy), (bx + sx, by - sy)], to);
 }
 
-/// So far ahead, in the direction of a way.
+/// Returns a vector of length `by` in the direction of a track.
 fn ahead(way: &Way, by: f64) -> Point {
     let length = way.length().max(0.1);
     ((way.to.0 - way.from.0) / length * by, (way.to.1 - way.from.1) / length * by)
@@ -83,7 +88,7 @@ fn closed(corners: &[Point], to: &mut String) {
     to.push('z');
 }
 
-/// Writes to a text, which cannot fail.
+/// Appends formatted text. Writing to a `String` cannot fail.
 fn put(text: &mut String, what: std::fmt::Arguments<'_>) {
     let _ = text.write_fmt(what);
 }

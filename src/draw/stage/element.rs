@@ -1,5 +1,4 @@
-//! A drawing as a tree of elements, as SVG has them. The page shows them, and an exported page brings them
-//! along as data.
+//! A tree of SVG elements. The page renders it, and an exported page embeds it as data.
 
 use super::geometry::tenths;
 use crate::shape::{Form, Point, lowered, value_form};
@@ -7,11 +6,11 @@ use crate::style::VALUES;
 use crate::words::on_badge;
 use std::fmt::Display;
 
-/// An element of a drawing. How it looks is said by the style sheet, for its classes.
+/// An SVG element. Its appearance comes from the style sheet, through its classes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Element {
     pub name: &'static str,
-    /// What it is called among its siblings, if the next drawing has it too.
+    /// A key that identifies the element among its siblings from one frame to the next.
     pub key: Option<String>,
     pub attributes: Vec<(&'static str, String)>,
     pub text: String,
@@ -28,7 +27,7 @@ impl Element {
         self
     }
 
-    /// Adds classes to those that it has.
+    /// Adds CSS classes.
     pub fn class(mut self, class: &str) -> Self {
         if class.is_empty() {
             return self;
@@ -51,7 +50,7 @@ impl Element {
         self.with("transform", format!("translate({} {})", tenths(x), tenths(y)))
     }
 
-    /// Leaves it out of what is read aloud.
+    /// Hides the element from screen readers.
     pub fn unsaid(self) -> Self {
         self.with("aria-hidden", "true")
     }
@@ -88,12 +87,12 @@ pub fn words(class: &str, (x, y): Point, text: impl Into<String>) -> Element {
     Element::new("text", class).with("x", tenths(x)).with("y", tenths(y)).saying(text)
 }
 
-/// What is said of an element to who points at it.
+/// Creates a tooltip.
 pub fn title(text: impl Into<String>) -> Element {
     Element::new("title", "").saying(text)
 }
 
-/// The pattern with which paused processes are hatched: it has to be in the drawing once.
+/// Creates the hatch pattern for paused processes. A drawing must contain it once.
 pub fn pattern() -> Element {
     let hatch = Element::new("pattern", "")
         .with("id", "hatch")
@@ -105,7 +104,7 @@ pub fn pattern() -> Element {
     Element::new("defs", "").holding([hatch])
 }
 
-/// A form as an element.
+/// Converts a circle or polygon to an element.
 pub fn figure(form: &Form, class: &str) -> Element {
     match form {
         Form::Circle((x, y), radius) => {
@@ -119,17 +118,18 @@ pub fn figure(form: &Form, class: &str) -> Element {
     }
 }
 
-/// The class that gives a value its colour.
+/// Returns the CSS class that gives a value its colour.
 pub fn mark_class(value: u32) -> String {
     format!("value-{}", value % VALUES)
 }
 
-/// A value's badge at a point, with its number or the first letter of what it is called; `double` rings a decision.
+/// Draws a value's badge, with its number or the first letter of its name. `double` adds the ring
+/// that marks a decision.
 pub fn badge(names: &[String], value: u32, at: Point, radius: f64, double: bool) -> Element {
     lettered(value, &on_badge(names, value), at, radius, double)
 }
 
-/// A value by its name: as high as a badge of `radius`, and `half` wide to either side.
+/// Draws a value's full name on a pill as high as a badge of `radius`. `half` is half its width.
 pub fn plate(value: u32, name: &str, at: Point, half: f64, radius: f64) -> Element {
     let shape = Element::new("rect", "badge-shape")
         .with("x", tenths(at.0 - half))
@@ -142,7 +142,7 @@ pub fn plate(value: u32, name: &str, at: Point, half: f64, radius: f64) -> Eleme
         .holding([shape, words("", (at.0, at.1 + radius * 0.4), name)])
 }
 
-/// A badge of a value's colour and shape that says something else than the value.
+/// Draws a badge with a value's colour and shape but another text.
 pub fn lettered(value: u32, letters: &str, at: Point, radius: f64, double: bool) -> Element {
     let ring = double.then(|| figure(&value_form(value, at, radius + 4.0), "badge-ring"));
     let number = words("", (at.0, at.1 + lowered(value, radius)), letters);

@@ -1,66 +1,69 @@
-//! Where things lie on the stage: places in the run against points of the drawing.
+//! Geometry of the stage: conversion between the run's coordinates and pixels, and helpers for
+//! lines and polygons.
 
 use crate::ring::turned;
 use crate::shape::{Point, length};
 use crate::span;
 use bivalent_wire::ProcessView;
 
-/// The side of the square of places.
+/// The side length of the square in which processes are positioned.
 const PLACES: i32 = 1000;
 
-/// How far the way of one direction keeps from the middle of the link.
+/// The offset of each direction's track from the centre line of a link.
 const ASIDE: f64 = 6.0;
 
-/// How far apart the middles of two processes are at least, in radii, so that neither covers the other.
+/// The minimum distance between the centres of two processes, in radii, so that they do not
+/// overlap.
 const APART: f64 = 3.6;
 
-/// How many rings around a point are searched for a free place, and at how many points each.
+/// The search for a free position: (number of rings around the point, points per ring).
 const RINGS: (u32, u32) = (60, 24);
 
-/// A narrow panel lower than this has no room for words at the processes.
+/// The minimum height at which a narrow panel shows labels at the processes.
 const LEAST_FOR_WORDS: f64 = 300.0;
 
-/// A narrow panel lower than this has room for the processes only.
+/// Below this height, a narrow panel has space only for the processes.
 const LOW: f64 = 190.0;
 
-/// In a panel as narrow as this, more lines of words than these lie below the messages.
+/// (panel width, total label lines): in a narrower panel, more lines than this would overlap the
+/// messages.
 const CRAMPED: (f64, usize) = (560.0, 9);
 
-/// Of more lines than these at all processes together, an audience sees one at each.
+/// With more label lines than this in total, presentation mode shows only one per process.
 const MANY_LINES: usize = 12;
 
-/// So does everybody in a low panel, where the lines of more processes than these would cover each other.
+/// With more processes than this, a low panel also shows only one line each, to avoid overlaps.
 const FEW: usize = 5;
 
-/// How the square of places lies in a panel: of one scale in both directions, since distance is
-/// latency.
+/// The mapping from process coordinates to a panel. Both axes have the same scale, because distance
+/// represents latency.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
     pub width: f64,
     pub height: f64,
-    /// How many pixels of the page one of the drawing takes: a few processes in much room are drawn
-    /// larger, words and all.
+    /// The number of page pixels per drawing pixel. A few processes in a large panel are magnified,
+    /// including their labels.
     pub zoom: f64,
     scale: f64,
     left: f64,
     top: f64,
     pub radius: f64,
-    /// Whether the room beside the square is wide enough for words.
+    /// True if there is enough width for labels beside the processes.
     pub roomy: bool,
-    /// Whether there is room for words at the processes at all.
+    /// True if there is space for any labels at the processes.
     pub worded: bool,
-    /// Whether of many lines at a process only the one that matters most is shown, to be read from afar.
+    /// True if each process shows only its most important line, to be legible from a distance.
     pub brief: bool,
 }
 
 impl Frame {
-    /// A frame for a panel of this size that shows these processes as large as it can.
+    /// Creates a viewport that shows the processes as large as the panel allows.
     pub fn new(panel: (f64, f64), processes: &[ProcessView]) -> Self {
         let is_full = panel.0 > CRAMPED.0 && panel.1 < LEAST_FOR_WORDS && processes.len() > FEW;
         Self::with(panel, processes, is_full && is_wordy(processes))
     }
 
-    /// The same for an audience: of many words it shows only some, and these larger.
+    /// Like `new`, for presentation mode: fewer labels, drawn larger.
     pub fn presented(panel: (f64, f64), processes: &[ProcessView]) -> Self {
         Self::with(panel, processes, is_wordy(processes))
     }
@@ -71,12 +74,13 @@ impl Frame {
         let (narrow, few) = CRAMPED;
         let lines = processes.iter().map(|process| process.glance.len()).max().unwrap_or(0);
         let cramped = width < narrow && processes.len() * lines > few;
-        // Of a phone's lesson, the text takes the room.
+        // In a lesson on a phone, the text takes most of the screen.
         let is_low = width < narrow && height < LOW;
         let roomy = width - height > 160.0 && !cramped && !is_low;
         let worded = roomy || (height >= LEAST_FOR_WORDS && !cramped);
         let (beside, above, below) = match (roomy, worded) {
-            // Above is what a process sends to itself; below are also the buttons of the stage.
+            // The top margin holds messages to self; the bottom margin also holds the stage's
+            // buttons.
             (true, _) if width < narrow => (140.0, 48.0, 46.0),
             (true, _) if height < LEAST_FOR_WORDS => (150.0, 56.0, 56.0),
             (true, _) => (150.0, 58.0, 76.0),
@@ -96,23 +100,24 @@ impl Frame {
         Self { width, height, zoom, scale, left, top, radius, roomy, worded, brief }
     }
 
-    /// Whether of many messages only some are drawn whole: for an audience, and where no words fit.
+    /// True if only some of many messages are drawn in full: in presentation mode, or if no labels
+    /// fit.
     pub fn is_tight(&self) -> bool {
         self.brief || !self.worded
     }
 
-    /// The point of a place.
+    /// Converts process coordinates to pixels.
     pub fn point(&self, x: i32, y: i32) -> Point {
         (self.left + f64::from(x) * self.scale, self.top + f64::from(y) * self.scale)
     }
 
-    /// The place of a point, kept within the square.
+    /// Converts pixels to process coordinates, clamped to the square.
     pub fn place(&self, (x, y): Point) -> (i32, i32) {
         let place = |value: f64| ((value / self.scale).round() as i32).clamp(0, PLACES);
         (place(x - self.left), place(y - self.top))
     }
 
-    /// The place nearest to a point at which a process covers none of the others, if there is one.
+    /// Returns the position nearest to `at` at which a process overlaps no other, if there is one.
     pub fn free_place(&self, others: &[Point], at: Point) -> Option<(i32, i32)> {
         let (rings, points) = RINGS;
         let on_ring = |ring: u32| {
@@ -131,12 +136,12 @@ impl Frame {
         places.into_iter().find(is_free)
     }
 
-    /// How long so many places are in the panel.
+    /// Converts a distance in process coordinates to pixels.
     pub fn span(&self, places: f64) -> f64 {
         places * self.scale
     }
 
-    /// Where a process stands.
+    /// Returns the position of a process, in pixels.
     pub fn of(&self, process: &ProcessView) -> Point {
         self.point(process.x, process.y)
     }
@@ -147,7 +152,7 @@ fn is_wordy(processes: &[ProcessView]) -> bool {
     lines > MANY_LINES
 }
 
-/// How much larger than usual a stage with so many processes is drawn.
+/// Returns the magnification for a panel with this number of processes.
 fn zoom((width, height): (f64, f64), processes: usize, brief: bool) -> f64 {
     let processes = processes as f64;
     let high = if brief { 200.0 + 24.0 * processes } else { 230.0 + 32.0 * processes };
@@ -155,17 +160,18 @@ fn zoom((width, height): (f64, f64), processes: usize, brief: bool) -> f64 {
     (width / enough.0).min(height / enough.1).clamp(1.0, 3.0)
 }
 
-/// The way of messages from one process to another, beside the way back.
+/// The line along which messages travel from one process to another. The opposite direction runs
+/// parallel to it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Way {
-    /// Where it leaves the sender.
+    /// The end at the sender.
     pub from: Point,
-    /// Where it reaches the receiver.
+    /// The end at the receiver.
     pub to: Point,
 }
 
 impl Way {
-    /// The way between two points with circles of `radius` around them.
+    /// Creates the track between two circles of `radius` at `a` and `b`.
     pub fn new(a: Point, b: Point, radius: f64) -> Self {
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
         let length = length((dx, dy)).max(1.0);
@@ -178,7 +184,7 @@ impl Way {
         }
     }
 
-    /// The point at a part of the way, 0 to 1.
+    /// Returns the point at a fraction (0 to 1) of the track.
     pub fn at(&self, part: f64) -> Point {
         (
             self.from.0 + (self.to.0 - self.from.0) * part,
@@ -186,18 +192,17 @@ impl Way {
         )
     }
 
-    /// How long it is.
     pub fn length(&self) -> f64 {
         length((self.to.0 - self.from.0, self.to.1 - self.from.1))
     }
 
-    /// The way of something round of that radius, so that it touches neither end.
+    /// Shortens the track so that a circle of `radius` moving along it touches neither end.
     pub fn shortened(&self, radius: f64) -> Self {
         let part = (radius / self.length().max(1.0)).min(0.4);
         Self { from: self.at(part), to: self.at(1.0 - part) }
     }
 
-    /// A point beside the way, that far to its own side.
+    /// Returns the point at a fraction of the track, offset sideways by `aside`.
     pub fn beside(&self, part: f64, aside: f64) -> Point {
         let (dx, dy) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
         let length = self.length().max(0.1);
@@ -205,13 +210,13 @@ impl Way {
         (x - dy / length * aside, y + dx / length * aside)
     }
 
-    /// An arrowhead at the end: a closed path.
+    /// Returns the path of an arrowhead at the end.
     pub fn head(&self, size: f64) -> String {
         arrowhead(self.from, self.to, size)
     }
 }
 
-/// An arrowhead of a line from `from`, with its tip at `to`.
+/// Returns the path of an arrowhead on the line from `from`, with its tip at `to`.
 pub fn arrowhead(from: Point, to: Point, size: f64) -> String {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let length = length((dx, dy)).max(0.1);
@@ -227,7 +232,7 @@ pub fn arrowhead(from: Point, to: Point, size: f64) -> String {
     )
 }
 
-/// A bar across the end of a line, where something was lost or cut.
+/// Returns the path of a bar across the end of a line, which marks a loss or a cut link.
 pub fn bar(from: Point, to: Point, size: f64) -> String {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let length = length((dx, dy)).max(0.1);
@@ -241,16 +246,16 @@ pub fn bar(from: Point, to: Point, size: f64) -> String {
     )
 }
 
-/// A number to one place, as drawings have it.
+/// A number rounded to one decimal place, for SVG attributes.
 pub struct Tenths(i64);
 
-/// A number to one place. Every message that travels is written anew for every picture, so that this is
-/// quicker than the general way.
+/// Rounds to one decimal place. This formats faster than a float, which matters because every
+/// moving message is rewritten in every frame.
 pub fn tenths(number: f64) -> Tenths {
     Tenths((number * 10.0).round() as i64)
 }
 
-/// A line between two points, as a path.
+/// Returns the path of a line between two points.
 pub fn line(from: Point, to: Point) -> String {
     format!("M{} {}L{} {}", tenths(from.0), tenths(from.1), tenths(to.0), tenths(to.1))
 }
@@ -263,12 +268,12 @@ impl std::fmt::Display for Tenths {
     }
 }
 
-/// The point at an angle, in turns clockwise from the top, of the circle around 0 with radius 1.
+/// Returns the point on the unit circle at an angle given in turns, clockwise from the top.
 pub fn around(turn: f64) -> Point {
     turned((turn.rem_euclid(1.0) * 4_294_967_296.0) as u32)
 }
 
-/// A part of a circle's outline, from one angle to another, in turns clockwise from the top.
+/// Returns the path of a circular arc between two angles, given in turns clockwise from the top.
 pub fn arc((x, y): Point, radius: f64, from: f64, to: f64) -> String {
     let at = |turn: f64| {
         let (dx, dy) = around(turn);
@@ -280,17 +285,17 @@ pub fn arc((x, y): Point, radius: f64, from: f64, to: f64) -> String {
     format!("M{ax} {ay}A{radius} {radius} 0 {large} 1 {bx} {by}")
 }
 
-/// An upright rectangle: its least corner and its greatest.
+/// An axis-aligned rectangle.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Rect {
-    /// The left upper corner.
+    /// The top left corner.
     pub least: Point,
-    /// The right lower corner.
+    /// The bottom right corner.
     pub most: Point,
 }
 
 impl Rect {
-    /// A rectangle around a point, so far to either side, up and down.
+    /// Creates a rectangle from its centre, half width and half height.
     pub fn around((x, y): Point, across: f64, down: f64) -> Self {
         Self { least: (x - across, y - down), most: (x + across, y + down) }
     }
@@ -300,7 +305,7 @@ impl Rect {
         Self { least: (least.0 + dx, least.1 + dy), most: (most.0 + dx, most.1 + dy) }
     }
 
-    /// Whether it covers something of another.
+    /// True if the rectangles overlap.
     pub fn meets(&self, other: &Self) -> bool {
         self.least.0 < other.most.0
             && other.least.0 < self.most.0
@@ -308,7 +313,7 @@ impl Rect {
             && other.least.1 < self.most.1
     }
 
-    /// Whether it covers all of another.
+    /// True if `other` is entirely inside this rectangle.
     pub fn holds(&self, other: &Self) -> bool {
         self.least.0 <= other.least.0
             && self.least.1 <= other.least.1
@@ -317,13 +322,13 @@ impl Rect {
     }
 }
 
-/// How far a point lies to the right of the line through two others, seen along it; negative on its
-/// left.
+/// Returns a cross product that is positive if `at` is to the right of the line from `from` to
+/// `to`, and negative if it is to the left.
 pub fn side(from: Point, to: Point, at: Point) -> f64 {
     (to.0 - from.0) * (at.1 - from.1) - (to.1 - from.1) * (at.0 - from.0)
 }
 
-/// The line through two points, from one edge of a panel to the other.
+/// Extends the line through two points beyond the edges of a panel.
 pub fn across(from: Point, to: Point, (width, height): (f64, f64)) -> (Point, Point) {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let length = length((dx, dy)).max(0.1);
@@ -331,7 +336,7 @@ pub fn across(from: Point, to: Point, (width, height): (f64, f64)) -> (Point, Po
     ((from.0 - dx * reach, from.1 - dy * reach), (from.0 + dx * reach, from.1 + dy * reach))
 }
 
-/// The corners of the smallest convex shape around points, in order.
+/// Returns the corners of the convex hull of the points, in order.
 pub fn hull(points: &[Point]) -> Vec<Point> {
     let mut sorted = points.to_vec();
     sorted.sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.total_cmp(&b.1)));
@@ -343,7 +348,7 @@ pub fn hull(points: &[Point]) -> Vec<Point> {
     if corners.is_empty() { sorted } else { corners }
 }
 
-/// One side of a hull: what is left of points in a row when every turn to the left is cut short.
+/// Returns one half of the convex hull of sorted points (monotone chain).
 fn half_hull<'a>(points: impl Iterator<Item = &'a Point>) -> Vec<Point> {
     let mut corners: Vec<Point> = Vec::new();
     for &point in points {
@@ -358,15 +363,14 @@ fn half_hull<'a>(points: impl Iterator<Item = &'a Point>) -> Vec<Point> {
     corners
 }
 
-/// Whether a point lies within the corners of a convex shape, as [`hull`] gives them, or that near
-/// to it.
+/// True if a point is inside a convex polygon from [`hull`], or within `near` of its edge.
 pub fn encloses(corners: &[Point], at: Point, near: f64) -> bool {
     let edges = corners.iter().zip(corners.iter().cycle().skip(1));
     edges.clone().all(|(&a, &b)| side(a, b, at) >= 0.0) && corners.len() > 2
         || edges.into_iter().any(|(&a, &b)| off(a, b, at) < near)
 }
 
-/// How far a point lies from a stretch of a line.
+/// Returns the distance from a point to a line segment.
 pub fn off(a: Point, b: Point, at: Point) -> f64 {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let square = dx * dx + dy * dy;
@@ -378,7 +382,7 @@ pub fn off(a: Point, b: Point, at: Point) -> f64 {
     length((at.0 - a.0 - dx * along, at.1 - a.1 - dy * along))
 }
 
-/// The shortest lines that join points to one tree, as pairs of places in the list.
+/// Returns a minimum spanning tree of the points, as pairs of indexes.
 pub fn tree(points: &[Point]) -> Vec<(usize, usize)> {
     let mut joined = vec![0];
     let mut lines = Vec::new();

@@ -1,4 +1,4 @@
-//! The links: how well each works, which are cut, and who can still talk to whom.
+//! Draws the network links with their quality and cuts, and the regions of a partition.
 
 use super::Scene;
 use super::element::{Element, group, path, words};
@@ -19,34 +19,34 @@ const LINK_HINT: Phrase = phrase!(
 const CUT: Phrase = phrase!("cut", "已切断");
 const WORKS: Phrase = phrase!("works", "正常");
 
-/// The most links of a quality of their own that are named in words.
+/// Links with a quality of their own are labelled only if there are at most this many.
 const NAMED: usize = 12;
 
-/// Links of a protocol are drawn among however many processes, if each sends to no more than so many.
+/// A topology with at most this many links per process is drawn for any number of processes.
 const SPARSE: usize = 2;
 
-/// Up to so many processes of a group are named.
+/// The largest partition group whose members are named in its label.
 const MEMBERS: usize = 6;
 
-/// The size of a link's words.
+/// The font size of link labels.
 const LABEL_SIZE: f64 = 11.0;
 
-/// The parts of its way beside which a link's words may stand, the best first.
+/// The candidate positions of a link's label, as fractions of its track, in order of preference.
 const ALONG: [f64; 5] = [0.3, 0.4, 0.22, 0.5, 0.6];
 
-/// The size of a region's name.
+/// The font size of a region's name.
 const NAME_SIZE: f64 = 12.0;
 
-/// In a panel lower than this the name of a region stands only where no message passes.
+/// In a panel lower than this, a region's name is drawn only where no message passes.
 const HIGH: f64 = 300.0;
 
-/// How far a region reaches around its processes: around their votes, and not to their words.
+/// The padding of a region around its processes. It encloses their votes but not their labels.
 const MARGIN: f64 = 15.0;
 
-/// How far beside a link its messages reach.
+/// The distance to which messages extend sideways from a link.
 const PASSING: f64 = 18.0;
 
-/// How high the buttons of the stage are, and the space around them.
+/// The height of the stage's buttons, including their padding.
 const TOOLS: f64 = 52.0;
 
 /// One direction of a link.
@@ -54,24 +54,24 @@ const TOOLS: f64 = 52.0;
 struct Direction {
     from: u32,
     to: u32,
-    /// Whether the protocol sends anything there.
+    /// True if the protocol sends messages in this direction.
     used: bool,
     cut: bool,
     quality: QualityView,
-    /// Whether it differs from the other links.
+    /// True if its quality differs from the default.
     own: bool,
 }
 
-/// What the links are drawn from.
+/// The data from which the links are drawn.
 struct Drawing<'a> {
     scene: &'a Scene<'a>,
     view: &'a View,
-    /// The groups that a partition leaves.
+    /// The groups of processes into which a partition splits the network.
     groups: Vec<Vec<u32>>,
     labels: Vec<Label>,
 }
 
-/// All links of the stage, below everything else, and the regions that a partition leaves.
+/// Draws all links and the regions of a partition. This is the bottom layer of the stage.
 pub fn links(scene: &Scene<'_>) -> Element {
     let Scene { picture, language, marks } = *scene;
     let view = &*picture.view;
@@ -79,7 +79,7 @@ pub fn links(scene: &Scene<'_>) -> Element {
     let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
     let pairs = shown(view, picture.is_mesh(), &groups);
     let entry = marks.link.filter(|entry| pairs.contains(entry)).or(pairs.first().copied());
-    // The words of links stand where those of the processes leave room.
+    // Link labels go where the process labels leave space.
     let is_worded = !view.links.is_empty() || !groups.is_empty();
     let still = || standing(view, language, &picture.frame, &picture.points);
     let mut taken = if is_worded { still() } else { Vec::new() };
@@ -100,7 +100,7 @@ pub fn links(scene: &Scene<'_>) -> Element {
 }
 
 impl Drawing<'_> {
-    /// A link, both ways: one line if both are the same, two lanes if not.
+    /// Draws both directions of a link: one line if they are alike, otherwise two tracks.
     fn pair(&self, there: Direction, back: Direction, entry: bool) -> Option<Element> {
         let picture = self.scene.picture;
         let (from, to) = (picture.at(there.from)?, picture.at(there.to)?);
@@ -151,7 +151,7 @@ impl Drawing<'_> {
         format!("{said}{stop}{}", LINK_HINT.say(language))
     }
 
-    /// A soft region around a group that can still talk among itself, with its name.
+    /// Draws a labelled, rounded region around a group of processes that can still communicate.
     fn region(&self, ids: &[u32], taken: &[Rect]) -> Element {
         let picture = self.scene.picture;
         let points = members(&picture.points, ids);
@@ -168,7 +168,7 @@ impl Drawing<'_> {
     }
 }
 
-/// One direction: its line, how well it works, and whether it is cut.
+/// Draws one direction of a link, showing its quality and whether it is cut.
 fn lane(direction: Direction, way: &Way) -> Element {
     let (from, to) = (way.from, way.to);
     let shape = match direction.cut {
@@ -186,8 +186,8 @@ fn lane(direction: Direction, way: &Way) -> Element {
         .holding(cut)
 }
 
-/// The links that are drawn: of a few processes, or if each uses few, all that the protocol uses, and
-/// those on which something is wrong.
+/// Returns the links to draw: all faulty ones, and all that the protocol uses if there are few
+/// processes or the topology is sparse.
 pub fn shown(view: &View, mesh: bool, groups: &[Vec<u32>]) -> Vec<(u32, u32)> {
     let count = view.processes.len() as u32;
     let is_sparse = view.topology.len() <= SPARSE * view.processes.len();
@@ -213,7 +213,7 @@ fn direction(view: &View, cuts: &BTreeSet<(u32, u32)>, from: u32, to: u32) -> Di
     Direction { from, to, used, cut: cuts.contains(&(from, to)), quality, own }
 }
 
-/// Dots for a link that loses, dashes for one that is slow.
+/// Returns the CSS classes of a link: dotted if it is lossy, dashed if it is slow.
 fn style(quality: &QualityView) -> &'static str {
     match (quality.loss > 0, quality.slow > 0) {
         (true, true) => "lossy slow",
@@ -223,7 +223,7 @@ fn style(quality: &QualityView) -> &'static str {
     }
 }
 
-/// How well one direction of a link works, in words beside it.
+/// A label that shows the quality of one direction of a link.
 struct Label {
     from: u32,
     to: u32,
@@ -242,8 +242,8 @@ impl Label {
     }
 }
 
-/// The words of the links that differ from the others, if those are few: each near its sender, where
-/// it covers nothing of what is `taken`, if there is such a place.
+/// Lays out labels for the links with a quality of their own, if there are few. Each goes near its
+/// sender, avoiding the areas in `taken` if possible.
 fn labels(
     (view, language): (&View, Language),
     (frame, points): (&Frame, &[Point]),
@@ -268,7 +268,7 @@ fn labels(
     if view.links.len() > NAMED { Vec::new() } else { open.filter_map(label).collect() }
 }
 
-/// How well a link works, in a few words: `10% lost, +20 ms`.
+/// Describes a link's quality briefly: `10% lost, +20 ms`.
 pub fn quality_words(language: Language, quality: &QualityView) -> String {
     let QualityView { loss, duplicate, reorder, slow } = *quality;
     let mut words = Vec::new();
@@ -297,8 +297,8 @@ fn members(points: &[Point], group: &[u32]) -> Vec<Point> {
     group.iter().filter_map(|id| points.get(*id as usize).copied()).collect()
 }
 
-/// What is covered by all that stands still: the processes with their words, the words of links and
-/// the names of the regions.
+/// Returns the areas covered by static content: processes with their labels, link labels and region
+/// names.
 pub fn covered(view: &View, language: Language, frame: &Frame, points: &[Point]) -> Vec<Rect> {
     let mut taken = standing(view, language, frame, points);
     let labels = labels((view, language), (frame, points), &taken);
@@ -317,9 +317,9 @@ fn name_cover((x, y): Point, words: &str) -> Rect {
     Rect::around((x, y - 4.0), text_width(words, NAME_SIZE) / 2.0, 8.0)
 }
 
-/// Where the name of a region stands: below its lowest process, around its middle or above its highest
-/// one, wherever it covers nothing, and best where no message of its processes passes; nowhere if there is
-/// no such place, for the region itself says who is in it.
+/// Finds a free position for a region's name: below its lowest process, near its centre or above
+/// its highest process, preferably where none of its messages pass. Returns `None` if there is
+/// none; the region's shape still shows its members.
 fn name_place(frame: &Frame, points: &[Point], words: &str, taken: &[Rect]) -> Option<Point> {
     let reach = frame.radius + MARGIN;
     let low = points.iter().copied().max_by(|a, b| a.1.total_cmp(&b.1))?;
@@ -355,8 +355,8 @@ fn name_place(frame: &Frame, points: &[Point], words: &str, taken: &[Rect]) -> O
     free.iter().find(|place| !is_passed(place)).or(passed).copied()
 }
 
-/// The shape around a group, to be drawn with a broad round stroke: convex if nobody else is within,
-/// otherwise a tree.
+/// Returns the path of a group's region, to be drawn with a wide round stroke: the convex hull if
+/// it encloses no other process, otherwise a spanning tree.
 fn outline(all: &[Point], group: &[u32], points: &[Point], near: f64) -> String {
     let corners = hull(points);
     let mut others = (0..).zip(all).filter(|(id, _)| !group.contains(id));
@@ -365,7 +365,7 @@ fn outline(all: &[Point], group: &[u32], points: &[Point], near: f64) -> String 
         return joined.collect();
     }
     let corner = |point: &Point| format!("{} {}", tenths(point.0), tenths(point.1));
-    // A lone point needs a line of no length to be drawn at all.
+    // A single point is drawn only if the path is closed to a zero-length line.
     format!("M{}z", corners.iter().map(corner).collect::<Vec<_>>().join("L"))
 }
 

@@ -1,8 +1,7 @@
-//! The stage: processes in their places and messages on their way, as elements of a drawing.
+//! The stage: the animated network view, with processes at their positions and messages moving
+//! between them, as a tree of SVG elements.
 //!
-//! `picture` says where everything is at any moment of playback, and `spacing` keeps messages clickable; `process`,
-//! `links`, `tokens`, `crowd` and `scale` draw it. The page adds what the pointer and the keys do; an exported page
-//! plays the same drawing.
+//! The page adds pointer and keyboard handling. An exported HTML page plays the same drawing.
 
 mod crowd;
 mod element;
@@ -29,22 +28,22 @@ pub use tokens::{Spots, small_token, spots, token, tracks};
 use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
 
-/// What the reader points at, has chosen or is about to cut.
+/// The highlights on the stage: selection, hover, evidence and a partition in progress.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Marks {
     pub chosen: Option<Thing>,
     /// The process at which the event under the pointer happened.
     pub pointed: Option<u32>,
-    /// The processes whose steps prove the verdict that is lit.
+    /// The processes whose steps are evidence for the highlighted verdict.
     pub proves: BTreeSet<u32>,
-    /// While a line is being drawn: the processes that it cuts off.
+    /// While the user draws a partition line: the processes that it cuts off.
     pub off: Option<Vec<u32>>,
-    /// The link that is in the order of the focus.
+    /// The link that is in the keyboard's tab order.
     pub link: Option<(u32, u32)>,
 }
 
 impl Marks {
-    /// What concerns one process.
+    /// Returns the flags of one process: (selected, hovered, witness, cut off).
     fn of(&self, id: u32) -> (bool, bool, bool, Option<bool>) {
         let is_off = self.off.as_ref().map(|off| off.contains(&id));
         let is_chosen = self.chosen == Some(Thing::Process(id));
@@ -52,7 +51,7 @@ impl Marks {
     }
 }
 
-/// What is drawn, and in which language.
+/// The input for drawing the stage.
 #[derive(Clone, Copy)]
 pub struct Scene<'a> {
     pub picture: &'a Picture,

@@ -1,8 +1,8 @@
-//! Where everything on the stage is at a moment of playback.  It knows no browser.
+//! Positions of everything on the stage at a point of playback. It has no browser dependencies.
 //!
-//! A message leaves its sender, waits in the first half of its way, and travels the rest of it while
-//! the step in which it arrives is played. Where single steps cannot be followed, messages flow: each
-//! goes on steadily, so as to arrive in its turn.
+//! A message leaves its sender, waits in the first half of its track, and travels the rest while
+//! the step that delivers it is played. When playback is too fast to follow single steps, messages
+//! flow instead: each moves steadily, timed to arrive at its step.
 
 use super::geometry::{Frame, Rect, Way};
 use crate::shape::{Point, length};
@@ -10,58 +10,60 @@ use bivalent_wire::{MessageView, ProcessView, Shared, View};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// Up to so many messages each is an element of its own, which can have the focus; more are painted.
+/// Up to this many messages are separate, focusable elements. More are drawn as a batch.
 const CROWD: usize = 40;
 
-/// Of more messages than this each is painted smaller.
+/// From this many messages on, they are drawn smaller.
 const THRONG: usize = 150;
 
-/// Of more messages than this, only those to which something happens are drawn whole where room is scarce.
+/// With more messages than this and little space, only the active ones are drawn in full.
 const FEW: usize = 6;
 
-/// Room is scarce where there is less of it for each message, in square pixels.
+/// The area that a message needs to be drawn in full, in square pixels.
 const ROOM: f64 = 18_000.0;
 
-/// Half the way of what a process sends to itself.
+/// Half the length of the track of a message that a process sends to itself.
 const LOOP: f64 = 16.0;
 
-/// Up to so many processes every link is drawn, also while nothing is on it.
+/// Up to this many processes, idle links are drawn too.
 const MESH: usize = 7;
 
-/// So many messages that travel together are drawn as one, with their number.
+/// This many messages travelling together are drawn as one token with a count.
 const STACK: usize = 4;
 
-/// The parts of its way at which a message may wait for its turn, best first.
+/// The fractions of its track at which a message may wait, in order of preference.
 const RESTS: [f64; 6] = [0.5, 0.38, 0.26, 0.44, 0.32, 0.2];
 
-/// How much of a step it takes messages that were just sent to come to where they wait.
+/// The fraction of a step in which a new message moves to its waiting position.
 const SETTING_OUT: f64 = 0.5;
 
-/// How what is on the stage moves.
+/// The playback state that animates the stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Motion {
-    /// The moment of playback: a step, and as its fraction how much of the next one has been played.
+    /// The playback position: a step number plus the fraction of the next step that has been
+    /// played.
     pub playhead: f64,
-    /// Whether the run plays.
+    /// True while the run is playing.
     pub playing: bool,
-    /// Whether messages flow instead of taking turns.
+    /// True if all messages move continuously instead of one per step.
     pub flows: bool,
 }
 
-/// A process that is being dragged, and the place that it has under the pointer.
+/// The process that is being dragged, with its position under the pointer: (process, x, y).
 pub type Moved = Option<(u32, i32, i32)>;
 
-/// What was drawn last: messages go on from there.
+/// The previous frame, from which messages continue to move.
 #[derive(Default)]
 pub struct Drawn {
     pub picture: Option<Rc<Picture>>,
-    /// The moment of playback.
+    /// The playback position.
     pub playhead: f64,
-    /// Where the messages are, in the order of the view's list.
+    /// The positions of the messages, in the order of the view's list.
     pub places: Vec<Point>,
 }
 
-/// What is known of messages that were drawn, by name: where each was and where it waits, as parts of its way.
+/// For each message of the previous frame, by ID: its position and its waiting position, as
+/// fractions of its track.
 type Known<'a> = BTreeMap<&'a str, (f64, f64)>;
 
 impl Drawn {
@@ -75,7 +77,7 @@ impl Drawn {
         tokens.map(known).collect()
     }
 
-    /// Whether a view follows on what was drawn.
+    /// True if `view` is the view of the previous frame or a later step.
     fn leads_to(&self, view: &Shared<View>) -> bool {
         let follows =
             |picture: &Rc<Picture>| picture.view == *view || picture.view.step < view.step;
@@ -83,12 +85,12 @@ impl Drawn {
     }
 }
 
-/// Where a message is from one moment of playback to another, as parts of its way.
+/// A message's linear movement between two playback positions, in fractions of its track.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Course {
-    /// The moment at which it begins, and where.
+    /// (playback position, fraction of the track) at the start.
     start: (f64, f64),
-    /// The moment at which it ends, and where.
+    /// (playback position, fraction of the track) at the end.
     end: (f64, f64),
 }
 
@@ -102,49 +104,50 @@ impl Course {
     }
 }
 
-/// A message on its way, or several.
+/// The marker of a message in transit, or of a stack of messages.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Token {
-    /// The message's place in the view's list.
+    /// The message's index in the view's list.
     pub place: usize,
-    /// How many messages this token stands for; none if another stands for it.
+    /// The number of messages that this token represents; 0 if it is hidden in another token's
+    /// stack.
     pub count: usize,
-    /// The token that stands for it: a place in its lane.
+    /// The index, within its channel, of the token that represents it.
     leader: usize,
-    /// Where it waits, as a part of its way.
+    /// Its waiting position, as a fraction of its track.
     rest: f64,
     course: Course,
 }
 
-/// All that goes from one process to another.
+/// The messages in transit from one process to another.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lane {
-    /// The way between the two circles.
+    /// The track between the two process circles.
     pub way: Way,
-    /// The way of the tokens' middles.
+    /// The shorter track along which the tokens' centres move.
     track: Way,
-    /// The tokens, the first to arrive first.
+    /// The tokens in order of arrival.
     pub tokens: Vec<Token>,
 }
 
 #[derive(Clone, PartialEq)]
 pub struct Picture {
     pub view: Shared<View>,
-    /// How its places lie in the panel.
+    /// The mapping from process coordinates to the panel.
     pub frame: Frame,
-    /// Where the processes are.
+    /// The positions of the processes.
     pub points: Vec<Point>,
-    /// What is under way.
+    /// The messages in transit, by sender and receiver.
     pub lanes: Vec<Lane>,
     pub radius: f64,
     /// Areas covered by the page's buttons, which messages avoid.
     pub buttons: Vec<Rect>,
-    /// How it moves; not at all for readers who want less motion.
+    /// The playback state; `None` if the user prefers reduced motion.
     motion: Option<Motion>,
 }
 
 impl Picture {
-    /// The picture of a view; messages go on from where they were in the one that was drawn before.
+    /// Lays out a view. Messages continue from their positions in the previous frame.
     pub fn new(
         view: &Shared<View>,
         frame: Frame,
@@ -170,25 +173,25 @@ impl Picture {
         picture
     }
 
-    /// The moment of playback at which it begins.
+    /// Returns the playback position at which this layout starts.
     pub fn start(&self) -> f64 {
         self.motion.map_or(f64::from(self.view.step), |motion| motion.playhead)
     }
 
-    /// Virtual time at a moment of playback, in microseconds.
+    /// Returns the virtual time at a playback position, in microseconds.
     pub fn time(&self, playhead: f64) -> f64 {
         let now = self.view.now as f64;
         let next = self.view.coming.as_ref().map_or(now, |coming| coming.time as f64);
         now + (next - now) * (playhead - f64::from(self.view.step)).clamp(0.0, 1.0)
     }
 
-    /// Whether there are too many messages for an element each.
+    /// True if there are too many messages to draw each as a separate element.
     pub fn is_crowded(&self) -> bool {
         self.view.messages.len() > CROWD
     }
 
-    /// Whether a message is drawn with its sign and its words. Where room is scarce and there are many, only those are
-    /// that have just been sent, the one that arrives next, and those that somebody holds or forged.
+    /// True if a message is drawn with its symbol and label. When space is scarce, that applies
+    /// only to messages that were just sent, arrive next, are held or are forged.
     pub fn is_whole(&self, message: &MessageView) -> bool {
         let View { messages, coming, step, .. } = &*self.view;
         let next = coming.as_ref().and_then(|coming| coming.message.as_ref());
@@ -199,17 +202,18 @@ impl Picture {
             || message.forged
     }
 
-    /// Whether every link is drawn.
+    /// True if every link is drawn.
     pub fn is_mesh(&self) -> bool {
         self.points.len() <= MESH
     }
 
-    /// Where a process is.
+    /// Returns the position of a process.
     pub fn at(&self, id: u32) -> Option<Point> {
         self.points.get(id as usize).copied()
     }
 
-    /// The way from one process to another; to itself, above it, as far as the panel reaches.
+    /// Returns the track from one process to another. A process's track to itself is above it,
+    /// within the panel.
     pub fn way(&self, from: u32, to: u32) -> Option<Way> {
         if from == to {
             let (x, y) = self.at(from)?;
@@ -219,7 +223,8 @@ impl Picture {
         Some(Way::new(self.at(from)?, self.at(to)?, self.frame.radius))
     }
 
-    /// Where the messages are at a moment, in the order of the view's list.
+    /// Returns the positions of the messages at a playback position, in the order of the view's
+    /// list.
     pub fn places(&self, playhead: f64) -> Vec<Point> {
         let mut places = vec![(0.0, 0.0); self.view.messages.len()];
         for lane in &self.lanes {
@@ -234,7 +239,7 @@ impl Picture {
         places
     }
 
-    /// Where the messages are from now until the next step.
+    /// Returns the message positions at a few points between now and the next step.
     pub fn samples(&self) -> Vec<Vec<Point>> {
         let (start, end) = (self.start(), f64::from(self.view.step + 1));
         match self.motion {
@@ -243,7 +248,7 @@ impl Picture {
         }
     }
 
-    /// Those that overlap step aside, each beside the one that arrives before it.
+    /// Positions a channel's tokens. A token that overlaps an earlier one moves sideways.
     fn place_lane(&self, lane: &Lane, playhead: f64, places: &mut [Point]) {
         let (length, apart) = (lane.track.length().max(1.0), 2.0 * self.radius + 2.0);
         let mut taken: Vec<(f64, f64)> = Vec::with_capacity(lane.tokens.len());
@@ -256,7 +261,8 @@ impl Picture {
             let aside = taken.iter().fold(0.0_f64, |aside, &(other, taken)| {
                 let near = (part - other).abs() * length / apart;
                 if near < 1.0 {
-                    // From nothing, so that one that overtakes others does not jump.
+                    // The offset grows continuously from zero, so that an overtaking token does not
+                    // jump.
                     aside.max((taken + apart) * (1.0 - near * near).sqrt())
                 } else {
                     aside
@@ -300,8 +306,8 @@ impl Picture {
         Some(lane)
     }
 
-    /// Where each message waits, as a part of its way: where it waited before, else where nothing else
-    /// waits, or, in a crowd, anywhere.
+    /// Returns each message's waiting position as a fraction of its track: its previous one,
+    /// otherwise a free one, or an arbitrary one if the stage is crowded.
     fn rests(&self, known: &Known<'_>) -> Vec<f64> {
         let messages = &self.view.messages;
         let mut rests: Vec<Option<f64>> =
@@ -333,7 +339,8 @@ impl Picture {
         rests.into_iter().flatten().collect()
     }
 
-    /// How each message moves until the next step; `follows` says whether from where it is known to be.
+    /// Returns each message's movement until the next step. If `follows`, it starts from its
+    /// position in the previous frame.
     fn courses(&self, rests: &[f64], known: &Known<'_>, follows: bool) -> Vec<Course> {
         let (messages, step) = (&self.view.messages, f64::from(self.view.step));
         let Some(motion) = self.motion else {
@@ -361,7 +368,7 @@ impl Picture {
         messages.iter().zip(rests).enumerate().map(course).collect()
     }
 
-    /// How many steps are due before each message arrives, as far as is known.
+    /// Returns, for each message, the number of pending events that are due before it.
     fn turns(&self) -> Vec<f64> {
         let messages = &self.view.messages;
         let timers = self.view.processes.iter().flat_map(|process| &process.timers);
@@ -372,7 +379,7 @@ impl Picture {
         messages.iter().map(turn).collect()
     }
 
-    /// Has one token stand for those that stay together until the next event.
+    /// Merges tokens that stay together until the next event into stacks.
     fn stack(&self, lane: &mut Lane) {
         let moments = [self.start(), f64::from(self.view.step + 1)];
         let near = 2.0 * self.radius / lane.track.length().max(1.0);
@@ -398,10 +405,9 @@ impl Picture {
     }
 }
 
-/// Who can still talk to whom: the groups that a partition leaves, if it leaves more than one.
+/// Returns the groups into which a partition splits the processes; empty if there is only one.
 ///
-/// Two processes are of one group if each can reach the other, perhaps by way of others of the
-/// group.
+/// A group is a connected component of the links that work in both directions.
 pub fn groups(view: &View) -> Vec<Vec<u32>> {
     if view.cuts.is_empty() {
         return Vec::new();
@@ -426,17 +432,17 @@ pub fn groups(view: &View) -> Vec<Vec<u32>> {
     if groups.len() > 1 { groups } else { Vec::new() }
 }
 
-/// Whether there is no room to draw so many messages whole.
+/// True if there is not enough space to draw this many messages in full.
 fn is_scarce(frame: &Frame, messages: usize) -> bool {
     messages > FEW && (frame.is_tight() || frame.width * frame.height < ROOM * messages as f64)
 }
 
-/// Whether a group lies apart from another process: nothing gets there and nothing back.
+/// True if a partition separates two processes.
 pub fn is_parted(groups: &[Vec<u32>], a: u32, b: u32) -> bool {
     groups.iter().any(|group| group.contains(&a) != group.contains(&b))
 }
 
-/// About how wide a line of words is.
+/// Estimates the width of a line of text.
 pub fn text_width(text: &str, size: f64) -> f64 {
     let width = |letter: char| if letter.is_ascii() { 0.6 } else { 1.0 };
     text.chars().map(width).sum::<f64>() * size
@@ -483,20 +489,20 @@ mod tests {
         Shared::new(View { step, processes, messages, coming, ..View::default() })
     }
 
-    /// The picture of a view that plays on from another picture.
+    /// Returns the layout of a view that is playing, continued from a previous frame.
     fn playing(view: &Shared<View>, before: &Drawn, flows: bool) -> Rc<Picture> {
         let frame = Frame::new((1000.0, 600.0), &view.processes);
         let motion = Motion { playhead: f64::from(view.step), playing: true, flows };
         Rc::new(Picture::new(view, frame, None, Some(motion), before))
     }
 
-    /// What the next picture goes on from, once this one was played.
+    /// Returns the frame at the end of a layout's step.
     fn played(picture: &Rc<Picture>) -> Drawn {
         let playhead = f64::from(picture.view.step + 1);
         Drawn { picture: Some(picture.clone()), playhead, places: Vec::new() }
     }
 
-    /// How much of its way a message has behind it.
+    /// Returns the fraction of its track that a message has covered.
     fn part(picture: &Picture, place: usize, playhead: f64) -> f64 {
         let mut tokens = picture.lanes.iter().flat_map(|lane| &lane.tokens);
         let token = tokens.find(|token| token.place == place).expect("it is drawn");

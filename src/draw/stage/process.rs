@@ -1,4 +1,4 @@
-//! A process: its status, its part, what it gathers, what it decided and which timers it waits for.
+//! Draws a process: its status, role, quorum progress, decision and timers.
 
 use super::Scene;
 use super::element::{
@@ -17,44 +17,45 @@ const MENU_HINT: Phrase = phrase!(
     "回车键打开菜单；方向键移动它；? 键列出全部按键。"
 );
 
-/// Up to so many processes have their words beside them, and where there is room only below them; of
-/// more only the one that is pointed at.
+/// Up to this many processes have labels (the second limit applies if labels must go below). With
+/// more, only the hovered process has one.
 const WORDED: usize = 9;
 const WORDED_BELOW: usize = 5;
 
-/// Up to so many processes have their timers beside them.
+/// Timers are drawn only if there are at most this many processes.
 const TIMED: usize = 13;
 
-/// The most timers that are drawn of one process.
+/// The maximum number of timers drawn per process.
 const TIMERS: usize = 3;
 
-/// A process of a smaller radius than this has its name in small letters.
+/// A process with a smaller radius has its name in a small font.
 const SMALL: f64 = 13.0;
 
-/// The least distance from its middle in which a process is pressed: a finger needs twice that.
+/// The minimum radius of a process's click target. A finger needs a target twice as wide as this.
 const REACH: f64 = 22.0;
 
 const CLOCK: f64 = 7.0;
 
-/// The height of a line of words.
+/// The line height of labels.
 const LINE: f64 = 16.0;
 
-/// How far messages that have just been sent reach below their sender, beyond where its words begin.
+/// The extra gap above a label below a process, which keeps it clear of newly sent messages.
 const SETTING_OUT: f64 = 18.0;
 
-/// In a narrow panel, more lines than these beside a process reach down to its messages.
+/// In a narrow panel, more lines than this beside a process would overlap its messages.
 const BESIDE: usize = 3;
 
-/// How much of the panel's width a line below a process may take, to keep off its neighbours.
+/// The maximum width of a line below a process, as a fraction of the panel, so that it avoids its
+/// neighbours.
 const BELOW: f64 = 0.5;
 
-/// The size of the words.
+/// The font size of labels.
 const SIZE: f64 = 12.5;
 
-/// So many letters at least are left of a word for which there is no room.
+/// The minimum number of characters left in a truncated text.
 const LEAST_LETTERS: usize = 3;
 
-/// A circle with a name, and around it what matters at a glance.
+/// Draws a process: a circle with its name, surrounded by a summary of its state.
 pub fn process(scene: &Scene<'_>, process: &ProcessView) -> Option<Element> {
     let (view, marks) = (&scene.picture.view, scene.marks);
     let at = scene.picture.at(process.id)?;
@@ -99,7 +100,7 @@ pub fn process(scene: &Scene<'_>, process: &ProcessView) -> Option<Element> {
     Some(group("").keyed(format!("p{id}")).holding([whole]).holding(timers))
 }
 
-/// Whether a process looks the same in two drawings, so that it need not be drawn anew.
+/// True if a process looks the same in two scenes, so that it need not be redrawn.
 pub fn looks_alike(a: &Scene<'_>, b: &Scene<'_>, id: u32) -> bool {
     let frame = |scene: &Scene<'_>| {
         let Picture { view, frame, .. } = scene.picture;
@@ -123,7 +124,7 @@ pub fn looks_alike(a: &Scene<'_>, b: &Scene<'_>, id: u32) -> bool {
         }
 }
 
-/// What a process does where not all do the same.
+/// A process's role in a replication protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Role {
     Primary,
@@ -132,7 +133,7 @@ enum Role {
 }
 
 impl Role {
-    /// Who keeps no log asks those who do.
+    /// Returns the role of a process. A process without a log is a client.
     fn of(view: &View, id: u32) -> Option<Self> {
         let ledger = view.ledger.as_ref()?;
         let leads = if ledger.parts { Self::Leader } else { Self::Primary };
@@ -155,7 +156,8 @@ impl Role {
     }
 }
 
-/// A circle; a square for a client, and jagged for who is or was a traitor.
+/// Draws the outline: a circle, a square for a client, or a jagged shape for a process that is or
+/// was Byzantine.
 fn body(process: &ProcessView, role: Option<Role>, radius: f64) -> Element {
     match process.traitor {
         false if role == Some(Role::Client) => {
@@ -168,14 +170,14 @@ fn body(process: &ProcessView, role: Option<Role>, radius: f64) -> Element {
                 .with("height", &side)
                 .with("rx", 4)
         }
-        // The teeth of a small one are longer, or they could not be seen.
+        // A small process needs longer spikes to be recognizable.
         true if radius < SMALL => figure(&jagged((0.0, 0.0), radius * 1.4), "body"),
         true => figure(&jagged((0.0, 0.0), radius * 1.16), "body"),
         false => circle("body", radius),
     }
 }
 
-/// What a process decided, at its upper corner: as a word if it has one and there is room.
+/// Draws a process's decision at its upper corner: by name if the value has one and it fits.
 fn decision(view: &View, process: &ProcessView, value: u32, radius: f64) -> Element {
     let (size, corner) = (badge_size(radius), radius * 0.85);
     match view.values.get(value as usize).filter(|_| radius >= SMALL) {
@@ -210,8 +212,8 @@ fn cross(size: f64) -> Element {
     path("crossed", line((-size, -size), (size, size)) + &line((size, -size), (-size, size)))
 }
 
-/// A segment for each process, filled for those that answered; their number on the side that is
-/// turned outwards.
+/// Draws quorum progress: a ring with one segment per process, filled for those that replied, and
+/// the count on the outer side.
 fn ring(scene: &Scene<'_>, process: &ProcessView, at: Point, gathering: &Gathering) -> Element {
     let (view, frame) = (&scene.picture.view, &scene.picture.frame);
     let processes = &view.processes;
@@ -224,7 +226,7 @@ fn ring(scene: &Scene<'_>, process: &ProcessView, at: Point, gathering: &Gatheri
             .class_if(gathering.have.contains(&process.id), "have")
             .holding([title(format!("{}: {}", gathering.title, process.name))])
     };
-    // Never lower than the line above the words that are on the same side.
+    // Keep the count above a label on the same side.
     let lines = lines(view, process, scene.language, frame);
     let beside = place(process, &lines, at, frame);
     let is_right = process.x > 650;
@@ -245,8 +247,8 @@ fn ring(scene: &Scene<'_>, process: &ProcessView, at: Point, gathering: &Gatheri
         .holding(need)
 }
 
-/// Where the words of a process stand, from its middle: the class that aligns them, the point at
-/// which the first line begins, and how wide they are.
+/// The placement of a process's label relative to its centre: the CSS class that aligns it, the
+/// start of the first line, and its width.
 struct Place {
     class: &'static str,
     x: f64,
@@ -254,8 +256,8 @@ struct Place {
     wide: f64,
 }
 
-/// The lines of words at a process: of a traitor how it misbehaves, or at least that it is one, then
-/// what matters at a glance.
+/// Returns the lines of a process's label: its role, its Byzantine behaviour if any, then its most
+/// important state.
 fn lines(view: &View, process: &ProcessView, language: Language, frame: &Frame) -> Vec<Field> {
     let fits = |words: &str| frame.roomy || text_width(words, SIZE) < frame.width * BELOW;
     let short = || TRAITOR.say(language).to_owned();
@@ -267,35 +269,35 @@ fn lines(view: &View, process: &ProcessView, language: Language, frame: &Frame) 
     let conduct = conduct.map(|words| plain(if fits(&words) { words } else { short() }));
     let glance = process.glance.iter().cloned();
     if frame.brief && process.glance.len() > 1 {
-        // What it does with a value matters most.
+        // The most important field is the last one that contains a proposed value.
         let most = glance.clone().rfind(|field| field.mark.is_some()).or(glance.clone().next());
         let leads = role.filter(|role| role.leads()).map(title);
         return conduct.or(leads).into_iter().chain(most).collect();
     }
-    // Below a process on a phone there is room for three lines, and its shape says the role.
+    // On a phone only three lines fit below a process, and its shape already shows the role.
     let role = role.filter(|_| frame.roomy || process.glance.len() < 3).map(title);
     role.into_iter().chain(conduct).chain(glance).collect()
 }
 
-/// On the side of the process that is turned outwards, so high that who is near the top has its
-/// words above those of its neighbours; below it where there is no room beside it, as there mostly is
-/// at the top.
+/// Places a label on the outer side of its process, raised near the top to clear its neighbours'
+/// labels. If there is no space beside the process, the label goes below it.
 fn place(process: &ProcessView, lines: &[Field], (at, high): Point, frame: &Frame) -> Place {
     let reach = frame.radius + 18.0;
     let centred = (lines.len() as f64 - 1.0) * -LINE / 2.0 + 4.0;
     let wide = lines.iter().map(line_width).fold(0.0, f64::max);
     let bottom = high + reach + 8.0 + LINE * (lines.len() as f64 - 1.0) + 4.0;
     let (middle, low) = ((350..=650).contains(&process.x), process.y > 500);
-    // Below the one at the top everybody's messages cross; what it sends itself soon passes beside it.
+    // Many messages cross below the top process, so put its label beside it, where only messages to
+    // itself pass.
     let ends = at + reach + wide + 4.0;
     if !frame.roomy && middle && !low && lines.len() <= BESIDE && ends <= frame.width {
         return Place { class: "glance right", x: reach, y: 4.0, wide };
     }
     if !frame.roomy || (middle && low && bottom <= frame.height) {
-        // Below a process at the edge the words are moved inwards.
+        // Shift the label inwards if the process is near the edge.
         let half = wide / 2.0 + 4.0;
         let inside = at.clamp(half, (frame.width - half).max(half));
-        // What sets out from the upper half goes down: its first places stay free of words.
+        // Messages from the upper half leave downwards, so keep their first positions free.
         let clear = if low { 0.0 } else { SETTING_OUT };
         return Place { class: "glance below", x: inside - at, y: reach + 8.0 + clear, wide };
     }
@@ -307,12 +309,12 @@ fn place(process: &ProcessView, lines: &[Field], (at, high): Point, frame: &Fram
 
 fn line_width(field: &Field) -> f64 {
     let badge = if field.mark.is_some() { 18.0 } else { 0.0 };
-    // What changed is in bold letters, which are wider.
+    // Changed values are bold, and therefore wider.
     let letters = if field.changed { 1.1 } else { 1.0 };
     (text_width(&field.name, SIZE) + text_width(&field.value, SIZE)) * letters + 4.0 + badge
 }
 
-/// What stands still: the processes and their words.
+/// Returns the areas covered by the processes and their labels.
 pub fn standing(view: &View, language: Language, frame: &Frame, points: &[Point]) -> Vec<Rect> {
     let radius = frame.radius + 11.0;
     let process = |(id, &at): (u32, &Point)| {
@@ -325,12 +327,12 @@ pub fn standing(view: &View, language: Language, frame: &Frame, points: &[Point]
     (0..).zip(points).flat_map(process).flatten().collect()
 }
 
-/// Whether all processes have their words beside them.
+/// True if all processes show their labels.
 fn are_worded(view: &View, frame: &Frame) -> bool {
     view.processes.len() <= if frame.roomy { WORDED } else { WORDED_BELOW }
 }
 
-/// What the words of a process cover; nothing if they are not shown.
+/// Returns the area of a process's label, or `None` if it is not shown.
 fn words_cover(view: &View, language: Language, frame: &Frame, id: u32, at: Point) -> Option<Rect> {
     let process = view.processes.get(id as usize)?;
     let lines = lines(view, process, language, frame);
@@ -347,7 +349,7 @@ fn words_cover(view: &View, language: Language, frame: &Frame, id: u32, at: Poin
     Some(Rect { least: (left, place.y - 11.0), most: (right, bottom) }.moved(at))
 }
 
-/// What matters at a glance: a line for each value, with its badge if it is a proposed one.
+/// Draws a process's label: one line per field, with a badge for a proposed value.
 fn words_of(scene: &Scene<'_>, process: &ProcessView, at: Point) -> Option<Element> {
     let (view, frame) = (&scene.picture.view, &scene.picture.frame);
     let lines = lines(view, process, scene.language, frame);
@@ -377,7 +379,8 @@ fn words_of(scene: &Scene<'_>, process: &ProcessView, at: Point) -> Option<Eleme
                 Element::new("tspan", "").saying(value),
             ])
         };
-        // In a log the colour tells requests apart, whose numbers say nothing to a reader.
+        // With a replicated log, colours distinguish the requests. Their numbers mean nothing to
+        // the reader.
         let letters = |value: u32| match view.ledger {
             Some(_) => String::new(),
             None => on_badge(&view.values, value),
@@ -390,14 +393,14 @@ fn words_of(scene: &Scene<'_>, process: &ProcessView, at: Point) -> Option<Eleme
     Some(group(place.class).class_if(!are_worded(view, frame), "on-demand").holding(lines))
 }
 
-/// A line that ends before the panel does; the process's menu and the inspector have all of it.
+/// Truncates a line to fit the panel. The process's menu and the inspector show it in full.
 fn shortened(mut field: Field, room: f64) -> Field {
-    // What is in bold letters for a step need not be shorter for that.
+    // Do not truncate a line just because it is bold for one step.
     let enough = if field.changed { room * 1.1 } else { room };
     if line_width(&field) <= enough + 2.0 {
         return field;
     }
-    // The value says more than its name, of which a few letters are enough.
+    // Truncate the name first, because the value is more informative.
     for is_name in [true, false] {
         let text = if is_name { field.name.clone() } else { field.value.clone() };
         let mut letters = text.chars().count();
@@ -411,8 +414,8 @@ fn shortened(mut field: Field, room: f64) -> Field {
     field
 }
 
-/// Where a line begins, or ends, and where its badge stands: always next to the process, or below it
-/// before the words; with how the line is aligned if not as the others are.
+/// Returns the x coordinates of a line's text and badge, and its alignment if that differs from the
+/// other lines. The badge is next to the process, or before the text if the label is below.
 fn with_badge(place: &Place, field: &Field) -> (f64, f64, Option<&'static str>) {
     if field.mark.is_none() {
         return (place.x, place.x, None);
@@ -421,14 +424,15 @@ fn with_badge(place: &Place, field: &Field) -> (f64, f64, Option<&'static str>) 
         "glance left" => (place.x - 18.0, place.x - 7.0, None),
         "glance right" => (place.x + 18.0, place.x + 7.0, None),
         _ => {
-            // How wide the words are is a guess: they begin where the badge ends.
+            // The text width is only an estimate, so start the text where the badge ends.
             let left = place.x - line_width(field) / 2.0;
             (left + 18.0, left + 7.0, Some("start"))
         }
     }
 }
 
-/// A small clock for each timer, whose hand goes round until it fires; pressed, it fires at once.
+/// Draws a small clock for each timer. Its hand turns until the timer fires, and clicking it fires
+/// the timer at once.
 fn timers(scene: &Scene<'_>, process: &ProcessView) -> Element {
     let Picture { view, frame, .. } = scene.picture;
     let at = scene.picture.at(process.id).unwrap_or_default();
@@ -453,8 +457,9 @@ fn timers(scene: &Scene<'_>, process: &ProcessView) -> Element {
     group("timers").holding(process.timers.iter().take(TIMERS).enumerate().map(timer))
 }
 
-/// On the side that is turned outwards, where neither words nor messages are: further ones go down where
-/// the words are beside the process, and up where they are below it.
+/// Returns the position of a timer's clock on the outer side of the process, clear of labels and
+/// messages. Further clocks go downwards if the label is beside the process, and upwards if it is
+/// below.
 fn clock_at(process: &ProcessView, frame: &Frame, is_above: bool, nth: usize) -> Point {
     let (beside, down) = if frame.roomy { (0.125, 0.09) } else { (0.02, -0.09) };
     let (first, next) = match (process.x, process.y) {

@@ -1,5 +1,5 @@
-//! How far is how long: a scale, the latencies of a process that is dragged, and what the lines of
-//! the links mean.
+//! The stage's scale bar (distance as latency), the latencies of a dragged process, and the legend
+//! of link styles.
 
 use super::Scene;
 use super::element::{Element, group, path, words};
@@ -15,14 +15,14 @@ const LOSSY: Phrase = phrase!("loses messages", "会丢消息");
 const SLOW: Phrase = phrase!("slow", "慢");
 const CUT: Phrase = phrase!("cut", "已切断");
 
-/// Spans that a scale may show, in milliseconds, and the least length that it may have.
+/// The durations that the scale bar may show, in milliseconds, and its minimum length in pixels.
 const SPANS: [u64; 4] = [10, 20, 50, 100];
 const LEAST: f64 = 32.0;
 
-/// How far the scale keeps from the edges.
+/// The distance of the scale bar from the edges.
 const MARGIN: f64 = 14.0;
 
-/// A bar as long as a message travels in a round number of milliseconds.
+/// Draws a bar as long as the distance that a message travels in a round number of milliseconds.
 pub fn scale(scene: &Scene<'_>) -> Option<Element> {
     let (picture, language) = (scene.picture, scene.language);
     let (span, length) = bar(picture).filter(|_| picture.frame.roomy)?;
@@ -41,7 +41,7 @@ fn bar(picture: &Picture) -> Option<(u64, f64)> {
     spans.into_iter().find(|(_, length)| *length >= LEAST)
 }
 
-/// A sample of every kind of line that is on the stage, with its word.
+/// Draws a legend of the link styles that occur on the stage.
 pub fn legend(scene: &Scene<'_>) -> Element {
     let (picture, view) = (scene.picture, &scene.picture.view);
     let qualities = || view.links.iter().map(|link| &link.quality).chain([&view.quality]);
@@ -64,7 +64,7 @@ pub fn legend(scene: &Scene<'_>) -> Element {
     group("legend").unsaid().holding(shown.enumerate().flat_map(sign))
 }
 
-/// How long messages take between the process that is dragged and the others, at the least.
+/// Draws the minimum latencies between the dragged process and the others.
 pub fn latencies(scene: &Scene<'_>, moved: Moved) -> Option<Element> {
     let picture = scene.picture;
     let (id, x, y) = moved.filter(|_| picture.is_mesh())?;

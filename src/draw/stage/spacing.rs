@@ -7,7 +7,7 @@ use crate::shape::{Point, length};
 /// The radius of a message's click target.
 pub const HIT_RADIUS: f64 = 15.0;
 
-/// The least distance from the centre of a message to the edge of the panel or to a button.
+/// The minimum distance from the centre of a message to the edge of the panel or to a button.
 const MARGIN: f64 = 5.0;
 
 /// The farthest a message moves perpendicular to its link, in pixels.
@@ -19,15 +19,15 @@ const RINGS: (u32, f64, u32) = (30, 6.0, 24);
 impl Picture {
     /// Moves each message that could not be clicked to the nearest free point.
     ///
-    /// Older messages keep their position. A crowd has no room to spread out; there, [`Self::message_at`] picks the
-    /// message nearest to the pointer.
+    /// Older messages keep their position. On a crowded stage there is no space for that, so
+    /// [`Self::message_at`] picks the message nearest to the pointer.
     pub(super) fn spread(&self, places: &mut [Point]) {
         let mut tokens: Vec<(&Way, &Token)> = Vec::with_capacity(places.len());
         for lane in &self.lanes {
             let drawn = lane.tokens.iter().filter(|token| token.count > 0);
             tokens.extend(drawn.map(|token| (&lane.way, token)));
         }
-        // Circles that no centre of a message may lie in.
+        // Circles that must not contain the centre of a message.
         let mut taken: Vec<(Point, f64)> = Vec::new();
         if !self.is_crowded() {
             tokens.sort_by_key(|(_, it)| (self.view.messages[it.place].sent_step, it.place));

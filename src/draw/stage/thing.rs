@@ -1,32 +1,32 @@
-//! What can be chosen.
+//! The items that the user can select.
 
-/// Something that can be chosen, to see all about it.
+/// An item that the user can select to inspect it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Thing {
     /// A process by its number.
     Process(u32),
-    /// A message by its name.
+    /// A message by its ID.
     Message(String),
-    /// What happened in a step of the branch that is shown.
+    /// The event of a step of the current branch.
     Event(u32),
-    /// The link between two processes, both ways; the lower number first.
+    /// Both directions of the link between two processes, the lower number first.
     Link(u32, u32),
     /// The network as a whole.
     Network,
 }
 
 impl Thing {
-    /// The link between two processes, whichever is named first.
+    /// Creates the link between two processes, given in either order.
     pub fn link(a: u32, b: u32) -> Self {
         Self::Link(a.min(b), a.max(b))
     }
 
-    /// What can be focused of it, as a selector.
+    /// Returns the CSS selector of its focusable element.
     pub fn handle(&self) -> String {
         self.selector() + " [role=button]"
     }
 
-    /// Where it is drawn on the stage, as a selector.
+    /// Returns the CSS selector of its element on the stage.
     pub fn selector(&self) -> String {
         match self {
             Self::Process(id) => format!("[data-process=\"{id}\"]"),
@@ -37,7 +37,7 @@ impl Thing {
         }
     }
 
-    /// Whether there is a menu of what can be done to it: nothing can be done to the past.
+    /// True if it has a menu of interventions. Past events have none.
     pub fn has_menu(&self) -> bool {
         !matches!(self, Self::Event(_))
     }

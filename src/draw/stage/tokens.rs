@@ -1,4 +1,4 @@
-//! The messages: a small disc each on its way, with its kind and content beside it where they fit.
+//! Draws messages in transit: a small disc each, labelled with its kind and content where they fit.
 
 use super::Scene;
 use super::crowd::{lone_point, lone_way};
@@ -22,17 +22,17 @@ const MENU_HINT: Phrase = phrase!(
     "回车键打开菜单；方向键选择其他消息；? 键列出全部按键。"
 );
 
-/// The size of the words, and of their lines.
+/// The font size and line height of labels.
 const SIZE: f64 = 11.5;
 const LINE: f64 = 13.0;
 
-/// The radius of a message that an audience is to see.
+/// The radius of a message in presentation mode.
 const WHOLE: f64 = 11.0;
 
-/// The most letters of a message's content that are drawn.
+/// The maximum number of characters of a message's content that are drawn.
 const CONTENT: usize = 16;
 
-/// On which side of its token the words of a message stand.
+/// The side of its token on which a message's label is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Spot {
     Right,
@@ -43,10 +43,10 @@ pub enum Spot {
 
 const SPOTS: [Spot; 4] = [Spot::Right, Spot::Left, Spot::Above, Spot::Below];
 
-/// The sides on which words stand, by the message's name.
+/// The side of each message's label, by message ID.
 pub type Spots = BTreeMap<String, Spot>;
 
-/// The lines on which messages travel.
+/// Draws the lines along which messages travel.
 pub fn tracks(picture: &Picture) -> Vec<Element> {
     let track = |lane: &Lane| {
         let message = &picture.view.messages[lane.tokens.first()?.place];
@@ -64,7 +64,7 @@ pub fn tracks(picture: &Picture) -> Vec<Element> {
     picture.lanes.iter().filter_map(track).collect()
 }
 
-/// A message where it is, with its words on a side; `entry` says whether it is in the order of the focus.
+/// Draws a message with its label. `entry` is true if it is in the keyboard's tab order.
 pub fn token(
     scene: &Scene<'_>,
     token: &Token,
@@ -98,13 +98,13 @@ pub fn token(
     envelope(scene, message, at).holding([title(said), reach, around])
 }
 
-/// A message of a crowd, as a drawing has it in which each moves for itself.
+/// Draws a message in the style of a batch, for drawings in which each message moves separately.
 pub fn small_token(scene: &Scene<'_>, lane: &Lane, token: &Token, at: Point) -> Element {
     let message = &scene.picture.view.messages[token.place];
     envelope(scene, message, at).holding([lone_point(scene.picture, lane, token)])
 }
 
-/// A message that is only seen to be on its way.
+/// Draws a message as a bare marker, without symbol or label.
 fn small(picture: &Picture, token: &Token) -> Vec<Element> {
     let lane = picture.lanes.iter().find(|lane| lane.tokens.contains(token));
     lane.map(|lane| lone_point(picture, lane, token)).into_iter().collect()
@@ -139,8 +139,8 @@ fn said(language: Language, view: &View, message: &MessageView, count: usize) ->
     }
 }
 
-/// The value that it carries, or a sign of its kind. In a log the colour tells requests apart, whose numbers
-/// say nothing to a reader.
+/// Draws the value that a message carries, or a symbol for its kind. With a replicated log, colours
+/// distinguish the requests, and their numbers are omitted.
 fn face(view: &View, message: &MessageView, radius: f64) -> Vec<Element> {
     match message.mark {
         Some(value) if view.ledger.is_some() => {
@@ -154,8 +154,8 @@ fn face(view: &View, message: &MessageView, radius: f64) -> Vec<Element> {
     }
 }
 
-/// The letters at which the words of a kind begin; where another kind has the same, its first letter and the
-/// one at which they part.
+/// Abbreviates a message's kind to its initials. If another kind has the same initials, uses the
+/// first letter and the first letter that differs.
 pub fn glyph(view: &View, message: &MessageView) -> String {
     let initials = |title: &str| -> String {
         title.split(['-', ' ']).filter_map(|word| word.chars().next()).collect()
@@ -176,8 +176,8 @@ pub fn glyph(view: &View, message: &MessageView) -> String {
     }
 }
 
-/// The kind and the content, on a side where they cover nothing; where there is none they are still
-/// there for who points at the message.
+/// Draws a message's kind and content on the given side. Without a free side, they are shown only
+/// on hover.
 fn words_of(lines: &[String], message: &MessageView, spot: Option<Spot>) -> Element {
     let (class, x, y) = match spot.unwrap_or(Spot::Right) {
         Spot::Right => ("right", aside(message), middle(lines)),
@@ -192,7 +192,8 @@ fn words_of(lines: &[String], message: &MessageView, spot: Option<Spot>) -> Elem
     group("said").class(class).class_if(spot.is_none(), "on-demand").holding(lines)
 }
 
-/// How far beside the middle of a token its words begin: what holds it is wider than it is.
+/// Returns the distance from a token's centre to its label. A held message needs more, for its
+/// brackets.
 fn aside(message: &MessageView) -> f64 {
     if message.held { 20.0 } else { 15.0 }
 }
@@ -202,7 +203,7 @@ fn middle(lines: &[String]) -> f64 {
 }
 
 fn lines(language: Language, frame: &Frame, message: &MessageView) -> Vec<String> {
-    // What the badge says is not said twice.
+    // Omit content that the badge already shows.
     let is_on_badge = message.mark.is_some_and(|value| value.to_string() == message.text);
     let letters = if is_on_badge || frame.brief { 0 } else { CONTENT };
     let mut content: String = message.text.chars().take(letters).collect();
@@ -213,7 +214,7 @@ fn lines(language: Language, frame: &Frame, message: &MessageView) -> Vec<String
     lines.into_iter().filter(|line| !line.is_empty()).collect()
 }
 
-/// What the words of a message would cover on one side, from the middle of its token.
+/// Returns the area of a message's label on one side, relative to the centre of its token.
 fn cover(lines: &[String], message: &MessageView, spot: Spot) -> Rect {
     let wide = lines.iter().map(|line| text_width(line, SIZE)).fold(0.0, f64::max);
     let high = lines.len() as f64 * LINE;
@@ -226,8 +227,8 @@ fn cover(lines: &[String], message: &MessageView, spot: Spot) -> Rect {
     Rect { least: (left, top), most: (left + wide, top + high) }
 }
 
-/// The sides on which words cover nothing else until the next event; each keeps its side if it can. An audience
-/// reads once what a process sends to several.
+/// Chooses for each label a side on which it overlaps nothing until the next event, keeping its
+/// previous side if possible. In presentation mode, a broadcast is labelled only once.
 pub fn spots(language: Language, picture: &Picture, before: &Spots) -> Spots {
     let samples = picture.samples();
     let still = covered(&picture.view, language, &picture.frame, &picture.points);

@@ -1,4 +1,4 @@
-//! Checks whether the answers that clients got are linearizable or sequentially consistent.
+//! Checks whether the responses that clients received are linearizable or sequentially consistent.
 
 use super::replication::{KEYS, Key};
 use super::verdict::Verdict;
@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 const PATIENCE: usize = 1_000_000;
 const PATIENCE_EACH: usize = 100;
 
-/// The name of the consistency model, by the order that it respects.
+/// Returns the script name and display name of the consistency model with this constraint.
 pub fn named(order: Order) -> (&'static str, Phrase) {
     match order {
         Order::RealTime => ("linearizable", phrase!("linearizability", "线性一致性")),
@@ -26,13 +26,13 @@ pub fn named(order: Order) -> (&'static str, Phrase) {
 #[derive(Clone, Debug)]
 pub enum Event {
     Begins(RegisterAction),
-    /// The invocation of the client's operation with this number. It may be repeated.
+    /// The invocation of the client's operation with this number. Repetitions are ignored.
     Asks(u32, RegisterAction),
     Ends(RegisterAction),
 }
 
-/// A history of operations on registers that hold 0 at first. Each process has one operation at a time. A crash
-/// leaves an operation pending: its outcome is unknown.
+/// A history of operations on registers that start at 0, checked incrementally. Each process has
+/// one operation at a time. A crash leaves an operation pending, with an unknown outcome.
 #[derive(Clone, Debug)]
 pub struct Answers {
     order: Order,
@@ -42,10 +42,10 @@ pub struct Answers {
     steps: Vec<u32>,
     /// The pending operation of each process.
     current: BTreeMap<ProcessId, usize>,
-    /// The number of the last operation that each client asked for, if they have numbers.
+    /// The number of each client's last invocation, if operations are numbered.
     asked: BTreeMap<ProcessId, u32>,
     explained: Incremental,
-    /// The reason why the history is not linearizable, once it is not.
+    /// The checker's verdict, once it fails to find a legal order.
     unexplained: Option<history::Verdict>,
 }
 
@@ -66,7 +66,8 @@ impl Answers {
         self.order
     }
 
-    /// The history as the explanation of a verdict needs it: only a conflict names operations.
+    /// Returns the record needed to explain the verdict. It includes the operations only if there
+    /// is a conflict.
     fn record(&self) -> Record {
         let (operations, steps) = match self.is_broken() {
             true => (self.operations.clone(), self.steps.clone()),
@@ -178,7 +179,7 @@ impl Answers {
         Verdict { status: self.status(), why, witness: self.witness() }
     }
 
-    /// The history as it is drawn. Times are steps.
+    /// Returns the history for display. Times are steps.
     pub fn history(&self) -> Vec<OperationView> {
         let view = |(place, one): (usize, &Operation<RegisterAction>)| {
             let (start, end) = self.steps_of(place);

@@ -27,7 +27,7 @@ pub struct Stamp {
     pub clock: u64,
 }
 
-/// The problem: a logical clock.
+/// The problem trait of protocols that implement a logical clock.
 pub trait LogicalClock: Process {
     /// The timestamp in an output.
     fn stamp(output: &Self::Output) -> Option<Stamp>;
@@ -36,7 +36,7 @@ pub trait LogicalClock: Process {
     fn clock(&self) -> u64;
 }
 
-/// The least number of vectors for which garbage collection is worth its time.
+/// The minimum number of stored vectors at which unused ones are removed.
 const TIDY: usize = 64;
 
 /// A component of a vector clock.
@@ -159,7 +159,7 @@ impl<P: LogicalClock> Monitor<P> for ClockCondition {
         self.arrived = vector.map(|vector| (to, Arc::clone(vector)));
     }
 
-    /// A receipt without a timestamp hands on what happened before it all the same.
+    /// A receive event propagates causality even if it has no timestamp.
     fn state(&mut self, _: u32, process: ProcessId, slot: LocalState<'_, P>) {
         if !slot.status.is_down() {
             self.learn(process);

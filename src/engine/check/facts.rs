@@ -1,7 +1,8 @@
 //! Generic invariants and liveness properties over one fact per process.
 //!
-//! They suffice for a protocol whose problem has no trait of its own: a fact is read from each process after every
-//! step, and a predicate over all facts names the processes that violate the property.
+//! They suffice for a protocol whose problem has no trait of its own. After every step a value (the
+//! fact) is extracted from each process's state, and a predicate over all facts returns the
+//! processes that violate the property.
 
 use crate::check::{Monitor, Status, Verdict};
 use crate::sim::{
@@ -15,13 +16,14 @@ use std::marker::PhantomData;
 /// The verdict on an invariant that was never violated.
 const KEPT: Phrase = phrase!("It has held in every step.", "到目前为止，每一步都成立。");
 
-/// Reads a fact from the state of a process.
+/// A function that extracts a fact from the state of a process.
 type Fact<P, F> = fn(LocalState<'_, P>) -> F;
 
-/// Says why processes that wait can no longer get there, where that is so.
+/// A function that explains, for each waiting process that can never reach the goal, why not.
 type ObstaclesOf<P> = fn(&dyn GlobalState<P>, ProcessSet) -> Vec<(ProcessId, Phrase)>;
 
-/// An invariant. `breach` returns the processes whose facts together violate it; empty while it holds.
+/// Creates the monitor of an invariant. Its last argument returns the processes whose facts
+/// together violate it, or an empty set while it holds.
 pub fn always<P: Process, F: Clone + Default + Hash + Send + Sync + 'static>(
     name: &'static str,
     title: Phrase,
@@ -31,7 +33,7 @@ pub fn always<P: Process, F: Clone + Default + Hash + Send + Sync + 'static>(
     Box::new(Always { name, title, fact, breach, facts: Vec::new(), broken: None })
 }
 
-/// Mutual exclusion: the processes with a fact, if there are several.
+/// Mutual exclusion: returns the processes whose fact is true, if there is more than one.
 pub fn at_most_one(facts: &[bool]) -> ProcessSet {
     let such = (0..).zip(facts).filter(|(_, is_so)| **is_so).map(|(p, _)| ProcessId(p));
     let such: ProcessSet = such.collect();
@@ -103,7 +105,8 @@ impl<P: Process, F: Clone + Default + Hash + Send + Sync + 'static> Monitor<P> f
     }
 }
 
-/// An invariant with a state of its own: what it saw at earlier steps, or in other processes.
+/// An invariant that keeps state of its own, such as observations from earlier steps or other
+/// processes.
 pub trait Invariant<P: Process>: Clone + Default + Send + Sync + 'static {
     const NAME: &'static str;
     const TITLE: Phrase;
@@ -113,15 +116,15 @@ pub trait Invariant<P: Process>: Clone + Default + Send + Sync + 'static {
     /// Checks the state of a process after a step.
     fn look(&mut self, step: u32, p: ProcessId, state: LocalState<'_, P>) -> Option<Self::Breach>;
 
-    /// The violation in words, and the evidence.
+    /// Describes a violation. Returns the text and the steps that are its evidence.
     fn told(breach: &Self::Breach, language: Language) -> (String, Vec<u32>);
 
-    /// Digest of the part of a process's state that it depends on.
+    /// Returns a digest of the part of a process's state that the invariant depends on.
     fn heeds(state: LocalState<'_, P>) -> u128 {
         digest_of(&state)
     }
 
-    /// Digest of its own state, as far as it can affect later verdicts.
+    /// Returns a digest of its own state, as far as that can affect later verdicts.
     fn memory(&self) -> u128;
 }
 
@@ -176,8 +179,9 @@ impl<P: Process, I: Invariant<P>> Monitor<P> for Kept<P, I, I::Breach> {
     }
 }
 
-/// A liveness property: in the end it is so at every process that has not crashed for good. `obstacle` says why a process
-/// can no longer get there, if that is known.
+/// Creates the monitor of a liveness property: the predicate eventually holds at every process that
+/// has not crashed permanently. `obstacle` explains why it never can at a process, if that is
+/// known.
 pub fn eventually<P: Process>(
     name: &'static str,
     title: Phrase,
@@ -188,7 +192,8 @@ pub fn eventually<P: Process>(
     Box::new(Eventually { name, title, is_so, obstacles: Obstacles::Each(obstacle), waiting, done })
 }
 
-/// The same for what has to come about again and again: as long as it is not so, it is awaited.
+/// Like [`eventually`], for a recurring goal: the property is pending whenever the predicate is
+/// false at some process.
 pub fn always_eventually<P: Process>(
     name: &'static str,
     title: Phrase,
@@ -199,7 +204,8 @@ pub fn always_eventually<P: Process>(
     Box::new(Eventually { name, title, is_so, obstacles, waiting, done: None })
 }
 
-/// The same where the obstacles of all who wait are found together, because that takes a look at every message.
+/// Like [`always_eventually`], but finds the obstacles of all waiting processes at once, because
+/// that requires a scan of all messages.
 pub fn always_eventually_together<P: Process>(
     name: &'static str,
     title: Phrase,
@@ -210,7 +216,7 @@ pub fn always_eventually_together<P: Process>(
     Box::new(Eventually { name, title, is_so, obstacles, waiting, done: None })
 }
 
-/// What says why processes can no longer get there.
+/// A function that explains why processes can never reach the goal, per process or for all at once.
 enum Obstacles<P: Process> {
     Each(fn(&dyn GlobalState<P>, ProcessId) -> Option<Phrase>),
     Together(ObstaclesOf<P>),
@@ -230,7 +236,7 @@ struct Eventually<P: Process> {
     is_so: Fact<P, bool>,
     obstacles: Obstacles<P>,
     waiting: ProcessSet,
-    /// Where it was so once, if that is enough.
+    /// The processes at which the predicate has held, if once is enough.
     done: Option<ProcessSet>,
 }
 
@@ -239,7 +245,7 @@ impl<P: Process> Eventually<P> {
         slot.status != Life::Stopped && !(self.is_so)(slot)
     }
 
-    /// Why some can no longer get there.
+    /// Returns the waiting processes that can never reach the goal, with the reasons.
     fn obstacles(&self, engine: &dyn GlobalState<P>) -> Vec<(ProcessId, Phrase)> {
         match self.obstacles {
             Obstacles::Each(why) => {

@@ -1,12 +1,14 @@
-//! What Kulkarni, Demirbas, Madeppa, Avva and Leone (2014) prove of hybrid clocks, judged on a run of any protocol.
+//! Monitors the bounds that Kulkarni, Demirbas, Madeppa, Avva and Leone (2014) prove for hybrid
+//! logical clocks, on a run of any protocol.
 //!
-//! A timestamp is a reading l and a counter c. ε is the most by which physical clocks have differed, in ticks.
+//! A timestamp is a reading l and a counter c. ε is the largest difference between physical clocks
+//! so far, in ticks.
 //!
 //! | corollary | bound |
 //! |---|---|
-//! | 1 | l is ahead of the physical clock by ε at most |
-//! | 2 | c is at most the number of events before it that have the same l |
-//! | 3 | c ≤ N(ε + 1) if a process has one event a tick. With k of them it is k times that |
+//! | 1 | l is at most ε ahead of the physical clock |
+//! | 2 | c is at most the number of causally earlier events with the same l |
+//! | 3 | c ≤ N(ε + 1) if a process has one event per tick, and k times that with k events |
 //! | 4 | c ≤ ε/d + 1 if at least d ticks lie between a cause and its effect |
 
 use super::{Monitor, Status, Verdict};
@@ -24,13 +26,14 @@ pub fn hybrid_monitors<P: Process>() -> [Box<dyn Monitor<P>>; 2] {
     })
 }
 
-/// An event as its effects know it.
+/// The clock data that an event passes on to its causal successors.
 #[derive(Clone, Default)]
 struct Stamped {
     stamp: Hybrid,
-    /// For each process, how many of its events up to this one have the same reading. Empty at the start.
+    /// For each process, the number of its events in the causal past with the same reading. Empty
+    /// at the start.
     alike: Vec<u32>,
-    /// What the slowest clock showed.
+    /// The reading of the slowest physical clock at the event.
     slowest: u64,
 }
 
@@ -46,19 +49,20 @@ struct Clock {
 #[derive(Clone, Default)]
 struct Clocks {
     all: Vec<Clock>,
-    /// The event that sent each message, by sender and number: copies are as old as the original.
+    /// The event that sent each message, by sender and send number. Duplicates share the
+    /// original's.
     sendings: BTreeMap<(ProcessId, u32), Arc<Stamped>>,
-    /// Of the present step: its process, what arrived, and what was sent.
+    /// The current step's process, received message and sent messages.
     process: Option<ProcessId>,
     arrived: Option<Arc<Stamped>>,
     sent: Vec<MessageId>,
-    /// ε, k and d.
+    /// The paper's ε, k and d.
     apart: u64,
     crowd: u64,
     gap: Option<u64>,
 }
 
-/// A part of a timestamp beside its bound.
+/// A component of a timestamp, with its bound.
 #[derive(Clone, Copy)]
 struct Measured {
     step: u32,
@@ -88,7 +92,7 @@ impl Clocks {
         clock.last.clone()
     }
 
-    /// The least of the bounds of corollaries 2 to 4.
+    /// Returns the tightest of the bounds of corollaries 2 to 4.
     fn most_counted(&self, event: &Stamped) -> u64 {
         // The start is an event with the reading 0.
         let before = event.alike.iter().sum::<u32>() - u32::from(event.stamp.reading > 0);
@@ -97,7 +101,7 @@ impl Clocks {
         by_gaps.map_or(u64::MAX, |most| most + 1).min(by_ticks).min(before.into())
     }
 
-    /// Ends a step, and measures a part of its timestamp if it has one.
+    /// Ends a step, and measures one component of its timestamp if it has one.
     fn settle<P: Process>(&mut self, run: &dyn GlobalState<P>, part: Part) -> Option<Measured> {
         let reading = |p| run.clock(p).reading(run.now()).0 / Hybrid::TICK;
         let readings: Vec<u64> = run.ids().map(reading).collect();
@@ -128,12 +132,12 @@ enum Part {
     Counter,
 }
 
-/// A part of every timestamp stays within its bound.
+/// The monitor that one component of every timestamp stays within its bound.
 #[derive(Clone)]
 struct Bounded {
     part: Part,
     clocks: Clocks,
-    /// The first that did not, or else the highest above 0.
+    /// The first measurement above its bound, or else the highest one above 0.
     worst: Option<Measured>,
 }
 
@@ -226,7 +230,7 @@ impl<P: Process> Monitor<P> for Bounded {
         false
     }
 
-    /// A search has no time, and does not judge this.
+    /// The model checker has no time and does not check this property.
     fn memory(&self) -> u128 {
         0
     }

@@ -1,8 +1,9 @@
 //! Monitors: which properties hold in a run, and why.
 //!
-//! A [`Monitor`] observes a run and gives a [`Verdict`] with its evidence. Properties are stated over a *problem
-//! trait* ([`Consensus`], [`LogicalClock`], [`Replication`], [`Safekeeping`], [`Registers`]), so that one monitor
-//! serves every protocol that solves the problem. This module does not know how a run is scheduled or drawn.
+//! A [`Monitor`] observes a run and gives a [`Verdict`] with its evidence. Properties are stated
+//! over a *problem trait* ([`Consensus`], [`LogicalClock`], [`Replication`], [`Safekeeping`],
+//! [`Registers`]), so that one monitor serves every protocol that solves the problem. This module
+//! is independent of how a run is scheduled or drawn.
 
 mod answers;
 mod clock_condition;

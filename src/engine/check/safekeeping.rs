@@ -29,7 +29,7 @@ pub enum Incident {
 /// A replica's reading of the balance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Held {
-    /// The balance after so many deposits.
+    /// The balance after the given number of deposits.
     Balance {
         deposits: u32,
         balance: u8,
@@ -39,7 +39,7 @@ pub enum Held {
     Nothing,
 }
 
-/// The problem: only deposits change the balance.
+/// The problem trait of a replicated balance that only deposits may change.
 pub trait Safekeeping: Process {
     /// The initial balance.
     const START: u8;
@@ -49,14 +49,14 @@ pub trait Safekeeping: Process {
     fn held(&self) -> Held;
 }
 
-/// How far a fault has propagated (Laprie; Avižienis et al. 2004).
+/// The stages through which a fault propagates (Laprie; Avižienis et al. 2004).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Stage {
     /// The cause: a flipped bit.
     Fault,
     /// An incorrect state.
     Error,
-    /// An incorrect state that another process was told.
+    /// An incorrect state that was passed to another process.
     Failure,
 }
 
@@ -102,7 +102,7 @@ pub fn safekeeping_monitors<P: Safekeeping>() -> Vec<Box<dyn Monitor<P>>> {
 }
 
 impl Soundness {
-    /// The correct balance, if this one is not.
+    /// Returns the correct balance if `balance` is wrong.
     fn should(&self, deposits: u32, balance: u8) -> Option<u8> {
         let right = self.right.get(deposits as usize).or(self.right.last()).copied()?;
         (right != balance).then_some(right)
@@ -129,7 +129,7 @@ impl Soundness {
             "第 {step} 步，{p} 内存的第 {bit} 位翻转了：这是故障（fault）。"
         );
         let effect = match (self.error, self.repaired) {
-            // Which of several flipped bits was the cause is unknown.
+            // It is unknown which of several flipped bits was the cause.
             (Some(_), _) if self.faults > 1 => {
                 say!(language, " Such flips made the state wrong.", "这样的翻转使状态出错。")
             }

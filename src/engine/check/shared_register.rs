@@ -35,15 +35,17 @@ impl From<Moment> for Event {
     }
 }
 
-/// A protocol whose clients read and write one register, or one for each key, which hold 0 at first.
+/// A protocol whose clients read and write one register, or one per key. Registers start at 0.
 pub trait Registers: Process {
-    /// True if searches look for inconsistent answers. False where a stricter monitor does.
+    /// True if the model checker looks for inconsistent responses. False if a stricter monitor
+    /// covers that.
     const IS_SEARCHED: bool = true;
 
     /// The register and the event in an output.
     fn event(output: &Self::Output) -> Option<(Key, Event)>;
 
-    /// What may have caused an inconsistency up to a step, and the evidence.
+    /// Returns a possible cause of an inconsistency up to `step`, with the steps that are its
+    /// evidence.
     fn cause(
         engine: &dyn GlobalState<Self>,
         step: u32,
@@ -53,19 +55,19 @@ pub trait Registers: Process {
     }
 }
 
-/// The problem: processes read and write registers, and every operation returns.
+/// The problem trait of shared registers in which every operation must return.
 pub trait SharedRegister: Registers {
-    /// True if a process has operations left. A process that crashed for good has none.
+    /// True if a process has operations left. A permanently crashed process has none.
     fn is_busy(slot: LocalState<'_, Self>) -> bool;
 
-    /// True if a process will begin an operation by itself, even if none is left: one that it was asked for can have
-    /// taken the place of the last one.
+    /// True if a process will start an operation by itself even though none is left, because a
+    /// requested operation replaced its last one.
     fn is_due(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool;
 
-    /// True if a process with operations left can never finish, whatever it is asked to do.
+    /// True if a process with operations left can never finish, regardless of further requests.
     fn is_hopeless(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool;
 
-    /// Why it cannot finish.
+    /// Explains why it cannot finish.
     fn obstacle(
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
@@ -95,7 +97,7 @@ pub fn consistency_monitors<P: Registers>() -> [Box<dyn Monitor<P>>; 2] {
 struct Explained {
     answers: Answers,
     traitors: ProcessSet,
-    /// A Byzantine client. The history is unknown then.
+    /// A Byzantine client. If there is one, the history is unknown.
     liar: Option<ProcessId>,
 }
 
@@ -176,9 +178,9 @@ impl<P: Registers> Monitor<P> for Explained {
 struct Returns {
     /// The processes with operations left.
     busy: ProcessSet,
-    /// The processes that are about to begin one. Searches do not know them.
+    /// The processes that are about to start an operation. The model checker does not track them.
     due: ProcessSet,
-    /// The step at which each process crashed for good.
+    /// The step at which each process crashed permanently.
     stopped: BTreeMap<ProcessId, u32>,
 }
 
@@ -194,7 +196,7 @@ impl Returns {
         self.stuck(engine).iter().filter(stays).collect()
     }
 
-    /// Why these processes can never finish, and the evidence.
+    /// Explains why these processes can never finish, with the evidence.
     fn impossible<P: SharedRegister>(
         &self,
         engine: &dyn GlobalState<P>,
@@ -254,7 +256,7 @@ impl Returns {
     }
 }
 
-/// Why these processes cannot finish, grouped by reason: (processes, reason).
+/// Explains why these processes cannot finish, grouped by reason: (processes, reason).
 fn obstacles<P: SharedRegister>(
     engine: &dyn GlobalState<P>,
     all: ProcessSet,

@@ -16,10 +16,10 @@ pub struct Verdict {
     pub witness: Vec<u32>,
 }
 
-/// What a verdict's reason predicts, as data, so that it can be tested against runs.
+/// A prediction in a verdict's explanation, as data, so that tests can check it against runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Claim {
-    /// Messages to `who` from `need` of these processes can still arrive, and bring it closer to its end.
+    /// Messages to `who` from `need` of these processes can still arrive, and let it make progress.
     Awaits { who: ProcessId, kind: Phrase, need: u32, from: ProcessSet },
     /// `who` makes progress without help.
     Retries { who: ProcessId },
@@ -73,61 +73,65 @@ pub(super) fn lost_disks<P: Process>(
 
 /// A runtime monitor of one property.
 ///
-/// It keeps only the state that it needs, which is part of every snapshot. In a search, [`Monitor::memory`] is part
-/// of the fingerprint, so that no violation is lost where paths merge.
+/// It keeps only the state that it needs, which is part of every snapshot. In the model checker,
+/// [`Monitor::memory`] is part of the configuration's fingerprint, so that no violation is lost
+/// where paths merge.
 pub trait Monitor<P: Process>: Send + Sync {
     /// The property's name in scripts and JSON.
     fn name(&self) -> &'static str;
 
-    /// The property's name in words.
+    /// The property's display name.
     fn title(&self) -> Phrase;
 
-    /// A step begins, at this process if it has one.
+    /// Called when a step begins, with its process if it has one.
     fn began(&mut self, _process: Option<ProcessId>) {}
 
-    /// A process produced an output.
+    /// Called when a process produces an output.
     fn output(&mut self, _step: u32, _process: ProcessId, _output: &P::Output) {}
 
-    /// A message or a duplicate of it was sent.
+    /// Called when a message or a duplicate is sent.
     fn sent(&mut self, _step: u32, _id: MessageId) {}
 
-    /// A message arrived.
+    /// Called when a message arrives.
     fn delivered(&mut self, _step: u32, _id: MessageId, _to: ProcessId) {}
 
-    /// A process became Byzantine, or follows its protocol again. It counts as faulty in either case.
+    /// Called when a process becomes Byzantine or follows its protocol again. It counts as faulty
+    /// in either case.
     fn turned(&mut self, _step: u32, _process: ProcessId) {}
 
-    /// The state of a process that a step affected.
+    /// Called with the new state of each process that a step affected.
     fn state(&mut self, _step: u32, _process: ProcessId, _slot: LocalState<'_, P>) {}
 
-    /// The state after a step.
+    /// Called with the global state at the end of a step.
     fn settled(&mut self, _engine: &dyn GlobalState<P>) {}
 
-    /// Digest of the part of a step that this monitor depends on: the outputs of a process and its state afterwards.
-    /// `None` if the step cannot affect it. Searches ask the monitor only once about equal digests.
+    /// Returns a digest of the part of a step that this monitor depends on, given a process's
+    /// outputs and new state. `None` if the step cannot affect it. The model checker consults the
+    /// monitor only once per digest.
     fn heeds(&self, told: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
         Some(digest_of(&(told, slot)))
     }
 
-    /// True if the property is violated. `None` if that does not follow from outputs and states alone, so that a
-    /// search cannot judge it.
+    /// True if the property is violated. `None` if that does not follow from outputs and states
+    /// alone, so that the model checker cannot check it.
     fn is_broken(&self) -> Option<bool> {
         None
     }
 
-    /// True if the awaited event has happened. `None` if that does not follow from states alone, so that a search
-    /// cannot look for it.
+    /// True if the goal of a liveness property is reached. `None` if that does not follow from
+    /// states alone, so that the model checker cannot look for it.
     fn has_come(&self) -> Option<bool> {
         None
     }
 
-    /// The processes that wait, if the property is a goal that each process reaches by itself. Empty otherwise.
+    /// Returns the waiting processes, if each process reaches the goal separately. Empty otherwise.
     fn waiting(&self) -> ProcessSet {
         ProcessSet::default()
     }
 
-    /// True if timers were not on time where safety rests on that. A search has no time, and does not count such a run.
-    /// `None` if this monitor does not judge it; else it has to follow from states alone.
+    /// True if a timing assumption that safety depends on was violated. The model checker has no
+    /// time, and discards such runs. `None` if this monitor does not check timing; otherwise the
+    /// result must follow from states alone.
     fn is_untimely(&self) -> Option<bool> {
         None
     }
@@ -140,27 +144,28 @@ pub trait Monitor<P: Process>: Send + Sync {
     /// The status, with its reason and evidence.
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict;
 
-    /// True if the rules of the algorithm are needed to keep this property.
+    /// True if this property depends on the algorithm's rules, so that a seeded bug can be the
+    /// cause of a violation.
     fn rests_on_rules(&self) -> bool {
         true
     }
 
-    /// The predictions in the reason of its verdict.
+    /// Returns the predictions in its verdict's explanation.
     fn claims(&self, _engine: &dyn GlobalState<P>) -> Vec<Claim> {
         Vec::new()
     }
 
-    /// The operations that it judges, if it judges a history. Times are steps.
+    /// Returns the history of operations that it checks, if any. Times are steps.
     fn history(&self) -> Vec<OperationView> {
         Vec::new()
     }
 
-    /// The measure that it judges, if it judges one.
+    /// Returns the time series that it checks, if any.
     fn curve(&self, _: Language) -> Option<CurveView> {
         None
     }
 
-    /// Digest of the monitor's state, as far as it can affect later verdicts.
+    /// Returns a digest of the monitor's state, as far as that can affect later verdicts.
     fn memory(&self) -> u128;
 
     /// A copy for a snapshot.

@@ -1,4 +1,5 @@
-//! Wait-for relations between processes, and what blocks them at present: crashes, pauses, cut links.
+//! Wait-for relations between processes, and the faults that currently block them: crashes, pauses,
+//! cut links.
 
 use super::replication::Sequence;
 use super::verdict::Claim;
@@ -6,7 +7,7 @@ use crate::sim::{GlobalState, PARTS_PER_THOUSAND, Process, ProcessId, ProcessSet
 use bivalent_wire::words::{Language, Phrase, list, one_of, spaced};
 use bivalent_wire::{phrase, say};
 
-/// What a process waits for.
+/// The messages that a process is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Wait {
     pub who: ProcessId,
@@ -39,7 +40,7 @@ impl Wait {
         Claim::Awaits { who: self.who, kind: self.kind, need: self.need, from: self.from }
     }
 
-    /// The wait in words, with what blocks it.
+    /// Describes the wait, including the faults that block it.
     pub(super) fn told<P: Process>(
         &self,
         engine: &dyn GlobalState<P>,
@@ -80,7 +81,8 @@ impl Wait {
     }
 }
 
-/// True if a message from `q` can reach `p` at present: one that is in transit, or one that `p` asks for.
+/// True if a message from `q` can currently reach `p`: one that is in transit, or a reply to a
+/// request from `p`.
 pub(super) fn can_help<P: Process>(
     engine: &dyn GlobalState<P>,
     p: ProcessId,
@@ -101,7 +103,7 @@ fn is_held<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: Process
     between.peek().is_some() && between.all(|(key, _)| engine.flight(key).held)
 }
 
-/// Adds what blocks the wait to a sentence.
+/// Appends the faults that block a wait to a sentence.
 pub(super) fn hindered<P: Process>(
     engine: &dyn GlobalState<P>,
     sentence: String,
@@ -115,14 +117,15 @@ pub(super) fn hindered<P: Process>(
     }
 }
 
-/// True if a link delivers messages at present.
+/// True if a link currently delivers messages.
 fn gets<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: ProcessId) -> bool {
     let network = engine.network();
     !network.is_cut(from, to) && network.quality(from, to).loss < PARTS_PER_THOUSAND
 }
 
-/// What blocks each sender, grouped by reason: `p1 down, nothing gets to p2`. Messages of `sent` are in transit,
-/// those of `idle` have to be requested, and those of `spent` requested again.
+/// Describes the faults that block each sender, grouped by reason: `p1 down, nothing gets to p2`.
+/// Messages of `sent` are in transit, those of `idle` have to be requested, and those of `spent`
+/// requested again.
 fn hindrances<P: Process>(
     engine: &dyn GlobalState<P>,
     p: ProcessId,

@@ -4,10 +4,10 @@ use bivalent_wire::ParameterView;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 
-/// How many changes are listed.
+/// The maximum number of changes listed.
 const TOLD: usize = 3;
 
-/// The title and description of a scenario with these changes.
+/// Returns the title and description of a scenario with these changes.
 pub fn retitled(original: Phrase, changes: &[String], language: Language) -> (String, String) {
     let original = original.say(language);
     let title = say!(language, "{original}, changed", "{original}（已修改）");
@@ -20,7 +20,7 @@ pub fn retitled(original: Phrase, changes: &[String], language: Language) -> (St
     (title, about)
 }
 
-/// The parameters whose values differ.
+/// Describes the parameters whose values changed.
 pub fn reset(before: &[ParameterView], now: &[ParameterView], language: Language) -> Vec<String> {
     let differ = before.iter().zip(now).filter(|(before, now)| before.value != now.value);
     differ.map(|(_, now)| now.set_to(&now.value, language)).collect()

@@ -1,5 +1,5 @@
-//! A run that somebody draws: nothing happens in it by itself, so that an event can be added or moved anywhere while all
-//! others stay in their order.
+//! Manual runs, which the user draws in the space-time diagram. No event happens by itself, so an
+//! event can be added or moved anywhere while all others keep their order.
 
 use super::log::Happening;
 use super::machine::Machine;
@@ -9,10 +9,10 @@ use crate::sim::{Action, Event, MessageId, ProcessId};
 use bivalent_wire::intervention::Intervention;
 use std::collections::BTreeMap;
 
-/// The maximum length of a drawing: each change of one replays it.
+/// The maximum length of a manual run, since every edit replays it.
 const MAX_STEPS: u32 = 1000;
 
-/// An event of a drawing.
+/// An event of a manual run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Drawn {
     /// A request to a process, and the messages that it sends.
@@ -20,13 +20,13 @@ enum Drawn {
     Arrival(MessageId),
 }
 
-/// The events of a run by hand, from step 1.
+/// The events of a manual run, from step 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drawing(Vec<Drawn>);
 
 impl Drawing {
-    /// A run up to a step as a drawing; `None` if anything else happens in it, or is planned, than requests and the
-    /// arrival of what they send.
+    /// Converts a run up to step `last` into a manual run. Returns `None` if anything other than
+    /// requests and the arrivals of their messages happens or is planned.
     pub(super) fn of<P: Protocol>(
         machine: &Machine<P>,
         scenario: &Scenario,
@@ -65,12 +65,14 @@ impl Drawing {
         Some(Self(drawn))
     }
 
-    /// The place of the event that is to become this step, after `first` others.
+    /// Returns the index at which to insert an event so that it becomes `step`, but at least
+    /// `first`.
     fn place(&self, step: u32, first: usize) -> usize {
         (step.saturating_sub(1) as usize).clamp(first, self.0.len())
     }
 
-    /// Adds a message of `from`, which `request` asks for: sent as step `sent`, and received as step `arrival`.
+    /// Adds a message that `request` makes `from` send. It is sent as step `sent` and received as
+    /// step `arrival`.
     pub(super) fn send(
         &mut self,
         from: ProcessId,
@@ -78,7 +80,7 @@ impl Drawing {
         sent: u32,
         arrival: u32,
     ) {
-        // No message of a run has this number. It gets its own with the others.
+        // A placeholder number that no message has. `actions` renumbers all messages.
         let new = MessageId { from, nth: u32::MAX, copy: 0 };
         let sent = self.place(sent, 0);
         self.0.insert(sent, Drawn::Request(request, vec![new]));
@@ -86,7 +88,7 @@ impl Drawing {
         self.0.insert(arrival, Drawn::Arrival(new));
     }
 
-    /// Has a message arrive as another step, or the next one after it is sent.
+    /// Moves the arrival of a message to `step`, but not before its send.
     pub(super) fn deliver(&mut self, message: MessageId, step: u32) {
         self.0.retain(|drawn| *drawn != Drawn::Arrival(message));
         let is_sending =
@@ -96,7 +98,8 @@ impl Drawing {
         self.0.insert(place, Drawn::Arrival(message));
     }
 
-    /// The interventions that make this run, one a step. Messages are numbered in the order in which they are sent now.
+    /// Returns the interventions that produce this run, one per step. Messages are renumbered in
+    /// their new send order.
     pub(super) fn actions(self) -> Vec<Action<String>> {
         let mut counts: BTreeMap<ProcessId, u32> = BTreeMap::new();
         let mut names = BTreeMap::new();

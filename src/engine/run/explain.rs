@@ -1,4 +1,4 @@
-//! Errors of this module in Chinese.
+//! The Chinese messages of this module's errors.
 
 use super::{BadInput, BadScenario, BadSetting, MAX_INTERVENTIONS, MAX_STEPS, RunError};
 use crate::sim::Refusal;

@@ -7,7 +7,7 @@ use crate::sim::{
 use bivalent_wire::words::{Language, list, percent};
 use bivalent_wire::{phrase, say};
 
-/// Crash semantics in a sentence.
+/// Describes crash semantics in a sentence.
 pub fn describe_crashes(semantics: CrashSemantics, language: Language) -> String {
     let recovery = match semantics.recovery {
         Recovery::Never => {
@@ -34,7 +34,7 @@ pub fn describe_crashes(semantics: CrashSemantics, language: Language) -> String
     )
 }
 
-/// An intervention in words. `named` gives the names of messages.
+/// Describes an intervention. `named` supplies the display names of messages.
 pub fn describe<P: Words>(
     protocol: &P,
     action: &Action<<P::Process as Process>::Input>,
@@ -166,7 +166,7 @@ pub fn describe<P: Words>(
     }
 }
 
-/// A link, or all links, in words.
+/// Describes a network link, or all links.
 fn describe_links(link: Option<(ProcessId, ProcessId)>, language: Language) -> String {
     match link {
         Some((a, b)) => say!(language, "the link from {a} to {b}", "从 {a} 到 {b} 的链路"),
@@ -174,7 +174,7 @@ fn describe_links(link: Option<(ProcessId, ProcessId)>, language: Language) -> S
     }
 }
 
-/// A timing model in words.
+/// Describes a timing model.
 pub fn describe_schedule(schedule: Schedule, language: Language) -> String {
     match schedule {
         Schedule::Timed => say!(language, "timed", "定时"),

@@ -4,7 +4,7 @@ use crate::sim::{Exceeded, MAX_MEMORY};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, grouped};
 
-/// Says which limit ended a run at `step`, and what to change.
+/// Explains which limit ended a run at `step`, and what to change.
 pub(super) fn describe(exceeded: Exceeded, step: u32, language: Language) -> String {
     let megabytes = MAX_MEMORY / 1_000_000;
     let memory = say!(

@@ -1,4 +1,4 @@
-//! The time machine: a run that can be stepped and sought.
+//! The time machine: a run that can be stepped forwards and rewound to any step.
 
 use super::limit;
 use super::log::{EventLog, Happening, Log, Page, Record};
@@ -32,7 +32,7 @@ const FIRST_STRIDE: u32 = 16;
 type ActionOf<P> = Action<<<P as Protocol>::Process as Process>::Input>;
 type Monitors<P> = Vec<Box<dyn Monitor<<P as Protocol>::Process>>>;
 
-/// A check digest of a link that this engine does not reproduce.
+/// A difference between the check digests in a link and the replayed run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mismatch {
     /// The last step whose digest agrees.
@@ -75,13 +75,13 @@ fn typed<P: Protocol>(
 pub struct Lane<'a> {
     /// Its name in scripts.
     pub name: &'static str,
-    /// Its name in words.
+    /// The display name.
     pub title: Phrase,
-    /// The verdict at the present step.
+    /// The verdict at the current step.
     pub verdict: Verdict,
     /// The changes of the verdict: (first step, status).
     pub strip: &'a [(u32, Status)],
-    /// The operations that it judges, if it judges a history.
+    /// The history of operations that it checks, if any.
     pub history: Vec<OperationView>,
 }
 
@@ -102,8 +102,8 @@ pub struct Coming {
     pub violates: bool,
 }
 
-/// The state of a run at one step, without its past. A clone is independent: trying something on it leaves no trace
-/// in the run.
+/// The state of a run at one step, without its log. A clone is independent, so it can be stepped
+/// without affecting the run.
 pub struct Moment<P: Protocol> {
     protocol: P,
     engine: Engine<P::Process>,
@@ -123,7 +123,7 @@ impl<P: Protocol> Moment<P> {
         &self.monitors
     }
 
-    /// The same state with this monitor only.
+    /// Returns a copy with `monitor` as its only monitor.
     pub fn judged_by(&self, monitor: Box<dyn Monitor<P::Process>>) -> Self {
         Self {
             protocol: self.protocol.clone(),
@@ -162,7 +162,7 @@ impl<P: Protocol> Moment<P> {
         self.settle();
     }
 
-    /// Shows the monitors the state after a step.
+    /// Passes the state after a step to the monitors.
     fn settle(&mut self) {
         let (step, touched) = (self.engine.steps(), self.engine.take_touched());
         let configuration = self.engine.configuration();
@@ -183,10 +183,10 @@ impl<P: Protocol> Clone for Moment<P> {
     }
 }
 
-/// A run at one of its steps, with its log.
+/// A run positioned at one of its steps, with its event log.
 ///
-/// Going back restores the nearest snapshot and replays the steps from there. The distance between snapshots grows
-/// with the run.
+/// Going back restores the nearest snapshot and replays the steps from there. The distance between
+/// snapshots grows with the run.
 pub struct Machine<P: Protocol> {
     plan: Plan<P::Process>,
     now: Moment<P>,
@@ -196,7 +196,7 @@ pub struct Machine<P: Protocol> {
     stride: u32,
     checks: BTreeMap<u32, u16>,
     mismatch: Option<Mismatch>,
-    /// The rules of the algorithm that are switched off.
+    /// Descriptions of the seeded bugs that are enabled.
     flaws: Vec<Phrase>,
     kinds: &'static [(&'static str, Phrase)],
     /// The state at the end of the last replayed page, from which the next one continues.
@@ -204,11 +204,11 @@ pub struct Machine<P: Protocol> {
 }
 
 impl<P: Protocol> Machine<P> {
-    /// The run of `scenario` at step 0.
+    /// Creates the run of `scenario`, at step 0.
     ///
     /// # Errors
     ///
-    /// If an intervention contains an invalid request to a process.
+    /// Returns an error if an intervention contains an invalid request to a process.
     pub fn new(protocol: P, scenario: &Scenario) -> Result<Self, BadInput> {
         let injected_faults =
             storm(scenario.seed, scenario.processes, scenario.storm, scenario.crashes.recovery);
@@ -273,17 +273,17 @@ impl<P: Protocol> Machine<P> {
         &self.now.protocol
     }
 
-    /// The kinds of messages of this run: (name in code, name in words).
+    /// Returns the kinds of message of this run: (name in code, display name).
     pub fn kinds(&self) -> &'static [(&'static str, Phrase)] {
         self.kinds
     }
 
-    /// The engine at the present step.
+    /// The engine at the current step.
     pub fn engine(&self) -> &Engine<P::Process> {
         &self.now.engine
     }
 
-    /// The state of the run at the present step.
+    /// The state of the run at the current step.
     pub fn moment(&self) -> &Moment<P> {
         &self.now
     }
@@ -293,11 +293,11 @@ impl<P: Protocol> Machine<P> {
         Log::new(&self.events, self)
     }
 
-    /// The clock of a process at a step: the initial one, unless it was set.
+    /// Returns the clock of a process at a step: the initial one, unless an intervention set it.
     pub(super) fn clock(&self, p: ProcessId, step: u32) -> LocalClock {
         let set =
             self.plan.interventions.range(..=step).rev().find_map(|(_, action)| match action {
-                // One that drifts farther was refused.
+                // An intervention with a larger drift was refused.
                 Action::SetClock(whose, clock) if *whose == p => {
                     (clock.drift.abs() <= LocalClock::MAX_DRIFT).then_some(*clock)
                 }
@@ -306,7 +306,7 @@ impl<P: Protocol> Machine<P> {
         set.unwrap_or_else(|| self.snapshots[&0].engine.clock(p))
     }
 
-    /// The verdict on each property at the present step, and its changes.
+    /// Returns each property with its current verdict and the changes of that verdict.
     pub fn lanes(&self, language: Language) -> Vec<Lane<'_>> {
         let judged = self.now.monitors.iter().zip(self.verdicts(language));
         let lanes = judged.zip(&self.lanes).map(|((monitor, verdict), strip)| Lane {
@@ -319,7 +319,7 @@ impl<P: Protocol> Machine<P> {
         lanes.collect()
     }
 
-    /// The verdict of each monitor at the present step.
+    /// Returns the verdict of each monitor at the current step.
     pub fn verdicts(&self, language: Language) -> Vec<Verdict> {
         let judge = |monitor: &dyn Monitor<P::Process>| {
             let verdict = monitor.verdict(&self.now.engine, language);
@@ -335,13 +335,13 @@ impl<P: Protocol> Machine<P> {
         self.now.monitors.iter().map(|monitor| judge(monitor.as_ref())).collect()
     }
 
-    /// The history of operations, if a monitor judges one. Times are steps.
+    /// Returns the history of operations, if a monitor checks one. Times are steps.
     pub fn history(&self) -> Vec<OperationView> {
         let histories = self.now.monitors.iter().map(|monitor| monitor.history());
         histories.into_iter().find(|history| !history.is_empty()).unwrap_or_default()
     }
 
-    /// The changes of each verdict by the property's name: (first step, status).
+    /// Returns each property's name with the changes of its verdict: (first step, status).
     pub fn strips(&self) -> impl Iterator<Item = (&'static str, &[(u32, Status)])> {
         let named = self.now.monitors.iter().map(|monitor| monitor.name());
         named.zip(self.lanes.iter().map(Vec::as_slice))
@@ -366,12 +366,12 @@ impl<P: Protocol> Machine<P> {
         self.step() >= MAX_STEPS || self.now.engine.exceeded().is_some()
     }
 
-    /// The message for a run that a memory limit ends at the present step.
+    /// Returns the message to show if the memory limit ends the run at the current step.
     pub fn memory_limit(&self, language: Language) -> Option<String> {
         Some(limit::describe(self.now.engine.exceeded()?, self.step(), language))
     }
 
-    /// Previews the next step, if there is one, by taking it on a copy of the present state.
+    /// Previews the next step, if there is one, by taking it on a copy of the current state.
     pub fn coming(&self) -> Option<Coming> {
         if self.is_over() {
             return None;
@@ -421,10 +421,11 @@ impl<P: Protocol> Machine<P> {
         self.step()
     }
 
-    /// Drops the future, and plans `action` as the next step. Injected faults stay: they belong to the scenario.
+    /// Discards the steps after the current one, and plans `action` as the next step. Injected
+    /// faults stay, because they belong to the scenario.
     pub(super) fn diverge(&mut self, action: ActionOf<P>) {
         let step = self.step();
-        // The last page is written on, so that it has to be in memory.
+        // The last page will be appended to, so it must be in memory.
         self.log().record(step);
         self.events.truncate(step);
         self.recalled.take();
@@ -435,7 +436,7 @@ impl<P: Protocol> Machine<P> {
         self.checks.retain(|&at, _| at <= step);
     }
 
-    /// Replays a known step: monitors follow, the log does not.
+    /// Replays a step that is already logged. Only the monitors observe it.
     fn repeat(&mut self) -> bool {
         let step = self.step();
         let mut listener = Listener {
@@ -594,7 +595,7 @@ impl<P: Process> Observer<P> for Listener<'_, P> {
     }
 }
 
-/// An observer for [`Machine::coming`]: notes what the next step is.
+/// An observer for [`Machine::coming`] that records a preview of the next step.
 struct Preview<'a, P: Process> {
     listener: Listener<'a, P>,
     coming: Option<Coming>,

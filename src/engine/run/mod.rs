@@ -1,7 +1,8 @@
 //! Runs: a scenario with its interventions, which can be replayed, inspected and branched.
 //!
-//! A run is data: a [`Scenario`] with its [`Intervention`]s determines it completely. Log, snapshots, verdicts and
-//! branches are derived from it and can be thrown away. This module does not know the page.
+//! A run is data: a [`Scenario`] with its [`Intervention`]s determines it completely. The log,
+//! snapshots, verdicts and branches are derived from it and can be discarded. This module is
+//! independent of the page.
 
 mod changes;
 mod drawing;

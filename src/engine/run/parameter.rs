@@ -17,40 +17,42 @@ pub enum Kind {
     },
     /// A number of processes; larger numbers mean all of them.
     Processes,
-    /// A fraction: thousandths in links, percent for people.
+    /// A fraction, written in thousandths in links and displayed as a percentage.
     Share,
-    /// An enumeration: (name, words).
+    /// An enumeration: (name in links, display name).
     Choice(&'static [(&'static str, Phrase)]),
-    /// The unchanged algorithm, then its variants with a broken rule. Their words describe the mistake, so that they
-    /// explain a run by themselves.
+    /// The correct algorithm, followed by its variants with a seeded bug. Each display name
+    /// describes the bug, so that it can explain a run on its own.
     Variant(&'static [(&'static str, Phrase)]),
     Flag,
-    /// Text in a form of its own, empty by default.
+    /// A text with its own syntax, empty by default.
     Text(TextForm),
 }
 
-/// The form of a text, in characters that a link can hold.
+/// The syntax of a text parameter. It may use only characters that a link can hold.
 #[derive(Clone, Copy, Debug)]
 pub struct TextForm {
-    /// A short description of the form with an example, as in `terms of each log, such as 112/11`.
+    /// A short description of the syntax with an example, such as
+    /// `terms of each log, such as 112/11`.
     pub expected: Phrase,
     /// Validates a text that is not empty, and returns it as it is written in links.
     pub parse: fn(&str) -> Result<String, TextError>,
-    /// The parameters that a program brings with it. It is edited as a whole, and not among the others.
+    /// If the text is a program: returns the parameters that it declares. A program has its own
+    /// editor and is not listed with the other parameters.
     pub program: Option<fn(&str) -> &'static [Parameter]>,
 }
 
-/// An invalid text.
+/// An error from parsing a text parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TextError {
-    /// It does not have the expected form.
+    /// The text does not have the expected syntax.
     Syntax,
-    /// It breaks a rule, which is named in both languages.
+    /// The text violates a constraint, which is described in both languages.
     Rule { en: String, zh: String },
 }
 
 impl TextError {
-    /// A broken rule, described by `explain`.
+    /// Creates the error for a violated constraint, described by `explain`.
     pub fn rule(explain: impl Fn(Language) -> String) -> Self {
         Self::Rule { en: explain(Language::English), zh: explain(Language::Chinese) }
     }
@@ -64,10 +66,11 @@ impl PartialEq for TextForm {
 
 impl Eq for TextForm {}
 
-/// An option of an enumeration: (value, name in links, words).
+/// An option of an enumeration: (value, name in links, display name).
 pub type Choice<T> = (T, &'static str, Phrase);
 
-/// The names and words of options, for [`Parameter::choice`] and [`Parameter::variant`].
+/// Returns the names and display names of options, for [`Parameter::choice`] and
+/// [`Parameter::variant`].
 pub const fn named<T: Copy, const N: usize>(
     options: [Choice<T>; N],
 ) -> [(&'static str, Phrase); N] {
@@ -80,7 +83,7 @@ pub const fn named<T: Copy, const N: usize>(
     named
 }
 
-/// The two values of a [`Kind::Flag`], as in links and in words.
+/// The two values of a [`Kind::Flag`]: (name in links, display name).
 pub const FLAG: &[(&str, Phrase)] = &[("off", phrase!("off", "关")), ("on", phrase!("on", "开"))];
 
 impl Kind {
@@ -109,7 +112,7 @@ impl Kind {
 pub struct Parameter {
     /// Its name in links.
     pub name: &'static str,
-    /// Its name in words.
+    /// The display name.
     pub title: Phrase,
     pub help: Phrase,
     /// The group that it is shown in.
@@ -120,7 +123,7 @@ pub struct Parameter {
     pub default: u32,
 }
 
-/// An invalid value or name of a parameter.
+/// An error for an unknown parameter or an invalid value.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadSetting {
     #[error("there is no parameter `{name}`; there are: {known}", known = .known.join(", "))]
@@ -135,10 +138,10 @@ pub enum BadSetting {
     /// Not one of the allowed names.
     #[error("`{name}` must be one of {options}, not `{text}`")]
     NotAnOption { name: String, text: String, options: String },
-    /// Not of the form of a [`Kind::Text`].
+    /// The text does not have the syntax of its [`Kind::Text`] parameter.
     #[error("`{name}` must be {expected}, not `{text}`", expected = .expected.say(Language::English))]
     NotOfForm { name: String, text: String, expected: Phrase },
-    /// A [`Kind::Text`] that breaks a rule.
+    /// The text of a [`Kind::Text`] parameter violates a constraint.
     #[error("`{name}`: {en}")]
     BreaksRule { name: &'static str, en: String, zh: String },
 }
@@ -187,7 +190,8 @@ impl Parameter {
         Self::new(name, title, help, Kind::Choice(options), 0)
     }
 
-    /// The choice between the unchanged algorithm, which is the default, and variants with a broken rule.
+    /// A choice between the correct algorithm, which is the default, and variants with a seeded
+    /// bug.
     pub const fn variant(
         name: &'static str,
         title: Phrase,
@@ -197,7 +201,7 @@ impl Parameter {
         Self::new(name, title, help, Kind::Variant(options), 0).of(Group::Basics)
     }
 
-    /// The algorithm as its paper describes it, or with one of its rules broken.
+    /// The standard `bug` parameter: the algorithm as published, or with one seeded bug.
     pub const fn broken_rule(options: &'static [(&'static str, Phrase)]) -> Self {
         let help = phrase!("Which of its rules is broken.", "违反哪条规则。");
         Self::variant("bug", phrase!("broken rule", "缺陷"), help, options)
@@ -233,7 +237,7 @@ impl Parameter {
         Self::number("operations", title, help, (0, 20), usual).of(Group::Basics)
     }
 
-    /// The pause between two of them.
+    /// The pause between two operations of the workload.
     pub const PAUSE: Self = Self::number(
         "pause",
         phrase!("pause (ms)", "停顿（毫秒）"),
@@ -251,11 +255,11 @@ impl Parameter {
         Self { group, ..self }
     }
 
-    /// Parses a value that is no text.
+    /// Parses the value of a parameter that is not a text.
     ///
     /// # Errors
     ///
-    /// If it is invalid; names the allowed ones.
+    /// Returns an error that lists the allowed values if it is invalid.
     pub fn read(&self, text: &str) -> Result<u32, BadSetting> {
         let name = self.name.to_owned();
         match self.kind {
@@ -283,7 +287,7 @@ impl Parameter {
         }
     }
 
-    /// The parameter with its value, in words, for a run with so many processes.
+    /// Returns the view of this parameter with `value`, for a run with this number of processes.
     fn view(&self, value: u32, processes: u32, language: Language) -> ParameterView {
         let (low, mut high) = self.kind.range();
         let (mut value, mut usual) = (value, self.default);
@@ -307,7 +311,7 @@ impl Parameter {
         }
     }
 
-    /// A value as in a link.
+    /// Formats a value as in a link.
     pub fn show(&self, value: u32) -> String {
         match self.kind {
             Kind::Number { .. } | Kind::Processes | Kind::Share => value.to_string(),
@@ -323,7 +327,7 @@ impl Parameter {
 /// The default seed.
 pub const SEED: u64 = 1;
 
-/// The seed of a run or an overlay, as a parameter.
+/// Returns the view of the `seed` parameter of a run or an overlay.
 pub fn seed(value: u64, language: Language) -> ParameterView {
     ParameterView {
         name: "seed".to_owned(),
@@ -339,7 +343,7 @@ pub fn seed(value: u64, language: Language) -> ParameterView {
     }
 }
 
-/// The options of an enumeration: (name, words).
+/// Localizes the options of an enumeration: (name in links, display name).
 pub fn options(all: &[(&str, Phrase)], language: Language) -> Vec<(String, String)> {
     let option =
         |(name, title): &(&str, Phrase)| ((*name).to_owned(), title.say(language).to_owned());
@@ -353,7 +357,7 @@ pub struct Settings {
     values: BTreeMap<&'static str, u32>,
     /// The values of [`Kind::Text`].
     texts: BTreeMap<&'static str, Arc<str>>,
-    /// The parameters of the program among them.
+    /// The parameters that the user's program declares.
     brought: &'static [Parameter],
 }
 
@@ -388,7 +392,7 @@ impl Settings {
     ///
     /// # Errors
     ///
-    /// If the value is invalid; names the allowed ones.
+    /// Returns an error that lists the allowed values if the name or value is invalid.
     pub fn set(&mut self, name: &str, text: &str) -> Result<(), BadSetting> {
         let Some(parameter) = self.parameter(name) else {
             let known = self.parameters().map(|p| p.name).collect();
@@ -430,7 +434,7 @@ impl Settings {
         self.parameters().map(|p| (p, self.shown(p)))
     }
 
-    /// The parameters that break a rule of the algorithm, each with the words for the mistake.
+    /// Returns the parameters that enable a seeded bug, each with the bug's description.
     pub fn broken(&self) -> impl Iterator<Item = (&'static Parameter, Phrase)> {
         self.parameters().filter_map(|p| {
             let value = self.get(p);
@@ -440,17 +444,18 @@ impl Settings {
         })
     }
 
-    /// True if a bug is injected.
+    /// True if a seeded bug is enabled.
     pub fn has_bug(&self) -> bool {
         self.broken().next().is_some()
     }
 
-    /// The parameters that break a rule: (name, value), as in a link.
+    /// Returns the settings that enable a seeded bug: (name, value), as in a link.
     pub fn broken_by(&self) -> Vec<(String, String)> {
         self.broken().map(|(p, _)| (p.name.to_owned(), p.show(self.get(p)))).collect()
     }
 
-    /// All parameters with their values, in words, for a run with so many processes.
+    /// Returns the views of all parameters except a program, for a run with this number of
+    /// processes.
     pub fn view(&self, processes: u32, language: Language) -> impl Iterator<Item = ParameterView> {
         let view = move |one: &Parameter| match one.kind {
             Kind::Text(_) => {
@@ -463,7 +468,7 @@ impl Settings {
         self.parameters().filter(move |one| !is_program(one)).map(view)
     }
 
-    /// The broken rules, and the values that restore them.
+    /// Returns the enabled seeded bugs, with the values that disable them.
     pub fn broken_rules(&self, language: Language) -> Vec<BrokenRule> {
         let rule = |(parameter, wrong): (&Parameter, Phrase)| {
             let wrong = wrong.say(language);
@@ -505,7 +510,7 @@ impl Settings {
         self.parameters().find(|p| p.name == name)
     }
 
-    /// Drops the values that no parameter has any more.
+    /// Removes the values that are no longer valid for any parameter.
     fn forget_unknown(&mut self) {
         let (parameters, brought) = (self.parameters, self.brought);
         self.values.retain(|name, value| {

@@ -1,4 +1,5 @@
-//! How a protocol presents its processes and messages: plain data, in words.
+//! The presentation of a protocol: summaries of its processes, and texts for its messages and
+//! events.
 
 use super::parameter::Settings;
 use super::protocol::Protocol;
@@ -11,14 +12,14 @@ use bivalent_wire::{AccountView, Gathering, LedgerView, ProgramView};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub name: Phrase,
-    /// The present value.
+    /// The current value.
     pub value: String,
-    /// The proposed value in it, for its colour and shape.
+    /// The proposed value in it, which determines its colour and shape.
     pub mark: Option<Value>,
 }
 
 impl Entry {
-    /// An entry without a proposed value.
+    /// Creates an entry without a proposed value.
     pub fn new(name: Phrase, value: impl ToString) -> Self {
         Self { name, value: value.to_string(), mark: None }
     }
@@ -29,8 +30,8 @@ impl Entry {
     }
 }
 
-/// A quorum being gathered: the processes that answered, the size of the quorum, and the proposed value that they
-/// support.
+/// Creates the view of a process's progress towards a quorum: the processes that replied, the
+/// quorum size, and the value that they support.
 pub fn gathering(
     title: Phrase,
     have: impl IntoIterator<Item = ProcessId>,
@@ -46,32 +47,32 @@ pub fn gathering(
     }
 }
 
-/// The presentation of one process.
+/// A summary of one process's state, for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Portrait {
-    /// The most important two or three entries.
+    /// The two or three most important entries.
     pub glance: Vec<Entry>,
     pub state: Vec<Entry>,
     pub stable: Vec<Entry>,
-    /// The quorum that it is gathering.
+    /// Its progress towards a quorum.
     pub gathering: Option<Gathering>,
     pub decided: Option<Value>,
     /// The reading of its logical clock.
     pub clock: Option<u64>,
 }
 
-/// The expected message count of one kind.
+/// The expected number of messages of one kind per request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Price {
     /// The index in the protocol's list of kinds.
     pub kind: usize,
-    /// The formula in the number of processes: `(n-1)²`.
+    /// The count as a formula in the number of processes: `(n-1)²`.
     pub formula: &'static str,
-    /// The value of the formula here.
+    /// The value of the formula in this run.
     pub count: u32,
 }
 
-/// Message complexity: how many messages a request takes without faults, by kind.
+/// Message complexity: the number of messages per request in a run without faults, by kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tariff {
     pub prices: Vec<Price>,
@@ -79,9 +80,9 @@ pub struct Tariff {
     pub formula: &'static str,
 }
 
-/// The texts of a protocol's messages, timers, inputs, outputs and reasons.
+/// The display texts for a protocol's processes, messages, timers, inputs, outputs and reasons.
 pub trait Words: Protocol {
-    /// The presentation of one of `n` processes with its stable storage.
+    /// Summarizes one of `n` processes and its stable storage.
     fn portrait(
         &self,
         process: &Self::Process,
@@ -93,12 +94,12 @@ pub trait Words: Protocol {
     /// The kind of a message, as an index in the protocol's list.
     fn kind_of(&self, message: &<Self::Process as Process>::Message) -> usize;
 
-    /// The kind of a message: (name in code, name in words).
+    /// Returns the kind of a message: (name in code, display name).
     fn kind(&self, message: &<Self::Process as Process>::Message) -> (&'static str, Phrase) {
         self.about().kinds[self.kind_of(message)]
     }
 
-    /// A message's content in a few words.
+    /// Describes a message's content in a few words.
     fn message(&self, message: &<Self::Process as Process>::Message, language: Language) -> String;
 
     /// The proposed value that a message carries.
@@ -106,20 +107,20 @@ pub trait Words: Protocol {
         None
     }
 
-    /// The purpose of a timer.
+    /// Describes the purpose of a timer.
     fn timer(&self, timer: <Self::Process as Process>::Timer) -> Phrase;
 
-    /// The request to `p` in words.
+    /// Describes a request to `p`.
     fn input(&self, _: ProcessId, _: &<Self::Process as Process>::Input, _: Language) -> String {
         String::new()
     }
 
-    /// The outcome of a random choice of `p`, in words.
+    /// Describes the outcome of a random choice of `p`.
     fn choice(&self, p: ProcessId, option: u32, language: Language) -> String {
         say!(language, "{p} picks option {option}", "{p} 选择了第 {option} 项")
     }
 
-    /// The output of `p` as a sentence, if it is worth one.
+    /// Describes an output of `p` in a sentence, or returns `None` if it is not worth showing.
     fn output(
         &self,
         p: ProcessId,
@@ -140,7 +141,7 @@ pub trait Words: Protocol {
         &[]
     }
 
-    /// The value that an output settles: a decision, or the answer of a store.
+    /// Returns the value that an output makes final: a decision, or the response of a store.
     fn settles(&self, output: &<Self::Process as Process>::Output) -> Option<Value> {
         self.values(output).0
     }
@@ -155,12 +156,13 @@ pub trait Words: Protocol {
         None
     }
 
-    /// What the processes are doing together, if the protocol tells it.
+    /// Returns a summary of the progress of all processes, if the protocol provides one.
     fn account(&self, _: &dyn GlobalState<Self::Process>, _: Language) -> Option<AccountView> {
         None
     }
 
-    /// The program that the processes run, if it is one that people can change. `acted` is the process of the last step.
+    /// Returns the program that the processes run, if the user can edit it. `acted` is the process
+    /// of the last step.
     fn program(
         &self,
         _: &Settings,
@@ -181,22 +183,22 @@ pub trait Words: Protocol {
         false
     }
 
-    /// How many Byzantine processes are tolerated, if the protocol has such faults.
+    /// Returns the number of Byzantine processes tolerated, if the protocol has such faults.
     fn tolerated(&self, _: &dyn GlobalState<Self::Process>) -> Option<u32> {
         None
     }
 
-    /// The title of a Byzantine behaviour, by its name in links.
+    /// Returns the display name of a Byzantine behaviour, given its name in links.
     fn conduct(&self, _name: &str) -> Option<Phrase> {
         None
     }
 
-    /// The title of a part of a message that can be forged, by its name in links.
+    /// Returns the display name of a forgeable message field, given its name in links.
     fn field(&self, _name: &str) -> Option<Phrase> {
         None
     }
 
-    /// The values that such a part can take, by number; empty if it takes any number.
+    /// Returns the values that such a field can take, by number; empty if it takes any number.
     fn field_options(&self, _name: &str) -> &'static [Phrase] {
         &[]
     }
@@ -211,6 +213,6 @@ pub trait Words: Protocol {
         false
     }
 
-    /// Why a stimulus was ignored or rejected.
+    /// Describes why an event was ignored or a request rejected.
     fn reason(&self, reason: &<Self::Process as Process>::Reason, language: Language) -> String;
 }

@@ -1,4 +1,4 @@
-//! The interface of a protocol folder.
+//! The `Protocol` trait, which every protocol implements, and its metadata.
 
 use super::parameter::{BadSetting, Parameter, Settings};
 use super::scenario::Scenario;
@@ -22,30 +22,31 @@ pub struct About {
     pub parameters: &'static [Parameter],
     /// The requests that its processes accept.
     pub inputs: &'static [InputForm],
-    /// The kinds of its messages: (name in code, name in words).
+    /// The kinds of its messages: (name in code, display name).
     pub kinds: &'static [(&'static str, Phrase)],
-    /// True if clients get answers from a store, instead of a decision.
+    /// True if clients get responses from a store, instead of a decision.
     pub answers: bool,
     /// The lesson about it: a folder of `www/lessons/`.
     pub lesson: Option<&'static str>,
-    /// Its place in the tour of the field, if it has one.
+    /// Its entry in the timeline of the field, if it has one.
     pub milestone: Option<Milestone>,
 }
 
-/// The place of a protocol's paper in the history of the field.
+/// The entry of a protocol's paper in the timeline of the field.
 #[derive(Clone, Copy, Debug)]
 pub struct Milestone {
     pub year: u32,
-    /// What the paper asked or found, in a sentence.
+    /// The paper's question or result, in one sentence.
     pub idea: Phrase,
-    /// The run that shows it, as in a link behind the protocol's name; none if its lesson does.
+    /// The run that illustrates it, as the part of a link after the protocol's name; `None` if its
+    /// lesson does.
     pub run: Option<&'static str>,
 }
 
-/// A protocol of the playground: a value that describes itself, creates its processes and names their monitors.
+/// A protocol: a value that describes itself, and creates its processes and monitors.
 ///
-/// Adding one takes a folder with an implementation of this and of [`Words`](super::Words), a `mod` line, and a line
-/// in the registry.
+/// To add one, create a folder that implements this trait and [`Words`](super::Words), add a `mod`
+/// line, and list it in the registry.
 pub trait Protocol: Clone + Send + Sync + 'static {
     type Process: Process;
 
@@ -59,7 +60,8 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         self.about().inputs
     }
 
-    /// The settings without which a value of a parameter changes nothing: who chooses it gets them too.
+    /// Returns the other settings that a parameter value needs to have an effect. Choosing the
+    /// value also applies them.
     fn companions(
         &self,
         _parameter: &str,
@@ -68,7 +70,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         &[]
     }
 
-    /// The clocks that are not right when a run begins.
+    /// Returns the local clocks that deviate from virtual time at the start of a run.
     fn clocks(&self, _n: u32, _: &Settings) -> BTreeMap<ProcessId, LocalClock> {
         BTreeMap::new()
     }
@@ -83,7 +85,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         true
     }
 
-    /// The kinds of its messages with these settings: (name in code, name in words).
+    /// Returns the kinds of its messages with these settings: (name in code, display name).
     fn kinds(&self, _: &Settings) -> &'static [(&'static str, Phrase)] {
         self.about().kinds
     }
@@ -95,13 +97,13 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     ///
     /// # Errors
     ///
-    /// If there is no such request; lists those that there are.
+    /// Returns an error that lists the valid requests if there is no such request.
     fn parse_input(&self, text: &str) -> Result<<Self::Process as Process>::Input, BadInput> {
         let (verb, _) = InputForm::read(self.about().inputs, text)?;
         Err(BadInput::NoNumber(verb))
     }
 
-    /// Its built-in scenarios, with and without broken rules.
+    /// Returns its built-in scenarios, with and without seeded bugs.
     fn scenarios(&self) -> Vec<BuiltIn>;
 
     /// Its scenario with default settings.
@@ -109,7 +111,8 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         Scenario::new(self.about().name, self.about().parameters)
     }
 
-    /// A built-in scenario, with parameters and interventions as in a link, whose verdicts are checked at step `at`.
+    /// Builds a scenario from settings and interventions written as in a link. Its verdicts are
+    /// checked at step `at`.
     fn arranged(&self, set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
         let mut scenario = self.plain();
         for (name, value) in set {
@@ -118,7 +121,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         }
         let mut step = 0;
         for act in acts.split(';').filter(|act| !act.is_empty()) {
-            // The default is the step after that of the intervention before.
+            // Without a step number, an intervention directly follows the previous one.
             let read = match act.contains(':') {
                 true => act.parse(),
                 false => act.parse().map(|action| Intervention { step: step + 1, action }),
@@ -134,7 +137,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     }
 }
 
-/// A request that a process accepts.
+/// The syntax of a request that a process accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InputForm {
     /// Its verb in links.
@@ -149,11 +152,11 @@ pub struct InputForm {
 }
 
 impl InputForm {
-    /// Parses `verb` or `verb.number`, by the first form that matches.
+    /// Parses `verb` or `verb.number`, using the first entry with that verb.
     ///
     /// # Errors
     ///
-    /// If none does; lists them.
+    /// Returns an error if the verb is unknown or the number is invalid.
     pub fn read(forms: &[InputForm], text: &str) -> Result<(&'static str, u32), BadInput> {
         let (verb, number) = text.split_once('.').unwrap_or((text, ""));
         let Some(form) = forms.iter().find(|form| form.name == verb) else {
@@ -175,7 +178,7 @@ impl InputForm {
     }
 }
 
-/// An invalid request.
+/// An error from parsing a request to a process.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadInput {
     /// The verb is unknown.
@@ -194,27 +197,28 @@ pub enum BadInput {
 pub struct BuiltIn {
     /// Its name in links and scripts.
     pub name: &'static str,
-    /// Its name in words.
+    /// The display name.
     pub title: Phrase,
-    /// What there is to see.
+    /// A description of the scenario.
     pub about: Phrase,
-    /// The idea that it belongs to.
+    /// The idea that it illustrates.
     pub idea: Phrase,
     /// The scenario; `at` is the step at which the verdicts are expected.
     pub scenario: Scenario,
     /// The expected verdicts, by property.
     pub expect: Vec<(&'static str, Status)>,
-    /// The control: the same run without the cause that the title names. All its properties hold in the end,
-    /// except progress at a process that stays partitioned.
+    /// The control experiment: the same run without the cause that the title names. All its
+    /// properties hold in the end, except progress at a process that stays partitioned.
     pub control: Option<Scenario>,
-    /// The scenario of another protocol that tells the same story: (protocol, scenario).
+    /// The same scenario under another protocol: (protocol, scenario).
     pub beside: Option<(&'static str, &'static str)>,
-    /// The steps at which the two are compared, and what there is to see. Without any it is the end.
+    /// The steps at which the two are compared, each with a caption. If empty, they are compared at
+    /// the end.
     pub scenes: &'static [(u32, Phrase)],
 }
 
 impl BuiltIn {
-    /// A scenario without a control.
+    /// Creates a scenario without a control.
     pub fn new(
         name: &'static str,
         title: Phrase,
@@ -236,7 +240,8 @@ impl BuiltIn {
         }
     }
 
-    /// Makes scenarios of which the first of these lanes stand as told, and the others hold.
+    /// Returns a constructor of scenarios that takes the expected statuses of the first `N` of
+    /// these properties. The others are expected to hold.
     pub fn judged_by<const N: usize>(
         lanes: &'static [&'static str],
     ) -> impl Fn(&'static str, Phrase, Phrase, Phrase, Scenario, [Status; N]) -> Self {

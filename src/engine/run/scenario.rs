@@ -13,14 +13,14 @@ use std::collections::BTreeMap;
 /// The maximum number of processes.
 pub const MAX_PROCESSES: u32 = 100;
 
-/// The maximum number of interventions, which a link has room for.
+/// The maximum number of interventions, chosen to fit in a link.
 pub const MAX_INTERVENTIONS: usize = 5000;
 
 /// The complete input of a run: protocol, parameters, processes, network, seed and interventions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
     pub protocol: &'static str,
-    /// The built-in scenario that it began as, for its title.
+    /// The built-in scenario that it started from, for its title.
     pub name: Option<String>,
     /// The number of processes.
     pub processes: u32,
@@ -42,13 +42,13 @@ pub struct Scenario {
     /// The interventions by step, at most one per step.
     pub interventions: Vec<Intervention>,
     pub notes: BTreeMap<u32, String>,
-    /// The clocks whose timestamps stand at the events.
+    /// The clocks whose timestamps are shown at events.
     pub clocks: Clocks,
     /// The step at which the run is opened.
     pub at: u32,
 }
 
-/// An invalid scenario.
+/// An error for an invalid scenario parameter.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadScenario {
     /// A parameter has an invalid value.
@@ -119,7 +119,7 @@ impl Scenario {
     ///
     /// # Errors
     ///
-    /// If the value is invalid; names the allowed ones.
+    /// Returns an error that lists the allowed values if the name or value is invalid.
     pub fn set(&mut self, name: &str, text: &str) -> Result<(), BadScenario> {
         let chance = i64::from(PARTS_PER_THOUSAND) as u64;
         match name {
@@ -183,7 +183,8 @@ impl Scenario {
         }
     }
 
-    /// The first step at which the run of another scenario may differ; `None` if the runs are the same.
+    /// Returns the first step at which the run of another scenario may differ; `None` if the runs
+    /// are the same.
     pub fn parts_from(&self, other: &Self) -> Option<u32> {
         let beginning = |scenario: &Self| Self {
             name: None,

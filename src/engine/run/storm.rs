@@ -1,4 +1,4 @@
-//! Fault injection: random faults that follow from the seed, for sweeps.
+//! Fault injection: random faults derived from the seed, for sweeps.
 
 use crate::sim::{Action, Dice, LinkQuality, Part, ProcessId, ProcessSet, Recovery};
 use bivalent_wire::intervention::Intervention;
@@ -6,14 +6,14 @@ use bivalent_wire::intervention::Intervention;
 /// The mean number of steps between two faults.
 const SPACING: u32 = 6;
 
-/// Random crashes, recoveries, partitions and bad links at random steps. In the end all links are healed and all
-/// processes recovered.
+/// Generates random crashes, recoveries, partitions and lossy links at random steps. At the end all
+/// links are healed and all processes recovered.
 ///
-/// Under crash-stop nobody recovers, so that fewer than a third crash, which every protocol of the playground
+/// Under crash-stop no process recovers, so fewer than a third crash, which every built-in protocol
 /// tolerates.
 ///
-/// A fault that is not possible when its step comes (a process that is up cannot recover) takes that step and changes
-/// nothing.
+/// A fault that is impossible at its step (such as recovering a running process) takes that step
+/// and changes nothing.
 pub fn storm(
     seed: u64,
     processes: u32,
@@ -39,7 +39,7 @@ pub fn storm(
         );
         return drawn;
     }
-    // A crash first: it cancels a pending crash in mid-step.
+    // Crash first, which cancels a planned mid-step crash.
     let back = (0..processes).map(ProcessId);
     let back = back.flat_map(|p| [Action::Crash(p), Action::Recover(p, None)]);
     for action in calm.into_iter().chain(back) {
@@ -49,7 +49,7 @@ pub fn storm(
     drawn
 }
 
-/// Removes recoveries, and crashes beyond what is tolerated.
+/// Returns a filter that removes recoveries, and crashes beyond the tolerated number.
 fn bearable(processes: u32) -> impl FnMut(&Intervention) -> bool {
     let (most, mut crashed) = (processes.saturating_sub(1) / 3, ProcessSet::default());
     move |one| match one.action {

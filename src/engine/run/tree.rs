@@ -12,7 +12,7 @@ use std::fmt;
 /// The maximum number of branches. The oldest one that is neither shown nor an ancestor is dropped first.
 const MAX_BRANCHES: usize = 500;
 
-/// An operation on a run that failed.
+/// An error from an operation on a run.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RunError {
     /// Not an intervention.
@@ -27,7 +27,7 @@ pub enum RunError {
     /// An invalid scenario.
     #[error(transparent)]
     Scenario(#[from] BadScenario),
-    /// Not the name of a message.
+    /// Not a message ID.
     #[error("`{0}` is not a message; expected a name such as 2-4")]
     NotAMessage(String),
     /// A message cannot arrive before it was sent.
@@ -60,7 +60,8 @@ pub enum RunError {
     NoSuchBranch(u32),
 }
 
-/// The change by which a branch left its parent. Its text is the intervention, or `n=4` for a parameter.
+/// The change by which a branch forked from its parent. As text it is the intervention, or `n=4`
+/// for a parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Departure {
     /// The first branch has none.
@@ -104,24 +105,25 @@ pub struct Branch {
     pub id: u32,
     /// Its parent, if it has one.
     pub parent: Option<u32>,
-    /// The step at which it left its parent.
+    /// The step at which it forked from its parent.
     pub at: u32,
-    /// The change that began it.
+    /// The change that created it.
     pub departure: Departure,
     /// Its scenario, interventions included.
     pub scenario: Scenario,
-    /// Its known length.
+    /// The number of its steps that have been computed.
     pub known: u32,
-    /// The check digests of its link, for the steps that it shares with that.
+    /// The check digests from the link that was opened, for the steps that the branch shares with
+    /// that link.
     pub checks: Vec<(u32, u16)>,
 }
 
 impl Branch {
-    /// Its run, at its last known step.
+    /// Replays the branch to its last known step.
     ///
     /// # Errors
     ///
-    /// If the scenario contains an invalid request to a process.
+    /// Returns an error if the scenario contains an invalid request to a process.
     pub fn machine<P: Protocol>(&self, protocol: P) -> Result<Machine<P>, BadInput> {
         let mut machine = Machine::new(protocol, &self.scenario)?;
         machine.check(self.checks.iter().copied());
@@ -144,7 +146,8 @@ struct UndoEntry {
     note: Option<String>,
 }
 
-/// All runs that were branched off one scenario, and the one that is shown.
+/// The tree of all runs that branched off one scenario, with the current branch and the undo
+/// history.
 pub struct Tree<P: Protocol> {
     branches: Vec<Branch>,
     current: u32,
@@ -155,20 +158,20 @@ pub struct Tree<P: Protocol> {
 }
 
 impl<P: Protocol> Tree<P> {
-    /// A tree with one branch, at step 0. Its run is compared with the digests in `checks`.
+    /// Creates a tree with one branch, at step 0. Its run is compared with the digests in `checks`.
     ///
     /// # Errors
     ///
-    /// If the scenario contains an invalid request to a process.
+    /// Returns an error if the scenario contains an invalid request to a process.
     pub fn new(protocol: P, scenario: Scenario, checks: Vec<(u32, u16)>) -> Result<Self, BadInput> {
         Self::with_gestures(protocol, scenario, checks, &[])
     }
 
-    /// The same with an undo history: the interventions at these steps can be undone.
+    /// Like `new`, with an undo history: the interventions at the given steps can be undone.
     ///
     /// # Errors
     ///
-    /// If the scenario contains an invalid request to a process.
+    /// Returns an error if the scenario contains an invalid request to a process.
     pub fn with_gestures(
         protocol: P,
         scenario: Scenario,
@@ -190,16 +193,16 @@ impl<P: Protocol> Tree<P> {
         Self::grown(protocol, branches, id)
     }
 
-    /// Restores a tree from its branches. Shows branch `current` at its last known step; the interventions that led
-    /// there can be undone.
+    /// Restores a tree from its branches, with branch `current` at its last known step. The
+    /// interventions that led there can be undone.
     ///
     /// # Errors
     ///
-    /// If a scenario contains an invalid request to a process.
+    /// Returns an error if a scenario contains an invalid request to a process.
     ///
     /// # Panics
     ///
-    /// If `current` is none of the branches.
+    /// Panics if `current` is not among the branches.
     pub fn grown(protocol: P, branches: Vec<Branch>, current: u32) -> Result<Self, BadInput> {
         let shown = branches.iter().find(|branch| branch.id == current);
         let machine = shown.expect("the branch that is shown is among them").machine(protocol)?;
@@ -212,23 +215,23 @@ impl<P: Protocol> Tree<P> {
         self.machine.protocol()
     }
 
-    /// The run that is shown.
+    /// The run of the current branch.
     pub fn machine(&self) -> &Machine<P> {
         &self.machine
     }
 
-    /// The run that is shown, to step and seek it.
+    /// The run of the current branch, for stepping and seeking.
     pub fn machine_mut(&mut self) -> &mut Machine<P> {
         &mut self.machine
     }
 
-    /// All branches, by age.
+    /// All branches, oldest first.
     pub fn branches(&self) -> &[Branch] {
         &self.branches
     }
 
-    /// The branches that have a future of their own, which are those that people would count. The others only mark
-    /// where an intervention was made at the end of a run.
+    /// Returns the branches that a user would count: those with steps that no child shares. The
+    /// others only mark where an intervention was made at the end of a run.
     pub fn futures(&self) -> impl Iterator<Item = &Branch> {
         self.branches.iter().filter(|branch| {
             let children = self.branches.iter().filter(|b| b.parent == Some(branch.id));
@@ -237,17 +240,17 @@ impl<P: Protocol> Tree<P> {
         })
     }
 
-    /// The branch that is shown.
+    /// Returns the current branch.
     ///
     /// # Panics
     ///
-    /// Never: that branch is never dropped.
+    /// Never: the current branch is never pruned.
     pub fn current(&self) -> &Branch {
         let shown = self.branches.iter().find(|branch| branch.id == self.current);
         shown.expect("the branch that is shown is kept")
     }
 
-    /// The known length of a branch.
+    /// Returns the number of a branch's steps that have been computed.
     pub fn known(&self, branch: &Branch) -> u32 {
         if branch.id == self.current { self.machine.log().last() } else { branch.known }
     }
@@ -295,12 +298,12 @@ impl<P: Protocol> Tree<P> {
         done
     }
 
-    /// Moves the arrival of a message to step `step`, in a new branch. Earlier steps stay as they are. If the message
-    /// is to arrive later than it did, it is held at its old step and released at the new one.
+    /// Moves the arrival of a message to `step`, in a new branch. Earlier steps are unchanged. To
+    /// arrive later, the message is held at its old step and delivered at the new one.
     ///
     /// # Errors
     ///
-    /// If that is not possible. Then nothing changes.
+    /// Returns an error and changes nothing if that is not possible.
     pub fn redeliver(&mut self, message: MessageId, step: u32) -> Result<(), RunError> {
         let log = self.machine.log();
         let sent = log.sent(message).ok_or(Refusal::NoSuchMessage(message))?;
@@ -319,12 +322,13 @@ impl<P: Protocol> Tree<P> {
         self.gesture(|tree| tree.move_arrival(message, arrival, step))
     }
 
-    /// True if nothing happens in the run by itself, so that [`Tree::send`] can draw anywhere in it.
+    /// True for a manual run: no event happens by itself, so [`Tree::send`] can insert a message
+    /// anywhere.
     pub fn is_drawing(&self) -> bool {
         Drawing::of(&self.machine, &self.current().scenario, self.machine.step()).is_some()
     }
 
-    /// The whole run as a drawing, if it is one.
+    /// Returns the whole run as a manual run, if it is one.
     fn drawing(&mut self) -> Option<Drawing> {
         let (here, scenario) = (self.machine.step(), &self.current().scenario);
         let last = scenario.interventions.last().map_or(0, |last| last.step);
@@ -335,12 +339,14 @@ impl<P: Protocol> Tree<P> {
         drawing
     }
 
-    /// Has `from` send a message to `to`. In a drawing it is sent as step `sent` and arrives as step `arrival`, and all
-    /// other events stay in their order. In another run it is sent now, and arrives when it is due.
+    /// Makes `from` send a message to `to`. In a manual run it is sent as step `sent` and arrives
+    /// as step `arrival`, and all other events keep their order. In other runs it is sent now and
+    /// arrives when it is due.
     ///
     /// # Errors
     ///
-    /// If the protocol or the process cannot be asked for it. Then nothing changes.
+    /// Returns an error and changes nothing if the protocol or the process does not accept the
+    /// request.
     pub fn send(
         &mut self,
         (from, to): (u32, u32),
@@ -354,7 +360,7 @@ impl<P: Protocol> Tree<P> {
         self.redraw(drawing, &request)
     }
 
-    /// Shows a changed drawing as a branch, at its end.
+    /// Switches to a new branch with an edited manual run, at its last step.
     fn redraw(&mut self, drawing: Drawing, gesture: &Action) -> Result<(), RunError> {
         let before = self.drawing().map(Drawing::actions).unwrap_or_default();
         let actions = drawing.actions();
@@ -406,18 +412,20 @@ impl<P: Protocol> Tree<P> {
         Ok(())
     }
 
-    /// Starts a branch with another value of a parameter, from the start. Interventions that are not possible in it
-    /// are removed. The clocks at the events change in all branches instead.
+    /// Restarts the run in a new branch with another value of a parameter. Interventions that
+    /// become impossible are removed. The displayed clocks are an exception: they change in all
+    /// branches.
     ///
     /// # Errors
     ///
-    /// If the value is invalid; names the allowed ones. Then nothing changes.
+    /// Returns an error that lists the allowed values, and changes nothing, if the value is
+    /// invalid.
     pub fn set(&mut self, parameter: &str, value: &str) -> Result<(), RunError> {
         let mut scenario = self.current().scenario.clone();
         scenario.set(parameter, value)?;
         if parameter == Clocks::FIELD {
             let changes_monitors = scenario.clocks.hybrid != self.current().scenario.clocks.hybrid;
-            // They are read off the run, whichever branch is shown.
+            // Timestamps are derived from the run, so the setting applies to every branch.
             self.branches.iter_mut().for_each(|branch| branch.scenario.clocks = scenario.clocks);
             if changes_monitors {
                 let step = self.machine.step();
@@ -441,7 +449,7 @@ impl<P: Protocol> Tree<P> {
         Ok(())
     }
 
-    /// Starts a branch by an intervention at this step.
+    /// Starts a branch with an intervention at the current step.
     fn leave_by(&mut self, action: &Action) -> Result<(), RunError> {
         self.possible(action)?;
         let at = self.machine.step();
@@ -465,7 +473,7 @@ impl<P: Protocol> Tree<P> {
         Ok(())
     }
 
-    /// Adds a child of the branch that is shown, and shows it.
+    /// Adds a child of the current branch and makes it current.
     fn branch_off(
         &mut self,
         at: u32,
@@ -480,7 +488,7 @@ impl<P: Protocol> Tree<P> {
         self.prune();
     }
 
-    /// Saves the known length of the branch that is shown, before another one is.
+    /// Saves the known length of the current branch before switching to another.
     fn leave(&mut self) {
         let (current, known) = (self.current, self.machine.log().last());
         if let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == current) {
@@ -499,11 +507,11 @@ impl<P: Protocol> Tree<P> {
         }
     }
 
-    /// Shows another branch, at its last known step.
+    /// Switches to another branch, at its last known step.
     ///
     /// # Errors
     ///
-    /// If there is no such branch.
+    /// Returns an error if there is no such branch.
     pub fn show(&mut self, id: u32) -> Result<(), RunError> {
         let Some(branch) = self.branches.iter().find(|branch| branch.id == id) else {
             return Err(RunError::NoSuchBranch(id));
@@ -514,17 +522,17 @@ impl<P: Protocol> Tree<P> {
         Ok(())
     }
 
-    /// True if there is a gesture to undo.
+    /// True if there is a change to undo.
     pub fn can_undo(&self) -> bool {
         !self.undo.is_empty()
     }
 
-    /// True if there is a gesture to redo.
+    /// True if there is a change to redo.
     pub fn can_redo(&self) -> bool {
         !self.redo.is_empty()
     }
 
-    /// Undoes the last gesture. Its branch stays in the tree.
+    /// Undoes the last undo group. Its branch stays in the tree.
     pub fn undo(&mut self) {
         if let Some(before) = self.undo.pop() {
             let now = self.return_to(before);
@@ -532,7 +540,7 @@ impl<P: Protocol> Tree<P> {
         }
     }
 
-    /// Redoes the gesture that was undone last.
+    /// Redoes the last undone group.
     pub fn redo(&mut self) {
         if let Some(before) = self.redo.pop() {
             let now = self.return_to(before);
@@ -574,14 +582,14 @@ impl<P: Protocol> Tree<P> {
         self.machine.seek(step);
     }
 
-    /// Sets the note at the present step. An empty text removes it.
+    /// Sets the note at the current step. An empty text removes it.
     pub fn note(&mut self, text: &str) {
         let before = self.write(text);
         self.undo.push(UndoEntry { position: self.here(), note: Some(before) });
         self.redo.clear();
     }
 
-    /// Sets the note at the present step, and returns the old one.
+    /// Sets the note at the current step, and returns the old one.
     fn write(&mut self, text: &str) -> String {
         let (step, current) = (self.machine.step(), self.current);
         let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == current) else {
@@ -596,7 +604,7 @@ impl<P: Protocol> Tree<P> {
     }
 }
 
-/// The ids of the next branch of a line, and of its parent.
+/// Returns the ID and parent of the next branch in a linear chain.
 fn next(line: &[Branch]) -> (u32, Option<u32>) {
     let id = line.len() as u32;
     (id, id.checked_sub(1))
@@ -610,12 +618,13 @@ fn until(scenario: &Scenario, checks: &[(u32, u16)], step: u32) -> (Scenario, Ve
     (scenario, checks.iter().copied().filter(|(checked, _)| *checked <= step).collect())
 }
 
-/// The undo history of a restored branch: the points at which its ancestors and it were left.
+/// Rebuilds the undo history of a restored branch from the points at which it and its ancestors
+/// forked.
 fn undo_history(branches: &[Branch], current: u32) -> Vec<UndoEntry> {
     let find = |id: u32| branches.iter().find(|branch| branch.id == id);
     let left = |branch: &Branch| {
         let parent = find(branch.parent?)?;
-        // A change of a parameter applies from the start, at whatever step it is made.
+        // A parameter change applies from the start, regardless of the step at which it was made.
         let step = match branch.departure {
             Departure::Set { .. } => parent.known,
             _ => branch.at,
@@ -643,7 +652,8 @@ fn without_refused<P: Protocol>(
         };
         let refused = scenario.interventions.iter().position(|it| is_refused(it.step));
         let Some(refused) = refused else { break };
-        // Later ones may be possible without it. Finding out takes a replay, so that the total is bounded.
+        // Later interventions may be possible without it. Finding out takes a replay, so the total
+        // work is bounded.
         match taken < MAX_STEPS {
             true => drop(scenario.interventions.remove(refused)),
             false => scenario.interventions.truncate(refused),

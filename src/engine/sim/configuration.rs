@@ -6,14 +6,15 @@ use super::slot::{PendingTimer, Slot};
 use super::{Memory, MessageId, ProcessId};
 use std::sync::Arc;
 
-/// A message in transit. Its name belongs to the simulation and is not compared.
+/// A message in transit. Its ID is simulator metadata and is ignored when configurations are
+/// compared.
 #[derive(Clone, Debug)]
 pub struct Envelope<M> {
     pub id: MessageId,
     pub to: ProcessId,
     pub message: M,
-    /// True if a Byzantine process forged it or sent it out of turn. No process can tell, so that it is not compared
-    /// either.
+    /// True if a Byzantine process forged it or sent it outside the protocol. Processes cannot
+    /// observe this, so it is not compared either.
     pub forged: bool,
 }
 
@@ -24,7 +25,7 @@ impl<M> Envelope<M> {
     }
 }
 
-/// The message buffer: a slab, whose keys stay valid until the message leaves.
+/// The messages in transit: a slab whose keys stay valid until the message is removed.
 #[derive(Clone, Debug)]
 pub struct Buffer<M> {
     slots: Vec<Option<Envelope<M>>>,
@@ -69,12 +70,12 @@ impl<M> Buffer<M> {
         self.slots.iter().enumerate().filter_map(|(k, slot)| Some((k as u32, slot.as_ref()?)))
     }
 
-    /// The key of the message with this name.
+    /// Returns the key of the message with this ID.
     pub fn find(&self, id: MessageId) -> Option<u32> {
         self.iter().find(|(_, e)| e.id == id).map(|(key, _)| key)
     }
 
-    /// All keys are below this.
+    /// Returns an exclusive upper bound of the keys.
     pub fn keys(&self) -> u32 {
         self.slots.len() as u32
     }
@@ -91,13 +92,14 @@ impl<M> Buffer<M> {
 
 /// The states of all processes, their stable storage and the message buffer (FLP 1985, section 2).
 ///
-/// Processes are behind an [`Arc`] (copy on write): a clone copies pointers, and a step copies one process.
-/// Configurations are equal if they have the same processes and the same *multiset* of messages in transit, whatever
-/// path led there.
+/// Processes are behind an [`Arc`] (copy on write): a clone copies pointers, and a step copies one
+/// process. Configurations are equal if they have the same processes and the same *multiset* of
+/// messages in transit, regardless of the path that led there.
 #[derive(Clone, Debug)]
 pub struct Configuration<P: Process> {
     slots: Vec<Arc<Slot<P>>>,
-    /// The processes whose state may have changed since this was last taken. It is not compared.
+    /// The processes whose state may have changed since the last `take_touched`. It is not
+    /// compared.
     touched: ProcessSet,
     /// The messages in transit.
     pub buffer: Buffer<P::Message>,
@@ -122,16 +124,16 @@ impl<P: Process> Configuration<P> {
         (0..self.processes()).map(ProcessId)
     }
 
-    /// The Byzantine behaviours of its processes.
+    /// Returns the names of the Byzantine behaviours that its processes support.
     pub fn conducts(&self) -> &'static [&'static str] {
         self.slots.first().map_or(&[], |slot| slot.process.conducts())
     }
 
-    /// A process with its state and storage.
+    /// Returns a process with its state and storage.
     ///
     /// # Panics
     ///
-    /// If there is no such process: callers validate external names first.
+    /// Panics if there is no such process. Callers validate external IDs first.
     pub fn slot(&self, p: ProcessId) -> &Slot<P> {
         &self.slots[p.0 as usize]
     }
@@ -142,7 +144,7 @@ impl<P: Process> Configuration<P> {
     }
 
     pub(super) fn slot_mut(&mut self, p: ProcessId) -> &mut Slot<P> {
-        // Runs have fewer processes than a set holds; only an engine by itself may have more.
+        // A run never has more processes than a `ProcessSet` holds, but a standalone engine may.
         if p.0 < ProcessSet::CAPACITY {
             self.touched.insert(p);
         }
@@ -154,12 +156,12 @@ impl<P: Process> Configuration<P> {
         std::mem::take(&mut self.touched)
     }
 
-    /// The context that process `p` reacts in.
+    /// Returns the context passed to the handlers of process `p`.
     pub fn context(&self, p: ProcessId) -> Context {
         Context::new(p, self.processes())
     }
 
-    /// Passes a stimulus to process `p`. Collects the effects in `fx`.
+    /// Runs an event handler of process `p` and collects its effects in `fx`.
     pub(super) fn react(
         &mut self,
         p: ProcessId,
@@ -180,13 +182,14 @@ impl<P: Process> Configuration<P> {
         is_pending.then(|| self.slot_mut(p).disarm(timer)).flatten()
     }
 
-    /// Recovers a process with `memory`.
+    /// Recovers a process, with or without its stable storage.
     pub(super) fn recover(&mut self, p: ProcessId, memory: Memory, fx: &mut Effects<P>) {
         let cx = self.context(p);
         self.slot_mut(p).recover(cx, memory, fx);
     }
 
-    /// Makes `p` Byzantine, or lets it follow its protocol again. It still counts as faulty then.
+    /// Makes `p` Byzantine, or with `None` lets it follow its protocol again. It still counts as
+    /// faulty then.
     pub(super) fn turn(
         &mut self,
         p: ProcessId,
@@ -198,7 +201,7 @@ impl<P: Process> Configuration<P> {
         self.slot_mut(p).turn(cx, conduct, accomplices, fx);
     }
 
-    /// The first Byzantine process that can replay this message, and the message.
+    /// Returns the first Byzantine process that can replay this message, and the message.
     pub(super) fn recall(&self, id: MessageId) -> Option<(ProcessId, &P::Message)> {
         self.ids().find_map(|p| Some((p, self.slot(p).treason.as_ref()?.recall(id)?)))
     }

@@ -1,10 +1,10 @@
-//! Random numbers: PCG32, keyed by what they are for.
+//! Deterministic random numbers: PCG32, keyed by their purpose.
 
 /// The purpose of a random number. Each purpose has a stream of its own, so that a new draw in the network never
 /// shifts the workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Part {
-    /// The fate of a message, keyed by its sender and its number.
+    /// The latency, loss and duplication of a message, keyed by its sender and send number.
     Network,
     /// The duration of a timer, keyed by its process and its number.
     Timer,
@@ -16,10 +16,11 @@ pub enum Part {
     Workload,
 }
 
-/// A PCG32 generator (O'Neill 2014, XSH RR 64/32). Its stream never changes.
+/// A PCG32 generator (O'Neill 2014, XSH RR 64/32). Its output is stable across versions.
 ///
-/// [`Dice::keyed`] derives a generator from a seed and the name of the draw. So dropping one message changes the
-/// latency of no other, and two branches of a run differ only where they must.
+/// [`Dice::keyed`] derives a generator from a seed and the purpose of the draw. So dropping one
+/// message changes no other message's latency, and two branches of a run differ only where they
+/// must.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Dice {
     state: u64,
@@ -29,7 +30,7 @@ pub struct Dice {
 const MULTIPLIER: u64 = 6_364_136_223_846_793_005;
 
 impl Dice {
-    /// The generator of the reference implementation for `seed` and `stream`.
+    /// Creates the generator of the reference implementation for `seed` and `stream`.
     pub fn new(seed: u64, stream: u64) -> Self {
         let mut dice = Self { state: 0, increment: (stream << 1) | 1 };
         dice.next_u32();
@@ -38,7 +39,8 @@ impl Dice {
         dice
     }
 
-    /// The generator of one draw: for `part` of the run with `seed`, about the `nth` event of `who`.
+    /// Creates the generator for one draw of the run with `seed`: in the given stream, for the
+    /// `nth` event of a process.
     pub fn keyed(seed: u64, part: Part, who: u32, nth: u64) -> Self {
         let stream = mix((part as u64) << 32 | u64::from(who));
         Self::new(mix(seed ^ mix(nth.wrapping_add(1))), stream)
@@ -65,7 +67,8 @@ impl Dice {
         }
     }
 
-    /// A uniform random number in `low..=high`; `low` if the range is empty. Ranges over 2^32 - 1 are cut to that.
+    /// Returns a uniform random number in `low..=high`, or `low` if the range is empty. Ranges are
+    /// truncated to 2^32 - 1 values.
     pub fn between(&mut self, low: u64, high: u64) -> u64 {
         let span = high.saturating_sub(low).min(u64::from(u32::MAX) - 1);
         low + u64::from(self.below(span as u32 + 1))
@@ -80,15 +83,15 @@ impl Dice {
         }
     }
 
-    /// One of these, each equally likely.
+    /// Returns a uniformly chosen element.
     ///
     /// # Panics
-    /// If there is none.
+    /// Panics if the slice is empty.
     pub fn pick<'a, T>(&mut self, all: &'a [T]) -> &'a T {
         &all[self.below(all.len() as u32) as usize]
     }
 
-    /// Puts these in a random order (Fisher and Yates).
+    /// Shuffles a slice (Fisher-Yates).
     pub fn shuffle<T>(&mut self, all: &mut [T]) {
         for last in 1..all.len() {
             all.swap(last, self.below(last as u32 + 1) as usize);

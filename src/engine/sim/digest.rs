@@ -21,7 +21,8 @@ impl Default for Digest {
 }
 
 impl Digest {
-    /// How many numbers were written: a size of a value that does not depend on the platform.
+    /// Returns the number of 64-bit words written, a platform-independent measure of a value's
+    /// size.
     pub fn words(&self) -> u64 {
         self.words
     }

@@ -1,4 +1,4 @@
-//! Events, their effects, and observers.
+//! Events, their effects, and the observers that receive them.
 
 use super::Action;
 use super::network::Loss;
@@ -25,7 +25,7 @@ pub enum Event<P: Process> {
     },
     /// The outcome of a random choice.
     Choose { process: ProcessId, option: u32 },
-    /// An intervention by a person, an adversary or a counterexample.
+    /// An intervention by the user, an adversary or a counterexample.
     Act(Box<Action<P::Input>>),
     /// Nothing was pending: the run waits for an intervention.
     Idle,
@@ -34,7 +34,7 @@ pub enum Event<P: Process> {
 }
 
 impl<P: Process> Event<P> {
-    /// The process at which it happened, if there is one.
+    /// Returns the process at which the event happened, if any.
     pub fn process(&self) -> Option<ProcessId> {
         match self {
             Event::Deliver { to, .. } => Some(*to),
@@ -56,7 +56,7 @@ impl<P: Process> Event<P> {
     }
 }
 
-/// An effect of a step.
+/// An effect that a step had, as reported to observers.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Performed<'a, P: Process> {
     /// A message was sent or duplicated. Duplicates have a copy number above 0.
@@ -64,9 +64,9 @@ pub enum Performed<'a, P: Process> {
         id: MessageId,
         to: ProcessId,
         message: &'a P::Message,
-        /// Its arrival time, unless that changes.
+        /// Its scheduled arrival time.
         due: Time,
-        /// True if a Byzantine process forged it or sent it out of turn.
+        /// True if a Byzantine process forged it or sent it outside the protocol.
         forged: bool,
         /// The number of the effect that sent the original, for a duplicate or a forgery.
         original: Option<u32>,
@@ -85,7 +85,7 @@ pub enum Performed<'a, P: Process> {
     TimerSet {
         id: TimerId,
         timer: P::Timer,
-        /// Its firing time, unless that changes.
+        /// Its scheduled firing time.
         due: Time,
     },
     /// The timer of this kind was cancelled.
@@ -94,11 +94,11 @@ pub enum Performed<'a, P: Process> {
     Persisted(ProcessId, &'a P::Stable),
     /// A process produced an output.
     Output(ProcessId, &'a P::Output),
-    /// A process asked for a random choice among so many options.
+    /// A process requested a random choice among this number of options.
     Choosing(ProcessId, u32),
-    /// A process ignored the stimulus.
+    /// A process ignored the event.
     Ignored(ProcessId, &'a P::Reason),
-    /// A process answered a request with no.
+    /// A process rejected a request.
     Rejected(ProcessId, &'a P::Reason),
     /// A process crashed in the middle of the step. Its remaining effects are lost.
     CrashedHere(ProcessId),

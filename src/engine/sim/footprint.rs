@@ -43,7 +43,7 @@ pub struct Source {
 /// The main consumer of memory in a run that has exceeded [`MAX_MEMORY`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exceeded {
-    /// Effects. `line` is the line of the program whose effects take the most.
+    /// The effects in the event log. `line` is the program line whose effects take the most memory.
     Effects { in_flight: usize, line: Option<u32> },
     /// The state of the processes.
     State,
@@ -54,7 +54,7 @@ pub enum Exceeded {
 pub(super) struct Footprint {
     effects: u64,
     effects_by_line: BTreeMap<u32, u64>,
-    /// All that was ever appended to logs: snapshots retain entries that were truncated.
+    /// The total ever appended to logs, since snapshots retain truncated entries.
     logs: u64,
     longest_log: u64,
     variables: u64,
@@ -81,7 +81,7 @@ impl Footprint {
         self.variables + PENDING_BYTES * pending as u64
     }
 
-    /// The limit that is exceeded with `in_flight` messages, if any.
+    /// Returns the main consumer if the memory budget is exceeded with `in_flight` messages.
     pub fn exceeded(&self, in_flight: usize) -> Option<Exceeded> {
         let effects = self.effects + WORKING_COPIES * PENDING_BYTES * in_flight as u64;
         let state = self.logs + MONITORED_LOGS * self.longest_log + self.variables;

@@ -17,7 +17,7 @@ pub struct LocalState<'a, P: Process> {
     pub status: Status,
     /// True if it is or was Byzantine.
     pub is_traitor: bool,
-    /// Its present Byzantine behaviour, as an index in its protocol's list.
+    /// Its current Byzantine behaviour, as an index into its protocol's list.
     pub conduct: Option<u8>,
 }
 
@@ -30,8 +30,8 @@ impl<P: Process> Clone for LocalState<'_, P> {
 impl<P: Process> Copy for LocalState<'_, P> {}
 
 impl<'a, P: Process> LocalState<'a, P> {
-    /// The part of the state that a process also keeps in stable storage. For one that is down, what it will know
-    /// after recovery.
+    /// Returns the persistent part of the state: the in-memory copy while the process is up, and
+    /// the copy in stable storage while it is down.
     pub fn known(self, memory: impl Fn(&'a P) -> &'a P::Stable) -> &'a P::Stable {
         if self.status.is_down() { self.stable } else { memory(self.process) }
     }
@@ -49,11 +49,13 @@ impl<P: Process> Slot<P> {
 pub trait GlobalState<P: Process> {
     fn processes(&self) -> u32;
 
+    /// Returns the state of a process.
+    ///
     /// # Panics
-    /// If there is no such process: callers check names that come from outside first.
+    /// Panics if there is no such process. Callers validate external IDs first.
     fn slot(&self, p: ProcessId) -> LocalState<'_, P>;
 
-    /// The processes that have not crashed for good.
+    /// Returns the processes that have not crashed permanently.
     fn left(&self) -> ProcessSet;
 
     /// True if this timer is pending.
@@ -62,7 +64,7 @@ pub trait GlobalState<P: Process> {
     /// The message in transit with this key.
     fn message(&self, key: u32) -> Option<Envelope<&P::Message>>;
 
-    /// All keys are below this.
+    /// Returns an exclusive upper bound of the message keys.
     fn keys(&self) -> u32;
 
     fn surroundings(&self) -> &Surroundings;
@@ -70,8 +72,8 @@ pub trait GlobalState<P: Process> {
     /// True if nothing more happens without an intervention.
     fn is_quiescent(&self) -> bool;
 
-    /// The processes that may still recover without their stable storage. If processes recover at all, a person can
-    /// have one do so, unless its failure model excludes it.
+    /// Returns the processes that may still recover without their stable storage. An intervention
+    /// can make any recoverable process do so, unless its failure model excludes amnesia.
     fn forgetful(&self) -> ProcessSet {
         let can = |p: &ProcessId| {
             let comes_back = match self.slot(*p).status {
@@ -84,12 +86,12 @@ pub trait GlobalState<P: Process> {
         (0..self.processes()).map(ProcessId).filter(can).collect()
     }
 
-    /// True if any process may.
+    /// True if any process may still recover without its stable storage.
     fn can_forget(&self) -> bool {
         !self.forgetful().is_empty()
     }
 
-    /// The links, (from, to), on which messages are lost, held, or take longer than `span`.
+    /// Returns the links (from, to) on which messages are lost, held, or take longer than `span`.
     fn untimely(&self, span: Time) -> BTreeSet<(ProcessId, ProcessId)> {
         let around = self.surroundings();
         let network = around.network();

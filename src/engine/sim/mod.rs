@@ -1,15 +1,17 @@
-//! The simulator: a discrete-event simulation of processes and their network.
+//! A discrete-event simulator of processes and their network.
 //!
-//! This module knows no protocol, property, picture or file format. It has three layers:
+//! This module is independent of protocols, properties, drawing and file formats. It has three
+//! layers:
 //!
-//! * a [`Process`] is a deterministic state machine: one stimulus in, [`Effect`]s out as data;
-//! * a [`Configuration`] is FLP's word for the states of all processes, their stable storage and
-//!   the message buffer: a value that can be cloned, compared and fingerprinted;
-//! * an [`Engine`] is what surrounds a configuration in a run: virtual time, the network that
-//!   decides each message's fate, the schedule, local clocks and the dice.
+//! * A [`Process`] is a deterministic state machine: it takes one event and returns [`Effect`]s as
+//!   data.
+//! * A [`Configuration`] is, as in FLP, the states of all processes, their stable storage and the
+//!   message buffer. It is a value that can be cloned, compared and fingerprinted.
+//! * An [`Engine`] adds the environment of a run: virtual time, the network that delays or loses
+//!   messages, the schedule, local clocks and random numbers.
 //!
-//! Everything is integer arithmetic, and every draw belongs to a name (see [`Dice`]), so the same
-//! scenario gives the same run natively and in every browser.
+//! All arithmetic is on integers, and every random draw is keyed by its purpose (see [`Dice`]), so
+//! a scenario gives the same run natively and in every browser.
 
 mod configuration;
 mod dice;

@@ -7,10 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The denominator of probabilities.
 pub const PARTS_PER_THOUSAND: u16 = 1000;
 
-/// The factor by which reordering delays a message at most.
+/// The maximum factor by which reordering multiplies a message's latency.
 const MOST_TIMES: u64 = 4;
 
-/// Why a message was lost.
+/// The reason why a message was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Loss {
     /// The link is lossy.
@@ -27,7 +27,7 @@ pub enum Loss {
     Forged,
 }
 
-/// The fate of a message when it is sent.
+/// The network's decision about a message when it is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Fate {
     /// It will arrive at this time.
@@ -53,9 +53,9 @@ pub struct Network {
     pub quality: LinkQuality,
     /// The qualities of single links, (from, to).
     pub links: BTreeMap<(ProcessId, ProcessId), LinkQuality>,
-    /// The default latency added to that of the distance.
+    /// The default extra latency, added to that of the distance.
     pub slow: Time,
-    /// The latency added on single links, (from, to).
+    /// The extra latency of individual links, (from, to).
     pub slow_links: BTreeMap<(ProcessId, ProcessId), Time>,
     /// The links that are cut, (from, to).
     pub cuts: BTreeSet<(ProcessId, ProcessId)>,
@@ -64,7 +64,7 @@ pub struct Network {
 }
 
 impl Default for Network {
-    /// 2 ms, 50 microseconds a canvas unit, and up to 5 ms of jitter; nothing lost.
+    /// A base latency of 2 ms, 50 microseconds per canvas unit, up to 5 ms of jitter, and no loss.
     fn default() -> Self {
         Self {
             base: Time::millis(2),
@@ -95,7 +95,7 @@ impl Network {
         self.links.get(&(from, to)).copied().unwrap_or(self.quality)
     }
 
-    /// The latency added to that of the distance on a link.
+    /// Returns the extra latency of a link.
     pub fn slow(&self, from: ProcessId, to: ProcessId) -> Time {
         if self.slow_links.is_empty() {
             return self.slow;
@@ -126,14 +126,14 @@ impl Network {
         self.quality.loss == 0 && self.longest_by(self.quality, furthest) + self.slow <= span
     }
 
-    /// The links with settings of their own.
+    /// Returns the links whose settings differ from the default.
     pub fn exceptions(&self) -> impl Iterator<Item = (ProcessId, ProcessId)> {
         let (links, slow) = (self.links.keys(), self.slow_links.keys());
         links.chain(slow).chain(&self.cuts).copied()
     }
 
-    /// Determines the fate of a message that is sent `now`. Messages of a process to itself bypass the network and
-    /// arrive at once.
+    /// Decides whether and when a message that is sent `now` arrives. Messages from a process to
+    /// itself bypass the network and arrive at once.
     pub fn fate(
         &mut self,
         (from, to): (ProcessId, ProcessId),

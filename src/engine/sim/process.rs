@@ -77,9 +77,10 @@ impl FromIterator<ProcessId> for ProcessSet {
     }
 }
 
-/// What a process knows of the system: its own id and the number of processes.
+/// The context of an event handler: the process's own ID, the number of processes and its clock.
 ///
-/// It is also the key that a process signs with ([`Context::sign`]), so that only the simulator can create one.
+/// It also serves as the process's signing key ([`Context::sign`]), so only the simulator can
+/// create one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Context {
     pub me: ProcessId,
@@ -100,7 +101,7 @@ impl Context {
         Self { me, processes, clock: Time(0), _key: Key }
     }
 
-    /// The same with this reading of the process's clock.
+    /// Returns a copy with the given clock reading.
     pub fn at(self, clock: Time) -> Self {
         Self { clock, ..self }
     }
@@ -122,25 +123,27 @@ impl Context {
     }
 }
 
-/// A deterministic state machine: one stimulus in, effects out.
+/// A deterministic state machine that handles one event at a time and returns effects.
 ///
-/// It has no randomness and does no I/O, and of time it knows what its own clock shows ([`Context::clock`]). Timers name a
-/// range and random choices their options. A scheduler draws from them, or a search tries all.
+/// It uses no randomness and no I/O, and its only source of time is its own clock
+/// ([`Context::clock`]). A timer specifies a range of durations and a random choice its number of
+/// options. The scheduler draws from them, and the model checker tries them all.
 pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static {
     /// The messages between processes.
     type Message: Clone + Debug + PartialEq + Eq + Hash + Send + Sync;
     /// The kinds of timers; at most one of each kind is pending at a process.
     type Timer: Copy + Debug + Ord + Hash + Send + Sync;
-    /// The state that survives a crash. The default is an empty disk, unless [`Process::blank`] says otherwise.
+    /// The state that survives a crash. Its `Default` is the empty disk, unless [`Process::blank`]
+    /// is overridden.
     type Stable: Clone + Debug + Default + PartialEq + Eq + Hash + Send + Sync;
-    /// The requests of people and workloads to a process.
+    /// The requests that users and workloads make to a process.
     type Input: Clone + Debug + PartialEq + Eq + Hash + Send + Sync;
     /// The outputs that monitors observe.
     type Output: Clone + Debug + PartialEq + Eq + Hash + Send + Sync;
-    /// Why a process ignored a stimulus.
+    /// The reasons for which a process ignores an event or rejects a request.
     type Reason: Clone + Debug + PartialEq + Eq + Hash + Send + Sync;
 
-    /// The first start of the process.
+    /// Called once, when the run starts.
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>);
 
     fn receive(
@@ -153,17 +156,19 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
 
     fn timer(&mut self, cx: Context, timer: Self::Timer, fx: &mut Effects<Self>);
 
-    /// True for a timer of the normal course of a run, such as the next operation of a workload. False for a timeout.
+    /// True for a timer that is part of normal operation, such as the next request of a workload.
+    /// False for a timeout.
     fn is_ordinary(_: Self::Timer) -> bool {
         false
     }
 
-    /// True if a process in this state can go on only by this timeout, so that it is no fault.
+    /// True if the process can make progress in this state only through this timeout, so that
+    /// firing it does not count as a fault.
     fn needs(&self, _: Self::Timer) -> bool {
         false
     }
 
-    /// True if it only uses what the other processes provide, and has no part in their quorums.
+    /// True for a client, which uses the other processes' service and is not part of their quorums.
     fn is_client(&self) -> bool {
         false
     }
@@ -178,40 +183,42 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
         StateSize::default()
     }
 
-    /// A request to the process.
+    /// Handles a request.
     fn input(&mut self, _cx: Context, _input: &Self::Input, _fx: &mut Effects<Self>) {}
 
-    /// The result of a random choice, requested by [`Effects::choose`].
+    /// Handles the result of a random choice requested by [`Effects::choose`].
     fn chosen(&mut self, _cx: Context, _option: u32, _fx: &mut Effects<Self>) {}
 
-    /// A crash in the middle of the step that would have led to the state `after`. Numbers that were given out in that step
-    /// stay used.
+    /// Called if the process crashes in the middle of a step that would have led to the state
+    /// `after`. Numbers that were assigned in that step must stay used.
     fn interrupted(&mut self, _after: &Self) {}
 
-    /// The initial state of the same process, with its identity and settings. [`Process::recover`] follows with its
-    /// stable storage.
+    /// Returns the state after a reboot, which keeps only the identity and settings.
+    /// [`Process::recover`] is then called with the stable storage.
     fn rebooted(&self) -> Self;
 
-    /// An empty disk.
+    /// Returns the contents of an empty disk.
     fn blank(&self) -> Self::Stable {
         Self::Stable::default()
     }
 
-    /// Recovery from a crash with `stable` in stable storage.
+    /// Recovers from a crash, given the contents of stable storage.
     fn recover(&mut self, cx: Context, stable: &Self::Stable, fx: &mut Effects<Self>);
 
-    /// The Byzantine behaviours, by their names in links; empty if the protocol has no Byzantine faults. With the
-    /// first one the process follows its protocol, and its messages are forged by hand.
+    /// Returns the names (as in links) of the Byzantine behaviours; empty if the protocol has no
+    /// Byzantine faults. With the first one, the process follows its protocol and the user forges
+    /// its messages.
     fn conducts(&self) -> &'static [&'static str] {
         &[]
     }
 
-    /// True if this process can behave in this way.
+    /// True if this process supports the given Byzantine behaviour.
     fn can_turn(&self, _conduct: u8) -> bool {
         true
     }
 
-    /// Makes the process Byzantine, or lets it follow its protocol again. Those that turn in the same step collude.
+    /// Makes the process Byzantine, or with `None` lets it follow its protocol again. Processes
+    /// that become Byzantine in the same step collude.
     fn turn(
         &mut self,
         _cx: Context,
@@ -221,17 +228,16 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
     ) {
     }
 
-    /// The parts of a message from `sender` that can be forged.
+    /// Returns the fields of a message from `sender` that can be forged.
     fn editable(_sender: ProcessId, _message: &Self::Message) -> Vec<Editable> {
         Vec::new()
     }
 
-    /// Forges a part of a message, and signs it again as far as this process can.
+    /// Returns the message with one field changed, signed again as far as this process is able to.
     ///
     /// # Errors
     ///
-    /// If it cannot be forged.
-    /// Why it cannot be forged.
+    /// Returns an error if the field cannot be forged.
     fn forge(
         &self,
         _cx: Context,
@@ -243,17 +249,17 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
     }
 }
 
-/// An effect of a process's reaction.
+/// An effect that an event handler requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect<P: Process> {
     Send {
         /// The receiver, which may be the process itself.
         to: ProcessId,
         message: P::Message,
-        /// True if a Byzantine process forged it or sends it out of turn.
+        /// True if a Byzantine process forged it or sends it outside the protocol.
         forged: bool,
     },
-    /// Sets a timer, in place of a pending one of the same kind.
+    /// Sets a timer, replacing a pending one of the same kind.
     SetTimer {
         timer: P::Timer,
         /// The minimum duration on the process's own clock.
@@ -268,9 +274,9 @@ pub enum Effect<P: Process> {
     Output(P::Output),
     /// Requests a random choice among `0..options`.
     Choose(u32),
-    /// The process ignored the stimulus, for this reason.
+    /// The process ignored the event, for this reason.
     Ignored(P::Reason),
-    /// The process answered a request with no, for this reason.
+    /// The process rejected a request, for this reason.
     Rejected(P::Reason),
 }
 
@@ -294,7 +300,7 @@ impl<P: Process> Effects<P> {
         self.list.push(Effect::Send { to, message, forged: false });
     }
 
-    /// Sends a forged message, or one that is out of turn, to each of `recipients`.
+    /// Sends a message to each of `recipients`, marked as forged or outside the protocol.
     pub fn forge_all(
         &mut self,
         recipients: impl IntoIterator<Item = ProcessId>,
@@ -333,7 +339,8 @@ impl<P: Process> Effects<P> {
         self.list.insert(0, Effect::Persist(stable));
     }
 
-    /// Lets `judge` drop or change each message among the effects from `first` on.
+    /// Lets `filter` drop or change each message among the effects from index `first` on. Changed
+    /// messages are marked as forged.
     pub fn censor(
         &mut self,
         first: usize,
@@ -363,13 +370,13 @@ impl<P: Process> Effects<P> {
         self.list.push(Effect::Choose(options));
     }
 
-    /// Reports that the stimulus was ignored, and why.
+    /// Reports that the event was ignored, and why.
     pub fn ignored(&mut self, reason: P::Reason) {
         self.list.push(Effect::Ignored(reason));
     }
 
-    /// Reports why a request was answered with no. The reason is not part of the run's digest. Call this last, so that
-    /// it shifts no effect after which a crash is planned.
+    /// Reports why a request was rejected. The reason is not part of the run's digest. Call this
+    /// last, so that it does not shift the effect at which a crash is planned.
     pub fn rejected(&mut self, reason: P::Reason) {
         self.list.push(Effect::Rejected(reason));
     }

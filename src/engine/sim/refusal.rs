@@ -3,15 +3,15 @@
 use super::FailureModel;
 use super::{MessageId, ProcessId, TimerId};
 
-/// Why an intervention is not possible at present.
+/// The reason why an intervention is not possible at the current step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum Refusal {
     /// The process does not exist.
     #[error("there is no process {process}; the processes are p0 to p{}", .processes.saturating_sub(1))]
     NoSuchProcess {
-        /// The one asked for.
+        /// The requested process.
         process: ProcessId,
-        /// How many there are.
+        /// The number of processes.
         processes: u32,
     },
     /// The message is not in flight.
@@ -53,23 +53,24 @@ pub enum Refusal {
     /// The message has the maximum number of duplicates.
     #[error("a message may have at most {max} copies", max = u16::MAX)]
     TooManyCopies(MessageId),
-    /// The processes of this protocol, or this one, have no such Byzantine behaviour.
+    /// The protocol or this process does not support the Byzantine behaviour. Holds the supported
+    /// ones.
     #[error("{0} cannot be made to do that; there are: {known}, honest", known = .1.join(", "))]
     NoSuchConduct(ProcessId, &'static [&'static str]),
     /// The process is correct: only a Byzantine sender's messages can be forged.
     #[error("{0} keeps to its protocol: only what a traitor sends can be forged")]
     NotATraitor(ProcessId),
-    /// The message has no such part.
+    /// The message has no such field.
     #[error("the message has no such field")]
     NoSuchField(MessageId),
-    /// The part of the message is signed by another process.
+    /// The field is signed by another process.
     #[error("{signer} signed this part: it can be copied and withheld, never forged")]
     Unforgeable {
         id: MessageId,
-        /// The signer of the part.
+        /// The signer of the field.
         signer: ProcessId,
     },
-    /// The number stands for nothing that the sender knows.
+    /// The number does not denote a value that the sender knows.
     #[error("the sender knows of nothing that this number could mean here")]
     MeansNothing(MessageId),
     /// No Byzantine process remembers the message.
@@ -81,7 +82,7 @@ pub enum Refusal {
     /// A number out of range.
     #[error("{field} must be between {low} and {high}")]
     OutOfRange {
-        /// What the number is for.
+        /// The name of the parameter.
         field: &'static str,
         low: i64,
         high: i64,
@@ -89,7 +90,7 @@ pub enum Refusal {
     /// The process has no random choice to make.
     #[error("{0} has nothing to choose now")]
     NothingToChoose(ProcessId),
-    /// Its failure model does not allow this.
+    /// The process's failure model does not allow this fault.
     #[error("{0} does not fail like this. Its model is {model}", model = .1.title().en)]
     FailsOtherwise(ProcessId, FailureModel),
     /// The failure model can be set only before the first failure.

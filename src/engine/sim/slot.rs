@@ -1,4 +1,4 @@
-//! The local state of a process, and its reactions without an environment.
+//! The local state of a process, and its event handling without an environment.
 
 use super::process::{Context, Effect, Effects, Process, ProcessSet};
 use super::traitor::Treason;
@@ -8,8 +8,8 @@ use std::hash::{Hash, Hasher};
 
 /// A timer that is set and has not fired.
 ///
-/// Only its kind belongs to the configuration. Name, due time and ticket belong to the simulation, and enter neither
-/// comparison nor fingerprint.
+/// Only its kind belongs to the configuration. Its number, due time and ticket are simulator
+/// metadata, and are neither compared nor fingerprinted.
 #[derive(Clone, Copy, Debug)]
 pub struct PendingTimer<T> {
     pub timer: T,
@@ -34,34 +34,34 @@ impl<T: Hash> Hash for PendingTimer<T> {
     }
 }
 
-/// The local state of a process.
+/// The local state of a process: volatile state, stable storage, status and timers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Slot<P: Process> {
     /// The volatile state.
     pub process: P,
     pub stable: P::Stable,
-    /// Whether it is running.
+    /// Up, paused or crashed.
     pub status: Status,
     /// Its pending timers, ordered by kind.
     pub timers: Vec<PendingTimer<P::Timer>>,
-    /// Its pending random choices, by their numbers of options.
+    /// Its pending random choices, each given by its number of options.
     pub choices: Vec<u32>,
-    /// Its Byzantine behaviour and memory, if it is or was Byzantine.
+    /// Its Byzantine behaviour and recorded messages, if it is or was Byzantine.
     pub treason: Option<Treason<P::Message>>,
 }
 
-/// A stimulus of a process.
+/// An event at one process, as the model checker applies it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Stimulus<P: Process> {
     Receive(ProcessId, P::Message),
     Fire(P::Timer),
     /// The result of its pending random choice.
     Choose(u32),
-    /// Recovery from a crash, with this memory.
+    /// Recovery from a crash, with or without stable storage.
     Recover(Memory),
-    /// It becomes Byzantine, without accomplices: an index in [`Process::conducts`].
+    /// It becomes Byzantine, without accomplices. Holds an index into [`Process::conducts`].
     Turn(u8),
-    /// A request of a person.
+    /// A request from the user.
     Ask(P::Input),
 }
 
@@ -77,13 +77,13 @@ impl<P: Process> Slot<P> {
         }
     }
 
-    /// Its present Byzantine behaviour: an index in [`Process::conducts`].
+    /// Returns its current Byzantine behaviour, as an index into [`Process::conducts`].
     pub fn conduct(&self) -> Option<u8> {
         self.treason.as_ref().and_then(|treason| treason.conduct)
     }
 
-    /// Reacts to a stimulus, as in a search. The volatile state changes at once; the effects have yet to be
-    /// performed.
+    /// Handles an event without an engine, as the model checker does. The volatile state changes at
+    /// once; the caller must perform the returned effects.
     pub fn react(&mut self, cx: Context, stimulus: &Stimulus<P>) -> Vec<Effect<P>> {
         let mut fx = Effects::default();
         match stimulus {
@@ -107,7 +107,7 @@ impl<P: Process> Slot<P> {
         fx.list
     }
 
-    /// Performs the local part of an effect. Timers have neither names nor times here.
+    /// Performs the local part of an effect. Timers get neither numbers nor due times here.
     pub fn perform(&mut self, effect: &Effect<P>) {
         match effect {
             Effect::SetTimer { timer, .. } => {
@@ -146,7 +146,8 @@ impl<P: Process> Slot<P> {
         }
     }
 
-    /// Makes the process Byzantine, or lets it follow its protocol again. It still counts as faulty then.
+    /// Makes the process Byzantine, or with `None` lets it follow its protocol again. It still
+    /// counts as faulty then.
     pub(super) fn turn(
         &mut self,
         cx: Context,
@@ -158,7 +159,7 @@ impl<P: Process> Slot<P> {
         self.process.turn(cx, conduct, accomplices, fx);
     }
 
-    /// Recovers the process with `memory`.
+    /// Recovers the process, with or without its stable storage.
     pub(super) fn recover(&mut self, cx: Context, memory: Memory, fx: &mut Effects<P>) {
         if memory == Memory::Nothing {
             self.stable = self.process.blank();

@@ -1,20 +1,21 @@
-//! Byzantine processes ('traitors').
+//! The state of Byzantine processes, and the forging of messages.
 
 use super::configuration::Envelope;
 use super::{MessageId, ProcessId};
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
-/// How many messages a Byzantine process remembers for replays.
+/// The number of messages that a Byzantine process records for replay.
 const MEMORY: usize = 200;
 
-/// The name of correct behaviour in `turn`.
+/// The behaviour name that makes a Byzantine process follow its protocol again.
 pub const HONEST: &str = "honest";
 
-/// The record of a process that is or was Byzantine. Only a process without one is correct.
+/// The extra state of a process that is or was Byzantine. Only a process without it is correct.
 #[derive(Clone, Debug)]
 pub struct Treason<M> {
-    /// The present behaviour, as an index in its protocol's list; `None` if it follows the protocol again.
+    /// The current behaviour, as an index into its protocol's list; `None` if it follows the
+    /// protocol again.
     pub conduct: Option<u8>,
     /// The last messages that it sent or received since it became Byzantine.
     seen: VecDeque<Envelope<M>>,
@@ -33,7 +34,7 @@ impl<M: Clone> Treason<M> {
         self.seen.push_back(Envelope { id, to, message: message.clone(), forged: false });
     }
 
-    /// A recorded message by its name.
+    /// Finds a recorded message by its ID.
     pub fn recall(&self, id: MessageId) -> Option<&M> {
         self.seen.iter().rev().find(|e| e.id == id).map(|e| &e.message)
     }
@@ -44,7 +45,7 @@ impl<M: Clone> Treason<M> {
     }
 }
 
-/// As in a configuration, the names of messages are not compared.
+/// As in a configuration, message IDs are not compared.
 impl<M: PartialEq> PartialEq for Treason<M> {
     fn eq(&self, other: &Self) -> bool {
         let contents = |treason: &Self| treason.seen.len();
@@ -63,23 +64,23 @@ impl<M: Hash> Hash for Treason<M> {
     }
 }
 
-/// Why a part of a message cannot be forged.
+/// The reason why a field of a message cannot be forged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Unforgeable {
-    /// The message has no such part.
+    /// The message has no such field.
     NoSuchField,
     /// Another process signed it.
     SignedBy(ProcessId),
-    /// The number stands for nothing that the sender knows.
+    /// The number does not denote a value that the sender knows.
     Unknown,
 }
 
-/// A part of a message that can be forged.
+/// A field of a message that a Byzantine sender may try to forge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Editable {
     /// Its name in links.
     pub name: &'static str,
-    /// Its present value, if that is a number.
+    /// Its current value, if that is a number.
     pub value: Option<u32>,
     /// The signer, if that is not the sender. Then it cannot be forged.
     pub sealed: Option<ProcessId>,

@@ -1,4 +1,4 @@
-//! The histories that the lab comes with. People disagree about most of them.
+//! The built-in example histories. Most have a verdict that people often dispute.
 
 use super::{INITIAL, NAME, Sheet, operation};
 use crate::Question;
@@ -9,12 +9,12 @@ use bivalent_wire::{
 };
 
 pub struct BuiltIn {
-    /// Its name in links.
+    /// The name used in links.
     pub name: &'static str,
     pub title: Phrase,
     pub about: Phrase,
     operations: &'static str,
-    /// Whether it is linearizable, and whether it is sequentially consistent.
+    /// The expected verdicts: `[linearizable, sequentially consistent]`.
     is: [bool; 2],
 }
 
@@ -220,7 +220,7 @@ pub static BUILT_IN: [BuiltIn; 19] = [
     },
 ];
 
-/// The history of this name.
+/// Returns the built-in history with this name.
 pub fn built_in(name: &str) -> Option<&'static BuiltIn> {
     BUILT_IN.iter().find(|one| one.name == name)
 }
@@ -236,7 +236,7 @@ impl BuiltIn {
     }
 }
 
-/// All of them, for the gallery.
+/// Returns the gallery entry that lists all built-in histories.
 pub fn gallery(language: Language) -> ProtocolView {
     let scenario = |one: &BuiltIn| {
         let expect =
@@ -267,7 +267,7 @@ pub fn gallery(language: Language) -> ProtocolView {
     }
 }
 
-/// What the papers on consistency found.
+/// Returns the landmark papers on consistency models.
 fn milestones(language: Language) -> Vec<MilestoneView> {
     let link = |link: &str| Play::Link(link.to_owned());
     let milestone = |year, paper: &str, idea: Phrase, play| MilestoneView {

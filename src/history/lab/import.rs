@@ -1,5 +1,5 @@
-//! From the history of a file to one that can be drawn: all of it, or else the part that contradicts itself. The verdicts
-//! are on all of it.
+//! Converts a history file into one that can be drawn: all of it, a prefix, or the conflicting
+//! operations. The verdicts always cover the whole file.
 
 use super::{INITIAL, MOST_OPERATIONS, Sheet};
 use crate::{Evidence, Operations, Question, Record, Verdict};
@@ -10,15 +10,16 @@ use bivalent_wire::{Deed, Item, MOST_CLIENTS, MOST_OBJECTS, OperationView, Order
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// So many configurations are visited for a verdict on a whole file: that takes a second or two.
+/// The maximum number of states searched for a verdict on a whole file, which takes a second or
+/// two.
 const PATIENCE: usize = 10_000_000;
 
-/// A history from a file: what is said of it is said of all, however little of it is drawn.
+/// An imported history with its verdicts, which cover all operations even if few are drawn.
 #[derive(Clone, Debug)]
 pub struct Imported {
     record: Arc<Record>,
     verdicts: [Verdict; 2],
-    /// The operations that are drawn, by their places in the file's history.
+    /// The drawn operations, as indices into the file's history.
     drawn: Vec<usize>,
 }
 
@@ -51,7 +52,7 @@ impl Imported {
         }
     }
 
-    /// The verdicts on all operations, with the places of those that are drawn.
+    /// Returns the verdicts on the whole history, with indices translated to the drawn operations.
     pub fn lanes(&self, language: Language) -> Vec<OrderView> {
         let drawn = |places: &[u32]| {
             let place = |it: &u32| self.drawn.iter().position(|drawn| *drawn == *it as usize);
@@ -68,7 +69,8 @@ impl Imported {
             .collect()
     }
 
-    /// Whether weaker promises were kept, for registers.
+    /// Returns the verdicts for causal consistency and the session guarantees. Empty unless the
+    /// objects are registers.
     pub fn weaker(&self, language: Language) -> Vec<OrderView> {
         let is_asked = matches!(self.record.operations, Operations::Register(_));
         let questions = Question::WEAK.into_iter().filter(|_| is_asked);
@@ -89,12 +91,12 @@ impl Imported {
         clients.into_iter().map(|client| self.record.client_name(client)).collect()
     }
 
-    /// An operation that is drawn, in words.
+    /// Describes the `nth` drawn operation.
     pub fn told(&self, nth: usize, language: Language) -> Option<String> {
         self.drawn.get(nth).map(|place| self.record.told(*place, language))
     }
 
-    /// The operations that contradict each other, in words, where none are drawn.
+    /// Describes the conflicting operations, if none are drawn.
     pub fn listed(&self, language: Language) -> Vec<String> {
         let Verdict::No(conflict) = &self.verdicts[0] else { return Vec::new() };
         if self.is_drawn() {
@@ -119,7 +121,7 @@ impl Imported {
     }
 }
 
-/// An operation whose values are not drawn yet.
+/// An operation of the file, before its values and times are renamed for drawing.
 struct Recorded {
     client: u32,
     object: u32,
@@ -136,7 +138,7 @@ impl Recorded {
         Self { client, object, start, end, deed, value, expected }
     }
 
-    /// Whether it may have written what another one was told, or some of it.
+    /// True if this operation may have written all or part of the value that `other` observed.
     fn wrote_for(&self, other: &Self) -> bool {
         let told = if other.deed.has_expected() { &other.expected } else { &other.value };
         let is_told = other.deed.asks() || other.deed.has_expected();
@@ -151,18 +153,19 @@ impl Recorded {
     }
 }
 
-/// Judges a file's history, and draws what can be drawn of it: all, or what comes first, or what contradicts itself.
+/// Checks a file's history and draws as much as fits: all of it, a prefix of its linearization, or
+/// its conflict.
 pub fn sheet(record: Record) -> (Sheet, Imported) {
     let verdicts = [record.linearizable(PATIENCE), record.sequential(PATIENCE)];
     let all = recorded(&record);
     let parts: Vec<BTreeSet<usize>> = match &verdicts[0] {
         _ if all.is_empty() => Vec::new(),
-        // What comes first in an order that explains everything is explained by it.
+        // A prefix of a linearization is itself linearizable.
         Verdict::Yes { order } => {
             let first = |count: usize| order.iter().copied().take(count).collect();
             [all.len(), MOST_OPERATIONS, 30, 15, 8].map(first).to_vec()
         }
-        // With those that wrote its values a conflict says why by itself.
+        // A conflict is self-explanatory together with the writes of its values.
         Verdict::No(conflict) => {
             let core: Vec<&Recorded> = conflict.operations.iter().map(|it| &all[*it]).collect();
             let writes = |place: &usize| core.iter().any(|one| all[*place].wrote_for(one));
@@ -181,7 +184,8 @@ pub fn sheet(record: Record) -> (Sheet, Imported) {
     (sheet, Imported { record: Arc::new(record), verdicts, drawn })
 }
 
-/// What registers held at first, as far as that is known or matters.
+/// Returns the initial value of the registers: the known one, the one that the linearization
+/// assumes, or the default.
 fn first_value(record: &Record, verdict: &Verdict) -> Value {
     let Operations::Register(history) = &record.operations else { return Value::default() };
     let assumed = || match verdict {
@@ -192,7 +196,8 @@ fn first_value(record: &Record, verdict: &Verdict) -> Value {
     initial.or_else(|| Some(assumed()?.1)).unwrap_or_default()
 }
 
-/// The operations as the lab draws them; none where it knows no such objects.
+/// Converts the operations to the editor's kinds. Empty if the editor does not support the data
+/// model.
 fn recorded(record: &Record) -> Vec<Recorded> {
     let nothing = Value::default;
     match &record.operations {
@@ -243,8 +248,8 @@ fn recorded(record: &Record) -> Vec<Recorded> {
     }
 }
 
-/// Some of the operations with other names for clients, objects, moments and values, which are as good; nothing if there
-/// are too many of any.
+/// Draws the selected operations, with clients, objects, times and values renamed to small
+/// equivalents. Returns `None` if there are too many of any.
 fn drawn(all: &[Recorded], places: &BTreeSet<usize>, initial: &Value) -> Option<Sheet> {
     if places.is_empty() || places.len() > MOST_OPERATIONS {
         return None;
@@ -258,7 +263,7 @@ fn drawn(all: &[Recorded], places: &BTreeSet<usize>, initial: &Value) -> Option<
     let times = ranks(some().flat_map(|one| [Some(one.start), one.end]).flatten());
     let values = some().flat_map(|one| [&one.value, &one.expected]).chain([initial]);
     let items = Items::of(values, some().filter(|one| one.deed == Deed::Append))?;
-    // Sums are right only among numbers as they are.
+    // Additions are correct only if numbers keep their values.
     if !matches!(items, Items::Numbers) && some().any(|one| one.deed == Deed::Add) {
         return None;
     }
@@ -279,19 +284,19 @@ fn drawn(all: &[Recorded], places: &BTreeSet<usize>, initial: &Value) -> Option<
     Some(Sheet::of(operations?, items.item(initial)?))
 }
 
-/// The place of each thing among all, in increasing order.
+/// Maps each distinct item to its rank in increasing order.
 fn ranks<T: Ord>(all: impl Iterator<Item = T>) -> BTreeMap<T, u32> {
     let all: BTreeSet<T> = all.collect();
     all.into_iter().zip(0..).collect()
 }
 
-/// How values are drawn.
+/// The mapping from a file's values to drawn values.
 enum Items {
-    /// Small numbers as themselves.
+    /// Small numbers are drawn unchanged.
     Numbers,
-    /// Others by their place among all.
+    /// Other values are drawn as their rank.
     Places(Vec<Value>),
-    /// Texts that are put together: each part is a letter.
+    /// Strings built by appends are drawn with one letter per appended part.
     Parts(Vec<Value>),
 }
 
@@ -330,7 +335,7 @@ impl Items {
                 let (mut rest, mut letters) = (&**text, String::new());
                 while !rest.is_empty() {
                     let starts = |part: &Value| matches!(part, Value::Text(part) if rest.starts_with(&**part));
-                    // Of two that fit, the longer one comes later.
+                    // The parts are sorted, so the last match is the longest.
                     let at = parts.iter().rposition(starts)?;
                     let Value::Text(part) = &parts[at] else { return None };
                     letters.push(char::from(b'a' + at as u8));
@@ -342,7 +347,7 @@ impl Items {
     }
 }
 
-/// A value that is drawn as it is.
+/// Returns the value as an item if it can be drawn unchanged.
 fn small(value: &Value) -> Option<Item> {
     let text = match value {
         Value::Number(number) => number.to_string(),

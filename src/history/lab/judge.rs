@@ -1,4 +1,4 @@
-//! What the checkers say of a drawn history.
+//! Runs the consistency checkers on a drawn history.
 
 use super::Sheet;
 use crate::{Flaw, Operations, Question, Record, Verdict};
@@ -11,17 +11,17 @@ use bivalent_wire::{Deed, Item, Object, OperationView, OrderView, Status, ZoneVi
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 
-/// So many configurations are visited for a verdict, so that the page keeps up with a drag.
+/// The maximum number of states searched for a verdict, so that the page keeps up with a drag.
 const PATIENCE: usize = 200_000;
-/// With more operations it is not found out what each read may return.
+/// The maximum number of operations for which the possible results of each read are computed.
 const FEW: usize = 24;
-/// The same for each of those answers.
+/// The maximum number of states searched for each possible result of a read.
 const LITTLE_PATIENCE: usize = 5000;
 
 const PROPOSED: (&str, Phrase) = ("proposed", phrase!("your order", "你的顺序"));
 
 impl Sheet {
-    /// The history as the checkers take it.
+    /// Returns the history in the form that the checkers take.
     pub fn record(&self) -> Record {
         let all = &self.operations;
         let operations = match self.object() {
@@ -58,14 +58,15 @@ impl Sheet {
         lanes
     }
 
-    /// Whether weaker promises were kept: that tells something only where there is no order for all.
+    /// Returns the verdicts for causal consistency and the session guarantees. They are informative
+    /// only if no total order exists.
     pub fn weaker(&self, record: &Record, language: Language) -> Vec<OrderView> {
         let is_asked = self.object() == Object::Register;
         let questions = Question::WEAK.into_iter().filter(|_| is_asked);
         questions.map(|question| record.judge(question, PATIENCE, language)).collect()
     }
 
-    /// When values had to be current.
+    /// Returns the intervals during which each value must have been the register's current one.
     pub fn zones(&self, record: &Record, language: Language) -> Vec<ZoneView> {
         let Operations::Register(history) = &record.operations else { return Vec::new() };
         let view = |zone: Zone| {
@@ -81,7 +82,7 @@ impl Sheet {
         zones(history).into_iter().map(view).collect()
     }
 
-    /// What is to be said of the order that the reader proposes.
+    /// Returns the verdict on the order that the user proposes.
     pub fn proposed(&self, record: &Record, language: Language) -> OrderView {
         let order: Vec<usize> = self.order.iter().map(|place| *place as usize).collect();
         let returned = (0..self.operations.len()).filter(|it| self.operations[*it].end.is_some());
@@ -136,7 +137,8 @@ impl Sheet {
         OrderView { name, title, status, why, order: self.order.clone(), conflict }
     }
 
-    /// The answers that an operation may get; nothing where that is not known.
+    /// Returns the results with which this operation would leave the history linearizable. Empty if
+    /// that is unknown.
     pub fn may_return(&self, place: usize) -> Vec<Item> {
         let asked = &self.operations[place];
         let is_known = asked.end.is_some() && self.operations.len() <= FEW;

@@ -1,22 +1,18 @@
-//! The lab: a history of operations that the reader draws, or brings as a file, and what the checkers say of it.
+//! The history editor: a history of operations that the user draws or imports from a file, with the
+//! checkers' verdicts on it.
 //!
 //! ```text
-//! link       = "#v1/history?ops=" operation *( ";" operation ) [ "&initial=" [ value ] ] [ "&order=" places ]
-//! operation  = client "." deed "." start "-" [ end ]
-//! deed       = ( "w" / "r" / "a" / "e" / "d" ) [ value ] / ( "c" / "x" ) value "-" value / "l" / "u"  [ "_" object ]
-//! act        = [ "~" ] ( "add." operation / "set." place "." operation / "remove." place / "share." object /
-//!                        "order." places )
-//! places     = place *( "-" place )
+//! link       = "#v1/history?ops=" operation *( ";" operation ) [ "&initial=" [ value ] ] [ "&order=" indices ]
+//! operation  = client "." action "." start "-" [ end ]
+//! action     = ( "w" / "r" / "a" / "e" / "d" ) [ value ] / ( "c" / "x" ) value "-" value / "l" / "u"  [ "_" object ]
+//! edit       = [ "~" ] ( "add." operation / "set." index "." operation / "remove." index / "share." object /
+//!                        "order." indices )
+//! indices    = index *( "-" index )
 //! ```
 //!
-//! `1.w5.10-25`: client 1 wrote 5 from 10 to 25. Without an end the outcome is unknown. Registers hold 0 at first, unless
-//! `initial` says otherwise. An act after `~` belongs to the gesture before it, so that one undo takes back a whole drag.
-//!
-//! | file | what it holds |
-//! |---|---|
-//! | `judge` | from a drawn history to the checkers, and what they say |
-//! | `import` | from a file to a drawn history: all of it, or what contradicts itself |
-//! | `gallery` | the histories that the lab comes with |
+//! `1.w5.10-25` means that client 1 wrote 5 between times 10 and 25. Without an end the outcome is
+//! unknown. Registers start at `initial` (default: 0). An edit prefixed with `~` joins the previous
+//! undo group, so that one undo reverts a whole drag.
 
 mod gallery;
 mod import;
@@ -33,11 +29,11 @@ use bivalent_wire::{phrase, say};
 use gallery::{BuiltIn, built_in};
 use import::Imported;
 
-/// Its name in links.
+/// The name that identifies a history in links.
 pub const NAME: &str = "history";
 
 const MOST_OPERATIONS: usize = 60;
-/// What registers hold at first, unless something else is said.
+/// The default initial value of registers.
 const INITIAL: Item = Item::Number(0);
 
 const OWN: Phrase = phrase!("A history of your own", "你画的操作历史");
@@ -46,30 +42,30 @@ const OWN_ABOUT: Phrase = phrase!(
     "多个客户端的操作。拖动它们，看看什么顺序能解释它们。"
 );
 
-/// A history, and what it was before.
+/// An editable history with its undo and redo stacks.
 #[derive(Clone, Debug)]
 pub struct Lab {
     now: Sheet,
     done: Vec<Sheet>,
     undone: Vec<Sheet>,
-    /// Why some of its link is left out.
+    /// The error that caused part of the link to be left out, if it was salvaged.
     lacks: Option<BadLab>,
-    /// The file that it comes from, as long as nothing was changed.
+    /// The imported file, as long as the history has not been edited.
     imported: Option<Imported>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 struct Sheet {
-    /// The built-in history that it is.
+    /// The name of the built-in history, if this is one.
     name: Option<String>,
     operations: Vec<OperationView>,
-    /// What registers hold at first.
+    /// The initial value of the registers.
     initial: Item,
-    /// The order that the reader proposes: places in the history.
+    /// The order that the user proposes, as operation indices.
     order: Vec<u32>,
 }
 
-/// Why a history cannot be read or changed so.
+/// The reason why a history cannot be opened or edited.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadLab {
     #[error(transparent)]
@@ -117,7 +113,7 @@ impl Sheet {
         Self { name: None, operations, initial, order: Vec::new() }
     }
 
-    /// What its clients share.
+    /// Returns the type of object that the clients share.
     fn object(&self) -> Object {
         self.operations.first().map(|first| first.deed.object()).unwrap_or_default()
     }
@@ -138,7 +134,8 @@ impl Sheet {
         Ok(self)
     }
 
-    /// Two operations of one client at one time, if there are any. What never returned its client has given up.
+    /// Returns two overlapping operations of one client, if any. An operation without a response
+    /// counts as abandoned.
     fn overlap(&self) -> Option<[usize; 2]> {
         let key = |place: &usize| {
             let one = &self.operations[*place];
@@ -153,8 +150,9 @@ impl Sheet {
         all.windows(2).find(overlaps).map(|pair| [pair[0], pair[1]])
     }
 
-    /// Sees to it that an operation that was added or moved overlaps no other of its client. If only one of its ends was
-    /// moved, that stops at the next one; otherwise the operation moves on to the next free place.
+    /// Adjusts an added or moved operation so that it overlaps no other of its client. If only one
+    /// end was moved, it stops at the neighbouring operation; otherwise the operation shifts to the
+    /// next free interval.
     fn settle(&mut self, place: usize, was: Option<&OperationView>) {
         let now = self.operations[place].clone();
         let others = self.operations.iter().enumerate();
@@ -183,7 +181,7 @@ impl Sheet {
         (operation.start, operation.end) = (start, end);
     }
 
-    /// The same with clients that share something else.
+    /// Converts the history to another type of object.
     fn sharing(mut self, object: Object) -> Self {
         for one in &mut self.operations {
             let asks = one.deed.asks() || one.deed == Deed::Release;
@@ -200,10 +198,10 @@ impl Sheet {
 }
 
 impl Lab {
-    /// Opens the history of a link; the first built-in one if the link has none.
+    /// Opens the history of a link, or the first built-in one if the link has none.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns an error if the link is malformed or the history is invalid.
     pub fn of_fragment(fragment: &Fragment) -> Result<Self, BadLab> {
         let (mut name, mut operations, mut initial, mut order) = (None, None, INITIAL, Vec::new());
         for (key, value) in fragment.fields() {
@@ -227,16 +225,16 @@ impl Lab {
         if let Some(place) = order.iter().find(|place| **place as usize >= operations.len()) {
             return Err(BadLab::Place(*place as usize));
         }
-        // The name stands for exactly these operations, whoever wrote the link.
+        // Keep the name only if the operations are exactly those of the built-in history.
         let is_so = |named: &&BuiltIn| named.operations() == operations && initial == INITIAL;
         let name = named.filter(is_so).map(|it| it.name.to_owned());
         Ok(Self::of(Sheet { name, operations, initial, order }.checked()?))
     }
 
-    /// Opens what can be read of a history.
+    /// Salvages a damaged link: opens the operations that can be read.
     ///
     /// # Errors
-    /// If there are too many operations.
+    /// Returns an error if there are too many operations or they mix object types.
     pub fn mend(fragment: &Fragment) -> Result<Self, BadLab> {
         let wrong = match Self::of_fragment(fragment) {
             Ok(lab) => return Ok(lab),
@@ -245,17 +243,18 @@ impl Lab {
         let texts = fragment.fields().filter(|(key, _)| *key == "ops");
         let all = texts.flat_map(|(_, value)| value.split(';'));
         let mut sheet = Sheet::of(all.filter_map(|text| operation(text).ok()).collect(), INITIAL);
-        // Of two that overlap, the later one is left out.
+        // Of two overlapping operations, the later one is dropped.
         while let Some([_, other]) = sheet.overlap() {
             sheet.operations.remove(other);
         }
         Ok(Self { lacks: Some(wrong), ..Self::of(sheet.checked()?) })
     }
 
-    /// Opens the history of a file, or the part of it that contradicts itself.
+    /// Imports a history file. If it is too large to draw, shows a prefix or the conflicting
+    /// operations.
     ///
     /// # Errors
-    /// What is wrong with the file, or why it cannot be drawn.
+    /// Returns an error if the file cannot be read as a history.
     pub fn import(text: &str) -> Result<Self, BadLab> {
         let (sheet, imported) = import::sheet(read(text, None)?);
         Ok(Self { imported: Some(imported), ..Self::of(sheet) })
@@ -265,10 +264,11 @@ impl Lab {
         Self { now, done: Vec::new(), undone: Vec::new(), lacks: None, imported: None }
     }
 
-    /// Changes the history.
+    /// Applies an edit, written as in the grammar of this module.
     ///
     /// # Errors
-    /// Why that is not possible; nothing is changed then.
+    /// Returns an error if the edit is malformed or makes the history invalid. The history is then
+    /// unchanged.
     pub fn act(&mut self, act: &str) -> Result<(), BadLab> {
         let (goes_on, text) = act.strip_prefix('~').map_or((false, act), |text| (true, text));
         let (verb, rest) = text.split_once('.').unwrap_or((text, ""));
@@ -316,7 +316,7 @@ impl Lab {
             self.done.push(before);
         }
         self.undone.clear();
-        // To propose an order changes nothing.
+        // Proposing an order does not change the imported history.
         self.imported = self.imported.take().filter(|_| verb == "order");
         Ok(())
     }
@@ -333,7 +333,7 @@ impl Lab {
         }
     }
 
-    /// The link of exactly this.
+    /// Returns the link that opens exactly this history.
     pub fn link(&self, form: Form) -> String {
         let Sheet { name, operations, initial, order } = &self.now;
         let name = name.as_ref().map(|name| format!("name={name}"));
@@ -398,14 +398,14 @@ impl Lab {
         }
     }
 
-    /// The verdicts: on the whole file, as long as nothing of it was changed.
+    /// Returns the verdicts. For an imported and unedited history they cover the whole file.
     fn lanes(&self, record: &Record, language: Language) -> Vec<OrderView> {
         let Some(imported) = &self.imported else { return self.now.lanes(record, language) };
         let proposed = (!self.now.order.is_empty()).then(|| self.now.proposed(record, language));
         imported.lanes(language).into_iter().chain(proposed).collect()
     }
 
-    /// How the history stands, for conditions.
+    /// Returns the status of each consistency model by name, for evaluating conditions.
     pub fn statuses(&self) -> Vec<(String, Status)> {
         let (record, language) = (self.now.record(), Language::English);
         let lanes = self.lanes(&record, language).into_iter();
@@ -415,18 +415,19 @@ impl Lab {
             .collect()
     }
 
-    /// The history as the checkers take it, for files.
+    /// Returns the history in the form that the checkers and exports take.
     pub fn record(&self) -> Record {
         self.now.record()
     }
 }
 
-/// The history of a run as the checkers take it, for files.
+/// Converts the operations of a run into the form that the checkers and exports take.
 pub fn record(operations: Vec<OperationView>) -> Record {
     Sheet::of(operations, INITIAL).record()
 }
 
-/// The link of a history that comes from elsewhere; nothing if it does not fit here.
+/// Returns a link that opens these operations in the editor, or `None` if the editor cannot
+/// represent them.
 pub fn link_of(operations: Vec<OperationView>) -> Option<String> {
     let fits = |one: &OperationView| OperationView::read(&one.text()).is_some();
     if operations.is_empty() || !operations.iter().all(fits) {
@@ -436,12 +437,12 @@ pub fn link_of(operations: Vec<OperationView>) -> Option<String> {
     Some(offer(|form| lab.link(form)))
 }
 
-/// Reads an operation such as `1.w5.10-25`.
+/// Parses an operation such as `1.w5.10-25`.
 fn operation(text: &str) -> Result<OperationView, BadLab> {
     OperationView::read(text).ok_or_else(|| BadLab::Operation(clip(text)))
 }
 
-/// Reads places such as `0-2-1`, none of them twice.
+/// Parses distinct indices such as `0-2-1`.
 fn places(text: &str) -> Result<Vec<u32>, BadLab> {
     let all: Result<Vec<u32>, _> =
         text.split('-').filter(|it| !it.is_empty()).map(str::parse).collect();
@@ -514,12 +515,12 @@ mod tests {
             1
         );
         let mut lab = open("#v1/history?ops=0.w1.0-10;1.r0.15-25;0.w2.12-20").expect("it is right");
-        // Dropped on another operation of the client, an operation moves on to the next free place.
+        // An operation dropped on another of the same client shifts to the next free interval.
         lab.act("set.1.0.r0.5-15").expect("there is room later");
         assert_eq!(lab.now.operations[1].text(), "0.r0.21-31");
         lab.act("add.0.w3.3-4").expect("there is room later");
         assert_eq!(lab.now.operations[3].text(), "0.w3.32-33");
-        // An end that is dragged stops at the next one.
+        // A dragged end stops at the neighbouring operation.
         lab.act("set.0.0.w1.0-14").expect("it is shortened");
         assert_eq!(lab.now.operations[0].text(), "0.w1.0-11");
         lab.act("set.2.0.w2.3-20").expect("it begins later");

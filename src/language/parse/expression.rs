@@ -1,4 +1,4 @@
-//! Expressions.
+//! Parses expressions.
 
 use super::hints::{FOREIGN, NAMES, RESERVED, advice, is_reserved, similar};
 use super::{Local, Parser, Read, Threshold, Used};
@@ -11,7 +11,7 @@ use std::sync::Arc;
 /// The maximum number of local variables of a function.
 const MOST_LOCALS: usize = 200;
 
-/// How much deeper in brackets one is after a token.
+/// Returns the change in bracket depth that a token causes.
 pub(super) fn turn(token: Token) -> i32 {
     match token {
         Token::Sign("(" | "[" | "{") => 1,
@@ -20,7 +20,7 @@ pub(super) fn turn(token: Token) -> i32 {
     }
 }
 
-/// An operator between two values.
+/// A binary operator, including `and` and `or`.
 #[derive(Clone, Copy, PartialEq)]
 enum Infix {
     Or,
@@ -29,7 +29,7 @@ enum Infix {
 }
 
 impl<'a> Parser<'a> {
-    /// An expression, or several with commas: a tuple.
+    /// Parses an expression, or a tuple of comma-separated expressions.
     pub(super) fn tuple(&mut self) -> Read<Expression> {
         let at = self.at();
         let first = self.expression()?;
@@ -63,7 +63,7 @@ impl<'a> Parser<'a> {
         })
     }
 
-    /// The next operator, how strongly it binds, and its number of tokens.
+    /// Peeks at the next binary operator. Returns it with its precedence and its length in tokens.
     fn infix(&self) -> Option<(Infix, u8, usize)> {
         let follows = |word| {
             self.tokens.get(self.next + 1).is_some_and(|(token, _)| *token == Token::Word(word))
@@ -92,7 +92,7 @@ impl<'a> Parser<'a> {
         Some((infix, strength, length))
     }
 
-    /// Whatever binds at least as strongly as `least`.
+    /// Parses an expression whose operators have at least `min_precedence` (precedence climbing).
     fn binary(&mut self, least: u8) -> Read<Expression> {
         let at = self.at();
         let mut left = if least < COMPARISON && self.take("not") {
@@ -124,7 +124,7 @@ impl<'a> Parser<'a> {
         Ok(left)
     }
 
-    /// `a < b`, or a chain `a < b <= c`.
+    /// Parses `a < b`, or a chain `a < b <= c`.
     fn comparisons(&mut self, left: Expression) -> Read<Expression> {
         let (at, mut operators, mut parts) = (left.at, Vec::new(), vec![left]);
         while let Some((Infix::Operator(operator), COMPARISON, length)) = self.infix() {
@@ -139,7 +139,7 @@ impl<'a> Parser<'a> {
         self.node(at, Kind::Comparisons(operators), parts)
     }
 
-    /// `len(votes) >= majority` says that votes are gathered, and how many are needed.
+    /// Records a comparison such as `len(votes) >= majority` as a quorum threshold.
     fn note_threshold(&mut self, left: &Expression, operator: Operator, right: &Expression) {
         use Operator::{Equal, Less, LessOrEqual, More, MoreOrEqual, Unequal};
         let first = left.parts.first().map(|part| &part.kind);
@@ -172,7 +172,7 @@ impl<'a> Parser<'a> {
         self.node(at, Kind::Negative, vec![value])
     }
 
-    /// What follows a value: `[key]`, `[from:to]`, `.name`, `.name(...)`.
+    /// Parses the suffixes of a value: `[key]`, `[from:to]`, `.name`, `.name(...)`.
     fn postfix(&mut self, mut value: Expression) -> Read<Expression> {
         loop {
             let at = self.at();
@@ -207,7 +207,7 @@ impl<'a> Parser<'a> {
         self.node(at, Kind::Item, vec![value, bound(from)])
     }
 
-    /// `votes.add(sender)`, or `p.leader` in a promise.
+    /// Parses a method call `votes.add(sender)`, or an attribute `p.leader` in a property.
     fn member(&mut self, value: Expression) -> Read<Expression> {
         let at = self.at();
         let name =
@@ -229,7 +229,7 @@ impl<'a> Parser<'a> {
         self.node(at, Kind::Method(method), parts)
     }
 
-    /// `votes.add(sender)` and `votes[sender] = ...` gather answers.
+    /// Records `votes.add(sender)` and `votes[sender] = ...` as collecting replies.
     pub(super) fn note_answer(&mut self, to: &Expression, who: &Expression, at: Spot) {
         let is_sender = matches!(who.kind, Kind::Local(place) if self.locals[usize::from(place)].name == "sender");
         if let (true, Some((Kind::Own(variable), _))) = (is_sender, to.place()) {
@@ -275,7 +275,7 @@ impl<'a> Parser<'a> {
         Ok(inner)
     }
 
-    /// A set or a dict. The entries of a dict are pairs.
+    /// Parses a set or dict literal. The entries of a dict are pairs.
     fn braces(&mut self, at: Spot) -> Read<Expression> {
         let mut parts = Vec::new();
         let mut kinds = Vec::new();
@@ -296,7 +296,7 @@ impl<'a> Parser<'a> {
         self.collect(at, if is_dict { Collection::Dict } else { Collection::Set }, parts)
     }
 
-    /// A collection of these parts, of which a single one may be a comprehension.
+    /// Builds a collection from `parts`, which may be a single comprehension.
     fn collect(
         &mut self,
         at: Spot,
@@ -310,7 +310,7 @@ impl<'a> Parser<'a> {
         self.node(at, Kind::Collection(kind), parts)
     }
 
-    /// Values with commas between them, up to a closing bracket.
+    /// Parses comma-separated values up to the closing bracket `close`.
     fn several(&mut self, close: &str) -> Read<Vec<Expression>> {
         let mut all = Vec::new();
         while !self.take(close) {
@@ -336,11 +336,11 @@ impl<'a> Parser<'a> {
         Err(mistake!(at, "Here a comma or a `{close}` is missing.", "这里缺少逗号或 `{close}`。"))
     }
 
-    /// A value, an entry of a dict, or a comprehension; and whether it is an entry.
+    /// Parses a value, a dict entry or a comprehension. The flag is true for a dict entry.
     fn element(&mut self, is_braced: bool) -> Read<(Expression, bool)> {
         let Some(place) = self.find_for() else { return self.entry(is_braced) };
         let (at, start, known) = (self.at(), self.next, self.locals.len());
-        // The element is read last, when its variables are known.
+        // Parse the element last, once its variables are in scope.
         self.next = place + 1;
         let variables = self.loop_variables(true)?;
         let items = self.nested(|parser| parser.binary(1))?;
@@ -371,7 +371,7 @@ impl<'a> Parser<'a> {
         Ok((self.node(at, Kind::Comprehension(Collection::List), parts)?, is_entry))
     }
 
-    /// The `for` of a comprehension that begins here.
+    /// Returns the index of the `for` token if a comprehension starts here.
     fn find_for(&self) -> Option<usize> {
         let mut depth = 0;
         let rest = self.tokens[self.next.min(self.tokens.len())..].iter();
@@ -394,7 +394,8 @@ impl<'a> Parser<'a> {
         Ok((self.node(at, Kind::Collection(Collection::Tuple), vec![key, value])?, true))
     }
 
-    /// The variables of a loop, and its `in`. Those of a comprehension are always new.
+    /// Parses a loop's variables and its `in`. A comprehension (`is_inner`) always declares new
+    /// variables.
     pub(super) fn loop_variables(&mut self, is_inner: bool) -> Read<Expression> {
         let at = self.at();
         let has_bracket = self.take("(");
@@ -427,7 +428,7 @@ impl<'a> Parser<'a> {
         self.node(at, Kind::Collection(Collection::Tuple), all)
     }
 
-    /// Adds a local variable. Returns its place.
+    /// Declares a local variable and returns its index.
     fn local(&mut self, name: &str, at: Spot) -> Read<usize> {
         if self.locals.len() == MOST_LOCALS {
             return Err(mistake!(
@@ -440,7 +441,7 @@ impl<'a> Parser<'a> {
         Ok(self.locals.len() - 1)
     }
 
-    /// An f-string: texts and the values between them.
+    /// Parses an f-string into literal pieces and embedded expressions.
     fn template(&mut self, text: &'a str, at: Spot) -> Read<Expression> {
         let (mut pieces, mut rest) = (Vec::new(), text);
         while let Some((before, after)) = rest.split_once('{') {
@@ -460,7 +461,7 @@ impl<'a> Parser<'a> {
         self.node(at, Kind::Text, pieces)
     }
 
-    /// A value between the braces of an f-string.
+    /// Parses an expression between the braces of an f-string.
     fn inserted(&mut self, text: &'a str, at: Spot) -> Read<Expression> {
         let tokens = fragment(text, at)?;
         let outer = std::mem::replace(&mut self.tokens, tokens);
@@ -475,7 +476,7 @@ impl<'a> Parser<'a> {
         self.end().map(|()| value)
     }
 
-    /// A variable.
+    /// Resolves a name to a variable. On the left of `=`, an unknown name declares a local.
     fn named(&mut self, name: &str, at: Spot) -> Read<Expression> {
         if let Some(place) = self.locals.iter().rposition(|local| local.name == name) {
             self.locals[place].is_read |= self.next > self.equals;
@@ -585,7 +586,7 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// `x == 1 or 2` is always true.
+/// Rejects `x == 1 or 2`, which is always true.
 fn refuse_half(left: &Expression, right: &Expression) -> Read<()> {
     let compares = matches!(left.kind, Kind::Operation(Operator::Equal));
     let (true, Kind::Constant(value @ (Value::Int(_) | Value::Text(_)))) = (compares, &right.kind)
@@ -600,7 +601,7 @@ fn refuse_half(left: &Expression, right: &Expression) -> Read<()> {
     ))
 }
 
-/// What is said of a function or method that does not exist.
+/// Returns the error for an unknown function or method.
 fn no_function(name: &str, at: Spot, known: &[&str]) -> Mistake {
     if let Some(why) = advice(&NAMES, name).or_else(|| advice(&FOREIGN, name)) {
         return mistake!(at, "{why}", "{why}", why = why);
@@ -611,7 +612,7 @@ fn no_function(name: &str, at: Spot, known: &[&str]) -> Mistake {
     mistake!(at, "There is no `{name}(...)`.{hint}", "没有 `{name}(...)`。{hint}", hint = hint)
 }
 
-/// The function or method with this name, which takes so many values.
+/// Looks up a built-in function or method by name, and checks its argument count.
 fn choose<T: Copy>(
     known: &[(&str, T, usize, usize)],
     name: &str,
@@ -635,7 +636,8 @@ fn choose<T: Copy>(
     ))
 }
 
-/// True if this means the same outside of the function in which it stands.
+/// True if the expression uses only constants, process variables, operators and `len`, and so can
+/// be evaluated outside its function.
 fn is_lasting(it: &Expression) -> bool {
     let is_plain = matches!(
         it.kind,

@@ -1,9 +1,9 @@
-//! What people write who know Python, or another language, and what to write here.
+//! Advice for constructs from Python or other languages that this language lacks.
 
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-/// Statements of Python that are missing here, by their first word.
+/// Advice for unsupported statements, by their first word.
 pub const FOREIGN: [(&[&str], Phrase); 13] = [
     (
         &["import", "from"],
@@ -92,7 +92,7 @@ pub const FOREIGN: [(&[&str], Phrase); 13] = [
     ),
 ];
 
-/// Names that mean something else here, or nothing.
+/// Advice for unsupported names.
 pub const NAMES: [(&[&str], Phrase); 16] = [
     (
         &["true", "false", "TRUE", "FALSE"],
@@ -181,7 +181,7 @@ pub const NAMES: [(&[&str], Phrase); 16] = [
     (&["sort"], phrase!("Write `items = sorted(items)`.", "请写 `items = sorted(items)`。")),
 ];
 
-/// Words that Python allows for no variable.
+/// Python's reserved words.
 pub const RESERVED: [&str; 35] = [
     "False", "None", "True", "and", "as", "assert", "async", "await", "break", "class", "continue",
     "def", "del", "elif", "else", "except", "finally", "for", "from", "global", "if", "import",
@@ -198,12 +198,13 @@ pub fn is_foreign(word: &str) -> bool {
     advice(&NAMES, word).or_else(|| advice(&FOREIGN, word)).is_some()
 }
 
-/// The advice for a word, if there is any.
+/// Looks up the advice for `word` in `table`.
 pub fn advice(table: &[(&[&str], Phrase)], word: &str) -> Option<Phrase> {
     table.iter().find(|(words, _)| words.contains(&word)).map(|(_, why)| *why)
 }
 
-/// The known name that `name` was probably meant to be: all but one or two letters in a row agree.
+/// Returns a known name of which `name` is probably a misspelling: it differs in one letter, or in
+/// two adjacent ones.
 pub fn similar<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let letters = |text: &str| text.chars().flat_map(char::to_lowercase).collect::<Vec<_>>();
     let name = letters(name);

@@ -1,4 +1,5 @@
-//! The parser: from tokens to functions and variables. After a mistake it goes on at the next line.
+//! The parser and name resolver: turns tokens into functions and variables. After an error it
+//! resumes at the next line.
 
 mod expression;
 mod hints;
@@ -15,19 +16,19 @@ pub use hints::similar;
 
 type Read<T> = Result<T, Mistake>;
 
-/// The longest program, in bytes.
+/// The maximum source length, in bytes.
 pub const MOST_SOURCE: usize = 64 << 10;
 
-/// How deep brackets and blocks are nested at most.
+/// The maximum nesting depth of brackets and blocks.
 const MOST_NESTING: u32 = 30;
 
 /// The maximum height of an expression's tree: `a + b + c` has three levels.
 const MOST_HEIGHT: u32 = 60;
 
-/// The variables that every process is given. `decided` and `proposed` are in stable storage.
+/// The variables predefined in every process. `decided` and `proposed` are in stable storage.
 pub const GIVEN: [&str; 7] = ["me", "n", "everyone", "others", "majority", "decided", "proposed"];
 
-/// Where a variable is kept.
+/// The storage class of a variable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Storage {
     /// Lost in a crash.
@@ -38,20 +39,20 @@ pub enum Storage {
     Setting,
 }
 
-/// A variable of each process.
+/// A top-level variable, of which each process has its own instance.
 #[derive(Clone, Debug)]
 pub struct Variable {
     pub name: String,
     pub at: Spot,
     pub storage: Storage,
-    /// True if a function changes it.
+    /// True if any function mutates it.
     pub changes: bool,
-    /// Computes the initial value.
+    /// The function that computes the initial value.
     pub(crate) initial: Function,
     is_defined: bool,
 }
 
-/// Something that a function refers to. The checks that need the whole program go through these.
+/// A reference to a variable, function, message or timer, recorded for the whole-program checks.
 #[derive(Clone, Debug)]
 pub struct Use {
     pub by: User,
@@ -59,7 +60,7 @@ pub struct Use {
     pub what: Used,
 }
 
-/// Where something is used: in a function, or in the initial value of a variable.
+/// The code that contains a reference: a function, or a variable's initializer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum User {
     Function(usize),
@@ -71,36 +72,37 @@ pub enum Used {
     /// A message is sent: its kind, and the number of fields.
     Message(Arc<str>, usize),
     Timer(Arc<str>),
-    /// A function is called, with so many arguments.
+    /// A function is called: its index, and the number of arguments.
     Call(usize, usize),
     Read(u16),
     Change(u16),
     /// The sender of a message is added to a variable.
     Answer(u16),
-    /// A promise reads `p.name`.
+    /// A property reads `p.name`.
     Attribute(String),
-    /// A function with which it is judged, or which makes a random choice.
+    /// A call of `decide`, `deliver` or `stamp`, which select the checked properties, or of
+    /// `choice`.
     Builtin(Builtin),
 }
 
-/// `len(votes) >= majority`: how many items a variable needs.
+/// A quorum threshold such as `len(votes) >= majority`: the number of items that a variable needs.
 #[derive(Clone, Debug)]
 pub struct Threshold {
     pub variable: u16,
     pub need: Expression,
-    /// True if one more is needed.
+    /// True if the count must exceed `need`, not just reach it.
     pub exceeds: bool,
 }
 
-/// A local variable. One that is out of scope has no name.
+/// A local variable. Its name is cleared when it goes out of scope.
 struct Local {
     name: String,
     at: Spot,
-    /// False if it only gets values: its name may be misspelt.
+    /// False if the variable is only assigned, which suggests a misspelling.
     is_read: bool,
 }
 
-/// What the parser found.
+/// The output of the parser.
 #[derive(Default)]
 pub struct Parsed {
     pub variables: Vec<Variable>,
@@ -114,28 +116,29 @@ pub struct Parsed {
 struct Parser<'a> {
     tokens: Vec<Placed<'a>>,
     next: usize,
-    /// How deep brackets and blocks are nested here.
+    /// The current nesting depth of brackets and blocks.
     nesting: u32,
-    /// The local variables of the present function.
+    /// The local variables of the current function.
     locals: Vec<Local>,
-    /// Names before this token may be new variables.
+    /// The index of the `=` token of the current assignment. Names before it may declare new
+    /// variables.
     equals: usize,
-    /// The tokens at which functions begin.
+    /// The indexes of the tokens at which functions start.
     starts: Vec<usize>,
-    /// What is being read.
+    /// The function or initializer being parsed.
     by: Option<User>,
     height: u32,
-    /// The places of variables and functions by name.
+    /// The indexes of variables and functions, by name.
     variables: BTreeMap<&'a str, usize>,
     functions: BTreeMap<&'a str, usize>,
-    /// Words of lines that could not be read. They cause no further mistakes.
+    /// Identifiers from lines with errors. They cause no follow-on errors.
     doubtful: BTreeSet<&'a str>,
-    /// True after a function whose lines are not indented: they cause no further mistakes.
+    /// True after a function with an unindented body, whose lines cause no follow-on errors.
     is_flat: bool,
     found: Parsed,
 }
 
-/// Parses a program. If there are mistakes, what else was found is incomplete.
+/// Parses a program. If there are errors, the rest of the output is incomplete.
 pub fn parse(source: &str) -> Parsed {
     let (tokens, mistakes) = tokens(source);
     let mut parser = Parser { tokens, ..Parser::default() };
@@ -148,7 +151,8 @@ pub fn parse(source: &str) -> Parsed {
 }
 
 impl<'a> Parser<'a> {
-    /// Finds the names of all variables and functions, so that they can be used before they are defined.
+    /// Collects the names of all variables and functions, so that they can be used before their
+    /// definition.
     fn declare(&mut self) {
         for (place, name) in GIVEN.into_iter().enumerate() {
             let storage = if place < 5 { Storage::Memory } else { Storage::Disk };
@@ -183,7 +187,7 @@ impl<'a> Parser<'a> {
         self.found.variables.push(Variable::new(name, at, storage));
     }
 
-    /// A variable or a function, at the top of the program.
+    /// Parses a top-level variable or function.
     fn definition(&mut self) {
         let start = self.next;
         self.locals.clear();
@@ -239,7 +243,7 @@ impl<'a> Parser<'a> {
         self.found.functions[place] = Function { name, at, parameters, locals, body, height };
     }
 
-    /// `balot = 1` would be a new variable of the function, which nobody reads.
+    /// Reports an unread local whose name resembles a process variable, as in `balot = 1`.
     fn refuse_misspelt(&mut self) {
         for local in self.locals.iter().filter(|local| !local.is_read) {
             if let Some(other) = similar(&local.name, self.variables.keys().copied()) {
@@ -254,7 +258,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// The name of a function and its parameters.
+    /// Parses a function's name and parameters.
     fn signature(&mut self) -> Read<&'a str> {
         let name = self.name("the name of the function", "函数名")?;
         let at = self.at();
@@ -283,7 +287,7 @@ impl<'a> Parser<'a> {
         Ok(name)
     }
 
-    /// `name = value`, `name: disk = value` or `name: setting = value`.
+    /// Parses `name = value`, `name: disk = value` or `name: setting = value`.
     fn definition_of_variable(&mut self, at: Spot) -> Read<()> {
         self.refuse_python(at)?;
         let name = self.name("a name or `def`", "名字或 `def`")?;
@@ -314,7 +318,7 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    /// `: disk` or `: setting`, or nothing.
+    /// Parses an optional `: disk` or `: setting`.
     fn storage(&mut self) -> Read<Storage> {
         let at = self.at();
         if !self.take(":") {
@@ -354,7 +358,7 @@ impl<'a> Parser<'a> {
         self.found.uses.extend(self.by.map(|by| Use { by, at, what }));
     }
 
-    /// Notes a mistake and goes to the end of the line.
+    /// Records an error and skips to the end of the line.
     fn give_up(&mut self, start: usize, why: Mistake) {
         self.found.mistakes.push(why);
         if self.found.mistakes.len() >= MOST_MISTAKES {
@@ -363,7 +367,7 @@ impl<'a> Parser<'a> {
         self.skip_line(start);
     }
 
-    /// Goes to the end of a line with a mistake. Its words cause no further ones.
+    /// Skips to the end of a line with an error, and poisons its identifiers.
     fn skip_line(&mut self, start: usize) {
         while !self.is_over() && self.token() != Token::End {
             self.next += 1;
@@ -389,7 +393,7 @@ impl<'a> Parser<'a> {
         self.tokens.get(self.next).map_or(Token::End, |(token, _)| *token)
     }
 
-    /// True if the next token is this sign or word.
+    /// True if the next token is the symbol or word `text`.
     fn is(&self, text: &str) -> bool {
         match self.token() {
             Token::Sign(sign) => sign == text,
@@ -398,7 +402,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Skips this sign or word. Returns false if it is not there.
+    /// Consumes the symbol or word `text`. Returns false if it is not next.
     fn take(&mut self, text: &str) -> bool {
         let is = self.is(text);
         self.next += usize::from(is);
@@ -409,7 +413,7 @@ impl<'a> Parser<'a> {
         if self.take(text) { Ok(()) } else { Err(why()) }
     }
 
-    /// The next word, which is called `what` if it is missing.
+    /// Parses an identifier. `what` and `chinese` describe it in the error if it is missing.
     fn name(&mut self, what: &str, chinese: &str) -> Read<&'a str> {
         let Token::Word(word) = self.token() else {
             return Err(mistake!(self.at(), "Here {what} is missing.", "这里缺少{chinese}。"));
@@ -425,7 +429,7 @@ impl<'a> Parser<'a> {
         Ok(word)
     }
 
-    /// Reads what is nested in something else.
+    /// Calls `read` one nesting level deeper, enforcing the nesting limit.
     fn nested<T>(&mut self, read: impl FnOnce(&mut Self) -> Read<T>) -> Read<T> {
         if self.nesting == MOST_NESTING {
             return Err(mistake!(
@@ -440,7 +444,7 @@ impl<'a> Parser<'a> {
         result
     }
 
-    /// An expression of these parts.
+    /// Builds an expression node, enforcing the height limit.
     fn node(&mut self, at: Spot, kind: Kind, parts: Vec<Expression>) -> Read<Expression> {
         let height = parts.iter().map(|part| part.height).max().unwrap_or(0) + 1;
         if height > MOST_HEIGHT {
@@ -462,7 +466,7 @@ impl Variable {
         Self { name, at, storage, changes: false, initial, is_defined: false }
     }
 
-    /// The initial value as it stands in the program, if it is a constant.
+    /// Returns the initial value if it is a literal constant.
     pub(crate) fn constant(&self) -> Option<Value> {
         match &self.initial.body.first()?.kind {
             Action::Return(Expression { kind: Kind::Constant(value), .. }) => Some(value.clone()),
@@ -471,7 +475,7 @@ impl Variable {
     }
 }
 
-/// True for the values that a control on the page can have.
+/// True if `value` is valid for a setting: a `u32` or boolean literal.
 fn is_number(value: &Expression) -> bool {
     match value.kind {
         Kind::Constant(Value::Int(number)) => u32::try_from(number).is_ok(),

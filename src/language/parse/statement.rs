@@ -1,4 +1,4 @@
-//! Blocks and statements.
+//! Parses blocks and statements.
 
 use super::hints::{FOREIGN, advice};
 use super::{GIVEN, Parser, Read, Used};
@@ -7,7 +7,7 @@ use crate::token::Token;
 use crate::tree::{Action, Block, Collection, Expression, Kind, Method, Operator, Statement};
 use crate::value::Value;
 
-/// The operators that change a variable.
+/// The augmented assignment operators.
 const UPDATES: [(&str, Operator); 6] = [
     ("+=", Operator::Plus),
     ("-=", Operator::Minus),
@@ -18,7 +18,7 @@ const UPDATES: [(&str, Operator); 6] = [
 ];
 
 impl<'a> Parser<'a> {
-    /// The head of a block, up to its colon. None if there is a mistake in it.
+    /// Parses a block's header up to its colon. Returns `None` after an error.
     pub(super) fn head<T>(
         &mut self,
         word: &str,
@@ -43,7 +43,7 @@ impl<'a> Parser<'a> {
         })
     }
 
-    /// What follows a head: a statement in the same line, or an indented block.
+    /// Parses the block after a header: a statement on the same line, or an indented block.
     pub(super) fn block(&mut self, word: &str, head: Spot, is_head_right: bool) -> Block {
         if self.token() != Token::End {
             return self.line(Self::simple).into_iter().collect();
@@ -58,7 +58,7 @@ impl<'a> Parser<'a> {
         Block::new()
     }
 
-    /// Tells that a block is not indented, and reads what may belong to it.
+    /// Reports an unindented block, and parses the lines that probably belong to it.
     fn refuse_flat(&mut self, word: &str, line: u32) {
         self.found.mistakes.push(mistake!(
             self.at(),
@@ -67,14 +67,15 @@ impl<'a> Parser<'a> {
         ));
         self.is_flat = word == "def";
         if !self.is_flat && self.has_flat_else() {
-            // After too many mistakes the parser is over before it gets there.
+            // After too many errors, the parser reaches the end before the `else`.
             while !self.is("elif") && !self.is("else") && !self.is_over() {
                 self.line(Self::statement);
             }
         }
     }
 
-    /// True if an `else` follows in the same column, so that the lines before it were meant to be a block.
+    /// True if an `else` follows at the same indentation, so that the lines before it were meant as
+    /// a block.
     fn has_flat_else(&self) -> bool {
         let (mut depth, mut is_first) = (0, true);
         for (token, _) in self.tokens.iter().skip(self.next) {
@@ -90,7 +91,7 @@ impl<'a> Parser<'a> {
         false
     }
 
-    /// An indented block.
+    /// Parses an indented block.
     pub(super) fn body(&mut self) -> Block {
         self.next += 1;
         let mut all = Block::new();
@@ -108,7 +109,7 @@ impl<'a> Parser<'a> {
         all
     }
 
-    /// Reads the block below a line that was given up, for its mistakes.
+    /// Parses the block under a line with an error, only to report further errors.
     pub(super) fn skip_body(&mut self) {
         self.next += 1;
         if self.token() == Token::Indent {
@@ -116,7 +117,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// A line. None if there is a mistake in it.
+    /// Parses one line. Returns `None` after an error.
     fn line(&mut self, read: impl FnOnce(&mut Self) -> Read<Statement>) -> Option<Statement> {
         let start = self.next;
         match read(self) {
@@ -148,7 +149,7 @@ impl<'a> Parser<'a> {
         Ok(Statement { at, kind })
     }
 
-    /// `if`, with all its `elif` and its `else`.
+    /// Parses an `if` with its `elif` and `else` branches.
     fn branches(&mut self) -> Action {
         let (mut branches, mut word) = (Vec::new(), "if");
         while self.is(word) {
@@ -189,7 +190,7 @@ impl<'a> Parser<'a> {
         head.map_or(Action::Pass, |(variables, items)| Action::For(variables, items, body))
     }
 
-    /// A statement without a block, up to the end of its line.
+    /// Parses a simple statement, up to the end of its line.
     fn simple(&mut self) -> Read<Statement> {
         let at = self.at();
         self.refuse_python(at)?;
@@ -216,11 +217,11 @@ impl<'a> Parser<'a> {
         Ok(Statement { at, kind })
     }
 
-    /// An assignment, an update, or an expression by itself.
+    /// Parses an assignment, an augmented assignment or an expression statement.
     fn assignment(&mut self) -> Read<Action> {
         let start = self.next;
         if let Some(equals) = self.find_equals() {
-            // First the right side: `count = count + 1` needs a count.
+            // Parse the right side first, so that `count = count + 1` requires an existing `count`.
             self.next = equals + 1;
             self.refuse_second_equals()?;
             let value = self.tuple()?;
@@ -246,7 +247,7 @@ impl<'a> Parser<'a> {
         Ok(Action::Update(place, *operator, self.tuple()?))
     }
 
-    /// Refuses a line such as `count + 1`, of which nothing comes.
+    /// Rejects an expression statement without effect, such as `count + 1`.
     fn check_effect(&self, value: &Expression) -> Read<()> {
         let at = value.at;
         match value.kind {
@@ -254,7 +255,7 @@ impl<'a> Parser<'a> {
             Kind::Call(_) | Kind::Builtin(_) | Kind::Method(_) | Kind::Send(_) | Kind::Choice => {
                 Ok(())
             }
-            // The call of a function that could not be read.
+            // A placeholder for the call of a function whose definition had an error.
             Kind::Constant(Value::None) => Ok(()),
             Kind::Operation(Operator::Equal) => Err(mistake!(
                 at,
@@ -294,7 +295,7 @@ impl<'a> Parser<'a> {
         ))
     }
 
-    /// The `=` of this line, outside of brackets.
+    /// Returns the index of this line's `=` token outside brackets.
     fn find_equals(&self) -> Option<usize> {
         let mut depth = 0;
         let rest = self.tokens[self.next.min(self.tokens.len())..].iter();
@@ -305,7 +306,7 @@ impl<'a> Parser<'a> {
         place.map(|place| self.next + place).filter(|place| self.tokens[*place].0 != Token::End)
     }
 
-    /// `heard = heard.add(p)` would make `heard` None.
+    /// Rejects `heard = heard.add(p)`, which would set `heard` to None.
     fn refuse_changed_in_place(&self, value: &Expression) -> Read<()> {
         if !matches!(
             value.kind,
@@ -320,7 +321,7 @@ impl<'a> Parser<'a> {
         ))
     }
 
-    /// Checks that this can be assigned to, and notes which variables of the process change.
+    /// Checks that `target` can be assigned to, and records which process variables it writes.
     fn check_place(&mut self, place: &Expression) -> Read<()> {
         if let Kind::Collection(Collection::Tuple) = place.kind {
             return place.parts.iter().try_for_each(|part| self.check_place(part));
@@ -336,7 +337,7 @@ impl<'a> Parser<'a> {
                 "A part of a list cannot be replaced at once. Put it together anew: `log = log[:2] + entries`.",
                 "不能一次替换列表的一段。请重新拼接：`log = log[:2] + entries`。"
             )),
-            // A name from a line with a mistake.
+            // A placeholder for a name from a line with an error.
             None if !self.doubtful.is_empty() => Ok(()),
             None => Err(mistake!(
                 place.at,
@@ -346,7 +347,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Notes that a variable of the process changes.
+    /// Records a write to a process variable. Predefined variables are read-only.
     pub(super) fn change(&mut self, variable: u16, at: Spot) -> Read<()> {
         let place = usize::from(variable);
         match GIVEN.get(place).copied() {
@@ -371,7 +372,7 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    /// The end of a line.
+    /// Consumes the end of a line.
     pub(super) fn end(&mut self) -> Read<()> {
         let at = self.at();
         Err(match self.token() {
@@ -397,10 +398,10 @@ impl<'a> Parser<'a> {
         })
     }
 
-    /// Refuses a statement of Python that the language does not have.
+    /// Rejects a Python statement that this language does not support.
     pub(super) fn refuse_python(&self, at: Spot) -> Read<()> {
         let Token::Word(word) = self.token() else { return Ok(()) };
-        // A variable may have such a name if Python allows it.
+        // The word may still name a variable, unless Python reserves it.
         let is_variable = self.tokens.get(self.next + 1).is_some_and(|(token, _)| {
             matches!(token, Token::Sign("=" | ":" | "+=" | "-=" | "." | "["))
         });

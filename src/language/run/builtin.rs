@@ -1,4 +1,4 @@
-//! The functions that every program can call.
+//! The built-in functions.
 
 use super::operation::number;
 use super::{Effect, MEMORY, Machine, Run, Stop};
@@ -8,7 +8,7 @@ use crate::tree::{Builtin, Collection, Expression, Operator};
 use crate::value::{Items, Measure, Value};
 use std::sync::Arc;
 
-/// The longest duration of a timer, in milliseconds.
+/// The maximum duration of a timer, in milliseconds.
 const LONGEST: i64 = 1_000_000;
 
 impl Machine<'_> {
@@ -16,7 +16,7 @@ impl Machine<'_> {
         let first = all.first().unwrap_or(&Value::None);
         match builtin {
             Builtin::Len => {
-                // The characters of a text are counted one by one.
+                // Counting the characters of a string takes linear time.
                 let is_text = matches!(first, Value::Text(_));
                 self.spend(if is_text { first.size().values } else { 0 }, at)?;
                 length(first, at)
@@ -97,13 +97,15 @@ impl Machine<'_> {
                 .into());
             }
         };
-        // A loop over more does not come to an end within a step.
+        // A range too large for memory exhausts the operation budget, so it is reported as taking
+        // too long.
         let length = u32::try_from(to.saturating_sub(from).max(0)).unwrap_or(u32::MAX);
         self.spend(if length < MEMORY { length } else { u32::MAX }, at)?;
         self.collect(Collection::List, (from..to).map(Value::Int).collect(), at)
     }
 
-    /// One of the items, at random. The step is repeated once the choice has fallen.
+    /// Implements `choice`. Without a recorded choice, the step stops and is rerun once there is
+    /// one.
     fn choose(&mut self, all: &Value, at: Spot) -> Run<Value> {
         let items = self.items_of(all, at)?;
         let Some(first) = items.first() else {

@@ -1,4 +1,4 @@
-//! Variables and their parts: reading, assigning, and methods that change a value in its place.
+//! Subscripts, assignments and method calls.
 
 use super::{Machine, Run, unset};
 use crate::mistake::{Spot, mistake};
@@ -7,7 +7,7 @@ use crate::value::{Measure, Value, find};
 use std::sync::Arc;
 
 impl Machine<'_> {
-    /// Assigns to a variable, a part of one, or several at once.
+    /// Assigns to a variable, a subscript or a tuple of targets.
     pub(super) fn assign(&mut self, to: &Expression, value: Value) -> Run<()> {
         match &to.kind {
             Kind::Local(place) => {
@@ -22,7 +22,7 @@ impl Machine<'_> {
         self.store(variable, &path, value, to.at)
     }
 
-    /// `place += value`
+    /// Executes `target += value` and the other augmented assignments.
     pub(super) fn update(
         &mut self,
         to: &Expression,
@@ -47,7 +47,7 @@ impl Machine<'_> {
         self.store(variable, &path, new, at)
     }
 
-    /// The variable of a place, and the keys that lead to its part.
+    /// Returns the variable of an assignment target, and its evaluated subscripts.
     fn locate<'e>(&mut self, to: &'e Expression) -> Run<(&'e Kind, Vec<Value>)> {
         let Some((variable, path)) = to.place() else { return Err(unset(to.at)) };
         let path = path.into_iter().map(|key| self.value(key)).collect::<Run<Vec<_>>>()?;
@@ -81,7 +81,7 @@ impl Machine<'_> {
         names.iter().zip(items.iter()).try_for_each(|(name, item)| self.assign(name, item.clone()))
     }
 
-    /// Changes a variable, or the part of it to which `path` leads.
+    /// Mutates a variable, or the element of it at `path`.
     fn modify<R>(
         &mut self,
         variable: &Kind,
@@ -101,7 +101,8 @@ impl Machine<'_> {
         let before = value.size();
         let result = part(value, path, at, change)?;
         let after = value.size();
-        // Collections are copied before they change if somebody else has them. The price must not depend on that.
+        // Collections are copied on write if they are shared. The cost must not depend on whether
+        // they are.
         self.spend(1 + before.values.max(after.values) / 8, at)?;
         match place {
             Ok(place) => {
@@ -126,7 +127,7 @@ impl Machine<'_> {
         self.modify(variable, &path, at, |value| change(value, method, &arguments, at))
     }
 
-    /// What a method answers that changes nothing.
+    /// Calls a non-mutating method.
     fn ask(&mut self, value: &Value, method: Method, arguments: &[Value], at: Spot) -> Run<Value> {
         if method.changes() {
             return Err(mistake!(
@@ -162,7 +163,7 @@ impl Machine<'_> {
     }
 }
 
-/// Changes the part of a value to which `path` leads.
+/// Mutates the element of `value` at `path`.
 fn part<R>(
     value: &mut Value,
     path: &[Value],
@@ -225,7 +226,7 @@ fn no_entry(key: &Value, at: Spot) -> super::Stop {
     .into()
 }
 
-/// The place of an item. Negative ones count from the end.
+/// Converts a key to a list index. Negative keys count from the end.
 fn index(length: usize, key: &Value, at: Spot) -> Run<usize> {
     let Value::Int(key) = key else {
         return Err(mistake!(
@@ -282,7 +283,7 @@ pub(super) fn item(value: &Value, key: &Value, at: Spot) -> Run<Value> {
     }
 }
 
-/// Changes a value in its place.
+/// Calls a mutating method.
 fn change(value: &mut Value, method: Method, arguments: &[Value], at: Spot) -> Run<Value> {
     match (&mut *value, method, arguments) {
         (Value::List(items), Method::Append, [item]) => {
@@ -328,7 +329,7 @@ fn absent(item: &Value, at: Spot) -> super::Stop {
     .into()
 }
 
-/// What is said of a method that does not fit the value.
+/// Returns the error for a method that the value's type does not have.
 fn impossible(value: &Value, method: Method, at: Spot) -> super::Stop {
     let name = Method::ALL.iter().find(|(_, known, ..)| *known == method).map_or("", |one| one.0);
     match (value, method) {

@@ -1,4 +1,4 @@
-//! The interpreter: runs a function within a budget of steps and memory.
+//! The interpreter: runs a function within a budget of operations and memory.
 
 mod builtin;
 mod change;
@@ -12,68 +12,75 @@ use crate::value::{Items, Measure, Size, Value};
 use std::cell::Cell;
 use std::sync::Arc;
 
-/// What a process can do in a step: each expression, each item that is built, copied or compared counts. Programs of
-/// courses take some hundred; a runaway loop ends within some milliseconds.
+/// The maximum number of operations in one step of a process. Each expression counts, as does each
+/// item that is built, copied or compared. Typical course programs need a few hundred, and a
+/// runaway loop is stopped within milliseconds.
 pub const STEPS: u32 = 1_000_000;
 
-/// The maximum size of a value, and of all variables of a process together. Each value counts, and a text by its length.
+/// The maximum size of one value, and of all variables of a process together. Each contained value
+/// counts, and strings count by length.
 pub const MEMORY: u32 = 50_000;
 
-/// How deep collections are nested at most.
+/// The maximum nesting depth of collections.
 const DEPTH: u32 = 30;
 
-/// The maximum height of nested calls, which bounds the stack. A function of some lines can call itself 50 times.
+/// The maximum total height of nested calls, which bounds the native stack. A short function can
+/// recurse 50 times.
 const HEIGHT: u32 = 500;
 
-/// What each effect costs, so that a step has 10,000 at most.
+/// The cost of an effect, in operations. It limits a step to 10,000 effects.
 const EFFECT: u32 = 100;
 
 thread_local! {
     static OPERATIONS: Cell<u64> = const { Cell::new(0) };
 }
 
-/// Returns the number of operations that programs have executed in this thread, in the unit of [`STEPS`].
+/// Returns the number of operations that programs have executed in this thread, in the unit of
+/// [`MAX_OPERATIONS`].
 ///
-/// The difference between two calls measures the cost of a search, and is the same on every machine.
+/// The difference between two calls measures the cost of a search, and is the same on every
+/// machine.
 pub fn operations() -> u64 {
     OPERATIONS.get()
 }
 
-/// What a process does to the world.
+/// An externally visible action of a process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Effect {
     Send {
         to: u32,
         message: Message,
     },
-    /// Sets a timer, in place of a pending one of the same name. It runs out after `from` to `to` milliseconds.
+    /// Sets a timer that expires after `from` to `to` milliseconds. It replaces a pending timer of
+    /// the same name.
     SetTimer {
         name: Arc<str>,
         from: u32,
         to: u32,
     },
     CancelTimer(Arc<str>),
-    /// Writes the variables in stable storage, together.
+    /// Atomically writes the variables in stable storage.
     Persist(Vec<Value>),
     Propose(u32),
-    /// It decides for the first time, or against its own decision.
+    /// The process decides for the first time, or contradicts its earlier decision.
     Decide(u32),
-    /// Delivers a message of a broadcast to the application.
+    /// Delivers a broadcast message to the application.
     Deliver(Value),
-    /// The timestamp of a logical clock for this event.
+    /// A logical-clock timestamp for this event.
     Stamp(u32),
-    /// It ignored the stimulus, for this reason.
+    /// The process ignored the stimulus, for the given reason.
     Ignore(Arc<str>),
     Log(Arc<str>),
-    /// One of so many options is to be chosen at random; [`Stimulus::Chosen`](crate::Stimulus::Chosen) brings it.
+    /// Requests a random choice among the given number of options.
+    /// [`Stimulus::Chosen`](crate::Stimulus::Chosen) delivers the result.
     Choose(u32),
 }
 
-/// Why a function does not go on.
+/// The reason why evaluation stopped early.
 #[derive(Debug)]
 pub enum Stop {
     Mistake(Box<Mistake>),
-    /// A random choice among so many options has to fall first.
+    /// A random choice among the given number of options must be made first.
     Choice(u32),
 }
 
@@ -88,18 +95,18 @@ impl From<Mistake> for Stop {
 pub struct Machine<'a> {
     program: &'a Program,
     variables: &'a mut [Value],
-    /// The random choices of this step that have fallen.
+    /// The random choices already made for this step and not yet consumed.
     choices: &'a [u32],
-    /// False in promises and initial values, which have no effects.
+    /// False in properties and initializers, which must not have effects.
     can_act: bool,
     pub effects: Vec<Effect>,
     /// The line that caused each effect.
     pub effect_lines: Vec<u32>,
-    /// The last line that was reached in the present function.
+    /// The last line reached in the current function.
     pub line: u32,
-    /// True if stable storage is older than its variables.
+    /// True if `disk` variables have changed since they were last persisted.
     is_unwritten: bool,
-    /// The local variables of all functions that run, and where those of the present one begin.
+    /// The stack of local variables. Those of the current function start at `base`.
     locals: Vec<Option<Value>>,
     base: usize,
     height: u32,
@@ -109,7 +116,7 @@ pub struct Machine<'a> {
 }
 
 impl<'a> Machine<'a> {
-    /// Runs functions that react.
+    /// Creates an interpreter for handlers, which may have effects.
     pub fn reacting(program: &'a Program, variables: &'a mut [Value], choices: &'a [u32]) -> Self {
         let memory =
             variables.iter().fold(0, |sum: u32, one| sum.saturating_add(one.size().values));
@@ -130,12 +137,12 @@ impl<'a> Machine<'a> {
         }
     }
 
-    /// Computes values, without effects.
+    /// Creates an interpreter for properties and initializers, which may not have effects.
     pub fn asking(program: &'a Program, variables: &'a mut [Value]) -> Self {
         Self { can_act: false, ..Self::reacting(program, variables, &[]) }
     }
 
-    /// Gives a variable its initial value, unless it is `set` otherwise.
+    /// Sets a variable to `set`, or else to the result of its initializer.
     pub fn initialize(&mut self, place: usize, set: Option<Value>, initial: &Function) -> Run<()> {
         let value = match set {
             Some(value) => value,
@@ -146,13 +153,13 @@ impl<'a> Machine<'a> {
         Ok(())
     }
 
-    /// Counts the memory of the process when the size of a variable changes.
+    /// Updates and checks the process's memory use when a variable changes size.
     fn hold(&mut self, before: Size, after: Size, at: Spot) -> Run<()> {
         self.memory = self.memory.saturating_sub(before.values).saturating_add(after.values);
         self.fits(Size { values: self.memory, depth: after.depth }, at)
     }
 
-    /// Writes what changed in stable storage, before anything leaves the process that may depend on it.
+    /// Persists changed `disk` variables. Called before any output that may depend on them.
     pub fn persist(&mut self) {
         if std::mem::take(&mut self.is_unwritten) {
             let disk = self.program.disk.iter().map(|place| self.variables[*place].clone());
@@ -161,7 +168,7 @@ impl<'a> Machine<'a> {
         }
     }
 
-    /// Adds the operations of this machine to [`operations`].
+    /// Adds this interpreter's operation count to [`operations`].
     pub fn count_operations(&self) {
         OPERATIONS.set(OPERATIONS.get() + u64::from(STEPS - self.steps));
     }
@@ -179,7 +186,7 @@ impl<'a> Machine<'a> {
         Ok(())
     }
 
-    /// Refuses a value that is too large to be kept.
+    /// Fails if `size` exceeds the memory or nesting limit.
     fn fits(&self, size: Size, at: Spot) -> Run<()> {
         if size.values > MEMORY {
             return Err(mistake!(
@@ -200,7 +207,7 @@ impl<'a> Machine<'a> {
         Ok(())
     }
 
-    /// Calls a function. The number of arguments was checked when the program was read.
+    /// Calls a function. The argument count was checked at compile time.
     pub fn call(&mut self, function: &Function, arguments: Vec<Value>) -> Run<Value> {
         let height = self.height + function.height + 2;
         if height > HEIGHT {
@@ -222,7 +229,7 @@ impl<'a> Machine<'a> {
         Ok(value.unwrap_or(Value::None))
     }
 
-    /// Runs statements. Returns a value if one of them returns from the function.
+    /// Executes a block. Returns a value if it reaches a `return`.
     fn block(&mut self, block: &Block) -> Run<Option<Value>> {
         for statement in block {
             if let Some(value) = self.statement(statement)? {
@@ -292,7 +299,7 @@ impl<'a> Machine<'a> {
         Err(mistake!(condition.at, "{text}", "{text}").into())
     }
 
-    /// The items of a value, for a loop.
+    /// Evaluates an expression to the items that a loop iterates over.
     fn items(&mut self, it: &Expression) -> Run<Arc<Items<Value>>> {
         let value = self.value(it)?;
         self.items_of(&value, it.at)
@@ -316,7 +323,8 @@ impl<'a> Machine<'a> {
         all.iter().map(|one| self.value(one)).collect()
     }
 
-    /// Evaluates an expression. What is frequent stands here, the rest in [`Self::compute`].
+    /// Evaluates an expression. The common cases are here, and the rest in
+    /// [`Self::evaluate_compound`].
     pub fn value(&mut self, it: &Expression) -> Run<Value> {
         self.spend(1, it.at)?;
         match &it.kind {
@@ -383,7 +391,7 @@ impl<'a> Machine<'a> {
         }
     }
 
-    /// `a < b <= c`: each value is computed once, and none after the first comparison that fails.
+    /// Evaluates `a < b <= c`: each operand once, stopping at the first false comparison.
     fn compare(&mut self, operators: &[Operator], parts: &[Expression]) -> Run<Value> {
         let mut left = self.value(&parts[0])?;
         for (operator, part) in operators.iter().zip(&parts[1..]) {
@@ -396,7 +404,7 @@ impl<'a> Machine<'a> {
         Ok(Value::Bool(true))
     }
 
-    /// The elements of a comprehension.
+    /// Evaluates the elements of a comprehension.
     fn comprehend(&mut self, parts: &[Expression]) -> Run<Vec<Value>> {
         let [element, variables, items, condition] = parts else { return Ok(Vec::new()) };
         let mut all = Vec::new();
@@ -409,7 +417,7 @@ impl<'a> Machine<'a> {
         Ok(all)
     }
 
-    /// Notes an effect.
+    /// Emits an effect, or fails where effects are not allowed.
     fn act(&mut self, effect: Effect, at: Spot) -> Run<Value> {
         if !self.can_act {
             return Err(mistake!(
@@ -425,7 +433,7 @@ impl<'a> Machine<'a> {
         Ok(Value::None)
     }
 
-    /// Keeps a proposal or a decision in stable storage, and announces it. The same value again is no news.
+    /// Persists a proposal or decision and emits it. Repeating the same value has no effect.
     fn settle(&mut self, value: u32, is_decision: bool, at: Spot) -> Run<Value> {
         let place = if is_decision { DECIDED } else { PROPOSED };
         let value_there = Value::Int(value.into());

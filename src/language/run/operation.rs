@@ -1,4 +1,4 @@
-//! Operators, slices, and how collections and texts are put together.
+//! Operators, slices, f-strings and collection construction.
 
 use super::{MEMORY, Machine, Run, Stop};
 use crate::mistake::{Spot, mistake};
@@ -50,7 +50,7 @@ impl Machine<'_> {
         }
     }
 
-    /// Operators between two values of which one is no number.
+    /// Applies an operator to operands of which at least one is not a number.
     fn combine(&mut self, operator: Operator, left: Value, right: Value, at: Spot) -> Run<Value> {
         use Operator::{
             Intersection, Less, LessOrEqual, Minus, More, MoreOrEqual, Plus, Times, Union,
@@ -118,20 +118,20 @@ impl Machine<'_> {
         }
     }
 
-    /// An f-string.
+    /// Evaluates an f-string.
     pub(super) fn text(&mut self, pieces: &[Expression], at: Spot) -> Run<Value> {
         let mut text = String::new();
         for piece in pieces {
             let value = self.value(piece)?;
             self.spend(value.size().values, at)?;
-            // Writing to a text cannot fail.
+            // Writing to a `String` cannot fail.
             let _ = write!(text, "{value}");
             self.fits(Size { values: text_size(text.len()), depth: 0 }, at)?;
         }
         Ok(Value::text(&text))
     }
 
-    /// A collection of these items. Those of a dict are pairs.
+    /// Builds a collection from `items`. The items of a dict are pairs.
     pub(super) fn collect(&mut self, kind: Collection, items: Vec<Value>, at: Spot) -> Run<Value> {
         self.spend(items.len() as u32, at)?;
         let value = match kind {
@@ -157,7 +157,7 @@ impl Machine<'_> {
     }
 }
 
-/// A value as a number, if it counts as one.
+/// Converts an integer or boolean to a number.
 pub(super) fn number(value: &Value) -> Option<i64> {
     match value {
         Value::Int(number) => Some(*number),
@@ -166,7 +166,7 @@ pub(super) fn number(value: &Value) -> Option<i64> {
     }
 }
 
-/// The items of one set that are in the other, or those that are not.
+/// Returns the intersection of `a` and `b` if `are_inside` is true, and otherwise their difference.
 fn common(a: &Items<Value>, b: &Items<Value>, are_inside: bool) -> Value {
     let is_kept = |item: &&Value| b.binary_search(item).is_ok() == are_inside;
     Value::set(a.iter().filter(is_kept).cloned().collect())
@@ -176,7 +176,7 @@ fn is_within(a: &Arc<Items<Value>>, b: &Arc<Items<Value>>) -> bool {
     a.iter().all(|item| b.binary_search(item).is_ok())
 }
 
-/// A bound of a slice, as Python reads it: negative ones count from the end, and none is out of range.
+/// Resolves a slice bound as Python does: negative bounds count from the end, and all are clamped.
 fn bound(value: &Value, default: usize, length: usize, at: Spot) -> Run<usize> {
     match value {
         Value::None => Ok(default),
@@ -232,7 +232,7 @@ pub(super) fn calculate(operator: Operator, left: i64, right: i64, at: Spot) -> 
     }
 }
 
-/// What is said of two values that do not go together.
+/// Returns the error for operand types that an operator does not support.
 fn impossible(left: &Value, right: &Value, at: Spot) -> Stop {
     match (left, right) {
         (Value::None, _) | (_, Value::None) => mistake!(

@@ -1,4 +1,4 @@
-//! Whatever somebody types, reading and running it ends, within its budget and without a panic.
+//! Fuzz tests: compiling and running any input terminates within its budget and without a panic.
 
 use crate::world::{body, told};
 use bivalent_language::{EXAMPLES, MEMORY, Message, Process, Program, Stimulus, Value, read};
@@ -9,13 +9,13 @@ use proptest::sample::{Index, select};
 use proptest::test_runner::RngSeed;
 use std::sync::Arc;
 
-/// What programs are made of.
+/// Source fragments from which random programs are built.
 const PIECES: &str = "\n¦\n    ¦\n        ¦\t¦ ¦(¦)¦[¦]¦{¦}¦,¦:¦.¦=¦==¦+=¦-¦*¦//¦%¦|¦<¦\"¦'¦f\"{¦}\"¦#¦def on_x(a):¦def f():¦\
     if ¦elif ¦else:¦for x in ¦ in ¦ if ¦ else ¦ and ¦ not ¦return ¦pass¦assert ¦x¦y¦votes¦f()¦f(x)¦me¦others¦\
     range(¦send(others, \"x\", 1)¦set_timer(\"x\", 1)¦choice(others)¦x = [x, x]¦x = x + x¦x.append(x)¦x[0]¦\
     x[1:]¦0¦1¦9999999999¦None¦True¦é¦：¦“¦\u{3000}¦\u{feff}¦\r\n";
 
-/// The size of a value, counted without the language's own counters.
+/// Computes a value's size independently of the interpreter's own accounting.
 fn size(value: &Value) -> u32 {
     match value {
         Value::Text(text) => 1 + text.len() as u32 / 16,
@@ -29,7 +29,7 @@ fn size(value: &Value) -> u32 {
     }
 }
 
-/// Everything that can happen to a process of this program.
+/// Returns one stimulus for each of the program's handlers, and a random choice.
 fn stimuli(program: &Program, value: &Value) -> Vec<Stimulus> {
     let mut all = vec![Stimulus::Start, Stimulus::Chosen(1)];
     for handler in &program.messages {
@@ -41,7 +41,8 @@ fn stimuli(program: &Program, value: &Value) -> Vec<Stimulus> {
     all
 }
 
-/// Reads a program and, if it has no mistakes, lets everything happen to a process three times.
+/// Compiles a program and, if it is valid, feeds a process every stimulus with three different
+/// values.
 fn survives(source: &str) {
     let program = match read(source) {
         Ok(program) => program,
@@ -71,7 +72,7 @@ fn survives(source: &str) {
     }
 }
 
-/// A program with a piece cut out and another put in.
+/// Generates an example with a random span replaced by random fragments.
 fn damaged() -> impl Strategy<Value = String> {
     let piece = vec(any_of(PIECES), 0..3).prop_map(|pieces| pieces.concat());
     let example = select(&EXAMPLES[..]).prop_map(|one| one.source(Language::English));
@@ -84,24 +85,24 @@ fn damaged() -> impl Strategy<Value = String> {
     })
 }
 
-/// Parts of the examples, in any order.
+/// Generates a random sequence of parts of the examples, split at `between`.
 fn spliced(between: &'static str, most: usize) -> impl Strategy<Value = String> {
     let all = EXAMPLES.map(|one| one.source(Language::English)).join(between);
     let parts: Vec<String> = all.split(between).map(str::to_owned).collect();
     vec(select(parts), 0..most).prop_map(move |parts| parts.join(between))
 }
 
-/// Values of all types.
+/// Leaf expressions of all types.
 const LEAVES: &str = "x¦y¦votes¦me¦others¦1¦-3¦9223372036854775807¦\"ab\"¦None¦True¦[]¦{}¦set()¦(1, 2)¦[x, y]¦range(3)¦\
     f\"{x}\"";
 
-/// What can be done with them.
+/// Expression templates with the operands `A` and `B`.
 const EXPRESSIONS: &str = "(A + B)¦(A - B)¦(A * B)¦(A // B)¦(A % B)¦(A | B)¦(A & B)¦(A < B)¦(A == B)¦(A in B)¦(A and B)¦(not A)¦\
     (-A)¦(A < B <= A)¦A[B]¦A[B:]¦A[:B]¦(A, B)¦[A, B]¦{A, B}¦{A: B}¦[A for y in B if A]¦{y: A for y in B}¦\
     (A if B else B)¦len(A)¦min(A, B)¦max(A)¦sum(A)¦any(A)¦sorted(A)¦list(A)¦set(A)¦range(A)¦choice(A)¦\
     A.get(B)¦A.items()¦A.count(B)¦f(A)";
 
-/// Statements with two values.
+/// Statement templates with the operands `A` and `B`.
 const STATEMENTS: &str = "x = A¦y = A¦x += A¦x *= A¦votes[A] = B¦x[A] = B¦x, y = A¦x.append(A)¦x.add(A)¦x.pop(A)¦x.remove(A)¦\
     if A: x = B¦for y in A: x = B¦for y in A: x = [x, y]¦send(A, \"ask\", B)¦set_timer(\"look\", A, B)¦\
     decide(A)¦stamp(A)¦log(A)¦assert A, B¦return A";
@@ -110,12 +111,12 @@ fn any_of(all: &'static str) -> impl Strategy<Value = &'static str> {
     select(all.split('¦').collect::<Vec<_>>())
 }
 
-/// Puts two values into a form.
+/// Substitutes two operands into a template.
 fn fill((form, a, b): (&str, String, String)) -> String {
     form.replace('B', "\u{1}").replace('A', &a).replace('\u{1}', &b)
 }
 
-/// Values of any types, which mostly do not fit.
+/// Generates expressions, most of which are ill-typed.
 fn expression() -> impl Strategy<Value = String> {
     any_of(LEAVES).prop_map(str::to_owned).prop_recursive(3, 12, 2, |inner| {
         (any_of(EXPRESSIONS), inner.clone(), inner).prop_map(fill)

@@ -1,4 +1,4 @@
-//! Programs mean what they mean in Python.
+//! Tests that programs have Python's semantics, except that values are never aliased.
 
 use crate::world::body;
 

@@ -1,12 +1,12 @@
-//! What beginners write, and what they are told: where, and in words that help.
+//! Tests the locations and messages of diagnostics for typical beginners' errors.
 
 use crate::world::{body, mistakes, told};
 use bivalent_wire::words::{Explain, Language};
 
-/// Lines of a function. They begin in line 2, and in column 5.
+/// Function bodies with their expected diagnostics. Each starts at line 2, column 5.
 const LINES: &[(&str, &str)] = &[];
 
-/// Whole programs.
+/// Whole programs with their expected diagnostics.
 const PROGRAMS: &[(&str, &str)] = &[];
 
 #[test]

@@ -1,4 +1,4 @@
-//! The programs that come with the language do what they say.
+//! Tests that the built-in examples are correct and that their exercises are not.
 
 use crate::world::{World, exercise, source};
 use bivalent_language::{EXAMPLES, Process, Quorum, Stimulus};
@@ -98,12 +98,13 @@ fn messages_are_delivered_in_one_order() {
     }
 }
 
-/// True if Raft commits one log, with a crash after every few messages. Counts committed entries.
+/// True if all Raft servers commit the same log under frequent crashes. Adds the number of
+/// committed entries to `committed`.
 fn commits_one_log(source: &str, committed: &mut usize) -> bool {
     (0..200).all(|seed| {
         let mut raft = World::new(source, 3, seed);
         let is_right = (0..60).all(|value| {
-            // In every other run somebody crashes all the time.
+            // Odd seeds crash a process after every few steps.
             raft.storm(if seed % 2 == 0 { value % 3 / 2 } else { 1 });
             raft.run(if seed % 2 == 0 { 10 } else { 0 });
             raft.react(value % 3, Stimulus::Input("command".into(), Some(value)));

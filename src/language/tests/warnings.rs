@@ -1,4 +1,4 @@
-//! Warnings about properties that check nothing.
+//! Tests the warnings about properties that check nothing.
 
 use bivalent_language::{EXAMPLES, read};
 use bivalent_wire::words::Language;

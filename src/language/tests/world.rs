@@ -1,4 +1,4 @@
-//! A small world for programs, and what they are told.
+//! Test helpers: a minimal simulator for programs, and formatted diagnostics.
 
 use bivalent_language::{
     EXAMPLES, Effect, Example, Message, Mistake, Process, Stimulus, Value, read,
@@ -11,17 +11,18 @@ pub fn example(name: &str) -> Example {
     EXAMPLES.into_iter().find(|example| example.name == name).expect("an example")
 }
 
-/// One of the programs that come with the language.
+/// Returns the source of a built-in example.
 pub fn source(name: &str) -> String {
     example(name).source(Language::English)
 }
 
-/// The same with one idea missing.
+/// Returns the exercise version of a built-in example.
 pub fn exercise(name: &str) -> String {
     example(name).exercise(Language::English).expect("an exercise")
 }
 
-/// The mistakes of a program, or else that of its process when it starts and receives `ask` with 5 from p1.
+/// Returns a program's compile errors, or else its runtime error when it starts and receives `ask`
+/// with 5 from p1.
 pub fn mistakes(source: &str) -> Vec<Mistake> {
     let program = match read(source) {
         Ok(program) => program,
@@ -34,7 +35,7 @@ pub fn mistakes(source: &str) -> Vec<Mistake> {
     process.failure().cloned().into_iter().collect()
 }
 
-/// The same as text, a line for each.
+/// Formats a program's diagnostics, one per line.
 pub fn told(source: &str) -> String {
     let lines = mistakes(source).into_iter().map(|mistake| {
         format!("{}:{} {}", mistake.at.line, mistake.at.column, mistake.sentence(Language::English))
@@ -42,7 +43,7 @@ pub fn told(source: &str) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// The same of a function with these lines, which begin in line 2.
+/// Formats the diagnostics of a handler whose body is `lines`, starting at line 2.
 pub fn body(lines: &str) -> String {
     let lines = lines.replace('\n', "\n    ");
     told(&format!(
@@ -50,19 +51,19 @@ pub fn body(lines: &str) -> String {
     ))
 }
 
-/// Processes in a network that delivers messages in any order and loses some.
+/// Processes on a network that reorders and loses messages.
 pub struct World {
     pub processes: Vec<Process>,
     disks: Vec<Vec<Value>>,
     mail: Vec<(u32, u32, Message)>,
     timers: BTreeMap<(u32, Arc<str>), u32>,
     pub decisions: Vec<u32>,
-    /// What each process delivered.
+    /// The values that each process has delivered.
     pub delivered: Vec<Vec<Value>>,
-    /// The timestamps of receipts, with those of their sends.
+    /// The send and receive timestamps of each received message.
     stamps: Vec<(u32, u32)>,
     dice: u64,
-    /// One message in so many is lost.
+    /// One in `loss` messages is lost.
     pub loss: usize,
 }
 
@@ -127,7 +128,7 @@ impl World {
         }
     }
 
-    /// Delivers messages. A timer runs out when none is left, and sometimes earlier.
+    /// Runs `steps` steps. A timer fires when no message is in flight, and sometimes earlier.
     pub fn run(&mut self, steps: u32) {
         for _ in 0..steps {
             if !self.mail.is_empty() && (self.timers.is_empty() || self.draw(10) > 0) {
@@ -144,7 +145,7 @@ impl World {
         }
     }
 
-    /// Runs on, with a crash after every seventh step.
+    /// Runs with a crash and recovery after every seventh step.
     pub fn storm(&mut self, crashes: u32) {
         for _ in 0..crashes {
             self.run(7);
@@ -155,7 +156,7 @@ impl World {
         }
     }
 
-    /// A variable of a process, as text.
+    /// Formats a variable of process `p`.
     pub fn show(&self, p: usize, name: &str) -> String {
         let process = &self.processes[p];
         let mut variables = process.program().variables.iter();
@@ -163,7 +164,7 @@ impl World {
         process.variables()[place].to_string()
     }
 
-    /// Whether the first promise of the program holds.
+    /// True if the program's first property holds.
     pub fn holds(&self) -> bool {
         let program = self.processes[0].program();
         let promise = &program.promises[0];
@@ -171,13 +172,13 @@ impl World {
         program.holds(promise, &self.processes[0], views).expect("a promise without mistakes")
     }
 
-    /// True if all processes delivered the same in the same order, as far as they got.
+    /// True if each process's deliveries are a prefix of one common sequence.
     pub fn delivers_in_order(&self) -> bool {
         let longest = self.delivered.iter().max_by_key(|all| all.len()).expect("processes");
         self.delivered.iter().all(|all| longest.starts_with(all))
     }
 
-    /// True if each receipt has a greater timestamp than its send.
+    /// True if every receive has a greater timestamp than its send.
     pub fn clocks_are_right(&self) -> bool {
         !self.stamps.is_empty() && self.stamps.iter().all(|(sent, received)| sent < received)
     }

@@ -9,7 +9,7 @@ use bivalent_wire::{MistakeView, Scope};
 use std::collections::BTreeSet;
 
 impl Driver<'_> {
-    /// True if a search from here can make any process Byzantine.
+    /// True if a search from the current step can make any process Byzantine.
     pub fn can_lie(&self) -> bool {
         Search::can_lie(self.start())
     }

@@ -1,21 +1,24 @@
-//! Many processes that behave like three.
+//! Groups processes so that a large system behaves like one of three processes.
 //!
-//! What majorities can get wrong shows with three processes, and with five it is lost among a thousand times as many
-//! runs. So two processes get followers, who hear them at once and nobody else, until each lacks only one more for a
-//! majority. These are ordinary runs with slow links: what is found is real, and nothing is excluded by them.
+//! Quorum bugs show with three processes; with five they are lost among a thousand times as many
+//! runs. So two processes get followers, which hear from them immediately and from no one else,
+//! until each group is one short of a majority. These are ordinary runs with slow links: a
+//! counterexample found this way is real, but finding none proves nothing.
 
 use bivalent_engine::sim::{ProcessId, ProcessSet, digest_of};
 
-/// The head of each process's bloc. By default everybody stands alone.
+/// The assignment of each process to a group, identified by its head. By default each process is
+/// its own group.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Blocs {
     heads: Vec<ProcessId>,
-    /// Those who only answer: no timeout, and no request of a person.
+    /// The processes that only respond to messages: they get no timeouts and no client requests.
     quiet: ProcessSet,
 }
 
 impl Blocs {
-    /// Two blocs and one or two processes between them. Those who have `begun` something become heads first.
+    /// Forms two random groups and leaves one or two processes outside them. The processes in
+    /// `active_senders` are preferred as heads.
     pub fn drawn(n: u32, begun: ProcessSet, seed: u64) -> Self {
         let mut heads: Vec<ProcessId> = (0..n).map(ProcessId).collect();
         let rank = |p: &ProcessId| (!begun.contains(*p), digest_of(&(seed, p)));
@@ -31,7 +34,7 @@ impl Blocs {
         Self { heads, quiet: order.into_iter().skip(active).collect() }
     }
 
-    /// True if any run is left out.
+    /// True if the grouping omits any run.
     pub fn restrict(&self) -> bool {
         !self.quiet.is_empty()
     }
@@ -48,12 +51,12 @@ impl Blocs {
         self.quiet.contains(p)
     }
 
-    /// True if a message stays within a bloc.
+    /// True if both processes are in the same group.
     pub fn is_inner(&self, from: ProcessId, to: ProcessId) -> bool {
         self.head(from) == self.head(to)
     }
 
-    /// True if a message is late for ever.
+    /// True if messages from `from` to `to` are never delivered.
     pub fn part(&self, from: ProcessId, to: ProcessId) -> bool {
         !self.is_inner(from, to) && (self.follows(from) || self.follows(to))
     }

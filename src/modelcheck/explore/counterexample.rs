@@ -1,4 +1,4 @@
-//! Turns the moves that a search has found into a run that can be replayed.
+//! Converts the moves found by a search into interventions that an ordinary run can replay.
 
 use super::lies::Lie;
 use super::moves::{Move, What};
@@ -12,14 +12,14 @@ use std::ops::Range;
 type Step<P> = Move<<P as Protocol>::Process>;
 type Message<P> = <<P as Protocol>::Process as Process>::Message;
 
-/// A run, and the interventions so far.
+/// A run together with the interventions applied to it so far.
 struct Replay<P: Protocol> {
     run: Moment<P>,
     way: Vec<Intervention>,
 }
 
-/// Replays a path in an ordinary run, and removes the interventions that the violation does not need. `None` if the
-/// run diverges from the path.
+/// Replays a trace in an ordinary run and removes the interventions that the violation does not
+/// need. Returns `None` if the run diverges from the trace.
 pub(super) fn replay<P: Protocol>(start: &Moment<P>, aim: Aim, steps: &[Step<P>]) -> Option<Found> {
     let mut found = judged(start, aim, follow(start, steps)?)?;
     // Delta debugging: removes halves first, then ever smaller parts.
@@ -37,7 +37,7 @@ pub(super) fn replay<P: Protocol>(start: &Moment<P>, aim: Aim, steps: &[Step<P>]
     Some(found)
 }
 
-/// Replays a path to a deadlock or into a livelock.
+/// Replays a trace that leads to a deadlock or into a livelock.
 pub(super) fn end<P: Protocol>(
     start: &Moment<P>,
     aim: Aim,
@@ -54,7 +54,7 @@ pub(super) fn end<P: Protocol>(
     Some(Found { way: replay.way, property, is_timely: true })
 }
 
-/// The run after these moves, if all are possible.
+/// Returns the run after these moves, or `None` if one of them is not enabled.
 #[cfg(test)]
 pub(super) fn run<P: Protocol>(start: &Moment<P>, steps: &[Step<P>]) -> Option<Moment<P>> {
     follow(start, steps).map(|replay| replay.run)
@@ -67,7 +67,8 @@ fn follow<P: Protocol>(start: &Moment<P>, steps: &[Step<P>]) -> Option<Replay<P>
     Some(replay)
 }
 
-/// The run without some of its interventions, if it still violates a property.
+/// Replays the counterexample without the interventions in `part`. Returns `None` unless it still
+/// reaches the target.
 fn without<P: Protocol>(
     start: &Moment<P>,
     aim: Aim,
@@ -80,7 +81,7 @@ fn without<P: Protocol>(
     judged(start, aim, shorter)
 }
 
-/// The property that a run came to and that was not so when it began.
+/// Returns the property whose monitor has reached the target in `replay` but had not at `start`.
 fn reached<P: Protocol>(
     start: &Moment<P>,
     aim: Aim,
@@ -103,7 +104,7 @@ fn judged<P: Protocol>(start: &Moment<P>, aim: Aim, replay: Replay<P>) -> Option
 }
 
 impl<P: Protocol> Replay<P> {
-    /// Makes all links reliable: the path has its own losses.
+    /// Makes all links reliable, since the trace specifies its own losses.
     fn calm(&mut self) -> Option<()> {
         let network = self.run.engine().network();
         let own = network.links.iter().map(|(link, quality)| (Some(*link), *quality));
@@ -113,7 +114,8 @@ impl<P: Protocol> Replay<P> {
         rough.try_for_each(|(link, _)| self.act(Action::SetLink(link, calm)))
     }
 
-    /// Delivers what is still in transit. `None` if the run is not quiescent then.
+    /// Delivers all messages still in transit. Returns `None` if the run is not quiescent
+    /// afterwards.
     fn rest(&mut self) -> Option<()> {
         while let Some(id) = self.first_under_way() {
             self.act(Action::Deliver(id))?;
@@ -126,7 +128,7 @@ impl<P: Protocol> Replay<P> {
         all.next().map(|(_, one)| one.id)
     }
 
-    /// Repeats a move in the run.
+    /// Applies one move to the run.
     fn follow(&mut self, step: &Step<P>) -> Option<()> {
         let process = step.process;
         let action = match &step.what {
@@ -175,7 +177,7 @@ impl<P: Protocol> Replay<P> {
         self.act(Action::Turn(vec![process], (*name).to_owned()))
     }
 
-    /// Forges messages that were just sent.
+    /// Applies a forgery to messages that were just sent.
     fn tell(&mut self, liar: ProcessId, lie: &Lie<Message<P>>) -> Option<()> {
         if self.run.engine().configuration().slot(liar).conduct().is_none() {
             self.turn(liar, 0)?;
@@ -187,7 +189,7 @@ impl<P: Protocol> Replay<P> {
         })
     }
 
-    /// The messages on a link that are equal to this one.
+    /// Returns the ids of the messages in transit on `link` that equal `message`.
     fn under_way<'a>(
         &'a self,
         link: (ProcessId, ProcessId),

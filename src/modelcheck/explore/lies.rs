@@ -1,12 +1,12 @@
-//! The lies that a search tells: one part of one statement says something else.
+//! Forgeries: the Byzantine faults that the search injects. Each changes one field of one message.
 
 use bivalent_engine::sim::{Editable, Effect, Process, ProcessId};
 use std::collections::BTreeSet;
 
-/// A number beyond every limit.
+/// A field value that exceeds every limit.
 const FAR: u32 = 1000;
 
-/// A forged statement.
+/// A change to one field of a message that a Byzantine process has sent.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Lie<M> {
     /// The original message.
@@ -18,7 +18,7 @@ pub(super) struct Lie<M> {
     pub to: Vec<ProcessId>,
 }
 
-/// The messages that are sent in a step, with their receivers.
+/// Returns the distinct messages sent in a step, each with its receivers.
 pub(super) fn statements<P: Process>(effects: &[Effect<P>]) -> Vec<(P::Message, Vec<ProcessId>)> {
     let mut all: Vec<(P::Message, Vec<ProcessId>)> = Vec::new();
     for effect in effects {
@@ -32,8 +32,9 @@ pub(super) fn statements<P: Process>(effects: &[Effect<P>]) -> Vec<(P::Message, 
     all
 }
 
-/// Other values for a part of a message: those around its own, and the extremes. Its own can mean something else
-/// too, as a client's number means another request of that client.
+/// Returns the forged values to try for a message field: those around its value, and the extremes.
+/// The unchanged value is included because it can mean something else, as a client's id can stand
+/// for another request of that client.
 pub(super) fn other_words(part: &Editable) -> Vec<(&'static str, u32)> {
     let near = part.value.map(|value| value.saturating_sub(1)..=value.saturating_add(1));
     let values: BTreeSet<u32> = near.into_iter().flatten().chain([0, 1, FAR]).collect();

@@ -57,7 +57,7 @@ use std::collections::BTreeSet;
 use trial::Trial;
 use world::World;
 
-/// A search from one configuration of a run. It can be interrupted and resumed.
+/// A model-checking search from one state of a run. It can be paused and resumed.
 pub struct Search<P: Protocol> {
     start: Moment<P>,
     beginning: Beginning,
@@ -70,12 +70,12 @@ pub struct Search<P: Protocol> {
     walk: Walk,
 }
 
-/// The state-space reductions, which miss no violation.
+/// The state-space reductions to apply. None of them can hide a violation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Reductions {
-    /// Bisimulation reduction: equivalent configurations count as one.
+    /// Bisimulation reduction: equivalent states are merged.
     pub merging: bool,
-    /// Symmetry reduction: so do configurations that differ only by a permutation of processes.
+    /// Symmetry reduction: states that differ only by a permutation of processes are merged.
     pub symmetry: bool,
     /// Partial-order reduction: steps that commute are taken in one order only.
     pub order: bool,
@@ -84,15 +84,15 @@ pub struct Reductions {
 impl Reductions {
     /// No reduction.
     pub const NONE: Self = Self { merging: false, symmetry: false, order: false };
-    /// The most effective reduction.
+    /// Bisimulation reduction only, which is the most effective one.
     pub const MERGING: Self = Self { merging: true, ..Self::NONE };
 }
 
-/// How to search, instead of the way that is usually the fastest.
+/// An explicit choice of reductions and search order that overrides the default strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
     pub reductions: Reductions,
-    /// True for depth first.
+    /// True for depth-first search, false for breadth-first search.
     pub is_deep: bool,
 }
 
@@ -108,7 +108,8 @@ enum Aim {
 }
 
 impl Aim {
-    /// True if the monitor has reached the target; `None` if a search cannot judge it.
+    /// True if the monitor has reached the target; `None` if the model checker cannot evaluate its
+    /// property.
     fn is_reached<P: Process>(self, monitor: &dyn Monitor<P>) -> Option<bool> {
         match self {
             Aim::Violation => monitor.is_broken(),
@@ -116,41 +117,42 @@ impl Aim {
         }
     }
 
-    /// The monitors of a run that can still reach the target.
+    /// Returns the monitors of `run` that have not reached the target yet.
     fn monitors<P: Protocol>(self, run: &Moment<P>) -> Vec<Box<dyn Monitor<P::Process>>> {
         let all = run.monitors().iter();
         all.filter(|one| self.is_reached(one.as_ref()) == Some(false)).cloned().collect()
     }
 }
 
-/// A counterexample.
+/// A replayable trace that reaches the target of a search, usually a property violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// The interventions, from the start of the search on.
+    /// The interventions, counted from the start of the search.
     pub way: Vec<Intervention>,
-    /// The name of the violated property, in scripts and in words.
+    /// The identifier and the display name of the violated property.
     pub property: (&'static str, Phrase),
-    /// False if the run takes timers that are not on time, where the protocol's safety rests on them.
+    /// False if the trace breaks a timing assumption on which the protocol's safety depends.
     pub is_timely: bool,
 }
 
-/// The result of a search at random.
+/// The result of a random search.
 pub struct Sampled {
     pub steps: u64,
-    /// A measure of the time that it took: the same on every machine.
+    /// A machine-independent measure of the time taken.
     pub work: u64,
-    /// `None` if the target was not reached; `Some(None)` if an ordinary run does not repeat the way there.
+    /// `None` if the target was not reached; `Some(None)` if it was, but the trace does not replay
+    /// in an ordinary run.
     pub found: Option<Option<Found>>,
 }
 
 impl Found {
-    /// The interventions as one gesture.
+    /// Returns the interventions as the text of one undo group.
     pub fn acts(&self) -> String {
         let actions: Vec<_> = self.way.iter().map(|one| one.action.clone()).collect();
         gesture(&actions)
     }
 
-    /// The result in words.
+    /// Returns a sentence that names the violated property and the length of the trace.
     pub fn told(&self, language: Language) -> String {
         let (title, steps) = (self.property.1.say(language), self.way.len());
         match steps {
@@ -169,33 +171,36 @@ impl Found {
 }
 
 impl<P: Protocol> Search<P> {
-    /// A search from `start` for a violation of a property that holds there. `None` if the protocol has no property
-    /// that a search can judge.
+    /// Creates a search from `start` for a violation of a property that holds there. Returns `None`
+    /// if the protocol has no property that the model checker can evaluate.
     ///
-    /// With `own_first`, a process receives its own messages before any other. That leaves out the runs in which they
-    /// are slow, and gets much deeper.
+    /// With `own_first`, a process receives the messages it sent to itself before any other. This
+    /// omits the runs in which those are delayed and lets the search go much deeper.
     pub fn new(start: &Moment<P>, budget: Budget, own_first: bool) -> Option<Self> {
         Self::begin(start, budget, Aim::Violation, own_first, None)
     }
 
-    /// A search from `start` for the event that a liveness property awaits. If an exhaustive search does not find it,
-    /// it is impossible.
+    /// Creates a reachability search from `start` for the event that a liveness property awaits. If
+    /// an exhaustive search does not find it, the event is impossible.
     pub fn for_arrival(start: &Moment<P>, budget: Budget, own_first: bool) -> Option<Self> {
         Self::begin(start, budget, Aim::Arrival, own_first, None)
     }
 
-    /// A search from `start` by random walks, for state spaces that are too large to explore.
+    /// Creates a random search from `start`, for state spaces that are too large to explore
+    /// exhaustively.
     pub fn at_random(start: &Moment<P>, budget: Budget, seed: u64) -> Option<Self> {
         Self::begin(start, budget, Aim::Violation, false, Some(seed))
     }
 
-    /// Samples the lies that the search considers: all of them would hide every other fault from a random search.
+    /// Restricts the search to a random sample of the possible forgeries. The full set would crowd
+    /// out every other fault in a random search.
     pub fn seeded(mut self, seed: u64) -> Self {
         self.world.seed = Some(seed);
         self
     }
 
-    /// Restarts the search with most processes as followers of two others. It cannot exclude anything then.
+    /// Restarts the search with most processes grouped behind two others (see `ProcessGroups`). The
+    /// search is then incomplete: it can find violations but not rule them out.
     pub fn form_blocs(&mut self, seed: u64) {
         let engine = self.start.engine();
         let begun = engine.configuration().buffer.iter().map(|(_, one)| one.id.from).collect();
@@ -232,7 +237,8 @@ impl<P: Protocol> Search<P> {
         self
     }
 
-    /// The first lines of the handlers of a user's program that the search has run.
+    /// Returns the first line numbers of the handlers of a user's program that the search has
+    /// executed.
     pub fn reached_handlers(&self) -> BTreeSet<u32> {
         self.world.setting.reached().clone()
     }
@@ -243,8 +249,8 @@ impl<P: Protocol> Search<P> {
         candidates.iter().any(|p| stands_liar(start, p))
     }
 
-    /// Lets people ask processes for something at any time. Only random searches can. Most do better with a sample of
-    /// the kinds of requests.
+    /// Enables client requests at any time, which only random searches support. With `is_sample`,
+    /// only a sample of the request kinds is used; that works better for most searches.
     pub fn asking(mut self, is_sample: bool) -> Self {
         let (protocol, n) =
             (self.start.protocol(), self.start.engine().configuration().processes());
@@ -253,8 +259,9 @@ impl<P: Protocol> Search<P> {
         self
     }
 
-    /// Searches for deadlocks and livelocks among the runs from `start` in which every message arrives, in up to
-    /// `most` configurations. Up to `crashes` processes may crash for good. `None` if no property awaits anything.
+    /// Searches for deadlocks and livelocks among the runs from `start` in which every message is
+    /// delivered, visiting at most `max_states` states. Up to `crashes` processes may crash
+    /// permanently. Returns `None` if no liveness property is pending.
     pub fn ends(start: &Moment<P>, crashes: u8, most: usize) -> Option<(End, Option<Found>)> {
         let budget = Budget { crashes, ..Budget::NONE };
         let mut search = Self::begin(start, budget, Aim::End, false, None)?;
@@ -299,8 +306,8 @@ impl<P: Protocol> Search<P> {
         })
     }
 
-    /// Restarts the search with these reductions. Does nothing if computing them would take more than `most` calls of
-    /// the protocol.
+    /// Restarts the search with these reductions. Does nothing if computing them would take more
+    /// than `max_calls` calls of the protocol.
     pub fn reduce(&mut self, reductions: Reductions, most: usize) {
         let (world, tables) = (&mut self.world, &mut self.tables);
         let Some(closure) = tables.close(world, &self.beginning, self.budget, most) else { return };
@@ -320,18 +327,17 @@ impl<P: Protocol> Search<P> {
         self.walk = Walk::new(&self.tables, self.beginning.clone(), self.budget, self.own_first);
     }
 
-    /// Restarts the search, depth first.
+    /// Restarts the search as a depth-first search.
     pub fn deepen(&mut self) {
         let walk = Walk::new(&self.tables, self.beginning.clone(), self.budget, self.own_first);
         (self.walk, self.is_deep) = (walk.depth_first(), true);
     }
 
-    /// True if processes receive their own messages first.
+    /// True if processes receive the messages they sent to themselves first.
     pub fn is_own_first(&self) -> bool {
         self.own_first
     }
 
-    /// True if the search is depth first.
     pub fn is_deep(&self) -> bool {
         self.is_deep
     }
@@ -341,18 +347,20 @@ impl<P: Protocol> Search<P> {
         self.reductions
     }
 
-    /// Visits `more` configurations, if there are that many.
+    /// Resumes the search for up to `more` further states.
     pub fn go_on(&mut self, more: usize) -> Progress {
         self.walk.go_on(&mut self.world, &mut self.tables, more)
     }
 
-    /// Takes `steps` random steps, or fewer if they reach a violation. Deterministic for the seed of the search.
+    /// Takes up to `steps` steps of random walks, stopping at a violation. Deterministic for the
+    /// seed of the search.
     pub fn wander(&mut self, steps: u64) -> Wandered {
         let seed = self.world.seed.unwrap_or_default();
         self.walk.wander(&mut self.world, &mut self.tables, seed, steps)
     }
 
-    /// Plays runs of a few random episodes each until one reaches the target. Deterministic for the seed of the search.
+    /// Runs rollouts of a few random episodes each until one reaches the target or the step limit.
+    /// Deterministic for the seed of the search.
     pub fn episodes(&self, episodes: Episodes) -> Sampled {
         let seed = self.world.seed.unwrap_or_default();
         let played = episodes.play(self.trial(), &self.world.requests, seed);
@@ -360,7 +368,8 @@ impl<P: Protocol> Search<P> {
         Sampled { steps: played.steps, work: WORK_PER_EPISODE_STEP * played.effort, found }
     }
 
-    /// What came of walks or of a beam.
+    /// Converts the result of random walks or of a beam search: computes its work and replays its
+    /// trace.
     pub fn sampled(&self, Wandered { steps, way }: Wandered) -> Sampled {
         let work = (steps + WORK_PER_CALL * self.tables.answers())
             .max(self.world.bytes() / BYTES_PER_WORK);
@@ -372,55 +381,57 @@ impl<P: Protocol> Search<P> {
         self.walk.beam(&mut self.world, &mut self.tables, beam)
     }
 
-    /// The largest fault budget that an exhaustive search without a violation has covered: the maximum for kinds of
-    /// faults that change nothing here.
+    /// Returns the largest fault budget covered by an exhaustive search within `budget` that found
+    /// no violation. Kinds of faults that have no effect here are reported as `u8::MAX`.
     pub fn covered(&self, budget: Budget) -> Budget {
         self.world.covered(budget)
     }
 
-    /// The number of visited configurations.
+    /// The number of visited states.
     pub fn visited(&self) -> usize {
         self.walk.visited()
     }
 
-    /// True if the search leaves runs out, in which a process is slow to receive its own messages or leaves its bloc.
+    /// True if the search has omitted runs, because of `own_first` or because processes are
+    /// grouped.
     pub fn left_out(&self) -> bool {
         self.walk.left_out() || self.world.blocs.restrict()
     }
 
-    /// True if no shorter run than the first one found can exist.
+    /// True if the first counterexample found is guaranteed to be a shortest one.
     pub fn is_whole(&self) -> bool {
         !self.is_deep && !self.reductions.order && !self.left_out()
     }
 
-    /// The depth of the configurations that are being expanded.
+    /// The depth of the current frontier.
     pub fn depth(&self) -> u32 {
         self.walk.depth()
     }
 
-    /// About how much memory the search takes with the states and messages that it knows.
+    /// The approximate total memory use in bytes, including interned local states and messages.
     pub fn footprint(&self) -> u64 {
         self.bytes() as u64 + self.world.bytes()
     }
 
-    /// The memory that its configurations take.
+    /// The memory used by the visited set and the frontier, in bytes.
     pub fn bytes(&self) -> usize {
         self.walk.bytes()
     }
 
-    /// The properties that are checked, in words.
+    /// The display names of the checked properties.
     pub fn properties(&self) -> Vec<Phrase> {
         self.world.properties()
     }
 
-    /// The counterexample that ends in the configuration with this number. `None` if an ordinary run does not repeat
-    /// it, which would be a bug in the search.
+    /// Returns the counterexample that ends in the visited state with index `to`. `None` if it does
+    /// not replay in an ordinary run, which would be a bug in the model checker.
     pub fn way(&mut self, to: u32) -> Option<Found> {
         let steps = self.walk.way(&mut self.world, &mut self.tables, to);
         self.repeat(&steps)
     }
 
-    /// The counterexample of a random walk. `None` as for [`Search::way`].
+    /// Returns the counterexample for a trace of transitions. `None` if it does not replay in an
+    /// ordinary run.
     pub fn repeat(&self, steps: &[Step]) -> Option<Found> {
         self.replay(self.world.moves(steps))
     }
@@ -445,8 +456,9 @@ impl<P: Protocol> Search<P> {
     }
 }
 
-/// True if the algorithm still promises what it does with this process Byzantine, or promises it no more anyway: what more
-/// liars than are tolerated can break says nothing of it.
+/// True if the protocol's fault assumptions still hold with this process Byzantine, or are already
+/// violated. A counterexample that needs more Byzantine processes than the protocol tolerates says
+/// nothing about it.
 fn stands_liar<P: Protocol>(start: &Moment<P>, liar: ProcessId) -> bool {
     let is_off = |run: &Moment<P>| run.statuses().any(|it| it == (ASSUMPTIONS, Status::Impossible));
     let Some(conduct) = start.engine().configuration().conducts().first() else { return true };
@@ -459,16 +471,17 @@ fn stands_liar<P: Protocol>(start: &Moment<P>, liar: ProcessId) -> bool {
     !is_off(&run)
 }
 
-/// A distributed search. Every worker computes the same tables, and visits the configurations assigned to it.
+/// A worker's part of a distributed search. Every worker computes the same tables and visits the
+/// states assigned to it.
 #[cfg(feature = "cluster")]
 pub trait Shared {
-    /// The initial configuration.
+    /// Returns the initial state.
     fn first(&self) -> Visit;
-    /// True if a property is violated there.
+    /// True if a property is violated in this state.
     fn is_broken(&self, visit: &Visit) -> bool;
-    /// Passes every successor to `hand_on`.
+    /// Passes every successor state to `emit`.
     fn expand(&mut self, visit: &Visit, hand_on: &mut dyn FnMut(Visit));
-    /// The counterexample that consists of these moves.
+    /// Returns the counterexample that consists of these moves.
     fn follow(&mut self, moves: &[u32]) -> Option<Found>;
 }
 

@@ -1,12 +1,12 @@
-//! The moves of a run that a search has found, by what happens in them and not by names, which change when the run is
-//! shortened.
+//! The moves of a trace. They are identified by content, because message and timer ids change when
+//! the trace is shrunk.
 
 use super::lies::Lie;
 use super::requests::Request;
 use bivalent_engine::sim::{Engine, MessageId, Process, ProcessId};
 use std::rc::Rc;
 
-/// A message on its link.
+/// A message with its sender and receiver.
 #[derive(Clone, PartialEq, Hash)]
 pub(super) struct Letter<M> {
     pub from: ProcessId,
@@ -15,10 +15,10 @@ pub(super) struct Letter<M> {
 }
 
 impl<M: Clone> Letter<M> {
-    /// The messages in transit, those of each sender in the order in which it sent them.
+    /// Returns the messages in transit, each sender's in the order in which it sent them.
     pub fn in_transit<P: Process<Message = M>>(engine: &Engine<P>) -> Vec<Self> {
         let all: Vec<_> = engine.configuration().buffer.iter().map(|(_, one)| one).collect();
-        // Messages are ordered by their names, so that their types need no order of their own.
+        // Sort by message id, so that message types need not implement `Ord`.
         let mut order: Vec<(MessageId, usize)> =
             all.iter().enumerate().map(|(place, one)| (one.id, place)).collect();
         order.sort_unstable();
@@ -29,12 +29,12 @@ impl<M: Clone> Letter<M> {
     }
 }
 
-/// What one process does, or what is done to it.
+/// One transition of a trace: a step of a process, or a fault that affects it.
 #[derive(Clone)]
 pub(super) struct Move<P: Process> {
     pub process: ProcessId,
     pub what: What<P>,
-    /// The process crashed after so many effects of the move, and recovered.
+    /// `Some(n)` if the process crashed after `n` effects of the move and then recovered.
     pub crashed_after: Option<u32>,
 }
 
@@ -42,22 +42,22 @@ pub(super) struct Move<P: Process> {
 pub(super) enum What<P: Process> {
     Receive {
         letter: Rc<Letter<P::Message>>,
-        /// True if the message stays in transit as well: the network duplicated it.
+        /// True if the network duplicated the message, so that a copy stays in transit.
         is_copy: bool,
     },
     Fire(P::Timer),
     Choose(u32),
-    /// A crash with recovery.
+    /// A crash followed by recovery.
     Reboot,
-    /// A crash for good.
+    /// A permanent crash.
     Stop,
     Recover,
     Resume,
-    /// It becomes Byzantine, with this behaviour of its protocol.
+    /// The process becomes Byzantine, with the protocol's behaviour of this index.
     Turn(u8),
-    /// A person asks it for something.
+    /// A client request.
     Ask(Request<P>),
-    /// It forges messages that it has sent.
+    /// The process forges messages that it has sent.
     Lie(Rc<Lie<P::Message>>),
 }
 

@@ -6,14 +6,15 @@ use std::collections::BTreeMap;
 use std::hash::Hash;
 use std::sync::Arc;
 
-/// About how many bytes it takes to keep a value, and each number in it.
+/// The approximate memory cost of an interned value, in bytes: a fixed overhead, plus a cost per
+/// hashed word.
 const VALUE: u64 = 400;
 const NUMBER: u64 = 16;
 
 pub(super) struct Numbered<T> {
     pub all: Vec<Arc<T>>,
     numbers: BTreeMap<u128, Id>,
-    /// About how much memory they take.
+    /// The approximate memory use in bytes.
     pub bytes: u64,
 }
 
@@ -24,7 +25,7 @@ impl<T> Default for Numbered<T> {
 }
 
 impl<T: Hash> Numbered<T> {
-    /// Returns the id of a value. A new one is added with its weight.
+    /// Returns the id of a value. For a new value, `add` receives its hash and allocates the id.
     pub fn number(&mut self, thing: T, add: impl FnOnce(u64) -> Id) -> Id {
         let mut digest = Digest::default();
         thing.hash(&mut digest);

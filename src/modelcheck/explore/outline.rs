@@ -1,20 +1,22 @@
-//! The outline of a value: what is left of it without its numbers.
+//! The shape of a value: its enum variants and collection sizes, without its numbers.
 
 use bivalent_engine::sim::Digest;
 use std::hash::{Hash, Hasher};
 
-/// Longer collections count as equally long.
+/// Collection lengths are capped at this value.
 const MANY: usize = 3;
 
-/// So many numbers of a value are compared.
+/// The number of leading numbers of a value that are compared.
 const NUMBERS: usize = 10;
 
-/// A value taken apart.
+/// A value split into its structure and its numbers.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Outline {
-    /// A hash of its variants and sizes. Values share it that differ only in who takes part, and in their ballots or terms.
+    /// A hash of the variants and sizes. It is equal for values that differ only in process ids,
+    /// ballots or terms.
     pub shape: u64,
-    /// A hash of the variants before its first number: what kind of message or output it is.
+    /// A hash of the variants before the first number, which identifies the kind of message or
+    /// output.
     pub kind: u64,
     numbers: [u32; NUMBERS],
 }
@@ -31,7 +33,7 @@ impl Outline {
         Self { shape: reader.finish(), kind: reader.kind.finish(), numbers: reader.numbers }
     }
 
-    /// Which numbers are not those of another value of this shape, a bit for each.
+    /// Returns a bit mask of the numbers that differ from those of another value of the same shape.
     pub fn contrast(&self, other: &Self) -> u64 {
         let pairs = self.numbers.iter().zip(&other.numbers);
         pairs.fold(0, |bits, (own, other)| bits << 1 | u64::from(own != other))

@@ -1,18 +1,19 @@
-//! What people ask of processes in a search at random.
+//! The client requests that a random search may issue.
 
 use bivalent_engine::run::{InputForm, Protocol};
 use bivalent_engine::sim::{Process, ProcessId, digest_of};
 use std::sync::Arc;
 
-/// How many kinds of requests a sample draws: more would hide everything else from most searches.
+/// The number of request kinds drawn for a sample. More would crowd out the other moves in most
+/// searches.
 const DRAWN: usize = 2;
 
-/// A request as in a link, and as the process takes it.
+/// A client request, as text for links and as parsed input for the process.
 pub(super) type Request<P> = Arc<(String, <P as Process>::Input)>;
 
 /// The requests that a search may make. By default there are none.
 pub(super) struct Requests<P: Process> {
-    /// For each process the kinds of requests, each in all its forms.
+    /// The requests, indexed by process, kind of request and argument.
     kinds: Vec<Vec<Vec<Request<P>>>>,
     /// True if they are the buttons of a user's program.
     pub are_buttons: bool,
@@ -30,19 +31,20 @@ impl<P: Process> Requests<P> {
         Self { kinds: kinds.collect(), are_buttons: false }
     }
 
-    /// The buttons of a program. Its argument may be a value or a process, so each gets the numbers below `n`.
+    /// Creates the requests for the buttons of a user's program. An argument may be a value or a
+    /// process id, so each button is tried with all numbers below `n`.
     pub fn buttons<Q: Protocol<Process = P>>(protocol: &Q, buttons: &[InputForm], n: u32) -> Self {
         let forms: Vec<_> =
             buttons.iter().map(|it| InputForm { is_process: true, ..*it }).collect();
         Self { kinds: vec![all(protocol, &forms, ProcessId(0), n); n as usize], are_buttons: true }
     }
 
-    /// Only a few kinds, the same for each process.
+    /// Keeps only a random sample of the kinds, the same for each process.
     pub fn sampled(self, seed: u64) -> Self {
         Self { kinds: self.kinds.into_iter().map(|kinds| sample(kinds, seed)).collect(), ..self }
     }
 
-    /// The kinds of requests to a process.
+    /// Returns the requests that can be sent to `p`, grouped by kind.
     pub fn to(&self, p: ProcessId) -> &[Vec<Request<P>>] {
         self.kinds.get(p.0 as usize).map_or(&[], Vec::as_slice)
     }
@@ -58,7 +60,7 @@ fn all<Q: Protocol>(
         let numbers = match form.number {
             None => vec![String::new()],
             Some(_) if form.is_process => (0..n).map(|q| format!(".{q}")).collect(),
-            // Each process is given another value, so that they can be told apart.
+            // Each process gets a different value, so that the values can be distinguished.
             Some(_) => vec![format!(".{}", form.high.saturating_sub(p.0))],
         };
         let texts = numbers.into_iter().map(|number| format!("{}{number}", form.name));
@@ -71,7 +73,8 @@ fn all<Q: Protocol>(
     all.filter(|kind| !kind.is_empty()).collect()
 }
 
-/// Always in the sample: the first kind (a command, a put), and the first without a number (a get).
+/// Samples request kinds. Always includes the first kind (a command or a put) and the first one
+/// without an argument (a get).
 fn sample<I>(kinds: Vec<Vec<Arc<(String, I)>>>, seed: u64) -> Vec<Vec<Arc<(String, I)>>> {
     let looks = kinds.iter().position(|kind| !kind[0].0.contains('.'));
     let count = kinds.len() as u64;

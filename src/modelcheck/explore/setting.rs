@@ -1,4 +1,5 @@
-//! What stays the same throughout a search: how processes may fail, and which links there are.
+//! The part of the model that is constant during a search: the fault model and the network
+//! topology.
 
 use super::Aim;
 use bivalent_engine::sim::{
@@ -15,21 +16,22 @@ pub(super) struct Setting {
     contexts: Vec<Context>,
     /// The crash semantics of each process.
     crashes: Vec<CrashSemantics>,
-    /// The processes that may stop for good, in a search for deadlocks.
+    /// The processes that may crash permanently in a search for deadlocks.
     pub may_stop: ProcessSet,
-    /// The processes that a search may have lie.
+    /// The processes that the search may make Byzantine.
     pub may_lie: ProcessSet,
-    /// How many Byzantine behaviours the protocol has.
+    /// The number of Byzantine behaviours that the protocol defines.
     pub conducts: u8,
     /// The links that are cut.
     cuts: BTreeSet<(ProcessId, ProcessId)>,
     /// True if links are FIFO.
     pub fifo: bool,
-    /// True if links are FIFO and lose messages: any message may arrive, and those before it are dropped.
+    /// True if links are FIFO and lossy: any message may be delivered, which drops those ahead of
+    /// it.
     pub drops: bool,
     /// The value of [`own::operations`] at which the search gives up.
     pub max_operations: u64,
-    /// The first lines of the program's handlers that have run.
+    /// The first line numbers of the handlers of a user's program that have been executed.
     reached: Arc<Mutex<BTreeSet<u32>>>,
 }
 
@@ -76,13 +78,14 @@ impl Setting {
         self.contexts[p.0 as usize]
     }
 
-    /// True if a message can arrive.
+    /// True if a message from `from` can reach `to`.
     pub fn links(&self, from: ProcessId, to: ProcessId) -> bool {
         (to.0 as usize) < self.contexts.len() && !self.cuts.contains(&(from, to))
     }
 
-    /// True if a search has this process crash and recover. A crash for good is the same as late messages. If a
-    /// crash takes the process's messages along, a search cannot model it.
+    /// True if the search may crash and recover this process. A permanent crash is equivalent to
+    /// delaying its messages forever. A crash that loses the process's outgoing messages cannot be
+    /// modelled.
     pub fn can_reboot(&self, p: ProcessId) -> bool {
         let crashes = self.crashes[p.0 as usize];
         self.aim != Aim::End
@@ -90,12 +93,12 @@ impl Setting {
             && crashes.outbound == Keep::Kept
     }
 
-    /// True if no crash takes messages along.
+    /// True if no crash loses outgoing messages, so that the search models all crashes.
     pub fn knows_crashes(&self) -> bool {
         self.crashes.iter().all(|crash| crash.outbound == Keep::Kept)
     }
 
-    /// Lets a process react to a stimulus, and performs the effects.
+    /// Runs a process's handler for a stimulus, applies the effects to its state and returns them.
     pub fn follow<P: Process>(
         &self,
         p: ProcessId,
@@ -124,8 +127,9 @@ impl Setting {
         self.follow(p, slot, &Stimulus::Recover(memory))
     }
 
-    /// The crashes in the middle of a step, just before a write to stable storage. Any other crash is equivalent to one
-    /// before or after the step, with some messages late.
+    /// Returns the outcomes of crashing in the middle of a step, just before each write to stable
+    /// storage. Any other crash is equivalent to one before or after the step, with some messages
+    /// delayed.
     pub fn tears<P: Process>(
         &self,
         p: ProcessId,
@@ -148,11 +152,11 @@ impl Setting {
     }
 }
 
-/// A step with a crash and a recovery in it.
+/// A step that was interrupted by a crash, followed by recovery.
 pub(super) struct Tear<P: Process> {
-    /// How many effects came before the crash.
+    /// The number of effects performed before the crash.
     pub done: u32,
-    /// The process after its recovery, and all that it did until then.
+    /// The state of the process after recovery. `effects` lists everything it did up to then.
     pub slot: Slot<P>,
     pub effects: Vec<Effect<P>>,
 }

@@ -1,7 +1,8 @@
-//! Shortens a run that was found, by leaving moves out (delta debugging).
+//! Shrinks a counterexample by removing moves (delta debugging).
 //!
-//! Without one election all later terms are lower, and no later message is what it was. So a move takes the message that
-//! it names if that is in transit, and otherwise the latest of the same shape on its link.
+//! Removing one election lowers all later terms and so changes every later message. A move
+//! therefore delivers the message it names if that is in transit, and otherwise the latest message
+//! of the same shape on its link.
 
 use super::lies::Lie;
 use super::moves::{Move, What};
@@ -11,7 +12,7 @@ use bivalent_engine::sim::{Process, ProcessId, ProcessSet, Status};
 use bivalent_wire::widening::tuning::MAX_SHRINK_MOVES;
 use std::rc::Rc;
 
-/// The shortest way to the aim of a search that can be made of these moves.
+/// Returns the shortest trace to the search target that it can build from these moves.
 pub(super) fn shorten<P: Process>(start: &Trial<'_, P>, way: Vec<Move<P>>) -> Vec<Move<P>> {
     let mut best = Best { way, tried: 0 };
     let mut before = usize::MAX;
@@ -29,8 +30,8 @@ pub(super) fn shorten<P: Process>(start: &Trial<'_, P>, way: Vec<Move<P>>) -> Ve
     best.way
 }
 
-/// Repeats a path on FIFO links that lose nothing: the messages that it dropped arrive instead. `None` if it then
-/// misses the aim of the search.
+/// Replays a trace on lossless FIFO links, delivering the messages that it had dropped. Returns
+/// `None` if it then misses the search target.
 pub(super) fn without_loss<P: Process>(
     mut trial: Trial<'_, P>,
     way: &[Move<P>],
@@ -58,7 +59,7 @@ struct Best<P: Process> {
 }
 
 impl<P: Process> Best<P> {
-    /// Tries to leave out so many moves in a row, at one place after the other.
+    /// Tries to remove `size` consecutive moves, at successive positions.
     fn try_without_each(&mut self, start: &Trial<'_, P>, size: usize) {
         let (mut trial, mut from) = (start.clone(), 0);
         while from + size < self.way.len() && self.tried < MAX_SHRINK_MOVES {
@@ -70,7 +71,8 @@ impl<P: Process> Best<P> {
         }
     }
 
-    /// Goes on from `trial` with some of the moves. Returns true if that is the best way now.
+    /// Continues `rollout` with the moves that `is_kept` selects. Returns true if the result is the
+    /// new shortest trace.
     fn try_with(
         &mut self,
         trial: &Trial<'_, P>,
@@ -93,7 +95,7 @@ impl<P: Process> Best<P> {
     }
 }
 
-/// Makes a move like this one, if there is one. Returns how many steps it counts for.
+/// Applies the closest enabled match of this move, if any. Returns its cost in steps.
 fn repeat<P: Process>(trial: &mut Trial<'_, P>, one: &Move<P>) -> Option<u64> {
     let p = one.process;
     trial.left.pay(trial.cost(p, &one.what))?;
@@ -123,7 +125,7 @@ fn repeat<P: Process>(trial: &mut Trial<'_, P>, one: &Move<P>) -> Option<u64> {
     Some(1 + bulk(&trial.take(p, what, one.crashed_after.is_some())))
 }
 
-/// The message on a link that is most like this one.
+/// Returns the message in transit on `link` that best matches `message`.
 fn like<'a, P: Process>(
     trial: &'a Trial<'_, P>,
     link: (ProcessId, ProcessId),

@@ -1,4 +1,5 @@
-//! A run without time, names or log, changed in place: all that it takes to try moves quickly.
+//! Rollouts: lightweight runs without time, message ids or event log, mutated in place to try moves
+//! quickly.
 
 use super::Budget;
 use super::moves::{Letter, Move, What};
@@ -12,29 +13,30 @@ use bivalent_wire::widening::tuning::MAX_REQUESTS_PER_PROCESS;
 use std::hash::Hash;
 use std::rc::Rc;
 
-/// A message is large if it holds more numbers than this.
+/// A message counts as large if it hashes to more words than this.
 const LARGE: u64 = 1_000;
-/// So many of the numbers beyond that take as long as a step.
+/// The number of words beyond `LARGE_MESSAGE_WORDS` that cost as much time as one step.
 const NUMBERS_A_STEP: u64 = 50;
 
 pub type Mail<P> = Rc<Letter<<P as Process>::Message>>;
 
-/// Copies share what neither of them has changed.
+/// A lightweight run. Clones share unchanged process states (copy-on-write).
 #[derive(Clone)]
 pub struct Trial<'a, P: Process> {
     pub setting: &'a Setting,
     slots: Vec<Rc<Slot<P>>>,
     monitors: Vec<Box<dyn Monitor<P>>>,
-    /// How many requests each process has followed.
+    /// The number of client requests that each process has handled.
     asked: Vec<u8>,
-    /// The messages in transit, the oldest first.
+    /// The messages in transit, oldest first.
     pub mail: Vec<Mail<P>>,
-    /// The faults that may still happen.
+    /// The remaining fault budget.
     pub left: Budget,
     pub way: Vec<Move<P>>,
-    /// True once a monitor has reached the aim of the search.
+    /// True once a monitor has reached the search target.
     pub is_found: bool,
-    /// True once timers were not on time where safety rests on that: then nothing counts that follows.
+    /// True once a timing assumption on which safety depends was broken. Later violations do not
+    /// count.
     pub is_untimely: bool,
 }
 
@@ -64,12 +66,12 @@ impl<'a, P: Process> Trial<'a, P> {
         &self.slots[p.0 as usize]
     }
 
-    /// True if a process can take a message, a timer or a request.
+    /// True if the process can handle a message, a timer or a request.
     pub fn is_ready(&self, p: ProcessId) -> bool {
         self.slot(p).status == Status::Up && self.slot(p).choices.is_empty()
     }
 
-    /// True if a process may lie, and no other has.
+    /// True if `p` may commit a Byzantine fault now. At most one process is Byzantine.
     pub fn may_lie(&self, p: ProcessId) -> bool {
         let is_other_liar = |q| q != p && self.slot(q).treason.is_some();
         self.left.lies > 0
@@ -82,7 +84,7 @@ impl<'a, P: Process> Trial<'a, P> {
         self.asked[p.0 as usize] < MAX_REQUESTS_PER_PROCESS
     }
 
-    /// The faults that a move takes.
+    /// Returns the fault budget that a move consumes.
     pub fn cost(&self, p: ProcessId, what: &What<P>) -> Budget {
         match *what {
             What::Fire(timer) if !P::is_ordinary(timer) && !self.slot(p).process.needs(timer) => {
@@ -95,14 +97,14 @@ impl<'a, P: Process> Trial<'a, P> {
         }
     }
 
-    /// What would become of a process by a stimulus, and what it would do.
+    /// Returns the state and the effects that a stimulus would produce, without applying it.
     pub fn foresee(&self, p: ProcessId, stimulus: &Stimulus<P>) -> (Slot<P>, Vec<Effect<P>>) {
         let mut slot = self.slot(p).clone();
         let effects = self.setting.follow(p, &mut slot, stimulus);
         (slot, effects)
     }
 
-    /// True if a process would do anything but ignore this.
+    /// True if the process would not simply ignore the stimulus.
     pub fn heeds(&self, p: ProcessId, stimulus: &Stimulus<P>) -> bool {
         let (slot, effects) = self.foresee(p, stimulus);
         match effects.iter().any(|effect| matches!(effect, Effect::Ignored(_))) {
@@ -111,7 +113,8 @@ impl<'a, P: Process> Trial<'a, P> {
         }
     }
 
-    /// The message that has to arrive next for this one to arrive; `None` if it is not in transit.
+    /// Returns the next message to deliver on the way to this one: the head of its link if links
+    /// are FIFO, otherwise the message itself. `None` if it is not in transit.
     pub fn next_for(&self, letter: &Mail<P>) -> Option<Mail<P>> {
         let before = &self.mail[..self.place(letter)?];
         let is_on_link = |it: &&Mail<P>| (it.from, it.to) == (letter.from, letter.to);
@@ -119,7 +122,7 @@ impl<'a, P: Process> Trial<'a, P> {
         Some(Rc::clone(first.unwrap_or(letter)))
     }
 
-    /// The messages before this one on its FIFO link. They are dropped if it arrives now.
+    /// Returns the messages ahead of this one on its FIFO link. Delivering it now drops them.
     pub fn ahead_of(&self, letter: &Mail<P>) -> Vec<Mail<P>> {
         let end = self.setting.fifo.then(|| self.place(letter)).flatten().unwrap_or_default();
         let is_on_link = |it: &&Mail<P>| (it.from, it.to) == (letter.from, letter.to);
@@ -130,8 +133,8 @@ impl<'a, P: Process> Trial<'a, P> {
         self.mail.iter().rposition(|it| Rc::ptr_eq(it, letter))
     }
 
-    /// Makes a move that is possible and within the budget. With `may_tear` the process crashes in the middle of it, if
-    /// that makes a difference. Returns the effects.
+    /// Applies a move, which must be enabled and within the fault budget, and returns its effects.
+    /// With `may_crash`, the process crashes in the middle of the step if that makes a difference.
     pub fn take(&mut self, p: ProcessId, what: What<P>, may_tear: bool) -> Vec<Effect<P>> {
         self.left = self.left.pay(self.cost(p, &what)).expect("it is within the budget");
         if let What::Receive { letter, is_copy } = &what {
@@ -202,7 +205,8 @@ impl<'a, P: Process> Trial<'a, P> {
         self.is_found &= !self.is_untimely;
     }
 
-    /// What a liar can make of a message, if that is another one.
+    /// Returns the message with one field forged, or `None` if that is impossible or changes
+    /// nothing.
     pub fn forged(
         &self,
         liar: ProcessId,
@@ -213,7 +217,8 @@ impl<'a, P: Process> Trial<'a, P> {
         forged.ok().filter(|forged| forged != meant)
     }
 
-    /// Forges the last message in transit that says `meant` from a liar to each of some processes. Returns the new ones.
+    /// For each receiver in `to`, replaces the latest copy of `original` in transit from the
+    /// Byzantine process with `forged`. Returns the new messages.
     pub fn forge(
         &mut self,
         (liar, mut to): (ProcessId, ProcessSet),
@@ -231,7 +236,8 @@ impl<'a, P: Process> Trial<'a, P> {
         all
     }
 
-    /// The messages that a process has received and of which a duplicate could arrive now, each with the number of its move.
+    /// Returns the messages that `p` has received and whose duplicate could arrive now, each with
+    /// the index of its move.
     pub fn repeatable(&self, p: ProcessId) -> impl Iterator<Item = (usize, &Mail<P>)> {
         let way = if self.left.duplicates > 0 { &self.way[..] } else { &[] };
         let mut links = ProcessSet::default();
@@ -244,7 +250,8 @@ impl<'a, P: Process> Trial<'a, P> {
         })
     }
 
-    /// Has the network duplicate a message after the fact: only then it shows for which one that matters.
+    /// Retroactively duplicates the message received in move `nth`. Only later does it show which
+    /// duplicate matters.
     pub fn duplicate(&mut self, nth: usize) {
         if let What::Receive { letter, is_copy } = &mut self.way[nth].what {
             *is_copy = true;
@@ -254,7 +261,8 @@ impl<'a, P: Process> Trial<'a, P> {
     }
 }
 
-/// The steps that a move counts for besides itself, in time and in memory, because what it sends is large.
+/// Returns the extra cost of a move, in steps, for the time and memory that sending a large message
+/// takes.
 pub fn bulk<P: Process>(effects: &[Effect<P>]) -> u64 {
     let mut digest = Digest::default();
     if let Some(Effect::Send { message, .. }) =

@@ -1,4 +1,5 @@
-//! The transition system of a protocol: local states, messages and states of the monitors, as ids.
+//! The transition system of a protocol, with local states, messages and monitor states interned as
+//! ids.
 
 use super::Aim;
 use super::blocs::Blocs;
@@ -17,35 +18,37 @@ use std::collections::BTreeMap;
 use std::hash::Hash;
 use std::rc::Rc;
 
-/// The interned parts of configurations, and the environment of the search.
+/// A protocol as a model for the state-space search: the environment, and the interned components
+/// of global states.
 pub(super) struct World<P: Process> {
     pub setting: Setting,
     /// The fault budget: if no timer may fire, timers are left out of the states.
     budget: Budget,
-    /// True once a timer was met that fires only by a fault.
+    /// True once a timer was seen whose firing counts as a fault.
     has_timers: bool,
-    /// Samples the lies that are considered; `None` for all.
+    /// The seed for sampling forgeries; `None` considers all of them.
     pub seed: Option<u64>,
     pub blocs: Blocs,
     pub requests: Requests<P>,
-    /// The most requests that one process follows in a run.
+    /// The maximum number of client requests per process in a run.
     pub max_requests: u8,
-    /// The most memory that it may take.
+    /// The memory limit in bytes.
     pub room: u64,
     /// The initial local states.
     first: Vec<Id>,
     states: Numbered<State<P>>,
-    /// Each with its sequence number on the link, from 1, if links are FIFO.
+    /// The messages, each with its sequence number on the link (from 1) if links are FIFO.
     messages: Numbered<(Letter<P::Message>, u32)>,
     memories: Vec<Vec<Box<dyn Monitor<P>>>>,
     known_memories: BTreeMap<u128, Id>,
     deeds: Numbered<Deed<P>>,
 }
 
-/// The sampling rate of lies in random searches. A lie in all its forms would hide all others.
+/// Random searches consider one in this many forgeries. All variants of one forgery would crowd out
+/// the others.
 const CONSIDERED: u64 = 8;
 
-/// About how many bytes a copy of a monitor takes.
+/// The approximate size of a copy of a monitor, in bytes.
 const MONITOR: u64 = 500;
 
 /// The local state of a process.
@@ -53,18 +56,18 @@ const MONITOR: u64 = 500;
 struct State<P: Process> {
     process: ProcessId,
     slot: Slot<P>,
-    /// How many messages it has sent to each process, if links are FIFO.
+    /// The number of messages sent to each process, if links are FIFO.
     sent: Vec<u32>,
-    /// How many requests of people it has followed.
+    /// The number of client requests handled.
     asked: u8,
 }
 
-/// What happened in a step, besides the arrival of a message.
+/// A local transition of one process, apart from the message that it receives.
 #[derive(Clone, Debug, Hash)]
 struct Deed<P: Process> {
     process: ProcessId,
     kind: Kind<P::Timer>,
-    /// The process crashed after so many effects of the step, and recovered.
+    /// `Some(n)` if the process crashed after `n` effects of the step and then recovered.
     crashed_after: Option<u32>,
     lie: Option<Lie<P::Message>>,
     told: Vec<P::Output>,
@@ -76,17 +79,17 @@ enum Kind<T> {
     Receive,
     Fire(T),
     Choose(u32),
-    /// A crash with recovery.
+    /// A crash followed by recovery.
     Reboot,
-    /// A crash for good.
+    /// A permanent crash.
     Stop,
     /// The recovery of a process that was down at the start of the search.
     Recover,
     /// The resumption of a process that was paused at the start of the search.
     Resume,
-    /// The process became Byzantine, with this behaviour of its protocol.
+    /// The process became Byzantine, with the protocol's behaviour of this index.
     Turn(u8),
-    /// A person asked for something: its kind, and which of that kind.
+    /// A client request: the index of its kind and of its argument.
     Ask(usize, usize),
 }
 
@@ -121,7 +124,8 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// The ids of the initial configuration: local states, state of the monitors, and messages in transit.
+    /// Interns the initial state. Returns the ids of the local states, the monitor state and the
+    /// messages in transit, or `None` if no monitor can reach the target.
     pub fn begin<Q: Protocol<Process = P>>(
         &mut self,
         tables: &mut Tables,
@@ -162,7 +166,7 @@ impl<P: Process> World<P> {
         self.setting.processes().iter().any(|p| self.can_crash(p))
     }
 
-    /// The budget without faults that cannot happen here.
+    /// Returns the budget without the faults that cannot occur in this model.
     pub fn possible(&self, budget: Budget) -> Budget {
         Budget {
             crashes: if self.can_any_crash() { budget.crashes } else { 0 },
@@ -174,7 +178,7 @@ impl<P: Process> World<P> {
     /// The largest budget that an exhaustive search within `budget` has covered.
     pub fn covered(&self, budget: Budget) -> Budget {
         Budget {
-            // A crash for good is the same as late messages.
+            // A permanent crash is equivalent to delaying messages forever.
             crashes: match (self.setting.knows_crashes(), self.can_any_crash()) {
                 (false, _) => 0,
                 (true, true) => budget.crashes,
@@ -186,7 +190,7 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// About how much memory it takes: the same on every platform.
+    /// The approximate memory use in bytes, identical on every platform.
     pub fn bytes(&self) -> u64 {
         let monitors = self.memories.len() as u64 * self.memories[0].len() as u64;
         self.states.bytes + self.messages.bytes + self.deeds.bytes + monitors * MONITOR
@@ -208,7 +212,7 @@ impl<P: Process> World<P> {
         &self.deeds.all[deed as usize]
     }
 
-    /// What the steps of a path stand for.
+    /// Converts a trace of interned transitions into moves.
     pub fn moves(&self, steps: &[Step]) -> Vec<Move<P>> {
         let mut moves = Vec::new();
         for &Step { message, is_copy, deed } in steps {
@@ -244,7 +248,7 @@ impl<P: Process> World<P> {
         self.states.number(state, |weight| tables.add_state(weight, process, is_liar))
     }
 
-    /// Interns a message. `None` if it never arrives.
+    /// Interns a message. Returns `None` if it can never be delivered.
     fn post(
         &mut self,
         tables: &mut Tables,
@@ -284,7 +288,8 @@ impl<P: Process> World<P> {
         })
     }
 
-    /// All outcomes of a stimulus: the process completes the step, crashes in the middle of it, or lies.
+    /// Returns all outcomes of a stimulus: the process completes the step, crashes in the middle of
+    /// it, or forges a message.
     fn outcomes(
         &mut self,
         tables: &mut Tables,
@@ -323,7 +328,8 @@ impl<P: Process> World<P> {
         all
     }
 
-    /// The outcomes if the process forges one statement of the step, to one receiver or to all.
+    /// Returns the outcomes in which the process forges one message of the step, for one receiver
+    /// or for all.
     fn lies(
         &mut self,
         tables: &mut Tables,
@@ -367,7 +373,7 @@ impl<P: Process> World<P> {
         all
     }
 
-    /// True if the lie is in the sample.
+    /// True if the Byzantine fault is in the sample.
     fn considers(&self, lie: &impl Hash) -> bool {
         self.seed.is_none_or(|seed| (digest_of(&(seed, lie)) as u64).is_multiple_of(CONSIDERED))
     }

@@ -1,4 +1,4 @@
-//! What is still open in a run.
+//! The valence of an open run: which values can still be decided.
 
 use super::{advice, go_on, silence};
 use bivalent_engine::run::{Protocol, gesture};
@@ -6,10 +6,12 @@ use bivalent_session::{Session, events_of, fair_rounds, portraits};
 use bivalent_wire::words::Language;
 use bivalent_wire::{Future, Outlook};
 
-/// With more processes there are too many futures to be followed at every step.
+/// The maximum number of processes for which the valence is estimated. With more it is too slow to
+/// compute at every step.
 const MOST_PROCESSES: u32 = 9;
 
-/// So many choices ahead a way to keep a run undecided is looked for.
+/// The number of further critical steps that the suggestion for keeping a run undecided looks
+/// ahead.
 const AHEAD: u32 = 1;
 
 pub(super) fn has_decided(run: &Session) -> bool {
@@ -18,7 +20,8 @@ pub(super) fn has_decided(run: &Session) -> bool {
     portraits.iter().any(|portrait| portrait.decided.is_some())
 }
 
-/// What is decided for each choice of who is silent from now on; with `advise` also which keeps the run undecided.
+/// Estimates the valence: the value decided for each choice of a process to pause from now on. With
+/// `advise`, also suggests a choice that keeps the run undecided.
 pub fn foresee(run: &Session, advise: bool) -> Outlook {
     let (protocol, engine) = (run.protocol(), run.tree().machine().engine());
     let processes = engine.configuration().processes();

@@ -1,8 +1,9 @@
-//! FLP's adversary: it decides only which messages are late, and keeps a decision open all the same
-//! (Fischer, Lynch and Paterson 1985).
+//! The adversary of the FLP impossibility proof (Fischer, Lynch and Paterson 1985). It only delays
+//! messages, yet prevents a decision.
 //!
-//! `outlook` says what a run comes to if nothing more goes wrong, and if one process falls silent: while those
-//! differ, nothing is settled. `proof` plays as the proof of the theorem does, against any protocol.
+//! `valence` estimates a configuration's valence: it compares the value decided without further
+//! faults with the values decided when one process is paused. While they differ, the configuration
+//! is bivalent. `proof` plays the strategy of the proof against any protocol.
 #![deny(clippy::float_arithmetic)]
 
 mod foresee;
@@ -21,7 +22,8 @@ use bivalent_engine::check::Value;
 use bivalent_engine::run::Words;
 use bivalent_engine::sim::{Event, Observer, Performed, Time};
 
-/// Looks on until somebody decides, or has an answer from a store, and numbers what is done.
+/// An observer that records the first decided value (or the first reply of a store) and numbers the
+/// performed actions.
 #[derive(Clone)]
 struct Watch<P> {
     protocol: P,

@@ -1,28 +1,31 @@
-//! What a run comes to, and what it comes to if one process falls silent.
+//! Estimates the valence of a configuration by simulating it to a decision, once with each process
+//! paused and once with none.
 
 use super::Watch;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::Words;
 use bivalent_engine::sim::{Action, Engine, Process, ProcessId, Status};
 
-/// Who is silent from now on: one process, or nobody. It does nothing and forgets nothing; what arrives waits.
+/// The process that is paused from now on, if any. It takes no steps and keeps its state; messages
+/// to it wait.
 pub type Silent = Option<ProcessId>;
 
-/// For so many steps a run is followed to a decision.
+/// The maximum number of steps simulated while waiting for a decision.
 const PATIENCE: u32 = 400;
 
-/// For so many steps a run goes on until somebody has to choose.
+/// The maximum number of steps that `run_to_critical_step` takes.
 const FAR: u32 = 100;
 
-/// What is decided first if this process is silent from now on and nobody intervenes; nothing if nobody decides
-/// for long.
+/// The first value decided if `silent` is paused from now on and there are no other interventions.
+/// `value` is `None` if no process decides within `MAX_STEPS_TO_DECISION` steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Future {
     pub silent: Silent,
     pub value: Option<Value>,
 }
 
-/// A future for each choice of who is silent.
+/// The estimated valence of a configuration: one continuation for each choice of the silent
+/// process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outlook(pub Vec<Future>);
 
@@ -32,7 +35,7 @@ impl Outlook {
         Self(choices(engine).map(future).collect())
     }
 
-    /// Whether two values are still possible.
+    /// True if at least two different values can still be decided.
     pub fn is_open(&self) -> bool {
         let mut values = self.0.iter().filter_map(|future| future.value);
         let first = values.next();
@@ -44,7 +47,7 @@ fn choices<P: Process>(engine: &Engine<P>) -> impl Iterator<Item = Silent> + use
     [None].into_iter().chain(engine.configuration().ids().map(Some))
 }
 
-/// What has to be done so that this process is silent and no other.
+/// Returns the actions that pause `silent` and resume all other processes.
 pub fn silence<P: Process, I>(engine: &Engine<P>, silent: Silent) -> Vec<Action<I>> {
     let status = |p| engine.configuration().slot(p).status;
     let others = engine.configuration().ids().filter(|p| Some(*p) != silent);
@@ -60,7 +63,8 @@ fn ending<P: Words>(protocol: &P, engine: &Engine<P::Process>, silent: Silent) -
     steps.find_map(|decided| decided)
 }
 
-/// Goes on until somebody has to choose: before the step that settles what was open. Whether nobody has decided.
+/// Advances `run` until just before the critical step, which makes a bivalent configuration
+/// univalent. Also stops if no continuation decides. Returns true if no process has decided.
 pub fn go_on<P: Words>(protocol: &P, run: &mut Engine<P::Process>) -> bool {
     let mut watch = Watch::new(protocol, 0);
     let mut was_open = false;
@@ -86,7 +90,8 @@ pub fn go_on<P: Words>(protocol: &P, run: &mut Engine<P::Process>) -> bool {
     true
 }
 
-/// Who is to be silent next, so that nobody decides before so many more choices; nothing if there is no such way.
+/// Returns the process to pause next so that no process decides through this critical step and
+/// `more` further ones, or `None` if no choice achieves that.
 pub fn advice<P: Words>(protocol: &P, engine: &Engine<P::Process>, more: u32) -> Option<Silent> {
     choices(engine).find(|silent| {
         let (mut run, mut watch) = (engine.clone(), Watch::new(protocol, 0));

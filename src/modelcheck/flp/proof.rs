@@ -1,20 +1,21 @@
-//! The proof of the theorem as a player, after Völzer's constructive form of it (2004).
+//! The FLP adversary's strategy, following Völzer's constructive proof (2004).
 //!
-//! From stage to stage it knows a process `silent` and two runs from here in which that process takes no step and
-//! which decide differently. So nobody can have decided. Each stage delivers what has been under way for longest, so
-//! nobody is kept waiting for ever: where that would settle the outcome, there is a way to do something else first.
+//! Invariant: there is a process `silent` and two runs from the current configuration in which it
+//! takes no step and which decide different values, so no process can have decided. For fairness,
+//! each stage delivers the oldest pending event. If that would make the configuration univalent,
+//! the adversary first takes other steps that keep it bivalent.
 
 use super::Watch;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::Words;
 use bivalent_engine::sim::{Action, Engine, Process, ProcessId, Schedule};
 
-/// For so many steps a run is followed to a decision.
+/// The maximum number of steps simulated while waiting for a decision.
 const PATIENCE: u32 = 500;
 
 type Act<P> = Action<<P as Process>::Input>;
 
-/// A run from here in which somebody decides.
+/// A run from the current configuration that ends in a decision.
 struct Run<P: Process> {
     value: Value,
     way: Vec<Act<P>>,
@@ -26,44 +27,46 @@ impl<P: Process> Clone for Run<P> {
     }
 }
 
-/// How a game against a protocol stands.
+/// The status of the adversary's game against a protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ending {
-    /// Nobody has decided, and both values are still possible.
+    /// No process has decided, and both values are still possible.
     Open,
-    /// No run was found in which somebody decides while this process is silent: its silence blocks everybody.
+    /// No deciding run was found in which this process is silent: the protocol does not tolerate
+    /// its failure.
     Blocked(ProcessId),
-    /// Somebody has decided, and somebody else can still decide differently.
+    /// A process has decided, and another can still decide a different value.
     Split,
-    /// Only one value was found that can be decided.
+    /// Every deciding run that was found decides this value.
     Settled(Value),
 }
 
-/// What was done to keep a run open.
+/// The record of the adversary's moves.
 #[derive(Clone, Debug)]
 pub struct Game<I> {
-    /// How often what had been under way for longest was delivered.
+    /// The number of completed stages. Each delivers the oldest pending event.
     pub stages: u32,
-    /// Everything that happened, in order.
+    /// All actions taken, in order.
     pub way: Vec<Action<I>>,
-    /// How many steps each process took.
+    /// The number of steps of each process.
     pub steps: Vec<u32>,
-    /// The most things that were done while something was under way.
+    /// The longest time that an event stayed pending, counted in actions.
     pub longest_wait: u32,
     moves: Vec<Move>,
 }
 
-/// Something that happened, without the numbers that only grow: ballots, rounds, names of messages.
+/// An event without its ever-growing numbers (ballots, rounds, message ids), so that repetitions
+/// compare equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Move {
     at: ProcessId,
     from: ProcessId,
-    /// The kind of message, or what else it was.
+    /// The message kind, or a sentinel for timeouts and random choices.
     kind: usize,
     value: Option<Value>,
 }
 
-/// The last things that happened, which have come again and again.
+/// A sequence of `length` moves that occurs `times` times in a row at the end of the game.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Loop {
     pub length: usize,
@@ -81,7 +84,7 @@ impl<I> Game<I> {
         }
     }
 
-    /// The shortest loop that the end of the game consists of, if it has gone round at least three times.
+    /// Returns the shortest cycle that repeats at least three times at the end of the game.
     pub fn ends_in(&self) -> Option<Loop> {
         let moves = &self.moves;
         let repeated = |length: usize| {
@@ -93,17 +96,17 @@ impl<I> Game<I> {
     }
 }
 
-/// The adversary, and the run that it keeps open.
+/// The FLP adversary and the run that it keeps bivalent.
 pub struct Proof<P: Words> {
     engine: Engine<P::Process>,
     watch: Watch<P>,
     silent: ProcessId,
-    /// Two runs without `silent` that decide differently.
+    /// Two runs in which `silent` takes no step and which decide different values.
     runs: [Run<P::Process>; 2],
     pub game: Game<<P::Process as Process>::Input>,
 }
 
-/// Something that can happen next: since when it is under way, at whom it happens, and from whom it comes.
+/// An enabled event: when it became pending, the process at which it occurs, and its sender.
 struct Pending<P: Process> {
     since: u32,
     at: ProcessId,
@@ -127,15 +130,15 @@ fn pending<P: Process>(engine: &Engine<P>) -> Vec<Pending<P>> {
     let choices = configuration.ids().flat_map(|p| {
         let options = configuration.slot(p).choices.first().copied().unwrap_or_default();
         let choice = move |option| Action::Choose(p, option);
-        // It is made before anything else happens, as if it had been under way for longest.
+        // A random choice is resolved before any other event, so it counts as the oldest.
         (0..options).map(move |option| Pending { since: 0, at: p, from: p, act: choice(option) })
     });
     let all = messages.chain(timers).chain(choices);
     all.filter(|one| engine.possible(&one.act).is_ok()).collect()
 }
 
-/// Runs in which `silent` takes no step and somebody decides: one in which nobody goes first, as those need that go
-/// from round to round together, and one for each process that may.
+/// Returns deciding runs in which `silent` takes no step. It tries orders that favour no process
+/// (which round-based protocols need) and orders that favour each other process in turn.
 fn runs<P: Words>(
     protocol: &P,
     engine: &Engine<P::Process>,
@@ -147,7 +150,8 @@ fn runs<P: Words>(
     orders.filter_map(move |order| run(protocol, engine, silent, order))
 }
 
-/// Whose messages go first, and whether the newest of them do; if so coins show 1, else 0.
+/// A scheduling policy. Events of the process `first` have priority. If `newest`, the newest event
+/// goes first and coins show 1; otherwise the oldest goes first and coins show 0.
 #[derive(Clone, Copy)]
 struct Order {
     first: Option<ProcessId>,
@@ -164,7 +168,7 @@ fn run<P: Words>(
     let mut way = Vec::new();
     for _ in 0..PATIENCE {
         let others = pending(&engine).into_iter().filter(|one| one.at != silent);
-        // Messages before timeouts, and what concerns the first before everything else.
+        // Messages come before timeouts, and events that involve `first` before the others.
         let next = others.min_by_key(|one| {
             let rank = match one.act {
                 Action::Choose(_, option) if option == u32::from(newest) => 0,
@@ -184,10 +188,10 @@ fn run<P: Words>(
 }
 
 impl<P: Words> Proof<P> {
-    /// Begins where a run stands.
+    /// Creates an adversary that starts from the configuration of `start`.
     ///
     /// # Errors
-    /// Why there is nothing to keep open.
+    /// Returns the game's status if no bivalent configuration is found.
     pub fn new(protocol: &P, start: &Engine<P::Process>) -> Result<Self, Ending> {
         let (mut engine, mut watch) = (start.clone(), Watch::new(protocol, u32::MAX / 4));
         engine.act(Action::SetSchedule(Schedule::Asynchronous), &mut watch);
@@ -208,7 +212,8 @@ impl<P: Words> Proof<P> {
         }
         let Some((silent, one)) = settled.first().cloned() else { return Err(ending) };
         match settled.into_iter().find(|(_, other)| other.value != one.value) {
-            // Who is silent makes the difference. On the way to the other outcome is a place where both are open.
+            // The outcome depends on which process is silent, so the run to the other value passes
+            // through a bivalent configuration.
             Some((_, other)) if ending == Ending::Open => {
                 let (runs, game) = ([one, other], Game::new(ids.len()));
                 let mut proof = Self { engine, watch, silent, runs, game };
@@ -220,7 +225,8 @@ impl<P: Words> Proof<P> {
         }
     }
 
-    /// Delivers what has been under way for longest, after whatever keeps the outcome open.
+    /// Plays one stage: moves to a configuration in which the oldest pending event preserves
+    /// bivalence, then delivers it.
     pub fn stage(&mut self) -> Ending {
         let all = pending(&self.engine);
         let Some(oldest) = all.into_iter().min_by_key(|one| one.since) else { return Ending::Open };
@@ -233,7 +239,7 @@ impl<P: Words> Proof<P> {
             is_delivered = way.contains(&oldest.act);
             way.into_iter().for_each(|act| self.act(act));
         }
-        // A step of its own may have set a timer anew, or made the choice.
+        // A step of the same process may have reset the timer or resolved the choice.
         if !is_delivered && self.engine.possible(&oldest.act).is_ok() {
             self.act(oldest.act);
         }
@@ -241,10 +247,11 @@ impl<P: Words> Proof<P> {
         if self.watch.decided.is_some() { Ending::Split } else { Ending::Open }
     }
 
-    /// A way to where both outcomes are open while `p` is silent.
+    /// Returns a trace to a configuration that is bivalent while `p` is silent.
     ///
-    /// At the beginning of one of the two runs that are known the silence of `p` leads to one value, at its end to
-    /// the other. Somewhere between, the answer changes from one step to the next: both outcomes are open there.
+    /// At the start of one of the two known runs, silencing `p` leads to one value; at its end, to
+    /// the other. Binary search finds a step at which the value changes, and both values are
+    /// possible there.
     fn detour(&mut self, p: ProcessId) -> Result<Vec<Act<P::Process>>, Ending> {
         let protocol = self.watch.protocol.clone();
         let without = |engine: &_| runs(&protocol, engine, p).next().ok_or(Ending::Blocked(p));
@@ -266,7 +273,8 @@ impl<P: Words> Proof<P> {
             if run.value == low.1.value { low = (middle, run) } else { high = (middle, run) }
         }
         let (step, before) = (&other.way[low.0], &places[low.0]);
-        // A step of `p` takes nothing from runs without it; the step of another is the first of such a run.
+        // A step of `p` leaves the runs without `p` valid. A step of another process becomes the
+        // first step of such a run.
         let is_own = pending(before).iter().any(|one| one.act == *step && one.at == p);
         let until = if is_own { high.0 } else { low.0 };
         if !is_own {
@@ -278,7 +286,7 @@ impl<P: Words> Proof<P> {
 
     fn kind(&self, act: &Act<P::Process>) -> (usize, Option<Value>) {
         let protocol = &self.watch.protocol;
-        // Greater than any kind of message.
+        // A sentinel greater than every message kind.
         let others = usize::MAX - 1;
         let buffer = &self.engine.configuration().buffer;
         match act {
@@ -296,7 +304,7 @@ impl<P: Words> Proof<P> {
         let all = pending(&self.engine);
         if let Some(one) = all.iter().find(|one| one.act == act) {
             self.game.steps[one.at.0 as usize] += 1;
-            // What was there at the beginning has older numbers.
+            // Events that were pending before the game began have smaller numbers.
             let wait = self.watch.next - one.since.max(u32::MAX / 4);
             self.game.longest_wait = self.game.longest_wait.max(wait);
             let (kind, value) = self.kind(&one.act);

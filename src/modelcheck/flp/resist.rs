@@ -9,7 +9,7 @@ use bivalent_wire::Resisted;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 
-/// The most events of which a link is made.
+/// The maximum number of the adversary's actions that are written into a link.
 const MOST_TOLD: usize = 300;
 
 const DECIDED: Phrase = phrase!(
@@ -27,10 +27,11 @@ const COINS: Phrase = phrase!(
     "硬币落在哪一面也由对手决定：光靠延迟做不到这一点。"
 );
 
-/// Plays against the run as the proof of FLP's theorem does, and leaves it as it is.
+/// Plays the FLP adversary for up to `stages` stages from the current step, without changing the
+/// run.
 ///
 /// # Errors
-/// Why there is nothing to play for.
+/// Returns the reason if there is no decision left to prevent.
 pub fn resist(run: &Session, stages: u32, language: Language) -> Result<Resisted, Phrase> {
     if has_decided(run) {
         return Err(DECIDED);
@@ -74,7 +75,8 @@ pub fn resist(run: &Session, stages: u32, language: Language) -> Result<Resisted
     Ok(Resisted { stages, steps, longest_wait, told, way })
 }
 
-/// How it ends with a store, which decides nothing: FLP's theorem is not about it.
+/// Describes the game's result for a store. It decides nothing, so the FLP theorem does not apply
+/// to it.
 fn answered(ending: Ending, stages: u32, language: Language) -> String {
     match ending {
         Ending::Open => say!(

@@ -2,19 +2,17 @@
 
 use yew::prelude::*;
 
-/// What a [`Tool`] is made of.
 #[derive(PartialEq, Properties)]
 pub struct ToolProps {
     pub icon: Html,
-    /// What it does, in words: the tip and what is read aloud.
+    /// The tooltip and accessible name.
     pub label: AttrValue,
-    /// The key that does the same.
+    /// The keyboard shortcut, shown in the tooltip.
     #[prop_or_default]
     pub key_hint: Option<AttrValue>,
-    /// Whether the words stand beside the icon.
+    /// True if the label is shown beside the icon.
     #[prop_or_default]
     pub worded: bool,
-    /// Whether it can do nothing now.
     #[prop_or_default]
     pub disabled: bool,
     #[prop_or_default]
@@ -22,7 +20,7 @@ pub struct ToolProps {
     pub onclick: Callback<()>,
 }
 
-/// A button that says what it will do.
+/// A button with an icon and a tooltip.
 #[component]
 pub fn Tool(props: &ToolProps) -> Html {
     let onclick = props.onclick.reform(|_: MouseEvent| ());

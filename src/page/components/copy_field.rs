@@ -1,4 +1,4 @@
-//! A text that is there to be copied.
+//! A read-only text field with a copy button.
 
 use crate::context::use_page;
 use crate::platform::browser;
@@ -13,23 +13,22 @@ const COPY_BY_HAND: Phrase = phrase!(
     "浏览器不允许自动复制。内容已选中，请手动复制。"
 );
 
-/// What a [`CopyField`] shows.
 #[derive(PartialEq, Properties)]
 pub struct CopyFieldProps {
-    /// What the text is.
+    /// The accessible name of the field.
     pub label: AttrValue,
     pub text: AttrValue,
-    /// The words of the button that copies it.
+    /// The label of the copy button.
     pub copy: Phrase,
-    /// How many lines of it are shown.
+    /// The number of visible lines.
     #[prop_or(1)]
     pub rows: u32,
-    /// What else can be done with it.
+    /// Extra buttons after the copy button.
     #[prop_or_default]
     pub children: Html,
 }
 
-/// The text in a field, and a button that copies it.
+/// A read-only text field with a button that copies its text.
 #[component]
 pub fn CopyField(props: &CopyFieldProps) -> Html {
     let CopyFieldProps { label, text, copy, rows, children } = props;

@@ -1,4 +1,4 @@
-//! What lies over the page until it is closed.
+//! A modal dialog.
 
 use super::button::Tool;
 use super::icons;
@@ -7,30 +7,27 @@ use crate::texts;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-/// What a [`Dialog`] is made of.
 #[derive(PartialEq, Properties)]
 pub struct DialogProps {
-    /// What it is about.
     pub title: AttrValue,
     #[prop_or_default]
     pub class: Classes,
-    /// What is in it.
     pub children: Html,
     pub onclose: Callback<()>,
 }
 
-/// A modal dialog of the browser's own, which keeps the focus and closes on Escape.
+/// A native modal `<dialog>`, which traps the focus and closes on Escape.
 #[component]
 pub fn Dialog(props: &DialogProps) -> Html {
     let page = &use_page();
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
         if let Some(dialog) = node.cast::<HtmlDialogElement>() {
-            // It can only be refused where it is open already.
+            // This fails only if the dialog is already open.
             let _ = dialog.show_modal();
         }
         let node = node.clone();
-        // Closed before it is gone, it gives the focus back to what had it.
+        // Closing the dialog before it is removed restores the previous focus.
         move || {
             if let Some(dialog) = node.cast::<HtmlDialogElement>() {
                 dialog.close();
@@ -40,7 +37,8 @@ pub fn Dialog(props: &DialogProps) -> Html {
     let onclick = {
         let (node, onclose) = (node.clone(), props.onclose.clone());
         Callback::from(move |event: MouseEvent| {
-            // The backdrop belongs to the dialog; what lies on it does not start there.
+            // A click on the backdrop targets the dialog itself, and a click on the content targets
+            // a child.
             let dialog = node.cast::<web_sys::Node>();
             if dialog.is_some() && event.target_dyn_into::<web_sys::Node>() == dialog {
                 onclose.emit(());

@@ -1,32 +1,31 @@
-//! A line between two places, which can be moved.
+//! A draggable divider between two panes.
 
 use crate::platform::browser;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// How far a press of an arrow key moves it, in parts of a hundred; with Shift, ten times as far.
+/// The distance that an arrow key moves the divider, in percent. Shift multiplies it by ten.
 const NUDGE: i32 = 1;
 
-/// What a [`Divider`] is made of.
 #[derive(PartialEq, Properties)]
 pub struct DividerProps {
-    /// Its name: its place is kept under it, and told to the style sheet as `--split-NAME`.
+    /// The name under which the position is saved and exposed to CSS as `--split-NAME`.
     pub name: &'static str,
-    /// What it divides, in words.
+    /// The accessible name.
     pub label: AttrValue,
-    /// Whether it stands upright, between left and right.
+    /// True for a vertical divider, between left and right.
     pub upright: bool,
-    /// Where it is as long as nobody moved it: how many parts of a hundred come before it.
+    /// The default position, in percent of the container.
     pub usual: i32,
-    /// The least of that.
+    /// The minimum position, in percent.
     pub low: i32,
-    /// The most of that.
+    /// The maximum position, in percent.
     pub high: i32,
     pub room: NodeRef,
 }
 
-/// A line that is moved by pointer or arrow keys, and put back by a double click or Enter.
+/// A divider that is moved with the pointer or the arrow keys. A double click or Enter resets it.
 #[component]
 pub fn Divider(props: &DividerProps) -> Html {
     let (name, usual, low, high) = (props.name, props.usual, props.low, props.high);
@@ -52,7 +51,7 @@ pub fn Divider(props: &DividerProps) -> Html {
         let held = held.clone();
         Callback::from(move |event: PointerEvent| {
             if let Some(line) = event.target_dyn_into::<Element>() {
-                // Without a capture it only stops following where the pointer is faster than it.
+                // If the capture fails, dragging only stops when the pointer outruns the divider.
                 let _ = line.set_pointer_capture(event.pointer_id());
                 *held.borrow_mut() = true;
             }
@@ -112,7 +111,7 @@ fn kept(name: &str) -> Option<i32> {
     browser::kept(&key(name))?.parse().ok()
 }
 
-/// How many parts of a hundred of the room come before the pointer.
+/// Returns the pointer's position in percent of the container.
 fn under(room: &NodeRef, event: &PointerEvent, upright: bool) -> Option<i32> {
     let rect = room.get()?.dyn_into::<Element>().ok()?.get_bounding_client_rect();
     let (at, size) = match upright {

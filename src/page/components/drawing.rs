@@ -1,16 +1,15 @@
-//! A part of a drawing, as elements of the page.
+//! Converts drawing elements to Yew nodes.
 
 use bivalent_draw::stage::{self, Element};
 use yew::prelude::*;
 use yew::virtual_dom::{Key, VNode, VTag, VText};
 
-/// What a [`Drawing`] shows.
 #[derive(PartialEq, Properties)]
 pub struct DrawingProps {
     pub element: Element,
 }
 
-/// An element of a drawing, which is touched only where it changed.
+/// An SVG element of a drawing. It re-renders only when the element changes.
 #[component]
 pub fn Drawing(props: &DrawingProps) -> Html {
     drawing(&props.element)
@@ -29,7 +28,7 @@ pub fn drawing(element: &Element) -> Html {
     VNode::from(tag)
 }
 
-/// A length, rounded as in all drawings.
+/// Formats a length rounded to tenths, as in all drawings.
 pub fn tenths(number: f64) -> String {
     stage::tenths(number).to_string()
 }

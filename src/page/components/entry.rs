@@ -1,12 +1,13 @@
-//! Fields in which something is typed or chosen.
+//! Uncontrolled form fields, which keep the user's input across renders.
 
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement, Node};
 use yew::prelude::*;
 
-/// A field that shows this value until something is typed or chosen, and again once the value changes.
+/// Returns a ref for a field that is set to `value` initially and whenever `value` changes.
 ///
-/// A `value` in `html!` is put into the field with every drawing: what somebody is typing would be gone
-/// as soon as the run goes on. And an option that was once chosen is not chosen again by `selected`.
+/// A `value` attribute in `html!` is applied on every render, which would erase the user's typing
+/// as soon as the run advances. And `selected` does not reselect an option that the user has
+/// changed.
 #[hook]
 pub fn use_entry(value: impl Into<AttrValue>) -> NodeRef {
     let (field, value) = (use_node_ref(), value.into());
@@ -26,7 +27,7 @@ pub fn use_entry(value: impl Into<AttrValue>) -> NodeRef {
     field
 }
 
-/// Shows a value in a field, in place of what was typed or chosen there.
+/// Sets the value of an input, textarea or select element.
 pub fn fill(field: &NodeRef, value: &str) {
     if let Some(field) = field.cast::<HtmlInputElement>() {
         field.set_value(value);

@@ -11,13 +11,13 @@ use yew::prelude::*;
 const BEFORE: Phrase = phrase!("before:", "之前：");
 const NOW: Phrase = phrase!("now:", "现在：");
 
-/// What [`Fields`] shows.
 #[derive(PartialEq, Properties)]
 pub struct FieldsProps {
     pub fields: Vec<Field>,
 }
 
-/// Labelled values in two columns, those that this step changed marked, with what they were.
+/// Labelled values in two columns. Values that changed in this step are marked and show their
+/// previous value.
 #[component]
 pub fn Fields(props: &FieldsProps) -> Html {
     let page = &use_page();

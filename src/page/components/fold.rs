@@ -1,18 +1,17 @@
-//! A part that is opened when it is wanted.
+//! A collapsible section.
 
 use crate::platform::browser;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// What a [`Fold`] is made of.
 #[derive(PartialEq, Properties)]
 pub struct FoldProps {
     pub title: AttrValue,
-    /// What is in it; made only once it is opened.
+    /// The content, which is rendered only while the section is open.
     pub children: Html,
 }
 
-/// A title that opens what belongs to it.
+/// A `<details>` element with lazily rendered content.
 #[component]
 pub fn Fold(props: &FoldProps) -> Html {
     let is_open = use_state_eq(|| false);
@@ -21,7 +20,7 @@ pub fn Fold(props: &FoldProps) -> Html {
         Callback::from(move |event: Event| {
             let fold = event.target_dyn_into::<Element>();
             is_open.set(fold.is_some_and(|fold| fold.has_attribute("open")));
-            // What is in it is there with the next picture.
+            // The content is rendered by the next frame.
             browser::next_frame(move |_| browser::reveal_opened(&event, ".sheet"));
         })
     };

@@ -3,12 +3,12 @@
 use crate::context::use_page;
 use yew::prelude::*;
 
-/// The name of the page, which leads to where newcomers begin.
+/// The product name, as a link to the default run.
 #[component]
 pub fn Home() -> Html {
     let session = use_page().session;
     let onclick = Callback::from(move |event: MouseEvent| {
-        // With a key the browser opens it elsewhere.
+        // With a modifier key, let the browser open the link in a new tab or window.
         if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
             event.prevent_default();
             session.go_home();

@@ -1,9 +1,9 @@
-//! A small set of icons, drawn by hand on a grid of 20 with one stroke width.
+//! Icons on a 20 by 20 grid, all with the same stroke width.
 
 use bivalent_wire::Status;
 use yew::prelude::*;
 
-/// A stroked path on the grid.
+/// An icon that consists of one stroked path.
 fn drawn(path: &'static str) -> Html {
     html! {
         <svg class="icon" viewBox="0 0 20 20" aria-hidden="true" focusable="false">
@@ -22,29 +22,28 @@ pub fn done() -> Html {
     drawn("M3.5 10.5l4.5 4.5 8.5-10")
 }
 
-/// A lock: what a signature protects.
+/// A padlock, for signed content.
 pub fn seal() -> Html {
     drawn("M5 9h10v8H5zM7 9V6a3 3 0 0 1 6 0v3M10 12v2")
 }
 
-/// The outline of what lies.
+/// The jagged outline of a Byzantine process.
 pub fn traitor() -> Html {
     drawn(
         "M10 1l2.2 2.4 3.1-.7.6 3.1 2.7 1.2L17 10l1.6 2.9-2.7 1.2-.6 3.1-3.1-.7L10 19l-2.2-2.5-3.1.7-.6-3.1-2.7-1.2L3 10 1.400 7.100l2.700-1.300.6-3.100 3.100.7z",
     )
 }
 
-/// A process that asks others to do something.
+/// A client process.
 pub fn client() -> Html {
     drawn("M4 4h12v12H4z")
 }
 
-/// A process that the others follow.
 pub fn leads() -> Html {
     drawn("M10 3a7 7 0 1 0 0 14a7 7 0 0 0 0-14M10 6a4 4 0 1 0 0 8a4 4 0 0 0 0-8")
 }
 
-/// Answers that are waited for, some of which have come.
+/// A quorum whose replies are still being collected.
 pub fn gathering() -> Html {
     drawn("M11 3a7 7 0 0 1 6 6M17 11a7 7 0 0 1-6 6M9 17a7 7 0 0 1-6-6")
 }
@@ -53,7 +52,7 @@ pub fn timer() -> Html {
     drawn("M10 3a7 7 0 1 0 0 14a7 7 0 0 0 0-14M10 6v4h3")
 }
 
-/// A message between clasps.
+/// A held message, between brackets.
 pub fn held() -> Html {
     drawn("M6 4H3v12h3M14 4h3v12h-3M10 7a3 3 0 1 0 0 6a3 3 0 0 0 0-6")
 }
@@ -82,7 +81,6 @@ pub fn end() -> Html {
     drawn("M15 4v12M5 4l6 6-6 6")
 }
 
-/// Takes a gesture back.
 pub fn undo() -> Html {
     drawn("M7 4L3 8l4 4M3 8h8a5 5 0 0 1 0 9H8")
 }
@@ -95,27 +93,26 @@ pub fn branches() -> Html {
     drawn("M5 3v14M5 13c0-4 10-3 10-8M12.5 7L15 4.5 17.5 7")
 }
 
-/// Goes on until something holds.
+/// The "Run until" command.
 pub fn until() -> Html {
     drawn("M3 5v10l7-5zM15.5 4v12M12.5 4h6")
 }
 
-/// A search for what breaks.
+/// The search for a counterexample.
 pub fn explore() -> Html {
     drawn("M8.5 3a5.5 5.5 0 1 0 0 11a5.5 5.5 0 1 0 0-11M12.5 12.5L17 17M6.5 6.5l4 4M10.5 6.5l-4 4")
 }
 
-/// Something written at a step.
+/// A note on a step.
 pub fn note() -> Html {
     drawn("M4 3h12v14H4zM7 7h6M7 10h6M7 13h3")
 }
 
-/// Has all the room.
 pub fn alone() -> Html {
     drawn("M4 8V4h4M16 8V4h-4M4 12v4h4M16 12v4h-4")
 }
 
-/// Has its room among others again.
+/// Restores a maximized view.
 pub fn together() -> Html {
     drawn("M8 4v4H4M12 4v4h4M8 16v-4H4M12 16v-4h4")
 }
@@ -144,7 +141,6 @@ pub fn setup() -> Html {
     drawn("M3 6h8M15 6h2M13 4v4M3 14h2M9 14h8M7 12v4")
 }
 
-/// A link to give away.
 pub fn share() -> Html {
     drawn("M10 12V3M6.5 6.5L10 3l3.5 3.5M4 10v7h12v-7")
 }
@@ -153,7 +149,7 @@ pub fn network() -> Html {
     drawn("M10 3v6M10 9l-5 6M10 9l5 6M8.5 3h3M3.5 15.5h3M13.5 15.5h3")
 }
 
-/// What parts one from another.
+/// A cut link or a network partition.
 pub fn cut() -> Html {
     drawn("M4 16L16 4M3 6h4M4 3v2M13 17h4M16 13v2")
 }
@@ -171,7 +167,7 @@ pub fn theme() -> Html {
     }
 }
 
-/// The sign of a verdict; its word stands beside it.
+/// The icon of a verdict. It is decorative: the verdict's name is shown beside it.
 pub fn verdict(status: Status) -> Html {
     let path = match status {
         Status::Holds => "M4 10.5l4 4 8-9",

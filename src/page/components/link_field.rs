@@ -1,4 +1,4 @@
-//! A link that is there to be given away.
+//! A link with buttons to copy and share it.
 
 use super::copy_field::CopyField;
 use crate::context::use_page;
@@ -11,16 +11,15 @@ use yew::prelude::*;
 const COPY: Phrase = phrase!("Copy the link", "复制链接");
 const HAND_OVER: Phrase = phrase!("Share…", "分享…");
 
-/// What a [`LinkField`] shows.
 #[derive(PartialEq, Properties)]
 pub struct LinkFieldProps {
-    /// What the link leads to.
+    /// The title passed to the Web Share API.
     pub title: AttrValue,
-    /// The link: the whole address.
+    /// The full URL.
     pub address: AttrValue,
 }
 
-/// The link in a field, a button that copies it, and one that hands it over where the browser can.
+/// A URL field with a copy button and, if the browser supports it, a share button.
 #[component]
 pub fn LinkField(props: &LinkFieldProps) -> Html {
     let LinkFieldProps { title, address } = props;

@@ -1,20 +1,19 @@
-//! A proposed value: one colour, one shape and its number, the same wherever it shows.
+//! The badge of a proposed value. Each value has the same colour, shape and number everywhere.
 
 use super::drawing::drawing;
 use crate::context::use_page;
 use bivalent_draw::stage::badge;
 use yew::prelude::*;
 
-/// Which value a [`Mark`] shows.
 #[derive(PartialEq, Properties)]
 pub struct MarkProps {
     pub value: u32,
-    /// Whether it is decided.
+    /// True for a decided value, which gets a double outline.
     #[prop_or_default]
     pub double: bool,
 }
 
-/// A value's badge in a line of text, where its name is said beside it.
+/// A value's badge for use in a line of text, next to the value's name.
 #[component]
 pub fn Mark(props: &MarkProps) -> Html {
     let page = use_page();

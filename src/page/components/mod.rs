@@ -1,4 +1,4 @@
-//! The parts that several views are made of.
+//! Widgets that several views share.
 
 mod button;
 mod copy_field;

@@ -1,4 +1,4 @@
-//! Answers to choose from, and what is to be brought about: in lessons, and in questions of a link.
+//! Multiple-choice answers and task goals, for lessons and for questions in links.
 
 use super::icons;
 use crate::context::use_page;
@@ -12,17 +12,16 @@ const RIGHT: Phrase = phrase!("Correct", "正确");
 const WRONG: Phrase = phrase!("Not quite", "不太对");
 const MET: Phrase = phrase!("Done!", "做到了！");
 
-/// What [`Answers`] shows.
 #[derive(PartialEq, Properties)]
 pub struct AnswersProps {
-    /// Each answer, and whether it is right.
+    /// Each option, and whether it is correct.
     pub answers: Vec<(Html, bool)>,
-    /// The one that was chosen.
+    /// The index of the chosen option.
     pub chosen: Option<usize>,
     pub onchoose: Callback<usize>,
 }
 
-/// Answers to choose one from; once that is done, which is right.
+/// Single-choice answer buttons. The correct answer is marked once one is chosen.
 #[component]
 pub fn Answers(props: &AnswersProps) -> Html {
     let language = use_page().language;
@@ -50,8 +49,8 @@ pub fn Answers(props: &AnswersProps) -> Html {
     html! { <>{ for props.answers.iter().enumerate().map(answer) }</> }
 }
 
-/// How conditions stand, judged anew whenever what is open changes; `link` is the link of exactly that,
-/// or nothing while nobody asks.
+/// Evaluates `conditions` on the open document whenever `link`, its link, changes. `None` suspends
+/// the evaluation.
 #[hook]
 pub fn use_judged(conditions: Vec<String>, link: Option<AttrValue>) -> Vec<Judgement> {
     let page = use_page();
@@ -72,7 +71,7 @@ pub fn use_judged(conditions: Vec<String>, link: Option<AttrValue>) -> Vec<Judge
     (*judged).clone()
 }
 
-/// Something to bring about, and how far that is.
+/// A list item that shows a goal and the progress towards it.
 pub fn goal(language: Language, text: Html, judgement: Judgement) -> Html {
     let Judgement { met, progress } = judgement;
     let verdict = if met { Status::Holds } else { Status::Pending };
@@ -87,7 +86,7 @@ pub fn goal(language: Language, text: Html, judgement: Judgement) -> Html {
     }
 }
 
-/// What is said once all of it was brought about.
+/// The status line that reports success once all goals are met.
 pub fn met(language: Language, won: bool) -> Html {
     html! {
         <p role="status" class="met">
@@ -96,7 +95,7 @@ pub fn met(language: Language, won: bool) -> Html {
     }
 }
 
-/// That it was brought about, in a word.
+/// A check mark with the text "Done!".
 pub fn done(language: Language) -> Html {
     html! { <>{ icons::verdict(Status::Holds) }{ MET.say(language) }</> }
 }

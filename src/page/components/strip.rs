@@ -1,18 +1,18 @@
-//! A lane drawn as a thin strip: where it held, where it did not.
+//! A thin strip that shows a property's verdict over the steps of a run.
 
 use super::drawing::tenths;
 use bivalent_wire::{Lane, Status};
 use yew::prelude::*;
 
-/// How high a strip is, with the room to the next.
+/// The height of a strip, including the gap to the next one.
 pub const HEIGHT: f64 = 6.0;
 
-/// A lane's pieces on a width of 1000 for so many steps, as the `row`-th of several.
+/// Renders a property's strip in row `row`, with `steps` steps scaled to a width of 1000.
 pub fn strip(row: usize, lane: &Lane, steps: u32) -> Html {
     let scale = 1000.0 / f64::from(steps.max(1));
     let ends = lane.strip.iter().skip(1).map(|(step, _)| *step).chain([steps]);
     let piece = |((from, verdict), to): (&(u32, Status), u32)| {
-        // The shape says it too: full for violated, low for what holds, a thread for the rest.
+        // The height encodes the verdict too, so that it does not depend on colour alone.
         let (top, height) = match verdict {
             Status::Violated => (0.0, 5.0),
             Status::Holds => (1.5, 3.0),
@@ -30,15 +30,15 @@ pub fn strip(row: usize, lane: &Lane, steps: u32) -> Html {
     html! { <g><title>{ &lane.title }</title>{ for lane.strip.iter().zip(ends).map(piece) }</g> }
 }
 
-/// What a [`Strip`] shows.
 #[derive(PartialEq, Properties)]
 pub struct StripProps {
     pub lane: Lane,
-    /// How many steps its width stands for.
+    /// The number of steps that the full width represents.
     pub steps: u32,
 }
 
-/// One lane's strip as a picture of its own; its verdict is said in words beside it.
+/// One property's strip as a standalone SVG. It is decorative: the verdict is shown as text beside
+/// it.
 #[component]
 pub fn Strip(props: &StripProps) -> Html {
     html! {

@@ -1,22 +1,21 @@
-//! Tabs: several views share a place, one at a time.
+//! A tab bar.
 
 use crate::platform::browser;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// What [`Tabs`] is made of.
 #[derive(PartialEq, Properties)]
 pub struct TabsProps {
-    /// What they choose between, in words.
+    /// The accessible name of the tab bar.
     pub label: AttrValue,
     pub words: Vec<AttrValue>,
-    /// Which one is open.
+    /// The index of the active tab.
     pub open: usize,
-    /// Another one was opened.
+    /// Called with the index of the tab that the user selects.
     pub onopen: Callback<usize>,
 }
 
-/// A row of tabs; the arrow keys go from one to the next.
+/// A row of tabs that the arrow keys can navigate.
 #[component]
 pub fn Tabs(props: &TabsProps) -> Html {
     let row = use_node_ref();

@@ -1,12 +1,12 @@
-//! A choice of processes, each with a tick.
+//! Checkboxes for selecting processes.
 
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
-/// The processes that are ticked.
+/// The ids of the checked processes.
 pub type Ticked = BTreeSet<u32>;
 
-/// The field in which a process is ticked.
+/// A checkbox that toggles `process` in the set.
 pub fn tick(ticked: &UseStateHandle<Ticked>, process: u32, name: &str) -> Html {
     let (checked, ticked) = (ticked.contains(&process), ticked.clone());
     let onchange = Callback::from(move |_: Event| {

@@ -1,4 +1,4 @@
-//! What moves the present: play, the speed, and the way to any step; of the page and of embeds.
+//! Playback controls shared by the page and embeds: play button, speed selector and scrubber.
 
 use super::button::Tool;
 use super::icons;
@@ -11,7 +11,7 @@ use bivalent_wire::words::{Language, Phrase};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// The button that has a run go on by itself, or stand still.
+/// The play/pause button.
 pub fn play(session: &Handle, language: Language, view: &View, playing: bool) -> Html {
     let session = session.clone();
     let onclick = Callback::from(move |()| session.toggle());
@@ -25,7 +25,7 @@ pub fn play(session: &Handle, language: Language, view: &View, playing: bool) ->
     }
 }
 
-/// The choice of how fast it goes on; `speed` is a place in [`SPEEDS`].
+/// The speed selector. `speed` is an index into [`SPEEDS`].
 pub fn speed(session: &Handle, language: Language, speed: usize) -> Html {
     let session = session.clone();
     let onchange = Callback::from(move |event: Event| {
@@ -49,7 +49,7 @@ pub fn speed(session: &Handle, language: Language, speed: usize) -> Html {
     }
 }
 
-/// The way to any step.
+/// The slider that seeks to any step.
 pub fn scrubber(session: &Handle, language: Language, view: &View) -> Html {
     let session = session.clone();
     let oninput = Callback::from(move |event: InputEvent| {

@@ -1,4 +1,5 @@
-//! Exercises to solve, and a sheet of them to be given to others: chosen here, or added where a task is written.
+//! The list of exercises, and the editor of a worksheet made from them or from the user's own
+//! tasks.
 
 use super::print::{Paper, short_address};
 use crate::components::{Fold, LinkField, Tool, icons};
@@ -31,7 +32,7 @@ const ON_PAPER: Phrase = phrase!("On paper", "打印");
 const EARLIER: Phrase = phrase!("Move up", "上移");
 const REMOVE: Phrase = phrase!("Remove", "移除");
 
-/// All exercises by topic, and the sheet that is being made.
+/// All exercises by topic, and the worksheet draft.
 #[component]
 pub fn ExerciseList() -> Html {
     let page = &use_page();
@@ -76,7 +77,7 @@ pub fn ExerciseList() -> Html {
     }
 }
 
-/// The way back to the sheet, from wherever in the list something was put on it.
+/// A button that scrolls back to the worksheet draft.
 fn to_sheet(language: Language, count: usize) -> Html {
     let onclick = Callback::from(|_: MouseEvent| browser::reveal_part(".your-sheet", ".sheet"));
     html! {
@@ -88,7 +89,7 @@ fn to_sheet(language: Language, count: usize) -> Html {
     }
 }
 
-/// An exercise: to solve it, or to put it on the sheet.
+/// An exercise's row: a checkbox that adds it to the worksheet and a button that opens it.
 fn exercise(
     page: &Page,
     exercise: &ExerciseView,
@@ -132,7 +133,7 @@ struct YourSheetProps {
     onchange: Callback<Composed>,
 }
 
-/// What is on the sheet, in order, its link, and the way to paper.
+/// The worksheet draft: its title, its tasks in order, its link and its print view.
 #[component]
 fn YourSheet(props: &YourSheetProps) -> Html {
     let page = &use_page();
@@ -188,12 +189,12 @@ fn YourSheet(props: &YourSheetProps) -> Html {
     }
 }
 
-/// What a link asks.
+/// Returns the text of a link's question.
 fn text(link: &str) -> String {
     Question::of_link(link).ok().flatten().map(|question| question.text).unwrap_or_default()
 }
 
-/// A button that puts a task on the sheet, where one is written.
+/// A button in the task form that adds the task to the worksheet draft or removes it.
 #[component]
 pub fn AddToSheet(props: &AddProps) -> Html {
     let language = use_page().language;

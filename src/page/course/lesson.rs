@@ -1,4 +1,5 @@
-//! A lesson beside the run or the overlay: a text, a prediction, what became of it, something to bring about.
+//! The lesson panel. Each beat (page) of a lesson has a text and may have a prediction, an
+//! explanation and a task.
 
 use crate::components::{Answers, Home, Tool, done, goal, icons, met, use_judged};
 use crate::context::{Page, use_page};
@@ -36,14 +37,14 @@ const SHOW: Phrase = phrase!("Show a solution", "看一种做法");
 const TO_END: Phrase = phrase!("Skip to the end of the run", "直接看运行的结尾");
 const PROGRESS: Phrase = phrase!("Parts of the lesson", "课程进度");
 
-/// What is beside the lesson, as far as the lesson asks.
+/// The state of the run, overlay or history beside the lesson, as far as the lesson needs it.
 #[derive(Clone, PartialEq)]
 pub struct Beside {
-    /// The link of exactly this.
+    /// The link of its current state.
     link: AttrValue,
-    /// The step that is shown, if it is a run.
+    /// The current step, if it is a run.
     step: Option<u32>,
-    /// Whether nothing is under way in it.
+    /// False while an overlay is still computing.
     rests: bool,
 }
 
@@ -60,7 +61,8 @@ impl Beside {
         Self { link: view.link.clone().into(), step: None, rests: true }
     }
 
-    /// Whether it has come to where a beat lets it go.
+    /// Returns true if the run has reached the beat's last step, or the beat's interventions have
+    /// completed.
     fn has_come(&self, beat: &Beat) -> bool {
         match (self.step, &beat.does) {
             (Some(step), _) => beat.until.is_some_and(|until| step >= until),
@@ -71,30 +73,30 @@ impl Beside {
     }
 }
 
-/// Whether a beat lets what is beside it go on.
+/// Returns true if the beat plays the run or applies interventions.
 fn goes_on(beat: &Beat) -> bool {
     beat.until.is_some() || beat.does.is_some()
 }
 
-/// What the [`LessonPanel`] shows.
 #[derive(PartialEq, Properties)]
 pub struct LessonPanelProps {
-    /// The lesson and the beat.
+    /// The open lesson and its current beat.
     pub reading: Reading,
-    /// The run, the overlay or the history.
+    /// The run, overlay or history beside the lesson.
     pub beside: Beside,
 }
 
-/// The beat of the lesson, and at its foot, always in the same place, the way to the others; after the
-/// last, to the other lessons.
+/// The current beat, with a footer that navigates to other beats and, after the last, to the lesson
+/// list.
 #[component]
 pub fn LessonPanel(props: &LessonPanelProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    // What is finished is kept by the browser, which tells nobody.
+    // Progress is in `localStorage`, which does not trigger a render.
     let again = use_force_update();
     let onfinish = use_callback((), move |(), ()| again.force_update());
-    // On a small screen the text can have all of it, and what is seldom pressed shows on demand.
+    // On a small screen the text can be maximized, and rarely used controls are hidden behind
+    // "More".
     let (tall, more) = (use_state_eq(|| false), use_state_eq(|| false));
     let Some(lesson) = &props.reading.lesson else {
         return html! {
@@ -150,9 +152,9 @@ fn head(
 struct BeatProps {
     lesson: Shared<Lesson>,
     place: usize,
-    /// The answer that was given to the beat's question.
+    /// The index of the option chosen for the beat's question.
     answer: Option<usize>,
-    /// The beats that were finished, by their names.
+    /// The ids of the completed beats.
     done: BTreeSet<String>,
     beside: Beside,
     onfinish: Callback<()>,
@@ -163,13 +165,13 @@ impl BeatProps {
         &self.lesson.beats[self.place]
     }
 
-    /// Whether the run has gone as far as the beat lets it.
+    /// Returns true if the run has reached the end of the beat.
     fn has_run(&self, pace: Pace) -> bool {
         pace.arrived || !goes_on(self.beat())
     }
 
-    /// Whether what the beat has to say may be read: once its question is answered, or where it asks
-    /// none, once the run has shown it, be it another day.
+    /// Returns true if the explanation may be shown: once the question is answered or, without a
+    /// question, once the run has played, now or in an earlier visit.
     fn explains(&self, pace: Pace) -> bool {
         match self.beat().prediction {
             Some(_) => self.answer.is_some(),
@@ -177,35 +179,35 @@ impl BeatProps {
         }
     }
 
-    /// Whether what is beside the text is the reader's to change.
+    /// Returns true once the user may intervene in the run.
     fn hands_over(&self, pace: Pace) -> bool {
         self.explains(pace) && self.has_run(pace)
     }
 
-    /// Whether nothing is left to do.
+    /// Returns true if the beat is completed.
     fn is_through(&self, pace: Pace) -> bool {
         self.explains(pace) && (self.beat().task.is_none() || pace.won)
     }
 }
 
-/// How far a reader is within a beat.
+/// The user's progress within a beat.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Pace {
-    /// The run was let go on.
+    /// True once the user has started the run.
     released: bool,
-    /// It has come to where it was to go.
+    /// True once the run has reached the end of the beat.
     arrived: bool,
-    /// The hint was asked for.
+    /// True if the hint was requested.
     hint: bool,
-    /// What was to be brought about was, at some time.
+    /// True once the task's goals have been met.
     won: bool,
 }
 
-/// What scrolls, and in it the answer that was chosen.
+/// The selectors of the scrolling container and of the chosen answer in it.
 const BEAT: &str = ".lesson-beat";
 const CHOSEN: &str = ".answer[aria-pressed=true]";
 
-/// The text of one beat, part by part as the reader comes to it.
+/// The content of one beat, revealed section by section as the user progresses.
 #[component]
 fn BeatText(props: &BeatProps) -> Html {
     let page = &use_page();
@@ -239,7 +241,7 @@ fn BeatText(props: &BeatProps) -> Html {
         let told = told.clone();
         move |explains| {
             if let Some(told) = told.cast::<Element>().filter(|_| *explains) {
-                // With the answer that it is about.
+                // Keep the chosen answer in view too.
                 let answer = told.closest(BEAT).ok().flatten();
                 let answer = answer.and_then(|beat| beat.query_selector(CHOSEN).ok().flatten());
                 browser::reveal(answer.as_ref().unwrap_or(&told), &told, BEAT);
@@ -289,7 +291,7 @@ fn BeatText(props: &BeatProps) -> Html {
     }
 }
 
-/// HTML that the build made from Markdown without HTML in it.
+/// Renders HTML that the build generated from Markdown without raw HTML.
 fn text(html: &str) -> Html {
     html! { <div class="prose">{ markup(html) }</div> }
 }
@@ -298,13 +300,13 @@ fn markup(html: &str) -> Html {
     Html::from_html_unchecked(AttrValue::from(html.to_owned()))
 }
 
-/// The step that what was pressed links to.
+/// Returns the step that a clicked element links to.
 fn linked(pressed: &Element) -> Option<u32> {
     let link = pressed.closest("[data-to]").ok().flatten()?;
     link.get_attribute("data-to")?.parse().ok()
 }
 
-/// What a beat is made of.
+/// The context for rendering a beat's sections.
 struct Parts<'a> {
     page: &'a Page,
     props: &'a BeatProps,
@@ -317,7 +319,7 @@ impl Parts<'_> {
         self.page.language
     }
 
-    /// Changes the pace by a press, and lets the run go to where the beat wants it if asked.
+    /// Returns a callback that sets the progress and, if `runs` is true, plays the beat.
     fn press(&self, pace: Pace, runs: bool) -> Callback<()> {
         let (handle, session) = (self.pace.clone(), self.page.session.clone());
         let (until, does) = (self.props.beat().until, self.props.beat().does.clone());
@@ -360,7 +362,7 @@ impl Parts<'_> {
         }
     }
 
-    /// The button that lets the run go on, and that takes it to its end while it goes.
+    /// The button that starts the run, or skips to the beat's end while it plays.
     fn run(&self) -> Html {
         let (pace, language) = (**self.pace, self.language());
         let beat = self.props.beat();
@@ -386,7 +388,7 @@ impl Parts<'_> {
         }
     }
 
-    /// What is said to those who chose this answer.
+    /// The feedback for the chosen answer.
     fn reveal(&self) -> Html {
         let (prediction, answer) = (&self.props.beat().prediction, self.props.answer);
         let option = prediction.as_ref().zip(answer).and_then(|(all, i)| all.options.get(i));
@@ -396,7 +398,7 @@ impl Parts<'_> {
         html! { <div class="reveal">{ text(&said) }</div> }
     }
 
-    /// After the last beat every question with its answer, to be read again another day.
+    /// A review of all questions and their correct answers, shown on the last beat.
     fn remember(&self) -> Html {
         let beats = &self.props.lesson.beats;
         if self.props.place + 1 < beats.len() {
@@ -422,7 +424,7 @@ impl Parts<'_> {
         }
     }
 
-    /// On a small screen, always in sight: what is still to be brought about.
+    /// The first unmet goal, which stays visible on small screens.
     fn state(&self) -> Html {
         let (props, pace) = (self.props, **self.pace);
         let Some(task) = props.beat().task.as_ref().filter(|_| props.hands_over(pace)) else {
@@ -444,7 +446,7 @@ impl Parts<'_> {
         }
     }
 
-    /// The way to the other beats, always in the same place; after the last, to the other lessons.
+    /// The footer that navigates to other beats and, after the last, to the lesson list.
     fn foot(&self) -> Html {
         let (language, props, pace) = (self.language(), self.props, **self.pace);
         let (lesson, place) = (&props.lesson, props.place);
@@ -461,7 +463,8 @@ impl Parts<'_> {
         };
         let last = lesson.beats.len();
         let next = (place + 1 < last).then_some(place + 1);
-        // Who goes on while the run is still on its way would miss what it shows.
+        // While the run is still playing, "Next" skips to its end first, so that the result is not
+        // missed.
         let is_missed = pace.released && !props.explains(pace);
         let session = self.page.session.clone();
         let onward = match (next, props.beat().until) {
@@ -548,7 +551,7 @@ impl Parts<'_> {
         }
     }
 
-    /// The ways out of a beat: its beginning, and the run alone.
+    /// The buttons that restart the beat and that leave the lesson.
     fn ways_out(&self) -> Html {
         let language = self.language();
         let (props, handle) = (self.props, self.pace.clone());

@@ -1,4 +1,4 @@
-//! A worksheet on paper: each task with its picture and its answers, and the way from the paper to the page.
+//! The printable version of a worksheet: each task with its diagram, its answers and a QR code.
 
 use crate::context::{Page, use_page};
 use crate::platform::{browser, files};
@@ -27,9 +27,9 @@ const TOO_LONG: Phrase = phrase!(
 const MODULE_MM: f64 = 0.5;
 /// The blank margin that the QR standard requires, in modules.
 const QUIET_ZONE: i32 = 4;
-/// The longest address of a whole sheet that gets a code, which is then 45 mm wide or less.
+/// The maximum length of a worksheet URL that gets a QR code. The code is then at most 45 mm wide.
 const MAX_SHEET_ADDRESS: usize = 640;
-/// What the links of histories begin with.
+/// The prefix of history links.
 const HISTORY: &str = "#v1/history";
 const ANSWER: Phrase = phrase!("Answer:", "答案：");
 
@@ -38,9 +38,9 @@ pub struct PaperProps {
     pub title: String,
     /// The links of the tasks.
     pub tasks: Vec<String>,
-    /// The address of the whole sheet.
+    /// The URL of the whole worksheet.
     pub address: String,
-    /// The exercises that have short addresses.
+    /// The built-in exercises, which have short URLs.
     pub all: Exercises,
 }
 
@@ -85,14 +85,14 @@ pub fn Paper(props: &PaperProps) -> Html {
     }
 }
 
-/// Returns the `?exercise=a,b` address of these tasks, if all of them are built-in exercises.
+/// Returns the `?exercise=a,b` URL of these tasks, if all of them are built-in exercises.
 pub fn short_address(all: &Exercises, tasks: &[String], title: &str) -> Option<String> {
     let name = |task: &String| Some(all.with_link(task)?.name.as_str());
     let names: Vec<&str> = tasks.iter().map(name).collect::<Option<_>>()?;
     Some(browser::address() + &Worksheet::query(&names, title))
 }
 
-/// Whether there is something to see before anything is done.
+/// Returns true if the task starts with a history or a run past step 0, which is worth drawing.
 fn shows_something(link: &str) -> bool {
     let link = without_question(link);
     link.starts_with(HISTORY) || link.contains("at=") && !link.ends_with("at=0")
@@ -109,7 +109,7 @@ fn answers(page: &Page, question: &Question) -> Html {
     }
 }
 
-/// An address as a picture that phones read; nothing if it is too long for one.
+/// Renders a URL as a QR code. Returns `None` if it is too long.
 fn code(address: &str) -> Option<Html> {
     let code = QrCode::encode_text(address, QrCodeEcc::Low).ok()?;
     let size = code.size();
@@ -130,7 +130,7 @@ struct PictureProps {
     link: String,
 }
 
-/// The run as it stands when the task begins.
+/// The diagram of the run at the start of the task.
 #[component]
 fn Picture(props: &PictureProps) -> Html {
     let page = use_page();
@@ -138,7 +138,7 @@ fn Picture(props: &PictureProps) -> Html {
     use_effect_with(props.link.clone(), {
         let (session, source) = (page.session, source.setter());
         move |link| {
-            // Below a history stands what it satisfies, which the question may ask.
+            // The full drawing of a history lists its verdicts, which may give away the answer.
             let small = link.starts_with(HISTORY);
             let figure = Figure { small, ..Figure::default() };
             let command = Command::Draw { link: Some(link.clone()), step: None, figure };

@@ -1,4 +1,4 @@
-//! The way through a worksheet: its tasks, which of them are done, the next one, and all solutions to be handed in.
+//! The navigation of a worksheet: its tasks, their completion and the link to submit.
 
 use crate::components::{CopyField, Fold};
 use crate::context::use_page;
@@ -29,7 +29,7 @@ const UNSAVED: Phrase = phrase!(
     "你的进度没有被保存：浏览器的存储空间已满或被禁用。离开或重新加载页面之前，请先复制“提交”里的链接。"
 );
 
-/// The way through the worksheet that is open, if one is.
+/// The navigation bar of the open worksheet, if any.
 pub fn steps(state: &State) -> Html {
     let Some(working) = state.course.working.clone() else { return html! {} };
     html! { <Steps {working} /> }

@@ -6,7 +6,7 @@ use bivalent_wire::say;
 use bivalent_wire::{Gallery, ParameterView, ScenarioView, Status};
 use yew::prelude::*;
 
-/// The scenario that shows what becomes of the algorithm without the rule that is broken.
+/// Returns a scenario in which the seeded bug that `parameter` enables makes a property fail.
 pub fn conviction<'a>(
     gallery: &'a Gallery,
     protocol: &str,
@@ -20,7 +20,7 @@ pub fn conviction<'a>(
     })
 }
 
-/// What it takes for a broken rule to do harm, and the way to see it.
+/// Describes what triggers a seeded bug, with a button that opens its scenario.
 pub fn provoked(page: &Page, scenario: &ScenarioView) -> Html {
     let (session, link) = (page.session.clone(), scenario.link.clone());
     let onclick = Callback::from(move |_: MouseEvent| scenarios::show(&session, &link));

@@ -1,4 +1,5 @@
-//! Which protocol survives which way to fail: a table that is computed while one looks, with a run behind each cell.
+//! The table of which protocol tolerates which failure model. It is computed row by row, and each
+//! cell links to a run.
 
 use super::scenarios::{Plate, show};
 use crate::components::icons;
@@ -33,7 +34,7 @@ const WAITS: Phrase = phrase!("the others may wait for ever", "其余进程可�
 const BREAKS: Phrase = phrase!("a promise can be broken", "可能违反承诺");
 const UNMADE: Phrase = phrase!("not made for it", "不考虑这种故障");
 
-/// What asks for one row after the other, until nobody looks any more.
+/// Requests the rows one by one until the table is complete or closed.
 #[derive(Clone)]
 struct Survey {
     page: Page,
@@ -56,16 +57,15 @@ impl Survey {
     }
 }
 
-/// So many steps of each run stand side by side.
+/// The number of steps shown in each run's thumbnail.
 const STEPS: u32 = 30;
 
-/// What [`Failures`] shows.
 #[derive(PartialEq, Properties)]
 pub struct FailuresProps {
     pub theme: Theme,
 }
 
-/// The table, row by row as it is computed.
+/// The failure table, which grows as rows are computed.
 #[component]
 pub fn Failures(props: &FailuresProps) -> Html {
     let page = &use_page();
@@ -93,7 +93,7 @@ pub fn Failures(props: &FailuresProps) -> Html {
     }
 }
 
-/// What leads to the table from elsewhere.
+/// A button that opens the failure table.
 pub fn entry(page: &Page) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -138,7 +138,7 @@ fn table(page: &Page, rows: &[FailureRow], chosen: &UseStateHandle<Option<usize>
     }
 }
 
-/// The runs of one protocol, each with another way to fail.
+/// Thumbnails of one protocol's runs, one per failure model.
 fn side_by_side((page, shade): (&Page, Shade), rows: &[FailureRow], column: usize) -> Html {
     let run = |row: &FailureRow| {
         let cell = &row.cells[column];

@@ -1,19 +1,18 @@
-//! What the gallery finds for a reader's words. It knows no browser.
+//! Keyword search in the gallery. It uses no browser APIs.
 
 use bivalent_wire::{Gallery, LessonEntry, ProtocolView, ScenarioView, Subject};
 
-/// What was found.
 #[derive(Debug, Default, PartialEq)]
 pub struct Found<'a> {
-    /// That it is not in the gallery, and that the rest only comes close.
+    /// A notice that the gallery lacks the subject and that the results are only related to it.
     pub missing: Option<&'a str>,
     pub lessons: Vec<&'a LessonEntry>,
-    /// The scenarios of each algorithm.
+    /// The matching scenarios, grouped by protocol.
     pub runs: Vec<(&'a ProtocolView, Vec<&'a ScenarioView>)>,
 }
 
-/// The lessons and scenarios in whose words all that is sought occurs, and those about what goes by that
-/// name elsewhere; nothing if nothing is sought.
+/// Returns the lessons and scenarios whose text contains every word of `query`, and those listed
+/// for a subject of that name. Returns `None` if the query is blank.
 pub fn find<'a>(
     gallery: &'a Gallery,
     lessons: &'a [LessonEntry],
@@ -56,13 +55,14 @@ pub fn find<'a>(
     })
 }
 
-/// In lower case, with single spaces between words.
+/// Converts to lower case, replaces hyphens with spaces and collapses whitespace.
 fn plain(text: &str) -> String {
     let text = text.to_lowercase().replace(['-', '‑'], " ");
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Whether what is sought is a name, begins it, or has it among its words. Chinese has no spaces between words.
+/// Returns true if the query equals `name`, is a prefix of it, or contains it as whole words.
+/// Chinese has no spaces, so it is matched by substring.
 fn is_called(name: &str, sought: &str) -> bool {
     const FEWEST_LETTERS: usize = 3;
     if !name.is_ascii() {
@@ -78,7 +78,8 @@ mod tests {
     use super::*;
     use bivalent_wire::words::Language::{Chinese, English};
 
-    /// What is found in the real gallery: whether it is said to be missing, and all runs.
+    /// Searches the real gallery. Returns whether the subject is reported missing, and the matching
+    /// lessons and runs.
     fn found(language: bivalent_wire::words::Language, sought: &str) -> (bool, Vec<String>) {
         let gallery = bivalent_playground::gallery(language);
         let lessons =

@@ -8,7 +8,7 @@ use bivalent_wire::words::Language;
 use bivalent_wire::{LessonEntry, Lessons};
 use yew::prelude::*;
 
-/// The list of lessons: nothing before it has come, and nothing in that if it could not be loaded.
+/// Loads the list of lessons. Returns `None` while loading and `Some(None)` on failure.
 #[hook]
 pub fn use_lessons(language: Language) -> Option<Option<Lessons>> {
     let heard = use_state(|| None);
@@ -19,7 +19,7 @@ pub fn use_lessons(language: Language) -> Option<Option<Lessons>> {
     (*heard).clone()
 }
 
-/// A lesson to choose, and how far one has come in it.
+/// A button that opens a lesson and shows the progress in it.
 pub fn lesson_entry(page: &Page, lesson: &LessonEntry) -> Html {
     let language = page.language;
     let Progress { at, done, .. } = Progress::of(&lesson.id);

@@ -1,4 +1,4 @@
-//! The lessons there are, and how far one has come in each.
+//! The list of lessons, with the user's progress in each.
 
 use super::fault_tolerance;
 use super::lesson_entry::{lesson_entry, use_lessons};
@@ -27,11 +27,11 @@ const ABOUT: Phrase = phrase!(
 
 #[derive(PartialEq, Properties)]
 pub struct LessonListProps {
-    /// Whose papers the tour goes through; none before it is there.
+    /// The gallery, whose papers the tour lists. `None` until it is loaded.
     pub gallery: Option<Shared<Gallery>>,
 }
 
-/// The lessons, in the order in which they are to be read.
+/// The lessons in their recommended order.
 #[component]
 pub fn LessonList(props: &LessonListProps) -> Html {
     let page = &use_page();

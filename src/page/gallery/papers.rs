@@ -1,4 +1,4 @@
-//! The field paper by paper, from the first clock to the overlays: each with something to play.
+//! A chronological list of the papers behind the protocols, each with a lesson or a run.
 
 use super::scenarios::show;
 use crate::context::{Page, use_page};
@@ -17,7 +17,7 @@ pub struct TourProps {
     pub gallery: Shared<Gallery>,
 }
 
-/// The papers in order of time, each with a lesson or a run.
+/// The papers by year. Each opens a lesson or a run.
 #[component]
 pub fn Tour(props: &TourProps) -> Html {
     let page = &use_page();

@@ -1,4 +1,5 @@
-//! The gallery: what to see first, the scenarios of one algorithm by idea, and a search among all.
+//! The gallery dialog: recommended scenarios, each algorithm's scenarios by topic, and a search
+//! field.
 
 use super::filter::{Found, find};
 use super::lesson_entry::{lesson_entry, use_lessons};
@@ -25,18 +26,17 @@ const SEARCH: Phrase = phrase!("Search lessons and scenarios", "搜索课程和�
 const START: Phrase = phrase!("Start here", "从这里开始");
 const ALGORITHMS: Phrase = phrase!("All scenarios by algorithm", "按算法浏览全部场景");
 
-/// What the [`GalleryList`] shows.
 #[derive(PartialEq, Properties)]
 pub struct GalleryProps {
     pub theme: Theme,
     pub gallery: Shared<Gallery>,
-    /// The algorithm of what is open.
+    /// The protocol of the open document.
     pub protocol: AttrValue,
-    /// The scenario that is open.
+    /// The name of the open scenario.
     pub scenario: Option<AttrValue>,
 }
 
-/// What to see first and one algorithm's scenarios, or else what was searched for.
+/// Shows the search results, or else the recommended scenarios and those of one algorithm.
 #[component]
 pub fn GalleryList(props: &GalleryProps) -> Html {
     let page = &use_page();
@@ -114,7 +114,7 @@ fn how_many(page: &Page, sought: &str, found: &Found<'_>) -> String {
     }
 }
 
-/// What all parts of the gallery need.
+/// The context shared by the gallery's sections.
 struct List<'a> {
     page: &'a Page,
     props: &'a GalleryProps,
@@ -122,7 +122,7 @@ struct List<'a> {
 }
 
 impl List<'_> {
-    /// What a newcomer should see first.
+    /// The scenarios recommended to newcomers.
     fn start(&self) -> Html {
         let gallery = &self.props.gallery;
         let find = |(protocol, name): &(String, String)| {
@@ -138,7 +138,7 @@ impl List<'_> {
         }
     }
 
-    /// The algorithms to choose from, and the scenarios of the chosen one by idea.
+    /// The algorithm tabs, and the selected algorithm's scenarios grouped by topic.
     fn algorithms(&self, chosen: usize, choose: &UseStateSetter<usize>) -> Html {
         let all: Vec<&ProtocolView> = self.props.gallery.all().collect();
         let Some(protocol) = all.get(chosen) else { return html! {} };
@@ -174,7 +174,7 @@ impl List<'_> {
         html! { <ul class="plain figures">{ for entries }</ul> }
     }
 
-    /// A scenario, `alone` if it does not stand among others of its algorithm.
+    /// A scenario's card. With `show_protocol`, it also names the algorithm.
     fn entry(&self, protocol: &ProtocolView, scenario: &ScenarioView, alone: bool) -> Html {
         let (session, link) = (self.page.session.clone(), scenario.link.clone());
         let onclick = Callback::from(move |_: MouseEvent| show(&session, &link));
@@ -194,7 +194,7 @@ impl List<'_> {
     }
 }
 
-/// Opens the program to finish that does what an algorithm does, if there is one.
+/// A button that opens the protocol's programming exercise, if it has one.
 pub fn exercise(page: &Page, protocol: &ProtocolView) -> Html {
     let Some(link) = protocol.exercise.clone() else { return html! {} };
     let session = page.session.clone();
@@ -204,14 +204,14 @@ pub fn exercise(page: &Page, protocol: &ProtocolView) -> Html {
     }
 }
 
-/// Leaves the sheet that is open for a scenario.
+/// Closes the open dialog and plays a scenario.
 pub fn show(session: &Handle, link: &str) {
     browser::leave_dialog();
     session.dispatch(LayoutAction::Close);
     session.go_to(link, true);
 }
 
-/// What a scenario is expected to show: only what does not simply hold, since that is the news.
+/// The expected verdicts of a scenario. Properties that hold are not listed individually.
 fn expectations(page: &Page, scenario: &ScenarioView) -> Html {
     let language = page.language;
     let tag = |verdict: Status, words: String| {
@@ -235,7 +235,6 @@ fn expectations(page: &Page, scenario: &ScenarioView) -> Html {
     html! { <>{ for news.map(named) }</> }
 }
 
-/// What a [`Plate`] shows.
 #[derive(PartialEq, Properties)]
 pub struct PlateProps {
     pub shade: Shade,
@@ -243,7 +242,8 @@ pub struct PlateProps {
     pub step: u32,
 }
 
-/// The picture of a scenario, drawn when it comes into view. Its words stand beside it.
+/// A scenario's thumbnail, drawn once it scrolls into view. It is decorative: the title is shown
+/// beside it.
 #[component]
 pub fn Plate(props: &PlateProps) -> Html {
     let page = &use_page();

@@ -1,5 +1,5 @@
-//! Operations as bars on the clients' lines: they can be dragged as a whole and by their ends, moved by keys, and put in an
-//! order.
+//! The bars of the history editor. They can be dragged whole or by either end, moved by keys and
+//! clicked into an order.
 
 use super::form::name;
 use crate::components::Mark;
@@ -10,10 +10,10 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// So near its end an operation is taken by the end, in pixels.
+/// The width of the resize handle at each end of a bar, in pixels.
 const END: f64 = 12.0;
 
-/// Which part of an operation is dragged.
+/// The part of a bar that is dragged.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Part {
     Start,
@@ -21,36 +21,36 @@ pub enum Part {
     End,
 }
 
-/// An operation that is being dragged.
+/// The state of a bar drag.
 pub struct Held {
     place: usize,
     part: Part,
-    /// Where the pointer took it.
+    /// The pointer position at the start of the drag.
     at: (f64, f64),
-    /// How many pixels a unit of time is long, and a client's line high.
+    /// The width of a time unit and the height of a client's line, in pixels.
     unit: (f64, f64),
     was: OperationView,
-    /// What was sent last.
+    /// The text of the operation as last sent to the engine.
     sent: String,
 }
 
-/// The last time that is drawn.
+/// The end of the time axis, and a setter that freezes it during a drag.
 pub struct Latest {
     pub now: u32,
     pub keep: UseStateSetter<Option<u32>>,
 }
 
-/// What the bars on the clients' lines have in common.
+/// The context for rendering operation bars.
 pub struct Line<'a> {
     pub page: &'a Page,
     pub latest: &'a Latest,
     pub held: &'a Rc<RefCell<Option<Held>>>,
     pub chosen: &'a UseStateSetter<Option<usize>>,
-    /// The verdict whose reason is shown.
+    /// The consistency check whose order or conflict is displayed.
     pub lane: Option<&'a OrderView>,
-    /// The order that the reader proposes, while that goes on.
+    /// The order that the user is proposing, if in that mode.
     pub proposed: Option<&'a Vec<u32>>,
-    /// Whether there are several objects, so that each bar has to name its own.
+    /// True if there are several objects, so that each bar must name its object.
     pub has_objects: bool,
 }
 
@@ -91,7 +91,8 @@ impl Line<'_> {
         }
     }
 
-    /// Chooses an operation, or puts it into the order that the reader proposes, or takes it and those after it out.
+    /// Selects an operation. While an order is proposed, appends the operation to it, or removes it
+    /// and all later ones.
     fn onclick(&self, place: usize) -> Callback<MouseEvent> {
         let Some(proposed) = self.proposed else {
             let chosen = self.chosen.clone();
@@ -121,7 +122,7 @@ impl Line<'_> {
                 (_, after) if is_long && after < END && was.end.is_some() => Part::End,
                 _ => Part::Whole,
             };
-            // Without it the bar is still dragged, as long as the pointer is on it.
+            // If the capture fails, dragging still works while the pointer is on the bar.
             let _ = bar.set_pointer_capture(event.pointer_id());
             keep.set(Some(latest));
             *held.borrow_mut() = Some(Held {
@@ -144,7 +145,7 @@ impl Line<'_> {
                 let now = dragged(&held.was, held.part, (by.0.round() as i32, by.1.round() as i32));
                 let text = now.text();
                 if text != held.sent {
-                    // All of a drag is one gesture, which one undo takes back.
+                    // The prefix `~` makes the whole drag one undo group.
                     let goes_on = if held.sent == held.was.text() { "" } else { "~" };
                     session.act(format!("{goes_on}set.{}.{text}", held.place));
                     held.sent = text;
@@ -161,7 +162,7 @@ impl Line<'_> {
         })
     }
 
-    /// The arrows move an operation, with Shift its end.
+    /// The arrow keys move an operation, or with Shift its end. Delete removes it.
     fn onkey(&self, place: usize, operation: &OperationView) -> Callback<KeyboardEvent> {
         let (session, operation) = (self.page.session.clone(), operation.clone());
         let chosen = self.chosen.clone();
@@ -188,7 +189,7 @@ impl Line<'_> {
     }
 }
 
-/// A value: its badge if it is a number.
+/// Renders a value, as a badge if it is a number.
 pub fn item(value: &Item) -> Html {
     match value {
         Item::Nothing => html! { <span>{ "–" }</span> },
@@ -201,7 +202,7 @@ fn bar_of(event: &PointerEvent) -> Option<Element> {
     event.target_dyn_into::<Element>()?.closest(".lab-bar").ok()?
 }
 
-/// An operation after a part of it was moved by so many units of time and so many clients.
+/// Returns an operation after `part` of it was moved by `time` units and `clients` lines.
 fn dragged(was: &OperationView, part: Part, (time, clients): (i32, i32)) -> OperationView {
     let mut now = was.clone();
     let moved = |time: u32, by: i32| time.saturating_add_signed(by);

@@ -1,4 +1,4 @@
-//! What is added and changed in fields.
+//! The forms of the history editor, which add and change operations.
 
 use crate::components::use_entry;
 use crate::context::{Page, use_page};
@@ -23,7 +23,7 @@ const FROM: Phrase = phrase!("from", "开始");
 const TO: Phrase = phrase!("until", "结束");
 const UNKNOWN: Phrase = phrase!("unknown", "未知");
 
-/// What an operation is called on its bar.
+/// Returns the short label of an operation kind, as shown on its bar.
 pub fn name(deed: Deed) -> Phrase {
     match deed {
         Deed::Read => phrase!("read", "读"),
@@ -39,7 +39,7 @@ pub fn name(deed: Deed) -> Phrase {
     }
 }
 
-/// The same where there is room to say it whole.
+/// Returns the full label of an operation kind.
 fn title(deed: Deed) -> Phrase {
     match deed {
         Deed::Swap => phrase!("compare-and-set, successful", "比较并交换（CAS），成功"),
@@ -50,7 +50,7 @@ fn title(deed: Deed) -> Phrase {
     }
 }
 
-/// What the button says that adds one.
+/// Returns the label of the button that adds an operation of this kind.
 fn added(deed: Deed) -> Phrase {
     match deed {
         Deed::Write => phrase!("Add a write", "添加写入"),
@@ -62,7 +62,7 @@ fn added(deed: Deed) -> Phrase {
     }
 }
 
-/// What the clients share, to be chosen as soon as they do anything.
+/// The selector for the type of the shared object. It is hidden while the history is empty.
 pub fn sharing(page: &Page, view: &LabView) -> Html {
     if view.operations.is_empty() {
         return Html::default();
@@ -70,7 +70,6 @@ pub fn sharing(page: &Page, view: &LabView) -> Html {
     html! { <ObjectSelect object={view.object} label={SHARE.say(page.language)} /> }
 }
 
-/// What [`ObjectSelect`] shows.
 #[derive(PartialEq, Properties)]
 struct ObjectProps {
     object: Object,
@@ -103,7 +102,7 @@ fn ObjectSelect(props: &ObjectProps) -> Html {
     }
 }
 
-/// A button that adds an operation after all others.
+/// A button that appends an operation after all others.
 pub fn adding(
     page: &Page,
     view: &LabView,
@@ -130,7 +129,6 @@ pub fn adding(
     html! { <button type="button" class="deed" {onclick}>{ added(deed).say(page.language) }</button> }
 }
 
-/// What [`OperationForm`] changes.
 #[derive(PartialEq, Properties)]
 pub struct OperationProps {
     pub place: usize,
@@ -138,7 +136,7 @@ pub struct OperationProps {
     pub onremove: Callback<()>,
 }
 
-/// The operation that was chosen, in fields.
+/// A form that edits the selected operation.
 #[component]
 pub fn OperationForm(props: &OperationProps) -> Html {
     let page = &use_page();
@@ -155,7 +153,7 @@ pub fn OperationForm(props: &OperationProps) -> Html {
     let field = |word: Phrase, field: NodeRef, change: Change| {
         let onchange = change.of(&page.session, props.place, operation);
         let placeholder = if matches!(change, Change::End) { UNKNOWN.say(language) } else { "" };
-        // A value can also be letters, or nothing.
+        // A value may also be text or empty.
         let kind =
             if matches!(change, Change::Value | Change::Expected) { "text" } else { "number" };
         html! {
@@ -172,7 +170,7 @@ pub fn OperationForm(props: &OperationProps) -> Html {
     let deed = |(nth, deed): (usize, &Deed)| {
         html! { <option value={nth.to_string()}>{ title(*deed).say(language) }</option> }
     };
-    // Texts that are put together come from files only.
+    // Append operations come only from imported files.
     let is_offered =
         |(_, deed): &(usize, &Deed)| **deed != Deed::Append || operation.deed == Deed::Append;
     let object = |of: u32| html! { <option value={of.to_string()}>{ object_name(of) }</option> };
@@ -198,7 +196,7 @@ pub fn OperationForm(props: &OperationProps) -> Html {
     }
 }
 
-/// Which field of an operation was changed.
+/// A field of the operation form.
 #[derive(Clone, Copy)]
 enum Change {
     Client,

@@ -1,5 +1,5 @@
-//! The lab: what clients did with the objects that they share, as bars on a line for each client. They can be dragged, and
-//! the page says at once which order explains them.
+//! The history editor. It draws the clients' operations on shared objects as draggable bars, one
+//! line per client, and checks each consistency model after every change.
 
 mod bars;
 mod form;
@@ -43,18 +43,18 @@ const ANSWERS: Phrase = phrase!(
 const GUILTY: Phrase =
     phrase!("The marked operations contradict each other.", "标出的操作互相矛盾。");
 
-/// The name of the lane that judges the reader's own order.
+/// The name of the check for the order that the user proposes.
 const PROPOSED: &str = "proposed";
 
-/// What [`Lab`] shows.
 #[derive(PartialEq, Properties)]
 pub struct LabProps {
     pub view: Shared<LabView>,
-    /// Whether the link's question waits for its answer, which the verdicts would give away.
+    /// True while a question is unanswered. The verdicts are hidden, since they would give away the
+    /// answer.
     pub waits: bool,
 }
 
-/// The history with everything that can be done to it, and the verdicts.
+/// The editable history and its verdicts.
 #[component]
 pub fn Lab(props: &LabProps) -> Html {
     let page = &use_page();
@@ -130,7 +130,7 @@ pub fn Lab(props: &LabProps) -> Html {
 #[hook]
 fn use_time_axis(view: &Shared<LabView>) -> (NodeRef, Latest) {
     let latest = use_state_eq(|| None::<u32>);
-    // While something is dragged the scale stays, or the operation would run away from the pointer.
+    // Freeze the time scale during a drag, or the operation would move away from the pointer.
     let latest = Latest { now: latest.unwrap_or_else(|| latest_of(view)), keep: latest.setter() };
     let room = use_node_ref();
     use_effect_with((view.clone(), latest.now), {
@@ -220,10 +220,10 @@ fn verdicts(
     }
 }
 
-/// What the shared object is like before anybody does anything.
+/// Describes the initial state of the shared object.
 fn at_first(view: &LabView, language: Language) -> String {
     match (view.object, &view.initial) {
-        // A file seldom tells the first value.
+        // Imported files rarely state the initial value.
         (Object::Register, Item::Nothing) if !view.clients.is_empty() => String::new(),
         (Object::Register, Item::Nothing) => {
             say!(language, "The register is empty at first. ", "寄存器最初为空。")
@@ -236,7 +236,7 @@ fn at_first(view: &LabView, language: Language) -> String {
     }
 }
 
-/// Puts every bar where its times are. The page's policy allows no styles in HTML.
+/// Positions each bar by its times. The content security policy forbids `style` attributes.
 fn lay_out(room: &NodeRef, view: &LabView, latest: u32) {
     let Some(room) = room.cast::<Element>() else { return };
     let part = |time: u32| format!("{:.2}%", f64::from(time) * 100.0 / f64::from(latest));
@@ -258,7 +258,7 @@ fn lay_out(room: &NodeRef, view: &LabView, latest: u32) {
 fn latest_of(view: &LabView) -> u32 {
     let times = view.operations.iter().map(|it| it.end.unwrap_or(it.start));
     let latest = times.max().unwrap_or(0);
-    // There is room behind the last one, also for an end that is unknown.
+    // Leave space after the last operation, also for operations that never return.
     (latest + latest / 8).max(20).next_multiple_of(5)
 }
 
@@ -276,7 +276,7 @@ fn verdict(
         Status::Violated if lane.name == PROPOSED => (NO, None),
         Status::Holds if lane.order.is_empty() => (YES, None),
         Status::Holds => (YES, Some(if has_answers { ANSWERS } else { NUMBERS })),
-        // One operation alone contradicts nobody.
+        // A single operation has no other operation to conflict with.
         Status::Violated => (NO, (lane.conflict.len() > 1).then_some(GUILTY)),
         status => (status.title(), None),
     };

@@ -1,4 +1,4 @@
-//! What can be done to all of an overlay: lookups, failures, malice, repair, time.
+//! Interventions on a whole overlay: lookups, failures, malicious nodes, repair and advancing time.
 
 use crate::context::use_page;
 use crate::state::Shared;
@@ -8,15 +8,15 @@ use bivalent_wire::words::Phrase;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// A number with a slider, and the act that it is for.
+/// An intervention with a numeric argument, which is set with a slider.
 struct Deed {
     verb: &'static str,
     title: Phrase,
     about: Phrase,
     button: Phrase,
-    /// From, to, in steps of, usually.
+    /// The minimum, maximum, step and default value.
     range: (u32, u32, u32, u32),
-    /// What the number is shown in, if in anything.
+    /// The unit shown after the number. It may be empty.
     unit: Phrase,
 }
 
@@ -71,13 +71,12 @@ const REPAIR: Phrase =
     phrase!("Have every node check its neighbours once", "让每个节点检查一次邻居");
 const REVIVE: Phrase = phrase!("Bring all nodes back", "让所有节点恢复");
 
-/// What the [`DeedsPanel`] shows.
 #[derive(PartialEq, Properties)]
 pub struct DeedsProps {
     pub view: Shared<OverlayView>,
 }
 
-/// The acts that this overlay knows.
+/// The interventions that the open overlay supports.
 #[component]
 pub fn DeedsPanel(props: &DeedsProps) -> Html {
     let page = &use_page();
@@ -109,7 +108,7 @@ struct SliderProps {
     busy: bool,
 }
 
-/// One act with its number.
+/// The form of one intervention, with a slider and a number field.
 #[component]
 fn Slider(props: &SliderProps) -> Html {
     let page = &use_page();
@@ -132,7 +131,7 @@ fn Slider(props: &SliderProps) -> Html {
             session.act(format!("{verb}.{}", value.clamp(low, high)));
         })
     };
-    // The slider goes in steps; whoever types a number means that number.
+    // The slider moves in coarse steps, but a typed number is used exactly.
     let field = |kind: &'static str, step: u32| {
         html! {
             <input type={kind} min={low.to_string()} max={high.to_string()} step={step.to_string()}

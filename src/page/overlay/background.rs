@@ -1,8 +1,8 @@
-//! Everybody, near and from afar.
+//! Paints all nodes of an overlay, with a level of detail that depends on the zoom.
 //!
-//! From afar a hundred thousand nodes are no dots: the ring is a band whose height says how many nodes
-//! lie there, the plane a cloud of single specks. Nearer, each node is a dot, then has its name, and at
-//! last is drawn stroke by stroke. Bands, clouds and small dots are one image.
+//! Zoomed out, the ring is a histogram of node density and the plane has one pixel per node. Closer
+//! in, each node is a dot, then gets a label, and is finally drawn with canvas strokes. Histograms,
+//! pixels and small dots go into one pixel buffer.
 
 use super::bitmap::Dots;
 use super::brush::Brush;
@@ -11,25 +11,25 @@ use super::scene::{EDGE, Kind, Scene, name};
 use bivalent_draw::{Ink, Point};
 use std::f64::consts::TAU;
 
-/// Up to so many nodes in view are painted one by one.
+/// The maximum number of visible nodes that are drawn as dots.
 const DOTS: usize = 4000;
 
-/// From this radius on a node is drawn stroke by stroke, in pixels: there is room for dashes.
+/// The radius in pixels from which a node is drawn with canvas strokes, which allow dashes.
 const LARGE: f64 = 4.0;
 
-/// How far apart nodes are on average, in pixels, where their names are written.
+/// The minimum average distance between nodes at which labels are drawn, in pixels.
 const NAMED: f64 = 9.0;
 
-/// The room that a name needs, in pixels.
+/// The size of a label, in pixels.
 const NAME: Point = (38.0, 14.0);
 
-/// How high the band of the ring may be, in pixels.
+/// The maximum height of the ring's histogram, in pixels.
 const BAND: f64 = 26.0;
 
-/// How much of the ring one bar of the band counts, in pixels.
+/// The width of a histogram bin along the ring, in pixels.
 const BIN: f64 = 3.0;
 
-/// What everybody is painted with: an image for what is small, a brush for the rest.
+/// Paints the lower canvas: small shapes into a pixel buffer, the rest with canvas strokes.
 pub struct Ground<'a> {
     pub scene: &'a Scene,
     pub brush: &'a Brush,
@@ -38,7 +38,7 @@ pub struct Ground<'a> {
 }
 
 impl Ground<'_> {
-    /// Paints everything that stays while the pointer moves.
+    /// Paints everything that does not change when the pointer moves.
     pub fn paint(&mut self, kind: Kind) {
         match kind {
             Kind::Ring => self.paint_ring(),
@@ -90,8 +90,8 @@ impl Ground<'_> {
         self.paint_nodes(Kind::Plane, &seen, radius);
     }
 
-    /// How many nodes lie where, each few pixels of the ring: those that answer outwards, those that do
-    /// not inwards.
+    /// Draws the histogram around the ring: nodes that are up point outwards, those that are down
+    /// inwards.
     fn stack(&mut self, seen: &[u32]) {
         let Some((from, long)) = self.look.arc() else { return };
         let bins = ((self.look.scale * TAU * long / BIN).ceil() as usize).clamp(64, 16_384);
@@ -122,7 +122,7 @@ impl Ground<'_> {
         }
     }
 
-    /// A speck for each node.
+    /// Draws one pixel per node.
     fn cloud(&mut self, seen: &[u32]) {
         let (up, down) = (self.brush.colour(Ink::Ink), self.brush.colour(Ink::Violated));
         for node in seen {
@@ -131,7 +131,7 @@ impl Ground<'_> {
         }
     }
 
-    /// A dot for each node.
+    /// Draws one small dot per node.
     fn strew(&mut self, kind: Kind, seen: &[u32], radius: f64) {
         let (up, down) = (self.brush.colour(Ink::Ink), self.brush.colour(Ink::Faint));
         for node in seen {
@@ -144,7 +144,7 @@ impl Ground<'_> {
         }
     }
 
-    /// The nodes that are more than dots: those that are large, and those that drop messages.
+    /// Draws the nodes that need canvas strokes: large ones, and those that drop messages.
     fn paint_nodes(&self, kind: Kind, seen: &[u32], radius: f64) {
         let is_large = radius >= LARGE;
         if seen.len() > DOTS || (!is_large && self.scene.view.droppers.is_empty()) {
@@ -164,7 +164,7 @@ impl Ground<'_> {
         }
     }
 
-    /// Names of as many nodes as have room for them.
+    /// Draws as many node labels as fit without overlapping.
     fn paint_names(&self, seen: &[u32], radius: f64) {
         let far = if self.scene.view.arcs.is_empty() { 0.0 } else { self.look.scale * 0.1 };
         let mut last: Option<Point> = None;
@@ -175,7 +175,7 @@ impl Ground<'_> {
             let (x, y) = self.scene.place(Kind::Ring, *node);
             let dot = self.look.at((x, y));
             let beside = |out: f64| (dot.0 + x * out, dot.1 + y * out);
-            // Inside the ring where there is no room outside: nothing is better than half a name.
+            // Put the label inside the ring if it would be cut off outside.
             let outside = beside(radius + 8.0 + far);
             let has_room = (x > -0.3 || outside.0 > NAME.0)
                 && (x < 0.3 || outside.0 < self.brush.size.0 - NAME.0);
@@ -194,7 +194,7 @@ impl Ground<'_> {
         }
     }
 
-    /// One-Hop's slices outside the ring, each in a colour, cut into its units.
+    /// Draws One-Hop's slices outside the ring, each in its own colour and divided into units.
     fn paint_arcs(&self) {
         let count = self.scene.view.arcs.len();
         for (nth, arc) in self.scene.view.arcs.iter().enumerate() {
@@ -229,7 +229,7 @@ impl Ground<'_> {
         }
     }
 
-    /// How far apart so many nodes in view lie on the ring, in pixels.
+    /// Returns the average distance between `visible` nodes on the visible arc, in pixels.
     fn apart(&self, seen: usize) -> f64 {
         let long = self.look.arc().map_or(1.0, |(_, long)| long);
         self.look.scale * TAU * long / seen.max(1) as f64

@@ -1,7 +1,7 @@
-//! A crowd as one image: discs, circles and bars, dot by dot.
+//! A software rasterizer for discs, circles and bars, used to draw many nodes as one image.
 //!
-//! Thousands of strokes are more than a browser draws between two pictures. These are sums over bytes,
-//! and the canvas gets all of them at once.
+//! A browser cannot draw thousands of canvas strokes per frame. These shapes are blended into a
+//! byte buffer, which is copied to the canvas at once.
 
 use bivalent_draw::Point;
 use wasm_bindgen::Clamped;
@@ -10,22 +10,23 @@ use web_sys::ImageData;
 /// Red, green and blue.
 pub type Colour = [u8; 3];
 
-/// How much one node among thousands darkens its dot; two on the same dot darken it more.
+/// The opacity of one node drawn as a single pixel. Several nodes on the same pixel make it darker.
 const SPECK: f64 = 0.65;
 
-/// An image of a place, whose points are given in pixels of the page.
+/// An RGBA image in device pixels. Drawing methods take coordinates in CSS pixels.
 #[derive(Default)]
 pub struct Dots {
     bytes: Vec<u8>,
-    /// How many dots lie side by side, and above each other.
+    /// The width and height, in device pixels.
     wide: usize,
     high: usize,
-    /// Dots for each pixel of the page.
+    /// The number of device pixels per CSS pixel.
     density: f64,
 }
 
 impl Dots {
-    /// Empty paper of so many dots, where the last image was.
+    /// Resizes the buffer to the given device pixels and fills it with a colour, reusing its
+    /// memory.
     pub fn lay(&mut self, (wide, high): (u32, u32), density: f64, [red, green, blue]: Colour) {
         (self.wide, self.high, self.density) = (wide as usize, high as usize, density);
         self.bytes.resize(self.wide * self.high * 4, 0);
@@ -50,12 +51,12 @@ impl Dots {
         self.annulus(at, (f64::NEG_INFINITY, radius), colour);
     }
 
-    /// A line around a circle, however large it is.
+    /// Draws the outline of a circle of any radius.
     pub fn circle(&mut self, at: Point, radius: f64, wide: f64, colour: Colour) {
         self.annulus(at, (radius - wide / 2.0, radius + wide / 2.0), colour);
     }
 
-    /// What lies between two circles: row by row a stretch, or one on either side of the hole.
+    /// Fills the area between two concentric circles, with one or two spans per row.
     fn annulus(&mut self, (x, y): Point, (inner, outer): (f64, f64), colour: Colour) {
         let [x, y, inner, outer] = [x, y, inner, outer].map(|length| length * self.density);
         for row in within(y - outer - 0.5, y + outer + 0.5, self.high) {
@@ -73,7 +74,7 @@ impl Dots {
         }
     }
 
-    /// A straight bar, cut off at its ends.
+    /// Draws a straight line with flat ends.
     pub fn bar(&mut self, from: Point, to: Point, wide: f64, colour: Colour) {
         let [ax, ay, bx, by, wide] = [from.0, from.1, to.0, to.1, wide].map(|at| at * self.density);
         let long = (bx - ax).hypot(by - ay).max(f64::MIN_POSITIVE);
@@ -89,7 +90,7 @@ impl Dots {
         }
     }
 
-    /// A rectangle's outline, one pixel wide.
+    /// Draws a rectangle's outline, one CSS pixel wide.
     pub fn frame(&mut self, low: Point, high: Point, colour: Colour) {
         let corners = [low, (high.0, low.1), high, (low.0, high.1)];
         for (nth, corner) in corners.iter().enumerate() {
@@ -97,7 +98,7 @@ impl Dots {
         }
     }
 
-    /// Covers a part of a dot.
+    /// Blends `colour` into a pixel with the coverage `part`.
     fn mix(&mut self, column: usize, row: usize, colour: Colour, part: f64) {
         if part <= 0.0 {
             return;
@@ -111,14 +112,14 @@ impl Dots {
         }
     }
 
-    /// All of it, as canvases take it.
+    /// Returns the buffer as `ImageData`.
     pub fn image(&self) -> Option<ImageData> {
         let (wide, high) = (self.wide as u32, self.high as u32);
         ImageData::new_with_u8_clamped_array_and_sh(Clamped(&self.bytes), wide, high).ok()
     }
 }
 
-/// The dots, of so many, that lie between two places, those at the ends included.
+/// Returns the pixel indices that cover `from` to `to`, clamped to `0..count`.
 fn within(from: f64, to: f64, count: usize) -> std::ops::Range<usize> {
     from.max(0.0) as usize..(to.ceil().max(0.0) as usize).min(count)
 }
@@ -136,7 +137,7 @@ mod tests {
         dots
     }
 
-    /// How many dots' worth of ink is on the paper.
+    /// Returns the drawn area, in device pixels.
     fn inked(dots: &Dots) -> f64 {
         let dark = |dot: &[u8]| f64::from(PAPER[0] - dot[0]) / f64::from(PAPER[0] - INK[0]);
         dots.bytes.chunks(4).map(dark).sum()

@@ -1,4 +1,4 @@
-//! What is drawn stroke by stroke: lines, circles, arrows and words on a canvas.
+//! Draws lines, circles, arrows and text with the canvas 2D API.
 
 use super::bitmap::{Colour, Dots};
 use crate::platform::browser;
@@ -9,21 +9,21 @@ use std::f64::consts::TAU;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 use yew::NodeRef;
 
-/// The letters of names.
+/// The font of node labels.
 const LETTERS: &str = "12px ui-monospace, 'DejaVu Sans Mono', monospace";
 
-/// What one paints with: a canvas' context, the size of the place, and the colours of the day.
+/// A canvas 2D context with its size and colour theme.
 pub struct Brush {
     context: CanvasRenderingContext2d,
     shade: Shade,
-    /// The place, in pixels of the page.
+    /// The size of the canvas, in CSS pixels.
     pub size: Point,
-    /// Dots of the canvas for each of them.
+    /// The number of device pixels per CSS pixel.
     pub density: f64,
 }
 
 impl Brush {
-    /// A brush for an empty canvas.
+    /// Clears the canvas and creates a painter for it.
     pub fn new(canvas: &NodeRef, shade: Shade, size: Point) -> Option<Self> {
         let context = prepare(&canvas.cast::<HtmlCanvasElement>()?, size)?;
         Some(Self { context, shade, size, density: browser::density() })
@@ -52,7 +52,7 @@ impl Brush {
     }
 
     fn round(&self, (x, y): Point, radius: f64, (from, to): (f64, f64)) {
-        // A radius that is not negative is never refused.
+        // A non-negative radius cannot fail.
         let _ = self.context.arc(x, y, radius, from, to);
     }
 
@@ -62,7 +62,7 @@ impl Brush {
         self.stroke();
     }
 
-    /// A part of a circle, in turns from the top, in the colour of a value.
+    /// Draws an arc in the colour of `value`. The angles are in turns, clockwise from the top.
     pub fn arc(&self, at: Point, radius: f64, (from, to): (f64, f64), value: u32, wide: f64) {
         self.begin(Ink::Value(value), wide);
         self.round(at, radius, ((from - 0.25) * TAU, (to - 0.25) * TAU));
@@ -76,7 +76,7 @@ impl Brush {
         self.context.fill();
     }
 
-    /// A node that does not answer.
+    /// Draws a dashed hollow circle, the symbol of a node that is down.
     pub fn hollow(&self, at: Point, radius: f64, ink: Ink) {
         self.disc(at, radius, Ink::Paper);
         set_dash(&self.context, Some((2.0, 2.0)));
@@ -132,7 +132,8 @@ impl Brush {
         self.write(&number.to_string(), (at.0, at.1 + 4.0), "center", Ink::Paper);
     }
 
-    /// Text on the side of a circle to which `side` points.
+    /// Draws a label beside a circle. The sign of `side` selects left or right, and values near 0
+    /// centre it.
     pub fn text(&self, text: &str, (x, y): Point, side: f64, ink: Ink) {
         let align = match side {
             ..-0.3 => "right",
@@ -142,7 +143,7 @@ impl Brush {
         self.write(text, (x, y + 4.0), align, ink);
     }
 
-    /// Text that can be read over anything.
+    /// Draws text with a halo, so that it is readable on any background.
     pub fn note(&self, text: &str, at: Point) {
         let at = (at.0.clamp(40.0, (self.size.0 - 40.0).max(40.0)), at.1.max(14.0));
         self.context.set_stroke_style_str(Ink::Paper.colour(self.shade));
@@ -150,7 +151,7 @@ impl Brush {
         self.context.set_line_join("round");
         self.context.set_font(LETTERS);
         self.context.set_text_align("center");
-        // A canvas with a context writes whatever it is given.
+        // Drawing text cannot fail.
         let _ = self.context.stroke_text(text, at.0, at.1);
         self.write(text, at, "center", Ink::Ink);
     }
@@ -162,22 +163,22 @@ impl Brush {
         let _ = self.context.fill_text(text, at.0, at.1);
     }
 
-    /// Lays paper for an image of the whole place.
+    /// Resizes `buffer` to the canvas and fills it with the background colour.
     pub fn lay(&self, dots: &mut Dots) {
         let wide = (self.size.0 * self.density).round() as u32;
         let high = (self.size.1 * self.density).round() as u32;
         dots.lay((wide, high), self.density, self.colour(Ink::Paper));
     }
 
-    /// Puts an image on the empty canvas.
+    /// Copies a pixel buffer to the canvas.
     pub fn put(&self, dots: &Dots) {
         if let Some(image) = dots.image() {
-            // An image that lies in memory of its own is never refused.
+            // This fails only for an image whose buffer is detached.
             let _ = self.context.put_image_data(&image, 0.0, 0.0);
         }
     }
 
-    /// The parts of a colour.
+    /// Returns the RGB components of a colour in the current theme.
     pub fn colour(&self, ink: Ink) -> Colour {
         let text = ink.colour(self.shade);
         let part = |at: usize| u8::from_str_radix(text.get(at..at + 2).unwrap_or("00"), 16);

@@ -1,43 +1,44 @@
-//! Where things of a picture lie on the screen: how near one is, and what is in the middle.
+//! Pan and zoom for an overlay's pictures: converts between world and screen coordinates.
 
 use bivalent_draw::Point;
 use std::f64::consts::TAU;
 
-/// The ends of the zoom: everything with a margin, and a hundred thousand nodes far apart.
+/// The maximum zoom factor, at which a hundred thousand nodes are well apart.
 const NEAREST: f64 = 40_000.0;
 
-/// How near one is, and which point of the picture is in the middle of the screen.
+/// The zoom factor and the centre of the view.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Lens {
-    /// How many times nearer than where everything fits.
+    /// The zoom factor. At 1 the whole picture fits.
     pub zoom: f64,
-    /// The point in the middle, in the picture's own measure.
+    /// The centre of the view, in world coordinates.
     pub middle: Point,
 }
 
-/// A lens over a place of so many pixels.
+/// A camera applied to a canvas of a given size.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Look {
     lens: Lens,
     size: Point,
-    /// Pixels of one unit of the picture.
+    /// The number of pixels per world unit.
     pub scale: f64,
 }
 
 impl Lens {
-    /// Everything fits, around this middle.
+    /// Creates a camera that shows the whole picture around `centre`.
     pub fn around(middle: Point) -> Self {
         Self { zoom: 1.0, middle }
     }
 
-    /// The lens over a place, in which `span` units of the picture fit.
+    /// Returns the viewport for a canvas of `size` pixels. At zoom 1, `span` world units fit its
+    /// shorter side.
     pub fn over(self, size: Point, span: f64) -> Look {
         Look { lens: self, size, scale: self.zoom * size.0.min(size.1) / span }
     }
 }
 
 impl Look {
-    /// Where a point of the picture lies on the screen.
+    /// Converts world coordinates to screen coordinates.
     pub fn at(&self, (x, y): Point) -> Point {
         let middle = self.lens.middle;
         (
@@ -46,7 +47,7 @@ impl Look {
         )
     }
 
-    /// The point of the picture that lies here on the screen.
+    /// Converts screen coordinates to world coordinates.
     pub fn under(&self, (x, y): Point) -> Point {
         let middle = self.lens.middle;
         (
@@ -55,7 +56,7 @@ impl Look {
         )
     }
 
-    /// The lens as many times nearer, with what lies here on the screen where it is.
+    /// Returns the camera zoomed by `factor` around the screen point `here`.
     pub fn nearer(&self, times: f64, here: Point) -> Lens {
         let zoom = (self.lens.zoom * times).clamp(1.0, NEAREST);
         let times = zoom / self.lens.zoom;
@@ -65,19 +66,19 @@ impl Look {
         Lens { zoom, middle: (go(kept.0, middle.0), go(kept.1, middle.1)) }
     }
 
-    /// The lens moved by so many pixels of the screen.
+    /// Returns the camera panned by a distance in pixels.
     pub fn moved(&self, (dx, dy): Point) -> Lens {
         let middle = self.lens.middle;
         Lens { middle: (middle.0 - dx / self.scale, middle.1 - dy / self.scale), ..self.lens }
     }
 
-    /// Whether a point of the screen, with so much around it, is in the place.
+    /// Returns true if a screen point is on the canvas or within `margin` pixels of it.
     pub fn shows(&self, (x, y): Point, around: f64) -> bool {
         x > -around && y > -around && x < self.size.0 + around && y < self.size.1 + around
     }
 
-    /// The part of the unit circle that may be in the place: where it begins, in turns from the top,
-    /// and how long it is; nothing if none of it is.
+    /// Returns the start and the length of the ring's possibly visible arc, in turns clockwise from
+    /// the top, or `None` if the ring is out of view.
     pub fn arc(&self) -> Option<(f64, f64)> {
         let (dx, dy) = self.lens.middle;
         let far = dx.hypot(dy);
@@ -94,22 +95,21 @@ impl Look {
     }
 }
 
-/// A whole turn, in the highest 32 bits of identifiers.
+/// One full turn of the ring, in units of an identifier's top 32 bits.
 pub const TURN: f64 = 4_294_967_296.0;
 
-/// Where an identifier lies on the unit circle, of which it is told the 32 highest bits: clockwise
-/// from the top, by day and by night.
+/// Returns the point on the unit circle for an identifier's top 32 bits, clockwise from the top.
 pub fn on_ring(top: u32) -> Point {
     let angle = f64::from(top) / TURN * TAU;
     (angle.sin(), -angle.cos())
 }
 
-/// How far around, in turns clockwise from the top, a point lies.
+/// Returns the angle of a point, in turns clockwise from the top.
 pub fn turn_of((x, y): Point) -> f64 {
     (x.atan2(-y) / TAU).rem_euclid(1.0)
 }
 
-/// The identifier's highest bits at so many turns.
+/// Returns the top 32 identifier bits at an angle given in turns.
 pub fn top_of(turn: f64) -> u32 {
     (turn.rem_euclid(1.0) * TURN) as u32
 }

@@ -1,15 +1,16 @@
-//! Small charts: how many lookups took how many hops, and what happened while time went by.
+//! Small charts: a histogram of hop counts, and time series.
 
 use crate::components::tenths;
 use bivalent_wire::overlay::{PublishedView, SampleView};
 use yew::prelude::*;
 
-/// The measures of a chart, in its own units.
+/// The dimensions of a chart, in SVG user units.
 const WIDE: f64 = 320.0;
 const HIGH: f64 = 120.0;
 const FOOT: f64 = 18.0;
 
-/// Bars for how many took so many hops, with a paper's own values as marks where there are any.
+/// A histogram of lookups by hop count, with the paper's published values as marks if there are
+/// any.
 pub fn histogram(counts: &[u64], published: Option<&PublishedView>, label: AttrValue) -> Html {
     let all = counts.iter().sum::<u64>().max(1) as f64;
     let theirs = published.map_or(&[][..], |published| &published.values);
@@ -18,7 +19,7 @@ pub fn histogram(counts: &[u64], published: Option<&PublishedView>, label: AttrV
     let their = |nth: usize| theirs.get(nth).map(|part| *part as f64 / 10_000.0);
     let most = (0..count).map(|nth| share(nth).max(their(nth).unwrap_or(0.0))).fold(0.01, f64::max);
     let step = (WIDE / count as f64).min(48.0);
-    // So small that four of them stand over a bar.
+    // The font is small enough for four characters to fit above a bar.
     let letters = (step / 3.0).min(11.0);
     let high = |part: f64| part / most * (HIGH - FOOT - 14.0);
     let bar = |nth: usize| {
@@ -49,14 +50,15 @@ pub fn histogram(counts: &[u64], published: Option<&PublishedView>, label: AttrV
     }
 }
 
-/// A part as a percentage, as short as it can be: what is not all never seems to be.
+/// Formats a fraction as a short percentage. Values from 99.5% up keep one decimal unless they are
+/// exactly 100%.
 fn percent(part: f64) -> String {
     let hundred = part * 100.0;
     let whole = (10.0..99.5).contains(&hundred) || hundred == 0.0 || hundred == 100.0;
     if whole { format!("{hundred:.0}%") } else { format!("{hundred:.1}%") }
 }
 
-/// A line of one measure of each sample, from zero up.
+/// A line chart of one measurement per sample, with the y axis starting at zero.
 pub fn series(samples: &[SampleView], of: impl Fn(&SampleView) -> f64, label: AttrValue) -> Html {
     let values: Vec<f64> = samples.iter().map(of).collect();
     let most = values.iter().copied().fold(f64::MIN_POSITIVE, f64::max);

@@ -1,4 +1,4 @@
-//! An event on its way to everybody: a line of time that can be moved and played.
+//! A time slider that replays the dissemination of an event to all nodes.
 
 use super::units::time;
 use crate::components::{Tool, icons};
@@ -17,20 +17,19 @@ use yew::prelude::*;
 
 const TITLE: Phrase = phrase!("An event on its way", "一个事件的传播");
 
-/// How long the whole of it takes to be seen, in milliseconds.
+/// The duration of the replay, in milliseconds.
 const WHOLE_MS: f64 = 6_000.0;
 
-/// What the [`WaveLine`] shows.
 #[derive(PartialEq, Properties)]
 pub struct WaveProps {
     pub view: Shared<OverlayView>,
-    /// The moment up to which messages are shown.
+    /// The virtual time up to which messages are shown, in microseconds.
     pub moment: Option<u64>,
-    /// Another moment is to be shown.
+    /// Called with a new time to show.
     pub onmoment: Callback<Option<u64>>,
 }
 
-/// The line of time.
+/// The slider, with a play button.
 #[component]
 pub fn WaveLine(props: &WaveProps) -> Html {
     let page = &use_page();
@@ -76,7 +75,7 @@ pub fn WaveLine(props: &WaveProps) -> Html {
     }
 }
 
-/// Lets the moment run from the first message to the last arrival.
+/// Animates the time from the first send to the last arrival.
 fn play(onmoment: Callback<Option<u64>>, playing: Rc<Cell<u32>>, (first, last): (u64, u64)) {
     let (turn, begun) = (playing.get(), browser::now());
     fn go(

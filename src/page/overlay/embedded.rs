@@ -1,4 +1,5 @@
-//! What an embed shows of an overlay: its ring with the way of its lookup, its lanes, and what can be done.
+//! The embedded form of an overlay: the ring with the latest lookup, the verdicts and a few
+//! controls.
 
 use super::hooks::use_hops;
 use super::picture::{Gesture, Picture};
@@ -18,15 +19,13 @@ use yew::prelude::*;
 
 const ANOTHER: Phrase = phrase!("Look up another key", "查找另一个键");
 
-/// What the [`StillRing`] shows.
 #[derive(PartialEq, Properties)]
 pub struct StillRingProps {
     pub theme: Theme,
     pub overlay: Overlay,
 }
 
-/// The ring, to be looked at: who wants to press its nodes opens it in full, so that the page around it
-/// is scrolled by whoever scrolls over it.
+/// A non-interactive ring, so that scrolling over it scrolls the host page.
 #[component]
 pub fn StillRing(props: &StillRingProps) -> Html {
     let language = use_page().language;
@@ -48,12 +47,12 @@ pub fn StillRing(props: &StillRingProps) -> Html {
     }
 }
 
-/// What became of the lookup made last, or how many nodes answer.
+/// Returns the outcome of the latest lookup, or else the number of nodes that are up.
 pub fn happened(language: Language, view: &OverlayView) -> String {
     view.route.as_ref().map_or_else(|| told(language, view), |route| route.outcome.clone())
 }
 
-/// All lanes in one line of signs.
+/// All properties with their verdict icons, on one line.
 pub fn lane_signs(language: Language, view: &OverlayView) -> Html {
     let sign = |lane: &LaneView| {
         html! {
@@ -67,8 +66,8 @@ pub fn lane_signs(language: Language, view: &OverlayView) -> Html {
     html! { <p class="lane-line">{ for view.lanes.iter().map(sign) }</p> }
 }
 
-/// How far the work under way is; else a button that looks up a random key, from the first node that
-/// answers.
+/// The progress of a running computation, or else a button that looks up a random key from the
+/// first node that is up.
 pub fn controls(page: &Page, overlay: &Overlay, readonly: bool) -> Html {
     if let Some(work) = &overlay.view.work {
         return progress_of(&page.session, page.language, work);

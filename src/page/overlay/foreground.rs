@@ -1,4 +1,5 @@
-//! What lies over everybody: who was chosen and whom it knows, a route, a key, messages of an event.
+//! Paints the upper canvas of an overlay picture: the selection, its routing entries, a route and
+//! the dissemination of an event.
 
 use super::brush::Brush;
 use super::camera::{Look, on_ring};
@@ -7,9 +8,10 @@ use bivalent_draw::Ink;
 use bivalent_wire::overlay::{NodeView, RouteView, WaveView};
 
 impl Scene {
-    /// Paints what lies over it: the chosen node and whom it knows, the route, the key, the event.
+    /// Paints the upper canvas.
     pub fn paint_over(&self, brush: &Brush, kind: Kind, look: &Look) {
-        // A route says more than all that its first node knows, unless somebody has to choose.
+        // A route replaces the selected node's routing entries, unless the user must choose the
+        // next hop.
         let known = self.known.as_ref().filter(|known| Some(known.node) == self.chosen);
         let goes = self.route().is_some_and(|(_, hops)| hops > 0);
         let is_to_choose = self.view.hand.as_ref().is_some_and(|hand| !hand.over);
@@ -41,8 +43,8 @@ impl Scene {
         }
     }
 
-    /// Whom a node knows: a line to each entry of its tables but the first, whose entries are its
-    /// neighbours and are marked; in each picture the tables that say something there.
+    /// Marks a node's routing entries and draws lines to them. Leaf set, successor and
+    /// neighbourhood entries get no lines, and the neighbourhood set is shown only in the plane.
     fn paint_known(&self, brush: &Brush, kind: Kind, look: &Look, known: &NodeView) {
         let from = look.at(self.place(kind, known.node));
         for table in &known.tables {
@@ -54,7 +56,7 @@ impl Scene {
             };
             let entries = table.rows.iter().flat_map(|row| &row.entries);
             let nodes: Vec<u32> = entries.filter_map(|entry| entry.node).collect();
-            // Of a table of thousands, as many as can be told apart.
+            // Draw at most 400 entries of a large table.
             let some = nodes.iter().step_by(nodes.len().div_ceil(400).max(1));
             if lines {
                 brush.begin_faint(ink, 1.0);

@@ -1,5 +1,5 @@
-//! What follows of itself from what has just happened: which node is looked at, which panel is open, how
-//! far a route is shown, and what is told to who does not see it.
+//! Hooks that update the overlay page in response to the engine: the selected node, the active tab,
+//! the route animation and screen reader announcements.
 
 use super::status_bar::told;
 use super::tabs::{MEASURES, NODE, ROUTE};
@@ -13,10 +13,10 @@ use bivalent_wire::words::Language;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// How long a hop is looked at before the next one is shown, in milliseconds.
+/// The delay between two hops of a route's animation, in milliseconds.
 const HOP_MS: i32 = 550;
 
-/// Who has the lookup that is sent on by hand is chosen, so that one sees whom they know.
+/// Selects the node that holds a hand-routed lookup, so that its routing entries are shown.
 #[hook]
 pub fn use_held(held: Option<u32>, chosen: UseStateSetter<Option<u32>>) {
     use_effect_with(held, move |held| {
@@ -26,7 +26,7 @@ pub fn use_held(held: Option<u32>, chosen: UseStateSetter<Option<u32>>) {
     });
 }
 
-/// Looks at the node of a lesson's beat once the lesson has come.
+/// Selects the node that a lesson's beat names, once the lesson is loaded.
 #[hook]
 pub fn use_begun(
     looked: Option<u32>,
@@ -41,7 +41,7 @@ pub fn use_begun(
     });
 }
 
-/// Lets go of a node that the overlay does not have, as when a smaller one was opened.
+/// Clears the selection if the node does not exist, as after opening a smaller overlay.
 #[hook]
 pub fn use_present(nodes: u32, chosen: &UseStateHandle<Option<u32>>) {
     let chosen = chosen.clone();
@@ -52,7 +52,7 @@ pub fn use_present(nodes: u32, chosen: &UseStateHandle<Option<u32>>) {
     });
 }
 
-/// Looks at the chosen node whenever something may have changed for it.
+/// Fetches the selected node's state whenever it may have changed.
 #[hook]
 pub fn use_look(session: &Handle, overlay: &Overlay, chosen: Option<u32>) {
     let view = &overlay.view;
@@ -68,7 +68,8 @@ pub fn use_look(session: &Handle, overlay: &Overlay, chosen: Option<u32>) {
     });
 }
 
-/// Shows a route once there is another one, and the measures once more was measured than that.
+/// Opens the route tab for a new route, and the measurements tab after several lookups or new
+/// samples.
 #[hook]
 pub fn use_tab(view: &Shared<OverlayView>, tab: UseStateSetter<usize>) {
     let before = use_mut_ref(|| (0_u64, 0_usize));
@@ -89,7 +90,7 @@ pub fn use_tab(view: &Shared<OverlayView>, tab: UseStateSetter<usize>) {
     });
 }
 
-/// How the promises stand, told to who does not see it once nothing is under way.
+/// Returns the verdicts as a screen reader announcement, updated when no computation is running.
 #[hook]
 pub fn use_tidings(language: Language, view: &Shared<OverlayView>) -> UseStateHandle<String> {
     let tidings = use_state_eq(String::new);
@@ -110,8 +111,8 @@ pub fn use_tidings(language: Language, view: &Shared<OverlayView>) -> UseStateHa
     tidings
 }
 
-/// How many hops of a route are shown: one after the other, where things may move and nobody has seen
-/// them yet.
+/// Returns the number of visible hops, which grows one by one for a new route. All hops show at
+/// once with reduced motion or a hand-routed lookup.
 #[hook]
 pub fn use_hops(route: Option<&RouteView>, is_by_hand: bool) -> UseStateHandle<usize> {
     let hops = use_state_eq(|| 0_usize);
@@ -134,7 +135,7 @@ pub fn use_hops(route: Option<&RouteView>, is_by_hand: bool) -> UseStateHandle<u
     hops
 }
 
-/// Shows the next hop after a while, as long as the route is the same.
+/// Shows the next hop after a delay, unless the route has changed.
 fn walk_on(
     hops: UseStateSetter<usize>,
     turn: Rc<std::cell::RefCell<u32>>,

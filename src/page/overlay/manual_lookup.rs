@@ -1,5 +1,5 @@
-//! A lookup that the reader sends on by hand: how much of the key matches so far, whom its holder knows,
-//! and what Pastry would have chosen.
+//! The panel for a lookup that the user routes by hand: the matched prefix of the key, the current
+//! node's routing entries, and the hop that Pastry would have chosen.
 
 use super::node::tables_of;
 use super::route::asked;
@@ -19,26 +19,25 @@ const HOW: Phrase = phrase!(
 );
 const WAY: Phrase = phrase!("The hops so far", "已经走过的跳");
 
-/// What the [`HandPanel`] shows.
 #[derive(PartialEq, Properties)]
 pub struct HandProps {
-    /// Where the lookup is.
+    /// The current position of the lookup.
     pub hand: HandView,
-    /// How it came there.
+    /// The hops so far.
     pub route: RouteView,
-    /// Who has it, once they were looked at.
+    /// The state of the node that holds the lookup, once fetched.
     pub node: Option<Shared<NodeView>>,
-    /// The lookup goes on to a node.
+    /// Called with the node to forward the lookup to.
     pub onpass: Callback<u32>,
 }
 
-/// The lookup in hand.
+/// The hand-routed lookup, with the current node's tables to choose the next hop from.
 #[component]
 pub fn HandPanel(props: &HandProps) -> Html {
     let page = &use_page();
     let HandProps { hand, route, node, onpass } = props;
     let language = page.language;
-    // Where there is room the caption below the picture tells it.
+    // In the wide layout, the caption below the picture announces the outcome.
     let role = use_narrow().then_some("status");
     html! {
         <section class="hand" aria-label={asked(language, route)}>
@@ -58,7 +57,7 @@ pub fn HandPanel(props: &HandProps) -> Html {
     }
 }
 
-/// The key, of which those digits stand out that the holder shares, and the next one.
+/// The key, with the prefix shared with the current node and the next digit emphasized.
 fn matching(language: Language, hand: &HandView, route: &RouteView, bits: u32) -> Html {
     let [matched, next, rest] = compared(&route.key, bits, hand.shared);
     html! {

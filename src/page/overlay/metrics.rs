@@ -1,4 +1,4 @@
-//! What was measured of many lookups, and the four overlays side by side.
+//! The panels for lookup statistics and for the comparison of the four overlays.
 
 use super::chart::{histogram, series};
 use super::status_bar::CANCEL;
@@ -37,13 +37,12 @@ const LENGTH: Phrase = phrase!("minutes", "持续分钟数");
 const DEAD: Phrase = phrase!("failed nodes per thousand", "每一千个节点中失效的个数");
 const HOW_MANY: Phrase = phrase!("lookups", "查找次数");
 
-/// What the [`MeasuresPanel`] shows.
 #[derive(PartialEq, Properties)]
 pub struct MeasuresProps {
     pub view: Shared<OverlayView>,
 }
 
-/// What was measured since the last change.
+/// The measurements since the last change to the overlay.
 #[component]
 pub fn MeasuresPanel(props: &MeasuresProps) -> Html {
     let page = &use_page();
@@ -158,7 +157,7 @@ fn rates(language: Language, roles: &[RateView]) -> Html {
     }
 }
 
-/// What the tables take.
+/// The size of the routing tables, and the number of simulated events.
 fn state(language: Language, view: &OverlayView) -> Html {
     let (all, each) = (bytes(view.bytes), bytes(view.bytes / u64::from(view.nodes.max(1))));
     let entries = thousandths(view.measured.state);
@@ -178,14 +177,13 @@ fn state(language: Language, view: &OverlayView) -> Html {
     html! { <p class="quiet">{ told }</p> }
 }
 
-/// What the [`ComparePanel`] shows.
 #[derive(PartialEq, Properties)]
 pub struct CompareProps {
-    /// What was measured so far.
+    /// The results so far.
     pub compared: Option<Shared<Compared>>,
 }
 
-/// The four overlays on the same nodes.
+/// Compares the four overlays on the same nodes.
 #[component]
 pub fn ComparePanel(props: &CompareProps) -> Html {
     let page = &use_page();
@@ -246,15 +244,16 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
     }
 }
 
-/// A measure of an overlay, as text.
+/// Formats one measurement of an overlay.
 type Measure = fn(&ComparedView) -> String;
 
-/// A measure of lookups, of which there are none until all tables are built.
+/// Returns `measure`, or a dash if there are no lookups yet because the tables are still being
+/// built.
 fn of_lookups(one: &ComparedView, measure: String) -> String {
     if one.lookups == 0 { "–".to_owned() } else { measure }
 }
 
-/// How long a node may stay, in minutes; 0 for ever.
+/// The choices for a node's session time under churn, in minutes. 0 means no churn.
 const STAYS: [u32; 6] = [0, 10, 30, 60, 174, 720];
 
 fn stays(language: Language, minutes: u32) -> String {
@@ -287,7 +286,7 @@ fn side_by_side(language: Language, compared: &Compared, oncancel: Callback<Mous
             thousandths(one.looking)
         }),
     ];
-    // At rest nobody sends anything for upkeep.
+    // Without churn there is no maintenance traffic.
     let is_alive = compared.overlays.iter().any(|one| one.upkeep > 0);
     let sent = sent.iter().filter(|_| is_alive);
     let row = |(word, value): &(Phrase, Measure)| {
@@ -330,7 +329,7 @@ fn side_by_side(language: Language, compared: &Compared, oncancel: Callback<Mous
     }
 }
 
-/// On how many nodes, and by how many lookups.
+/// Describes the number of nodes and lookups.
 fn on_how_many(language: Language, compared: &Compared) -> String {
     let nodes = grouped(compared.nodes.into());
     let lookups = grouped(compared.overlays.iter().map(|one| one.lookups).max().unwrap_or(0));

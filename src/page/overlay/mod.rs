@@ -1,9 +1,5 @@
-//! An overlay: everybody on the ring and in the plane, any route and any node on demand, and what was
-//! measured of all.
-//!
-//! `picture` is two canvases with their gestures and `lens` how near one is; a `scene` is painted on them:
-//! everybody on the `ground` and what moves with the pointer `over` it, with a `brush` and with `dots`.
-//! The other files are the panels beside it.
+//! The page of an overlay network: all nodes on the identifier ring and in the plane, with panels
+//! for routes, nodes and measurements.
 
 mod actions;
 mod background;
@@ -60,16 +56,15 @@ const PICTURES: Phrase = phrase!("Which picture", "显示哪幅图");
 const SHOW: Phrase = phrase!("Show the witness", "显示证据");
 const WAITING: Phrase = phrase!("Opening the overlay", "正在打开覆盖网络");
 
-/// What the [`RingPage`] shows.
 #[derive(PartialEq, Properties)]
 pub struct RingProps {
     pub theme: Theme,
     pub overlay: Overlay,
-    /// The lesson that is read beside it.
+    /// The open lesson, if any.
     pub reading: Option<Reading>,
 }
 
-/// The pictures, what is beside them, and what goes on.
+/// The ring and the plane, the side panels and the status bar.
 #[component]
 pub fn RingPage(props: &RingProps) -> Html {
     let page = &use_page();
@@ -89,7 +84,8 @@ pub fn RingPage(props: &RingProps) -> Html {
         let (desk, session, overlay) = (desk.clone(), session.clone(), overlay.clone());
         Callback::from(move |gesture| desk.obey(&session, &overlay, held, gesture))
     };
-    // Who looks at another node wants to see whom that one knows, unless the lookup is in their hands.
+    // While a node's tab is open, show its routing entries instead of the route, unless a lookup is
+    // routed by hand.
     let routed = **tab != NODE || chosen.is_none() || view.hand.is_some();
     let picture = |kind: Kind| {
         html! {
@@ -99,7 +95,8 @@ pub fn RingPage(props: &RingProps) -> Html {
         }
     };
     let words: Vec<AttrValue> = TABS.iter().map(|word| word.say(language).into()).collect();
-    // Beside a lesson they scroll, and have nothing to press at times.
+    // Beside a lesson the list scrolls and may have no focusable content, so it must be focusable
+    // itself.
     let reached = props.reading.is_some().then_some("0");
     let lanes = html! {
         <section class="panel lanes" aria-label={texts::LANES.say(language)} tabindex={reached}>
@@ -143,7 +140,7 @@ pub fn RingPage(props: &RingProps) -> Html {
                         <div class="lane-strip">{ lanes }</div>
                         <div class="drawer">
                             if *open { { panel } }
-                            // Hidden and not gone: what was answered stays answered.
+                            // Hide the lesson instead of unmounting it, so that it keeps its state.
                             <div class="under" hidden={*open}>{ lesson }</div>
                         </div>
                         { chooser(language, tab, &open) }
@@ -214,7 +211,7 @@ fn active_panel(
         let desk = desk.clone();
         Callback::from(move |node| desk.choose(node))
     };
-    // Of a hop one sees who had it, and goes on reading.
+    // Selecting a hop's node keeps the route tab open.
     let look_at = {
         let chosen = chosen.setter();
         Callback::from(move |node| chosen.set(Some(node)))
@@ -279,12 +276,12 @@ fn lookup_line(language: Language, overlay: &Overlay, desk: &Desk, routed: bool)
     }
 }
 
-/// What hands change and every part of the page shows.
+/// The selection state that the pictures and panels share.
 #[derive(Clone)]
 struct Desk {
     chosen: UseStateHandle<Option<u32>>,
     pointed: UseStateHandle<Option<u32>>,
-    /// Whether the next press says where a key lies.
+    /// True if the next click picks the key to look up.
     aiming: UseStateHandle<bool>,
     tab: UseStateHandle<usize>,
 }
@@ -295,7 +292,8 @@ impl Desk {
         self.tab.set(NODE);
     }
 
-    /// Does what a gesture in a picture means, where `held` has a lookup that is sent on by hand.
+    /// Handles input from a picture. `held` is the node that holds a lookup which is routed by
+    /// hand.
     fn obey(&self, session: &Handle, overlay: &Overlay, held: Option<u32>, gesture: Gesture) {
         match gesture {
             Gesture::Point(node) => self.pointed.set(node),
@@ -316,7 +314,7 @@ impl Desk {
         }
     }
 
-    /// Looks a key up from the chosen node, if that answers.
+    /// Looks up `key` from the selected node, if that node is up.
     fn look_up(&self, session: &Handle, overlay: &Overlay, key: u32) {
         if let Some(from) = self.chosen.filter(|node| overlay.is_up(*node)) {
             self.aiming.set(false);
@@ -326,19 +324,19 @@ impl Desk {
     }
 }
 
-/// The highest bits of a node's identifier.
+/// Returns the top 32 bits of a node's identifier.
 fn id(overlay: &Overlay, node: u32) -> u32 {
     let ids = overlay.outline.as_ref().map(|outline| &outline.ids);
     ids.and_then(|ids| ids.get(node as usize)).copied().unwrap_or_default()
 }
 
-/// The node that a lesson's beat looks at as it begins.
+/// Returns the node that the current lesson beat selects initially.
 fn looked_at(props: &RingProps) -> Option<u32> {
     let reading = props.reading.as_ref()?;
     reading.lesson.as_ref()?.beats.get(reading.beat)?.look
 }
 
-/// The picture that is shown where there is room for one beside a lesson.
+/// The single picture shown beside a lesson, with a switch between ring and plane.
 fn one_picture(
     is_there: bool,
     language: Language,
@@ -351,7 +349,7 @@ fn one_picture(
     html! { <>{ switch(language, kind) }{ picture(**kind) }</> }
 }
 
-/// An identifier's highest bits as an act has them.
+/// Formats an identifier's top 32 bits for an intervention.
 fn hex(top: u32) -> String {
     format!("{top:08x}")
 }
@@ -361,7 +359,7 @@ fn set<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
     Callback::from(move |value| state.set(value))
 }
 
-/// Which picture is shown where there is room for one.
+/// The switch between ring and plane, for layouts with one picture.
 fn switch(language: Language, kind: &UseStateHandle<Kind>) -> Html {
     let button = |word: Phrase, to: Kind| {
         let (pressed, kind) = (**kind == to, kind.setter());
@@ -380,7 +378,7 @@ fn switch(language: Language, kind: &UseStateHandle<Kind>) -> Html {
     }
 }
 
-/// What has just come about, or what one may do.
+/// Returns the outcome of the displayed lookup, or a hint on what to do next.
 fn caption(language: Language, view: &OverlayView, chosen: Option<u32>, routed: bool) -> String {
     if let Some(route) = view.route.as_ref().filter(|_| routed) {
         let outcome = &route.outcome;
@@ -417,7 +415,8 @@ fn lane_of(page: &Page, lane: &LaneView, tab: &UseStateHandle<usize>) -> Html {
     let witness = lane.witness.clone().map(|act| {
         let (session, tab) = (page.session.clone(), tab.setter());
         let onclick = Callback::from(move |_: MouseEvent| {
-            // Also where it is the lookup that was made last, and a node's panel hides it.
+            // Open the route tab even if the witness is the latest lookup, which the node tab would
+            // hide.
             tab.set(ROUTE);
             session.act(act.clone());
         });

@@ -1,4 +1,5 @@
-//! All that one node knows, drawn as its paper draws it, and what can be done to it.
+//! The node panel: a node's routing tables, laid out as in the overlay's paper, and its
+//! interventions.
 
 use crate::components::use_entry;
 use crate::context::{Page, use_page};
@@ -22,18 +23,17 @@ const DO: Phrase = phrase!("Take down the arc", "使这段弧失效");
 const RANDOM: Phrase = phrase!("Look up a random key from it", "从它查找一个随机键");
 const MORE: Phrase = phrase!("empty", "空");
 
-/// The most rows of a table that are shown: rows without any entry come after them.
+/// The maximum number of rows shown per table. Empty rows are skipped.
 const ROWS: usize = 64;
 
-/// What the [`NodePanel`] shows.
 #[derive(PartialEq, Properties)]
 pub struct NodeProps {
     pub view: Shared<OverlayView>,
-    /// The node, once it was looked at.
+    /// The state of the selected node, once fetched.
     pub node: Option<Shared<NodeView>>,
-    /// A node is to be shown.
+    /// Called to select a node.
     pub onnode: Callback<u32>,
-    /// A random key is to be looked up from the node.
+    /// Called to look up a random key from a node.
     pub onrandom: Callback<u32>,
 }
 
@@ -96,7 +96,7 @@ struct ArcProps {
     usual: u32,
 }
 
-/// So many adjacent nodes fall silent.
+/// A form that takes down a number of adjacent nodes.
 #[component]
 fn Arc(props: &ArcProps) -> Html {
     let page = &use_page();
@@ -119,12 +119,12 @@ fn Arc(props: &ArcProps) -> Html {
     }
 }
 
-/// A node's tables, each entry of which can be pressed.
+/// A node's routing tables, with a button for each entry.
 pub fn tables_of(language: Language, node: &NodeView, onnode: &Callback<u32>) -> Html {
     html! { { for node.tables.iter().map(|table| table_of((language, onnode), table)) } }
 }
 
-/// The language, and what is told that an entry was pressed.
+/// The language, and the callback for a click on an entry.
 type Hearing<'a> = (Language, &'a Callback<u32>);
 
 fn table_of(props: Hearing<'_>, table: &TableView) -> Html {

@@ -1,8 +1,7 @@
-//! One picture of an overlay: two canvases, one over the other, and what pointer, wheel and keys do
-//! to it.
+//! An interactive picture of an overlay, with pointer, wheel and keyboard input.
 //!
-//! The lower canvas has everybody and is painted when somebody goes nearer or something changes; the
-//! upper one has what moves with the pointer.
+//! It has two stacked canvases. The lower one shows all nodes and is repainted only when the camera
+//! or the nodes change. The upper one shows everything that follows the pointer.
 
 use super::background::Ground;
 use super::bitmap::Dots;
@@ -38,61 +37,61 @@ const NEARER: Phrase = phrase!("Zoom in", "放大");
 const FARTHER: Phrase = phrase!("Zoom out", "缩小");
 const FIT: Phrase = phrase!("Show all", "显示全部");
 
-/// How far a pointer may stray while it is pressed before that is a drag: a mouse, a finger.
+/// The distance in pixels at which a press becomes a drag: (mouse, touch).
 const SLACK: (f64, f64) = (4.0, 9.0);
 
-/// How far beside a node a pointer is still on it: a mouse, a finger.
+/// The hit-test tolerance for nodes, in pixels: (mouse, touch).
 const REACH: (f64, f64) = (16.0, 28.0);
 
-/// How much nearer a turn of the wheel goes, for each of its pixels; a key or a button.
+/// The zoom rate per pixel of wheel movement, and the zoom factor of a key or button.
 const WHEEL: f64 = 0.002;
 const ZOOM: f64 = 1.6;
 
-/// The most nodes of which one can take hold of one in the plane from afar.
+/// The maximum overlay size at which any node in the plane can be dragged without zooming in or
+/// selecting it.
 const GRASPABLE: usize = 2_000;
 
-/// What one did to the picture.
+/// An input event of an overlay picture.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Gesture {
-    /// The pointer is on a node, or on none.
+    /// The hovered node changed.
     Point(Option<u32>),
-    /// A node was pressed.
+    /// A node was clicked, or chosen with the keyboard.
     Node(u32),
-    /// A place of the ring was pressed, of which the highest bits are told.
+    /// The ring was clicked at the identifier with these top 32 bits.
     Place(u32),
-    /// A node was moved to a place, in thousandths of a unit.
+    /// A node was moved to (x, y), in millionths of the plane's side.
     Move(u32, u32, u32),
-    /// The key of a node is to be looked up.
+    /// Look up this node's identifier as a key.
     LookUp(u32),
-    /// A node is to fall silent, or to come back.
+    /// Take this node down, or bring it back up.
     Toggle(u32),
 }
 
-/// What the [`Picture`] shows.
 #[derive(Clone, PartialEq, Properties)]
 pub struct PictureProps {
     /// The ring or the plane.
     pub kind: Kind,
-    /// By day or by night.
+    /// The light or dark theme.
     pub shade: Shade,
     pub overlay: Overlay,
-    /// The node that was chosen.
+    /// The selected node.
     pub chosen: Option<u32>,
-    /// The node under the pointer, in this picture or the other.
+    /// The node that is hovered in either picture.
     pub pointed: Option<u32>,
-    /// Hops of the route that are shown; none of it where a node is looked at instead.
+    /// The number of hops of the route to show. `None` hides the route.
     pub hops: Option<usize>,
-    /// The moment up to which messages of the event are shown.
+    /// The virtual time up to which the disseminated event's messages are shown, in microseconds.
     pub moment: Option<u64>,
-    /// Whether a press of the ring tells a place, whichever node is near.
+    /// True if a click on the ring picks a key, even near a node.
     pub aiming: bool,
-    /// What is told of everything, to who does not see it.
+    /// A summary of the overlay for screen readers.
     pub told: AttrValue,
-    /// Something was done to it.
+    /// Called for each input event.
     pub ongesture: Callback<Gesture>,
 }
 
-/// What lives between two pictures.
+/// The state that persists between frames.
 struct Hand {
     lens: Lens,
     size: Point,
@@ -102,12 +101,12 @@ struct Hand {
     fingers: BTreeMap<i32, Point>,
     waits: bool,
     stale: bool,
-    /// Whether nothing is on the upper canvas.
+    /// True if the upper canvas is empty.
     bare: bool,
     aiming: bool,
 }
 
-/// A pointer that is down.
+/// The state of a pressed pointer.
 #[derive(Clone, Copy)]
 struct Press {
     start: Point,
@@ -117,7 +116,7 @@ struct Press {
     touch: bool,
 }
 
-/// What pointers and keys go to.
+/// Handles the input events and the painting of one picture.
 #[derive(Clone)]
 struct Board {
     kind: Kind,
@@ -133,7 +132,7 @@ impl PartialEq for Board {
     }
 }
 
-/// A picture with the buttons of its lens.
+/// The ring or the plane, with zoom buttons.
 #[component]
 pub fn Picture(props: &PictureProps) -> Html {
     let page = &use_page();
@@ -206,14 +205,15 @@ impl Board {
         if let Gesture::Point(node) = gesture
             && let Some(scene) = &mut self.hand.borrow_mut().scene
         {
-            // The next key may come before the page has been drawn again.
+            // The next key press may come before the page re-renders.
             scene.pointed = node;
         }
         let tell = self.ongesture.borrow().clone();
         tell.emit(gesture);
     }
 
-    /// Shows what the page knows now; everybody is painted anew only where something of that changed.
+    /// Updates the scene from the props. The lower canvas is repainted only if the nodes, the theme
+    /// or the size changed.
     fn show(&self, props: &PictureProps, size: Point) {
         let Some(outline) = props.overlay.outline.clone() else { return };
         let mut hand = self.hand.borrow_mut();
@@ -249,7 +249,7 @@ impl Board {
         self.paint_soon();
     }
 
-    /// One picture, however often something changes before it.
+    /// Requests a frame unless one is pending.
     fn paint_soon(&self) {
         if std::mem::replace(&mut self.hand.borrow_mut().waits, true) {
             return;
@@ -283,11 +283,11 @@ impl Board {
 
     fn set_lens(&self, lens: Lens) {
         let mut hand = self.hand.borrow_mut();
-        // From afar everything is in the middle.
+        // Recentre when fully zoomed out.
         hand.lens = if lens.zoom <= 1.0 { Lens::around(self.kind.middle()) } else { lens };
         hand.stale = true;
         if let Some(over) = self.over.cast::<HtmlElement>() {
-            // From near a finger moves the picture; from afar it scrolls the page as anywhere else.
+            // When zoomed in, a touch drag pans the picture. Otherwise it scrolls the page.
             let is_near = hand.lens.zoom > 1.0;
             browser::style(&over, "touch-action", if is_near { "none" } else { "" });
         }
@@ -295,8 +295,8 @@ impl Board {
         self.paint_soon();
     }
 
-    /// Goes so many times nearer to the middle, or to the chosen node if it is in view; back to where
-    /// everything fits without a number.
+    /// Zooms by a factor around the selected node if it is visible, or else around a default point.
+    /// `None` resets the zoom.
     fn zoom(&self, times: Option<f64>) {
         let lens = {
             let hand = self.hand.borrow();
@@ -326,7 +326,7 @@ impl Board {
         self.set_lens(lens);
     }
 
-    /// The node within reach of a pointer.
+    /// Returns the nearest node within the pointer's hit radius.
     fn node_at(&self, at: Point, touch: bool) -> Option<u32> {
         let hand = self.hand.borrow();
         let reach = if touch { REACH.1 } else { REACH.0 };
@@ -337,7 +337,7 @@ impl Board {
     fn press(&self, event: PointerEvent) {
         let (at, touch) = (place(&event), event.pointer_type() == "touch");
         if let Some(canvas) = self.over.cast::<Element>() {
-            // A pointer that is down can be captured.
+            // Capturing a pointer that is down cannot fail.
             let _ = canvas.set_pointer_capture(event.pointer_id());
         }
         let node = self.node_at(at, touch);
@@ -372,7 +372,7 @@ impl Board {
         }
     }
 
-    /// Whether a drag moves this node rather than the picture.
+    /// Returns true if a drag moves this node instead of panning.
     fn can_move(&self, node: u32) -> bool {
         let hand = self.hand.borrow();
         let few = |scene: &Scene| {
@@ -386,7 +386,7 @@ impl Board {
             })
     }
 
-    /// The lens that two fingers hold, if there are two.
+    /// Returns the camera after a pinch movement, if two pointers are down.
     fn pinch(&self, finger: i32, at: Point) -> Option<Lens> {
         let mut hand = self.hand.borrow_mut();
         let before = hand.fingers.insert(finger, at)?;
@@ -491,7 +491,7 @@ impl Board {
         self.zoom(times);
     }
 
-    /// How many nodes there are, the one that the keys are at, and the one that was chosen.
+    /// Returns the node count, the node at the keyboard cursor and the selected node.
     fn focus(&self) -> Option<(u32, u32, Option<u32>)> {
         let hand = self.hand.borrow();
         let scene = hand.scene.as_ref()?;
@@ -500,7 +500,7 @@ impl Board {
         (count > 0).then_some((count, here.min(count - 1), scene.chosen))
     }
 
-    /// The chosen node a little further in the plane.
+    /// Returns the move of `node` by one step in the direction of an arrow key.
     fn nudged(&self, node: u32, key: &str) -> Option<Gesture> {
         let (dx, dy) = match key {
             "ArrowRight" => (0.02, 0.0),
@@ -526,7 +526,7 @@ fn far(a: Point, b: Point) -> f64 {
     (a.0 - b.0).hypot(a.1 - b.1)
 }
 
-/// A place in the plane, as acts have it.
+/// Converts a plane coordinate from 0..=1 to the millionths that interventions use.
 fn thousandths(part: f64) -> u32 {
     (part.clamp(0.0, 1.0) * 1e6).round() as u32
 }

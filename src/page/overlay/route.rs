@@ -1,4 +1,5 @@
-//! One lookup, hop by hop: who sent it on, by which rule, and how much of the key matches.
+//! The route panel: each hop of a lookup, the rule that chose it, and the matched prefix of the
+//! key.
 
 use super::units::{compared, thousandths};
 use crate::context::{Page, use_page};
@@ -18,19 +19,18 @@ const NEXT: Phrase = phrase!("Next hop", "下一跳");
 const ALL: Phrase = phrase!("All hops", "所有跳");
 const WHY: Phrase = phrase!("The hops", "每一跳");
 
-/// What the [`RoutePanel`] shows.
 #[derive(PartialEq, Properties)]
 pub struct RouteProps {
     pub view: Shared<OverlayView>,
-    /// Hops that are shown.
+    /// The number of hops shown.
     pub hops: usize,
-    /// So many are to be shown.
+    /// Called with the number of hops to show.
     pub onhops: Callback<usize>,
-    /// A node is to be shown.
+    /// Called to select a node.
     pub onnode: Callback<u32>,
 }
 
-/// The lookup that was made last by hand.
+/// The user's latest single lookup, with controls to step through its hops.
 #[component]
 pub fn RoutePanel(props: &RouteProps) -> Html {
     let page = &use_page();
@@ -65,7 +65,7 @@ pub fn RoutePanel(props: &RouteProps) -> Html {
 
 pub(super) fn asked(language: Language, route: &RouteView) -> String {
     let (from, key) = (route.from, short(&route.key));
-    // The hops compare other digits than those by which the key is known.
+    // The overlay routes by digits that are not hexadecimal, so show the key in that base too.
     if let Some(bits) = route.bits.filter(|bits| *bits != 4) {
         let [_, next, rest] = compared(&route.key, bits, 0);
         let digits: String = (next + &rest).chars().take(8).collect();
@@ -79,7 +79,7 @@ pub(super) fn asked(language: Language, route: &RouteView) -> String {
     say!(language, "From node #{from} for key {key}", "从节点 #{from} 查找键 {key}")
 }
 
-/// The first digits of an identifier.
+/// Abbreviates an identifier to its first eight digits.
 fn short(id: &str) -> String {
     let first: String = id.chars().take(8).collect();
     if id.chars().count() > 8 { first + "…" } else { first }
@@ -93,7 +93,7 @@ fn row(page: &Page, props: &RouteProps, route: &RouteView, nth: usize, hop: &Hop
         onnode.emit(to);
     });
     let shown = nth < props.hops;
-    // Where no digits are compared the key is what it is.
+    // An overlay that does not route by digits shows the plain key.
     let digits = match route.bits {
         Some(bits) => {
             let [matched, next, rest] = compared(&route.key, bits, hop.shared);

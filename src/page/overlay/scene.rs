@@ -1,4 +1,4 @@
-//! What a picture of an overlay shows, and where it lies.
+//! The data of an overlay picture, with node positions and spatial queries.
 
 use super::camera::{Look, TURN, on_ring, top_of, turn_of};
 use crate::state::Shared;
@@ -9,40 +9,41 @@ use bivalent_wire::overlay::{NodeView, OutlineView, OverlayView, RouteView};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// How far beyond the edge a node may lie of which something is seen, in pixels.
+/// The margin around the canvas within which a node may still be partly visible, in pixels.
 pub const EDGE: f64 = 12.0;
 
-/// All that is painted.
+/// The data that an overlay picture paints.
 pub struct Scene {
     pub view: Shared<OverlayView>,
     pub outline: Shared<OutlineView>,
-    /// Everybody in the plane, from left to right.
+    /// All nodes, sorted by their x coordinate in the plane.
     pub columns: Rc<[u32]>,
     pub shade: Shade,
-    /// The node under the pointer.
+    /// The hovered node.
     pub pointed: Option<u32>,
-    /// The node that was chosen, and what it knows.
+    /// The selected node, and its routing state once fetched.
     pub chosen: Option<u32>,
     pub known: Option<Shared<NodeView>>,
-    /// Hops of the route that are shown; none of it if `None`.
+    /// The number of hops of the route to show. `None` hides the route.
     pub hops: Option<usize>,
-    /// The moment up to which messages of the event are shown, in microseconds; none if `None`.
+    /// The virtual time up to which the disseminated event's messages are shown, in microseconds.
+    /// `None` hides them.
     pub moment: Option<u64>,
-    /// A node that is being moved, and where it is, in the plane.
+    /// The node being dragged and its current position in the plane.
     pub moving: Option<(u32, Point)>,
 }
 
-/// A picture of the two.
+/// The two pictures of an overlay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Identifiers around a circle.
+    /// The identifier space, as a circle.
     Ring,
-    /// Places in the plane.
+    /// The nodes' locations in the plane.
     Plane,
 }
 
 impl Kind {
-    /// How many units of the picture are to fit.
+    /// Returns the number of world units that must fit on the canvas.
     pub fn span(self) -> f64 {
         match self {
             Self::Ring => 2.42,
@@ -50,7 +51,7 @@ impl Kind {
         }
     }
 
-    /// The middle of everything.
+    /// Returns the centre of the picture, in world coordinates.
     pub fn middle(self) -> Point {
         match self {
             Self::Ring => (0.0, 0.0),
@@ -60,7 +61,7 @@ impl Kind {
 }
 
 impl Scene {
-    /// Where a node lies in a picture's own measure.
+    /// Returns a node's position in world coordinates.
     pub fn place(&self, kind: Kind, node: u32) -> Point {
         match (kind, self.moving) {
             (Kind::Ring, _) => {
@@ -71,34 +72,34 @@ impl Scene {
         }
     }
 
-    /// Where a node lies in the plane as long as it is not let go.
+    /// Returns a node's position in the plane, ignoring a drag in progress.
     pub fn home(&self, node: u32) -> Point {
         let unit = |all: &[u32]| f64::from(all.get(node as usize).copied().unwrap_or(0)) / 1e6;
         (unit(&self.outline.xs), unit(&self.outline.ys))
     }
 
-    /// Whether a node answers.
+    /// Returns true if `node` is up.
     pub fn is_up(&self, node: u32) -> bool {
         is_set(&self.view.up, node)
     }
 
-    /// Whether a node answers, and drops what it should pass on.
+    /// Returns true if `node` is up and drops the messages that it should forward.
     pub fn drops(&self, node: u32) -> bool {
         self.is_up(node) && self.view.droppers.binary_search(&node).is_ok()
     }
 
-    /// Whether there is nothing to see but everybody.
+    /// Returns true if the upper canvas has nothing to show.
     pub fn is_bare(&self) -> bool {
         let nobody = self.chosen.is_none() && self.pointed.is_none() && self.moving.is_none();
         nobody && self.route().is_none() && self.moment.is_none()
     }
 
-    /// The route, if it is shown, and how many of its hops are.
+    /// Returns the displayed route and the number of its hops to show.
     pub fn route(&self) -> Option<(&RouteView, usize)> {
         self.view.route.as_ref().zip(self.hops)
     }
 
-    /// The node nearest to a point of the screen, if it is within reach.
+    /// Returns the node nearest to a screen point, if it is within `reach` pixels.
     pub fn nearest(&self, kind: Kind, look: &Look, at: Point, reach: f64) -> Option<u32> {
         let far = |node: u32| {
             let (x, y) = look.at(self.place(kind, node));
@@ -117,7 +118,7 @@ impl Scene {
             .map(|(_, node)| node)
     }
 
-    /// The few nodes next to a place of the ring.
+    /// Returns up to eight nodes around an angle of the ring.
     fn around(&self, turn: f64) -> impl Iterator<Item = u32> {
         let count = self.outline.ids.len();
         let top = top_of(turn);
@@ -126,7 +127,7 @@ impl Scene {
         (0..few).map(move |step| ((first + count + step - few / 2) % count) as u32)
     }
 
-    /// The nodes that lie between two places of the plane, going from left to right.
+    /// Returns the nodes whose x coordinate is in the range, from left to right.
     fn between(&self, across: Range<f64>) -> &[u32] {
         let xs = &self.outline.xs;
         let before = |end: f64| self.columns.partition_point(|n| f64::from(xs[*n as usize]) < end);
@@ -134,7 +135,7 @@ impl Scene {
         &self.columns[from..to.max(from)]
     }
 
-    /// The nodes in view in the plane.
+    /// Returns the visible nodes in the plane.
     pub fn in_frame(&self, look: &Look, size: Point) -> Vec<u32> {
         let (left, top) = look.under((-EDGE, -EDGE));
         let (right, bottom) = look.under((size.0 + EDGE, size.1 + EDGE));
@@ -143,7 +144,8 @@ impl Scene {
         self.between(left..right).iter().copied().filter(is_seen).collect()
     }
 
-    /// The nodes in view on the ring: of the sorted identifiers one stretch, or two around the top.
+    /// Returns the visible nodes on the ring: one range of the sorted identifiers, or two if the
+    /// arc wraps around.
     pub fn in_view(&self, look: &Look) -> Vec<u32> {
         let Some((from, long)) = look.arc() else { return Vec::new() };
         let ids = &self.outline.ids;
@@ -156,14 +158,14 @@ impl Scene {
     }
 }
 
-/// Everybody from left to right in the plane.
+/// Returns all nodes sorted by their x coordinate.
 pub fn left_to_right(outline: &OutlineView) -> Rc<[u32]> {
     let mut nodes: Vec<u32> = (0..outline.xs.len() as u32).collect();
     nodes.sort_unstable_by_key(|node| outline.xs[*node as usize]);
     nodes.into()
 }
 
-/// The first digits of an identifier.
+/// Returns a node's label: the first four hexadecimal digits of its identifier.
 pub fn name(top: u32) -> String {
     format!("{:04x}", top >> 16)
 }

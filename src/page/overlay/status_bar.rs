@@ -1,4 +1,4 @@
-//! The bar below: what there is or how far the work is, and the ways back.
+//! The overlay's status bar: undo and redo, and the node count or the progress of a computation.
 
 use crate::components::{Tool, icons};
 use crate::session::Handle;
@@ -11,7 +11,6 @@ use yew::prelude::*;
 
 pub const CANCEL: Phrase = phrase!("Stop", "停止");
 
-/// What goes on, and the ways back.
 pub fn bar(session: &Handle, language: Language, view: &OverlayView) -> Html {
     let tool = |icon: Html, word: Phrase, possible: bool, command: Command| {
         let session = session.clone();
@@ -31,7 +30,7 @@ pub fn bar(session: &Handle, language: Language, view: &OverlayView) -> Html {
     }
 }
 
-/// How far the work is, and a button to break it off.
+/// A progress bar, with a cancel button if the computation can be cancelled.
 pub fn progress_of(session: &Handle, language: Language, work: &WorkView) -> Html {
     let part = work.done * 100 / work.total.max(1);
     let session = session.clone();
@@ -49,7 +48,7 @@ pub fn progress_of(session: &Handle, language: Language, work: &WorkView) -> Htm
     }
 }
 
-/// What there is, in one sentence.
+/// Returns a sentence that says how many nodes are up.
 pub fn told(language: Language, view: &OverlayView) -> String {
     let (nodes, live) = (grouped(view.nodes.into()), grouped(view.live.into()));
     match view.nodes == view.live {

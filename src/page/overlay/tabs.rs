@@ -13,19 +13,19 @@ pub const TABS: [Phrase; 5] = [
     phrase!("Measures", "测量"),
     phrase!("Compare", "比较"),
 ];
-/// Places among the tabs.
+/// Indices into `TABS`.
 pub const ROUTE: usize = 0;
 pub const NODE: usize = 1;
 pub const MEASURES: usize = 3;
 pub const COMPARE: usize = 4;
 
-/// Opens a panel; where it lies below the pictures, it comes into sight.
+/// Opens a tab, and scrolls to it if it is below the pictures.
 pub fn show_panel(tab: &UseStateSetter<usize>, to: usize) {
     tab.set(to);
     browser::next_frame(|_| browser::reveal_part(".overlay-panels", ".overlay-places"));
 }
 
-/// Which panel lies over the lesson where there is no room beside it.
+/// The tab bar that opens a panel over the lesson in the narrow layout.
 pub fn chooser(
     language: Language,
     tab: &UseStateHandle<usize>,

@@ -1,14 +1,14 @@
-//! Numbers as people read them.
+//! Number formatting for the overlay panels.
 
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 
-/// Thousandths, with two digits after the point.
+/// Formats a value given in thousandths, truncated to two decimals.
 pub fn thousandths(value: u64) -> String {
     format!("{}.{:02}", value / 1000, value % 1000 / 10)
 }
 
-/// Bytes, in the largest unit of which there is one.
+/// Formats a byte count in B, kB or MB.
 pub fn bytes(value: u64) -> String {
     match value {
         0..1_000 => format!("{value} B"),
@@ -17,7 +17,7 @@ pub fn bytes(value: u64) -> String {
     }
 }
 
-/// A stretch of virtual time.
+/// Formats a duration of virtual time in seconds, minutes or hours.
 pub fn time(language: Language, micros: u64) -> String {
     let seconds = micros / 1_000_000;
     let tenth = micros % 1_000_000 / 100_000;
@@ -34,8 +34,8 @@ pub fn time(language: Language, micros: u64) -> String {
     }
 }
 
-/// The digits of a key, of which so many match, as the overlay compares them: those that match, the one
-/// that decides, and some of the rest.
+/// Splits a hexadecimal key into digits of `bits` bits: the first `matching` digits, the next
+/// digit, and some of the rest.
 pub fn compared(key: &str, bits: u32, matching: u32) -> [String; 3] {
     let bit = |place: u32| {
         let digit = key.chars().nth((place / 4) as usize).and_then(|digit| digit.to_digit(16));
@@ -46,14 +46,14 @@ pub fn compared(key: &str, bits: u32, matching: u32) -> [String; 3] {
         if bits <= 4 { format!("{value:x}") } else { format!("{value:02x}") }
     };
     let digits = |from: u32, to: u32| (from..to).map(digit).collect::<String>();
-    // As much as tells keys apart, in as little room as hexadecimal digits take.
+    // Show enough digits to tell keys apart while keeping the text short.
     let shown = 32 / bits.max(2);
     let all = 128 / bits;
     let (matching, next) = (matching.min(all), (matching + 1).min(all));
     [digits(0, matching), digits(matching, next), digits(next, shown.max(next))]
 }
 
-/// A part of all, in a hundred, with two digits after the point.
+/// Formats `part / all` as a percentage with two decimals.
 pub fn percent(part: u64, all: u64) -> String {
     let hundredths = (u128::from(part) * 10_000 / u128::from(all.max(1))) as u64;
     format!("{}.{:02}%", hundredths / 100, hundredths % 100)

@@ -1,4 +1,4 @@
-//! The few things that the page asks of the browser, each without a panic.
+//! Wrappers around browser APIs that never panic.
 
 use std::cell::OnceCell;
 use wasm_bindgen::convert::FromWasmAbi;
@@ -9,7 +9,7 @@ use web_sys::{
     SvgElement, Window,
 };
 
-/// The window, of which a page always has one; a worker never gets here.
+/// Returns the window. A page always has one, and workers never call this.
 pub fn window() -> Option<Window> {
     web_sys::window()
 }
@@ -18,7 +18,7 @@ pub fn document() -> Option<Document> {
     window()?.document()
 }
 
-/// The document's first element, which carries the language and the theme.
+/// Returns the root element, which carries the language and the theme.
 pub fn root() -> Option<Element> {
     document()?.document_element()
 }
@@ -27,24 +27,24 @@ thread_local! {
     static FIRST_PICTURE: OnceCell<String> = const { OnceCell::new() };
 }
 
-/// Empties the place of the program, and keeps what it showed until now.
+/// Saves the loading placeholder in `container`, then empties the element.
 pub fn keep_first_picture(place: &Element) {
     FIRST_PICTURE.with(|picture| picture.get_or_init(|| place.inner_html()).len());
     place.set_inner_html("");
 }
 
-/// What the document showed before the program began.
+/// Returns the HTML that was shown before the program started.
 pub fn first_picture() -> String {
     FIRST_PICTURE.with(|picture| picture.get().cloned().unwrap_or_default())
 }
 
-/// Whether the page stands in somebody else's.
+/// Returns true if the page is embedded in a host page.
 pub fn is_embedded() -> bool {
     let path = || window()?.location().pathname().ok();
     query("embed").is_some() || path().is_some_and(|path| path.ends_with("/embed.html"))
 }
 
-/// An embed keeps nothing and finds nothing kept: it is as the page around it asks for.
+/// Returns `localStorage`. An embed has none, so that only its host page configures it.
 fn storage() -> Option<Storage> {
     if is_embedded() {
         return None;
@@ -52,25 +52,25 @@ fn storage() -> Option<Storage> {
     window()?.local_storage().ok()?
 }
 
-/// What was kept under `key`; nothing where the browser keeps nothing.
+/// Reads `key` from `localStorage`. Returns `None` if it is missing or storage is unavailable.
 pub fn kept(key: &str) -> Option<String> {
     storage()?.get_item(key).ok()?
 }
 
-/// Where it is kept what solutions were signed with last.
+/// The storage key of the name that solutions were last signed with.
 pub const SIGNATURE: &str = "bivalent.signature";
 
-/// Opens the dialog by which the browser prints.
+/// Opens the browser's print dialog.
 pub fn print() {
     if let Some(window) = window() {
-        // Where it is forbidden, the browser's own menu is left.
+        // If this is blocked, the user can still print from the browser's menu.
         let _ = window.print();
     }
 }
 
-/// Keeps `value` under `key`, if the browser keeps anything.
+/// Writes `value` to `localStorage`, ignoring failure.
 pub fn keep(key: &str, value: &str) {
-    // A full or forbidden storage costs a preference, never the page.
+    // Full or blocked storage loses only a preference.
     try_keep(key, value);
 }
 
@@ -88,7 +88,7 @@ pub fn forget(key: &str) {
 
 /// Returns true if storage is available and not full.
 pub fn can_keep() -> bool {
-    // It stays: writing the same value again sends no event to other tabs.
+    // The key is not removed: writing the same value again sends no event to other tabs.
     try_keep("bivalent.storage", "available")
 }
 
@@ -99,41 +99,41 @@ fn storage_here() -> Option<Storage> {
     window()?.session_storage().ok()?
 }
 
-/// What was kept under `key` for as long as this tab lives.
+/// Reads `key` from this tab's `sessionStorage`.
 pub fn kept_here(key: &str) -> Option<String> {
     storage_here()?.get_item(key).ok()?
 }
 
-/// Keeps `value` under `key` for as long as this tab lives, if the browser keeps anything.
+/// Writes `value` to this tab's `sessionStorage`, ignoring failure.
 pub fn keep_here(key: &str, value: &str) {
     if let Some(storage) = storage_here() {
-        // A full or forbidden storage costs what a reload would have brought back, never the page.
+        // Full or blocked storage loses only the state that a reload would restore.
         let _ = storage.set_item(key, value);
     }
 }
 
-/// Calls `then` with the time in milliseconds before the next picture is drawn.
+/// Calls `then` before the next frame, with the time in milliseconds.
 pub fn next_frame(then: impl FnOnce(f64) + 'static) {
     let callback = Closure::once_into_js(then);
     if let Some(window) = window() {
-        // The callback is a function by construction, which is all that could be refused.
+        // This fails only if the callback is not a function.
         let _ = window.request_animation_frame(callback.unchecked_ref());
     }
 }
 
-/// Tells whoever listens on the window that something has happened.
+/// Dispatches a plain event on the window.
 pub fn tell(event: &str) {
     if let (Some(window), Ok(event)) = (window(), web_sys::Event::new(event)) {
-        // Nobody takes this event's default away, so that there is nothing to learn from it.
+        // The event cannot be cancelled, so the result carries no information.
         let _ = window.dispatch_event(&event);
     }
 }
 
-/// Hears something on the window for as long as the page lives.
+/// Adds a window event listener for the lifetime of the page.
 pub fn on<E: FromWasmAbi + 'static>(name: &str, hear: impl Fn(E) + 'static) {
     let hear = Closure::<dyn Fn(E)>::new(hear);
     if let Some(window) = window() {
-        // A listener of this kind is never refused.
+        // Adding a function as a listener cannot fail.
         let _ = window.add_event_listener_with_callback(name, hear.as_ref().unchecked_ref());
         hear.forget();
     }
@@ -152,7 +152,7 @@ pub fn listen(name: &'static str, hear: impl Fn(Event) + 'static) -> impl FnOnce
     }
 }
 
-/// Calls `then` after so many milliseconds.
+/// Calls `then` after a delay.
 pub fn after(milliseconds: i32, then: impl FnOnce() + 'static) {
     let callback = Closure::once_into_js(then);
     if let Some(window) = window() {
@@ -163,49 +163,47 @@ pub fn after(milliseconds: i32, then: impl FnOnce() + 'static) {
     }
 }
 
-/// The time since the page began, in milliseconds.
+/// Returns the time since the page was loaded, in milliseconds.
 pub fn now() -> f64 {
     window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
 }
 
-/// Whether a media query matches now.
+/// Returns true if a media query currently matches.
 pub fn media(query: &str) -> bool {
     list(query).is_some_and(|list| list.matches())
 }
 
-/// What tells whether a media query matches.
 pub fn list(query: &str) -> Option<MediaQueryList> {
     window()?.match_media(query).ok()?
 }
 
-/// How many of the screen's dots make a pixel of the page.
+/// Returns the number of device pixels per CSS pixel.
 pub fn density() -> f64 {
     window().map_or(1.0, |window| window.device_pixel_ratio())
 }
 
-/// Has the page fill the screen, or no longer.
+/// Enters or leaves full screen.
 pub fn fill_screen(is_on: bool) {
     let Some(document) = document() else { return };
     if is_on {
-        // Where the browser refuses, the page still has all of its window.
+        // If the browser refuses, the page still fills its window.
         let _ = document.document_element().map(|root| root.request_fullscreen());
     } else if fills_screen() {
         document.exit_fullscreen();
     }
 }
 
-/// Whether the page fills the screen.
 pub fn fills_screen() -> bool {
     document().is_some_and(|document| document.fullscreen_element().is_some())
 }
 
-/// The height of what is seen of the page.
+/// Returns the height of the viewport in CSS pixels.
 pub fn height() -> f64 {
     root().map_or(0.0, |root| f64::from(root.client_height()))
 }
 
-/// Whether the reader wants nothing to move. This is asked before every picture, so the browser's list is
-/// kept.
+/// Returns true if the user prefers reduced motion. The query is cached because this is called on
+/// every frame.
 pub fn still() -> bool {
     thread_local! {
         static REDUCED: Option<MediaQueryList> = list("(prefers-reduced-motion: reduce)");
@@ -213,17 +211,17 @@ pub fn still() -> bool {
     REDUCED.with(|list| list.as_ref().is_some_and(MediaQueryList::matches))
 }
 
-/// Whether the reader points with a finger.
+/// Returns true if the primary pointer is coarse, as on a touch screen.
 pub fn coarse() -> bool {
     media("(pointer: coarse)")
 }
 
-/// How many processors there are to work with.
+/// Returns the number of logical processors.
 pub fn processors() -> u32 {
     window().map_or(1, |window| window.navigator().hardware_concurrency() as u32)
 }
 
-/// How large the reader wants letters: 1 is usual.
+/// Returns the root font size as a multiple of the default 16 px.
 pub fn letters() -> f64 {
     let style = root().and_then(|root| window()?.get_computed_style(&root).ok()?);
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
@@ -231,23 +229,24 @@ pub fn letters() -> f64 {
     pixels.map_or(1.0, |pixels| pixels / 16.0)
 }
 
-/// The media query of a page laid out for a hand; the style sheet has the same.
+/// The media query of the narrow (phone) layout. It must match the style sheet.
 pub const NARROW: &str = "(max-width: 56.1875em)";
 
-/// The media query of a reader who likes it dark.
+/// The media query for a dark colour scheme.
 pub const DARK: &str = "(prefers-color-scheme: dark)";
 
-/// Whether the page is laid out for a hand.
+/// Returns true if the narrow (phone) layout applies.
 pub fn narrow() -> bool {
     media(NARROW)
 }
 
-/// The fragment of the address, `#` included; empty without one.
+/// Returns the URL fragment including `#`, or an empty string.
 pub fn fragment() -> String {
     window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
-/// The address of the page in full, without query and fragment; an embed has a file of its own.
+/// Returns the URL of the full page, without query and fragment. In an embed, `embed.html` is
+/// stripped.
 pub fn address() -> String {
     let location = window().map(|window| window.location());
     let part = |get: fn(&web_sys::Location) -> Result<String, JsValue>| {
@@ -257,50 +256,51 @@ pub fn address() -> String {
     part(web_sys::Location::origin) + path.strip_suffix("embed.html").unwrap_or(&path)
 }
 
-/// The address of the folder in which the page and all its files are.
+/// Returns the URL of the directory that holds the page's files.
 pub fn folder() -> String {
     let address = address();
     let end = address.rfind('/').map_or(0, |slash| slash + 1);
     address[..end].to_owned()
 }
 
-/// A parameter of the address's query.
+/// Returns a query parameter of the URL.
 pub fn query(name: &str) -> Option<String> {
     let search = window()?.location().search().ok()?;
     web_sys::UrlSearchParams::new_with_str(&search).ok()?.get(name)
 }
 
-/// Replaces the address without a new entry in the history.
+/// Replaces the URL of the current history entry and gives the entry the number `entry`.
 pub fn replace_address(address: &str, entry: u32) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
-        // Browsers refuse too many changes in a short time; the next one will do.
+        // Browsers rate-limit these changes. A later call catches up.
         let _ = history.replace_state_with_url(&entry.into(), "", Some(address));
     }
 }
 
-/// Adds an entry of this address to the history, so that the way back leads to the present one.
+/// Pushes a history entry with this URL and the number `entry`.
 pub fn push_address(address: &str, entry: u32) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
-        // Browsers refuse too many changes in a short time; the next one will do.
+        // Browsers rate-limit these changes. A later call catches up.
         let _ = history.push_state_with_url(&entry.into(), "", Some(address));
     }
 }
 
-/// The number that the present entry of the history was given; nothing if the page did not make it.
+/// Returns the number of the current history entry, or `None` if the page did not create it.
 pub fn entry() -> Option<u32> {
     let state = window()?.history().ok()?.state().ok()?;
     state.as_f64().map(|number| number as u32)
 }
 
-/// Goes back by one entry of the history.
+/// Goes back one history entry.
 pub fn go_back() {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
-        // Where there is nothing before it, nothing happens.
+        // This does nothing at the first entry.
         let _ = history.back();
     }
 }
 
-/// The page's address with another fragment, and with other parameters in its query; nothing removes one.
+/// Returns the page's path with a new fragment and changed query parameters. `None` removes a
+/// parameter.
 pub fn address_with(changes: &[(&str, Option<&str>)], fragment: &str) -> String {
     let Some(location) = window().map(|window| window.location()) else { return String::new() };
     let search = location.search().unwrap_or_default();
@@ -317,12 +317,12 @@ pub fn address_with(changes: &[(&str, Option<&str>)], fragment: &str) -> String 
     format!("{path}{query}{fragment}")
 }
 
-/// The version of the page, which tells its files from those of others.
+/// Returns the build version, which distinguishes this build's files from those of others.
 pub fn version() -> String {
     offered("version").and_then(|version| version.as_string()).unwrap_or_default()
 }
 
-/// Fetches a file of the page's own; nothing if there is none.
+/// Fetches one of the page's own files. `then` gets `None` if the request fails.
 pub fn fetch(address: &str, then: impl FnOnce(Option<Vec<u8>>) + 'static) {
     let address = address.to_owned();
     spawn_local(async move { then(bytes(&address).await) });
@@ -335,55 +335,54 @@ async fn bytes(address: &str) -> Option<Vec<u8>> {
     Some(js_sys::Uint8Array::new(&buffer).to_vec())
 }
 
-/// The languages that the reader asked the browser for, best first.
+/// Returns the user's preferred languages, most preferred first.
 pub fn languages() -> Vec<String> {
     let list = window().map(|window| window.navigator().languages()).unwrap_or_default();
     list.iter().filter_map(|entry| entry.as_string()).collect()
 }
 
-/// Something that www/boot.js offers to the program.
+/// Returns a member of the `bivalentPage` object that www/boot.js defines.
 fn offered(name: &str) -> Option<JsValue> {
     let page = js_sys::Reflect::get(&js_sys::global(), &"bivalentPage".into()).ok()?;
     js_sys::Reflect::get(&page, &name.into()).ok()
 }
 
-/// Calls one of the functions that www/boot.js offers.
+/// Calls a function that www/boot.js defines.
 pub fn boot(name: &str, arguments: &[JsValue]) -> Option<JsValue> {
     let function: js_sys::Function = offered(name)?.dyn_into().ok()?;
     function.apply(&JsValue::NULL, &arguments.iter().cloned().collect()).ok()
 }
 
-/// Whether the engine's program has arrived.
+/// Returns true if the engine's WebAssembly module has been downloaded.
 pub fn is_engine_there() -> bool {
     boot("isEngineThere", &[]).is_some_and(|answer| answer.is_truthy())
 }
 
-/// Whether a new version of the page waits to be let in.
+/// Returns true if a new version of the page is waiting to be activated.
 pub fn is_update_waiting() -> bool {
     boot("isUpdateWaiting", &[]).is_some_and(|answer| answer.is_truthy())
 }
 
-/// Loads the page again, in the version that waits.
+/// Activates the waiting version and reloads the page.
 pub fn let_update_in() {
     boot("letUpdateIn", &[]);
 }
 
-/// Loads the page again.
+/// Reloads the page.
 pub fn reload() {
     if let Some(window) = window() {
         let _ = window.location().reload();
     }
 }
 
-/// Whether the page has an element that fits a selector.
+/// Returns true if an element matches `selector`.
 pub fn has(selector: &str) -> bool {
     document()
         .is_some_and(|document| document.query_selector(selector).is_ok_and(|it| it.is_some()))
 }
 
-/// Scrolls what holds a part of the page, found by a selector, as far as all from the `first` to the `last`
-/// element of the part needs to be seen, and never beyond its beginning. A head that stays in sight is not
-/// scrolled under.
+/// Scrolls the ancestor that matches `holder` down until the elements from `first` to `last` are
+/// visible. `first` never scrolls out of view or under a sticky dialog header.
 pub fn reveal(first: &Element, last: &Element, holder: &str) {
     const MARGIN: f64 = 12.0;
     let Ok(Some(holder)) = last.closest(holder) else { return };
@@ -396,7 +395,7 @@ pub fn reveal(first: &Element, last: &Element, holder: &str) {
     holder.set_scroll_top(holder.scroll_top() + by as i32);
 }
 
-/// Scrolls to the first element that fits a selector.
+/// Scrolls to the first element that matches the selector `part`.
 pub fn reveal_part(part: &str, holder: &str) {
     let found = document().and_then(|document| document.query_selector(part).ok().flatten());
     if let Some(part) = found {
@@ -404,8 +403,8 @@ pub fn reveal_part(part: &str, holder: &str) {
     }
 }
 
-/// Scrolls to what was opened, if the event says that something was: at the lower edge it would else be
-/// opened out of sight.
+/// Scrolls to the target of a toggle event if it is now open. At the bottom edge it would otherwise
+/// open out of view.
 pub fn reveal_opened(event: &Event, holder: &str) {
     let part = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let part = part.filter(|part| part.has_attribute("open"));
@@ -414,7 +413,7 @@ pub fn reveal_opened(event: &Event, holder: &str) {
     }
 }
 
-/// Moves the focus to the first element that fits a selector.
+/// Focuses the first element that matches `selector`.
 pub fn focus(selector: &str) {
     let found = document().and_then(|document| document.query_selector(selector).ok().flatten());
     if let Some(element) = found {
@@ -422,8 +421,8 @@ pub fn focus(selector: &str) {
     }
 }
 
-/// Closes the dialog, if one is open, in which a run was chosen. The focus goes to the name of that run
-/// and not back to the button that opened the dialog: the space bar is to play the run.
+/// Closes the open dialog, if any, after a run was selected in it. The focus moves to the run's
+/// title instead of the button that opened the dialog, so that the space bar plays the run.
 pub fn leave_dialog() {
     let dialog = document().and_then(|page| page.query_selector("dialog[open]").ok().flatten());
     if let Some(dialog) = dialog.and_then(|it| it.dyn_into::<HtmlDialogElement>().ok()) {
@@ -432,13 +431,13 @@ pub fn leave_dialog() {
     }
 }
 
-/// Whether nothing has the focus: what had it is gone.
+/// Returns true if no element has the focus, as happens when the focused element is removed.
 pub fn is_focus_lost() -> bool {
     let focused = document().and_then(|document| document.active_element());
     focused.is_none_or(|element| element.tag_name().eq_ignore_ascii_case("body"))
 }
 
-/// Moves the focus to an element of the page or of a drawing.
+/// Focuses an HTML or SVG element.
 pub fn focus_on(element: &Element) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let _ = element.focus();
@@ -447,20 +446,20 @@ pub fn focus_on(element: &Element) {
     }
 }
 
-/// A seed that nobody chose.
+/// Returns a random seed.
 pub fn seed() -> Option<u32> {
     getrandom::u32().ok()
 }
 
-/// Sets a style property where an attribute would be refused by the page's policy.
+/// Sets a style property. The content security policy forbids `style` attributes.
 pub fn style(element: &HtmlElement, property: &str, value: &str) {
     let _ = element.style().set_property(property, value);
 }
 
-/// Copies a text, and tells whether the browser let us.
+/// Copies `text` to the clipboard and calls `on_done` with true on success.
 pub fn copy(text: &str, tell: impl Fn(bool) + Clone + 'static) {
     let Some(window) = window() else { return };
-    // Where a page is not served securely there is no clipboard at all, whatever its type says.
+    // The clipboard is undefined outside secure contexts, despite its type.
     let clipboard = js_sys::Reflect::get(&window.navigator(), &"clipboard".into());
     if clipboard.is_ok_and(|clipboard| clipboard.is_undefined()) {
         return tell(false);
@@ -470,25 +469,25 @@ pub fn copy(text: &str, tell: impl Fn(bool) + Clone + 'static) {
     let done = Closure::once(move |_: JsValue| tell(true));
     let failed = Closure::once(move |_: JsValue| refuse(false));
     let _ = promise.then2(&done, &failed);
-    // One of the two is called, once, at some time after this.
+    // One of the two is called later, so both must outlive this function.
     done.forget();
     failed.forget();
 }
 
-/// Whether the browser can hand things over to other programs.
+/// Returns true if the browser supports the Web Share API.
 pub fn can_hand_over() -> bool {
     let share = window().map(|window| js_sys::Reflect::get(&window.navigator(), &"share".into()));
     share.is_some_and(|share| share.is_ok_and(|share| share.is_function()))
 }
 
-/// Hands an address over to another program, which the reader picks.
+/// Shares a URL with an app that the user picks.
 pub fn hand_over(title: &str, address: &str) {
     let Some(window) = window() else { return };
     let data = web_sys::ShareData::new();
     data.set_title(title);
     data.set_url(address);
     let promise = window.navigator().share_with_data(&data);
-    // Who changes his mind has refused nothing that we need to know.
+    // The promise is rejected if the user cancels, which needs no handling.
     let ignore = Closure::once(|_: JsValue| {});
     let _ = promise.catch(&ignore);
     ignore.forget();

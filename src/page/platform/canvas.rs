@@ -1,15 +1,14 @@
-//! Shapes painted on a canvas.
+//! Paints shapes on a canvas.
 
 use bivalent_draw::{Anchor, Form, Point, Shape, Style, style};
 use bivalent_wire::Shade;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-/// The letters of words in a drawing.
 const LETTERS: &str = "system-ui, sans-serif";
 
-/// Paints shapes, from the lowest to the uppermost, on an empty canvas of so many pixels of the
-/// page's own. A browser that has no canvas paints nothing.
+/// Clears the canvas and paints `shapes` back to front. `size` is in CSS pixels. Does nothing if
+/// the browser has no 2D context.
 pub fn paint(canvas: &HtmlCanvasElement, size: (f64, f64), shapes: &[Shape], shade: Shade) {
     let Some(context) = prepare(canvas, size) else { return };
     for group in shapes.chunk_by(|a, b| (a.role, a.tone) == (b.role, b.tone)) {
@@ -28,7 +27,7 @@ pub fn prepare(canvas: &HtmlCanvasElement, size: (f64, f64)) -> Option<CanvasRen
     let density = super::browser::density();
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
     fit(canvas, (size.0 * density, size.1 * density));
-    // A scale of finite numbers is never refused.
+    // A transform of finite numbers cannot fail.
     let _ = context.set_transform(density, 0.0, 0.0, density, 0.0, 0.0);
     context.clear_rect(0.0, 0.0, size.0, size.1);
     Some(context)
@@ -41,7 +40,7 @@ pub fn set_dash(context: &CanvasRenderingContext2d, dash: Option<(f64, f64)>) {
         lengths.push(&JsValue::from_f64(dash));
         lengths.push(&JsValue::from_f64(gap));
     }
-    // Lengths that are not negative are never refused.
+    // Non-negative dash lengths cannot fail.
     let _ = context.set_line_dash(&lengths);
 }
 
@@ -53,7 +52,8 @@ pub fn add_polygon(context: &CanvasRenderingContext2d, corners: &[Point]) {
     context.close_path();
 }
 
-/// Gives a canvas as many dots as it is to have; to set them, even to the same, empties it.
+/// Resizes a canvas to `size` device pixels, only if it differs: setting the size always clears the
+/// canvas.
 fn fit(canvas: &HtmlCanvasElement, size: (f64, f64)) {
     let (width, height) = (size.0.round() as u32, size.1.round() as u32);
     if (canvas.width(), canvas.height()) != (width, height) {
@@ -74,11 +74,11 @@ fn dress(context: &CanvasRenderingContext2d, look: &Style, shade: Shade) {
     context.set_global_alpha(look.opacity);
 }
 
-/// How far around the canvas a line is drawn, so that its ends do not show.
+/// The margin around the canvas at which lines are clipped, so that their ends do not show.
 const EDGE: f64 = 8.0;
 
-/// The part of a line that lies on a canvas of that size, or nearly. It begins whole periods of the
-/// dashes after the line does: a browser would go through all dashes of a line, seen or not.
+/// Clips a line to a canvas of `size` plus a margin, because browsers process every dash of a line,
+/// visible or not. The start moves by whole dash periods, so the dashes stay in position.
 fn visible(from: Point, to: Point, size: (f64, f64), period: f64) -> Option<(Point, Point)> {
     let way = (to.0 - from.0, to.1 - from.1);
     let (mut first, mut last) = (0.0_f64, 1.0_f64);
@@ -103,7 +103,7 @@ fn visible(from: Point, to: Point, size: (f64, f64), period: f64) -> Option<(Poi
     Some((at(first), at(last)))
 }
 
-/// Adds a form to the path; texts are written apart.
+/// Adds a shape's outline to the current path. Text is drawn separately.
 fn trace(context: &CanvasRenderingContext2d, form: &Form, size: (f64, f64), look: &Style) {
     match form {
         Form::Line(from, to) => {
@@ -115,7 +115,7 @@ fn trace(context: &CanvasRenderingContext2d, form: &Form, size: (f64, f64), look
         Form::Polygon(corners) => add_polygon(context, corners),
         Form::Circle((x, y), radius) => {
             context.move_to(x + radius, *y);
-            // A radius that is not negative is never refused.
+            // A non-negative radius cannot fail.
             let _ = context.arc(*x, *y, *radius, 0.0, std::f64::consts::TAU);
         }
         Form::Box((x, y), (width, height)) => context.rect(*x, *y, *width, *height),
@@ -141,7 +141,7 @@ fn write(context: &CanvasRenderingContext2d, form: &Form, look: &Style) {
         Anchor::Middle => "center",
         Anchor::End => "right",
     });
-    // A canvas with a context writes whatever it is given.
+    // Drawing text cannot fail.
     if look.stroke.is_some() {
         context.set_line_join("round");
         let _ = context.stroke_text(text, at.0, at.1);

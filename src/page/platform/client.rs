@@ -8,30 +8,31 @@ use std::collections::BTreeMap;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::{ErrorEvent, MessageEvent, Worker};
 
-/// What is told of a response that cannot be read.
+/// The error message for a response that cannot be decoded.
 const NONSENSE: &str = "the worker answered with something that cannot be read";
 
-/// Is called with the answer before the page's state changes.
+/// A callback that receives the answer before the page's state changes.
 pub type Listener = Box<dyn FnOnce(&Answer)>;
 
 /// A request that has no response yet.
 pub struct Pending {
     pub listener: Option<Listener>,
-    /// Whether it opens something in place of what is open.
+    /// True if the request replaces the open document.
     opens: bool,
-    /// Whether something else has been opened since: the request was meant for the previous run.
+    /// True if another document was opened in the meantime, so the request was meant for the
+    /// previous one.
     pub is_stale: bool,
-    /// Whether only a script made it, and its reader has no part in what is wrong with it.
+    /// True if the host page's script sent the request. Its errors are not shown to the user.
     pub is_of_script: bool,
 }
 
-/// A worker and the requests that it has not answered.
+/// A connection to a worker, with its unanswered requests.
 #[derive(Default)]
 pub struct Client {
     connection: Option<Connection>,
     next: u32,
     pending: BTreeMap<u32, Pending>,
-    /// The number of responses so far.
+    /// The number of responses received.
     pub heard: u32,
 }
 
@@ -44,7 +45,7 @@ pub struct Connection {
 }
 
 impl Client {
-    /// Starts the engine. Its requests may be sent at once.
+    /// Starts the engine's worker. Requests may be sent immediately.
     pub fn start(
         hear: impl Fn(Response) + 'static,
         fail: impl Fn(String) + Clone + 'static,
@@ -52,7 +53,7 @@ impl Client {
         Self { connection: Connection::open(hear, fail), ..Self::default() }
     }
 
-    /// Sends a command and gives the number that its response will bear; `lacks` is as in [`Request`].
+    /// Sends a command and returns its request id. See [`Request`] for `lacks`.
     pub fn ask(&mut self, command: Command, lacks: u32, listener: Option<Listener>) -> u32 {
         let id = self.next;
         self.next = id.wrapping_add(1);
@@ -64,12 +65,13 @@ impl Client {
         id
     }
 
-    /// Notes that only a script made a request.
+    /// Marks a request as sent by the host page's script.
     pub fn note_script(&mut self, id: u32) {
         self.pending.entry(id).and_modify(|request| request.is_of_script = true);
     }
 
-    /// Removes the request that a response belongs to.
+    /// Removes and returns the request that a response answers. If it opened a document, pending
+    /// requests for the previous document become stale.
     pub fn settle(&mut self, id: u32, is_refused: bool) -> Option<Pending> {
         self.heard = self.heard.wrapping_add(1);
         let request = self.pending.remove(&id)?;
@@ -79,7 +81,8 @@ impl Client {
         Some(request)
     }
 
-    /// Whether something is being opened: until then, responses are about the previous run.
+    /// Returns true if a request to open a document is pending. Until it completes, responses
+    /// concern the previous document.
     pub fn is_opening(&self) -> bool {
         self.pending.values().any(|request| request.opens)
     }
@@ -90,7 +93,7 @@ impl Client {
 }
 
 impl Connection {
-    /// Starts a worker; nothing where that is not possible.
+    /// Starts a worker. Returns `None` if that fails.
     pub fn open(
         hear: impl Fn(Response) + 'static,
         fail: impl Fn(String) + Clone + 'static,
@@ -112,7 +115,8 @@ impl Connection {
         Some(Self { worker, _hear: hear, _fail: fail })
     }
 
-    /// Starts an engine for these commands alone. `then` is told the answer to the last one, or why there is none.
+    /// Starts a dedicated worker for `commands`. `then` receives the answer to the last command, or
+    /// an error message.
     pub fn for_commands(
         language: Language,
         commands: Vec<Command>,
@@ -134,7 +138,7 @@ impl Connection {
 
     pub fn send(&self, request: &Request) {
         let request = Uint8Array::from(&pack(request)[..]);
-        // Bytes can always be posted; a worker that ended reads them no more.
+        // Posting bytes cannot fail. A terminated worker ignores them.
         let _ = self.worker.post_message_with_transfer(&request, &Array::of1(&request.buffer()));
     }
 }
@@ -145,7 +149,7 @@ impl Drop for Connection {
     }
 }
 
-/// A response, or the last words of a worker that panicked, which come as bare text.
+/// Decodes a response. A worker that panicked sends its panic message as a plain string instead.
 fn received(data: JsValue) -> Result<Response, String> {
     let bytes = data.dyn_into::<Uint8Array>();
     let bytes = bytes.map_err(|words| words.as_string().unwrap_or_default())?;

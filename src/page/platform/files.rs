@@ -8,10 +8,10 @@ use js_sys::{Array, Uint8Array};
 use wasm_bindgen::JsCast;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
-/// How long the browser may take to begin to save a file.
+/// The time that the browser gets to start a download before its object URL is revoked.
 const SAVING_MS: i32 = 60_000;
 
-/// Has the browser save a run as a file.
+/// Offers `file` as a download.
 pub fn save(file: &wire::File) {
     let options = BlobPropertyBag::new();
     options.set_type(&file.media);
@@ -27,23 +27,23 @@ pub fn save(file: &wire::File) {
         anchor.click();
     }
     browser::after(SAVING_MS, move || {
-        // An address that is gone already does no harm.
+        // Revoking a URL that no longer exists is harmless.
         let _ = Url::revoke_object_url(&address);
     });
 }
 
-/// A drawing as an address that holds all of it.
+/// Returns a `data:` URL for an SVG image.
 pub fn drawing(svg: &str) -> String {
     let text = String::from(js_sys::encode_uri_component(svg));
     format!("data:image/svg+xml;charset=utf-8,{text}")
 }
 
-/// A picture in pixels as such an address.
+/// Returns a Base64 `data:` URL for a raster image of MIME type `media`.
 pub fn picture(media: &str, bytes: &[u8]) -> String {
     format!("data:{media};base64,{}", Base64::encode_string(bytes))
 }
 
-/// What a language calls a number of bytes.
+/// Formats a file size for display.
 pub fn size(language: Language, bytes: usize) -> String {
     match bytes {
         0..1000 => bivalent_wire::say!(language, "{bytes} bytes", "{bytes} 字节"),

@@ -3,19 +3,19 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
-/// Where keys are letters of a text or change a value.
+/// The elements that use key presses for text or to change a value.
 const FIELDS: &str = "input:not([type=range]), select, textarea, [contenteditable]";
 
-/// The keys that move a slider; the others mean there what they mean anywhere.
+/// Prefixes of the keys that move a slider. Other keys remain shortcuts there.
 const SLIDING: [&str; 4] = ["Arrow", "Page", "Home", "End"];
 
-/// Whether what has the focus makes something of a key.
+/// Returns true if the focused element handles this key itself.
 pub fn is_taken(event: &KeyboardEvent) -> bool {
     let slides = || SLIDING.iter().any(|key| event.key().starts_with(key));
     within(event, FIELDS) || (within(event, "input") && slides())
 }
 
-/// What the space bar presses.
+/// The elements that the space bar activates.
 pub const PRESSED_BY_SPACE: &str = "button, a, summary, [role=button]";
 
 pub fn within(event: &KeyboardEvent, selector: &str) -> bool {

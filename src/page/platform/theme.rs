@@ -2,14 +2,14 @@
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
-    /// As the system has it.
+    /// Follows the system setting.
     System,
     Light,
     Dark,
 }
 
 impl Theme {
-    /// As it is kept, and as the document's element carries it.
+    /// Returns the name used in storage and in the `data-theme` attribute.
     pub fn name(self) -> &'static str {
         match self {
             Self::System => "system",
@@ -18,7 +18,7 @@ impl Theme {
         }
     }
 
-    /// The theme of a name; the system's for any other.
+    /// Parses a theme name. Unknown names give `System`.
     pub fn named(name: &str) -> Self {
         match name {
             "light" => Self::Light,
@@ -27,7 +27,7 @@ impl Theme {
         }
     }
 
-    /// The one that the button changes to.
+    /// Returns the theme that the theme button switches to.
     pub fn next(self) -> Self {
         match self {
             Self::System => Self::Light,

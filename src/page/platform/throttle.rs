@@ -1,16 +1,16 @@
-//! What changes with every picture is shown less often where nobody could read it so fast.
+//! Throttles text that would change too fast to read during playback.
 
 use super::browser;
 use yew::prelude::*;
 
-/// The least time between two things shown while a run goes on by itself, in milliseconds.
+/// The minimum time between two updates of a region during playback, in milliseconds.
 pub const CALM_MS: f64 = 200.0;
 
-/// How much longer a timer waits than would be needed: most often the next picture comes first, and what
-/// is due is drawn with it.
+/// Extra delay for the timer, in milliseconds. The next frame usually comes first and renders the
+/// update.
 const SLACK_MS: f64 = 20.0;
 
-/// What one part shows, and since when.
+/// The value that one region shows, and the time of its last update in milliseconds.
 struct Part<T> {
     shown: T,
     since: f64,
@@ -27,8 +27,8 @@ impl<T: Clone + PartialEq, const PARTS: usize> Calm<T, PARTS> {
         Self { parts: std::array::from_fn(part), is_waking: false }
     }
 
-    /// Shows the latest in one part of those that waited long enough, so that no picture waits for all
-    /// of them; and how long it is until the next is due, if one lacks the latest.
+    /// Updates at most one region that is due, so that no frame has to render all of them. Returns
+    /// the milliseconds until the next update is due, or `None` if all regions are current.
     fn show(&mut self, latest: &T, now: f64, least: f64) -> Option<f64> {
         let lacking = |part: &&mut Part<T>| part.shown != *latest;
         let oldest = |a: &&mut Part<T>, b: &&mut Part<T>| a.since.total_cmp(&b.since);
@@ -41,8 +41,8 @@ impl<T: Clone + PartialEq, const PARTS: usize> Calm<T, PARTS> {
     }
 }
 
-/// The latest value, for each of some parts; while `hurried`, a new one for each no sooner than `least`
-/// milliseconds after the last, and for one part at a time.
+/// Returns one throttled copy of `latest` per region. While `is_throttled`, each region updates at
+/// most every `interval` milliseconds, and only one region per render.
 #[hook]
 pub fn use_calm<T: Clone + PartialEq + 'static, const PARTS: usize>(
     latest: T,

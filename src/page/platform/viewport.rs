@@ -1,4 +1,4 @@
-//! How much room there is, at any time.
+//! Hooks that observe element sizes, visibility and media queries.
 
 use super::browser;
 use super::theme::Theme;
@@ -11,7 +11,7 @@ use web_sys::{
 };
 use yew::prelude::*;
 
-/// A running observation, which ends when it is dropped.
+/// A `ResizeObserver` that disconnects when dropped.
 struct Watch {
     observer: ResizeObserver,
     // The browser calls this for as long as it observes.
@@ -34,7 +34,7 @@ fn watch(element: Element, tell: impl Fn((f64, f64)) + 'static) -> Option<Watch>
     Some(Watch { observer, _changed: changed })
 }
 
-/// The width and height of an element in pixels; zero before it is known.
+/// Returns the width and height of an element in CSS pixels, or zeros until they are known.
 #[hook]
 pub fn use_size(node: &NodeRef) -> (f64, f64) {
     let size = use_state_eq(|| (0.0, 0.0));
@@ -47,8 +47,8 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
     *size
 }
 
-/// What waits for the browser to have found all sizes. To ask about sizes then costs nothing, where
-/// asking while things change would have it find them twice.
+/// Defers a callback until the browser has finished layout. Reading sizes is cheap then, whereas
+/// reading them during an update forces a second layout.
 #[derive(Clone, Default)]
 pub struct Laid {
     wish: Rc<RefCell<Option<Wish>>>,
@@ -58,13 +58,13 @@ pub struct Laid {
 type Wish = Box<dyn FnOnce()>;
 
 impl Laid {
-    /// Calls `wish` before the next picture, when the element's size is known; a later wish takes the
-    /// place of one that still waits.
+    /// Calls `callback` after layout and before the next paint. It replaces a callback that is
+    /// still pending.
     pub fn then(&self, element: &Element, wish: impl FnOnce() + 'static) {
         *self.wish.borrow_mut() = Some(Box::new(wish));
         let mut watch = self.watch.borrow_mut();
         if let Some(watch) = &*watch {
-            // An observer reports an element that is new to it, whether its size changes or not.
+            // An observer reports a newly observed element even if its size has not changed.
             watch.observer.unobserve(element);
             watch.observer.observe(element);
             return;
@@ -77,13 +77,13 @@ impl Laid {
     }
 }
 
-/// A place for what waits for sizes.
+/// Returns the component's [`Laid`] handle.
 #[hook]
 pub fn use_laid() -> Laid {
     (*use_memo((), |()| Laid::default())).clone()
 }
 
-/// A running watch over whether something is in view, which ends when it is dropped.
+/// An `IntersectionObserver` that disconnects when dropped.
 struct Lookout {
     observer: IntersectionObserver,
     // The browser calls this for as long as it observes.
@@ -106,7 +106,7 @@ fn look_out(element: &Element, tell: impl Fn(bool) + 'static) -> Option<Lookout>
     Some(Lookout { observer, _changed: changed })
 }
 
-/// Whether an element has been in view.
+/// Returns true once an element has been in the viewport.
 #[hook]
 pub fn use_seen(node: &NodeRef) -> bool {
     let seen = use_state_eq(|| false);
@@ -123,7 +123,7 @@ pub fn use_seen(node: &NodeRef) -> bool {
     *seen
 }
 
-/// Whether an element is in view.
+/// Returns true while an element is in the viewport.
 #[hook]
 pub fn use_in_view(node: &NodeRef) -> bool {
     let in_view = use_state_eq(|| false);
@@ -135,7 +135,7 @@ pub fn use_in_view(node: &NodeRef) -> bool {
     *in_view
 }
 
-/// A media query that is listened to, until this is dropped.
+/// A media query listener that is removed when dropped.
 struct Listening {
     list: MediaQueryList,
     // The browser calls this for as long as it is set.
@@ -156,7 +156,7 @@ fn listen(query: &str, tell: impl Fn(bool) + 'static) -> Option<Listening> {
     Some(Listening { list, _changed: changed })
 }
 
-/// Whether a media query matches.
+/// Returns true while a media query matches.
 #[hook]
 fn use_media(query: &'static str) -> bool {
     let matches = use_state_eq(|| browser::media(query));
@@ -166,20 +166,20 @@ fn use_media(query: &'static str) -> bool {
             let tell = tell.clone();
             move |matches| tell.set(matches)
         });
-        // It may have changed since it was last asked for, when nobody listened yet.
+        // The result may have changed before the listener was added.
         tell.set(browser::media(query));
         move || drop(listening)
     });
     *matches
 }
 
-/// Whether the page is laid out for a hand.
+/// Returns true while the narrow (phone) layout applies.
 #[hook]
 pub fn use_narrow() -> bool {
     use_media(browser::NARROW)
 }
 
-/// Whether what is drawn is drawn in ink on paper or the other way round.
+/// Resolves a theme to light or dark, following the system setting for `Theme::System`.
 #[hook]
 pub fn use_shade(theme: Theme) -> Shade {
     let prefers_dark = use_media(browser::DARK);

@@ -1,5 +1,4 @@
-//! What happens, told to who does not see it: one sentence at a time, and never so fast that it
-//! could not be read aloud.
+//! Screen reader announcements: one sentence at a time, slowly enough to be read aloud.
 
 use crate::context::use_page;
 use crate::platform::browser;
@@ -10,37 +9,37 @@ use bivalent_wire::words::Language;
 use bivalent_wire::{Lane, Status, View};
 use yew::prelude::*;
 
-/// How long a sentence waits before it is read aloud: the one after it may be there by then.
+/// The delay before a sentence is announced, so that a newer one can replace it.
 const SETTLE_MS: f64 = 250.0;
 
-/// The least time between two sentences.
+/// The minimum time between two announcements.
 const BREATH_MS: f64 = 2000.0;
 
-/// What [`Narrator`] tells of.
 #[derive(PartialEq, Properties)]
 pub struct NarratorProps {
     pub view: Shared<View>,
-    /// Whether it goes on by itself.
+    /// True during playback.
     pub playing: bool,
     /// How fast: a place in [`SPEEDS`](crate::state::pacing::SPEEDS).
     pub speed: usize,
 }
 
-/// What was told, and what is to be told next.
+/// The pending announcement, and the state needed to choose the next one.
 #[derive(Default)]
 struct Telling {
-    /// The branch and the verdicts that were heard of last.
+    /// The branch and the verdicts of the previous view.
     branch: Option<u32>,
     verdicts: Vec<(String, Status)>,
     next: String,
-    /// Verdicts are not given up for what happened after them.
+    /// True if the pending sentence is a verdict. Later events do not replace it.
     is_verdict: bool,
     last: f64,
     is_waking: bool,
 }
 
 impl Telling {
-    /// Learns of a view: a verdict that changed goes before anything else.
+    /// Chooses the pending sentence for a new view. A changed verdict takes priority over the
+    /// event.
     fn learn(&mut self, view: &View, language: Language, is_followed: bool) {
         let changed = self.changes(view);
         if let Some(lane) = changed {
@@ -50,7 +49,7 @@ impl Telling {
         }
     }
 
-    /// The lane whose verdict changed since the view before, the gravest first.
+    /// Returns the property with the most severe verdict change since the previous view.
     fn changes<'a>(&mut self, view: &'a View) -> Option<&'a Lane> {
         let pair = |lane: &Lane| (lane.name.clone(), lane.verdict);
         let now: Vec<_> = view.lanes.iter().map(pair).collect();
@@ -68,7 +67,8 @@ impl Telling {
         changed.filter(|lane| !is_first && lane.verdict != Status::Pending)
     }
 
-    /// What is to be told now, if it is time; else how long to wait, if there is anything.
+    /// Takes the pending sentence if it is due. Otherwise the error holds the milliseconds to wait,
+    /// or `None` if no sentence is pending.
     fn tell(&mut self, now: f64) -> Result<String, Option<f64>> {
         if self.next.is_empty() {
             return Err(None);
@@ -87,7 +87,8 @@ fn verdict(lane: &Lane, language: Language) -> String {
     say!(language, "{title}: {word}. {why}", "{title}：{word}。{why}")
 }
 
-/// Tells each change of a verdict, and what happened in each step that can be followed.
+/// A live region that announces verdict changes, and each step unless playback is too fast to
+/// follow.
 #[component]
 pub fn Narrator(props: &NarratorProps) -> Html {
     let page = &use_page();
@@ -105,7 +106,7 @@ pub fn Narrator(props: &NarratorProps) -> Html {
     html! { <p class="hidden narration" aria-live="polite">{ (*said).clone() }</p> }
 }
 
-/// Tells what is to be told after a while, and goes on as long as there is anything.
+/// Announces the pending sentence after a delay, and repeats until none is left.
 fn wake(
     telling: std::rc::Rc<std::cell::RefCell<Telling>>,
     say: impl Fn(String) + 'static,

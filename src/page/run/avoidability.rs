@@ -1,4 +1,4 @@
-//! Whether a violation could still have been avoided, step by step.
+//! Estimates, step by step, whether a violation could still have been avoided.
 
 use crate::components::tenths;
 use crate::context::{Page, use_page};
@@ -10,7 +10,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Of a longer run so many steps are tried, evenly spread.
+/// The maximum number of intervals between sampled steps. Longer runs are sampled evenly.
 const MOST: u32 = 40;
 
 const ASK: Phrase = phrase!("Could it still have been avoided?", "当时还能避免吗？");
@@ -19,26 +19,25 @@ const ABOUT: Phrase = phrase!(
     "从图中每一步起另外运行 50 次，每次至多 300 步：事件按别的顺序发生，也没有人再插手。"
 );
 
-/// What a [`Hindsight`] is about.
 #[derive(PartialEq, Properties)]
 pub struct HindsightProps {
-    /// The property's name in scripts.
+    /// The property's identifier.
     pub property: AttrValue,
-    /// Its name in words.
+    /// The property's display name.
     pub title: AttrValue,
     /// The step at which it was violated.
     pub step: u32,
 }
 
-/// A step from which other runs were played.
+/// The result of random reruns from one step.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Tried {
     step: u32,
-    /// The share of them that violate the property, 0 to 1.
+    /// The fraction of the reruns that violate the property, from 0 to 1.
     share: f64,
 }
 
-/// A button, and once it is pressed a curve that grows: from which step on most other runs fail as well.
+/// A button that starts the analysis, then a growing bar chart of the violation rate by step.
 #[component]
 pub fn Hindsight(props: &HindsightProps) -> Html {
     let page = &use_page();
@@ -62,7 +61,7 @@ pub fn Hindsight(props: &HindsightProps) -> Html {
             <p><button type="button" class="text-link" {onclick}>{ ASK.say(page.language) }</button></p>
         };
     };
-    // The bars of a short run are no broader than those of a long one.
+    // Short runs get the same bar width as long ones.
     let wide = steps.len().max(MOST as usize);
     let told = told(&found, steps.len(), &props.title, page.language);
     html! {
@@ -81,13 +80,13 @@ pub fn Hindsight(props: &HindsightProps) -> Html {
     }
 }
 
-/// The steps to be tried of a run that failed at the last one.
+/// Returns evenly spaced steps from 0 to `last`, the step of the violation.
 fn steps(last: u32) -> Vec<u32> {
     let count = last.min(MOST);
     (0..=count).map(|nth| nth * last / count.max(1)).collect()
 }
 
-/// What asks for one step after the other, until nobody looks any more.
+/// Requests the reruns step by step until all are done or the component is unmounted.
 #[derive(Clone)]
 struct Search {
     page: Page,
@@ -112,7 +111,8 @@ impl Search {
     }
 }
 
-/// The first step after the last one from which most other runs are well.
+/// Returns the last sampled step from which most reruns satisfy the property, and the sampled step
+/// after it.
 fn turning_point(found: &[Tried]) -> Option<(u32, u32)> {
     let well = found.iter().rposition(|one| one.share < 0.5)?;
     Some((found[well].step, found.get(well + 1)?.step))
@@ -137,7 +137,7 @@ fn told(found: &[Tried], steps: usize, title: &str, language: Language) -> Strin
     }
 }
 
-/// The way to the step after which there was hardly a way back.
+/// A button that seeks to the first step from which the violation was hard to avoid.
 fn jump(page: &Page, found: &[Tried]) -> Html {
     let Some((_, step)) = turning_point(found) else { return html! {} };
     let session = page.session.clone();

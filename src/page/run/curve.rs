@@ -1,4 +1,4 @@
-//! A measure over the time of a run, as a line under its bound.
+//! A line chart of a measurement over virtual time, with its bound.
 
 use crate::components::tenths;
 use crate::context::use_page;
@@ -7,18 +7,17 @@ use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use yew::prelude::*;
 
-/// The size of the picture, in its own units.
+/// The size of the chart, in SVG user units.
 const WIDE: f64 = 640.0;
 const HIGH: f64 = 110.0;
-/// The room above the highest value, and below the time.
+/// The margins above the highest value and below the time axis.
 const HEAD: f64 = 14.0;
 const FOOT: f64 = 16.0;
 
-/// What a [`Curve`] shows.
 #[derive(PartialEq, Properties)]
 pub struct CurveProps {
     pub curve: CurveView,
-    /// The present virtual time, in microseconds.
+    /// The current virtual time, in microseconds.
     pub now: u64,
 }
 
@@ -53,7 +52,7 @@ pub fn Curve(props: &CurveProps) -> Html {
     }
 }
 
-/// The figure in a sentence.
+/// Returns the chart's caption.
 fn said(title: &str, last: u64, bound: u64, language: Language) -> String {
     let (last, bound) = (millis(last, language), millis(bound, language));
     say!(

@@ -1,4 +1,4 @@
-//! The list of events: the run in sentences, of which only those in view are in the document.
+//! The event list. It is virtualized: only rows near the viewport are in the DOM.
 
 use crate::components::{Mark, icons};
 use crate::context::{Page, use_page};
@@ -19,16 +19,17 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// How high a row is, in pixels: two lines of text.  A finger needs more.
+/// The height of a row in pixels: two lines of text, or more on touch screens.
 const ROW: f64 = 40.0;
 const ROW_FOR_FINGERS: f64 = 48.0;
 
-/// How many rows are in the document beyond what is in view, on either side.
+/// The number of extra rows rendered on each side of the viewport.
 const SPARE: u32 = 8;
-/// By how many rows at once that goes on: a list is not drawn anew for every pixel that it is scrolled.
+/// The rendered range moves in multiples of this many rows, so that not every scrolled pixel causes
+/// a render.
 const COARSE: u32 = 4;
 
-/// How many rows a press of Page Down goes.
+/// The number of rows that Page Up and Page Down move.
 const PAGE: i64 = 10;
 
 const WHAT: Phrase = phrase!("What happened", "发生了什么");
@@ -41,7 +42,7 @@ const NOT_KNOWN_YET: Phrase = phrase!("Loading this event", "正在读取此事�
 const HAS_NOTE: Phrase = phrase!("has a note", "有备注");
 const PROVES: Phrase = phrase!("part of the evidence", "证据之一");
 
-/// What events can be told apart by, besides the kinds of messages.
+/// The event categories of the filter, in addition to message kinds.
 const KINDS: [(&str, Phrase); 7] = [
     ("deliver", phrase!("arrivals", "到达")),
     ("lost", phrase!("losses", "丢失")),
@@ -52,13 +53,13 @@ const KINDS: [(&str, Phrase); 7] = [
     ("sends", phrase!("events that send", "发出消息的事件")),
 ];
 
-/// Which events are listed.
+/// The filter of the event list.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Filter {
-    /// A name out of [`KINDS`], or `kind.` and a kind of message; empty for any.
+    /// A name from [`KINDS`], or `kind.` followed by a message kind. Empty matches all events.
     what: String,
     process: Option<u32>,
-    /// What the sentence is to contain, in letters of either case.
+    /// A substring of the event's text, matched case-insensitively.
     text: String,
 }
 
@@ -95,18 +96,17 @@ fn contains(text: &str, part: &str) -> bool {
     text.to_lowercase().contains(&part.to_lowercase())
 }
 
-/// What [`EventList`] shows.
 #[derive(PartialEq, Properties)]
 pub struct EventListProps {
     pub view: Shared<View>,
     pub log: Shared<Story>,
-    /// The step under the pointer.
+    /// The step that is hovered or focused.
     pub pointed: Option<u32>,
-    /// The lane whose witness is lit.
+    /// The property whose witness is highlighted.
     pub lit: Option<Lit>,
 }
 
-/// The steps that are listed, in their order.
+/// The listed steps, in ascending order.
 enum Rows {
     /// Every step up to this one.
     All(u32),
@@ -128,7 +128,7 @@ impl Rows {
         }
     }
 
-    /// The row of a step, or of the first one after it.
+    /// Returns the row of `step`, or of the next listed step.
     fn row(&self, step: u32) -> u32 {
         match self {
             Self::All(last) => step.min(*last),
@@ -137,14 +137,14 @@ impl Rows {
     }
 }
 
-/// What is in view of a list whose rows have one height.
+/// The visible part of a list with rows of equal height.
 #[derive(Clone, Copy, Default)]
 struct Window {
-    /// How far it is scrolled, in pixels.
+    /// The scroll offset, in pixels.
     top: f64,
-    /// How much is in view, in pixels.
+    /// The visible height, in pixels.
     room: f64,
-    /// How high a row is, in pixels.
+    /// The height of a row, in pixels.
     row: f64,
 }
 
@@ -153,8 +153,8 @@ impl Window {
         Self { top: f64::from(list.scroll_top()), room: f64::from(list.client_height()), row }
     }
 
-    /// Scrolled so that a row out of `count` is in view; near their end, where the run goes on, to the
-    /// very end.
+    /// Returns the viewport scrolled so that `row` is visible. The row is centred, or at the bottom
+    /// if it is the last of the `count` rows.
     fn showing(self, row: u32, count: u32) -> Self {
         let at = f64::from(row) * self.row;
         let is_shown = at >= self.top + self.row && at + 2.0 * self.row <= self.top + self.room;
@@ -167,7 +167,7 @@ impl Window {
         Self { top: top.max(0.0).floor(), ..self }
     }
 
-    /// The first and the last row to have in the document.
+    /// Returns the first and the last row to render.
     fn rows(self, count: u32) -> (u32, u32) {
         let first = (self.top / self.row) as u32 / COARSE * COARSE;
         let shown = (self.room / self.row).ceil() as u32 + COARSE;
@@ -176,7 +176,7 @@ impl Window {
     }
 }
 
-/// The events, each in a sentence, each a way to its step.
+/// A filterable list of the run's events. Clicking an event seeks to its step.
 #[component]
 pub fn EventList(props: &EventListProps) -> Html {
     let page = &use_page();
@@ -198,13 +198,13 @@ pub fn EventList(props: &EventListProps) -> Html {
     });
     let (present, count) = (rows.row(view.step), rows.count());
     let window = use_mut_ref(|| Window { row: height, ..Window::default() });
-    // Where the list will be scrolled to once it is laid out.
+    // Predict the scroll position that the list will have after layout.
     use_memo((present, count), |(present, count)| {
         let mut window = window.borrow_mut();
         *window = window.showing(*present, *count);
     });
     let (first, last) = window.borrow().rows(count);
-    // With a filter any event may be listed.
+    // With a filter, any event may be listed.
     let wanted = match *rows {
         Rows::All(_) => (first, last),
         Rows::Some(_) => (view.steps.saturating_sub(MOST_WANTED), view.steps),
@@ -236,7 +236,8 @@ pub fn EventList(props: &EventListProps) -> Html {
             }
         }
     };
-    // A key may come before the list has gone to the present, and leads elsewhere: the last wish counts.
+    // A key press may arrive before the list has scrolled to the current step. The latest request
+    // wins.
     let reveal = {
         let (list, look, laid) = (list.clone(), look.clone(), use_laid());
         move |row: u32| {
@@ -260,7 +261,7 @@ pub fn EventList(props: &EventListProps) -> Html {
         }
     });
     let active = props.pointed.or(Some(view.step)).map(|step| rows.row(step));
-    // The next key may come before the list is drawn anew.
+    // The next key press may arrive before the list re-renders.
     let roving = use_mut_ref(|| 0);
     *roving.borrow_mut() = active.unwrap_or(0);
     let in_document = active.filter(|row| (first..=last).contains(row) && *row < count);
@@ -295,7 +296,7 @@ fn told_found(language: Language, count: u32) -> String {
     }
 }
 
-/// Scrolls the list, and nothing but the list, so that a row is in view.
+/// Scrolls the list, but not its ancestors, so that `row` is visible.
 fn show_row(list: &HtmlElement, row: u32, count: u32, height: f64) {
     let window = Window::of(list, height);
     let to = window.showing(row, count).top;
@@ -357,7 +358,7 @@ impl Scene<'_> {
         if past.contains(&step) { Some("past") } else { future.contains(&step).then_some("future") }
     }
 
-    /// The keys of the list: up and down point at an event, Enter goes there.
+    /// The list's key handler: the arrow keys highlight an event, and Enter seeks to it.
     fn keys(
         &self,
         roving: Rc<RefCell<u32>>,
@@ -390,7 +391,7 @@ impl Scene<'_> {
     }
 }
 
-/// The fields by which events are told apart.
+/// The filter controls.
 fn filters(page: &Page, props: &EventListProps, filter: &UseStateHandle<Filter>) -> Html {
     let language = page.language;
     let change = |change: fn(&mut Filter, String)| {
@@ -444,7 +445,7 @@ fn filters(page: &Page, props: &EventListProps, filter: &UseStateHandle<Filter>)
     }
 }
 
-/// The step of the element that an event is about.
+/// Returns the `data-step` of a DOM event's target or its nearest ancestor.
 pub fn step_of(event: &Event) -> Option<u32> {
     let element = event.target()?.dyn_into::<Element>().ok()?;
     element.closest("[data-step]").ok()??.get_attribute("data-step")?.parse().ok()
@@ -462,7 +463,7 @@ fn visiting(session: &Handle) -> Callback<MouseEvent> {
 fn pointing(session: &Handle) -> Callback<PointerEvent> {
     let session = session.clone();
     Callback::from(move |event: PointerEvent| {
-        // A finger points only where it presses, and then goes there.
+        // Touch has no hover: a tap seeks directly.
         if event.pointer_type() == "mouse" {
             session.dispatch(SelectionAction::Point(step_of(&event)));
         }

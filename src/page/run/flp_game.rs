@@ -1,4 +1,5 @@
-//! FLP as a game: the reader chooses who is slow, and keeps the others from deciding.
+//! The FLP impossibility result as a game: the user plays the adversary, and chooses which process
+//! is slow to keep the others from deciding.
 
 use crate::components::{LinkField, Mark};
 use crate::context::{Page, use_page};
@@ -13,15 +14,15 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The scenario that is played so.
+/// The name of the game's scenario.
 const GAME: &str = "undecided";
-/// Its link.
+/// The link of the game's scenario.
 pub const GAME_LINK: &str = "#v1/paxos?name=undecided&n=3&jitter=0";
 
-/// Where the browser keeps the most rounds that were reached.
+/// The prefix of the storage key for the best score, in rounds.
 const BEST: &str = "bivalent.rounds";
 
-/// How long the computer thinks, so that one can see what it chooses.
+/// The delay before the computer moves, so that the user can see its choice.
 const PAUSE_MS: i32 = 700;
 
 const WHO: Phrase = phrase!("Who shall be slow?", "让谁慢下来？");
@@ -39,19 +40,19 @@ const ROUND: Phrase = phrase!(
     "在途的消息全部到达，并且每个进程都走过一步，一轮才算结束。"
 );
 
-/// Whether the run is one in which the reader plays against the processes.
+/// Returns true if the run is the FLP game.
 pub fn is_game(view: &View) -> bool {
     view.scenario.as_deref() == Some(GAME)
 }
 
-/// What [`Undecided`] shows.
 #[derive(PartialEq, Properties)]
 pub struct UndecidedProps {
     pub view: Shared<View>,
     pub playing: bool,
 }
 
-/// What a run may still come to, asked for at every step. `choose_too` says whether the computer makes the choice.
+/// Requests the valence of the current configuration at every step. With `computer_plays`, also
+/// makes the advised move.
 #[hook]
 fn use_outlook(view: &Shared<View>, choose_too: bool) -> Outlook {
     let page = &use_page();
@@ -80,7 +81,7 @@ fn use_outlook(view: &Shared<View>, choose_too: bool) -> Outlook {
     (*outlook).clone()
 }
 
-/// The outlook of a run that is no game, beside what is said of its termination.
+/// The valence of a run outside the game, shown with the termination property.
 #[component]
 pub fn Outcomes(props: &OutcomesProps) -> Html {
     let page = &use_page();
@@ -101,13 +102,13 @@ pub fn Outcomes(props: &OutcomesProps) -> Html {
     }
 }
 
-/// What [`Outcomes`] shows.
 #[derive(PartialEq, Properties)]
 pub struct OutcomesProps {
     pub view: Shared<View>,
 }
 
-/// What is decided for each choice of who is slow; pressed, the choice is made and the run goes on until the next.
+/// The game's controls: a button for each choice of slow process, with the value that it leads to.
+/// Clicking one plays on to the next choice.
 #[component]
 pub fn Undecided(props: &UndecidedProps) -> Html {
     let page = &use_page();
@@ -116,7 +117,7 @@ pub fn Undecided(props: &UndecidedProps) -> Html {
     let (language, view) = (page.language, &props.view);
     let is_decided = decided(view).is_some();
     let [now, change] = told(view, &outlook, language);
-    // What would change the outcome is the next move: it is told on demand, and each time anew.
+    // The hint names the winning move, so it must be requested again at each step.
     let hinted = use_state_eq(|| None::<u32>);
     let hint = {
         let (hinted, step) = (hinted.setter(), view.step);
@@ -184,7 +185,8 @@ fn button(page: &Page, view: &View, future: &Future, outlook: &Outlook) -> Html 
     }
 }
 
-/// Makes a choice, and lets the run go on until the next one: up to step `until` if nothing has to be done for it.
+/// Applies a choice and plays on to the next one. A choice that needs no intervention plays to step
+/// `until`.
 fn choose(page: &Page, future: &Future, until: u32) {
     let session = page.session.clone();
     session.pause();
@@ -197,7 +199,7 @@ fn choose(page: &Page, future: &Future, until: u32) {
     });
 }
 
-/// What to do once somebody has decided, and a challenge.
+/// The controls after a process has decided, with a challenge link.
 fn over(page: &Page, view: &View, rounds: u32) -> Html {
     let language = page.language;
     let session = page.session.clone();
@@ -222,7 +224,7 @@ fn over(page: &Page, view: &View, rounds: u32) -> Html {
     }
 }
 
-/// The game as a task: to last for a round more.
+/// Returns the link of a task that asks to last one round longer.
 fn challenge(rounds: u32, language: Language) -> Option<String> {
     let more = rounds + 1;
     let text = say!(
@@ -234,12 +236,12 @@ fn challenge(rounds: u32, language: Language) -> Option<String> {
     Question::task(&text, &condition).in_link(GAME_LINK)
 }
 
-/// What was decided first.
+/// Returns a decided value, if any process has decided.
 fn decided(view: &View) -> Option<u32> {
     view.processes.iter().find_map(|process| process.decided)
 }
 
-/// The value that is decided whoever is silent, if it is always the same.
+/// Returns the value if every choice of slow process leads to the same one.
 fn only_value(outlook: &Outlook) -> Option<u32> {
     let first = outlook.futures.first()?.value?;
     outlook.futures.iter().all(|future| future.value == Some(first)).then_some(first)
@@ -261,7 +263,7 @@ fn foretold(who: &str, value: Option<String>, is_answer: bool, language: Languag
 }
 
 fn score(view: &View, rounds: u32, language: Language) -> String {
-    // It is harder with fewer.
+    // The game is harder with fewer processes, so each count has its own best score.
     let name = format!("{BEST}.{}", view.processes.len());
     let best = browser::kept(&name).and_then(|best| best.parse().ok()).unwrap_or(0);
     if rounds > best {
@@ -282,7 +284,7 @@ fn score(view: &View, rounds: u32, language: Language) -> String {
     }
 }
 
-/// How open it is what will be decided, in a sentence, and what would change that.
+/// Returns a sentence about the expected decision, and a hint on the choice that would change it.
 fn told(view: &View, outlook: &Outlook, language: Language) -> [String; 2] {
     let name = |value| texts::value(&view.values, value);
     if let Some(value) = decided(view).map(name) {

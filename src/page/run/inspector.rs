@@ -1,4 +1,4 @@
-//! The inspector: everything about the process, the message or the event that was chosen.
+//! The inspector panel: details of the selected process, message or event.
 
 use crate::components::{Fields, Mark, icons, use_entry};
 use crate::context::{Page, use_page};
@@ -44,7 +44,6 @@ const DECIDED: Phrase = phrase!("decided", "决定");
 const PROPOSED: Phrase = phrase!("proposed", "提议");
 const GONE: Phrase = phrase!("This run has no such step.", "这次运行没有这一步。");
 
-/// What the [`Inspector`] shows.
 #[derive(PartialEq, Properties)]
 pub struct InspectorProps {
     pub view: Shared<View>,
@@ -52,7 +51,7 @@ pub struct InspectorProps {
     pub chosen: Option<Thing>,
 }
 
-/// The state of what was chosen, or what can be chosen.
+/// Shows the selected item, or lists the processes and messages if there is no selection.
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
     let page = &use_page();
@@ -85,14 +84,14 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     }
 }
 
-/// What is told, and what is known of it.
+/// The context for rendering the inspector's sections.
 struct Scene<'a> {
     page: &'a Page,
     props: &'a InspectorProps,
     known: &'a draw::Story,
 }
 
-/// One message's story, as far as it is known.
+/// The known stages of one message: in flight, sent and delivered.
 struct Story<'a> {
     under_way: Option<&'a MessageView>,
     sent: Option<&'a Passage>,
@@ -116,7 +115,7 @@ impl Scene<'_> {
         self.props.view.name(id)
     }
 
-    /// The steps that are told of.
+    /// Returns the steps whose events the inspector needs.
     fn told(&self) -> Vec<u32> {
         match &self.props.chosen {
             Some(Thing::Message(id)) => {
@@ -178,7 +177,7 @@ impl Scene<'_> {
         Callback::from(move |_| session.dispatch(SelectionAction::Inspect(thing.clone())))
     }
 
-    /// Messages under way as buttons: the same as on the stage, without aiming.
+    /// Lists in-flight messages as buttons, which are easier to hit than those on the stage.
     fn ways<'b>(&self, messages: impl Iterator<Item = &'b MessageView>, none: Phrase) -> Html {
         let rows: Vec<Html> = messages.map(|message| self.way(message)).collect();
         let unlisted = texts::unlisted(self.language(), self.view());
@@ -206,7 +205,7 @@ impl Scene<'_> {
                 }
     }
 
-    /// A way to a step: its number, and what happened in it as soon as that is known.
+    /// A button that seeks to a step. It shows the event's text once that is fetched.
     fn step_row(&self, step: u32) -> Html {
         let session = self.page.session.clone();
         let onclick = Callback::from(move |_: MouseEvent| session.visit(step));
@@ -295,7 +294,7 @@ impl Scene<'_> {
         }
     }
 
-    /// The last step up to the present one in which something happened at a process.
+    /// Returns the latest step, up to the current one, that has an event at process `id`.
     fn last_step_of(&self, id: u32) -> Option<u32> {
         let mut until_now = self.known.range(..=self.view().step).rev();
         until_now.find(|(_, event)| event.process == Some(id)).map(|(step, _)| step)
@@ -335,7 +334,7 @@ impl Scene<'_> {
         (title.unwrap_or_default(), body)
     }
 
-    /// A kind of message in words.
+    /// Returns the display name of a message kind.
     fn kind(&self, kind: &str) -> String {
         let found = self.view().kinds.iter().find(|(name, _)| name == kind);
         found.map_or_else(|| kind.to_owned(), |(_, title)| title.clone())
@@ -478,7 +477,7 @@ struct ClockFormProps {
     drift: i32,
 }
 
-/// What a process's clock reads, and a form that sets it.
+/// Shows a process's local clock, with a form to set its offset and drift.
 #[component]
 fn ClockForm(props: &ClockFormProps) -> Html {
     let page = &use_page();

@@ -1,4 +1,4 @@
-//! The message matrix: who sent what to whom, how much of it arrived, and what it cost.
+//! The message matrix: counts of sent, delivered and lost messages by sender, receiver and kind.
 
 use crate::context::{Page, use_page};
 use crate::platform::throttle::use_calm;
@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The least time between two questions while the run goes on by itself, in milliseconds: each
-/// answer counts the whole run.
+/// The minimum time between two requests during playback, in milliseconds. Each request scans the
+/// whole run.
 const ASK_MS: f64 = 500.0;
 
 const ABOUT: Phrase = phrase!(
@@ -30,13 +30,12 @@ const LOST: Phrase = phrase!("lost", "丢失");
 const WITHOUT_FAULTS: Phrase = phrase!("one request, without faults", "无故障时一个请求");
 const BYTES: Phrase = phrase!("bytes", "字节");
 
-/// What [`MessageMatrix`] shows.
 #[derive(PartialEq, Properties)]
 pub struct MessageMatrixProps {
     pub view: Shared<View>,
-    /// The matrix, as last heard of.
+    /// The latest matrix from the engine.
     pub matrix: Option<Shared<Matrix>>,
-    /// Whether the run goes on by itself.
+    /// True during playback.
     pub playing: bool,
 }
 
@@ -63,10 +62,10 @@ impl Sum {
     }
 }
 
-/// Sums by sender and receiver, either of which may be anybody.
+/// Totals by sender and receiver. `None` stands for all processes.
 type Sums = BTreeMap<(Option<u32>, Option<u32>), Sum>;
 
-/// All sums of the table in one pass: a hundred processes have ten thousand pairs.
+/// Computes all totals in one pass, since a hundred processes have ten thousand pairs.
 fn sums(matrix: &Matrix, kind: Option<u32>) -> Sums {
     let mut sums = Sums::new();
     for cell in matrix.cells.iter().filter(|cell| kind.is_none_or(|kind| cell.kind == kind)) {
@@ -79,7 +78,7 @@ fn sums(matrix: &Matrix, kind: Option<u32>) -> Sums {
     sums
 }
 
-/// A table of counts, by kind or of all, and one of what each kind cost.
+/// A table of message counts by sender and receiver, and a table of totals by message kind.
 #[component]
 pub fn MessageMatrix(props: &MessageMatrixProps) -> Html {
     let page = &use_page();
@@ -167,7 +166,7 @@ fn table(page: &Page, props: &MessageMatrixProps, matrix: &Matrix, kind: Option<
     }
 }
 
-/// How many were sent, and under it how many of them were lost.
+/// A cell with the number of messages sent and, below it, the number lost.
 fn cell(language: Language, sum: Sum, most: u32) -> Html {
     if sum.sent == 0 && sum.delivered == 0 && sum.lost == 0 {
         return html! { <td class="none">{ "·" }</td> };
@@ -178,7 +177,7 @@ fn cell(language: Language, sum: Sum, most: u32) -> Html {
         "{sent} sent, {delivered} arrived, {lost} lost, {bytes} bytes",
         "发出 {sent}，到达 {delivered}，丢失 {lost}，{bytes} 字节"
     );
-    // Four shades, so that who talks to whom is seen before it is read.
+    // Four shades make the communication pattern visible at a glance.
     let shade = (most > 0).then(|| format!("shade-{}", (sent * 4).div_ceil(most).min(4)));
     html! {
         <td class={classes!(shade)} {title}>
@@ -196,7 +195,7 @@ fn sum_of(tariff: &TariffView) -> u32 {
     tariff.prices.iter().map(|(.., count)| count).sum()
 }
 
-/// What the requests made so far would have taken.
+/// Describes how many messages the requests so far would take without faults.
 fn expected(tariff: &TariffView, language: Language) -> String {
     let (requests, each) = (tariff.requests, sum_of(tariff));
     let all = requests.saturating_mul(each);

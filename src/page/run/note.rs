@@ -1,4 +1,4 @@
-//! Notes: something written at a step, which the link carries.
+//! The dialog for notes on steps. Notes are stored in the run's link.
 
 use crate::components::use_entry;
 use crate::context::{Page, use_page};
@@ -10,7 +10,7 @@ use bivalent_wire::{Note, View};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// The most characters of a note that a link carries.
+/// The maximum length of a note, in characters.
 const MOST: &str = "500";
 
 const ABOUT: Phrase =
@@ -19,13 +19,12 @@ const SAVE: Phrase = phrase!("Save", "保存");
 const REMOVE: Phrase = phrase!("Remove", "删除");
 const OTHERS: Phrase = phrase!("All notes of this run", "这次运行的全部备注");
 
-/// What [`NoteForm`] shows.
 #[derive(PartialEq, Properties)]
 pub struct NoteFormProps {
     pub view: Shared<View>,
 }
 
-/// The note at the present step, to be written, changed or removed, and the ways to the others.
+/// Edits the note on the current step and lists all notes of the run.
 #[component]
 pub fn NoteForm(props: &NoteFormProps) -> Html {
     let page = &use_page();

@@ -1,4 +1,5 @@
-//! What may happen next: every message under way and every timer, each of which can be made next.
+//! Lists the pending events, which are in-flight messages and timers. The user can make any of them
+//! happen next.
 
 use crate::components::Mark;
 use crate::context::{Page, use_page};
@@ -11,7 +12,7 @@ use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
-/// How many are listed; the others come up as these are dealt with.
+/// The maximum number of events listed.
 const MOST: usize = 80;
 
 const IN_ORDER: Phrase = phrase!(
@@ -27,17 +28,16 @@ const MAKE_NEXT: Phrase = phrase!("Make it next", "让它先发生");
 const NEXT_BY_TIME: Phrase = phrase!("due next", "按时间轮到它");
 const TIMER: Phrase = phrase!("timer", "定时器");
 
-/// What [`Pending`] shows.
 #[derive(PartialEq, Properties)]
 pub struct PendingProps {
     pub view: Shared<View>,
-    /// Why interventions that were asked about are not possible.
+    /// The reasons why interventions are currently impossible.
     pub hindrances: BTreeMap<String, Option<String>>,
-    /// Whether the run goes on by itself.
+    /// True during playback.
     pub playing: bool,
 }
 
-/// Something that may happen.
+/// A message delivery or timeout that can happen next.
 enum Chance<'a> {
     Message(&'a MessageView),
     Timer(&'a ProcessView, &'a TimerView),
@@ -55,7 +55,7 @@ impl Chance<'_> {
         matches!(self, Self::Message(message) if message.held)
     }
 
-    /// Whether it is what the next step will be.
+    /// Returns true if this event is the next step.
     fn is_next(&self, view: &View) -> bool {
         view.coming.as_ref().is_some_and(|coming| match self {
             Self::Message(message) => coming.message.as_ref() == Some(&message.id),
@@ -63,7 +63,7 @@ impl Chance<'_> {
         })
     }
 
-    /// The intervention that makes it next.
+    /// Returns the intervention that makes this event happen next.
     fn act(&self) -> Option<RunAction> {
         match self {
             Self::Message(message) => MessageId::parse(&message.id).map(RunAction::Deliver),
@@ -72,7 +72,7 @@ impl Chance<'_> {
     }
 }
 
-/// All that may happen, what is due first first and what is held last.
+/// Returns all pending events by due time, with held messages last.
 fn chances(view: &View) -> Vec<Chance<'_>> {
     let timers = view
         .processes
@@ -83,7 +83,7 @@ fn chances(view: &View) -> Vec<Chance<'_>> {
     all
 }
 
-/// The list, with what can be done to each.
+/// The list of pending events, with the interventions for each.
 #[component]
 pub fn Pending(props: &PendingProps) -> Html {
     let page = &use_page();

@@ -1,4 +1,4 @@
-//! The lanes: what holds, what does not, what is awaited, and why.
+//! The list of properties with their verdicts and explanations.
 
 use super::avoidability::Hindsight;
 use super::flp_game::{Outcomes, is_game};
@@ -15,15 +15,14 @@ use yew::prelude::*;
 const HISTORY: Phrase =
     phrase!("See the operations as bars, and change them", "把这些操作画成长条，并动手修改");
 
-/// What [`Lanes`] shows.
 #[derive(PartialEq, Properties)]
 pub struct LanesProps {
     pub view: Shared<View>,
-    /// The lane whose reason is open.
+    /// The highlighted property.
     pub lit: Option<Lit>,
 }
 
-/// All properties in one line, each with its sign; pressed, it says why above the line.
+/// A row of all properties with their verdict icons. Clicking one expands its explanation.
 #[component]
 pub fn Lanes(props: &LanesProps) -> Html {
     let page = &use_page();
@@ -33,7 +32,7 @@ pub fn Lanes(props: &LanesProps) -> Html {
     });
     html! {
         <section class="verdicts" aria-label={texts::LANES.say(page.language)}>
-            // With a key it stays, and the focus in it, when something comes after it.
+            // The key preserves the list and its focus when the explanation is added after it.
             <ul class="plain" key="lanes">
                 { for props.view.lanes.iter().map(|lane| entry(page, props, lane)) }
             </ul>
@@ -50,7 +49,7 @@ fn entry(page: &Page, props: &LanesProps, lane: &Lane) -> Html {
         let lit = Lit { lane: lane_name.clone(), witness: witness.clone(), told: true };
         session.dispatch(SelectionAction::Light(lit));
     });
-    // The signs for these are known to everybody; the others are too grave for a sign alone.
+    // The icons for "holds" and "pending" suffice. Other verdicts also get a visible label.
     let is_grave = !matches!(lane.verdict, Status::Holds | Status::Pending);
     let word = classes!(
         "verdict-word",
@@ -68,7 +67,7 @@ fn entry(page: &Page, props: &LanesProps, lane: &Lane) -> Html {
     }
 }
 
-/// Why a property stands as it does, and what else there is to ask about it.
+/// The explanation of a verdict, with its witness and further analyses.
 fn explanation(page: &Page, props: &LanesProps, lane: &Lane, proof: &Lit) -> Html {
     html! {
         <div class="explanation" key={lane.name.clone()}>
@@ -88,13 +87,13 @@ fn explanation(page: &Page, props: &LanesProps, lane: &Lane, proof: &Lit) -> Htm
     }
 }
 
-/// The step at which a property was violated, if it is.
+/// Returns the step of the first violation, if the property is currently violated.
 fn violated(lane: &Lane) -> Option<u32> {
     let first = lane.strip.iter().find(|(_, status)| *status == Status::Violated);
     first.filter(|_| lane.verdict == Status::Violated).map(|(step, _)| *step)
 }
 
-/// The ways to the steps that prove a verdict.
+/// Buttons that seek to the steps that prove a verdict.
 fn evidence(page: &Page, proof: &Lit) -> Html {
     let jump = |step: &u32| {
         let (session, step) = (page.session.clone(), *step);

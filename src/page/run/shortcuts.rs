@@ -8,7 +8,7 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ProcessStatus, View};
 
-/// The keys of what has the focus on the stage, and what they do.
+/// The shortcuts for the focused item on the stage, for the help dialog.
 pub const STAGE_KEYS: &[(Phrase, Phrase)] = &[
     (phrase!("C", "C"), phrase!("crash the process", "使进程崩溃")),
     (phrase!("R", "R"), phrase!("recover it with its disk", "重启进程（磁盘数据还在）")),
@@ -27,12 +27,12 @@ pub const STAGE_KEYS: &[(Phrase, Phrase)] = &[
     (phrase!("X", "X"), phrase!("cut or heal the link, both ways", "双向切断或恢复链路")),
 ];
 
-/// What cuts a group off.
+/// Returns the intervention that partitions `group` from the other processes.
 pub fn split(group: &[u32]) -> RunAction {
     RunAction::Split(group.iter().copied().map(ProcessId).collect())
 }
 
-/// What a key does to something: while it has the focus, and in its menu.
+/// Returns the interventions of a shortcut key for an item that has the focus or an open menu.
 pub fn acts_of_key(view: &View, thing: &Thing, key: &str) -> Vec<RunAction> {
     let key = key.to_lowercase();
     match thing {
@@ -76,7 +76,8 @@ fn message_act(view: &View, id: &str, key: &str) -> Option<RunAction> {
     })
 }
 
-/// Heals a link both ways if nothing gets over it, and cuts it both ways otherwise.
+/// Returns the interventions that heal a link if both directions are cut, and that cut it
+/// completely otherwise.
 pub fn cut_or_heal(view: &View, a: u32, b: u32) -> Vec<RunAction> {
     let ways = [(a, b), (b, a)];
     let is_cut = |way: &(u32, u32)| view.cuts.contains(way);

@@ -1,4 +1,4 @@
-//! One story under two protocols: their logs beside each other, scene by scene.
+//! Compares the same scenario under two protocols, showing their logs side by side, scene by scene.
 
 use super::replicated_log::table;
 use crate::components::Tabs;
@@ -14,7 +14,7 @@ pub const TITLE: Phrase = phrase!("The same story, side by side", "同一个故�
 const SCENES: Phrase = phrase!("Scenes", "各幕");
 const OPEN: Phrase = phrase!("Go on from here", "从这里继续");
 
-/// The story of the run that is open.
+/// The comparison for the open run.
 #[component]
 pub fn SideBySide() -> Html {
     let page = &use_page();

@@ -1,5 +1,4 @@
-//! What a reader can do next with a run, as buttons: before anything was done, after, and once a
-//! property is violated.
+//! Buttons that suggest what to do next with a run, depending on its outcome so far.
 
 use super::flp_game::GAME_LINK;
 use crate::context::{Page, use_page};
@@ -27,55 +26,56 @@ const SEARCH: Phrase = phrase!("Let the computer try", "让计算机找反例");
 const STALL: Phrase = phrase!("Keep them from deciding", "别让它们做出决定");
 const HARDER: Phrase = phrase!("Is there a rule you cannot break?", "有没有破坏不了的规则？");
 
-/// The protocol whose every rule can be broken, and a run of one whose rules cannot.
+/// The protocol whose every variant is flawed, and the link of a correct protocol to try next.
 const BREAKABLE: &str = "attempts";
 const UNBREAKABLE: &str = "#v1/paxos?name=two-proposers";
 
-/// The protocol whose rules hold, and which need never decide.
+/// The protocol that is always safe but may never decide.
 const PAXOS: &str = "paxos";
 
-/// The protocol whose processes are to be hurt, and how: a bit of the second one's memory flips.
+/// The protocol that demonstrates memory faults, and the intervention that flips a bit in p1's
+/// memory.
 const MEMORY: &str = "memory";
 const FLIP: &str = "flip.6";
 
-/// The properties that a search looks for first of all.
+/// The safety properties for which a counterexample search is suggested.
 const SEARCHED: [&str; 4] = [AGREEMENT, "linearizable", "state-machine-safety", "one-value"];
 
-/// How many steps before a violation it is watched from.
+/// The number of steps before a violation at which its replay starts.
 const LEAD: u32 = 3;
 
-/// Something to do next.
+/// A suggested next action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Prompt {
-    /// To hold back a message, by its name.
+    /// Hold the message with this id.
     Hold(String),
     Crash(u32),
-    /// To flip a bit in a memory.
+    /// Flip a bit in a process's memory.
     Flip,
-    /// To see the timestamps that were to be worked out.
+    /// Show the hidden logical timestamps.
     Reveal,
-    /// To read the lesson of this name.
+    /// Open the lesson with this id.
     Learn(String),
     Play,
     Undo,
-    /// To go back to the run as it was before a search played what it found.
+    /// Return to the run as it was before the counterexample was played.
     Back,
-    /// To go back to where the run stood when it was opened.
+    /// Seek to the step at which the run was opened.
     Begin(u32),
-    /// To play from this step on.
+    /// Play from this step.
     Watch(u32),
-    /// To have a run searched for that breaks.
+    /// Search for a counterexample.
     Search,
-    /// To open a run that is harder to break.
+    /// Open a run of a correct protocol.
     Harder,
-    /// To open the run whose processes are only to be kept from deciding.
+    /// Open the FLP game, in which the user keeps the processes from deciding.
     Stall,
-    /// To see the story of the run beside that of the protocol with this title.
+    /// Compare the scenario with the protocol that has this title.
     Compare(String),
 }
 
 impl Prompt {
-    /// What there is to do, the most obvious first. `is_found` says whether a search found this run.
+    /// Returns the suggestions, the best first. `is_found` is true if a search produced this run.
     fn all(view: &View, is_found: bool) -> Vec<Self> {
         if is_found {
             let watch = match Outcome::of(view) {
@@ -102,7 +102,7 @@ impl Prompt {
             }
         }
         match (Outcome::of(view), view.can_undo) {
-            // What is wrong in one process is on its way to the next.
+            // The fault or error has yet to propagate to other processes.
             (Outcome::Broken(lane, _), _)
                 if ["no-fault", "no-error"].contains(&lane.name.as_str()) =>
             {
@@ -120,11 +120,11 @@ impl Prompt {
             }
             (Outcome::Over, false) => {
                 let stall = (view.protocol == PAXOS).then_some(Self::Stall);
-                // Of what has not gone on there is nothing to begin again.
+                // A run that has not advanced has nothing to restart.
                 let again = (view.step > begin).then_some(Self::Begin(begin));
                 again.into_iter().chain(stall).chain(Self::learn(view)).collect()
             }
-            // Who has just broken a rule wants to see what it was for.
+            // After enabling a seeded bug, the user wants to see its effect.
             (Outcome::Open, true) if view.step == 0 && !view.broken_rules.is_empty() => {
                 vec![Self::Search, Self::Play, Self::Undo]
             }
@@ -141,7 +141,7 @@ impl Prompt {
                     return [Self::Flip, Self::Play].into_iter().chain(Self::learn(view)).collect();
                 }
                 let hold = message.map(|message| Self::Hold(message.id.clone()));
-                // What is hard to break by hand is easier to begin with.
+                // Suggest the search for protocols that are hard to break by hand.
                 let is_hard = view.protocol != BREAKABLE && can_search(view);
                 let crash = process.map(|process| Self::Crash(process.id));
                 let second = if is_hard { Some(Self::Search) } else { crash };
@@ -207,7 +207,7 @@ impl Prompt {
             Self::Begin(step) => session.seek(*step),
             Self::Watch(step) => session.play_from(Some(*step)),
             Self::Search => {
-                // The search begins where the reader was when they asked for it.
+                // Pause, so that the search starts at the current step.
                 session.pause();
                 session.dispatch(LayoutAction::OpenDialog(Dialog::Search));
             }
@@ -218,27 +218,26 @@ impl Prompt {
     }
 }
 
-/// Whether the run has a property that a search can find violated.
+/// Returns true if the run has a property for which a search is suggested.
 fn can_search(view: &View) -> bool {
     view.lanes.iter().any(|lane| SEARCHED.contains(&lane.name.as_str()))
 }
 
-/// What [`Prompts`] shows.
 #[derive(PartialEq, Properties)]
 pub struct PromptsProps {
     pub view: Shared<View>,
-    /// Whether a search found this run.
+    /// True if a search produced this run.
     pub is_found: bool,
     pub playing: bool,
 }
 
-/// A few buttons, of which the first stands out.
+/// The suggestion buttons. The first is emphasized.
 #[component]
 pub fn Prompts(props: &PromptsProps) -> Html {
     let page = &use_page();
     let button = |prompt: Prompt| {
         let said = match prompt {
-            // Which one it is changes faster than it can be read.
+            // During playback the message changes too fast to name it.
             Prompt::Hold(_) if props.playing => DELAY.say(page.language).to_owned(),
             _ => prompt.say(&props.view, page.language),
         };

@@ -1,4 +1,4 @@
-//! The timeline: play, step, go back, run until, scrub, speed, undo, and the lanes as strips over it.
+//! The timeline bar: playback controls, undo and redo, and the scrubber with the verdict strips.
 
 use super::branches::strip::Twigs;
 use super::branches::told_count;
@@ -20,20 +20,19 @@ const PANEL_WORDS: [(Place, Phrase); 3] = [
     (Place::Tabs, texts::EVENTS),
 ];
 
-/// What the [`Timeline`] shows.
 #[derive(PartialEq, Properties)]
 pub struct TimelineProps {
     pub view: Shared<View>,
-    /// Whether it goes on by itself.
+    /// True during playback.
     pub playing: bool,
     pub speed: usize,
-    /// The step from which on it is taken to something, while it is.
+    /// The step at which the active "Run until" command started.
     pub searching: Option<u32>,
-    /// The panels that are open, where they can be opened.
+    /// The open panels, or `None` if the layout has no panel buttons.
     pub panels: Option<Vec<Place>>,
 }
 
-/// The controls, always in the same place.
+/// The timeline bar at the bottom of the page.
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
     let page = &use_page();
@@ -76,7 +75,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     }
 }
 
-/// What opens the panels beside the stage.
+/// The buttons that toggle the panels beside the stage.
 fn panels(page: &Page, open: &[Place]) -> Html {
     let button = |(panel, word): (Place, Phrase)| {
         let (session, is_open) = (page.session.clone(), open.contains(&panel));
@@ -127,7 +126,7 @@ fn dialog_button(
     html! { <Tool {class} {icon} {label} key_hint={key} {onclick} /> }
 }
 
-/// How far the run was taken on its way to something, and the way to stop it.
+/// The progress of "Run until", with a button that cancels it.
 fn progress(page: &Page, props: &TimelineProps, from: u32) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| session.stop_search());
@@ -141,7 +140,7 @@ fn progress(page: &Page, props: &TimelineProps, from: u32) -> Html {
     }
 }
 
-/// Each lane as a thin strip, the present step across them, and what was noted over them.
+/// One verdict strip per property, with markers for violations, notes and the current step.
 fn strips(view: &View) -> Html {
     let height = view.lanes.len() * 6;
     let x = |step: u32| f64::from(step) * 1000.0 / f64::from(view.steps.max(1));

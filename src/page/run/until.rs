@@ -1,4 +1,4 @@
-//! Run until: the run is taken to where something holds.
+//! The "Run until" dialog, which advances the run until a condition holds.
 
 use crate::context::use_page;
 use crate::state::{LayoutAction, Shared};
@@ -27,7 +27,6 @@ const IS_OVER: Phrase = phrase!(
     "运行到此为止。请先退回几步，或动手改变什么。"
 );
 
-/// What [`UntilForm`] shows.
 #[derive(PartialEq, Properties)]
 pub struct UntilFormProps {
     pub view: Shared<View>,
@@ -48,7 +47,7 @@ const KINDS: [(Kind, Phrase); 4] = [
     (Kind::Field, FIELD),
 ];
 
-/// What can be waited for, and a button that sets off.
+/// A form that selects the condition and starts the run.
 #[component]
 pub fn UntilForm(props: &UntilFormProps) -> Html {
     let page = &use_page();
@@ -150,7 +149,7 @@ fn whose_field(language: Language, view: &View, whose: &UseStateHandle<u32>) -> 
     }
 }
 
-/// The labels of a process's values, each once.
+/// Returns the distinct names of a process's state fields.
 fn labels(view: &View, whose: u32) -> Vec<String> {
     let mut labels: Vec<String> = Vec::new();
     if let Some(process) = view.process(whose) {

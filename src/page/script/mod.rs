@@ -1,6 +1,6 @@
-//! What scripts hear of a run and may ask of it; `www/script.js` is the other end.
+//! The Rust side of the scripting API: events sent to scripts and calls received from them.
 //!
-//! That one checks what is asked for before it gets here, and knows who asks.
+//! The other side, `www/script.js`, validates calls and tracks their callers.
 
 mod news;
 
@@ -10,10 +10,10 @@ use bivalent_wire::{Lane, Status, View};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 
-/// The event by which an embed hears that the page around it wants it otherwise, as its address says now.
+/// The window event that makes an embed reread its options from the URL.
 pub const SETTINGS: &str = "bivalent-settings";
 
-/// Tells scripts what is new in a view since the one that was shown before.
+/// Emits an event for each change between two consecutive views.
 pub fn report(before: Option<&View>, after: &View) {
     let step = after.step;
     for item in news(before, after) {
@@ -33,17 +33,17 @@ pub fn report(before: Option<&View>, after: &View) {
     }
 }
 
-/// Tells scripts that something could not be done.
+/// Emits the `error` event.
 pub fn complain(message: &str) {
     tell("error", &Problem { message });
 }
 
-/// Tells the page around an embed that there is no run to show.
+/// Emits the `failed` event: the embed has no run to show.
 pub fn fail(message: &str) {
     tell("failed", &Problem { message });
 }
 
-/// Tells the page around an embed how high it would like to be, in pixels.
+/// Emits the `size` event with the embed's preferred height in pixels.
 pub fn want_height(height: f64) {
     tell("size", &Size { height });
 }
@@ -53,13 +53,13 @@ fn tell(event: &str, detail: &impl Serialize) {
 }
 
 pub fn to_script(value: &impl Serialize) -> JsValue {
-    // Texts and numbers that a script can hold are never refused.
+    // Converting strings and safe integers cannot fail.
     serde_wasm_bindgen::to_value(value).unwrap_or_default()
 }
 
 // The types of embed/element.d.ts.
 
-/// Where a run stands.
+/// The position of a run: `Moment` in the embed API.
 #[derive(Serialize)]
 pub struct Moment<'a> {
     step: u32,

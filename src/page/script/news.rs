@@ -1,23 +1,24 @@
-//! What is new in a view.
+//! Computes the events that scripts receive when the view changes.
 
 use bivalent_wire::{Lane, Status, View};
 
-/// Something that scripts are told.
+/// An event for scripts.
 #[derive(Clone, Debug, PartialEq)]
 pub enum News<'a> {
-    /// The run stands elsewhere, or came to stand there in another way.
+    /// The current step changed, or it was reached by a different execution.
     Step,
     /// A property's verdict changed.
     Verdict {
-        /// The property as it is now.
+        /// The property with its new verdict.
         lane: &'a Lane,
         was: Status,
     },
-    /// A process has decided that had not.
+    /// A process decided a value.
     Decided { process: u32, value: u32 },
 }
 
-/// What is new since the view before; of a first view, where it stands and who has decided.
+/// Returns the events between two views. For the first view, these are the step and all decisions
+/// so far.
 pub fn news<'a>(before: Option<&'a View>, after: &'a View) -> Vec<News<'a>> {
     let is_same = before.is_some_and(|it| (it.step, &it.digest) == (after.step, &after.digest));
     let step = (!is_same).then_some(News::Step);

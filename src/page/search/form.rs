@@ -1,4 +1,5 @@
-//! Break it from here: the computer looks for a run that violates a property, without being told how.
+//! The "Break it from here" dialog, which runs the model checker to find a counterexample from the
+//! current step.
 
 use super::pool::{Crew, Progress, Quest};
 use crate::context::{Page, use_page};
@@ -42,19 +43,20 @@ const OTHER_RULE: Phrase = phrase!("Break a rule of the algorithm", "去掉算�
 const LIMITS: Phrase = phrase!("Limit what may go wrong", "限制可以出错的事");
 const AT_MOST: Phrase = phrase!("At most", "最多");
 
-/// The most of each fault that can be asked for.
+/// The maximum limit that the user can set for each kind of fault.
 const MOST: u8 = 12;
 
-/// With so many processes most things that can go wrong do.
+/// The smaller process count to suggest. Most bugs already show with this many processes.
 const FEW: usize = 3;
 
-/// A later search begins so many steps on.
+/// The number of steps by which "Search from a later step" advances.
 const AHEAD: u32 = 10;
 
-/// Most broken rules are found in fewer searches at random.
+/// The number of random searches after which a prepared counterexample is offered. Most seeded bugs
+/// are found sooner.
 const PATIENCE: u64 = 60;
 
-/// A kind of fault: its name, and how many of it there may be.
+/// A kind of fault: its label, and an accessor for its limit.
 type Kind = (Phrase, fn(&mut Faults) -> &mut u8);
 
 const KINDS: [Kind; 4] = [
@@ -64,7 +66,6 @@ const KINDS: [Kind; 4] = [
     (phrase!("lies", "次谎言"), |faults| &mut faults.lies),
 ];
 
-/// What [`ExploreForm`] shows.
 #[derive(PartialEq, Properties)]
 pub struct ExploreFormProps {
     pub view: Shared<View>,
@@ -72,7 +73,7 @@ pub struct ExploreFormProps {
     pub sought: Sought,
 }
 
-/// What the search has come to, and what can be done next.
+/// Shows the progress of the search and suggests next steps.
 #[component]
 pub fn ExploreForm(props: &ExploreFormProps) -> Html {
     let page = &use_page();
@@ -99,7 +100,8 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
             crew.replace(Some(Crew::start(quest, tell)));
         })
     };
-    // Who asks for a violation, or sets limits, wants a search at once, wherever the run stands by then.
+    // A search for a violation, or one with limits, starts immediately and restarts when the run
+    // changes.
     let broken = props.view.lanes.iter().find(|lane| lane.verdict == Status::Violated);
     let broken = broken.filter(|_| props.sought == Sought::Violation);
     let is_off = page.session.state().course.asked.as_ref().is_some_and(Asked::forbids_search);
@@ -109,7 +111,7 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
     use_effect_with(place, {
         let (search, crew, progress) = (search.clone(), crew.clone(), progress.setter());
         move |(_, _, is_wanted)| {
-            // What it would find does not begin here.
+            // Cancel the previous search, whose results would start from another step.
             crew.replace(None);
             progress.set(None);
             if *is_wanted {
@@ -170,7 +172,8 @@ fn already(title: &str, language: Language) -> String {
     )
 }
 
-/// Why a run breaks that was found, what it takes, and which rule would have prevented it.
+/// Explains a counterexample: why the property fails, the faults it needs and the rule that would
+/// have prevented it.
 pub fn explained(finding: &Finding, language: Language) -> String {
     let late = finding.faults.is_empty().then(|| MESSAGES_LATE.say(language).to_owned());
     let parts = [finding.why.clone()].into_iter().chain(late).chain(finding.faults.clone());
@@ -178,7 +181,7 @@ pub fn explained(finding: &Finding, language: Language) -> String {
     parts.join(if language == Language::English { " " } else { "" })
 }
 
-/// Plays a run that was found, from the step at which the search began.
+/// Plays a counterexample from the step at which the search started.
 pub fn show(session: &Handle, start: u32, finding: Finding) {
     session.dispatch(LayoutAction::Close);
     let (act, shown) = (finding.way.clone(), session.clone());
@@ -190,7 +193,7 @@ pub fn show(session: &Handle, start: u32, finding: Finding) {
     session.play_from(Some(start));
 }
 
-/// A button that plays a run that gets stuck.
+/// A button that plays a trace that gets stuck.
 fn watch(page: &Page, props: &ExploreFormProps, way: &str) -> Html {
     let (session, start, way) = (page.session.clone(), props.view.step, way.to_owned());
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -203,7 +206,7 @@ fn watch(page: &Page, props: &ExploreFormProps, way: &str) -> Html {
     }
 }
 
-/// What is excluded so far.
+/// The progress of the search, and the cases that it has ruled out.
 fn so_far(page: &Page, props: &ExploreFormProps, progress: &Progress) -> Html {
     let language = page.language;
     if let Some(why) = &progress.refused {
@@ -226,7 +229,8 @@ fn so_far(page: &Page, props: &ExploreFormProps, progress: &Progress) -> Html {
     }
 }
 
-/// The prepared run that shows what a broken rule is for, once the search takes long or has ended without one.
+/// Offers the prepared counterexample of the enabled bug, once the search has taken long or ended
+/// without a result.
 fn prepared(page: &Page, props: &ExploreFormProps, progress: &Progress) -> Option<Html> {
     let is_early = progress.is_going && progress.search.samples() < PATIENCE;
     if is_early || props.sought != Sought::Violation || progress.search.finding().is_some() {
@@ -237,7 +241,7 @@ fn prepared(page: &Page, props: &ExploreFormProps, progress: &Progress) -> Optio
     Some(provoked(page, shown))
 }
 
-/// What can be tried where nothing was found.
+/// Suggestions for when the search has found no counterexample.
 fn next(page: &Page, props: &ExploreFormProps) -> Html {
     if props.sought != Sought::Violation {
         return html! {};
@@ -280,7 +284,7 @@ struct LimitsProps {
     onset: Callback<Faults>,
 }
 
-/// How much may go wrong at most, as a sentence with numbers to fill in.
+/// A form for the fault budget.
 #[component]
 fn Limits(props: &LimitsProps) -> Html {
     let language = use_page().language;

@@ -1,4 +1,5 @@
-//! A search that widens by itself, with several engines at work beside the one that runs what is open.
+//! Runs the portfolio search for counterexamples on a pool of workers, separate from the worker of
+//! the open run.
 
 use crate::platform::browser;
 use crate::platform::client::Connection;
@@ -9,18 +10,19 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use yew::Callback;
 
-/// The most engines. A round takes up to 150 MB; a page may take 500, and on a phone 200.
+/// The maximum number of workers. A round uses up to 150 MB, and the page's budget is 500 MB, or
+/// 200 MB on a phone.
 const MOST: u32 = 3;
 const MOST_ON_A_PHONE: u32 = 1;
 
-/// What is asked for.
+/// The parameters of a search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Quest {
-    /// The run, and the step at which the search begins.
+    /// The link of the run. The search starts at its step `step`.
     pub link: String,
     pub step: u32,
     pub sought: Sought,
-    /// How much may go wrong at most, if somebody says so.
+    /// The fault budget, if the user set one.
     pub limits: Option<Faults>,
     pub assumed: Assumed,
     /// The number of rounds after which the search is cut off.
@@ -28,17 +30,17 @@ pub struct Quest {
     pub language: Language,
 }
 
-/// How far a search is.
+/// The state of a portfolio search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Progress {
     pub search: Widening,
-    /// Why there is nothing to search.
+    /// The error that stopped the search, if any.
     pub refused: Option<String>,
-    /// Whether more can come of it.
+    /// True until the search finishes or fails.
     pub is_going: bool,
 }
 
-/// The engines that share a search. They end with it.
+/// The workers of one search. They terminate when it ends or when the pool is dropped.
 pub struct Crew(Rc<RefCell<Work>>);
 
 struct Work {
@@ -49,7 +51,7 @@ struct Work {
 }
 
 impl Crew {
-    /// Starts as many engines as there are processors.
+    /// Starts one worker per processor, up to the maximum for the device.
     pub fn start(quest: Quest, tell: Callback<Progress>) -> Self {
         let mut search = Widening::new(quest.sought, quest.limits);
         if let Some(rounds) = quest.rounds {
@@ -84,7 +86,7 @@ impl Crew {
     }
 }
 
-/// Does something with the work, if it still goes on.
+/// Updates the pool's state and reports the progress, unless the pool has been dropped.
 fn with(work: &Weak<RefCell<Work>>, change: impl FnOnce(&mut Work)) {
     let Some(work) = work.upgrade() else { return };
     change(&mut work.borrow_mut());
@@ -93,7 +95,7 @@ fn with(work: &Weak<RefCell<Work>>, change: impl FnOnce(&mut Work)) {
         (work.tell.clone(), work.progress.clone())
     };
     if !progress.is_going {
-        // An engine is not ended while it is being heard.
+        // A worker must not be dropped inside its own message handler.
         let engines = std::mem::take(&mut work.borrow_mut().engines);
         browser::after(0, move || drop(engines));
     }
@@ -116,7 +118,7 @@ impl Work {
         self.progress.is_going = false;
     }
 
-    /// Gives an engine its next round.
+    /// Sends the next round to a worker.
     fn go_on(&mut self, engine: usize) {
         let (Some(engine), sought) = (self.engines.get(engine), self.quest.sought) else { return };
         if let Some((id, round)) = self.progress.search.hand_out() {

@@ -1,5 +1,5 @@
-//! The address of the page, which is the run's link or the lesson's name, what is kept of the run under it,
-//! and the way back from one address to the one before.
+//! Keeps the URL and the browser history in sync with the open run or lesson, and saves the run's
+//! branches under its link.
 
 use super::{Handle, layout, lesson};
 use crate::platform::browser;
@@ -8,35 +8,35 @@ use crate::state::{CourseAction, Reading};
 use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 
-/// How long the address bar waits for the run to come to rest.
+/// The time for which the link must be stable before it is written to the address bar.
 const ADDRESS_MS: i32 = 300;
 
-/// What an address says besides a run.
+/// The query parameters that name a lesson and its beat.
 const LESSON: &str = "lesson";
 const BEAT: &str = "beat";
 const NO_LESSON: [(&str, Option<&str>); 4] =
     [(LESSON, None), (BEAT, None), ("exercise", None), ("title", None)];
 
-/// What the page writes into the address bar and the browser's history.
+/// The state of the address bar and the browser history.
 ///
-/// Entries of the history are numbered. Each run, each lesson and each overlay has an even number. While
-/// something lies over the page, there is one more entry, which is odd: the way back then closes that, and
-/// leads no farther.
+/// History entries are numbered. Each run, lesson and overlay has an even number. Opening a dialog,
+/// menu or maximized view adds an entry with an odd number, so that the Back button closes it and
+/// stays on the same document.
 #[derive(Default)]
 pub(super) struct Address {
     /// The fragment that the page wrote or opened last.
     pub written: RefCell<String>,
-    /// The link of the run that is shown because what the address asks for cannot be opened.
+    /// The link of the fallback run that is shown because the URL could not be opened.
     pub substitute: RefCell<String>,
-    /// How often it was to be written: only the last time counts.
+    /// Counts scheduled writes. Only the latest one takes effect.
     writes: Cell<u32>,
     entry: Cell<u32>,
 }
 
 impl Handle {
-    /// Writes the run's link into the address bar once the run has come to rest.
+    /// Writes `link` to the address bar once it has stopped changing.
     pub(crate) fn write_later(&self, link: String) {
-        // In an embed nobody sees the address, and nothing is kept.
+        // An embed has no visible address bar and no storage.
         if browser::is_embedded() || link == *self.address.substitute.borrow() {
             return;
         }
@@ -45,7 +45,7 @@ impl Handle {
         let (session, before) = (self.clone(), browser::fragment());
         browser::after(ADDRESS_MS, move || {
             let now = browser::fragment();
-            // Somebody has just written another address, which is about to be opened.
+            // The user has just entered another URL, which is about to be opened.
             let is_left = now != before && now != *session.address.written.borrow();
             if session.address.writes.get() == turn && !is_left {
                 session.write(&link);
@@ -61,7 +61,7 @@ impl Handle {
 
     fn write(&self, link: &str) {
         let state = self.state();
-        // While a question is open the address is the question's, which begins anew when it is loaded.
+        // While a question is open, the URL stays that of the question, so a reload restarts it.
         if state.course.asked.is_some() || link == *self.address.substitute.borrow() {
             return;
         }
@@ -69,7 +69,7 @@ impl Handle {
         if self.client.borrow().is_opening() {
             return;
         }
-        // While a lesson is read the address is the lesson's.
+        // While a lesson is open, the URL stays that of the lesson.
         if state.course.reading.is_none() && link != browser::fragment() {
             browser::replace_address(link, self.address.entry.get());
             self.take_note();
@@ -77,13 +77,13 @@ impl Handle {
         self.keep();
     }
 
-    /// Remembers which address is open.
+    /// Records the current fragment as the open one.
     fn take_note(&self) {
-        // The browser may write a character of it otherwise than we do.
+        // Read it back, because the browser may escape characters differently.
         *self.address.written.borrow_mut() = browser::fragment();
     }
 
-    /// Keeps the tree of branches under the address that it has now.
+    /// Saves the run's branch tree under the current fragment.
     fn keep(&self) {
         if self.state().view().is_none() {
             return;
@@ -96,7 +96,7 @@ impl Handle {
         });
     }
 
-    /// Gives a run of this link an entry of its own in the history; the way back leads to what is open now.
+    /// Pushes a history entry for `link`, so that the Back button returns to the current document.
     pub(super) fn push_run(&self, link: &str) {
         self.push(&browser::address_with(&NO_LESSON, link));
     }
@@ -127,7 +127,7 @@ impl Handle {
         self.take_note();
     }
 
-    /// Writes the address of a lesson's beat. A lesson has one entry in the history.
+    /// Writes the URL of a lesson's beat. All beats of a lesson share one history entry.
     pub fn write_beat(&self, lesson: &str, beat: usize) {
         let number = (beat + 1).to_string();
         let changes = [(LESSON, Some(lesson)), (BEAT, Some(&*number))];
@@ -139,7 +139,7 @@ impl Handle {
         self.take_note();
     }
 
-    /// Writes the run's address in place of the lesson's, which was closed.
+    /// Replaces the URL of a closed lesson with the run's link.
     pub fn write_run(&self) {
         let link = self.state().link().cloned().unwrap_or_default();
         let address = browser::address_with(&NO_LESSON, &link);
@@ -147,30 +147,30 @@ impl Handle {
         self.take_note();
     }
 
-    /// Writes another parameter into the address.
+    /// Sets a query parameter in the URL.
     pub(super) fn write_query(&self, name: &str, value: &str) {
         let address = browser::address_with(&[(name, Some(value))], &browser::fragment());
         browser::replace_address(&address, self.address.entry.get());
     }
 
-    /// Something lies over the page, or no longer.
+    /// Pushes the extra history entry when a dialog, menu or maximized view opens.
     pub fn cover(&self, is_covered: bool) {
         let entry = self.address.entry.get();
-        // What was closed otherwise than by the way back has left its entry.
+        // The odd entry is still there if the last one was closed without the Back button.
         if is_covered && entry.is_multiple_of(2) {
             self.address.entry.set(entry + 1);
             browser::push_address(&browser::address_with(&[], &browser::fragment()), entry + 1);
         }
     }
 
-    /// Numbers the first entry of the page.
+    /// Numbers the page's first history entry.
     pub(super) fn begin_history(&self) {
         let entry = browser::entry().unwrap_or_default();
         self.address.entry.set(entry);
         browser::replace_address(&browser::address_with(&[], &browser::fragment()), entry);
     }
 
-    /// Somebody went back or forth in the history, or changed the address by hand.
+    /// Handles history navigation and manual edits of the URL.
     pub fn follow_address(&self) {
         let before = self.address.entry.get();
         let Some(now) = browser::entry() else {
@@ -188,13 +188,13 @@ impl Handle {
         if is_back && !layout::close_top(self) {
             return browser::go_back();
         }
-        // It is the same run, in which more was done than this entry knows.
+        // This is the same run, but the entry's link may be out of date.
         if let Some(link) = self.state().link().cloned() {
             self.write(&link);
         }
     }
 
-    /// Opens what the address says, if that is not open already.
+    /// Opens the lesson or run named in the URL, unless it is already open.
     fn open_address(&self) {
         let state = self.state();
         if let Some(Reading { id, beat, .. }) = asked() {
@@ -213,7 +213,7 @@ impl Handle {
         self.open_kept(fragment);
     }
 
-    /// The link of exactly what is shown; what the address asks for, if there is nothing yet.
+    /// Returns the link of the open document, or the URL fragment if none is open yet.
     pub fn link(&self) -> String {
         self.state().link().cloned().unwrap_or_else(browser::fragment)
     }

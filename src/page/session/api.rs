@@ -7,7 +7,7 @@ use bivalent_wire::{Answer, Command};
 use js_sys::Function;
 use wasm_bindgen::{JsValue, closure::Closure};
 
-/// How a script that asked is answered.
+/// The `resolve` and `reject` functions of the JavaScript promise for a call.
 struct Reply {
     resolve: Function,
     reject: Function,
@@ -15,7 +15,7 @@ struct Reply {
 
 impl Reply {
     fn give(&self, answer: &JsValue) {
-        // It settles a promise, which cannot fail.
+        // Settling a JavaScript promise cannot fail.
         let _ = self.resolve.call1(&JsValue::NULL, answer);
     }
 
@@ -23,7 +23,7 @@ impl Reply {
         let _ = self.reject.call1(&JsValue::NULL, &words.into());
     }
 
-    /// Tells where the run stands, or why the command was not carried out.
+    /// Resolves with the run's position, or rejects with the error message.
     fn settle(&self, answer: &Answer) {
         match answer {
             Answer::View(view) => self.give(&to_script(&Moment::of(view))),
@@ -32,8 +32,8 @@ impl Reply {
         }
     }
 
-    /// Gives all of an answer, as JSON: it may hold greater numbers than a script can, such as the
-    /// greatest seed, which only JSON rounds.
+    /// Resolves with the whole answer as JSON. It may hold integers too large for JavaScript, such
+    /// as the largest seed, which JSON parsing rounds instead of rejecting.
     fn give_all(&self, answer: &Answer) {
         match (answer, serde_json::to_string(answer)) {
             (Answer::Error { message }, _) => self.refuse(message),
@@ -43,7 +43,7 @@ impl Reply {
     }
 }
 
-/// Lets scripts ask a session from now on.
+/// Exposes the session to scripts.
 pub fn offer(session: &Handle) {
     let session = session.clone();
     let ask = Closure::<dyn Fn(String, JsValue, Function, Function)>::new(

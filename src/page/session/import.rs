@@ -11,7 +11,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{ClipboardEvent, DragEvent, Element, File};
 
-/// The largest file that is read, in bytes; the worker reads no larger one either.
+/// The maximum size of a file to open, in bytes. The worker has the same limit.
 const MOST: f64 = 32.0 * 1024.0 * 1024.0;
 
 const TOO_LARGE: Phrase = phrase!(
@@ -20,7 +20,7 @@ const TOO_LARGE: Phrase = phrase!(
 );
 const UNREADABLE: Phrase = phrase!("This file could not be read.", "无法读取这个文件。");
 
-/// Opens an exported run from a file; `refused` is told why, if it cannot be.
+/// Opens an exported run from a file. On failure, `on_error` receives the reason.
 pub fn open(session: &Handle, file: File, refused: impl FnOnce(&str) + 'static) {
     let (session, language) = (session.clone(), session.state().language);
     if file.size() > MOST {
@@ -36,7 +36,7 @@ pub fn open(session: &Handle, file: File, refused: impl FnOnce(&str) + 'static) 
     });
 }
 
-/// Listens for files that are dropped on the page and for runs that are pasted outside of fields.
+/// Listens for dropped files, and for runs pasted outside of text fields.
 pub fn listen(session: &Handle) {
     browser::on("dragover", |event: DragEvent| {
         if has_files(&event) {
@@ -69,7 +69,7 @@ pub fn listen(session: &Handle) {
     });
 }
 
-/// The worker's own complaints are shown by themselves; this is for the others.
+/// Shows errors from reading the file. The session already shows the worker's errors.
 fn complain_of(session: &Handle, why: &str) {
     let language = session.state().language;
     if [TOO_LARGE, UNREADABLE].iter().any(|phrase| phrase.say(language) == why) {
@@ -77,7 +77,7 @@ fn complain_of(session: &Handle, why: &str) {
     }
 }
 
-/// Whether a text means to be a run or a recorded history, so that pasting anything else does nothing.
+/// Returns true if `text` looks like a run or a recorded history. Other pasted text is ignored.
 fn is_a_run(text: &str) -> bool {
     let signs = ["\"bivalent-", "\"operations\"", ":process", "\"process\"", ":invoke"];
     signs.iter().any(|sign| text.contains(sign))

@@ -4,7 +4,7 @@ use super::Handle;
 use crate::platform::browser;
 use crate::state::{LayoutAction, Place, SelectionAction, State};
 
-/// Closes what lies over the page, the last thing that was opened first, and tells whether there was anything.
+/// Closes the topmost dialog, menu, panel or maximized view. Returns false if none is open.
 pub fn close_top(session: &Handle) -> bool {
     let state = session.state();
     let has_dialog = state.layout.dialog.is_some();
@@ -14,7 +14,7 @@ pub fn close_top(session: &Handle) -> bool {
     has_dialog || escape(session, &state)
 }
 
-/// Closes what is open, the last thing that was opened first.
+/// Closes the menu, the panel or the maximized view, in that order. Returns false if none is open.
 pub fn escape(session: &Handle, state: &State) -> bool {
     if state.selection.menu {
         session.dispatch(SelectionAction::CloseMenu);
@@ -30,7 +30,7 @@ pub fn escape(session: &Handle, state: &State) -> bool {
     true
 }
 
-/// Gives the stage all of the screen, or puts it back among the others.
+/// Enters or leaves presentation mode, in which the stage fills the screen.
 pub fn present(session: &Handle, is_on: bool) {
     session.dispatch(LayoutAction::Alone(is_on.then_some(Place::Stage)));
     browser::fill_screen(is_on);

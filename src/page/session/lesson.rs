@@ -1,4 +1,4 @@
-//! Reading a lesson: fetching it, turning to a beat, and what is kept of how far one has come.
+//! Loads lessons, navigates between their beats (pages) and saves the user's progress.
 
 use super::Handle;
 use crate::platform::browser;
@@ -21,19 +21,19 @@ const NO_EXERCISE: Phrase = phrase!(
     "没有这个名称的练习，或者无法加载。全部练习在“课程”的“练习”里。"
 );
 
-/// How far somebody has come in a lesson, as the browser keeps it.
+/// The user's progress in a lesson, as saved in `localStorage`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// The beat that was open last, from 0; nothing if the lesson was never opened.
+    /// The index of the last open beat, or `None` if the lesson was never opened.
     pub at: Option<usize>,
-    /// The beats that were finished, by their names.
+    /// The ids of the completed beats.
     pub done: BTreeSet<String>,
-    /// The answers that were given, by the names of their beats: places in the lists of options.
+    /// The index of the chosen option, by beat id.
     answers: BTreeMap<String, usize>,
 }
 
 impl Progress {
-    /// What is kept of a lesson.
+    /// Loads the saved progress of a lesson.
     pub fn of(lesson: &str) -> Self {
         browser::kept(&key(lesson)).map_or_else(Self::default, |text| Self::read(&text))
     }
@@ -62,7 +62,7 @@ impl Progress {
         browser::keep(&key(lesson), &self.write());
     }
 
-    /// Keeps that a beat is finished.
+    /// Saves that a beat is completed.
     pub fn finish(lesson: &str, beat: &str) {
         let mut progress = Self::of(lesson);
         if progress.done.insert(beat.to_owned()) {
@@ -70,14 +70,14 @@ impl Progress {
         }
     }
 
-    /// The answers to the questions of a lesson, by the places of their beats.
+    /// Returns the answers to a lesson's questions, by beat index.
     fn answers_in(&self, lesson: &Lesson) -> BTreeMap<usize, usize> {
         let beats = lesson.beats.iter().enumerate();
         beats.filter_map(|(place, beat)| Some((place, *self.answers.get(&beat.id)?))).collect()
     }
 }
 
-/// Answers the question of a beat, or has it asked again.
+/// Records the answer to a beat's question. `None` resets the question.
 pub fn answer(session: &Handle, lesson: &Lesson, beat: usize, answer: Option<usize>) {
     let mut progress = Progress::of(&lesson.id);
     let name = lesson.beats[beat].id.clone();
@@ -100,12 +100,12 @@ pub fn begin(session: &Handle, id: &str, beat: usize) {
     fetch(session, session.state().language, id, Some(beat));
 }
 
-/// Fetches the lesson that is open in another language; the run goes on.
+/// Reloads the open lesson in another language without restarting the run.
 pub fn translate(session: &Handle, language: Language, id: &str) {
     fetch(session, language, id, None);
 }
 
-/// Fetches a lesson, and opens the run of a beat if one is named.
+/// Fetches a lesson and, if `beat` is given, opens that beat's run.
 fn fetch(session: &Handle, language: Language, id: &str, beat: Option<usize>) {
     let session = session.clone();
     file(language, id, move |lesson: Option<Lesson>| {
@@ -134,14 +134,14 @@ pub fn exercises(language: Language, then: impl FnOnce(Option<Exercises>) + 'sta
     file(language, "exercises", then);
 }
 
-/// The exercises that the address asks for, by their names.
+/// Returns the comma-separated exercise names in the URL, unless the URL also has a fragment.
 pub fn asked_exercises() -> Option<String> {
     let names = browser::query("exercise")?;
     (browser::fragment().len() <= 1).then_some(names)
 }
 
-/// Opens exercises by their names, with commas between them: several are a worksheet. Calls `then` once the
-/// worker was asked to open them, or the error was reported.
+/// Opens exercises by their comma-separated names. Several exercises form a worksheet. Calls `then`
+/// once the request to open them is sent or the error is reported.
 pub fn open_exercises(session: &Handle, names: &str, then: fn(&Handle)) {
     let (session, names, language) = (session.clone(), names.to_owned(), session.state().language);
     exercises(language, move |all| {
@@ -151,7 +151,8 @@ pub fn open_exercises(session: &Handle, names: &str, then: fn(&Handle)) {
         let tasks: Vec<String> = chosen.iter().map(|it| it.link.clone()).collect();
         let is_complete = tasks.len() == names.split(',').filter(|name| !name.is_empty()).count();
         let default_title = texts::EXERCISES.say(language).to_owned();
-        // Progress may be stored under the link that this address had before its exercises were revised.
+        // Progress may be stored under the link that this URL had before its exercises were
+        // revised.
         let previous =
             chosen.iter().map(|it| it.previous_link.as_ref().unwrap_or(&it.link).clone());
         if let Some(link) =
@@ -185,7 +186,7 @@ fn file<T: DeserializeOwned>(
     });
 }
 
-/// Turns to a beat of the lesson that is open.
+/// Goes to a beat of the open lesson.
 pub fn turn(session: &Handle, lesson: &Shared<Lesson>, beat: usize) {
     session.dispatch(CourseAction::Turn(beat));
     open(session, lesson, beat);
@@ -203,7 +204,7 @@ pub fn open(session: &Handle, lesson: &Lesson, beat: usize) {
     session.write_beat(&lesson.id, beat);
 }
 
-/// Closes the lesson, if one is open; the run stays, and the address is the run's again.
+/// Closes the lesson, if one is open. The run stays open and the URL becomes its link.
 pub fn leave(session: &Handle) {
     if session.state().course.reading.is_none() {
         return;

@@ -1,7 +1,7 @@
-//! Sends requests to the engine, and changes the page's state by the responses.
+//! Sends requests to the engine and turns its responses into reducer actions.
 //!
-//! The page's state is [`State`] and nothing else. What is kept here is machinery: the
-//! connection to the worker, playback, fetching, the address bar.
+//! All rendered state is in [`State`]. The session holds only the machinery: the worker connection,
+//! playback, event fetching and the address bar.
 
 mod address;
 mod api;
@@ -32,31 +32,31 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::UseReducerHandle;
 
-/// The event by which www/boot.js is told that the first picture is there.
+/// The window event that tells www/boot.js that the first document is shown.
 const SHOWN: &str = "bivalent-shown";
 
-/// How long a complaint stays.
+/// The time for which a toast stays visible.
 const TOAST_MS: i32 = 8000;
 
-/// How long the engine may be silent before the reader is asked whether to go on waiting.
+/// The time without a response after which the user is asked whether to keep waiting.
 const SILENCE_MS: i32 = 10_000;
 
 pub struct Session {
     state: UseReducerHandle<State>,
     client: RefCell<Client>,
-    /// Whether a timer is running that checks that the engine still answers.
+    /// True while the watchdog timer is running.
     watching: Cell<bool>,
-    /// How often the worker was replaced after a failure.
+    /// The number of times the worker was replaced after a failure.
     restarts: Cell<u32>,
     player: RefCell<Player>,
     fetcher: RefCell<Fetcher>,
     address: Address,
-    /// What is kept of runs, the open one among them.
+    /// The saved branch trees, including that of the open run.
     shelf: RefCell<Shelf>,
     driver: Driver,
 }
 
-/// A session, compared by where it lies.
+/// A shared reference to the session. Handles are compared by pointer.
 #[derive(Clone)]
 pub struct Handle(Rc<Session>);
 
@@ -75,7 +75,7 @@ impl std::ops::Deref for Handle {
 }
 
 impl Handle {
-    /// Starts a worker and opens what the address says.
+    /// Starts a worker and opens the document named in the URL.
     pub fn start(state: UseReducerHandle<State>) -> Self {
         let language = state.language;
         let session = Self(Rc::new(Session {
@@ -101,7 +101,7 @@ impl Handle {
         session
     }
 
-    /// The page's state as it is now.
+    /// Returns the current state of the page.
     pub fn state(&self) -> UseReducerHandle<State> {
         self.state.clone()
     }
@@ -132,12 +132,12 @@ impl Handle {
         self.client.replace(client);
     }
 
-    /// Sends a request, and gives its number.
+    /// Sends a request and returns its id.
     pub fn ask(&self, command: Command) -> u32 {
         self.send(command, None)
     }
 
-    /// Sends a request; `then` is called with the answer before the page's state changes.
+    /// Sends a request. `then` is called with the answer before the page's state changes.
     pub fn ask_for(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
         self.send(command, Some(Box::new(then)));
     }
@@ -159,14 +159,14 @@ impl Handle {
         id
     }
 
-    /// Checks after a while that the engine has answered anything, for as long as requests are pending:
-    /// a worker that hangs reports no error.
+    /// Checks periodically, while requests are pending, that the worker still responds. A hung
+    /// worker reports no error.
     fn watch(&self) {
         if self.watching.replace(true) {
             return;
         }
         let (session, heard) = (self.clone(), self.client.borrow().heard);
-        // On a slow line the program itself takes longer than any answer.
+        // On a slow connection, downloading the engine takes longer than any response.
         let could_answer = browser::is_engine_there();
         browser::after(SILENCE_MS, move || {
             session.watching.set(false);
@@ -184,8 +184,8 @@ impl Handle {
         });
     }
 
-    /// Handles a response. While the run plays, the response to playback waits for the next frame, so
-    /// that the page is drawn once a frame.
+    /// Handles a response. During playback, the response to a step request is deferred to the next
+    /// frame, so that the page renders once per frame.
     fn receive(&self, response: Response) {
         let state = self.state();
         if state.failure == Some(EngineFailure::Silent) {
@@ -227,7 +227,7 @@ impl Handle {
             Answer::Matrix(matrix) => self.dispatch(Action::Matrix(matrix)),
             Answer::Overlay(answer) => self.hear_overlay(answer),
             Answer::Lab(lab) => self.hear_lab(lab),
-            // It was meant for the previous run.
+            // The request was meant for the previous run.
             Answer::Error { .. } if request.is_stale => {}
             Answer::Error { message } if request.is_of_script => script::complain(&message),
             Answer::Error { message } => self.report_error(message),
@@ -273,7 +273,7 @@ impl Handle {
         self.player.borrow_mut().arrive(view.step);
         self.write_later(view.link.clone());
         self.dispatch(Action::View(view.clone(), news));
-        // They stand in the diagram, which whoever opens their link is to see.
+        // Logical timestamps are drawn in the diagram, so open it when they are turned on.
         if view.clocks.any() && !before.as_ref().is_some_and(|before| before.clocks.any()) {
             self.dispatch(match browser::narrow() {
                 true => LayoutAction::OpenDrawer(Panel::Diagram),
@@ -287,7 +287,7 @@ impl Handle {
         self.arrive(&view);
     }
 
-    /// Sees to it that the events of these steps are fetched: the first and the last of each range.
+    /// Fetches the events of these inclusive step ranges for a view, if they are missing.
     pub fn want(&self, consumer: Consumer, steps: Vec<(u32, u32)>) {
         if self.fetcher.borrow_mut().want(consumer, steps) {
             self.fetch();
@@ -304,7 +304,7 @@ impl Handle {
         }
     }
 
-    /// Carries out a command of the reader. A run that plays stands still for it.
+    /// Executes a user command. Playback pauses if the command moves the run.
     pub fn carry_out(&self, command: Command) {
         if let Command::Seek { step } = command {
             return self.seek(step);
@@ -313,7 +313,7 @@ impl Handle {
         self.ask(command);
     }
 
-    /// Carries out a command of a script, and tells it the answer.
+    /// Executes a command from a script and passes the answer to `then`.
     pub fn command(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
         let command = match command {
             Command::Speak { language } => {
@@ -324,7 +324,7 @@ impl Handle {
         };
         self.prepare(&command);
         let id = self.send(command, Some(Box::new(then)));
-        // Who reads somebody else's page did not write its scripts.
+        // Visitors of a host page did not write its scripts, so they are not shown the errors.
         if browser::is_embedded() {
             self.client.borrow_mut().note_script(id);
         }
@@ -340,7 +340,7 @@ impl Handle {
         }
     }
 
-    /// Intervenes at the present step. In a lesson a run that was over goes on by itself then.
+    /// Intervenes at the current step. In a lesson, a finished run then resumes playback.
     pub fn act(&self, act: impl Into<String>) {
         let goes_on = self.state().course.reading.is_some();
         self.intervene(act.into(), goes_on);
@@ -351,25 +351,25 @@ impl Handle {
         self.act(gesture(actions));
     }
 
-    /// Has a process send a message to another, as somebody drew it; a run that was over goes on until it has
-    /// arrived.
+    /// Makes one process send a message to another, after a drag between them. A finished run
+    /// resumes playback.
     pub fn send_message(&self, from: u32, to: u32) {
         let request = RunAction::Input(ProcessId(from), format!("send.{to}"));
         self.intervene(request.to_string(), true);
     }
 
-    /// Draws a message into a run by hand: sent as one step, and received as another.
+    /// Adds a hand-drawn message that is sent at step `sent` and received at step `arrival`.
     pub fn draw_message(&self, (from, to): (u32, u32), sent: u32, arrival: u32) {
         self.pause();
         self.ask(Command::Send { from, to, sent, arrival });
     }
 
-    /// Has timestamps of these clocks stand at the events, or none.
+    /// Selects the logical clocks whose timestamps are shown at events.
     pub fn show_clocks(&self, clocks: Clocks) {
         self.ask(Command::Set { parameter: Clocks::FIELD.to_owned(), value: clocks.to_string() });
     }
 
-    /// Intervenes at the present step; a run that was over may go on by itself then.
+    /// Intervenes at the current step. If `resume` is true, a finished run resumes playback.
     fn intervene(&self, act: String, goes_on: bool) {
         let was_over = self.state().view().is_some_and(|view| view.quiescent);
         let (session, goes_on) = (self.clone(), goes_on && was_over);
@@ -380,12 +380,12 @@ impl Handle {
         });
     }
 
-    /// Sets the note at the present step, or with an empty text removes it.
+    /// Sets the note on the current step. Empty text removes it.
     pub fn note(&self, text: &str) {
         self.carry_out(Command::Note { text: text.trim().to_owned() });
     }
 
-    /// Has a message arrive as another step; `refused` is told why that is not possible, if so.
+    /// Moves the delivery of a message to another step. On failure, `on_error` receives the reason.
     pub fn redeliver(&self, message: String, step: u32, refused: impl FnOnce(&str) + 'static) {
         self.pause();
         self.ask_for(Command::Redeliver { message, step }, move |answer| {
@@ -395,7 +395,7 @@ impl Handle {
         });
     }
 
-    /// Asks which interventions are possible at the present step.
+    /// Asks the engine which of these interventions are possible at the current step.
     pub fn ask_possible(&self, actions: &[RunAction]) {
         let acts: Vec<String> = actions.iter().map(RunAction::to_string).collect();
         let session = self.clone();
@@ -407,13 +407,13 @@ impl Handle {
         });
     }
 
-    /// Chooses something, which stands still then, so that it can be dealt with.
+    /// Selects an item, and pauses so that the user can act on it.
     pub fn choose(&self, thing: Thing) {
         self.pause();
         self.dispatch(SelectionAction::Choose(thing));
     }
 
-    /// Speaks another language from now on.
+    /// Switches the language and saves the preference.
     pub fn speak(&self, language: Language) {
         browser::keep("bivalent.language", texts::code(language));
         if browser::query("lang").is_some() {
@@ -427,8 +427,8 @@ impl Handle {
         }
     }
 
-    /// Tells the reader and scripts why something could not be done. An embed in which nothing could be
-    /// opened leaves its place to the picture of the page around it.
+    /// Reports an error to the user and to scripts. An embed with no open document emits `failed`,
+    /// so that the host page shows its fallback image.
     pub fn report_error(&self, message: String) {
         self.pause();
         match browser::is_embedded() && !self.state().is_open() {
@@ -438,7 +438,7 @@ impl Handle {
         self.dispatch(Action::Complain(message));
     }
 
-    /// Sees to it that a complaint does not stay for ever.
+    /// Dismisses the toast with this id after a delay.
     pub fn calm_later(&self, number: u32) {
         let session = self.clone();
         browser::after(TOAST_MS, move || session.dispatch(Action::Calm(number)));

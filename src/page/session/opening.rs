@@ -1,4 +1,5 @@
-//! What is open: links, what was kept of runs, files, and what there is when none can be opened.
+//! Opens documents from links, saved runs and files, falls back to the default run, and restarts a
+//! failed worker.
 
 use super::{Handle, api, lesson};
 use crate::platform::browser;
@@ -9,7 +10,7 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::{Explain, Phrase};
 use bivalent_wire::{Answer, Command, Question, Worksheet};
 
-/// The run for who asked for none, as the worker reads it.
+/// The empty link, which the worker interprets as the default run.
 pub(super) const FIRST: &str = "";
 
 const NO_EMBEDDED_LESSON: Phrase = phrase!(
@@ -18,7 +19,7 @@ const NO_EMBEDDED_LESSON: Phrase = phrase!(
 );
 
 impl Handle {
-    /// Opens what the address asks for: a lesson, a link, or else the first scenario.
+    /// Opens the lesson or link in the URL, or else the default run.
     pub(super) fn open_first(&self) {
         self.begin_history();
         match &self.state().course.reading {
@@ -27,7 +28,7 @@ impl Handle {
         }
     }
 
-    /// Opens what an embed's address asks for, or reports why it cannot; then lets scripts call.
+    /// Opens the document in an embed's URL or reports an error, then enables the scripting API.
     pub(super) fn open_embedded(&self) {
         if let Some(names) = lesson::asked_exercises() {
             return lesson::open_exercises(self, &names, api::offer);
@@ -40,8 +41,8 @@ impl Handle {
         self.open_kept(fragment);
     }
 
-    /// Opens the run of a fragment, with all that was done in it if that was kept; without a fragment the
-    /// exercises that the address names, or else the first scenario.
+    /// Opens the run of `fragment`, with its saved branches if there are any. Without a fragment,
+    /// opens the exercises named in the URL, or else the default run.
     pub(super) fn open_kept(&self, fragment: String) {
         if let Some(names) = lesson::asked_exercises() {
             return lesson::open_exercises(self, &names, |_| {});
@@ -56,13 +57,13 @@ impl Handle {
         }
     }
 
-    /// Opens what a newcomer sees first.
+    /// Closes the open dialog and opens the default run.
     pub fn go_home(&self) {
         self.dispatch(LayoutAction::Close);
         self.go_to(FIRST, false);
     }
 
-    /// Opens what was kept of a run, or its link if that cannot be read any more.
+    /// Restores a saved branch tree, or opens `link` if the tree can no longer be read.
     fn restore(&self, kept: String, link: String) {
         self.leave_run(false);
         let session = self.clone();
@@ -73,8 +74,7 @@ impl Handle {
         });
     }
 
-    /// Opens another run that somebody picked; the way back leads to the present one. `eager` plays it
-    /// as soon as it is there.
+    /// Opens a run in a new history entry. With `autoplay`, it plays as soon as it is loaded.
     pub fn go_to(&self, link: &str, eager: bool) {
         self.push_run(link);
         self.leave_lesson();
@@ -87,8 +87,8 @@ impl Handle {
         }
     }
 
-    /// Opens an exported run; the way back leads to the present one, which stays open if this one
-    /// cannot be. `refused` is told why, if so.
+    /// Opens an exported run in a new history entry. On failure the current run stays open and
+    /// `on_error` receives the reason.
     pub fn import(&self, text: String, refused: impl FnOnce(&str) + 'static) {
         self.pause();
         self.save();
@@ -108,12 +108,12 @@ impl Handle {
         });
     }
 
-    /// Starts a new worker after one has ended, with what was kept, one step before the last seen.
+    /// Restarts a failed worker and restores the run at the step before the last one shown.
     pub fn go_on(&self) {
         let last = self.state().view().map(|view| (view.link.clone(), view.step));
         let asked = self.state().course.asked.clone();
         if let Some(asked) = asked {
-            // Nothing is put on the shelf while a question is open.
+            // Branches are not saved while a question is open.
             let (link, first) = (self.link(), asked.start.as_ref().map_or(0, |start| start.step));
             self.revive_question(asked, link);
             if let Some((_, step)) = last.filter(|(_, step)| *step > first) {
@@ -133,7 +133,7 @@ impl Handle {
         }
     }
 
-    /// Starts a new worker after one has ended, with the scenario from its beginning.
+    /// Restarts a failed worker and opens the scenario at its beginning.
     pub fn begin_anew(&self) {
         let asked = self.state().course.asked.clone();
         if let Some(asked) = asked {
@@ -145,7 +145,7 @@ impl Handle {
         self.open(&link.unwrap_or_default(), false);
     }
 
-    /// The link of the scenario that is open, before anything was done.
+    /// Returns the link of the open scenario without any interventions.
     fn beginning(&self) -> Option<String> {
         let state = self.state();
         let view = state.view()?;
@@ -164,7 +164,7 @@ impl Handle {
         Some(scenario.map_or_else(|| format!("#v1/{}", view.protocol), |one| one.link.clone()))
     }
 
-    /// Starts a new worker with the run of `link`, and keeps the question with its answer or solution.
+    /// Restarts the worker with the run of `link`, keeping the question and its answer or solution.
     fn revive_question(&self, asked: Asked, link: String) {
         self.revive();
         if asked.start.is_none() && asked.allows_editing() {
@@ -186,7 +186,8 @@ impl Handle {
         self.ask(Command::List);
     }
 
-    /// Opens a link, as far as it can be read; `eager` plays it as soon as it is there.
+    /// Opens a link, salvaging as much of it as can be read. With `autoplay`, it plays as soon as
+    /// it is loaded.
     pub fn open(&self, link: &str, eager: bool) {
         let sheet = Worksheet::of_link(link);
         let working = sheet.clone().ok().flatten().map(|sheet| Working::begin(sheet, link));
@@ -201,17 +202,18 @@ impl Handle {
         }
     }
 
-    /// Plays a run from its beginning up to the step that its link ends with. Any other link is only opened.
+    /// Opens a run at its beginning and plays it to the step in the link's final `at=`. Other links
+    /// are only opened.
     pub fn demonstrate(&self, link: &str) {
         let parts = link.rsplit_once("&at=").and_then(|(run, end)| Some((run, end.parse().ok()?)));
         let Some((run, end)) = parts else { return self.open(link, false) };
         self.open(run, false);
         let session = self.clone();
-        // It is answered once the run is there.
+        // The worker answers in order, so the run is open when this answer arrives.
         self.ask_for(Command::Look, move |_| session.play_to(end));
     }
 
-    /// Opens a link that stands alone, or one of the worksheet that is open.
+    /// Opens a link that is not a worksheet: a standalone link, or a task of the open worksheet.
     pub fn open_one(&self, link: &str, eager: bool) {
         self.leave_run(eager && !browser::still());
         match Question::of_link(link) {
@@ -236,7 +238,8 @@ impl Handle {
         });
     }
 
-    /// Stops everything that concerns the present run; `eager` plays the next one at once.
+    /// Stops playback and clears the state of the current run. With `autoplay`, the next run plays
+    /// as soon as it is loaded.
     fn leave_run(&self, eager: bool) {
         self.pause();
         self.player.borrow_mut().expect(eager);
@@ -245,15 +248,15 @@ impl Handle {
         self.dispatch(Action::ForgetChoices);
     }
 
-    /// Closes the link's question; the run stays, and the address is the run's from now on.
+    /// Closes the link's question. The run stays open and the URL becomes its link.
     pub fn close_question(&self) {
         self.dispatch(CourseAction::Ask(None));
         self.dispatch(CourseAction::Work(None));
         self.write_later(self.link());
     }
 
-    /// Opens the first scenario if nothing is open, because a link or a lesson could not be, which stays in the
-    /// address. Whoever embeds a run wants that one or none.
+    /// Opens the default run if nothing is open because a link or lesson failed. The failed link
+    /// stays in the address bar. Embeds have no fallback.
     pub fn open_default(&self) {
         if !self.state().is_open() && !browser::is_embedded() {
             let session = self.clone();

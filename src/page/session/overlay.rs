@@ -11,20 +11,20 @@ use bivalent_wire::Command;
 use bivalent_wire::overlay::{OverlayAnswer, OverlayCommand};
 use std::cell::Cell;
 
-/// A piece of work is to take about this long, in milliseconds: long enough that drawing how far it
-/// is takes little of the whole, short enough to give up at once.
+/// The target duration of a batch, in milliseconds: long enough that rendering the progress is
+/// cheap in comparison, and short enough to cancel promptly.
 const PIECE_MS: f64 = 48.0;
 
-/// The least and the most of it that is asked for at once.
+/// The minimum and maximum work budget of a batch.
 const BUDGETS: (f64, f64) = (1.0, 1_000_000.0);
 
-/// What drives an overlay's long work.
+/// Sizes the batches of an overlay's long computations.
 pub struct Driver {
-    /// How much is asked for at once.
+    /// The work budget of the next batch.
     budget: Cell<f64>,
-    /// When the piece under way was asked for.
+    /// The time at which the pending batch was requested, in milliseconds.
     asked: Cell<Option<f64>>,
-    /// Whether places or identifiers may be others than those last heard of.
+    /// True if node positions or identifiers may have changed since they were fetched.
     pub(super) is_outline_due: Cell<bool>,
 }
 
@@ -35,11 +35,11 @@ impl Default for Driver {
 }
 
 impl Driver {
-    /// Learns from how long a piece took how large the next one may be.
+    /// Scales the budget according to the duration of the last batch.
     fn learn(&self) {
         if let Some(asked) = self.asked.take() {
             let took = (browser::now() - asked).max(1.0);
-            // Never more than fourfold at once: the first pieces are too short to be measured.
+            // Limit the factor, because the first batches are too short to measure.
             let factor = (PIECE_MS / took).clamp(0.25, 4.0);
             self.budget.set((self.budget.get() * factor).clamp(BUDGETS.0, BUDGETS.1));
         }
@@ -47,7 +47,7 @@ impl Driver {
 }
 
 impl Handle {
-    /// Asks something of the overlay that is open.
+    /// Sends a command to the open overlay.
     pub fn overlay(&self, command: OverlayCommand) {
         if command == OverlayCommand::Cancel {
             self.driver.is_outline_due.set(true);
@@ -55,7 +55,7 @@ impl Handle {
         self.ask(Command::Overlay(command));
     }
 
-    /// Learns what the overlay answered, and goes on with work that is under way.
+    /// Applies an overlay answer, and requests the next batch if work remains.
     pub fn hear_overlay(&self, answer: OverlayAnswer) {
         let (is_first, had_run) = {
             let state = self.state();
@@ -87,7 +87,7 @@ impl Handle {
         }
     }
 
-    /// Asks for everybody's places, at the beginning and after each change of them.
+    /// Requests the nodes' positions, initially and whenever they may have changed.
     fn fetch_outline(&self, is_first: bool, is_under_way: bool) {
         if is_first || (self.driver.is_outline_due.get() && !is_under_way) {
             self.driver.is_outline_due.set(is_under_way);

@@ -1,4 +1,4 @@
-//! Where the run is: playing, standing still, going to a step or to where something holds.
+//! Moves the run through time: play, pause, seek and "Run until".
 
 use super::Handle;
 use crate::platform::browser;
@@ -10,51 +10,51 @@ use bivalent_draw::Motion;
 use bivalent_wire::{Command, News, Response, Status, Until, View};
 use std::rc::Rc;
 
-/// How many steps are taken at once while the run is taken to something: few enough that it can be
-/// seen to go on, and broken off.
+/// The number of steps per request of "Run until". It is small enough to show progress and allow
+/// cancelling.
 const SEARCH_STEPS: u32 = 500;
 
-/// What moves with the playhead.
+/// A callback that receives the playhead position on every frame.
 pub type Mover = Rc<dyn Fn(f64)>;
 
-/// What takes the run from step to step.
+/// The state of playback and seeking.
 #[derive(Default)]
 pub(super) struct Player {
     playback: Playback,
-    /// Whether the run that is being opened is to play as soon as it is there.
+    /// True if the run being opened should play as soon as it is loaded.
     is_eager: bool,
-    /// The step at which the run that plays is to stand still.
+    /// The step at which playback should pause.
     stop: Option<u32>,
-    /// The pending seek, and the step wanted since.
+    /// The id of the pending seek request, and the latest step requested since.
     seeking: Option<(u32, Option<u32>)>,
-    /// The response to playback, which is handled with the next frame.
+    /// A playback response that is deferred to the next frame.
     pub held: Option<(Response, Pending)>,
     is_ticking: bool,
     mover: Option<Mover>,
 }
 
 impl Player {
-    /// Another run is about to be opened.
+    /// Prepares for a run that is about to be opened.
     pub fn expect(&mut self, eager: bool) {
         (self.is_eager, self.stop) = (eager, None);
     }
 
-    /// The run is at this step now.
+    /// Moves the playhead to the step that is now shown.
     pub fn arrive(&mut self, step: u32) {
         self.playback.arrive(step);
     }
 
-    /// Forgets pending requests, because the worker has ended.
+    /// Forgets pending requests, because the worker has terminated.
     pub fn forget_requests(&mut self) {
         (self.playback.asked, self.seeking, self.held) = (None, None, None);
     }
 
-    /// Whether playback waits for the response to this request.
+    /// Returns true if `id` is the pending playback request.
     pub fn awaits(&self, id: u32) -> bool {
         self.playback.asked == Some(id)
     }
 
-    /// Whether this is the response that playback waited for; it may then ask again.
+    /// Clears the pending playback request if it is `id`. Returns true if it was.
     pub fn settle(&mut self, id: u32) -> bool {
         self.playback.asked.take_if(|asked| *asked == id).is_some()
     }
@@ -67,7 +67,7 @@ impl Player {
 }
 
 impl Handle {
-    /// How the run moves; not at all for readers who want less motion.
+    /// Returns the animation state, or `None` if the user prefers reduced motion.
     pub fn motion(&self) -> Option<Motion> {
         let state = self.state();
         let motion =
@@ -75,7 +75,7 @@ impl Handle {
         (!browser::still()).then(motion)
     }
 
-    /// Goes to a step; while a seek is under way only the last one wanted is remembered.
+    /// Seeks to a step. While a seek is pending, only the latest requested step is remembered.
     pub fn seek(&self, step: u32) {
         self.pause();
         if let Some((_, wanted)) = &mut self.player.borrow_mut().seeking {
@@ -86,7 +86,7 @@ impl Handle {
         self.player.borrow_mut().seeking = Some((asked, None));
     }
 
-    /// Goes to the step wanted since, if this was the response to a seek.
+    /// Sends the remembered seek, if `id` answered the pending one.
     pub(super) fn continue_seek(&self, id: u32) {
         let done = self.player.borrow_mut().seeking.take_if(|(asked, _)| *asked == id);
         if let Some((_, Some(step))) = done {
@@ -99,13 +99,13 @@ impl Handle {
         if self.state().playback.playing { self.pause() } else { self.play() }
     }
 
-    /// Lets the run go on by itself; at its end, from the start again.
+    /// Starts playback. A finished run restarts from step 0.
     pub fn play(&self) {
         let is_over = self.state().view().is_some_and(|view| view.quiescent);
         self.play_from(is_over.then_some(0));
     }
 
-    /// Lets the run go on by itself from a step, or from where it is.
+    /// Starts playback from `step`, or from the current step.
     pub fn play_from(&self, step: Option<u32>) {
         let state = self.state();
         let Some(view) = state.view().cloned() else { return };
@@ -126,7 +126,8 @@ impl Handle {
         self.next_tick();
     }
 
-    /// Lets the run go on by itself up to a step.
+    /// Plays up to `step`. Seeks there instead if it is not ahead, the run is finished or the user
+    /// prefers reduced motion.
     pub fn play_to(&self, step: u32) {
         let state = self.state();
         let is_over = state.view().is_none_or(|view| view.quiescent || view.step >= step);
@@ -144,13 +145,13 @@ impl Handle {
         }
     }
 
-    /// Goes to a step and shows what happened in it.
+    /// Seeks to a step and selects its event.
     pub fn visit(&self, step: u32) {
         self.seek(step);
         self.dispatch(SelectionAction::Choose(Thing::Event(step)));
     }
 
-    /// What is to be moved with the playhead: the stage's messages.
+    /// Sets the callback that moves the stage's messages with the playhead.
     pub fn set_mover(&self, mover: Mover) {
         let mut player = self.player.borrow_mut();
         player.mover = Some(mover);
@@ -188,13 +189,13 @@ impl Handle {
         self.next_tick();
     }
 
-    /// The run is at another step now: it stands still where it is to, and plays if it is to.
+    /// Pauses, or starts autoplay, as required after a new view is shown.
     pub(super) fn arrive(&self, view: &View) {
         let (step, is_opening) = (view.step, self.client.borrow().is_opening());
         let (stop, is_eager) = {
             let mut player = self.player.borrow_mut();
             let stop = player.stop.take_if(|stop| step >= *stop);
-            // A step of what was open before may come in between: it is not what is to play.
+            // A late view of the previous run must not trigger autoplay.
             let is_eager = !is_opening && std::mem::take(&mut player.is_eager);
             (stop, is_eager)
         };
@@ -209,15 +210,14 @@ impl Handle {
         }
     }
 
-    /// Takes the run to where something holds, piece by piece, until it does or is over or the search
-    /// is broken off.
+    /// Runs in batches until the condition holds, the run ends or the user cancels.
     pub fn search(&self, until: Until) {
         self.pause();
         self.dispatch(PlaybackAction::Search(Some(until.clone())));
         self.ask(Command::Until { until, steps: SEARCH_STEPS });
     }
 
-    /// Breaks a search off where it is.
+    /// Cancels "Run until" at the current step.
     pub fn stop_search(&self) {
         self.dispatch(PlaybackAction::Search(None));
     }
@@ -238,8 +238,8 @@ impl Handle {
         }
     }
 
-    /// Shows what came of steps that playback asked for. Where a property was violated the reason
-    /// opens, and the run stops unless it is on its way to a step.
+    /// Shows the result of a playback request. On a violation, highlights the property and pauses,
+    /// unless playing to a given step.
     pub(super) fn show_played(&self, view: Box<View>, news: Option<News>, is_violated: bool) {
         let is_playing = self.state().playback.playing;
         self.show(view, news);
@@ -253,8 +253,8 @@ impl Handle {
         if self.player.borrow().stop.is_none() {
             self.pause();
         }
-        // The text of a lesson says it, and on a small screen needs the room; in an embed the reason would
-        // cover those whom it is about.
+        // Do not expand the explanation in an embed, where it would cover the processes, or in a
+        // lesson on a small screen, whose text explains it and needs the space.
         let told =
             !browser::is_embedded() && (state.course.reading.is_none() || !browser::narrow());
         let lit = Lit { lane: lane.name.clone(), witness: lane.witness.clone(), told };

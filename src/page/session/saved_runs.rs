@@ -1,42 +1,42 @@
-//! What is kept of runs while the tab lives: the tree of branches of each link that was looked at,
-//! so that a reload, the way back and a worker that ended lose nothing.
+//! Saves the branch tree of recently opened links in `sessionStorage`, so that branches survive a
+//! reload, history navigation and a worker crash.
 
 use crate::platform::browser;
 
-/// The key under which the browser keeps it for this tab.
+/// The key in `sessionStorage`.
 const KEY: &str = "bivalent.kept";
-/// The most runs kept; the one that was kept longest ago goes first.
+/// The maximum number of saved runs. The least recently saved is evicted first.
 const MOST: usize = 8;
-/// The most that is kept in all, in bytes.
+/// The maximum total size, in bytes.
 const ROOM: usize = 2 * 1024 * 1024;
-/// What stands between two runs, and between a link and its tree; no link and no tree holds either.
+/// The separators between runs and between a link and its tree. Neither occurs in links or trees.
 const BETWEEN: char = '\u{1e}';
 const WITHIN: char = '\u{1f}';
 
-/// Runs by their links, the latest last.
+/// Pairs of a link and its serialized branch tree, the most recent last.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Shelf {
     runs: Vec<(String, String)>,
 }
 
 impl Shelf {
-    /// What this tab kept before.
+    /// Loads the runs that this tab has saved.
     pub fn load() -> Self {
         browser::kept_here(KEY).map_or_else(Self::default, |text| Self::read(&text))
     }
 
-    /// Keeps the tree of a link, in place of what was kept of it.
+    /// Saves the branch tree of `link`, replacing any earlier one.
     pub fn keep(&mut self, link: &str, tree: String) {
         self.put(link, tree);
         browser::keep_here(KEY, &self.write());
     }
 
-    /// The tree kept of a link.
+    /// Returns the saved branch tree of `link`.
     pub fn tree(&self, link: &str) -> Option<&str> {
         self.runs.iter().find(|(kept, _)| kept == link).map(|(_, tree)| tree.as_str())
     }
 
-    /// The tree kept last.
+    /// Returns the most recently saved branch tree.
     pub fn latest(&self) -> Option<&str> {
         self.runs.last().map(|(_, tree)| tree.as_str())
     }

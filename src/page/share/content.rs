@@ -5,24 +5,24 @@ use bivalent_wire::overlay::LaneView;
 use bivalent_wire::{Lane, OrderView, Status, View};
 use yew::prelude::*;
 
-/// What is open and is given away: a run, an overlay or a history of operations.
+/// The run, overlay or history that is being shared.
 #[derive(Clone, PartialEq)]
 pub struct Given {
     pub title: AttrValue,
-    /// The link of exactly what is shown: the fragment, `#` included.
+    /// The link of the current state: a URL fragment including `#`.
     pub link: AttrValue,
-    /// The properties: the name of each in conditions, its title, and how it stands.
+    /// Each property's identifier, title and verdict.
     pub lanes: Vec<(String, String, Status)>,
-    /// The run; nothing if it is something else.
+    /// The run, or `None` for an overlay or history.
     pub run: Option<Shared<View>>,
-    /// Whether it has operations of clients.
+    /// True if it has a history of client operations.
     pub has_history: bool,
-    /// The built-in scenario that it is, with what it belongs to: its page with a picture has that name.
+    /// The built-in scenario as `protocol-scenario`, which is the name of its link-preview page.
     pub scenario: Option<String>,
 }
 
 impl Given {
-    /// What is open, if anything is.
+    /// Describes the open document, if any.
     pub fn of(state: &State) -> Option<Self> {
         let document = state.document.as_ref()?;
         let (lanes, has_history) = match document {

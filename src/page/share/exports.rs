@@ -1,4 +1,4 @@
-//! The run as a file: the kinds there are, what each looks like, and how it is saved.
+//! Exports the open document as a file: format selection, preview and download.
 
 use super::content::Given;
 use super::snapshot;
@@ -21,18 +21,18 @@ const DARK: Phrase = phrase!("Dark", "深色");
 const SAVE: Phrase = phrase!("Download", "下载");
 const PREVIEW: Phrase = phrase!("Preview", "预览");
 const COMING: Phrase = phrase!("Making the file", "正在生成文件");
-/// The most lines of a text that are shown, and the most characters of each.
+/// The maximum number of lines in a text preview, and of characters per line.
 const LINES: usize = 14;
 const CHARACTERS: usize = 160;
 
 const NO_STAGE: Phrase =
     phrase!("The stage could not be made into a picture.", "无法将舞台保存为图片。");
 
-/// A kind of file: its name, and what it is.
+/// An export option with its title and description.
 #[derive(Clone, Copy)]
 struct Kind {
     format: Format,
-    /// Whether it shows the stage as it is seen, and not all of the run.
+    /// True for a snapshot of the stage, false for an export of the whole run.
     of_stage: bool,
     title: Phrase,
     about: Phrase,
@@ -122,17 +122,16 @@ const KINDS: [Kind; 10] = [
     },
 ];
 
-/// What [`Exports`] shows.
 #[derive(PartialEq, Properties)]
 pub struct ExportsProps {
     pub theme: Theme,
     pub given: Given,
 }
 
-/// A file as it was made, or why it could not be; neither while it is being made.
+/// The exported file or an error message. `None` while the export is in progress.
 pub type Made = Option<Result<File, String>>;
 
-/// What is open as a file, made anew whenever that changes; none is made without a format.
+/// Exports the open document, and again whenever it changes. Does nothing if `format` is `None`.
 #[hook]
 pub fn use_file(given: &Given, format: Option<Format>, shade: Shade) -> Made {
     let page = &use_page();
@@ -162,7 +161,7 @@ pub fn use_file(given: &Given, format: Option<Format>, shade: Shade) -> Made {
     (*file).clone()
 }
 
-/// The stage of a run as a picture, if one is wanted; with a new step it is taken anew.
+/// Takes a snapshot of the stage, and again at each new step. Does nothing if `format` is `None`.
 #[hook]
 fn use_snapshot(given: &Given, format: Option<Format>) -> Made {
     let language = use_page().language;
@@ -184,7 +183,7 @@ fn use_snapshot(given: &Given, format: Option<Format>) -> Made {
     (*file).clone()
 }
 
-/// The kinds of files that there are of what is open, and the one that is chosen.
+/// The export formats available for the open document, with a preview and a download button.
 #[component]
 pub fn Exports(props: &ExportsProps) -> Html {
     let page = &use_page();
@@ -250,7 +249,7 @@ pub fn Exports(props: &ExportsProps) -> Html {
     }
 }
 
-/// A button that chooses one of several.
+/// A toggle button that sets `which` to `value`.
 fn chip<T: PartialEq + Copy + 'static>(
     word: &'static str,
     is_on: bool,
@@ -264,7 +263,7 @@ fn chip<T: PartialEq + Copy + 'static>(
     }
 }
 
-/// What the file looks like.
+/// A preview of the exported file.
 fn preview(language: Language, file: Option<&File>, format: Format, is_coming: bool) -> Html {
     let Some(file) = file else {
         let words = if is_coming { COMING.say(language) } else { "" };
@@ -279,7 +278,6 @@ fn preview(language: Language, file: Option<&File>, format: Format, is_coming: b
     }
 }
 
-/// The picture in a file.
 fn picture(language: Language, source: String) -> Html {
     html! {
         <div class="export-preview" role="region" aria-label={PREVIEW.say(language)} tabindex="0">
@@ -288,7 +286,7 @@ fn picture(language: Language, source: String) -> Html {
     }
 }
 
-/// The first lines of a file.
+/// Shows the first lines of a text file.
 fn beginning(language: Language, text: &str) -> Html {
     let lines = text.lines().take(LINES);
     let lines: Vec<String> = lines.map(|line| line.chars().take(CHARACTERS).collect()).collect();
@@ -300,7 +298,7 @@ fn beginning(language: Language, text: &str) -> Html {
     }
 }
 
-/// The diagram that a file has in it.
+/// Returns the first `<svg>` element in `text`, or an empty string.
 fn svg_in(text: &str) -> &str {
     let inside = text.find("<svg").and_then(|from| {
         let to = text[from..].find("</svg>")? + from + "</svg>".len();

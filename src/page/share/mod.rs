@@ -1,5 +1,5 @@
-//! What is open, a run or an overlay, to be given away: as a link, in another page, as a file; and the
-//! way to open a file.
+//! The share dialog: the open document as a link, question, embed or file, and a picker that opens
+//! a file.
 
 mod content;
 mod exports;
@@ -47,9 +47,9 @@ const OPEN_ABOUT: Phrase = phrase!(
 );
 const CHOOSE: Phrase = phrase!("Choose a file", "选择文件");
 const PREVIEW: Phrase = phrase!("Link-preview page", "带图片的链接");
-/// Links longer than this do not survive every channel.
+/// The length above which some chat programs truncate a link.
 const MANY: usize = 2000;
-/// The most characters of a note that a link carries.
+/// The maximum length of a note, in characters.
 const MOST_NOTE: &str = "500";
 
 fn note_at(language: Language, step: u32) -> String {
@@ -60,7 +60,6 @@ fn note_at(language: Language, step: u32) -> String {
     )
 }
 
-/// What [`Share`] shows.
 #[derive(PartialEq, Properties)]
 pub struct ShareProps {
     pub theme: Theme,
@@ -69,7 +68,7 @@ pub struct ShareProps {
     pub authoring: Html,
 }
 
-/// The link first; what else can be given away, and the way to open a file, on demand.
+/// The link, followed by collapsible sections for the other options.
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
     let ShareProps { theme, given, authoring } = props;
@@ -93,12 +92,12 @@ struct LinkProps {
     given: Given,
 }
 
-/// The link in the form that is chosen, and what is to be known of it.
+/// The link in readable or packed form, with its length and the run's digest.
 #[component]
 fn TheLink(props: &LinkProps) -> Html {
     let page = &use_page();
     let (language, given) = (page.language, &props.given);
-    // The link of what is open is readable unless that is long.
+    // The open document's link is packed only if it would otherwise be long.
     let packed = use_state_eq(|| given.link.starts_with("#v1z/"));
     let link = use_state_eq(|| given.link.clone());
     use_effect_with((given.link.clone(), *packed), {
@@ -150,7 +149,7 @@ fn TheLink(props: &LinkProps) -> Html {
     }
 }
 
-/// Where the build put the page of a scenario; `src/cli/previews.rs` makes them.
+/// Returns the path of a scenario's link-preview page, which the build generates.
 fn preview(scenario: &str, language: Language) -> String {
     format!("previews/{scenario}.{}.html", texts::code(language))
 }
@@ -160,7 +159,7 @@ struct NoteProps {
     view: Shared<View>,
 }
 
-/// The note at the present step.
+/// A form for the note on the current step.
 #[component]
 fn NoteHere(props: &NoteProps) -> Html {
     let page = &use_page();
@@ -190,7 +189,7 @@ fn NoteHere(props: &NoteProps) -> Html {
     }
 }
 
-/// The way to open a run that was exported.
+/// A file picker that opens an exported run or a recorded history.
 #[component]
 fn Opening() -> Html {
     let page = &use_page();
@@ -206,7 +205,7 @@ fn Opening() -> Html {
                 let trouble = trouble.clone();
                 import::open(&session, file, move |why| trouble.set(Some(why.to_owned().into())));
             }
-            // The same file can be chosen again, once it is right.
+            // Clear the field, so that the same file can be picked again after it is fixed.
             field.set_value("");
         })
     };

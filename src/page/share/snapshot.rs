@@ -1,4 +1,4 @@
-//! The stage as it is seen, as a picture of its own: the same drawing, with its styles written into it.
+//! Exports the stage as a standalone image by inlining its computed styles.
 
 use crate::platform::{browser, files};
 use base64ct::{Base64, Encoding};
@@ -12,7 +12,7 @@ use web_sys::{
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 
-/// What the style sheet says of shapes and letters.
+/// The CSS properties to inline.
 const STYLES: [&str; 13] = [
     "fill",
     "stroke",
@@ -29,7 +29,7 @@ const STYLES: [&str; 13] = [
     "letter-spacing",
 ];
 
-/// What only the page needs.
+/// The attributes that only the live page needs.
 const OF_THE_PAGE: [&str; 11] = [
     "class",
     "role",
@@ -44,10 +44,10 @@ const OF_THE_PAGE: [&str; 11] = [
     "data-roving",
 ];
 
-/// How many pixels of the picture one of the page takes.
+/// The number of PNG pixels per CSS pixel.
 const FINE: u32 = 2;
 
-/// The stage as a file, in pixels or not; nothing if there is no stage.
+/// Returns the stage as a PNG or SVG file, or `None` if there is no stage.
 pub async fn file(name: &str, in_pixels: bool) -> Option<File> {
     let svg = copy()?;
     let (end, media, content) = match in_pixels {
@@ -57,7 +57,7 @@ pub async fn file(name: &str, in_pixels: bool) -> Option<File> {
     Some(File { name: format!("{name}.{end}"), media: media.to_owned(), content, remark: None })
 }
 
-/// The text of the drawing.
+/// Returns the stage as standalone SVG text.
 fn copy() -> Option<String> {
     let (window, document) = (browser::window()?, browser::document()?);
     let stage = document.query_selector(".stage-drawing").ok()??;
@@ -79,7 +79,7 @@ fn copy() -> Option<String> {
     XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()
 }
 
-/// A copy of an element with the styles of all that is in it.
+/// Returns a deep copy of `element` with the styles of its descendants inlined.
 fn dressed(window: &Window, element: &Element) -> Option<Element> {
     let copy: Element = element.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
     let seen = element.query_selector_all("*").ok()?;
@@ -92,7 +92,8 @@ fn dressed(window: &Window, element: &Element) -> Option<Element> {
     Some(copy)
 }
 
-/// Writes into the copy of an element how it is seen, or removes it if it is not.
+/// Writes the computed style of `original` into `copy`, or removes `copy` if the original is
+/// hidden.
 fn dress(window: &Window, seen: &Element, copy: &Element) -> Option<()> {
     let style = window.get_computed_style(seen).ok()??;
     let value = |name| style.get_property_value(name).unwrap_or_default();
@@ -100,7 +101,7 @@ fn dress(window: &Window, seen: &Element, copy: &Element) -> Option<()> {
         copy.remove();
         return Some(());
     }
-    // As attributes: the page's policy forbids styles that are written into elements.
+    // Use attributes, because the content security policy forbids inline styles.
     STYLES.iter().try_for_each(|name| copy.set_attribute(name, &value(name)).ok())?;
     OF_THE_PAGE.iter().try_for_each(|name| copy.remove_attribute(name).ok())
 }
@@ -110,7 +111,7 @@ fn background(window: &Window, document: &Document) -> Option<String> {
     style.get_property_value("background-color").ok()
 }
 
-/// The drawing in pixels, as a PNG.
+/// Rasterizes SVG text to a PNG.
 async fn pixels(svg: &str) -> Option<Vec<u8>> {
     let image = HtmlImageElement::new().ok()?;
     image.set_src(&files::drawing(svg));

@@ -1,4 +1,4 @@
-//! The lines of HTML that put what is open into somebody else's page.
+//! Generates the HTML snippet that embeds the open document in another page.
 
 use super::content::Given;
 use super::exports::use_file;
@@ -45,7 +45,7 @@ fn picture_about(language: Language, name: &str) -> String {
     )
 }
 
-/// How the embed is to be, as its attributes say it.
+/// The attributes of the `<bivalent-run>` element.
 #[derive(Clone, Copy, PartialEq)]
 struct Look {
     width: &'static str,
@@ -53,13 +53,13 @@ struct Look {
     language: &'static str,
 }
 
-/// What the [`Snippet`] shows.
 #[derive(PartialEq, Properties)]
 pub struct SnippetProps {
     pub given: Given,
 }
 
-/// The lines, how the embed is to be, and the picture that is shown in its place until it is there.
+/// The snippet, its options, and a download of the fallback image that is shown until the embed
+/// loads.
 #[component]
 pub fn Snippet(props: &SnippetProps) -> Html {
     let page = &use_page();
@@ -88,7 +88,7 @@ pub fn Snippet(props: &SnippetProps) -> Html {
     }
 }
 
-/// A value to be chosen from a few.
+/// A labelled `<select>`.
 fn choice(
     page: &Page,
     title: Phrase,
@@ -114,7 +114,7 @@ fn choice(
     }
 }
 
-/// What is to be done with the picture, or why there is none.
+/// The download button of the fallback image, or the error from generating it.
 fn of_picture(language: Language, made: Option<&Result<File, String>>) -> Html {
     match made {
         None => html! {},
@@ -133,7 +133,7 @@ fn of_picture(language: Language, made: Option<&Result<File, String>>) -> Html {
     }
 }
 
-/// The lines, for a Bivalent that is served in the folder `home`.
+/// Returns the snippet for a Bivalent installation at the base URL `home`.
 fn snippet(home: &str, given: &Given, look: Look, picture: Option<&File>) -> String {
     let (title, link) = (attribute(&given.title), attribute(&given.link));
     let Look { width, theme, language } = look;
@@ -151,12 +151,12 @@ fn snippet(home: &str, given: &Given, look: Look, picture: Option<&File>) -> Str
     )
 }
 
-/// A text between the quotation marks of an attribute.
+/// Escapes text for a double-quoted HTML attribute.
 fn attribute(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
-/// Width and height of a drawing in whole pixels, as it says them itself.
+/// Reads the `width` and `height` attributes of an SVG file, rounded to whole pixels.
 fn size(content: &Content) -> Option<(u32, u32)> {
     let Content::Text(svg) = content else { return None };
     let of = |name: &str| {

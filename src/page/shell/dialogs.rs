@@ -33,7 +33,7 @@ const SETUP_HISTORY: Phrase = phrase!(
     "操作历史没有可设置的参数，请直接动手修改。"
 );
 
-/// What lies over the page.
+/// The open dialog or compact-layout panel.
 #[component]
 pub fn SheetOver(props: &PlacesProps) -> Html {
     let page = &use_page();
@@ -104,12 +104,12 @@ fn title_and_content(dialog: Dialog, session: &Handle, state: &State) -> Option<
     })
 }
 
-/// The algorithm of what is open, by its name in links.
+/// Returns the name that links use for the open document's protocol.
 fn protocol(state: &State) -> AttrValue {
     state.document.as_ref().map_or("", Document::protocol).to_owned().into()
 }
 
-/// The parameters of the run or the overlay; `about` says what a change leads to.
+/// The parameter form of a run or overlay. `about` explains the effect of a change.
 fn setup(session: &Handle, state: &State, about: Phrase, parameters: &[ParameterView]) -> Html {
     let session = session.clone();
     let onset = Callback::from(move |(parameter, value)| {

@@ -1,4 +1,5 @@
-//! What the page says when its engine has ended or is silent, and the ways to go on.
+//! The alert shown when the engine's worker has terminated or is unresponsive, with recovery
+//! options.
 
 use crate::components::LinkField;
 use crate::context::use_page;
@@ -24,7 +25,6 @@ const GO_ON: Phrase = phrase!("Continue from one step earlier", "从上一步继
 const BEGIN_ANEW: Phrase = phrase!("Restart this scenario", "重新开始此场景");
 const LAST_WORDS: Phrase = phrase!("The simulator's last message", "模拟器最后的信息");
 
-/// What the [`Failure`] panel shows.
 #[derive(PartialEq, Properties)]
 pub struct FailureProps {
     pub failure: EngineFailure,
@@ -32,7 +32,7 @@ pub struct FailureProps {
     pub link: AttrValue,
 }
 
-/// What is wrong, the link that leads there again, and the ways to go on.
+/// Describes the failure, with a link that reproduces it and buttons to recover.
 #[component]
 pub fn Failure(props: &FailureProps) -> Html {
     let page = &use_page();

@@ -1,4 +1,4 @@
-//! The top of the page: what is open, and what else there is.
+//! The page header: the title of the open document, and the navigation.
 
 use super::seeded_bugs::BrokenRules;
 use crate::components::{Home, Tool, icons};
@@ -16,46 +16,48 @@ use bivalent_wire::words::Language;
 use bivalent_wire::{BrokenRule, Finding, View};
 use yew::prelude::*;
 
-/// What is open, in words.
+/// The header's description of the open document.
 #[derive(Clone, Default, PartialEq)]
 pub struct Heading {
-    /// What it is called.
     pub title: AttrValue,
-    /// What there is to see in it.
+    /// The subtitle.
     pub about: AttrValue,
-    /// The rules of the algorithm that are broken.
+    /// The seeded bugs that are enabled.
     pub rules: Vec<BrokenRule>,
-    /// Whether it is a lesson, whose text says why a rule is broken and for how long.
+    /// True in a lesson. The lesson controls the bugs, so they cannot be disabled here.
     pub is_lesson: bool,
-    /// Whether it answers a search: then it is said even where there is little room.
+    /// True if the heading describes a search result. The subtitle is then shown even on small
+    /// screens.
     pub is_finding: bool,
 }
 
 impl Heading {
-    /// Of a run or an overlay.
+    /// Creates the heading of a run or overlay.
     pub fn of_run(title: &str, about: &str, rules: &[BrokenRule]) -> Self {
         let (title, about) = (title.to_owned().into(), about.to_owned().into());
         Self { title, about, rules: rules.to_vec(), ..Self::default() }
     }
 
-    /// Of a run that is all there is on the page: what became of it, once there is something to say.
+    /// Creates the heading of a run outside a lesson: its outcome if there is one, or else its
+    /// title.
     pub fn of_outcome(view: &View, lit: Option<&Lit>, language: Language) -> Self {
         let (title, about) = Outcome::of(view)
             .say(view, language)
             .unwrap_or_else(|| (view.title.clone(), view.about.clone()));
-        // A reason that is open below the picture is not said above it as well.
+        // Do not repeat an explanation that is expanded below the stage.
         let lit = lit.filter(|lit| lit.told);
         let open = lit.and_then(|lit| view.lanes.iter().find(|lane| lane.name == lit.lane));
         let rest = open.and_then(|lane| about.strip_prefix(&lane.why)).unwrap_or(&about);
         Self::of_run(&title, rest.trim_start(), &view.broken_rules)
     }
 
-    /// Of a run that a search found: what breaks in it, why, and what it takes.
+    /// Creates the heading of a counterexample: the violated property, the reason and the faults
+    /// needed.
     pub fn of_finding(finding: &Finding, language: Language) -> Self {
         Self { is_finding: true, ..Self::of_run(&finding.told, &explained(finding, language), &[]) }
     }
 
-    /// Of a lesson, in whose run these rules are broken.
+    /// Creates the heading of a lesson whose current run has these seeded bugs.
     pub fn of_lesson(reading: &Reading, rules: Vec<BrokenRule>, language: Language) -> Self {
         let words = reading.lesson.as_ref().map(|lesson| {
             let steps = lesson.beats.len();
@@ -68,7 +70,8 @@ impl Heading {
     }
 }
 
-/// What is open. In a lesson that is the lesson: what its run is called may answer the question.
+/// Returns the heading of the open document. A lesson shows its own title, because the run's title
+/// may give away an answer.
 pub fn heading(state: &State) -> Heading {
     let of_run = match &state.document {
         Some(Document::Run(view)) => match state.finding() {
@@ -82,7 +85,7 @@ pub fn heading(state: &State) -> Heading {
         None => Heading::default(),
     };
     match &state.course.reading {
-        // What the run is called may answer the question.
+        // The run's title may give away the answer.
         None if state.course.awaits_answer() => {
             Heading::of_run(texts::QUESTION.say(state.language), "", &[])
         }
@@ -91,19 +94,18 @@ pub fn heading(state: &State) -> Heading {
     }
 }
 
-/// What the [`Header`] shows.
 #[derive(PartialEq, Properties)]
 pub struct HeaderProps {
     pub theme: Theme,
     pub heading: Heading,
-    /// Whether what is open is all there is on the page: then its name is the largest thing there.
+    /// True if the run is shown without panels. The title is then enlarged.
     pub is_calm: bool,
-    /// What to do next.
+    /// Suggestions for what to do next.
     #[prop_or_default]
     pub children: Html,
 }
 
-/// The name of what is open, the ways to others, language and theme.
+/// The header, with the title, the navigation buttons, and the language and theme switches.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let page = &use_page();

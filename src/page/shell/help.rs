@@ -1,4 +1,4 @@
-//! The keys, the gestures and the signs.
+//! The help dialog: keyboard shortcuts, pointer gestures and the legend.
 
 use super::keyboard;
 use crate::components::{Fold, Mark, icons};
@@ -41,7 +41,7 @@ const TIMER: Phrase = phrase!("A timer that will go off", "将要到期的定时
 const HELD: Phrase = phrase!("A message that is held back", "被扣住的消息");
 const VALUES: Phrase = phrase!("Proposed values, and a decided one", "提议的值，以及已决定的值");
 
-/// What the keys of what has the focus do.
+/// The keys that act on the focused element.
 const FOCUS_KEYS: [(Phrase, Phrase); 5] = [
     (
         phrase!("Tab", "Tab"),
@@ -68,7 +68,7 @@ const FOCUS_KEYS: [(Phrase, Phrase); 5] = [
     ),
 ];
 
-/// What the keys of the diagram do.
+/// The keys of the space-time diagram.
 const DIAGRAM_KEYS: [(Phrase, Phrase); 5] = [
     (phrase!("← → ↑ ↓", "← → ↑ ↓"), phrase!("from event to event", "从一个事件到另一个")),
     (phrase!("Enter", "回车"), phrase!("go to its step", "转到它的步骤")),
@@ -77,7 +77,7 @@ const DIAGRAM_KEYS: [(Phrase, Phrase); 5] = [
     (phrase!("Shift + arrows", "Shift + 方向键"), phrase!("move the picture", "移动画面")),
 ];
 
-/// What the keys of an overlay's pictures do.
+/// The keys of an overlay's ring and plane.
 const OVERLAY_KEYS: [(Phrase, Phrase); 7] = [
     (
         phrase!("← → ↑ ↓", "← → ↑ ↓"),
@@ -108,7 +108,7 @@ const OVERLAY_KEYS: [(Phrase, Phrase); 7] = [
 
 const LICENSES: Phrase = phrase!("Licences of all that is in this page", "此页面所含内容的许可证");
 
-/// What is done, and how: by mouse, by touch, by keyboard.
+/// The gesture table: each action, and how to do it by mouse, touch and keyboard.
 const HOW: [(Phrase, Phrase, Phrase, Phrase); 10] = [
     (
         phrase!("act on a process or a message", "对进程或消息动手"),
@@ -188,14 +188,13 @@ const STATUSES: [(ProcessStatus, Phrase); 4] = [
     (ProcessStatus::Stopped, texts::SIGN_STOPPED),
 ];
 
-/// What [`Help`] shows.
 #[derive(PartialEq, Properties)]
 pub struct HelpProps {
-    /// Whether single keys do something.
+    /// True if single-key shortcuts are enabled.
     pub shortcuts: bool,
 }
 
-/// What the keys do, how things are done, and what the signs mean.
+/// The content of the help dialog.
 #[component]
 pub fn Help(props: &HelpProps) -> Html {
     let page = &use_page();
@@ -218,7 +217,7 @@ pub fn Help(props: &HelpProps) -> Html {
         <>
             <p>{ texts::HELP_ABOUT.say(language) }</p>
             { fault_tolerance::entry(page) }
-            // Who has a finger on the screen has no keys at hand.
+            // Touch devices usually have no keyboard, so the keys come last, collapsed.
             if browser::coarse() {
                 { signs(language) }
                 { gestures }
@@ -262,7 +261,7 @@ fn signs(language: Language) -> Html {
     }
 }
 
-/// The switch of the single keys.
+/// The checkbox that enables single-key shortcuts.
 fn switch(page: &Page, props: &HelpProps) -> Html {
     let session = page.session.clone();
     let onchange = Callback::from(move |event: Event| {

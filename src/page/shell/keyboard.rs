@@ -1,4 +1,4 @@
-//! The keys that work wherever the focus is, except in a field.
+//! Global keyboard shortcuts. They do not apply while a text field has the focus.
 
 use crate::platform::browser;
 use crate::platform::keys::{PRESSED_BY_SPACE, is_taken, within};
@@ -10,7 +10,7 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use web_sys::KeyboardEvent;
 
-/// What the keys do, for the help.
+/// The shortcuts and their descriptions, for the help dialog.
 pub const KEYS: [(Phrase, Phrase); 16] = [
     (phrase!("Space", "空格"), phrase!("play or pause", "播放或暂停")),
     (phrase!("← →", "← →"), phrase!("one step back or forward", "后退或前进一步")),
@@ -45,12 +45,12 @@ pub const KEYS: [(Phrase, Phrase); 16] = [
     ),
 ];
 
-/// Listens for as long as the page lives.
+/// Installs all shortcuts for the lifetime of the page.
 pub fn listen(session: &Handle) {
     listen_by(session, press);
 }
 
-/// Listens only for the keys that move the run through time.
+/// Installs only the playback shortcuts.
 pub fn listen_for_time(session: &Handle) {
     listen_by(session, |session, event| {
         let other = event.alt_key() || event.ctrl_key() || event.meta_key();
@@ -68,7 +68,7 @@ fn listen_by(session: &Handle, press: fn(&Handle, &KeyboardEvent) -> bool) {
     });
 }
 
-/// Carries out what a key means, and tells whether it means anything.
+/// Handles a key press. Returns false if the key is not a shortcut.
 fn press(session: &Handle, event: &KeyboardEvent) -> bool {
     let state = session.state();
     if state.layout.black {
@@ -91,11 +91,11 @@ fn press(session: &Handle, event: &KeyboardEvent) -> bool {
         }
 }
 
-/// A key pressed without any other.
+/// Handles a key pressed without Ctrl, Alt or Meta.
 fn alone(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
     let is_presented = state.layout.is_presenting();
     match event.key().as_str() {
-        // What a presenter's remote sends for a black screen.
+        // Presentation remotes send these keys to blank the screen.
         "b" | "B" | "." if is_presented => session.dispatch(LayoutAction::Black(true)),
         "f" | "F" => present(session, !is_presented),
         "/" => show(session, Panel::Events, ".event-search"),
@@ -109,7 +109,7 @@ fn alone(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
     true
 }
 
-/// A key that moves the run through time.
+/// Handles the keys that play, step and seek.
 fn travel(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
     let is_presented = state.layout.is_presenting();
     match event.key().as_str() {
@@ -117,7 +117,7 @@ fn travel(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
         " " => session.toggle(),
         "ArrowRight" => session.carry_out(Command::Step { steps: stride(event) }),
         "ArrowLeft" => session.carry_out(Command::Back { steps: stride(event) }),
-        // A presenter's remote turns pages.
+        // Presentation remotes send the page keys.
         "PageDown" if is_presented => session.carry_out(Command::Step { steps: 1 }),
         "PageUp" if is_presented => session.carry_out(Command::Back { steps: 1 }),
         "Home" => session.carry_out(Command::Seek { step: 0 }),
@@ -130,7 +130,7 @@ fn travel(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
     true
 }
 
-/// Opens the sheet of a run that a key stands for, if it stands for one.
+/// Handles the keys that open a dialog about the run.
 fn of_run(session: &Handle, key: &str) -> bool {
     let dialog = match key {
         "u" | "U" => Dialog::RunUntil,
@@ -142,7 +142,7 @@ fn of_run(session: &Handle, key: &str) -> bool {
     open(session, dialog)
 }
 
-/// Opens the sheet that a key stands for whatever is on the page, if it stands for one.
+/// Handles the keys that open a dialog for any kind of document.
 fn about(session: &Handle, key: &str) -> bool {
     let dialog = match key {
         "?" => Dialog::Help,
@@ -159,14 +159,14 @@ fn open(session: &Handle, dialog: Dialog) -> bool {
     true
 }
 
-/// Shows a view wherever it has its place, and moves the focus into it.
+/// Shows a panel in the current layout and focuses the element that matches `focus`.
 fn show(session: &Handle, panel: Panel, focus: &'static str) {
     session.dispatch(LayoutAction::Alone(None));
     session.dispatch(LayoutAction::ShowTab(panel));
     if browser::narrow() || session.state().course.reading.is_some() {
         session.dispatch(LayoutAction::OpenDrawer(panel));
     }
-    // At once where the view is drawn already: what is typed next goes there.
+    // Focus immediately if the panel is already rendered, so that the next key goes there.
     if browser::has(focus) {
         browser::focus(focus);
     } else {

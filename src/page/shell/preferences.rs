@@ -5,7 +5,7 @@ use crate::platform::theme::Theme;
 use crate::texts;
 use bivalent_wire::words::Language;
 
-/// The language that the address, the last visit or the browser asks for.
+/// Returns the language from the URL, the saved preference or the browser, in that order.
 pub fn language() -> Language {
     let asked = browser::query("lang").or_else(|| browser::kept("bivalent.language"));
     let asked = asked.into_iter().chain(browser::languages());
@@ -16,7 +16,7 @@ pub fn theme() -> Theme {
     browser::kept("bivalent.theme").map_or(Theme::System, |name| Theme::named(&name))
 }
 
-/// Tells the document its language and its theme.
+/// Sets the `lang` and `data-theme` attributes of the root element.
 pub fn dress(language: Language, theme: Theme) {
     if let Some(root) = browser::root() {
         // Both attributes can always be set.

@@ -42,13 +42,13 @@ pub struct PlacesProps {
     pub state: State,
 }
 
-/// The views of a run; before there is one, that it is coming.
+/// The views of a run, or a loading message until there is one.
 #[component]
 pub fn Places(props: &PlacesProps) -> Html {
     let page = &use_page();
     let narrow = use_narrow();
     let (places, pictures, reasons) = (use_node_ref(), use_node_ref(), use_node_ref());
-    // The pictures move with every frame; what is read is drawn anew no oftener than it can be.
+    // The drawings update on every frame. Text is throttled to a readable rate.
     let state = &props.state;
     let latest = (state.view().cloned(), state.log.clone());
     let calm: [_; PARTS] = use_calm(latest, state.playback.playing, CALM_MS);
@@ -95,7 +95,7 @@ pub fn Places(props: &PlacesProps) -> Html {
     // Lines of a program are longer than those of a text.
     let is_written = state.course.reading.is_none() && view.program.is_some();
     let usual = if is_written { 58 } else { 70 };
-    // Beside a text the diagram shares its place with tabs.
+    // Beside a lesson or program, the diagram shares its area with tabs.
     let above = if has_panels { 64 } else { 60 };
     let is_beside = lesson.is_some() || inspector || tabs;
     let class = classes!(
@@ -143,11 +143,11 @@ fn diagram(state: &State, view: &Shared<View>) -> Html {
     }
 }
 
-/// What is read is drawn anew in so many parts: what is said of the stage and of the properties, the
-/// inspector, the lists, and the timeline.
+/// The number of independently throttled regions: stage captions and properties, inspector, lists,
+/// and timeline.
 const PARTS: usize = 4;
 
-/// What is read rather than watched.
+/// Renders the text views of one region from its throttled view and event log.
 struct Room<'a> {
     session: &'a Handle,
     state: &'a State,
@@ -160,7 +160,7 @@ impl Room<'_> {
         self.session.clone()
     }
 
-    /// A view in its place, with the button that gives it all the room.
+    /// Wraps a view in its pane, with a button that maximizes or restores it.
     fn place(&self, place: Place, title: Phrase, view: Html) -> Html {
         let language = self.state.language;
         let is_alone = self.state.layout.alone == Some(place);
@@ -183,7 +183,7 @@ impl Room<'_> {
         }
     }
 
-    /// The controls, with buttons for the panels where those can be opened.
+    /// The timeline. It has buttons that toggle the panels if `panels` is `Some`.
     fn timeline(&self, panels: Option<Vec<Place>>) -> Html {
         let state = self.state;
         html! {
@@ -192,7 +192,7 @@ impl Room<'_> {
         }
     }
 
-    /// What is read or written beside the run: a lesson, or the program of a visitor's own protocol.
+    /// The text beside the run: a lesson, or the editor of a user-written protocol.
     fn text(&self) -> Option<Html> {
         self.lesson().or_else(|| self.program())
     }
@@ -211,7 +211,6 @@ impl Room<'_> {
         Some(html! { <ProgramPanel {key} {program} {task} restarts={self.session.restarts()} /> })
     }
 
-    /// The lesson that is open.
     fn lesson(&self) -> Option<Html> {
         let reading = self.state.course.reading.clone()?;
         Some(html! {
@@ -220,7 +219,7 @@ impl Room<'_> {
     }
 
     fn game(&self) -> Html {
-        // Another game takes over neither the score nor the computer as its player.
+        // The key resets the score and the computer player for each new game.
         let key = format!("{}/{}", beat(self.state), self.view.processes.len());
         html! {
             <>
@@ -332,7 +331,7 @@ impl Room<'_> {
         }
     }
 
-    /// The views that share a place, one at a time.
+    /// The tabbed panel.
     fn tabbed(&self) -> Html {
         let tab = self.state.layout.tab;
         let panels = self.panels().filter(|panel| panel.is_tabbed()).collect();
@@ -340,12 +339,13 @@ impl Room<'_> {
         self.with_tabs(LISTS, panels, Some(tab), LayoutAction::ShowTab, content)
     }
 
-    /// The list that is open, if one is.
+    /// The panel that is open below the stage, if any.
     fn opened(&self) -> Option<Html> {
         self.panel(self.state.layout.drawer?)
     }
 
-    /// The diagram, or one of the lists whose place the lesson has.
+    /// The area below the stage: the diagram, or one of the panels that the lesson or program
+    /// displaces.
     fn under_stage(&self, diagram: Html) -> Html {
         let layout = &self.state.layout;
         let usual = || {
@@ -362,7 +362,7 @@ impl Room<'_> {
         )
     }
 
-    /// The one view that is open below the stage, where there is little room.
+    /// The single panel below the stage in the narrow layout.
     fn drawer(&self, diagram: Html) -> Html {
         let open = match self.state.layout.drawer {
             Some(Panel::Diagram) => diagram,
@@ -371,7 +371,7 @@ impl Room<'_> {
         html! { <div class="drawer">{ open }</div> }
     }
 
-    /// The views that can be opened below the stage.
+    /// The tab bar that opens panels in the narrow layout.
     fn tabs(&self) -> Html {
         let tab = |panel: Panel| {
             let session = self.session();
@@ -390,7 +390,7 @@ impl Room<'_> {
     }
 }
 
-/// The beat that is read, if one is: with another one, another overlay begins.
+/// Returns a key for the current lesson beat, so that components are reset when the beat changes.
 pub fn beat(state: &State) -> String {
     let reading = state.course.reading.as_ref();
     reading.map(|reading| format!("{}/{}", reading.id, reading.beat)).unwrap_or_default()

@@ -1,4 +1,4 @@
-//! The rules of the algorithm that are broken in a run: who does not know would blame the algorithm.
+//! Lists the seeded bugs that are enabled in a run, so that the user does not blame the algorithm.
 
 use crate::context::use_page;
 use bivalent_wire::phrase;
@@ -8,15 +8,14 @@ use yew::prelude::*;
 
 const RESTORE: Phrase = phrase!("Restore", "恢复");
 
-/// What [`BrokenRules`] shows.
 #[derive(PartialEq, Properties)]
 pub struct BrokenRulesProps {
     pub rules: Vec<BrokenRule>,
-    /// Whether the reader can restore them.
+    /// True if the user may disable the bugs.
     pub restorable: bool,
 }
 
-/// A line for each broken rule, with a button that starts the run anew without that fault.
+/// One line per enabled bug, with a button that restarts the run without it.
 #[component]
 pub fn BrokenRules(props: &BrokenRulesProps) -> Html {
     let page = &use_page();

@@ -1,4 +1,4 @@
-//! The parameters of the scenario, in a form.
+//! The form for a scenario's parameters.
 
 use crate::components::{fill, use_entry};
 use crate::context::{Page, use_page};
@@ -20,27 +20,25 @@ const ALGORITHM: Phrase = phrase!("algorithm", "算法");
 const ALGORITHM_HELP: Phrase =
     phrase!("Another one opens with its usual settings.", "选择另一种算法，会以默认设置打开。");
 
-/// The parameter that decides every draw.
+/// The name of the parameter that seeds the random number generator.
 const SEED: &str = "seed";
 
-/// What [`Setup`] shows.
 #[derive(Clone, PartialEq, Properties)]
 pub struct SetupProps {
-    /// What a change leads to.
+    /// A sentence that explains the effect of a change.
     pub about: AttrValue,
     pub gallery: Option<Shared<Gallery>>,
-    /// The algorithm of what is open.
+    /// The protocol of the open document.
     pub protocol: AttrValue,
     pub parameters: Vec<ParameterView>,
-    /// The parameter of this name is to have this value.
+    /// Called with a parameter's name and its new value.
     pub onset: Callback<(String, String)>,
 }
 
-/// What was typed where a number was asked for: the parameter, and what is wrong with it.
+/// A rejected input: the parameter's name and the error message.
 type Refused = Option<(String, String)>;
 
-/// Every parameter with its words, those that people change most first; a change is carried out as soon
-/// as it is made.
+/// All parameters in groups, the basic ones first. Changes apply immediately.
 #[component]
 pub fn Setup(props: &SetupProps) -> Html {
     let page = &use_page();
@@ -84,7 +82,8 @@ pub fn Setup(props: &SetupProps) -> Html {
     }
 }
 
-/// What is not as usual in a group, which is seen while the group is closed.
+/// Lists a group's parameters that differ from their defaults, for display while the group is
+/// collapsed.
 fn changed(parameters: &[&ParameterView], language: Language) -> String {
     let changed = parameters.iter().filter(|one| one.value != one.usual);
     let told: Vec<_> = changed.map(|one| one.set_to(&one.value, language)).collect();
@@ -97,7 +96,7 @@ struct AlgorithmProps {
     protocol: AttrValue,
 }
 
-/// The choice of another algorithm, which opens as it is when nothing is set.
+/// A selector that opens another algorithm with its default parameters.
 #[component]
 fn Algorithm(props: &AlgorithmProps) -> Html {
     let page = &use_page();
@@ -107,7 +106,7 @@ fn Algorithm(props: &AlgorithmProps) -> Html {
     let onchange = move |event: Event| {
         if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
             session.go_to(&write(Form::Readable, &select.value(), &[]), false);
-            // Who leaves a lesson goes on here.
+            // Leaving a lesson closes the dialog, so reopen it.
             session.dispatch(LayoutAction::OpenDialog(Dialog::Setup));
         }
     };
@@ -167,8 +166,8 @@ struct ValueProps {
     onrefuse: Callback<Refused>,
 }
 
-/// A number or a choice, which is tried as soon as it is made; what the run did not take goes when the
-/// field is left.
+/// The input of a number, text or choice. A change applies immediately, and a rejected value is
+/// reverted when the field loses the focus.
 #[component]
 fn Value(props: &ValueProps) -> Html {
     let page = &use_page();
@@ -228,7 +227,7 @@ fn Value(props: &ValueProps) -> Html {
     }
 }
 
-/// A value as it is typed: parts of a thousand in percent.
+/// Formats a value for its field. Per-mille values are shown in percent.
 fn typed(value: &str, per_mille: bool) -> String {
     match value.parse::<u64>() {
         Ok(thousandths) if per_mille => percent(thousandths),
@@ -236,7 +235,7 @@ fn typed(value: &str, per_mille: bool) -> String {
     }
 }
 
-/// The value that was typed, if it is a number: at most one digit after the point of a percentage.
+/// Parses a typed number. A percentage may have one decimal digit and is returned in per mille.
 fn read(typed: &str, per_mille: bool) -> Option<u64> {
     if !per_mille {
         return typed.parse().ok();
@@ -274,7 +273,7 @@ fn not_a_number(value: &str, range: &RangeInclusive<u64>, language: Language) ->
     }
 }
 
-/// A box that is ticked where the second of the two values holds.
+/// A checkbox for a parameter with two options. It is checked for the second.
 fn flag(props: &SetupProps, parameter: &ParameterView, help: &str) -> Html {
     let (onset, name) = (props.onset.clone(), parameter.name.clone());
     let value = |place: usize| parameter.options.get(place).map(|(value, _)| value.clone());

@@ -6,7 +6,7 @@ use crate::state::{Action, State};
 use crate::texts;
 use yew::prelude::*;
 
-/// Something that could not be done, and why.
+/// The error toast, if any.
 pub fn toast(state: &State) -> Html {
     let Some((number, message)) = state.toast.clone() else { return html! {} };
     html! { <Toast {number} {message} /> }

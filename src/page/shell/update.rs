@@ -1,4 +1,4 @@
-//! A new version of the page announces itself and waits to be let in.
+//! Notifies the user that a new version of the page is ready.
 
 use crate::context::use_page;
 use crate::platform::browser;
@@ -13,10 +13,10 @@ const READY: Phrase = phrase!(
 );
 const LET_IN: Phrase = phrase!("Reload", "重新加载");
 
-/// The event by which www/boot.js says that a new version waits.
+/// The window event by which www/boot.js announces a new version.
 const EVENT: &str = "bivalent-update";
 
-/// A bar, once a new version waits.
+/// A banner with a reload button, shown once a new version is waiting.
 #[component]
 pub fn Update() -> Html {
     let page = &use_page();
@@ -27,10 +27,10 @@ pub fn Update() -> Html {
         let window = browser::window();
         let listener = hear.as_ref().unchecked_ref();
         if let Some(window) = &window {
-            // A listener of this kind is never refused.
+            // Adding a function as a listener cannot fail.
             let _ = window.add_event_listener_with_callback(EVENT, listener);
         }
-        // It may have come between the first look and the listener.
+        // The event may have fired before the listener was added.
         waits_now.set(browser::is_update_waiting());
         move || {
             if let Some(window) = window {

@@ -9,33 +9,32 @@ use std::collections::BTreeMap;
 /// The course material that is open beside the document.
 #[derive(Clone, PartialEq)]
 pub struct CourseState {
-    /// The lesson that is open.
     pub reading: Option<Reading>,
-    /// What the link asks that was opened.
+    /// The question or task of the opened link.
     pub asked: Option<Asked>,
-    /// The worksheet to which that belongs.
+    /// The worksheet that contains the open question.
     pub working: Option<Working>,
 }
 
 /// A change of the [`CourseState`].
 pub enum CourseAction {
-    /// A lesson is to be read, or none any more.
+    /// Opens a lesson. `None` closes it.
     Read(Option<Reading>),
-    /// The lesson that is to be read has come, and what was answered in it before, by beat.
+    /// Stores the loaded lesson and its saved answers, by beat index.
     Lesson(Shared<Lesson>, BTreeMap<usize, usize>),
-    /// Another beat of it is to be read.
+    /// Goes to the beat with this index.
     Turn(usize),
-    /// The question of its beat was answered, or is to be asked again.
+    /// Answers the current beat's question. `None` resets it.
     Answer(Option<usize>),
-    /// The link asks this, or nothing any more.
+    /// Sets or clears the question of the opened link.
     Ask(Option<Asked>),
-    /// The engine has opened this link of a question.
+    /// Records the initial state of the question with this link, once the engine has opened it.
     Started(String, Start),
-    /// What the link asks was answered: the places of the answers, and what was typed.
+    /// Answers the link's question with option indices and typed text.
     Reply(Vec<usize>, String),
-    /// The task of a link was solved by a run.
+    /// Records that a run solved a task. Both are given as links.
     Solve { task: String, way: String },
-    /// A worksheet is worked on, or none any more.
+    /// Opens a worksheet. `None` closes it.
     Work(Option<Working>),
     /// Another tab has changed the stored progress.
     ReloadProgress,
@@ -47,12 +46,13 @@ impl CourseState {
         Self { reading: reading::asked(), asked: None, working: None }
     }
 
-    /// Whether the link's question still waits for its answer.
+    /// Returns true if the link's question is unanswered.
     pub fn awaits_answer(&self) -> bool {
         self.asked.as_ref().is_some_and(Asked::waits)
     }
 
-    /// Whether a lesson asks for a prediction that is still to be made.
+    /// Returns true if the current beat asks for a prediction that has not been made, or the lesson
+    /// is still loading.
     pub fn awaits_prediction(&self) -> bool {
         self.reading.as_ref().is_some_and(|reading| {
             let lesson = reading.lesson.as_ref();

@@ -3,7 +3,7 @@
 use super::overlay::Overlay;
 use bivalent_wire::{LabView, Shared, View};
 
-/// The name of a history in links.
+/// The name that identifies a history in links.
 const HISTORY: &str = "history";
 
 /// The latest view of the open document.

@@ -1,20 +1,20 @@
-//! Which events of the run are fetched.
+//! Fetches the run's event log on demand.
 //!
-//! A response to a command that moves the run brings the events around the present step. What else a
-//! view shows is fetched piece by piece.
+//! The response to a command that moves the run includes the events around the current step. Other
+//! events that a view needs are fetched in chunks.
 
 use bivalent_draw::{CHUNK, Cone, MOST_STEPS, Relation, Story};
 use bivalent_wire::Events;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most steps whose events one view may want.
+/// The maximum number of steps for which one view may request events.
 pub const MOST_WANTED: u32 = 2 * MOST_STEPS;
 
-/// How many chunks are kept on either side of what was fetched last, in a very long run: more than
-/// all views together want.
+/// The number of chunks retained on each side of the latest fetch in a very long run. This is more
+/// than all views together request.
 const KEPT: u32 = 2 * MOST_WANTED / CHUNK;
 
-/// A view that looks at events.
+/// A view that displays events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Consumer {
     Diagram,
@@ -25,20 +25,21 @@ pub enum Consumer {
 /// Decides which events are fetched next.
 #[derive(Debug, Default)]
 pub struct Fetcher {
-    /// The first and the last step of each range that a view looks at.
+    /// The inclusive step ranges that each view displays.
     wanted: BTreeMap<Consumer, Vec<(u32, u32)>>,
     last: Option<(u32, u32)>,
 }
 
 impl Fetcher {
-    /// Learns what a view looks at; false if that is nothing new.
+    /// Sets the step ranges that a view displays. Returns true if they changed.
     pub fn want(&mut self, consumer: Consumer, steps: Vec<(u32, u32)>) -> bool {
         let before = self.wanted.insert(consumer, steps);
         before.as_ref() != self.wanted.get(&consumer)
     }
 
-    /// The next steps to ask for, the one after the last excluded: first what somebody looks at, then,
-    /// if there is time, the rest. They are asked for once, until [`Fetcher::start_over`] is called.
+    /// Returns the next half-open step range to fetch: displayed steps first, then the rest if
+    /// `is_idle`. The same range is not returned twice in a row unless [`Fetcher::start_over`] is
+    /// called.
     pub fn next(&mut self, known: &Story, steps: u32, is_idle: bool) -> Option<(u32, u32)> {
         let rest = (is_idle && steps <= MOST_STEPS).then_some((0, steps));
         let wanted = self.wanted.values().flatten().copied().chain(rest);
@@ -54,13 +55,13 @@ impl Fetcher {
         next
     }
 
-    /// Events that were fetched before may have to be fetched again.
+    /// Allows the latest range to be requested again, after the log has changed.
     pub fn start_over(&mut self) {
         self.last = None;
     }
 }
 
-/// Adds events to those known, and in a very long run forgets those that are far away.
+/// Adds events to the log. In a very long run, chunks far from them are evicted.
 pub fn add(known: &mut Story, events: Events) {
     known.extend(events.events);
     if known.len() > (2 * KEPT * CHUNK) as usize {
@@ -69,7 +70,7 @@ pub fn add(known: &mut Story, events: Events) {
     }
 }
 
-/// The steps in the causal past and in the causal future of a step.
+/// Returns the steps in the causal past and in the causal future of `step`.
 pub fn cone(known: &Story, step: u32) -> (BTreeSet<u32>, BTreeSet<u32>) {
     let cone = Cone::new(known, step);
     let of = |relation| {

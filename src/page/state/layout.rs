@@ -73,21 +73,21 @@ impl Panel {
     }
 }
 
-/// A place of the page: the stage, which is always there, and the panels around it.
+/// An area of the wide layout: the stage, which is always shown, or a panel around it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
     Stage,
     Diagram,
     Inspector,
-    /// The place with tabs.
+    /// The tabbed panel.
     Tabs,
 }
 
 impl Place {
-    /// The panels, which open on demand.
+    /// The panes that the user can open and close.
     pub const PANELS: [Self; 3] = [Self::Diagram, Self::Inspector, Self::Tabs];
 
-    /// As the style sheet knows it, and as the browser keeps it.
+    /// Returns the name used in the style sheet and in storage.
     pub fn name(self) -> &'static str {
         match self {
             Self::Stage => "stage",
@@ -98,7 +98,7 @@ impl Place {
     }
 }
 
-/// Where the browser keeps which panels are open.
+/// The storage key of the list of open panels.
 const PANELS: &str = "bivalent.panels";
 
 /// The visible dialogs, panels and panes.
@@ -112,9 +112,9 @@ pub struct LayoutState {
     pub tab: Panel,
     /// The panes that are open in the wide layout.
     pub panes: Vec<Place>,
-    /// The place that has all the room; the stage has it while the run is presented.
+    /// The maximized pane. It is the stage in presentation mode.
     pub alone: Option<Place>,
-    /// Whether the screen is black, while the run is presented.
+    /// True if the screen is blanked in presentation mode.
     pub black: bool,
 }
 
@@ -130,9 +130,9 @@ pub enum LayoutAction {
     ShowTab(Panel),
     /// Opens (true) or closes (false) a pane of the wide layout.
     ShowPane(Place, bool),
-    /// A place is to have all the room, or none.
+    /// Maximizes a pane. `None` restores all panes.
     Alone(Option<Place>),
-    /// The screen is to be black, or no longer.
+    /// Blanks or restores the screen in presentation mode.
     Black(bool),
 }
 

@@ -1,4 +1,5 @@
-//! What the page knows: the run as last heard, and what the reader has chosen, opened and set.
+//! The page's state and its reducer: the latest data from the engine, and the user's selection,
+//! layout and settings.
 
 mod course;
 mod document;
@@ -37,25 +38,25 @@ use yew::Reducible;
 pub use bivalent_draw::Thing;
 pub use bivalent_wire::Shared;
 
-/// Where it is kept whether single keys do something.
+/// The storage key of the setting that enables single-key shortcuts.
 pub const SHORTCUTS: &str = "bivalent.shortcuts";
 
-/// For interventions: why each is not possible now, or nothing if it is.
+/// Maps each intervention to the reason why it is currently impossible, or to `None` if it is
+/// possible.
 pub type Hindrances = BTreeMap<String, Option<String>>;
 
-/// What can be wrong with the engine.
+/// A failure of the engine's worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EngineFailure {
-    /// It ended, with these last words.
+    /// The worker terminated with this error message.
     Stopped(String),
-    /// It has not answered for a while: it is busy, or gone.
+    /// The worker has not answered for a while. It may be busy or dead.
     Silent,
 }
 
-/// Everything that the page draws.
+/// The state from which all components render.
 #[derive(Clone, PartialEq)]
 pub struct State {
-    /// The language of every word.
     pub language: Language,
     pub theme: Theme,
     /// The open document; `None` until the engine has opened one.
@@ -66,61 +67,58 @@ pub struct State {
     pub course: CourseState,
     /// The protocols and scenarios.
     pub gallery: Option<Shared<Gallery>>,
-    /// The events known of the run.
+    /// The events of the run that have been fetched.
     pub log: Shared<Story>,
-    /// Whether single keys do something.
+    /// True if single-key shortcuts are enabled.
     pub shortcuts: bool,
-    /// For interventions that were asked about: why they are not possible at the present step, or
-    /// nothing if they are.
+    /// The results of checking which interventions are possible at the current step.
     pub hindrances: Hindrances,
-    /// Two branches that are compared.
+    /// The comparison of two branches.
     pub comparison: Option<Shared<Comparison>>,
-    /// Who sent what to whom, as last heard of.
+    /// The latest matrix of messages by sender and receiver.
     pub matrix: Option<Shared<Matrix>>,
-    /// What a search found, and the branch that plays it.
+    /// The id of the branch that replays a search result, and that result.
     pub found: Option<(u32, Shared<Finding>)>,
-    /// Something that could not be done, and why; with a number, to tell it from the one before.
+    /// The error toast: an id that distinguishes it from the previous one, and its message.
     pub toast: Option<(u32, String)>,
-    /// What is wrong with the engine.
+    /// The current failure of the engine's worker, if any.
     pub failure: Option<EngineFailure>,
 }
 
-/// What changes the state.
+/// An action for the reducer of [`State`].
 pub enum Action {
     Layout(LayoutAction),
     Selection(SelectionAction),
     Playback(PlaybackAction),
     Course(CourseAction),
-    /// A new view was heard, and how the run's log changed.
+    /// Sets a new view of the run, and applies the changes to its event log.
     View(Shared<View>, Option<News>),
-    /// An overlay was heard of.
+    /// Applies an answer about the overlay.
     Overlay(OverlayAnswer),
-    /// A history of operations was heard of.
+    /// Sets a new view of the operation history.
     Lab(Box<LabView>),
     Events(Events),
-    /// The gallery was heard.
     Gallery(Gallery),
-    /// Why interventions are not possible was heard.
+    /// Records for each intervention why it is impossible, or `None` if it is possible.
     Possible(Vec<(String, Option<String>)>),
-    /// How two branches differ was heard.
+    /// Sets the comparison of two branches.
     Compared(Box<Comparison>),
-    /// Who sent what to whom was heard.
+    /// Sets the message matrix.
     Matrix(Matrix),
-    /// What a search found is played in this branch.
+    /// Records a search result and the id of the branch that replays it.
     Found(u32, Finding),
-    /// Another run is being opened: what was chosen in this one is not in it.
+    /// Clears the selection, highlights and results that belong to the previous run.
     ForgetChoices,
-    /// Something could not be done.
+    /// Shows an error toast.
     Complain(String),
-    /// The complaint of this number was read.
+    /// Dismisses the toast with this id.
     Calm(u32),
-    /// The engine ended or is silent.
+    /// Records that the worker terminated or is unresponsive.
     Fail(EngineFailure),
-    /// The engine answers again, or there is a new one.
+    /// Clears the failure: the worker responds again or was replaced.
     Recover,
-    /// Single keys do something, or nothing.
+    /// Enables or disables single-key shortcuts.
     Shortcuts(bool),
-    /// No branches are compared any more.
     Uncompare,
     Speak(Language),
     Dress(Theme),
@@ -151,7 +149,7 @@ impl From<CourseAction> for Action {
 }
 
 impl State {
-    /// A page that knows nothing yet.
+    /// Creates the initial state, with no document open.
     pub fn new(language: Language, theme: Theme) -> Self {
         Self {
             language,
@@ -189,28 +187,28 @@ impl State {
         }
     }
 
-    /// What the values of the run are called; nothing where they are numbers.
+    /// Returns the names of the run's values. Empty if values are shown as numbers.
     pub fn values(&self) -> Vec<String> {
         self.view().map(|view| view.values.clone()).unwrap_or_default()
     }
 
-    /// What a search found, if that is the run that is open.
+    /// Returns the search result if the current branch replays it.
     pub fn finding(&self) -> Option<&Finding> {
         let (place, finding) = self.found.as_ref()?;
         (branch(self.view()?) == *place).then_some(&**finding)
     }
 
-    /// Whether anything is open.
+    /// Returns true if a run, overlay or history is open.
     pub fn is_open(&self) -> bool {
         self.document.is_some()
     }
 
-    /// Whether what is open is no run, and has no steps.
+    /// Returns true if an overlay or history is open. These have no steps.
     pub fn is_timeless(&self) -> bool {
         matches!(self.document, Some(Document::Overlay(_) | Document::History(_)))
     }
 
-    /// The link of what is open.
+    /// Returns the link of the open document.
     pub fn link(&self) -> Option<&String> {
         self.document.as_ref().map(Document::link)
     }
@@ -220,7 +218,8 @@ impl State {
         self.toast = Some((number, message));
     }
 
-    /// Something was done since: a complaint about what could not be done is no longer news.
+    /// Dismisses the toast if the link has changed outside playback, since the error is then out of
+    /// date.
     fn calm_after(&mut self, link: &str) {
         let is_other = self.link().is_some_and(|before| before != link);
         if is_other && !self.playback.playing {
@@ -228,7 +227,8 @@ impl State {
         }
     }
 
-    /// Whether a lesson speaks of what is read off the diagram, and not of something to do on the stage.
+    /// Returns true if the lesson's current beat is about the diagram instead of a task on the
+    /// stage.
     pub fn reads_diagram(&self) -> bool {
         let is_about_time = self.view().is_some_and(|view| view.protocol == "lamport");
         let reading = self.course.reading.as_ref();
@@ -236,12 +236,12 @@ impl State {
         is_about_time && beat.is_some_and(|beat| beat.task.is_none())
     }
 
-    /// Whether a command would show what the link's question is about before it is answered.
+    /// Returns true if `command` would reveal the answer to the link's unanswered question.
     pub fn tells_answer(&self, command: &Command) -> bool {
         let (step, steps) = self.view().map_or((0, 0), |view| (view.step, view.steps));
         self.course.awaits_answer()
             && match command {
-                // What has happened already can be seen again.
+                // Steps that have already happened may be replayed.
                 Command::Seek { step } => *step > steps,
                 Command::Step { steps: more } | Command::Until { steps: more, .. } => {
                     step.saturating_add(*more) > steps
@@ -251,7 +251,7 @@ impl State {
             }
     }
 
-    /// The first step that a command may show and whose event is not known.
+    /// Returns the first step that `command` may show whose event has not been fetched.
     pub fn lacks_from(&self, command: &Command) -> u32 {
         let Some(view) = self.view() else { return 0 };
         let from = match command {
@@ -349,17 +349,16 @@ impl Reducible for State {
             Action::Speak(language) => state.language = language,
             Action::Dress(theme) => state.theme = theme,
         }
-        // Yew draws nothing anew when it is given back what it had.
+        // Yew skips rendering if the reducer returns the same `Rc`.
         if state == *self { self } else { Rc::new(state) }
     }
 }
 
-/// The branch that a view shows.
+/// Returns the id of the view's current branch.
 pub fn branch(view: &View) -> u32 {
     current_branch(view).map_or(0, |branch| branch.id)
 }
 
-/// The branch that a view shows, as it describes it.
 pub fn current_branch(view: &View) -> Option<&BranchView> {
     view.branches.iter().find(|branch| branch.current)
 }

@@ -1,25 +1,25 @@
-//! What became of a run for somebody who tries to break it. It knows no browser.
+//! Summarizes a run for a user who tries to violate its properties. It uses no browser APIs.
 
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Lane, MessageView, ProcessView, Status, View};
 use bivalent_wire::{phrase, say};
 
-/// How far something wrong has come, the furthest first: the lane that says so, and what to call it.
+/// The fault, error, failure chain, most severe first: the name of each property and its message.
 const STAGES: [(&str, Phrase); 3] = [
     ("no-failure", phrase!("It became a failure.", "它变成了失效（failure）。")),
     ("no-error", phrase!("It became an error.", "它变成了错误（error）。")),
     ("no-fault", phrase!("That is a fault.", "这是故障（fault）。")),
 ];
 
-/// How a run stands.
+/// The outcome of a run so far.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Outcome<'a> {
-    /// A property is violated since this step, or can no longer be fulfilled.
+    /// A property has been violated or unsatisfiable since this step.
     Broken(&'a Lane, u32),
-    /// Nothing more happens, and nothing is violated.
+    /// No events remain and no property is violated.
     Over,
-    /// More will happen.
+    /// Events remain and no property is violated yet.
     Open,
 }
 
@@ -42,9 +42,9 @@ impl<'a> Outcome<'a> {
         }
     }
 
-    /// It in a sentence, and the reason; nothing while there is nothing to say.
+    /// Returns a headline and an explanation, or `None` if there is nothing to report.
     pub fn say(self, view: &View, language: Language) -> Option<(String, String)> {
-        // Who only watched broke nothing, and a broken rule is nobody's success.
+        // Credit the user only if they intervened and no seeded bug is enabled.
         let is_theirs = view.can_undo && view.broken_rules.is_empty();
         match self {
             Self::Broken(lane, _) => {
@@ -63,7 +63,7 @@ impl<'a> Outcome<'a> {
                 let more = missed.map(|missed| format!("{space}{missed}")).unwrap_or_default();
                 Some((said, lane.why.clone() + &more))
             }
-            // Who draws a diagram does not try to break anything.
+            // A user who draws a diagram by hand is not trying to violate a property.
             Self::Over if view.can_undo && !view.by_hand => {
                 let is_down = |one: &ProcessView| one.status.is_down();
                 let has_decided = |one: &ProcessView| one.decided.is_some();
@@ -86,7 +86,7 @@ impl<'a> Outcome<'a> {
     }
 }
 
-/// What somebody who broke a property can tell others; nothing if they broke none.
+/// Returns a message to share if the user caused a violation.
 pub fn boast(view: &View, language: Language) -> Option<String> {
     let is_theirs = view.can_undo && view.broken_rules.is_empty();
     match Outcome::of(view) {
@@ -97,7 +97,7 @@ pub fn boast(view: &View, language: Language) -> Option<String> {
     }
 }
 
-/// What a process that has decided could not know, because somebody holds the message back.
+/// Describes a held message that a process which has already decided never received.
 fn missed(view: &View, language: Language) -> Option<String> {
     let has_decided = |id: u32| view.process(id).is_some_and(|one| one.decided.is_some());
     let is_missed = |one: &&MessageView| one.held && one.from != one.to && has_decided(one.to);

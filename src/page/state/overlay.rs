@@ -5,30 +5,30 @@ use bivalent_wire::overlay::{
     ComparedView, NodeView, OutlineView, OverlayAnswer, OverlayView, WorkView,
 };
 
-/// An overlay as last heard of.
+/// The latest data received about the open overlay.
 #[derive(Clone, PartialEq)]
 pub struct Overlay {
-    /// All but what is asked for apart.
+    /// The main view, without the parts that are requested separately.
     pub view: Shared<OverlayView>,
-    /// Everybody's identifiers and places, once they have come.
+    /// The identifiers and positions of all nodes, once received.
     pub outline: Option<Shared<OutlineView>>,
-    /// The node that was looked at last.
+    /// The most recently inspected node.
     pub node: Option<Shared<NodeView>>,
-    /// Overlays side by side, once somebody asked for them.
+    /// The comparison with other overlays, if one was requested.
     pub compared: Option<Shared<Compared>>,
 }
 
-/// Overlays side by side.
+/// Measurements of several overlays for comparison.
 pub struct Compared {
-    /// How far the work is; nothing once it is done.
+    /// The progress of the computation, or `None` once it is done.
     pub work: Option<WorkView>,
-    /// How many nodes each has.
+    /// The number of nodes in each overlay.
     pub nodes: u32,
     pub overlays: Vec<ComparedView>,
 }
 
 impl Overlay {
-    /// What is known after one more answer; nothing as long as there is no view.
+    /// Returns the state after applying `answer`, or `None` until a view has been received.
     pub fn heard(before: Option<Self>, answer: OverlayAnswer) -> Option<Self> {
         let view = match answer {
             OverlayAnswer::View(view) => view,
@@ -40,7 +40,7 @@ impl Overlay {
         let view = Shared::new(*view);
         Some(match known {
             Some(known) => {
-                // What was to be compared is no longer there: what is half done stays so.
+                // Drop an unfinished comparison that the worker has abandoned.
                 let is_current =
                     |compared: &Shared<Compared>| view.comparing || compared.work.is_none();
                 let compared = known.compared.filter(is_current);
@@ -62,18 +62,18 @@ impl Overlay {
         self
     }
 
-    /// Forgets a comparison that was under way: the worker that made it has ended.
+    /// Drops an unfinished comparison after its worker has terminated.
     pub fn recover(&mut self) {
         self.compared.take_if(|compared| compared.work.is_some());
     }
 
-    /// Whether a node answers.
+    /// Returns true if `node` is up.
     pub fn is_up(&self, node: u32) -> bool {
         is_set(&self.view.up, node)
     }
 }
 
-/// Whether the bit of a node is set.
+/// Returns true if the bit for `node` is set in the bitmap `bits`.
 pub fn is_set(bits: &[u8], node: u32) -> bool {
     bits.get(node as usize / 8).is_some_and(|byte| byte >> (node % 8) & 1 == 1)
 }

@@ -1,14 +1,14 @@
-//! Playback: when a run that plays takes its next step.
+//! Playback timing: decides when a playing run takes its next step.
 //!
-//! It is paced by events, not by virtual time, so that a reader can follow runs in which everything
-//! happens at one moment. It is a function of time and view and knows no browser.
+//! Playback is paced by events instead of virtual time, so that runs with many simultaneous events
+//! can be followed. It depends only on the time and the view, and uses no browser APIs.
 
 use bivalent_draw::Motion;
 use bivalent_wire::View;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-/// The speeds offered, and how many times as fast as normal each is.
+/// The playback speeds: a label and a factor relative to normal speed.
 pub const SPEEDS: [(Phrase, f64); 5] = [
     (phrase!("Slow", "慢速"), 0.5),
     (phrase!("Normal", "正常"), 1.0),
@@ -17,69 +17,69 @@ pub const SPEEDS: [(Phrase, f64); 5] = [
     (phrase!("Fastest", "最快"), 2000.0),
 ];
 
-/// The speed at which a page begins: a place in [`SPEEDS`].
+/// The initial speed, as an index into [`SPEEDS`].
 pub const NORMAL: usize = 1;
 
-/// Beyond this factor single events cannot be followed: messages flow instead of taking turns, and
-/// several steps may be taken between two frames.
+/// The highest speed factor at which single events can be followed. Above it, messages move
+/// continuously and a frame may take several steps.
 const FOLLOWABLE: f64 = 10.0;
 
-/// The longest that playing to a step takes, in milliseconds: what would take longer plays faster.
+/// The maximum duration of playing to a given step, in milliseconds. Longer stretches play faster.
 const LONGEST_JOURNEY_MS: f64 = 20_000.0;
 
-/// How long an event that matters takes at normal speed, in milliseconds.
+/// The duration of a significant event at normal speed, in milliseconds.
 const USUAL_EVENT_MS: f64 = 500.0;
 
-/// With reduced motion, steps never follow each other faster than this.
+/// The minimum time between steps with reduced motion.
 const LEAST_STILL_MS: f64 = 500.0;
 
-/// The longest time between two frames that counts: a page in the background does not race.
+/// The cap on the time between two frames, so that a background tab does not jump ahead.
 const LONGEST_FRAME_MS: f64 = 100.0;
 
-/// What playback asks for.
+/// The action that playback requests for a frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wish {
     Nothing,
-    /// So many steps, up to a violation.
+    /// Take this many steps, stopping early at a violation.
     Steps(u32),
-    /// To stop: nothing more will happen.
+    /// Stop, because no events remain.
     Stop,
 }
 
-/// What is shown of a run that plays.
+/// The playback position and pacing of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Playback {
-    /// What is shown: a step, and as its fraction how much of the next one has been played.
+    /// The displayed step. The fractional part is the progress of the next step's animation.
     pub playhead: f64,
-    /// The request that is pending; there is never a second one.
+    /// The id of the pending step request. There is at most one.
     pub asked: Option<u32>,
-    /// How many times as fast a long way is played; what is below 1 slows nothing down.
+    /// An extra speed factor for playing to a distant step. Values below 1 have no effect.
     hurry: f64,
     last: Option<f64>,
 }
 
 impl Playback {
-    /// Starts to play; `journey` is how many steps are to be played, if that is known.
+    /// Starts playback. `distance` is the number of steps to play, if known.
     pub fn start(&mut self, journey: Option<u32>) {
         let journey = f64::from(journey.unwrap_or(0)) * USUAL_EVENT_MS;
         self.hurry = journey / LONGEST_JOURNEY_MS;
         self.last = None;
     }
 
-    /// How what is on the stage moves.
+    /// Returns the animation state for the stage.
     pub fn motion(&self, playing: bool, speed: usize) -> Motion {
         Motion { playhead: self.playhead, playing, flows: !is_followable(speed) }
     }
 
-    /// Learns of the step that is shown now.
+    /// Moves the playhead to `step` unless it is already within that step.
     pub fn arrive(&mut self, step: u32) {
         if self.playhead.floor() != f64::from(step) {
             self.playhead = f64::from(step);
         }
     }
 
-    /// Moves on to the time `now` in milliseconds, at a speed out of [`SPEEDS`]; `still` is for readers
-    /// who want less motion.
+    /// Advances the playhead to the time `now`, in milliseconds. `speed` is an index into
+    /// [`SPEEDS`].
     pub fn tick(&mut self, now: f64, view: &View, speed: usize, still: bool) -> Wish {
         let elapsed = self.last.map_or(0.0, |last| (now - last).clamp(0.0, LONGEST_FRAME_MS));
         self.last = Some(now);
@@ -101,7 +101,7 @@ impl Playback {
     }
 }
 
-/// Whether single events can be followed at a speed, a place in [`SPEEDS`].
+/// Returns true if single events can be followed at `speed`, an index into [`SPEEDS`].
 pub fn is_followable(speed: usize) -> bool {
     factor(speed) <= FOLLOWABLE
 }

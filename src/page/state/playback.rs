@@ -6,9 +6,9 @@ use bivalent_wire::Until;
 /// The state of the playback controls.
 #[derive(Clone, PartialEq)]
 pub struct PlaybackState {
-    /// What the run is being taken to, and from which step on.
+    /// The condition of the active "Run until" command, and the step at which it started.
     pub searching: Option<(Until, u32)>,
-    /// Whether the run goes on by itself.
+    /// True during playback.
     pub playing: bool,
     /// How fast: a place in [`SPEEDS`](pacing::SPEEDS).
     pub speed: usize,
@@ -16,9 +16,9 @@ pub struct PlaybackState {
 
 /// A change of the [`PlaybackState`].
 pub enum PlaybackAction {
-    /// The run is taken to something, or no longer.
+    /// Starts or ends a "Run until" command.
     Search(Option<Until>),
-    /// The run goes on by itself, or no longer.
+    /// Starts (true) or pauses (false) playback.
     Play(bool),
     Speed(usize),
 }

@@ -13,24 +13,24 @@ thread_local! {
     static UNSAVED: RefCell<BTreeMap<String, String>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-/// A task that was solved, or a question that was answered.
+/// The solution of a task, or the answer to a question.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Done {
-    /// The link of the run that solves it.
+    /// The link of the run that solves the task.
     pub way: String,
     /// The answer that was given.
     pub answer: String,
 }
 
 impl Done {
-    /// Parses `way TAB answer`.
+    /// Parses a run link and an answer, separated by a tab.
     pub fn parse(text: &str) -> Option<Self> {
         let (way, answer) = text.split_once('\t')?;
         Some(Self { way: way.to_owned(), answer: answer.to_owned() })
     }
 }
 
-/// Returns the stored solution of the task that a link asks or solves.
+/// Returns the stored solution of a task, given the link of the task or of a solution.
 pub fn solution(task: &str) -> Option<Done> {
     Done::parse(&load(&solution_key(task))?)
 }

@@ -2,25 +2,26 @@
 
 use bivalent_wire::{Asks, Question};
 
-/// What the link asks of the reader.
+/// The question or task of the opened link, and the user's progress on it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Asked {
-    /// The link, with the question.
+    /// The link, including the question.
     pub link: String,
     pub question: Question,
-    /// The places of the answers that were given; none if what was typed was not expected.
+    /// The indices of the given answers, or `None` until answered. Empty if typed text matched no
+    /// expected answer.
     pub answer: Option<Vec<usize>>,
-    /// What was typed.
+    /// The text that the user typed.
     pub typed: String,
     /// The link of the first run that solved the task.
     pub solved: Option<String>,
     /// The link that was opened: `link`, or a solution of it.
     pub opened: String,
-    /// The run of that link, once the engine has opened it.
+    /// The initial state of that link's run, once the engine has opened it.
     pub start: Option<Start>,
 }
 
-/// The run at which a question begins.
+/// The step and the program with which a question starts.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Start {
     pub step: u32,
@@ -43,12 +44,12 @@ impl Asked {
         Self { link, question, answer, typed, solved: None, opened, start: None }
     }
 
-    /// Whether the task lets its solver edit the program.
+    /// Returns true if the task allows editing the program or the parameters.
     pub fn allows_editing(&self) -> bool {
         matches!(&self.question.asks, Asks::Task(it) if it.means.program.is_some() || it.means.setup)
     }
 
-    /// The answer as it is handed in.
+    /// Returns the answer as it is submitted: the typed text, or the option numbers counted from 1.
     pub fn given(&self) -> String {
         if !self.typed.is_empty() {
             return self.typed.clone();
@@ -57,12 +58,12 @@ impl Asked {
         places.collect::<Vec<_>>().join(" ")
     }
 
-    /// Whether the search would solve a task for the reader.
+    /// Returns true if this is a task that does not allow the counterexample search.
     pub fn forbids_search(&self) -> bool {
         matches!(&self.question.asks, Asks::Task(task) if !task.means.search)
     }
 
-    /// Whether an answer is still to be chosen. Until then the run does not go on.
+    /// Returns true if the question is unanswered. The run cannot advance until then.
     pub fn waits(&self) -> bool {
         matches!(self.question.asks, Asks::Answers(_)) && self.answer.is_none()
     }

@@ -4,31 +4,31 @@ use crate::platform::browser;
 use bivalent_wire::{Lesson, Shared};
 use std::collections::BTreeMap;
 
-/// A lesson that is open.
+/// The state of the open lesson.
 #[derive(Clone, PartialEq)]
 pub struct Reading {
     pub id: String,
-    /// The beat, from 0.
+    /// The index of the current beat (page) of the lesson.
     pub beat: usize,
-    /// The lesson, once it has come.
+    /// The lesson, once it is loaded.
     pub lesson: Option<Shared<Lesson>>,
-    /// The answer given to each beat's question: places in its list of options.
+    /// The index of the chosen option, by beat index.
     pub answers: BTreeMap<usize, usize>,
 }
 
 impl Reading {
-    /// A lesson that is still to come, opened at a beat.
+    /// Creates the state of a lesson that is not loaded yet.
     pub fn new(id: String, beat: usize) -> Self {
         Self { id, beat, lesson: None, answers: BTreeMap::new() }
     }
 
-    /// The answer given to the question of the beat that is open.
+    /// Returns the answer given to the current beat's question.
     pub fn answer(&self) -> Option<usize> {
         self.answers.get(&self.beat).copied()
     }
 }
 
-/// The lesson and the beat that the address asks for. A beat is written from 1.
+/// Returns the lesson and beat named in the URL, where beats are numbered from 1.
 pub fn asked() -> Option<Reading> {
     if browser::is_embedded() {
         return None;

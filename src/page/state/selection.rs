@@ -2,44 +2,44 @@
 
 use bivalent_draw::Thing;
 
-/// A lane whose proof is lit, wherever in the run the reader goes to look at it.
+/// A property whose witness is highlighted. The highlight persists while the user moves through the
+/// run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lit {
     pub lane: String,
-    /// The steps that prove its verdict.
+    /// The steps that prove the verdict.
     pub witness: Vec<u32>,
-    /// Whether the reason is read as well, which takes room.
+    /// True if the explanation of the verdict is expanded too.
     pub told: bool,
 }
 
 /// The parts of the run that the user has selected or highlighted.
 #[derive(Clone, Default, PartialEq)]
 pub struct SelectionState {
-    /// The process or message that was chosen.
+    /// The selected process, message or other item.
     pub chosen: Option<Thing>,
-    /// Whether the menu of what was chosen is open.
+    /// True if the menu of the selected item is open.
     pub menu: bool,
-    /// The step under the pointer or the focus.
+    /// The step that is hovered or focused.
     pub pointed: Option<u32>,
-    /// The lane whose witness is lit.
+    /// The property whose witness is highlighted.
     pub lit: Option<Lit>,
 }
 
 /// A change of the [`SelectionState`].
 pub enum SelectionAction {
-    /// Something was chosen, and its menu is to be shown.
+    /// Selects an item and opens its menu.
     Choose(Thing),
-    /// Something was chosen to be looked at, without its menu.
+    /// Selects an item without opening its menu.
     Inspect(Thing),
-    /// The menu is to be closed.
     CloseMenu,
-    /// Nothing is chosen any more.
     Unchoose,
-    /// The pointer or the focus is at a step, or at none.
+    /// Sets or clears the hovered or focused step.
     Point(Option<u32>),
-    /// A lane's witness is to be lit; a second time, to be put out.
+    /// Highlights a property's witness, or clears the highlight if that property is already
+    /// expanded.
     Light(Lit),
-    /// The reason of a lane is to be open, or that of none.
+    /// Sets or clears the highlighted property.
     Explain(Option<Lit>),
 }
 

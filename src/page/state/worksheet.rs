@@ -1,4 +1,4 @@
-//! A worksheet that somebody works on, and what is kept of how far they have come.
+//! The open worksheet with its saved progress, and the draft of a worksheet being composed.
 
 use super::progress::{self, Done, digest};
 use crate::platform::browser;
@@ -7,15 +7,15 @@ use bivalent_wire::{Asks, Question, Worksheet, without_question};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Several questions and tasks in order, one of which is open.
+/// An ordered list of questions and tasks, one of which is open.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Working {
     pub sheet: Rc<Worksheet>,
-    /// The place of the task that is open.
+    /// The index of the open task.
     pub place: usize,
-    /// What is done, by place.
+    /// The solutions, by task index.
     pub done: BTreeMap<usize, Done>,
-    /// The signature, if the sheet's link is one that was handed in.
+    /// The submitter's name, if the link is a submitted worksheet.
     pub handed_in_by: Option<String>,
     /// The key under which this tab stores the index of the open task.
     key: String,
@@ -47,7 +47,8 @@ impl Working {
         working
     }
 
-    /// Merges in the stored solutions, which other tabs may have added to. A sheet that was handed in stays as it is.
+    /// Merges in the stored solutions, which other tabs may have added to. A submitted worksheet is
+    /// left unchanged.
     pub fn reload(&mut self) {
         if self.handed_in_by.is_none() {
             let tasks = self.sheet.tasks.iter().enumerate();
@@ -56,19 +57,19 @@ impl Working {
         }
     }
 
-    /// Makes another task the open one.
+    /// Opens the task with this index.
     pub fn turn_to(&mut self, index: usize) {
         self.place = index;
         browser::keep_here(&self.key, &index.to_string());
         self.reload();
     }
 
-    /// The link of the task that is open.
+    /// Returns the link of the open task.
     pub fn task(&self) -> &str {
         self.sheet.tasks.get(self.place).map_or("", String::as_str)
     }
 
-    /// The first task after the open one that is not done, or else the first of all.
+    /// Returns the first unsolved task, starting at the open one and wrapping around.
     pub fn next(&self) -> Option<usize> {
         let count = self.sheet.tasks.len();
         let places = (self.place..count).chain(0..self.place);
@@ -86,7 +87,7 @@ impl Working {
         }
     }
 
-    /// The link of all that is done, signed: it is handed in.
+    /// Returns the link to submit: all solutions, signed with the name `by`.
     pub fn solution(&self, by: &str) -> Option<String> {
         let solved = |(place, Done { way, answer }): (&usize, &Done)| {
             let task = Question::unsolved_link(self.sheet.tasks.get(*place)?)?;
@@ -97,10 +98,10 @@ impl Working {
     }
 }
 
-/// Where the browser keeps the sheet that somebody makes.
+/// The storage key of the worksheet draft.
 const COMPOSED: &str = "bivalent.sheet";
 
-/// A worksheet that is being made.
+/// A worksheet that is being composed.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Composed {
     pub title: String,
@@ -109,7 +110,7 @@ pub struct Composed {
 }
 
 impl Composed {
-    /// What the browser keeps of it.
+    /// Loads the saved draft.
     pub fn load() -> Self {
         let kept = browser::kept(COMPOSED).unwrap_or_default();
         let mut lines = kept.lines().map(str::to_owned);
@@ -121,7 +122,7 @@ impl Composed {
         browser::keep(COMPOSED, &lines.collect::<Vec<_>>().join("\n"));
     }
 
-    /// Puts a task at the end, or takes it off.
+    /// Appends a task, or removes it if it is already listed.
     pub fn toggle(mut self, link: &str) -> Self {
         let count = self.tasks.len();
         self.tasks.retain(|task| task != link);
@@ -131,7 +132,7 @@ impl Composed {
         self
     }
 
-    /// Moves a task one place towards the beginning.
+    /// Swaps a task with the one before it.
     pub fn earlier(mut self, place: usize) -> Self {
         self.tasks.swap(place, place.saturating_sub(1));
         self

@@ -1,4 +1,4 @@
-//! Playback as a reader sees it: the real worker, asked with a frame every 16 ms.
+//! Tests playback timing against the real worker, with a frame every 16 ms.
 
 use bivalent_page::pacing::{NORMAL, Playback, SPEEDS, Wish};
 use bivalent_playground as session;
@@ -11,14 +11,14 @@ use std::path::Path;
 /// Time between two frames, in milliseconds.
 const FRAME: u32 = 16;
 
-/// The longest that a run is watched, in milliseconds: some never end.
+/// The maximum playback time in milliseconds, since some runs never end.
 const PATIENCE: u32 = 60_000;
 
-/// What was seen of a run.
+/// The result of playing a run.
 struct Seen {
     /// The steps that were played, and how long each was shown, in milliseconds.
     steps: Vec<(Coming, u32)>,
-    /// Whether playback stopped because a property was violated.
+    /// True if playback stopped because a property was violated.
     violated: bool,
     last: View,
 }
@@ -38,7 +38,7 @@ fn open(worker: &mut Worker, link: &str) -> View {
     }
 }
 
-/// Plays a link as the page does, until playback stops or patience is at its end.
+/// Plays a link as the page does, until playback stops or the time limit is reached.
 fn play(link: &str, speed: usize) -> Seen {
     let mut worker = Worker::default();
     let mut playback = Playback::default();
@@ -77,7 +77,7 @@ fn scenarios() -> Vec<String> {
     all.map(|scenario| scenario.link.clone()).collect()
 }
 
-/// The runs of the lessons and of the sample post, many of which were arranged by hand.
+/// The links in the lessons and in the sample blog post, many of which are scheduled by hand.
 fn lessons_and_post() -> Vec<String> {
     let read = |path: &str| {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path);

@@ -1,7 +1,7 @@
-//! The stage of a run from step to step, as data that a small script plays.
+//! The animation of a run's stage, as data for the exported player's script.
 //!
-//! It is the stage of the page: `draw::stage` says what is on it and how messages move. What a step leaves as
-//! it was is not told again, and equal parts are told once.
+//! It shows the same stage as the page: `draw::stage` defines its contents and how messages move.
+//! Each step stores only what changed, and equal elements are stored once.
 
 use bivalent_draw::stage::{
     Drawn, Element, Frame, Marks, Picture, Scene, Spots, links, looks_alike, pattern, process,
@@ -14,20 +14,22 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// An element: its name, its attributes and their values in turn, its text, and the places of its children.
+/// An SVG element: its tag, its attribute names and values in alternation, its text, and the
+/// indices of its children.
 pub type Node = (&'static str, Vec<String>, String, Vec<usize>);
 
-/// What a step changes on the stage.
+/// The changes to the stage in one step.
 #[derive(Default, Serialize)]
 pub struct Cut {
-    /// A part that is drawn anew: its layer, its name, and its node; none where it is gone. The layers are the
-    /// links, the processes, the ways of messages and the messages.
+    /// The redrawn parts: layer, name and node index (`None` if the part was removed). The layers
+    /// are links, processes, message paths and messages.
     parts: Vec<(usize, String, Option<usize>)>,
-    /// A message that moves until the next step, or has moved: its name, from where and to where, in tenths.
+    /// The messages that move before the next step or have moved: id, and start and end coordinates
+    /// in tenths of a unit.
     moves: Vec<(String, [i64; 4])>,
 }
 
-/// The picture of a step, with what the reader is shown in it.
+/// The stage at one step, with its highlights.
 struct Shot {
     picture: Rc<Picture>,
     marks: Marks,
@@ -39,14 +41,14 @@ impl Shot {
     }
 }
 
-/// A film under way.
+/// Records the stage step by step.
 pub struct Film {
     language: Language,
     size: (u32, u32),
     nodes: BTreeMap<Node, usize>,
     /// The node of each part, by layer and name.
     parts: BTreeMap<(usize, String), usize>,
-    /// Where each message is.
+    /// The position of each message.
     places: BTreeMap<String, Point>,
     drawn: Drawn,
     before: Option<Shot>,
@@ -54,7 +56,8 @@ pub struct Film {
 }
 
 impl Film {
-    /// A film of so many processes: on a stage as large as a phone can show them, and they need.
+    /// Creates a recorder for `processes` processes, on a phone-sized stage that grows with their
+    /// number.
     pub fn new(processes: usize, language: Language) -> Self {
         let processes = processes as u32;
         Self {
@@ -73,7 +76,8 @@ impl Film {
         self.size
     }
 
-    /// Takes the next step, which happened at a process or nowhere in particular.
+    /// Records the next step and returns its changes. `process` is where the step occurred, if
+    /// anywhere.
     pub fn take(&mut self, view: View, process: Option<u32>) -> Cut {
         let size = (f64::from(self.size.0), f64::from(self.size.1));
         let frame = Frame::new(size, &view.processes);
@@ -91,7 +95,7 @@ impl Film {
         cut
     }
 
-    /// Everything that the stage was made of.
+    /// Returns all distinct elements, ordered by index.
     pub fn nodes(self) -> Vec<Node> {
         let mut nodes: Vec<(usize, Node)> =
             self.nodes.into_iter().map(|(node, place)| (place, node)).collect();
@@ -116,7 +120,7 @@ impl Film {
         moves
     }
 
-    /// What is not drawn as it was in the step before.
+    /// Returns the parts that are drawn differently than in the previous step.
     fn parts(&mut self, shot: &Shot) -> Vec<(usize, String, Option<usize>)> {
         let scene = shot.scene(self.language);
         let mut now: BTreeMap<(usize, String), usize> = BTreeMap::new();
@@ -147,7 +151,7 @@ impl Film {
         gone.chain(new.map(|((layer, name), node)| (*layer, name.clone(), Some(*node)))).collect()
     }
 
-    /// The messages, each around the point to which it is moved.
+    /// Returns the drawing of each message, centred on the origin so that the script can move it.
     fn tokens(&mut self, scene: &Scene<'_>) -> Vec<(String, Element)> {
         let picture = scene.picture;
         let id = |place: usize| picture.view.messages[place].id.clone();
@@ -164,7 +168,7 @@ impl Film {
         shown.map(|(_, one)| (id(one.place), whole(one, spot(&id(one.place))))).collect()
     }
 
-    /// The place of an element among the nodes.
+    /// Interns an element and returns its index.
     fn node(&mut self, element: Element) -> usize {
         let Element { name, attributes, text, children, .. } = element;
         let is_kept = |(name, _): &(&str, String)| {
@@ -174,7 +178,7 @@ impl Film {
         };
         let attributes = attributes.into_iter().filter(is_kept);
         let attributes = attributes.flat_map(|(name, value)| [name.to_owned(), value]).collect();
-        // What is only there to be pressed is not seen.
+        // Invisible click targets are left out.
         let is_seen = |child: &Element| {
             !child.children.is_empty() || !child.attributes.iter().any(|(name, _)| *name == "role")
         };

@@ -1,13 +1,13 @@
-//! A run as a file to give away.
+//! Exports a run as a file.
 //!
-//! Every kind of file follows from the run's link, the language and, where there is a diagram in it,
-//! from how that is drawn: the page and the command write the same bytes. `text` and `sequence` tell
-//! the events, `player` makes a page that plays by itself, and `film` the stage in it; `picture` draws an SVG;
-//! JSON is `session`'s, which also reads it.
+//! Every format depends only on the run's link, the language and the drawing options, so the page
+//! and the CLI write the same bytes. `text` and `sequence` list the events, `player` builds a
+//! self-contained HTML page with the stage animation from `film`, and `picture` draws an SVG. JSON
+//! is written by `session`, which also reads it.
 //!
-//! What draws those in pixels, with a font of its own, is the crate in `raster/`. It is larger than
-//! all else together, so it is lent to this room: the command has it in itself, and the page fetches
-//! it once somebody asks for a PNG.
+//! The rasterizer for PNG, with its font, is the crate in `raster/`. It is larger than everything
+//! else together, so the caller passes it in: the CLI links it, and the page fetches it when a PNG
+//! is first requested.
 
 mod film;
 mod picture;
@@ -25,52 +25,52 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Explain, Language};
 use bivalent_wire::{Content, EventView, Figure, File, Format, View, heading};
 
-/// The most events that a file tells: the last ones.
+/// The maximum number of events in an export. The latest ones are kept.
 const MOST_EVENTS: u32 = 10_000;
-/// The most nodes of an overlay's picture: with more of them the file would be megabytes.
+/// The maximum number of nodes in an exported overlay picture. More would make a file of megabytes.
 const MOST_NODES: u32 = 2000;
-/// How many pixels of a PNG make one of the SVG's.
+/// The number of PNG pixels per SVG unit.
 const DENSITY: f32 = 2.0;
 
-/// A drawing in pixels.
+/// A rasterized drawing.
 pub struct Picture {
     /// The bytes of a PNG file.
     pub png: Vec<u8>,
-    /// How many of its characters the font has not.
+    /// The number of characters that the font lacks.
     pub missing: usize,
 }
 
-/// What draws an SVG in pixels, so many times as large, or says why it cannot.
+/// A function that rasterizes an SVG at a scale factor, or returns an error message.
 pub type Raster = dyn Fn(&str, f32) -> Result<Picture, String>;
 
-/// What draws an SVG in pixels natively.
+/// Rasterizes an SVG natively.
 ///
 /// # Errors
-/// If it is no SVG, or too large.
+/// Returns an error if the SVG is invalid or too large.
 #[cfg(feature = "cli")]
 pub fn raster(svg: &str, scale: f32) -> Result<Picture, String> {
     let picture = bivalent_raster::picture(svg, scale).map_err(|error| error.to_string())?;
     Ok(Picture { png: picture.png, missing: picture.missing })
 }
 
-/// Why a run is not given away as a file.
+/// The reason why an export failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ExportError {
-    /// Its own link does not open, which would be this program's fault.
+    /// The run's own link does not open, which is a bug in this program.
     #[error(transparent)]
     Open(#[from] OpenError),
-    /// What draws in pixels is not there.
+    /// No rasterizer was provided.
     #[error(
         "what draws a PNG did not come: see whether you are connected and choose it again, or take the SVG"
     )]
     NoRaster,
-    /// What draws in pixels could not.
+    /// The rasterizer failed.
     #[error("this PNG could not be drawn ({0}): take the SVG")]
     Raster(String),
-    /// The run has no clients that read and write.
+    /// The run has no client operations.
     #[error("this run has no history of operations: runs of a register or of a store have one")]
     NoHistory,
-    /// An overlay is to be another kind of file.
+    /// The format is not an image format, and no other is supported for this overlay or history.
     #[error("of this there are pictures only: take the SVG or the PNG")]
     OnlyPictures,
     /// An overlay has more nodes than a picture can show.
@@ -95,10 +95,11 @@ impl Explain for ExportError {
     }
 }
 
-/// The open run up to its present step as a file; `raster` is what draws in pixels, if it is there.
+/// Exports the open run up to its current step. `raster` is needed only for PNG.
 ///
 /// # Errors
-/// If its own link does not open, or there are to be pixels and they cannot be drawn.
+/// Returns an error if the run's own link does not open, EDN is requested for a run without client
+/// operations, or a PNG cannot be rasterized.
 pub fn export(
     session: &mut Session,
     format: Format,
@@ -128,10 +129,11 @@ pub fn export(
     Ok(File { name, media: format.media().to_owned(), content, remark: None })
 }
 
-/// The open overlay as a picture, which is the only kind of file that there is of one.
+/// Exports the open overlay as an image, the only kind of export for overlays.
 ///
 /// # Errors
-/// If another kind is asked for, there are too many nodes for a picture, or it cannot be drawn.
+/// Returns an error if the format is not an image format, there are too many nodes, or rasterizing
+/// fails.
 pub fn export_overlay(
     overlay: &OverlaySession,
     format: Format,
@@ -150,10 +152,10 @@ pub fn export_overlay(
     picture(svg, format!("{}.{}", view.name, format.extension()), format, language, raster)
 }
 
-/// A history of operations as a picture, or as other checkers read it.
+/// Exports a history as an image, or as EDN for other checkers.
 ///
 /// # Errors
-/// If another kind is asked for, or it cannot be drawn.
+/// Returns an error if another format is requested or rasterizing fails.
 pub fn export_history(
     lab: &Lab,
     format: Format,
@@ -173,7 +175,7 @@ pub fn export_history(
     picture(svg, name, format, language, raster)
 }
 
-/// A drawing as a file, as it is or in pixels.
+/// Wraps an SVG in a file, rasterizing it if the format is PNG.
 fn picture(
     svg: String,
     name: String,
@@ -191,7 +193,7 @@ fn picture(
     Ok(File { name, media: format.media().to_owned(), content, remark })
 }
 
-/// What is said of characters that the font has not.
+/// Returns a warning about characters that the font lacks, if there are any.
 fn missing(characters: usize, language: Language) -> Option<String> {
     let are = if characters == 1 { "character is" } else { "characters are" };
     (characters > 0).then(|| {
@@ -203,13 +205,13 @@ fn missing(characters: usize, language: Language) -> Option<String> {
     })
 }
 
-/// What a file of a run may be called.
+/// Returns the suggested file name for an export of a run.
 fn name(view: &View, format: Format) -> String {
     let scenario = view.scenario.iter().map(|name| format!("-{name}")).collect::<String>();
     format!("{}{scenario}-step{}.{}", view.protocol, view.step, format.extension())
 }
 
-/// A run as it is told: how it stands, and what happened.
+/// The input of the text-based exports: a run's current view and its events.
 struct Told {
     view: View,
     events: Vec<EventView>,
@@ -223,32 +225,32 @@ impl Told {
         Self { view, events, language }
     }
 
-    /// What the run is called, and which rules are broken in it.
+    /// Returns the run's title together with its seeded bugs.
     fn heading(&self) -> String {
         heading(&self.view.title, &self.view.broken_rules)
     }
 
-    /// The note at a step.
+    /// Returns the user's note at a step.
     fn note(&self, step: u32) -> Option<&str> {
         let found = self.view.notes.iter().find(|note| note.step == step);
         found.map(|note| note.text.as_str())
     }
 
-    /// A kind of messages in words.
+    /// Returns the display name of a message kind.
     fn kind<'a>(&'a self, kind: &'a str) -> &'a str {
         let found = self.view.kinds.iter().find(|(name, _)| name == kind);
         found.map_or(kind, |(_, title)| title)
     }
 }
 
-/// Somebody else's text on one line: what ends a line or is not to be seen becomes a space.
+/// Puts untrusted text on one line by replacing line breaks and control characters with spaces.
 fn line(text: &str) -> String {
     let seen =
         |c: char| if c.is_control() || matches!(c, '\u{2028}' | '\u{2029}') { ' ' } else { c };
     text.chars().map(seen).collect()
 }
 
-/// Virtual time in milliseconds.
+/// Formats virtual time in milliseconds.
 fn milliseconds(microseconds: u64) -> String {
     format!("{}.{:03}", microseconds / 1000, microseconds % 1000)
 }

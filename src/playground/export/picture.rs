@@ -1,4 +1,4 @@
-//! A run or an overlay as the text of an SVG file.
+//! Renders a run, an overlay or a history as SVG.
 
 use crate::{Link, LinkError, OpenError, Session, events_of, start};
 use bivalent_draw::{self as draw, MOST_STEPS};
@@ -8,24 +8,24 @@ use bivalent_wire::Figure;
 use bivalent_wire::fragment::Fragment;
 use bivalent_wire::words::Language;
 
-/// The picture of an overlay shows so many nodes at most.
+/// The maximum number of nodes in the preview of an overlay.
 const MOST_NODES: u32 = 128;
-/// The most steps that an overlay takes for its picture.
+/// The maximum number of simulation steps for the preview of an overlay.
 const MOST_WORK: u64 = 200_000;
 
-/// The diagram of the open run up to its present step. It follows from the run's link and from
-/// `figure` alone.
+/// Returns the diagram of the open run up to its current step, as SVG. It depends only on the run's
+/// link and `figure`.
 pub fn figure(session: &mut Session, figure: Figure, language: Language) -> String {
     let view = session.view(language);
     let events = events_of(session, MOST_STEPS + 1, language);
     draw::figure(view, events, figure, language)
 }
 
-/// The diagram of a link's run up to `step`, or up to the step that the link says; of an overlay's link
-/// the picture of its ring, and of a history its operations.
+/// Returns the SVG for a link: the diagram of a run up to `step` (by default the link's step), the
+/// ring of an overlay, or the operations of a history.
 ///
 /// # Errors
-/// If the link cannot be opened.
+/// Returns an error if the link cannot be opened.
 pub fn of_link(
     link: &str,
     step: Option<u32>,
@@ -53,7 +53,7 @@ fn ring(link: OverlayLink, figure: Figure, language: Language) -> String {
     draw::ring(&session.view(language), &session.outline(), figure, language)
 }
 
-/// The same with fewer nodes, if there are many.
+/// Returns the link with its node count capped at `MAX_NODES`.
 fn in_small(link: OverlayLink) -> OverlayLink {
     if link.nodes() <= MOST_NODES {
         return link;

@@ -1,8 +1,8 @@
-//! A run as a page of its own, in one file: it plays without a server and without this program.
+//! Exports a run as a self-contained HTML page that plays without a server or this program.
 //!
-//! All that happens in the run is written into it as data; a small script draws and moves it. Its
-//! policy lets nothing else run and nothing be fetched. Where there are no scripts the diagram, the
-//! verdicts and the events stand there all the same.
+//! The whole run is embedded as data, and a small script draws and animates it. The page's content
+//! security policy allows no other script and no network request. Without JavaScript it still shows
+//! the diagram, the verdicts and the events.
 
 use super::film::{Cut, Film, Node};
 use super::{line, milliseconds};
@@ -18,13 +18,13 @@ use serde::Serialize;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
-/// The most steps that are played: the last ones.
+/// The maximum number of steps in the player. The latest ones are kept.
 const MOST_STEPS: u32 = 3000;
 
 const SCRIPT: &str = include_str!("player.js");
 const SHEET: &str = concat!(include_str!("scene.css"), include_str!("player.css"));
 
-/// The colours that a diagram has no use for, by day and by night.
+/// The colours needed besides those of the diagram: (name, light theme, dark theme).
 const MORE: [(&str, &str, &str); 3] = [
     ("holds", "#00714f", "#3cc79b"),
     ("pending", "#5a5852", "#b5b2aa"),
@@ -45,33 +45,33 @@ const WORDS: [(&str, Phrase); 11] = [
     ("events", phrase!("Events", "事件")),
 ];
 
-/// What the script is told.
+/// The data embedded for the script.
 #[derive(Serialize)]
 struct Data {
     words: BTreeMap<&'static str, &'static str>,
     /// The step of the first frame.
     first: u32,
-    /// How wide and high the stage is.
+    /// The width and height of the stage.
     size: (u32, u32),
-    /// What the stage is made of; a node names its children by their places in this list.
+    /// The elements of the stage. A node refers to its children by their indices in this list.
     nodes: Vec<Node>,
     frames: Vec<Frame>,
     notes: BTreeMap<u32, String>,
 }
 
-/// A step: what it changed.
+/// The changes made by one step.
 #[derive(Serialize)]
 struct Frame {
     time: u64,
-    /// How long it takes until the next one when the run plays, in milliseconds.
+    /// The playback time until the next frame, in milliseconds.
     duration: u32,
     text: String,
     stage: Cut,
-    /// (which lane, verdict, its name, why)
+    /// The changed verdicts: (property index, status, status title, reason).
     lanes: Vec<(u32, Status, String, String)>,
 }
 
-/// The page's text.
+/// Returns the HTML of the page.
 pub fn html(session: &mut Session, figure: Figure, language: Language) -> String {
     let view = session.view(language);
     let picture = super::figure(session, Figure { small: false, ..figure }, language);
@@ -91,7 +91,7 @@ fn page(view: &View, picture: &str, data: &Data, shade: Shade, language: Languag
     let (diagram, lanes, events) = (word("diagram"), word("lanes"), word("events"));
     let verdicts: String = view.lanes.iter().map(verdict).collect();
     let list: String = data.frames.iter().zip(data.first..).map(event).collect();
-    // What is inside a script element ends at the first `</`, whatever it is in.
+    // A script element ends at the first `</`, even inside a JSON string.
     let json = serde_json::to_string(data).unwrap_or_default().replace('<', "\\u003c");
     let made = say!(
         language,
@@ -169,7 +169,7 @@ fn data(session: &mut Session, view: &View, language: Language) -> Data {
     }
 }
 
-/// The lanes whose verdicts or reasons are not those that are `known`, which they become.
+/// Returns the verdicts whose status or reason differs from `known`, and updates `known`.
 fn turned(
     verdicts: Vec<(&'static str, Verdict)>,
     known: &mut Vec<(Status, String)>,
@@ -187,7 +187,7 @@ fn turned(
     changed.map(told).collect()
 }
 
-/// The custom properties of the sheet.
+/// Returns the CSS custom properties for a theme.
 fn colours(shade: Shade) -> String {
     let inks = INKS.iter().map(|(ink, name, ..)| (*name, Ink::colour(*ink, shade)));
     let more = MORE
@@ -211,12 +211,12 @@ fn code(language: Language) -> &'static str {
     if language == Language::Chinese { "zh-Hans" } else { "en" }
 }
 
-/// How a policy names a script or a sheet of these words.
+/// Returns the hash by which a content security policy allows an inline script or stylesheet.
 fn hash(text: &str) -> String {
     format!("sha256-{}", Base64::encode_string(&Sha256::digest(text.as_bytes())))
 }
 
-/// A text as HTML writes it: somebody else's text is never markup.
+/// Escapes text for HTML, so that untrusted text is never interpreted as markup.
 fn escape(text: &str) -> String {
     let line = line(text);
     line.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")

@@ -1,14 +1,14 @@
-//! A run as a sequence diagram of other tools.
+//! Exports a run as a Mermaid or PlantUML sequence diagram.
 //!
-//! Such a diagram has one order from top to bottom and arrows without length, so a message stands
-//! where it arrives, or where it is lost; those still under way stand at the end.
+//! These diagrams have a single top-to-bottom order and instantaneous arrows, so a message is drawn
+//! at the step where it is delivered or lost. Messages still in transit are drawn at the end.
 
 use super::{Told, line};
 use bivalent_wire::say;
 use bivalent_wire::{EventView, Passage};
 use std::fmt::Write;
 
-/// What becomes of an arrow.
+/// The outcome of the message that an arrow stands for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Fate {
     Arrives,
@@ -16,7 +16,7 @@ enum Fate {
     UnderWay,
 }
 
-/// A part of a sequence diagram.
+/// An element of a sequence diagram.
 enum Part {
     Arrow {
         from: u32,
@@ -24,14 +24,14 @@ enum Part {
         fate: Fate,
         text: String,
     },
-    /// Something at a process, or at all of them.
+    /// A note over one process, or over all if `at` is `None`.
     Note {
         at: Option<u32>,
         text: String,
     },
 }
 
-/// The run as a sequence diagram of Mermaid.
+/// Returns the run as a Mermaid sequence diagram.
 pub fn mermaid(told: &Told) -> String {
     let mut text = format!("%% {}\nsequenceDiagram\n", told.view.link);
     put(&mut text, format_args!("  title {}\n", plain(&told.heading())));
@@ -58,7 +58,7 @@ pub fn mermaid(told: &Told) -> String {
     text
 }
 
-/// The run as a sequence diagram of PlantUML.
+/// Returns the run as a PlantUML sequence diagram.
 pub fn plantuml(told: &Told) -> String {
     let mut text = format!("@startuml\n' {}\n", told.view.link);
     put(&mut text, format_args!("title {}\n", coded(&told.heading())));
@@ -127,12 +127,13 @@ fn of_event(told: &Told, event: &EventView) -> Vec<Part> {
     parts
 }
 
-/// A text with its step before it.
+/// Prefixes a text with its step number.
 fn numbered(told: &Told, step: u32, text: &str) -> String {
     say!(told.language, "{step}: {text}", "{step}：{text}")
 }
 
-/// A message's way, as it ended in this step; of what was sent in it only what was lost at once.
+/// Returns the arrow of a message that was delivered or lost in this step. With `only_lost`,
+/// returns `None` unless the message was lost.
 fn arrow(told: &Told, step: u32, passage: &Passage, only_lost: bool) -> Option<Part> {
     let Passage { from, to, kind, text, lost, .. } = passage;
     if only_lost && lost.is_none() {
@@ -147,7 +148,7 @@ fn arrow(told: &Told, step: u32, passage: &Passage, only_lost: bool) -> Option<P
     Some(Part::Arrow { from: *from, to: *to, fate, text })
 }
 
-/// The first and the last process, between which a note of no process stands.
+/// Returns the names of the first and the last process, for a note that spans all of them.
 fn all(told: &Told) -> String {
     let processes = &told.view.processes;
     let names: Vec<&str> =
@@ -155,9 +156,9 @@ fn all(told: &Told) -> String {
     if processes.len() < 2 { names[..1.min(names.len())].concat() } else { names.join(",") }
 }
 
-/// A text as Mermaid writes it: what would end it or be markup goes by its number.
+/// Escapes text for Mermaid, replacing terminators and markup characters with numeric codes.
 fn plain(text: &str) -> String {
-    // After these words and a colon it takes a `;` for the end of a style, and leaves it out.
+    // After these words and a colon, Mermaid treats `;` as the end of a style and drops it.
     let is_style = text.contains("style") || text.contains("classDef");
     let special = |c| {
         matches!(c, '#' | ';' | '%' | '<' | '>' | '&' | '"' | '`' | '\\') || is_style && c == ':'
@@ -165,7 +166,7 @@ fn plain(text: &str) -> String {
     coded_with(text, special, |code| format!("#{code};"))
 }
 
-/// A text as PlantUML writes it: what would be markup or a variable goes by its number.
+/// Escapes text for PlantUML, replacing markup and variable characters with numeric codes.
 fn coded(text: &str) -> String {
     let special = |c| {
         matches!(
@@ -201,7 +202,7 @@ fn coded_with(text: &str, special: impl Fn(char) -> bool, code: impl Fn(u32) -> 
     coded
 }
 
-/// Writes to a text, which cannot fail.
+/// Appends formatted text to a string, which cannot fail.
 fn put(text: &mut String, what: std::fmt::Arguments<'_>) {
     let _ = text.write_fmt(what);
 }

@@ -1,10 +1,10 @@
-//! A run as plain text: a line an event.
+//! Exports a run as plain text, one line per event.
 
 use super::{Told, line, milliseconds};
 use bivalent_wire::View;
 use bivalent_wire::say;
 
-/// What the run is called, what happened in it, and how it stands.
+/// Returns the run's title, its events and its current verdicts.
 pub fn text(told: &Told) -> String {
     let (language, View { title, about, link, lanes, digest, step, .. }) =
         (told.language, &told.view);

@@ -1,4 +1,5 @@
-//! Which protocol survives which way to fail: one process fails in many runs, and what becomes of the others is seen.
+//! The failure table: which protocol tolerates which failure model. Each cell makes one process
+//! fail in many random runs and observes the others.
 
 use crate::{Session, open};
 use bivalent_engine::sim::{Action, Dice, Memory, Part, ProcessId};
@@ -7,20 +8,20 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{FailureCell, FailureRow, Status};
 use bivalent_wire::{phrase, say};
 
-/// So many runs are tried of each protocol.
+/// The number of random runs per cell.
 const RUNS: u32 = 24;
 
-/// So many steps a run may take.
+/// The maximum number of steps before and after the failure.
 const STEPS: u32 = 2000;
 
-/// A protocol in which one of the first so many processes fails.
+/// A column of the table: a protocol in which one of the first `processes` processes fails.
 struct Column {
     link: &'static str,
     title: Phrase,
     processes: u32,
-    /// Why the others may wait although the bound is kept.
+    /// The reason why the other processes may block although the fault bound is respected.
     waits: Option<Phrase>,
-    /// What breaks a promise if a process comes back and has forgotten everything.
+    /// Interventions that violate a property if a process recovers with an empty disk.
     forgetting: Option<&'static str>,
 }
 
@@ -96,23 +97,24 @@ const COLUMNS: [Column; 7] = [
     },
 ];
 
-/// A way to fail.
+/// A row of the table: a failure model.
 struct Model {
     title: Phrase,
     about: Phrase,
     needed: Phrase,
-    /// What crashes mean.
+    /// The crash semantics, as the `crashes` parameter of a link.
     crashes: &'static str,
-    /// What is done to process `p`; the dice choose among several ways.
+    /// Returns the intervention that makes process `p` fail, chosen at random if there are several.
     fails: fn(p: ProcessId, dice: &mut Dice) -> Action,
-    /// What is done to it some steps later, if that belongs to the failure.
+    /// Returns the intervention that brings the process back some steps later, if the model has
+    /// one.
     returns: Option<fn(p: ProcessId) -> Action>,
 }
 
-/// How replicas of PBFT can lie by themselves.
+/// The Byzantine behaviours of PBFT replicas that need no manual forging.
 const LIES: [&str; 6] = ["silent", "equivocate", "digest", "lie", "reply", "exclude"];
 
-/// From the hardest to the easiest.
+/// The failure models, from the hardest to tolerate to the easiest.
 const MODELS: [Model; 8] = [
     Model {
         title: phrase!("It lies", "说谎（拜占庭故障）"),
@@ -198,14 +200,14 @@ const MODELS: [Model; 8] = [
             "初始即死：它一步也没有走过。"
         ),
         needed: phrase!("3", "3"),
-        // What it sent when it was switched on is lost with it.
+        // The messages that it sent at startup are lost with it.
         crashes: "stop.lost.lost.lost",
         fails: |p, _| Action::Crash(p),
         returns: None,
     },
 ];
 
-/// A row of the table, from 0; nothing after the last.
+/// Computes a row of the failure table, counted from 0. Returns `None` after the last row.
 pub fn failures(row: u32, language: Language) -> Option<FailureRow> {
     let model = MODELS.get(row as usize)?;
     let words = |phrase: Phrase| phrase.say(language).to_owned();
@@ -271,14 +273,15 @@ fn cell(model: &Model, column: &Column, language: Language) -> FailureCell {
     FailureCell { protocol: column.title.say(language).to_owned(), fate, told, link }
 }
 
-/// Plays a run in which a process fails; its link, and what became of the others. Nothing if none can fail so.
+/// Simulates a run in which one process fails. Returns its link and the outcome for the others, or
+/// `None` if the protocol does not support this failure.
 fn run(model: &Model, column: &Column, seed: u32) -> Option<(String, Status)> {
     let mut dice = Dice::keyed(seed.into(), Part::Workload, 11, 0);
     let p = seed % column.processes;
     let link = format!("{}&seed={seed}&crashes={}", column.link, model.crashes);
     let length = open(&link).ok()?.step(STEPS);
     let mut run = open(&link).ok()?;
-    // Who is dead from the beginning has not taken a step.
+    // An initially dead process takes no step.
     let is_dead = model.crashes.ends_with("lost");
     run.step(if is_dead { 0 } else { dice.below(length) });
     run.apply(&[(model.fails)(ProcessId(p), &mut dice)]).ok()?;
@@ -291,14 +294,14 @@ fn run(model: &Model, column: &Column, seed: u32) -> Option<(String, Status)> {
     Some((run.link().text(), fate))
 }
 
-/// What became of the others when `p` failed.
+/// Returns the outcome for the other processes after `p` has failed.
 fn fate(run: &mut Session, p: u32) -> Status {
     let verdicts = run.verdicts(Language::English);
     let has = |lane| verdicts.iter().any(|(name, verdict)| lane == (*name, verdict.status));
     let is_broken = verdicts.iter().any(|(_, verdict)| verdict.status == Status::Violated);
     let view = run.view(Language::English);
     let mut others = view.processes.iter().filter(|process| process.id != p);
-    // Who keeps a log wants all of it committed.
+    // For a replicated log, success means that the other replicas have committed every entry.
     let is_committed = view.ledger.filter(|ledger| ledger.parts).is_some_and(|ledger| {
         let holders = || ledger.holders.iter();
         let all = ledger.rows.iter().flat_map(|row| holders().zip(&row.cells));
@@ -313,7 +316,7 @@ fn fate(run: &mut Session, p: u32) -> Status {
     }
 }
 
-/// The link of the run in which forgetting breaks a promise, if it does.
+/// Returns the link of the column's amnesia counterexample, if it violates a property.
 fn worst(column: &Column) -> Option<String> {
     let mut run = open(&format!("{}&crashes=amnesia", column.link)).ok()?;
     run.act(column.forgetting?).ok()?;
@@ -342,7 +345,7 @@ mod tests {
         };
         let rows: Vec<String> =
             (0..).map_while(|row| failures(row, Language::English)).map(signs).collect();
-        // A coordinator that hears nobody goes on saying that it is there: so nobody suspects it.
+        // A coordinator that receives nothing still sends heartbeats, so it is never suspected.
         assert_eq!(
             rows,
             [

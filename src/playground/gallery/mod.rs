@@ -16,8 +16,8 @@ use bivalent_wire::words::Language;
 use bivalent_wire::{Expectation, Gallery, MilestoneView, Play, ProtocolView, ScenarioView};
 use syllabus::subjects;
 
-/// The scenarios that a newcomer should see first: an idea that fails, an algorithm that does not, what
-/// liars achieve, and something else altogether.
+/// The scenarios that a newcomer should see first: a naive protocol that fails, a correct
+/// algorithm, a Byzantine attack, an overlay and a user's program.
 const START: [(&str, &str); 5] = [
     ("attempts", "all-but-one"),
     ("raft", "leader-crashes"),
@@ -26,7 +26,7 @@ const START: [(&str, &str); 5] = [
     ("own", "two-phase-commit"),
 ];
 
-/// All protocols, all overlays and their scenarios, in the words of a language.
+/// Returns all protocols and overlays with their scenarios, in one language.
 pub fn gallery(language: Language) -> Gallery {
     Gallery {
         start: START.map(|(protocol, name)| (protocol.to_owned(), name.to_owned())).into(),
@@ -37,8 +37,8 @@ pub fn gallery(language: Language) -> Gallery {
     }
 }
 
-/// The link of the run that a page shows to who asked for none: the first of the simple attempts, where
-/// all messages are under way, so that there is something to delay.
+/// Returns the link that the page opens by default: the first naive consensus attempt, at a step
+/// where all messages are in transit and can be delayed.
 pub fn first_link() -> String {
     const ALL_UNDER_WAY: u32 = 3;
     let first = Attempts.scenarios().swap_remove(0);
@@ -66,7 +66,7 @@ fn milestone(about: &About, language: Language) -> Option<MilestoneView> {
         (None | Some(""), _) => Play::Link(format!("#v1/{}", about.name)),
         (Some(run), _) => Play::Link(format!("#v1/{}?{run}", about.name)),
     };
-    // Others that the protocol follows as well come after the first.
+    // The main paper comes first; others follow after semicolons.
     let paper = about.paper.split(';').next().unwrap_or_default();
     Some(MilestoneView { year, idea: idea.say(language).to_owned(), paper: paper.to_owned(), play })
 }

@@ -1,18 +1,19 @@
-//! What textbooks, colleagues and products call things, and where in the gallery those are found.
+//! The gallery's search index: maps the terms used in textbooks and products to protocols,
+//! scenarios and lessons.
 //!
-//! What is not here has an entry as well: it says so, and what comes closest.
+//! Topics that are not covered have an entry too, which says so and points to the closest match.
 
 use bivalent_wire::Subject;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 
 struct Topic {
-    /// Names and abbreviations in both languages, in lower case, with `|` between them.
+    /// Lower-case names and abbreviations in both languages, separated by `|`.
     names: &'static str,
     /// Protocols, or scenarios as `protocol/scenario`.
     runs: &'static [&'static str],
     lessons: &'static [&'static str],
-    /// That it is not here, if it is not.
+    /// The message to show if the topic is not covered.
     missing: Option<Phrase>,
 }
 
@@ -169,7 +170,7 @@ const TOPICS: &[Topic] = &[
         &["pastry/half-the-leaf-set", "pastry/one-fewer", "pastry/churn", "one-hop/dead-arc"],
         &["keys"],
     ),
-    // What is not here
+    // Topics that are not covered
     missing(
         "zookeeper|zab|viewstamped replication|vsr",
         phrase!(
@@ -218,7 +219,7 @@ const TOPICS: &[Topic] = &[
     ),
 ];
 
-/// What can be searched for by the names that others give it.
+/// Returns the searchable topics with their alternative names.
 pub(super) fn subjects(language: Language) -> Vec<Subject> {
     let owned = |list: &[&str]| list.iter().map(|&one| one.to_owned()).collect();
     let subject = |topic: &Topic| Subject {

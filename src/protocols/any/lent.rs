@@ -1,4 +1,4 @@
-//! Monitors of one protocol over a run whose type does not tell which protocol it is of.
+//! Adapters that run a protocol's typed monitors on a type-erased run.
 
 use crate::{AnyMessage, AnyOutput, AnyProcess, AnyStable, AnyTimer};
 use bivalent_engine::check::{Claim, Monitor, Status, Verdict};
@@ -8,10 +8,10 @@ use bivalent_engine::sim::{
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{CurveView, OperationView};
 
-/// Lends what is inside the parts of the open protocol, which is that of process `P`.
+/// Converts between the type-erased enums and the types of process `P`.
 ///
 /// # Panics
-/// All of it, if another one is open.
+/// The downcasts panic if the value belongs to another protocol.
 pub trait Lends<P: Process> {
     fn process(it: &AnyProcess) -> &P;
     fn stable(it: &AnyStable) -> &P::Stable;
@@ -29,7 +29,7 @@ where
     LocalState { process, stable, status, is_traitor, conduct }
 }
 
-/// A run with the typed parts of its protocol.
+/// A typed view of a type-erased global state.
 pub struct Through<'a>(pub &'a dyn GlobalState<AnyProcess>);
 
 impl<P: Process> GlobalState<P> for Through<'_>
@@ -70,7 +70,7 @@ where
     }
 }
 
-/// A monitor of one protocol.
+/// Wraps a protocol's typed monitor as a monitor of type-erased runs.
 pub struct Lent<P: Process>(pub Box<dyn Monitor<P>>);
 
 impl<P: Process> Monitor<AnyProcess> for Lent<P>

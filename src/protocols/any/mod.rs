@@ -1,14 +1,9 @@
-//! Whichever protocol is open, as one type, so that the engine, the time machine, the search and the session are
-//! compiled once for all protocols.
+//! Type erasure for protocols: one type that wraps any protocol, so that the engine, the time
+//! machine, the search and the session are compiled only once.
 //!
-//! Each part of a protocol (its messages, its timers, what is on its disks, ...) is a variant of one enum. `Hash` and
-//! `Debug` forward to what is inside and add nothing, so that digests are those of the protocol by itself.
-//!
-//! | file | what it holds |
-//! |---|---|
-//! | `parts` | the enums, and the process that hands every stimulus on |
-//! | `words` | the protocol that asks the open one for everything that it says |
-//! | `lent` | monitors of one protocol, which read typed parts of a run whose type does not tell them |
+//! Each associated type of a protocol (message, timer, persistent state and so on) is a variant of
+//! one enum. `Hash` and `Debug` forward to the wrapped value and add nothing, so digests equal
+//! those of the unwrapped protocol.
 
 mod lent;
 mod parts;
@@ -22,7 +17,7 @@ use bivalent_engine::sim::{Effects, Process};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-/// A process of one protocol, with a list for its effects that every step uses again.
+/// A process of one protocol, with an effects buffer that is reused at every step.
 pub struct Held<P: Process> {
     pub process: P,
     pub done: Effects<P>,

@@ -1,13 +1,15 @@
-//! The parts of all protocols as enums, and the process that hands every stimulus on to the open protocol's.
+//! Macros that generate the type-erased enums and `AnyProcess`, which forwards every event to the
+//! wrapped process.
 
-/// How a small part is kept: as it is. Those of more than 40 bytes stand behind an `Arc`, since every protocol's
-/// messages take as much room as the largest.
+/// Stores a small type directly in the enum. Types over 40 bytes go behind an `Arc`, because an
+/// enum is as large as its largest variant.
 pub type Inline<T> = T;
 
-/// What a mixture of protocols would be: never so.
+/// The panic message for values of different protocols in one run, which cannot happen.
 pub const OTHER: &str = "a run has one protocol";
 
-/// An enum with a variant for each protocol's part of this name. A derived `Hash` would add the variant to every digest.
+/// Defines an enum with one variant per protocol for the associated type `$Part`. `Hash` is written
+/// by hand, because a derived one would add the discriminant to every digest.
 macro_rules! one_of {
     ($Any:ident, $Part:ident, $Keep:ident; $($module:ident::$Protocol:ident,)*) => {
         one_of!($Any, $Part; $($module::$Protocol $Keep,)*);
@@ -64,7 +66,7 @@ macro_rules! parts {
             }
         }
 
-        /// A process of whichever protocol is open.
+        /// A process of any protocol.
         #[derive(Clone, PartialEq, Eq)]
         pub enum AnyProcess {
             $($Protocol(Box<Held<<$module::$Protocol as Protocol>::Process>>),)*
@@ -102,7 +104,8 @@ macro_rules! parts {
             }
 
             impl Held<<$module::$Protocol as Protocol>::Process> {
-                /// Has the process react, and hands on what it does.
+                /// Runs an event handler of the process and converts its effects to type-erased
+                /// ones.
                 fn react(
                     &mut self,
                     fx: &mut Effects<AnyProcess>,

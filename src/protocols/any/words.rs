@@ -1,4 +1,4 @@
-//! The protocol that asks the open one for everything that it says.
+//! The macro that generates `AnyProtocol`, which forwards every call to the selected protocol.
 
 macro_rules! words {
     ($($module:ident::$Protocol:ident,)*) => {

@@ -1,59 +1,58 @@
-//! What the processes send, are asked and tell, and what is on their disks.
+//! The messages, inputs, outputs and persistent state of the naive consensus algorithms.
 
 use bivalent_engine::check::{Notice, Value};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use std::collections::BTreeMap;
 
-/// What the processes send each other.
+/// A message between processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// This is what I propose.
+    /// The sender's proposal.
     Value(Value),
-    /// I accepted this value.
+    /// The sender accepted this value.
     Accepted(Value),
-    /// The appointed process has decided this.
+    /// The decision of the appointed process.
     Decision(Value),
 }
 
-/// There are no timers: no attempt ever tries a second time by itself.
+/// No timers: these algorithms never retry automatically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {}
 
-/// All that a process knows. It is on its disk, so that a crash costs no more than what arrives
-/// while the process is down, and no attempt can put its failure down to forgetting.
+/// The entire state of a process. All of it is persistent, so a crash loses only the messages that
+/// arrive while the process is down, and no failure is due to lost state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Memory {
     pub proposed: Option<Value>,
-    /// Whose proposals it has heard.
+    /// The proposal received from each process.
     pub heard: BTreeMap<ProcessId, Value>,
-    /// What it accepted last.
+    /// The value accepted most recently.
     pub accepted: Option<Value>,
-    /// Who, as far as it has heard, accepted what.
+    /// The processes known to have accepted each value.
     pub votes: BTreeMap<Value, ProcessSet>,
     pub decided: Option<Value>,
 }
 
-/// What can be asked of a process.
+/// A request from the user to a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
     Propose(Value),
-    /// Send again what you have sent.
+    /// Resends the messages sent so far.
     Repeat,
 }
 
-/// What a process tells the world.
+/// An output of a process.
 pub type Output = Notice;
 
-/// Why a stimulus was ignored.
+/// The reason why a message or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// It proposed this already.
+    /// The process has already proposed this value.
     Proposed(Value),
     Decided(Value),
-    /// It has heard this process already.
+    /// The process has already received a value from this sender.
     Heard(ProcessId),
-    /// It has accepted this, and accepts only once.
+    /// The process has accepted this value, and accepts only once.
     Accepted(Value),
-    /// It has nothing to send.
     NothingToSay,
 }

@@ -1,44 +1,47 @@
-//! Simple attempts at consensus: the ideas that come to mind first, and what is wrong with each.
+//! Naive consensus algorithms: the first ideas that come to mind, and the flaw in each.
 //!
-//! Processes are to choose one value of those they propose. Three things are asked: all correct
-//! processes decide in the end (termination), no two decide differently (agreement), and what is
-//! decided was proposed, so that if all propose v then v is decided (validity). Any two of them are
-//! easy. Each attempt here keeps some and loses the rest:
+//! The processes must choose one of the proposed values. Consensus requires that all correct
+//! processes eventually decide (termination), that no two decide differently (agreement), and that
+//! the decided value was proposed, so that if all propose v then v is decided (validity). Any two
+//! of the three are easy. Each attempt here gives up at least one:
 //!
-//! * `own`: each decides what it proposed. No agreement.
-//! * `constant`: all decide 0. Agreement and termination, and no validity; M. Fischer, N. Lynch and
-//!   M. Paterson (*Impossibility of Distributed Consensus with One Faulty Process*, JACM 32(2),
-//!   1985) rule it out by asking that both 0 and 1 be possible decisions.
-//! * `first`: each decides the first value that it hears from another. No agreement.
-//! * `appointed`: p0 decides, and tells the others. This is the single acceptor of L. Lamport,
-//!   *Paxos Made Simple* (2001), section 2.2, and its failure makes progress impossible.
-//! * `all`: each waits for all values and picks one by a rule that all share. One crash blocks it.
-//! * `all-but-one`: waiting for one process less survives the crash, but two processes may have
-//!   waited for different ones: with inputs 1, 2, 2 one hears {1, 2} and another {2, 2}. It is the
-//!   kind of protocol whose two decisions FLP's proof would find.
-//! * `vote-once`: an acceptor accepts the first value that it hears, P1 of *Paxos Made Simple*, and
-//!   what a majority accepted is chosen. The vote may split, and then nothing is ever chosen.
-//! * `vote-again`: so an acceptor must be allowed to accept more than one proposal (the same
-//!   section). If it accepts any, two majorities can choose two values, one after the other.
-//! * `two-phase`: two-phase commit (J. Gray, *Notes on Data Base Operating Systems*, 1978). It decides whether a
-//!   transaction takes effect everywhere (1, commit) or nowhere (0, abort). p0, the coordinator, asks all to vote,
-//!   commits if all vote 1, and tells them. Nothing breaks it, but much blocks it: who has voted 1 can do nothing
-//!   until it hears from p0.
-//! * `two-phase-majority`: the same, where a majority is enough. Who voted 0 has aborted by then.
-//! * `give-way`: each takes over any other value that it hears and says so, and decides when it hears its own. Two who
-//!   do so at the same time change sides for ever, like two people in a corridor: a livelock, though nothing fails.
+//! * `own`: each process decides its own proposal. Violates agreement.
+//! * `constant`: all decide 0. Violates only validity. M. Fischer, N. Lynch and M. Paterson
+//!   (*Impossibility of Distributed Consensus with One Faulty Process*, JACM 32(2), 1985) rule it
+//!   out by requiring that both 0 and 1 be possible decisions.
+//! * `first`: each process decides the first value that it receives from another. Violates
+//!   agreement.
+//! * `appointed`: p0 decides and informs the others. This is the single acceptor of L. Lamport,
+//!   *Paxos Made Simple* (2001), section 2.2. Its failure makes progress impossible.
+//! * `all`: each process waits for all values and picks one by a common rule. One crash blocks it.
+//! * `all-but-one`: waiting for n - 1 values survives a crash, but two processes may receive
+//!   different sets: with inputs 1, 2, 2, one receives {1, 2} and another {2, 2}. The FLP proof
+//!   would find the two decisions of such a protocol.
+//! * `vote-once`: an acceptor accepts the first value that it receives (P1 of *Paxos Made Simple*),
+//!   and a value accepted by a majority is chosen. After a split vote, no value is ever chosen.
+//! * `vote-again`: an acceptor must therefore be allowed to accept more than one proposal (same
+//!   section). If it accepts every proposal, two majorities can choose different values in turn.
+//! * `two-phase`: two-phase commit (J. Gray, *Notes on Data Base Operating Systems*, 1978) decides
+//!   whether a transaction takes effect everywhere (1, commit) or nowhere (0, abort). The
+//!   coordinator p0 collects votes, commits if all are 1, and announces the outcome. It is safe but
+//!   blocking: a participant that voted 1 must wait for p0.
+//! * `two-phase-majority`: the same, but a majority suffices to commit. A participant that voted 0
+//!   has already aborted by then.
+//! * `give-way`: each process adopts and announces any other value that it receives, and decides
+//!   when it receives its own. Two processes in lockstep swap values forever: a livelock without
+//!   any failure.
 //!
-//! The promises of atomic commitment are those of consensus. Who votes 0 aborts at once, so that a commit against
-//! a vote breaks agreement; and if all vote 1, nobody proposed to abort, so that by validity all commit. There
-//! are no timers: a person asks p0 to propose 0 when it is to give up waiting for votes.
+//! Atomic commitment is checked with the consensus properties. A process that votes 0 aborts at
+//! once, so a commit despite its vote violates agreement. If all vote 1, abort was never proposed,
+//! so validity requires a commit. There are no timers: to make p0 stop waiting for votes, the user
+//! asks it to propose 0.
 //!
-//! Where several values are heard, `pick` says which is taken: the most frequent, the lowest, or
-//! the one that all agree on and else the constant. The last keeps the second half of validity and
-//! loses the first: if all propose v then v is decided, but 0 may be decided though nobody proposed
-//! it.
+//! The `pick` parameter selects among several received values: the most frequent, the lowest, or
+//! the unanimous value with 0 as the fallback. The last option satisfies only weak validity: if all
+//! propose v then v is decided, but 0 may be decided without having been proposed.
 //!
-//! All that a process knows is on its disk, and nobody sends anything twice unless asked: what fails
-//! here fails by its idea. The way out is [`paxos`](super::paxos).
+//! All state is persistent, and messages are resent only on request, so every failure here is due
+//! to the algorithm's idea. The solution is [`paxos`](super::paxos).
 
 pub mod messages;
 mod outlook;
@@ -60,7 +63,7 @@ use bivalent_wire::{phrase, say};
 use messages::{Input, Memory, Message, Reason, Timer};
 use process::{ABORT, COMMIT, Novice, Pick, Rule, Rules};
 
-/// Simple attempts at consensus.
+/// Naive consensus algorithms.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Attempts;
 

@@ -1,4 +1,4 @@
-//! Whether a process may still decide, whatever happens.
+//! Termination analysis: whether a process can still decide in some continuation of the run.
 
 use super::messages::{Memory, Message};
 use super::process::{APPOINTED, COMMIT, Novice, Rule, majority};
@@ -10,12 +10,12 @@ use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What may still reach a process that has not decided.
+/// Computes which messages an undecided process can still receive.
 struct Outlook<'a> {
     configuration: &'a dyn GlobalState<Novice>,
-    /// Those that have not crashed for good.
+    /// The processes that have not crashed permanently.
     left: ProcessSet,
-    /// Whether somebody may come back without its disk.
+    /// True if a process may restart with a wiped disk.
     may_forget: bool,
 }
 
@@ -25,12 +25,13 @@ impl<'a> Outlook<'a> {
         Self { configuration, left: configuration.ids().filter(stays).collect(), may_forget }
     }
 
-    /// Who has such a message under way to `to`.
+    /// Returns the senders of in-flight messages to `to` that satisfy `is_match`.
     fn under_way(&self, to: ProcessId, is_such: impl Fn(&Message) -> bool) -> ProcessSet {
         under_way(self.configuration, to, is_such)
     }
 
-    /// What a process knows. One that crashed in the middle of a step may know more from its disk than it did before.
+    /// Returns the state of `p`. After a crash in the middle of a step, its disk may be ahead of
+    /// its last volatile state.
     fn memory(&self, p: ProcessId) -> &'a Memory {
         self.configuration.slot(p).known(|process| &process.memory)
     }
@@ -39,7 +40,7 @@ impl<'a> Outlook<'a> {
         self.configuration.slot(p).process.rule()
     }
 
-    /// The values that anybody may still come to accept.
+    /// Returns the values that some process may still accept.
     fn values(&self) -> BTreeSet<Value> {
         let known = self.configuration.ids().flat_map(|q| {
             let Memory { proposed, accepted, votes, .. } = self.memory(q);
@@ -48,17 +49,17 @@ impl<'a> Outlook<'a> {
         let sent = self.configuration.messages().map(|(_, sent)| match *sent.message {
             Message::Value(value) | Message::Accepted(value) | Message::Decision(value) => value,
         });
-        // A value that nobody has proposed yet is like one that nobody ever heard of.
+        // One placeholder stands for all values that have not been proposed yet.
         known.chain(sent).chain([Value(u32::MAX)]).collect()
     }
 
-    /// Whether somebody who is left can still tell others that it proposes `value`.
+    /// True if a surviving process can still propose `value` to the others.
     fn is_proposed(&self, value: Value) -> bool {
         let may = |q: ProcessId| self.memory(q).proposed.is_none_or(|it| it == value);
         self.may_forget || self.left.iter().any(may)
     }
 
-    /// Who may still be counted by `p` as having accepted `value`.
+    /// Returns the processes whose votes for `value` `p` has counted or may still count.
     fn may_accept(&self, p: ProcessId, value: Value) -> ProcessSet {
         let counted = self.memory(p).votes.get(&value).copied().unwrap_or_default();
         let sent = self.under_way(p, |message| *message == Message::Accepted(value));
@@ -75,7 +76,8 @@ impl<'a> Outlook<'a> {
         counted.or(sent).or(self.left.iter().filter(may).collect())
     }
 
-    /// The value that `p` is nearest to seeing accepted by a majority, and who may still accept it.
+    /// Finds the value closest to a majority at `p`. Returns its counted voters and its possible
+    /// voters.
     fn leading(&self, p: ProcessId) -> Option<(ProcessSet, ProcessSet)> {
         let need = majority(self.configuration.processes());
         let counted = |value| self.memory(p).votes.get(&value).copied().unwrap_or_default();
@@ -84,13 +86,13 @@ impl<'a> Outlook<'a> {
         all.filter(|(_, may)| may.len() >= need).max_by_key(|(counted, _)| counted.len())
     }
 
-    /// Whose values `p` has heard or may still hear.
+    /// Returns the processes whose values `p` has received or may still receive.
     fn may_hear(&self, p: ProcessId) -> ProcessSet {
         let heard: ProcessSet = self.memory(p).heard.keys().copied().collect();
         heard.or(self.under_way(p, |message| matches!(message, Message::Value(_)))).or(self.left)
     }
 
-    /// Whether those who are left can bring about a decision by themselves, as is nearly always the case.
+    /// True if the surviving processes can reach a decision on their own. This is the common case.
     fn is_easy(&self, rule: Rule) -> bool {
         let (n, left) = (self.configuration.processes(), self.left.len());
         match rule {
@@ -116,7 +118,7 @@ impl<'a> Outlook<'a> {
         }
     }
 
-    /// Whether `p` may still decide.
+    /// True if `p` may still decide.
     fn may_decide(&self, p: ProcessId) -> bool {
         if self.is_easy(self.rule(p)) {
             return true;
@@ -138,13 +140,13 @@ impl<'a> Outlook<'a> {
         }
     }
 
-    /// Whether `p`, which has nobody to talk to any more, may still hear the value that it holds: any that is under way can
-    /// come twice.
+    /// True if `p`, the only survivor, may still receive the value that it holds. Any in-flight
+    /// message can be duplicated.
     fn may_meet(&self, p: ProcessId) -> bool {
         !self.under_way(p, |message| !matches!(message, Message::Accepted(_))).is_empty()
     }
 
-    /// Why no value can get a majority of the votes.
+    /// Explains why no value can get a majority of the votes.
     fn no_majority(&self, p: ProcessId, language: Language) -> Obstacle {
         let n = self.configuration.processes();
         let (need, mut votes, mut lost) = (majority(n), Vec::new(), Vec::new());
@@ -205,7 +207,7 @@ impl Consensus for Novice {
         let (n, appointed) = (configuration.processes(), ProcessSet::from_iter([APPOINTED]));
         let value = |message: &Message| matches!(message, Message::Value(_));
         let vote = |message: &Message| matches!(message, Message::Accepted(_));
-        // Nobody says anything a second time unless it is asked to. These are about to say something.
+        // Messages are resent only on request. The `busy` processes are about to send one.
         let is_asked = |q: ProcessId| !outlook.under_way(q, value).is_empty();
         let busy: ProcessSet = configuration.ids().filter(|q| is_asked(*q)).collect();
         let abort = Missing::Asked(phrase!("abort", "中止"));
@@ -241,7 +243,7 @@ impl Consensus for Novice {
                 (phrase!("proposal", "个提议"), 1, appointed, sent, ProcessSet::default())
             }
             Rule::Appointed | Rule::TwoPhase | Rule::TwoPhaseMajority => {
-                // Whatever is under way to somebody may lead to a decision.
+                // Any in-flight message may lead to a decision.
                 let is_settled = busy.is_empty() && outlook.under_way(APPOINTED, vote).is_empty();
                 let busy = if is_settled { busy } else { appointed };
                 (phrase!("decision", "个决定"), 1, appointed, ProcessSet::default(), busy)
@@ -265,7 +267,7 @@ impl Consensus for Novice {
                 )
             }
         };
-        // To propose a second time is ignored, but for an abort that is still possible.
+        // A second proposal is ignored, except for an abort that is still possible.
         let is_done = |q: &ProcessId| {
             let slot = configuration.slot(*q);
             Self::proposal(slot).is_some() && !slot.process.may_abort(*q)
@@ -276,13 +278,14 @@ impl Consensus for Novice {
         Missing::Answers(Wait { sent, idle, spent, ..Wait::new(p, kind, need.max(1), from) })
     }
 
-    /// What breaks agreement where nobody forgets anything is the idea itself.
+    /// Only these rules guarantee agreement. The others violate it by design, even without lost
+    /// state.
     fn is_sound(configuration: &dyn GlobalState<Self>) -> bool {
         let rules = [Rule::Constant, Rule::Appointed, Rule::All, Rule::VoteOnce, Rule::TwoPhase];
         configuration.ids().all(|p| rules.contains(&configuration.slot(p).process.rule()))
     }
 
-    /// Only a process that never comes back, or a vote that is never taken back, can rule a decision out.
+    /// Only a permanent crash or an irrevocable vote can rule out a decision.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Prospect {
         let may = |may_forget| Outlook::of(configuration, may_forget).may_decide(p);
         match may(false) {

@@ -1,82 +1,86 @@
-//! A process that tries to agree in one of the ways that come to mind first.
+//! A process that runs one of the naive consensus algorithms.
 
 use super::messages::{Input, Memory, Message, Output, Reason, Timer};
 use bivalent_engine::check::{Ballot, Notice, Value};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet};
 
-/// How the processes try to agree.
+/// A naive consensus algorithm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Rule {
-    /// Each decides what it proposed.
+    /// Each process decides its own proposal.
     Own,
-    /// Each decides the same constant.
+    /// Each process decides the same constant.
     Constant,
-    /// Each decides the first value that it hears from another.
+    /// Each process decides the first value that it receives from another.
     First,
-    /// One process decides, and tells the others.
+    /// One process decides and informs the others.
     Appointed,
-    /// Each waits for everybody's value and picks one of them.
+    /// Each process waits for all `n` values and picks one.
     All,
-    /// Each waits for all values but one and picks one of them.
+    /// Each process waits for `n - 1` values and picks one.
     AllButOne,
-    /// Each accepts the first value that it hears; what a majority accepted is decided.
+    /// Each process accepts only the first value that it receives. A value accepted by a majority
+    /// is decided.
     VoteOnce,
-    /// Each accepts every value that it hears; what a majority accepted is decided.
+    /// Each process accepts every value that it receives. A value accepted by a majority is
+    /// decided.
     VoteAgain,
-    /// Two-phase commit: one process asks all to vote, commits if all vote for it, and tells them.
+    /// Two-phase commit: the coordinator collects votes, commits if all vote yes, and announces the
+    /// outcome.
     TwoPhase,
-    /// The same, but a majority of the votes is enough to commit.
+    /// Like `TwoPhase`, but a majority of the votes suffices to commit.
     TwoPhaseMajority,
-    /// Each takes over any other value that it hears, and says so to whom it heard it from; if it hears its own, it decides.
+    /// Each process adopts any other value that it receives and echoes it to the sender. It decides
+    /// when it receives the value that it holds.
     GiveWay,
 }
 
-/// Which of the values heard is picked.
+/// The rule for picking one of several received values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Pick {
-    /// The most frequent, of several such the lowest.
+    /// The most frequent value. Ties go to the lowest.
     Most,
     Lowest,
-    /// The one that all heard agree on, or else the constant.
+    /// The common value if all are equal, otherwise `CONSTANT`.
     Unanimous,
 }
 
-/// What a process is told once for all.
+/// The fixed configuration of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// How the processes try to agree.
     pub rule: Rule,
-    /// Which of the values heard is picked, where the rule waits for several.
+    /// The rule for picking a value, if the strategy waits for several.
     pub pick: Pick,
-    /// What the process proposes when it starts.
+    /// The value that the process proposes at startup, if any.
     pub proposal: Option<Value>,
 }
 
-/// The process that decides where one is appointed.
+/// The deciding process of `Appointed`, and the coordinator of two-phase commit.
 pub const APPOINTED: ProcessId = ProcessId(0);
-/// The value of those who decide without asking; nobody proposes it by himself.
+/// The default decision. No process proposes it on its own.
 pub const CONSTANT: Value = Value(0);
 /// The two outcomes of two-phase commit, which are also its votes.
 pub const ABORT: Value = Value(0);
 pub const COMMIT: Value = Value(1);
-/// No attempt has ballots.
+/// A placeholder: these algorithms have no ballots.
 const NO_BALLOT: Ballot = Ballot { round: 0, leader: APPOINTED };
 
-/// A process that has not read the paper.
+/// A process that runs a naive consensus algorithm.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Novice {
     rules: Rules,
-    /// All that it knows.
+    /// The in-memory copy of the persistent state.
     pub memory: Memory,
 }
 
-/// How many processes are a majority of `n`.
+/// Returns the size of a majority of `n` processes.
 pub fn majority(n: u32) -> u32 {
     n / 2 + 1
 }
 
 impl Rule {
-    /// How many values of `n` the rule waits for, if it waits for several.
+    /// Returns the number of values that a process waits for, or `None` if the strategy does not
+    /// collect values.
     pub fn awaits(self, n: u32) -> Option<u32> {
         match self {
             Rule::All => Some(n),
@@ -85,17 +89,17 @@ impl Rule {
         }
     }
 
-    /// Whether processes accept values.
+    /// True if processes vote for values.
     pub fn votes(self) -> bool {
         matches!(self, Rule::VoteOnce | Rule::VoteAgain) || self.commits()
     }
 
-    /// Whether it is two-phase commit, or what is left of it.
+    /// True for both variants of two-phase commit.
     pub fn commits(self) -> bool {
         matches!(self, Rule::TwoPhase | Rule::TwoPhaseMajority)
     }
 
-    /// How many votes of `n` it takes to decide on a value.
+    /// Returns the number of votes, out of `n`, needed to decide `value`.
     pub fn quorum(self, value: Value, n: u32) -> u32 {
         match self {
             Rule::TwoPhase | Rule::TwoPhaseMajority if value == ABORT => 1,
@@ -120,12 +124,11 @@ impl Pick {
 }
 
 impl Novice {
-    /// A process that was never started.
+    /// Creates a process in its initial state.
     pub fn new(rules: Rules) -> Self {
         Self { rules, memory: Memory::default() }
     }
 
-    /// By which rule it tries.
     pub fn rule(&self) -> Rule {
         self.rules.rule
     }
@@ -146,7 +149,8 @@ impl Novice {
         self.pursue(cx, value, fx);
     }
 
-    /// Decides what this process proposes, or tells those whom the rule concerns.
+    /// Acts on this process's proposal: decides it, or sends it to the processes that the strategy
+    /// requires.
     fn pursue(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
         let message = Message::Value(value);
         match self.rules.rule {
@@ -159,13 +163,14 @@ impl Novice {
                 fx.persist(self.memory.clone());
                 fx.send_all(cx.others(), &Message::Value(held));
             }
-            // The others say what they want when they are asked.
+            // Participants vote only when the coordinator asks.
             Rule::TwoPhase | Rule::TwoPhaseMajority if cx.me != APPOINTED => {}
             _ => fx.send_all(cx.everyone(), &message),
         }
     }
 
-    /// In two-phase commit the coordinator can abort until it has decided, and anybody else until it has voted.
+    /// True if the process can still abort in two-phase commit: the coordinator until it decides, a
+    /// participant until it votes.
     pub fn may_abort(&self, me: ProcessId) -> bool {
         let Memory { accepted, decided, .. } = self.memory;
         self.rules.rule.commits() && decided.is_none() && (me == APPOINTED || accepted.is_none())
@@ -203,8 +208,8 @@ impl Novice {
         self.announce(cx, value, ProcessSet::default(), fx);
     }
 
-    /// Votes in two-phase commit, always the same however often it is asked. Who votes against it knows that all
-    /// will abort.
+    /// Votes in two-phase commit. A repeated request gets the same vote. A participant that votes
+    /// no aborts at once.
     fn vote(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Memory { proposed, accepted, decided, .. } = self.memory;
         let vote = accepted.or(decided).or(proposed).unwrap_or(ABORT);
@@ -262,7 +267,7 @@ impl Novice {
         }
     }
 
-    /// Decides, and tells the others if it decides for them.
+    /// Decides, and broadcasts the decision if this process decides for all.
     fn announce(&mut self, cx: Context, value: Value, voters: ProcessSet, fx: &mut Effects<Self>) {
         self.decide(value, voters, fx);
         if self.leads(cx) {
@@ -270,7 +275,7 @@ impl Novice {
         }
     }
 
-    /// Whether it decides for all.
+    /// True if this process decides for all.
     fn leads(&self, cx: Context) -> bool {
         match self.rules.rule {
             Rule::GiveWay => true,
@@ -278,7 +283,7 @@ impl Novice {
         }
     }
 
-    /// What a decision rests on is written with it, so that a crash leaves both or neither.
+    /// Persists the decision together with its evidence, so that a crash keeps both or neither.
     fn decide(&mut self, value: Value, voters: ProcessSet, fx: &mut Effects<Self>) {
         if let Some(decided) = self.memory.decided {
             return fx.ignored(Reason::Decided(decided));
@@ -288,7 +293,7 @@ impl Novice {
         fx.output(Notice::Decided { value, ballot: NO_BALLOT, voters });
     }
 
-    /// Sends again what was sent: the proposal, the vote, the appointed one's decision.
+    /// Resends the proposal, the vote or the appointed process's decision.
     fn repeat(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let commits = self.rules.rule.commits();
         let Memory { proposed, accepted, decided, .. } = self.memory;

@@ -1,4 +1,4 @@
-//! A run for each attempt that shows what is wrong with it, and a few in which all goes well.
+//! Built-in scenarios: one that shows the flaw of each naive algorithm, and a few that succeed.
 
 use super::Attempts;
 use bivalent_engine::check::Status::{self, Holds, Impossible, Pending, Violated};
@@ -15,7 +15,7 @@ fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
     Attempts.arranged(set, acts, at)
 }
 
-/// How agreement, validity and termination stand; nobody ever changes a decision.
+/// Returns the expected statuses of agreement, validity and termination. Integrity always holds.
 fn expect(lanes: [Status; 3]) -> Vec<(&'static str, Status)> {
     let names = ["agreement", "validity", "termination"];
     names.into_iter().zip(lanes).chain([("integrity", Holds)]).collect()
@@ -252,7 +252,7 @@ fn split() -> Vec<BuiltIn> {
     ]
 }
 
-/// Of three votes the one against comes last.
+/// A run in which the only no vote of three arrives last.
 fn late_vote(rule: &str) -> Scenario {
     scenario(&[("n", "3"), ("rule", rule), ("proposers", "2")], "4:delay.2-1.300", 9)
 }

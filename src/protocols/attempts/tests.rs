@@ -1,4 +1,4 @@
-//! The rules one by one.
+//! Unit tests for each naive consensus strategy.
 
 use super::Attempts;
 use super::messages::{Input, Memory, Message, Reason};
@@ -33,7 +33,7 @@ fn effects(list: &[Effect<Novice>]) -> (Vec<Value>, Vec<Message>, Vec<Reason>) {
     (decided, sent, ignored)
 }
 
-/// What a process decides when it starts and then hears these values from p0, p1, p2.
+/// Starts a process, delivers the (sender, value) pairs in `heard`, and returns its decision.
 fn decides(set: &[(&str, &str)], heard: &[(u32, u32)]) -> Option<Value> {
     let mut process = novice(set);
     let mut fx = Effects::default();

@@ -1,4 +1,4 @@
-//! What the processes send, are asked and tell, and what is on their disks.
+//! The messages, timer and persistent state of Ben-Or's protocol.
 
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::ProcessId;
@@ -7,16 +7,16 @@ use std::collections::BTreeMap;
 /// The two phases of a round.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
-    /// Each reports its value.
+    /// Each process reports its value.
     #[default]
     Reports,
-    /// Each votes for the value that a majority reported, if it saw one.
+    /// Each process votes for the value that a majority reported, if there is one.
     Votes,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stage {
-    /// From 1.
+    /// The round number, from 1.
     pub round: u32,
     pub phase: Phase,
 }
@@ -29,43 +29,45 @@ impl Default for Stage {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// What its sender reports or votes for at this stage; nothing is `?` in the paper.
+    /// The sender's report or vote in this round and phase. `None` is the paper's `?`.
     Says(Stage, Option<Value>),
-    /// I have decided this.
+    /// The sender has decided this value.
     Decided(Value),
-    /// Say again what you said at this stage.
+    /// Requests a retransmission of the receiver's message for this round and phase.
     Repeat(Stage),
-    /// I am in this round already, and reported this in it.
+    /// Reply to `Resend` from a process in a later round: that round, and the value that it
+    /// reported there.
     Ahead(u32, Value),
 }
 
-/// It waits for answers, and asks for them again.
+/// The timer that requests missing messages again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Again;
 
-/// All that a process knows, which is on its disk too.
+/// The state of a process. All of it is persistent.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Memory {
     pub proposed: Option<Value>,
     pub stage: Stage,
-    /// What it reports in this round.
+    /// The value reported in the current round.
     pub value: Option<Value>,
-    /// What was said at this stage and later ones, and what it said itself in this round.
+    /// The messages received for the current and later phases, and the process's own messages in
+    /// this round.
     pub heard: BTreeMap<(Stage, ProcessId), Option<Value>>,
     pub decided: Option<Value>,
 }
 
-/// Nothing can be asked of a process.
+/// The protocol has no inputs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {}
 
-/// Why a stimulus was ignored.
+/// The reason why a message was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// It is past this stage.
+    /// The process has already left this phase.
     Over(Stage),
     Heard(ProcessId),
     Decided(Value),
-    /// It has not come to this stage yet.
+    /// The process has not reached this phase yet.
     NotYet(Stage),
 }

@@ -1,23 +1,26 @@
-//! Consensus by coins: M. Ben-Or, *Another Advantage of Free Choice: Completely Asynchronous Agreement Protocols*, PODC
-//! 1983, the protocol for crashes.
+//! Ben-Or's randomized consensus for crash faults: M. Ben-Or, *Another Advantage of Free Choice:
+//! Completely Asynchronous Agreement Protocols*, PODC 1983.
 //!
-//! Fischer, Lynch and Paterson had just shown that whoever decides which messages are late can keep any deterministic
-//! protocol from deciding. This one is not deterministic. Processes choose 0 or 1, and fewer than half, t of n, may
-//! crash. In each round, all of them go through two phases, and in each wait for n - t of them:
+//! Fischer, Lynch and Paterson showed that an adversarial scheduler can keep any deterministic
+//! protocol from deciding. This protocol avoids that result with coin flips. Processes decide 0 or
+//! 1, and t < n/2 of them may crash. Each round has two phases, and in each phase a process waits
+//! for n - t messages:
 //!
-//! 1. Each reports its value.
-//! 2. Who sees a majority of *all* report the same value votes for it. Two majorities have a process in common, so
-//!    nobody votes for another value in this round.
+//! 1. Each process reports its value.
+//! 2. A process that sees the same value from a majority of *all* processes votes for it.
+//!    Majorities intersect, so no other value gets a vote in this round.
 //!
-//! A value with more than t votes is decided: whoever waits for n - t votes hears one of them, and goes into the next
-//! round with that value. Who hears of no such vote flips a coin. Sooner or later the coins fall alike, whatever the
-//! network does, as long as it does not know how they will fall.
+//! A value with more than t votes is decided: every process that waits for n - t votes then sees
+//! one of them and enters the next round with that value. A process that sees no vote for a value
+//! flips a coin. Eventually the coins agree, provided that the scheduler cannot predict them.
 //!
-//! In the paper a process that has decided takes part in one more round. Here it tells the others its decision, which
-//! they take over. Since links lose messages here, who waits for long asks for what it may have missed, and goes on with
-//! the value of another if that is a whole round.
+//! Differences from the paper: there, a process that has decided takes part in one more round; here
+//! it broadcasts its decision, and the others adopt it. Because links can lose messages, a process
+//! that times out requests a retransmission. If it has missed a whole round, it adopts the value of
+//! a process that is ahead.
 //!
-//! The variants leave out a rule each. `no-coin` is the protocol that the theorem is about.
+//! Each seeded bug omits one rule. `no-coin` is a deterministic protocol, to which the FLP theorem
+//! applies.
 
 pub mod messages;
 pub mod process;

@@ -1,4 +1,4 @@
-//! A process that flips a coin when the others are of no help.
+//! A process of Ben-Or's protocol, and the analysis of whether it can still decide.
 
 use super::messages::{Again, Input, Memory, Message, Phase, Reason, Stage};
 use bivalent_engine::check::{
@@ -12,23 +12,23 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::Language;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How long it waits for answers before it asks again.
+/// The time that a process waits before it requests a retransmission.
 const PATIENCE: Time = Time::millis(400);
 
-/// Its rounds have no leaders.
+/// A placeholder: rounds have no leaders or ballots.
 const NO_BALLOT: Ballot = Ballot { round: 0, leader: ProcessId(0) };
 
-/// A rule that is broken.
+/// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
-    /// It votes for the value that most of those heard reported, though they are no majority of all.
+    /// Votes for the most frequent value received, even without a majority of all processes.
     Plurality,
-    /// It decides as soon as one process votes for a value.
+    /// Decides on a single vote.
     OneIsEnough,
-    /// It flips its coin although somebody votes for a value.
+    /// Flips a coin even after receiving a vote for a value.
     AlwaysFlips,
-    /// It keeps its value where it should flip a coin.
+    /// Keeps its value instead of flipping a coin.
     NoCoin,
 }
 
@@ -42,24 +42,24 @@ pub struct Rules {
 pub struct Member {
     rules: Rules,
     pub memory: Memory,
-    /// Whether its coin is in the air.
+    /// True while the process waits for the result of a coin flip.
     is_flipping: bool,
-    /// Whom it asked last for what it missed.
+    /// The process that was last asked for a retransmission.
     asked: ProcessId,
 }
 
-/// How many of `n` processes may crash: fewer than half.
+/// Returns t, the number of crashes tolerated among `n` processes: fewer than half.
 pub fn tolerated(n: u32) -> u32 {
     n.saturating_sub(1) / 2
 }
 
-/// For how many a process waits.
+/// Returns n - t, the number of messages that a process waits for in each phase.
 pub fn quorum(n: u32) -> u32 {
     n - tolerated(n)
 }
 
 impl Memory {
-    /// What was said at a stage, as far as it was heard.
+    /// Returns the reports or votes received for `stage`, with their senders.
     pub fn at(&self, stage: Stage) -> impl Iterator<Item = (ProcessId, Option<Value>)> {
         self.heard.iter().filter(move |((of, _), _)| *of == stage).map(|((_, p), said)| (*p, *said))
     }
@@ -74,7 +74,7 @@ impl Member {
         Self { rules, memory: Memory::default(), is_flipping: false, asked: ProcessId(0) }
     }
 
-    /// Says something at a stage that it has just come to.
+    /// Enters `stage` and broadcasts this process's report or vote.
     fn say(&mut self, cx: Context, stage: Stage, said: Option<Value>, fx: &mut Effects<Self>) {
         let memory = &mut self.memory;
         memory.stage = stage;
@@ -85,7 +85,7 @@ impl Member {
         self.go_on(cx, fx);
     }
 
-    /// Goes on to the next stage if enough processes were heard.
+    /// Advances to the next phase if a quorum of messages has arrived.
     fn go_on(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Stage { round, phase } = self.memory.stage;
         let said: Vec<Option<Value>> =
@@ -139,7 +139,8 @@ impl Member {
         fx.cancel_timer(Again);
     }
 
-    /// Asks one of those that it has not heard at this stage: each time the next.
+    /// Requests a retransmission from one process whose message for this phase is missing, in
+    /// round-robin order.
     fn ask(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let heard = self.memory.heard_now();
         let next = (1..=cx.processes).map(|more| ProcessId((self.asked.0 + more) % cx.processes));
@@ -166,8 +167,9 @@ impl Member {
         self.go_on(cx, fx);
     }
 
-    /// Says again what was said at a stage. Who is behind by a round or more can go on with a value that is reported
-    /// now: if something was decided since, it is that.
+    /// Resends this process's message for `stage`. A requester that is a round or more behind gets
+    /// the currently reported value instead. That is safe, because it equals any value decided in
+    /// the meantime.
     fn repeat(&self, cx: Context, (to, stage): (ProcessId, Stage), fx: &mut Effects<Self>) {
         let Memory { stage: now, value, heard, .. } = &self.memory;
         match (heard.get(&(stage, cx.me)), value) {
@@ -177,7 +179,7 @@ impl Member {
         }
     }
 
-    /// What leaves the process rests on what is written.
+    /// Persists the state before any message of this step is sent.
     fn write(&self, fx: &mut Effects<Self>) {
         fx.persist_first(self.memory.clone());
     }
@@ -227,7 +229,7 @@ impl Process for Member {
         self.ask(cx, fx);
     }
 
-    /// The coin shows this.
+    /// Handles the result of the coin flip.
     fn chosen(&mut self, cx: Context, side: u32, fx: &mut Effects<Self>) {
         if self.is_flipping {
             self.is_flipping = false;
@@ -258,15 +260,17 @@ fn memory(configuration: &dyn GlobalState<Member>, p: ProcessId) -> &Memory {
     configuration.slot(p).known(|process| &process.memory)
 }
 
-/// Whose words of a stage are under way to `p`.
+/// Returns the senders of the in-flight messages to `p` for `stage`.
 fn coming(configuration: &dyn GlobalState<Member>, p: ProcessId, stage: Stage) -> ProcessSet {
     under_way(configuration, p, |it| matches!(it, Message::Says(of, _) if *of == stage))
 }
 
-/// Whether `p` can decide where too few are left to go on by themselves. It goes from stage to stage as long as words of
-/// those that are gone help it to, and decides if enough can vote for one value. What was said once stays so, and of a
-/// round that is over for them the others only tell where they are now. Those who are `forgetful` begin anew, and may say
-/// anything.
+/// True if `p` can still decide although the survivors alone are too few for a quorum.
+///
+/// Follows `p` from phase to phase as long as messages of crashed processes complete its quorums,
+/// and succeeds if one value can get enough votes. Sent messages are fixed, and a process that has
+/// left a round answers only with its current round. The `forgetful` processes restart with wiped
+/// disks and may send any value.
 fn may_decide(
     configuration: &dyn GlobalState<Member>,
     p: ProcessId,
@@ -293,13 +297,14 @@ fn may_decide(
             _ => None,
         });
         let known = left.iter().filter_map(|q| {
-            // Before it begins anew it can tell what it said.
+            // A process can resend its old message before it loses its disk.
             let said = self::memory(configuration, q).heard.get(&(stage, q))?;
             Some((q, *said))
         });
         own.at(stage).chain(coming).chain(known).collect()
     };
-    // It asks those that it has not heard, and who has decided says so.
+    // `p` polls the processes that it has not heard from, and those that have decided reply with
+    // the decision.
     let knows = |q: &ProcessId| *q != p && memory(*q).decided.is_some();
     let informed: ProcessSet = left.iter().filter(knows).collect();
     let ahead = messages().filter_map(|it| match *it.message {
@@ -316,7 +321,8 @@ fn may_decide(
                 return true;
             }
             let reports = Stage { phase: Phase::Reports, ..stage };
-            // Who votes has heard enough reports, and of a round that is over for them the others repeat only their own.
+            // A vote needs a quorum of reports, and after leaving a phase the others resend only
+            // their own report.
             let reporters = left.iter().filter(|q| {
                 memory(*q).stage <= reports || memory(*q).heard.contains_key(&(reports, *q))
             });
@@ -353,14 +359,14 @@ fn may_decide(
     })
 }
 
-/// What can be reported at all: what was proposed, and what coins show.
+/// Returns the values that can be reported: the proposals and both sides of the coin.
 fn values(configuration: &dyn GlobalState<Member>) -> BTreeSet<Value> {
     let proposals = configuration.ids().map(|p| configuration.slot(p).process.rules.proposal);
     proposals.chain([Value(0), Value(1)]).collect()
 }
 
-/// Whether a majority can have reported a value, so that it may be voted for. In the first round everybody reports what
-/// it proposes, also if it begins anew.
+/// True if a majority can have reported `value`, so that it can get votes. In the first round,
+/// every process reports its proposal, even after losing its disk.
 fn may_be_voted_for(
     configuration: &dyn GlobalState<Member>,
     value: Value,
@@ -386,8 +392,9 @@ fn may_be_voted_for(
         || 2 * configuration.ids().filter(may_report).count() as u32 > configuration.processes()
 }
 
-/// Whether `p` can decide if these begin anew, or all of them but itself, or hear from one that can. Who has decided says
-/// so only if it is asked.
+/// True if `p`, or a process that would then inform it, can decide when the `forgetful` processes
+/// lose their disks (the deciding process may keep its own). A process that has already decided
+/// replies only when asked.
 fn may_any_decide(
     configuration: &dyn GlobalState<Member>,
     p: ProcessId,
@@ -437,14 +444,14 @@ impl Consensus for Member {
         let heard = memory(configuration, p).heard_now();
         let need = quorum(configuration.processes()).saturating_sub(heard.len()).max(1);
         let sent = coming(configuration, p, *stage).without(heard);
-        // It asks those that it has not heard, one after the other.
+        // It polls the processes that it has not heard from, in turn.
         let asked = configuration.left().without(heard);
         let knows = |q: &ProcessId| memory(configuration, *q).decided.is_some();
         let informed: ProcessSet = asked.iter().filter(knows).collect();
         let from = asked.or(sent);
         let is_behind = |q| memory(configuration, q).stage.round > stage.round;
         let kind = match stage.phase {
-            // They tell it where they are.
+            // They reply with `CatchUp`.
             _ if asked.without(sent).iter().any(is_behind) => phrase!("message", "条消息"),
             Phase::Reports => phrase!("report", "个报告"),
             Phase::Votes => phrase!("vote", "张票"),
@@ -460,14 +467,15 @@ impl Consensus for Member {
         quorum(configuration.processes())
     }
 
-    /// With enough processes left, coins can fall alike. With fewer, words that are under way may still do.
+    /// With a quorum of survivors, the coins can agree. With fewer, in-flight messages may still
+    /// suffice.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Prospect {
         let left = configuration.left();
         let is_enough = left.len() >= quorum(configuration.processes());
         if is_enough || may_any_decide(configuration, p, ProcessSet::default()) {
             return Prospect::Open;
         }
-        // Who begins anew may hear words that it had no use for.
+        // A process that loses its disk may use messages that it would otherwise ignore as stale.
         match may_any_decide(configuration, p, left) {
             true => Prospect::IfForgotten,
             false => Prospect::Closed,

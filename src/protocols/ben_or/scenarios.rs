@@ -1,4 +1,5 @@
-//! Coins that fall alike in the end, and what happens where a rule is left out.
+//! Built-in scenarios for Ben-Or: runs in which the coins eventually agree, and one run per seeded
+//! bug.
 
 use super::BenOr;
 use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
@@ -13,7 +14,8 @@ fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
     BenOr.arranged(set, acts, at)
 }
 
-/// p0 and p2 always hear each other last: then nobody ever sees two reports alike, unless coins make them so.
+/// A run in which p0 and p2 always hear from each other last, so that no process sees two equal
+/// reports unless coin flips produce them.
 fn slow_link(bug: &str, at: u32) -> Scenario {
     let acts = "1:delay.0-2.60;delay.2-1.60;slow.0-2.60;slow.2-0.60";
     scenario(&[("n", "3"), ("bug", bug)], acts, at)

@@ -1,10 +1,10 @@
-//! What coins are good for.
+//! Termination tests for Ben-Or's protocol.
 
 use super::BenOr;
 use bivalent_engine::check::Status;
 use bivalent_engine::run::{Machine, Protocol};
 
-/// Runs until everybody has decided; in which round somebody did so first.
+/// Runs until all processes have decided, and returns the round of the first decision.
 fn first_round(seed: u32, set: &[(&str, &str)]) -> u32 {
     let seed = seed.to_string();
     let scenario = BenOr.arranged(&[&[("seed", seed.as_str())], set].concat(), "", 0);
@@ -24,7 +24,8 @@ fn first_round(seed: u32, set: &[(&str, &str)]) -> u32 {
     first.expect("somebody decides")
 }
 
-/// 2.35 rounds and 3.75 were measured elsewhere, where who waits may not even have heard itself.
+/// Independent measurements found 2.35 and 3.75 rounds, in a model where a quorum need not include
+/// the process itself.
 #[test]
 fn a_decision_takes_as_many_rounds_as_others_measured() {
     for (n, hundredths) in [("3", 210..260), ("5", 300..390)] {

@@ -1,10 +1,11 @@
-//! What the processes send, are asked and tell, and what is on their disks.
+//! The messages, timers, inputs and persistent state of Chandra-Toueg consensus.
 
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use std::collections::BTreeMap;
 
-/// What a process would decide, and in which round it took that over from a coordinator: 0 if from nobody.
+/// A process's estimate of the decision. Its timestamp is the round in which it was adopted from a
+/// coordinator, or 0 for the initial value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Estimate {
     pub since: u32,
@@ -13,70 +14,70 @@ pub struct Estimate {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// To the coordinator of this round: my estimate is this.
+    /// Phase 1: the sender's estimate, sent to the coordinator of this round.
     Estimate(u32, Estimate),
-    /// From it: take this over.
+    /// Phase 2: the coordinator's proposal for this round.
     Proposal(u32, Value),
-    /// To it: I have.
+    /// Phase 3: the sender adopted the proposal of this round.
     Ack(u32),
-    /// To it: I have not, for I suspect you.
+    /// Phase 3: the sender suspects the coordinator of this round.
     Nack(u32),
-    /// This is decided.
+    /// Phase 4: the decided value.
     Decide(Value),
-    /// I am here, in this round.
+    /// A heartbeat with the sender's current round.
     Here(u32),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Say again what nobody answered, and that it is here.
+    /// Retransmits unanswered messages and sends heartbeats.
     Again,
-    /// Nothing was heard of the coordinator for so long.
+    /// The failure detector's timeout for the coordinator.
     Silence,
 }
 
-/// What a process does in its round.
+/// The progress of a process within its current round.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Task {
-    /// It waits for the coordinator's proposal.
+    /// Waiting for the coordinator's proposal.
     #[default]
     Waits,
-    /// It is the coordinator, and waits for estimates.
+    /// The coordinator is waiting for estimates.
     Collects,
-    /// It is the coordinator, has proposed its estimate, and waits for answers.
+    /// The coordinator has proposed its estimate and is waiting for replies.
     Asks { acks: ProcessSet, nacks: ProcessSet },
 }
 
-/// What a process knows, which is on its disk too.
+/// The persistent state of a process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Memory {
     pub proposed: Option<Value>,
     pub estimate: Option<Estimate>,
-    /// From 1.
+    /// The current round, from 1.
     pub round: u32,
     pub task: Task,
-    /// The estimates that it was sent for this round and later ones.
+    /// The estimates received for the current and later rounds, by (round, sender).
     pub estimates: BTreeMap<(u32, ProcessId), Estimate>,
-    /// The proposals of rounds that it has not come to.
+    /// The proposals received for future rounds.
     pub proposals: BTreeMap<u32, Value>,
     pub decided: Option<Value>,
 }
 
-/// What can be asked of a process.
+/// A request from the user to a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
-    /// To take this process to have crashed.
+    /// Suspects this process of having crashed.
     Suspect(ProcessId),
 }
 
-/// Why a stimulus was ignored.
+/// The reason why a message or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// This round is over for it.
+    /// The process has already left this round.
     Over(u32),
     Decided(Value),
-    /// It has heard this already, or from enough others.
+    /// The message is a duplicate, or a majority has already replied.
     NotNeeded,
-    /// It suspects this process already, or is asked to suspect itself.
+    /// The target is already suspected, or is the process itself.
     CannotSuspect(ProcessId),
 }

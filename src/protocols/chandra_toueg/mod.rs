@@ -1,25 +1,27 @@
-//! Consensus with a failure detector that may be wrong: T. Chandra, S. Toueg, *Unreliable Failure Detectors for Reliable
-//! Distributed Systems*, JACM 43(2), 1996, the algorithm for ◇S.
+//! Chandra-Toueg consensus with the unreliable failure detector ◇S: T. Chandra, S. Toueg,
+//! *Unreliable Failure Detectors for Reliable Distributed Systems*, JACM 43(2), 1996.
 //!
-//! Nobody can tell a crashed process from a slow one, but one can guess. Each round has a coordinator, and the processes
-//! take turns at it:
+//! A crashed process is indistinguishable from a slow one, so a failure detector can only guess.
+//! The coordinator rotates from round to round, and a round has four phases:
 //!
-//! 1. All tell it their estimate, and in which round they took it over.
-//! 2. It waits for a majority, and proposes the estimate of the latest round.
-//! 3. Each takes the proposal over and says so, or says that it does not, because it suspects the coordinator. Then it
-//!    goes on to the next round.
-//! 4. The coordinator waits for a majority of answers. If none of them is a refusal, it decides and tells everybody, and
-//!    whoever hears a decision passes it on.
+//! 1. Each process sends the coordinator its estimate and a timestamp: the round in which it
+//!    adopted the estimate.
+//! 2. The coordinator waits for a majority and proposes the estimate with the highest timestamp.
+//! 3. Each process adopts the proposal and sends an ack, or suspects the coordinator and sends a
+//!    nack. It then enters the next round.
+//! 4. The coordinator waits for a majority of replies. If none is a nack, it decides and broadcasts
+//!    the decision, which every receiver relays.
 //!
-//! What a majority has taken over is the latest estimate in every majority, so wrong suspicions cost rounds and never
-//! agreement. Fewer than half of the processes may crash. Once some process is not suspected any more, its round
-//! succeeds.
+//! A value adopted by a majority has the highest timestamp in every majority, so false suspicions
+//! cost rounds but never violate agreement. Fewer than half of the processes may crash. Once some
+//! correct process is no longer suspected, its round succeeds.
 //!
-//! The detector: a coordinator that is silent for long is suspected. When it is heard after all, that was a mistake, and
-//! the process waits longer from then on. Where delays have a bound, that makes an end of the mistakes.
+//! The failure detector suspects a coordinator after a timeout. A message from a suspected process
+//! reveals a false suspicion and increases the timeout. If delays are bounded, false suspicions
+//! eventually stop.
 //!
-//! The paper has links that lose nothing. Here what nobody answers is said again, and who has missed a round goes on in
-//! that of the others.
+//! The paper assumes reliable links. Here unanswered messages are retransmitted, and a process that
+//! has missed a round skips ahead to the round of the others.
 
 pub mod messages;
 pub mod process;
@@ -172,7 +174,7 @@ fn estimate(memory: &Memory) -> Entry {
     Entry::new(phrase!("estimate", "估计值"), or_dash(value)).marked(value)
 }
 
-/// What a coordinator gathers.
+/// Returns the coordinator's progress towards a majority of estimates or acks.
 fn gathering(memory: &Memory, n: u32, language: Language) -> Option<Gathering> {
     let (title, have, mark) = match memory.task {
         _ if memory.decided.is_some() => return None,

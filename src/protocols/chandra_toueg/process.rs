@@ -1,4 +1,5 @@
-//! A process that follows the coordinator of each round, or suspects it.
+//! A process of Chandra-Toueg consensus with its failure detector, and the analysis of whether it
+//! can still decide.
 
 use super::messages::{Estimate, Input, Memory, Message, Reason, Task, Timer};
 use bivalent_engine::check::{
@@ -11,18 +12,18 @@ use bivalent_engine::sim::{
 use bivalent_wire::phrase;
 use bivalent_wire::words::Language;
 
-/// How often it says again what nobody answered.
+/// The interval between retransmissions of unanswered messages.
 const AGAIN: Time = Time::millis(200);
 
-/// A rule that is broken.
+/// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
     /// A coordinator proposes the oldest estimate, not the newest.
     OldestEstimate,
-    /// A coordinator decides although somebody did not take over its proposal.
+    /// A coordinator decides despite a nack.
     IgnoresNacks,
-    /// Who takes over a proposal does not note in which round.
+    /// A process adopts a proposal without updating its timestamp.
     NoStamp,
 }
 
@@ -30,7 +31,7 @@ pub enum Bug {
 pub struct Rules {
     pub bug: Bug,
     pub proposal: Value,
-    /// After how many milliseconds of silence it suspects a coordinator at first.
+    /// The initial timeout for suspecting a coordinator, in milliseconds.
     pub patience: u32,
 }
 
@@ -38,9 +39,9 @@ pub struct Rules {
 pub struct Member {
     pub rules: Rules,
     pub memory: Memory,
-    /// Whom it takes to have crashed.
+    /// The processes suspected of having crashed.
     pub suspects: ProcessSet,
-    /// How often it was wrong about that. It waits longer each time.
+    /// The number of false suspicions so far. Each one increases the timeout.
     pub mistakes: u32,
 }
 
@@ -48,13 +49,13 @@ pub fn majority(n: u32) -> u32 {
     n / 2 + 1
 }
 
-/// The coordinator of a round.
+/// Returns the coordinator of a round.
 pub fn coordinator(round: u32, n: u32) -> ProcessId {
     ProcessId(round.saturating_sub(1) % n)
 }
 
 impl Memory {
-    /// Whose estimates it has for its round.
+    /// Returns the senders of the estimates received for the current round.
     pub fn collected(&self) -> ProcessSet {
         self.estimates.keys().filter(|(round, _)| *round == self.round).map(|(_, p)| *p).collect()
     }
@@ -96,13 +97,14 @@ impl Member {
         }
     }
 
-    /// Begins to wait for a sign of life of the coordinator.
+    /// Restarts the failure detector's timeout for the coordinator.
     fn watch(&self, fx: &mut Effects<Self>) {
         let patience = Time::millis(u64::from(self.rules.patience) * u64::from(self.mistakes + 1));
         fx.set_timer(Timer::Silence, patience, patience);
     }
 
-    /// As coordinator: proposes the newest estimate once a majority has told theirs.
+    /// Phase 2, at the coordinator: proposes the newest estimate once a majority of estimates has
+    /// arrived.
     fn collect(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let round = self.memory.round;
         if self.memory.task != Task::Collects
@@ -136,14 +138,15 @@ impl Member {
         self.enter(cx, round + 1, fx);
     }
 
-    /// Does not wait any longer for a coordinator that it suspects.
+    /// Sends a nack to the suspected coordinator and enters the next round.
     fn give_up(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let round = self.memory.round;
         fx.send(coordinator(round, cx.processes), Message::Nack(round));
         self.enter(cx, round + 1, fx);
     }
 
-    /// As coordinator: decides once a majority has answered, if all of them have taken over its proposal.
+    /// Phase 4, at the coordinator: once a majority has replied, decides if all replies are acks,
+    /// and otherwise enters the next round.
     fn count(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Task::Asks { acks, nacks } = self.memory.task else { return };
         if acks.or(nacks).len() < majority(cx.processes) {
@@ -156,7 +159,8 @@ impl Member {
         }
     }
 
-    /// Decides, and tells everybody: a coordinator may crash before it has.
+    /// Decides and relays the decision to all, because the coordinator may crash partway through
+    /// its broadcast.
     fn decide(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
         self.adopt(value);
         self.memory.decided = Some(value);
@@ -174,7 +178,7 @@ impl Member {
         }
     }
 
-    /// Whoever is heard has not crashed.
+    /// Stops suspecting `p` after receiving a message from it.
     fn trust(&mut self, cx: Context, p: ProcessId, fx: &mut Effects<Self>) {
         if self.suspects.contains(p) {
             self.suspects = self.suspects.without(ProcessSet::from_iter([p]));
@@ -195,7 +199,7 @@ impl Member {
     ) {
         let Memory { round: now, task, .. } = self.memory;
         if round < now {
-            // It may have missed the proposal: it can follow.
+            // The sender may have missed the proposal. The heartbeat lets it catch up.
             return fx.send(from, Message::Here(now));
         }
         let is_late = round == now && task != Task::Collects;
@@ -222,7 +226,8 @@ impl Member {
             self.memory.proposals.remove(&round);
             self.take_over(cx, value, fx);
         } else if is_known && self.memory.task == Task::Collects {
-            // Nobody answers it any more, and it is waited for: it goes on where the others are.
+            // A retransmitted proposal means that the others have moved on and are waiting for this
+            // process, so it skips to their round.
             self.enter(cx, round, fx);
         }
     }
@@ -258,7 +263,7 @@ impl Member {
             Message::Ack(round) => self.on_answer(cx, (from, round, true), fx),
             Message::Nack(round) => self.on_answer(cx, (from, round, false), fx),
             Message::Decide(value) => self.decide(cx, value, fx),
-            // Whoever is behind has missed what was said, and goes on where the others are.
+            // This process has missed messages, so it skips to the sender's round.
             Message::Here(round) if round > self.memory.round => self.enter(cx, round, fx),
             Message::Here(_) => {}
         }
@@ -277,7 +282,7 @@ impl Member {
         fx.set_timer(Timer::Again, AGAIN, AGAIN);
     }
 
-    /// What leaves the process rests on what is written.
+    /// Persists the state before any message of this step is sent.
     fn write(&self, fx: &mut Effects<Self>) {
         fx.persist_first(self.memory.clone());
     }
@@ -305,7 +310,7 @@ impl Process for Member {
             (Some(value), Message::Decide(_) | Message::Ack(_) | Message::Nack(_)) => {
                 fx.ignored(Reason::Decided(value));
             }
-            // Whoever still asks has not heard of it.
+            // The sender has not learned the decision yet.
             (Some(value), _) => fx.send(from, Message::Decide(value)),
             (None, _) => {
                 self.trust(cx, from, fx);
@@ -362,7 +367,7 @@ fn memory(configuration: &dyn GlobalState<Member>, p: ProcessId) -> &Memory {
     configuration.slot(p).known(|process| &process.memory)
 }
 
-/// Whether `q` can still take part in a round: it has not left it, or `forgets` that it has.
+/// True if `q` can still take part in `round`: it has not left the round, or its disk is `wiped`.
 fn reaches(
     configuration: &dyn GlobalState<Member>,
     q: ProcessId,
@@ -372,8 +377,8 @@ fn reaches(
     memory(configuration, q).round <= round || forgets.contains(q)
 }
 
-/// Those that are left and can still agree to the proposal of a round. Who has left it does so only if it took the
-/// proposal over.
+/// Returns the survivors that can still ack the proposal of `round`. A process that has left the
+/// round acks only if it adopted the proposal.
 fn agreeable(
     configuration: &dyn GlobalState<Member>,
     round: u32,
@@ -384,8 +389,9 @@ fn agreeable(
     configuration.left().iter().filter(is_able).collect()
 }
 
-/// Whether `p` can decide where too few are left to answer another proposal, if these processes lose their disks: it
-/// knows the outcome or is about to hear it, or enough have agreed to its present proposal or still can.
+/// True if `p` can decide although too few processes survive to answer a new proposal, assuming
+/// that the `wiped` processes lose their disks. Either the decision is known or in flight to `p`,
+/// or a majority has acked its current proposal or still can.
 fn may_decide(configuration: &dyn GlobalState<Member>, p: ProcessId, forgets: ProcessSet) -> bool {
     let Memory { decided, task, round, .. } = *memory(configuration, p);
     let is_told = || !under_way(configuration, p, |it| Member::outcome(it).is_some()).is_empty();
@@ -411,8 +417,9 @@ fn may_decide(configuration: &dyn GlobalState<Member>, p: ProcessId, forgets: Pr
     (nacks.is_empty() || ignores_nacks) && all.len() >= majority(configuration.processes())
 }
 
-/// Whether enough answers are under way to `p` for a proposal that it has yet to make: nacks of those that suspected it,
-/// where these count as well, or whatever it was answered before, if it `forgets` and begins anew.
+/// True if enough replies are in flight to `p` for a proposal that it has yet to make. These are
+/// nacks, if a seeded bug counts them, or acks to an earlier proposal, if `p` is `wiped` and starts
+/// over.
 fn has_answers_to_come(
     configuration: &dyn GlobalState<Member>,
     p: ProcessId,
@@ -476,7 +483,7 @@ impl Consensus for Member {
         let others = configuration.left().without(ProcessSet::from_iter([p]));
         let can_begin = configuration.left().len() >= majority(n);
         let round_of = |q| self::memory(configuration, q).round;
-        // It goes on asking, and who has decided says so.
+        // It keeps retransmitting, and processes that have decided reply with the decision.
         let knows = |q: &ProcessId| self::memory(configuration, *q).decided.is_some();
         let informed: ProcessSet = others.iter().filter(knows).collect();
         let nobody = ProcessSet::default();
@@ -494,13 +501,13 @@ impl Consensus for Member {
                 let from = ProcessSet::from_iter([coordinator]);
                 let is_due = others.contains(coordinator);
                 let kind = match sent.is_empty() && round_of(coordinator) > round {
-                    // It says that it is in a later round.
+                    // The coordinator will reply with a heartbeat from its later round.
                     true => phrase!("message", "条消息"),
                     false => phrase!("proposal", "个提议"),
                 };
                 return match is_due || !sent.is_empty() {
                     true => Missing::Answers(Wait { sent, ..Wait::new(p, kind, 1, from) }),
-                    // It suspects who is gone, and goes on to the next round.
+                    // It will suspect the crashed coordinator and enter the next round.
                     false => Missing::Retry,
                 };
             }
@@ -523,7 +530,7 @@ impl Consensus for Member {
         let from = others.or(sent).without(have);
         let is_past = |q: ProcessId| round_of(q) > round && !sent.contains(q);
         let kind = match memory.task {
-            // Who is in a later round sends no estimate for this one.
+            // A process in a later round sends no estimate for this one.
             Task::Collects if from.iter().any(is_past) => phrase!("message", "条消息"),
             _ => kind,
         };
@@ -537,7 +544,8 @@ impl Consensus for Member {
         true
     }
 
-    /// With a majority left, a later round can succeed. Without one, answers that are there or under way may do.
+    /// With a surviving majority, a later round can succeed. Without one, replies already received
+    /// or in flight may suffice.
     fn prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> Prospect {
         let (left, need) = (configuration.left(), majority(configuration.processes()));
         let may_decide = |forgets| left.iter().any(|q| self::may_decide(configuration, q, forgets));

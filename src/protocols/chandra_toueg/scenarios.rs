@@ -1,4 +1,4 @@
-//! Suspicions that are right, wrong and provoked, and what happens where a rule is left out.
+//! Built-in scenarios for Chandra-Toueg: correct and false suspicions, and one run per seeded bug.
 
 use super::ChandraToueg;
 use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};

@@ -1,11 +1,12 @@
-//! What wrong suspicions may cost, and what they may not.
+//! Tests that false suspicions cost rounds but never prevent a decision.
 
 use super::ChandraToueg;
 use bivalent_engine::check::Status;
 use bivalent_engine::run::{Machine, Protocol};
 use bivalent_engine::sim::ProcessId;
 
-/// How the promises stand at the end of a run, and in which round the first coordinator decided.
+/// Runs a scenario. Returns the final status of each property and the final round of p0, the first
+/// coordinator.
 fn end(seed: u32, set: &[(&str, &str)]) -> (Vec<(&'static str, Status)>, u32) {
     let seed = seed.to_string();
     let scenario = ChandraToueg.arranged(&[&[("seed", seed.as_str())], set].concat(), "", 0);

@@ -1,8 +1,8 @@
-//! What the processes send, are asked and tell, and what is on their disks.
+//! The messages, inputs, outputs and log records of two-phase commit.
 
 use bivalent_engine::check::Value;
 
-/// How a transaction ends, everywhere.
+/// The outcome of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Outcome {
     Abort,
@@ -12,7 +12,7 @@ pub enum Outcome {
 impl Outcome {
     pub const ALL: [Self; 2] = [Self::Abort, Self::Commit];
 
-    /// As a value of consensus: 1 is a commit.
+    /// Converts the outcome to a consensus value: 0 for abort, 1 for commit.
     pub fn value(self) -> Value {
         Value(self as u32)
     }
@@ -25,72 +25,73 @@ pub enum Message {
     Yes,
     No,
     Outcome(Outcome),
-    /// A commit is on the sender's disk.
+    /// The sender has logged the commit.
     Acknowledgement,
-    /// What was decided?
+    /// Asks for the outcome (cooperative termination protocol).
     Ask,
 }
 
-/// It has waited long enough.
+/// The timer for all waits: for a prepare request, votes, the outcome or acknowledgements.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timeout;
 
-/// How far a process is.
+/// The state of the transaction at one process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stage {
-    /// It can still abort without asking anybody.
+    /// The process can still abort unilaterally.
     #[default]
     Working,
-    /// It has voted yes, and may neither commit nor abort by itself.
+    /// The process has voted yes and is uncertain: it may neither commit nor abort on its own.
     Prepared,
     Ended(Outcome),
 }
 
-/// The last record of a log.
+/// The last record in a process's log, which is its persistent state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Record {
     pub stage: Stage,
-    /// Whether a person decided, and not the vote.
+    /// True if an operator forced the outcome (a heuristic decision).
     pub is_by_hand: bool,
 }
 
-/// An operator tells a process how to end.
+/// An operator's order to commit or abort.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct End(pub Outcome);
 
-/// Why a process aborts without having been told to by the coordinator.
+/// The reason for a unilateral abort.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Cause {
     VotedNo,
     Timeout,
-    /// It came back from a crash and found no vote or decision on its disk.
+    /// The process recovered from a crash and found no vote or decision in its log.
     EmptyLog,
     /// Another process asked for the outcome before this one had voted.
     Asked,
     Operator,
 }
 
-/// What a process tells the world.
+/// An output of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Notice {
     VotedYes,
     Aborts(Cause),
     Decided(Record),
-    /// The outcome is another one than an operator chose here.
+    /// The announced outcome differs from this process's own, for example after a heuristic
+    /// decision.
     Contradicted(Outcome),
 }
 
-/// Why a stimulus was ignored.
+/// The reason why a message, timeout or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     Decided(Outcome),
     Counted,
-    /// It has voted yes, and does not know the outcome either.
+    /// The process has voted yes and does not know the outcome either.
     Uncertain,
-    /// The coordinator still collects votes.
+    /// The coordinator is still collecting votes.
     Collecting,
-    /// Its outcome was chosen by an operator, which binds nobody else.
+    /// The process's outcome is an operator's heuristic decision, which does not bind the others.
     ByHand,
-    /// Nobody commits who has not voted.
+    /// A process cannot commit before it has voted.
     NotPrepared,
 }

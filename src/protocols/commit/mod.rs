@@ -1,19 +1,23 @@
-//! Two-phase commit: J. Gray, *Notes on Data Base Operating Systems*, 1978, section 5.8.3.3, and P. A. Bernstein,
-//! V. Hadzilacos, N. Goodman, *Concurrency Control and Recovery in Database Systems*, 1987, chapter 7.
+//! Two-phase commit: J. Gray, *Notes on Data Base Operating Systems*, 1978, section 5.8.3.3, and P.
+//! A. Bernstein, V. Hadzilacos, N. Goodman, *Concurrency Control and Recovery in Database Systems*,
+//! 1987, chapter 7.
 //!
-//! A transaction has changed something at several processes, and takes effect at all of them or at none.
+//! A transaction spans several processes and must take effect at all of them or at none.
 //!
-//! 1. The coordinator asks all to prepare. Who can commit its part writes that to its log and votes yes. Who cannot
-//!    votes no, and aborts.
-//! 2. If all voted yes, the coordinator writes a commit to its log and tells all. If one voted no, or a vote does not
-//!    come in time, it aborts.
+//! 1. The coordinator asks all participants to prepare. A participant that can commit logs that and
+//!    votes yes. One that cannot votes no and aborts.
+//! 2. If all voted yes, the coordinator logs a commit and announces it. If one voted no, or a vote
+//!    times out, it aborts.
 //!
-//! Who has not voted yes can abort at any time. Who has, is *uncertain* until it hears the outcome. It asks all others (the
-//! cooperative termination protocol, section 7.4): whoever knows it says it, and whoever has not voted aborts. If all
-//! whom it reaches are uncertain too, it is blocked until the coordinator is back, or until an operator decides by hand.
+//! A participant can abort at any time before it votes yes. After that it is *uncertain* until it
+//! learns the outcome. On a timeout it asks all others (the cooperative termination protocol,
+//! section 7.4): a process that knows the outcome replies with it, and one that has not voted
+//! aborts. If all reachable processes are uncertain too, the participant is blocked until the
+//! coordinator recovers or an operator makes a heuristic decision.
 //!
-//! A coordinator that finds no decision in its log has aborted (*presumed abort*: C. Mohan, B. Lindsay, R. Obermarck,
-//! *Transaction Management in the R\* Distributed Database Management System*, 1986). So an abort needs no acknowledgement.
+//! A coordinator that finds no decision in its log has aborted (*presumed abort*: C. Mohan, B.
+//! Lindsay, R. Obermarck, *Transaction Management in the R\* Distributed Database Management
+//! System*, 1986), so an abort needs no acknowledgement.
 
 pub mod messages;
 pub mod process;
@@ -185,7 +189,7 @@ impl Words for TwoPhaseCommit {
     fn portrait(&self, member: &Member, disk: &Record, n: u32, language: Language) -> Portrait {
         // Only the coordinator counts votes, its own first.
         let is_coordinator = !member.votes.is_empty();
-        // Who crashed in the middle of a step may have more on its disk than in its memory.
+        // After a crash in the middle of a step, the disk may be ahead of the volatile state.
         let record = if disk.stage > member.record.stage { disk } else { &member.record };
         let is_collecting = is_coordinator && record.stage == Stage::Working;
         let now = match is_collecting {

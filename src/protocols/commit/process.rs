@@ -1,25 +1,25 @@
-//! The coordinator and the participants.
+//! The coordinator and the participants of two-phase commit.
 
 use super::messages::{Cause, End, Message, Notice, Outcome, Reason, Record, Stage, Timeout};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 
-/// How long a process waits before it gives up, or asks again.
+/// The time that a process waits before it aborts or retransmits.
 pub const PATIENCE: Time = Time::millis(400);
 
-/// The process that asks for votes and decides. It has a vote too.
+/// The process that collects the votes and decides. It also has a vote.
 pub const COORDINATOR: ProcessId = ProcessId(0);
 
-/// A rule that is broken.
+/// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
-    /// A vote is sent and not written.
+    /// A participant votes yes without logging the vote.
     UnloggedVote,
-    /// Who has voted yes aborts if the outcome does not come.
+    /// An uncertain participant aborts on a timeout.
     Impatient,
-    /// The coordinator takes a missing vote for a yes.
+    /// The coordinator counts a missing vote as a yes.
     SilenceIsYes,
-    /// A commit is written only once all have acknowledged it.
+    /// The coordinator logs a commit only after all have acknowledged it.
     LateLog,
 }
 
@@ -27,7 +27,7 @@ pub enum Bug {
 pub struct Rules {
     pub bug: Bug,
     pub processes: u32,
-    /// Whether the process can commit its part, and so votes yes.
+    /// True if the process can commit its part, and therefore votes yes.
     pub can_commit: bool,
 }
 
@@ -35,9 +35,9 @@ pub struct Rules {
 pub struct Member {
     pub rules: Rules,
     pub record: Record,
-    /// Who voted yes, as far as the coordinator knows.
+    /// The yes votes that the coordinator has received.
     pub votes: ProcessSet,
-    /// Who acknowledged the commit.
+    /// The participants that have acknowledged the commit.
     pub acknowledged: ProcessSet,
 }
 
@@ -51,7 +51,7 @@ impl Member {
         fx.set_timer(Timeout, PATIENCE, PATIENCE);
     }
 
-    /// Writes the outcome, then tells it.
+    /// Logs the outcome, then outputs it.
     fn end(&mut self, outcome: Outcome, fx: &mut Effects<Self>) {
         self.record.stage = Stage::Ended(outcome);
         fx.persist(self.record);
@@ -59,7 +59,7 @@ impl Member {
         fx.cancel_timer(Timeout);
     }
 
-    /// Aborts for a reason of its own. The coordinator does so for all.
+    /// Aborts unilaterally. The coordinator's abort applies to all.
     fn abort(&mut self, cx: Context, cause: Cause, fx: &mut Effects<Self>) {
         fx.output(Notice::Aborts(cause));
         match cx.me == COORDINATOR {
@@ -68,7 +68,8 @@ impl Member {
         }
     }
 
-    /// The coordinator decides. Who never hears of an abort asks; a commit is sent until all have acknowledged it.
+    /// Decides as the coordinator. A commit is resent until all have acknowledged it. An abort is
+    /// not: a participant that misses it asks.
     fn conclude(&mut self, cx: Context, outcome: Outcome, fx: &mut Effects<Self>) {
         match outcome == Outcome::Commit && self.rules.bug == Bug::LateLog && cx.processes > 1 {
             true => self.record.stage = Stage::Ended(outcome),
@@ -146,7 +147,7 @@ impl Member {
         }
     }
 
-    /// Another process does not know the outcome.
+    /// Handles a request from an uncertain process (cooperative termination protocol).
     fn on_ask(&mut self, cx: Context, from: ProcessId, fx: &mut Effects<Self>) {
         match self.record {
             Record { is_by_hand: true, .. } => fx.ignored(Reason::ByHand),
@@ -155,7 +156,7 @@ impl Member {
             }
             Record { stage: Stage::Prepared, .. } => fx.ignored(Reason::Uncertain),
             _ if cx.me == COORDINATOR => fx.ignored(Reason::Collecting),
-            // Without its vote nobody can have committed.
+            // No process can have committed without this one's vote.
             _ => {
                 self.abort(cx, Cause::Asked, fx);
                 fx.send(from, Message::Outcome(Outcome::Abort));
@@ -163,7 +164,7 @@ impl Member {
         }
     }
 
-    /// Asks everybody how it ended.
+    /// Asks all other processes for the outcome.
     fn ask(cx: Context, fx: &mut Effects<Self>) {
         fx.send_all(cx.others(), &Message::Ask);
         Self::wait(fx);
@@ -217,7 +218,8 @@ impl Process for Member {
         }
     }
 
-    /// Who has not voted yes aborts as it likes; who has, is overruled.
+    /// Handles an operator's order. A process that has not voted may abort freely. For a prepared
+    /// process, the order is a heuristic decision.
     fn input(&mut self, cx: Context, End(outcome): &End, fx: &mut Effects<Self>) {
         match (self.record.stage, outcome) {
             (Stage::Ended(known), _) => fx.ignored(Reason::Decided(known)),
@@ -234,7 +236,7 @@ impl Process for Member {
         Self::new(self.rules)
     }
 
-    /// What is not on the disk was never promised to anybody.
+    /// A process with an empty log has not voted yes or committed, so it can safely abort.
     fn recover(&mut self, cx: Context, record: &Record, fx: &mut Effects<Self>) {
         self.record = *record;
         match record.stage {

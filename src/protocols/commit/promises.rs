@@ -1,4 +1,5 @@
-//! What atomic commitment promises (Bernstein, Hadzilacos and Goodman 1987, section 7.3), and what it takes for granted.
+//! Monitors for the properties of atomic commitment (Bernstein, Hadzilacos and Goodman 1987,
+//! section 7.3) and for its assumptions.
 
 use super::messages::{Cause, Notice, Outcome, Record, Stage};
 use super::process::{COORDINATOR, Member, PATIENCE};
@@ -17,10 +18,10 @@ pub fn outcome(record: &Record) -> Option<Outcome> {
     }
 }
 
-/// When a process ended in some way, and which.
+/// The step and process of the first commit or abort.
 type First = Option<(u32, ProcessId)>;
 
-/// No two processes end differently, whoever told them to.
+/// Agreement: no two processes reach different outcomes, heuristic decisions included.
 #[derive(Clone, Debug, Default)]
 pub struct Agreement {
     committed: First,
@@ -101,13 +102,15 @@ impl Monitor<Member> for Agreement {
     }
 }
 
-/// The votes decide: nobody commits unless all have voted yes, and nobody aborts unless somebody voted no or failed.
+/// Unanimity: a process commits only if all voted yes, and aborts only if some process voted no or
+/// failed.
 #[derive(Clone, Debug, Default)]
 pub struct Unanimity {
     yes: ProcessSet,
-    /// The first reason to abort.
+    /// The first unilateral abort: step, process and cause.
     cause: Option<(u32, ProcessId, Cause)>,
-    /// The first end that the votes do not explain: when, whose, and which votes were missing.
+    /// The first outcome that the votes do not justify: step, process, outcome and the missing yes
+    /// votes.
     wrong: Option<(u32, ProcessId, Outcome, ProcessSet)>,
 }
 
@@ -197,7 +200,7 @@ impl Monitor<Member> for Unanimity {
     }
 }
 
-/// Why there is a reason to abort.
+/// Describes the event that justifies an abort.
 fn because(at: u32, p: ProcessId, cause: Cause, language: Language) -> String {
     match cause {
         Cause::VotedNo => say!(
@@ -228,8 +231,8 @@ fn because(at: u32, p: ProcessId, cause: Cause, language: Language) -> String {
     }
 }
 
-/// What is taken for granted: no operator decides instead of the vote, and no disk is lost. Everybody is there and
-/// messages arrive, or else some have to wait.
+/// Monitors the protocol's assumptions. Safety requires that no operator overrides the vote and no
+/// disk is lost. Termination also requires that all processes are up and messages arrive.
 #[derive(Clone, Debug, Default)]
 pub struct Assumptions {
     has_bug: bool,
@@ -242,7 +245,7 @@ impl Assumptions {
         Self { has_bug, ..Self::default() }
     }
 
-    /// Whether everybody is there and reached in time.
+    /// True if all processes are up and all messages arrive in time.
     fn is_calm(engine: &dyn GlobalState<Member>) -> bool {
         let is_up = |p: ProcessId| engine.slot(p).status == Life::Up && engine.doom(p).is_none();
         engine.schedule() == Schedule::Timed
@@ -347,7 +350,7 @@ impl Monitor<Member> for Assumptions {
     }
 }
 
-/// Whether a process can tell others the outcome, or bring it about, once it is up.
+/// True if `p`, once it is up, can report the outcome to others or bring it about.
 pub(super) fn can_tell(p: ProcessId, slot: LocalState<'_, Member>) -> bool {
     let record = if slot.status.is_down() { *slot.stable } else { slot.process.record };
     !record.is_by_hand && (p == COORDINATOR || record.stage != Stage::Prepared)

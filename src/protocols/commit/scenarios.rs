@@ -1,4 +1,5 @@
-//! Votes, silence, operators, and what each rule is for.
+//! Built-in scenarios for two-phase commit: votes, coordinator crashes, heuristic decisions and
+//! seeded bugs.
 
 use super::TwoPhaseCommit;
 use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};

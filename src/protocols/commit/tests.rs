@@ -1,11 +1,11 @@
-//! Atomic commitment, rule by rule.
+//! Tests of two-phase commit.
 
 use super::TwoPhaseCommit;
 use bivalent_engine::check::Status;
 use bivalent_engine::run::{Machine, Protocol};
 use bivalent_wire::words::Language;
 
-/// How the lanes stand in the end, and the outcome at each process.
+/// Runs a scenario. Returns the final status of each property and the outcome at each process.
 fn end(set: &[(&str, &str)], acts: &str) -> (Vec<(&'static str, Status)>, Vec<Option<u32>>) {
     let scenario = TwoPhaseCommit.arranged(set, acts, 0);
     let mut machine = Machine::new(TwoPhaseCommit, &scenario).expect("it is a run");

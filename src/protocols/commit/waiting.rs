@@ -1,4 +1,5 @@
-//! Whom those wait for who have not ended.
+//! Termination analysis for two-phase commit: the messages that each undecided process is waiting
+//! for.
 
 use super::messages::{Message, Notice, Outcome, Stage};
 use super::process::{COORDINATOR, Member};
@@ -11,7 +12,7 @@ use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 
 impl Consensus for Member {
-    /// Nobody is bound by a vote alone.
+    /// A vote alone decides nothing, so no output is reported as a consensus event.
     fn notice(_: &Notice) -> Option<check::Notice> {
         None
     }
@@ -65,7 +66,8 @@ impl Consensus for Member {
         configuration.ids().all(|p| bug(p) == super::process::Bug::None)
     }
 
-    /// An operator can end it, and so can a restart, unless it has told others already that it ended.
+    /// An operator or a restart can always end the transaction, unless the process has already
+    /// announced an outcome that it has not logged.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Prospect {
         let stays = configuration.crashes_of(p).recovery == Recovery::Never;
         match stays && !unheard(configuration, p).is_empty() {
@@ -90,7 +92,8 @@ impl Consensus for Member {
     }
 }
 
-/// Those who crashed for good without acknowledging an outcome that is not on this process's disk until all have.
+/// Returns the permanently crashed processes whose missing acknowledgements keep `p` from logging
+/// its outcome (`Bug::LateLog`).
 fn unheard(configuration: &dyn GlobalState<Member>, p: ProcessId) -> ProcessSet {
     let slot = configuration.slot(p);
     let is_told = matches!(slot.process.record.stage, Stage::Ended(_)) && !slot.status.is_down();

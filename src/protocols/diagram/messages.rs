@@ -1,4 +1,4 @@
-//! Messages without content, and what a process can be asked for.
+//! The messages and inputs of hand-drawn diagrams.
 
 use bivalent_engine::sim::ProcessId;
 
@@ -6,7 +6,7 @@ use bivalent_engine::sim::ProcessId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Message;
 
-/// What can be asked of a process.
+/// A user's request to a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
     /// An internal event.
@@ -15,6 +15,6 @@ pub enum Input {
     Send(ProcessId),
 }
 
-/// A request was ignored: this is no process, or the one that was asked.
+/// The reason for ignoring a send: the receiver does not exist or is the sender itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct NotAnother(pub ProcessId);

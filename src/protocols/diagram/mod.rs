@@ -1,17 +1,19 @@
-//! Space-time diagrams by hand, as in L. Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, CACM
-//! 21(7), 1978: a line for each process, and a message wherever somebody draws one.
+//! Hand-drawn space-time diagrams, as in L. Lamport, *Time, Clocks, and the Ordering of Events in a
+//! Distributed System*, CACM 21(7), 1978: one line per process, and messages wherever the user
+//! draws them.
 //!
-//! The processes do nothing by themselves and have no clocks. What happened before what, and which timestamps logical
-//! clocks would give, is read off the diagram as off that of any run; exercises hide it first.
+//! The processes do nothing by themselves and have no clocks. The happened-before relation and
+//! logical timestamps are computed from the diagram, as for any run; exercises hide them at first.
 //!
-//! A drawing is a run like any other: an event is an input, and a message that was drawn is an input of its sender and,
-//! later, its delivery. So it has a link, can be taken back, and is exported. No time passes in it: what counts is the
-//! order of events, and `run/drawing.rs` of the engine puts a new one between others without changing theirs.
+//! A drawing is an ordinary run: an event is an input, and a drawn message is an input at its
+//! sender followed later by its delivery. So it has a link, supports undo and can be exported. No
+//! time passes in it; only the order of events matters, and the engine can insert a new event
+//! between others without reordering them.
 //!
-//! | asked of a process | what happens |
+//! | input | effect |
 //! |---|---|
 //! | `event` | an internal event |
-//! | `send.2` | a message to p2; to itself or to nobody it is ignored |
+//! | `send.2` | a message to p2; ignored if that is the sender or does not exist |
 
 pub mod messages;
 mod process;

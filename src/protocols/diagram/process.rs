@@ -1,9 +1,9 @@
-//! A process that does what it is asked to, and nothing else.
+//! A process that only executes the user's requests.
 
 use super::messages::{Input, Message, NotAnother};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId};
 
-/// A process: a line of the diagram.
+/// A process, drawn as one line of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Line;
 

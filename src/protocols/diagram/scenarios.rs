@@ -1,4 +1,4 @@
-//! An empty diagram, and one whose timestamps are to be worked out.
+//! Built-in scenarios: an empty diagram, and an exercise in working out timestamps.
 
 use super::Diagram;
 use bivalent_engine::run::{BuiltIn, Protocol};

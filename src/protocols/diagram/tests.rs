@@ -1,4 +1,4 @@
-//! A drawing is changed anywhere, and all of it stays but what was changed.
+//! Tests that editing a diagram at any position preserves the rest of it.
 
 use super::Diagram;
 use bivalent_engine::run::{Protocol, Tree};
@@ -9,7 +9,7 @@ fn tree() -> Tree<Diagram> {
     Tree::new(Diagram, scenario, Vec::new()).expect("it asks for nothing")
 }
 
-/// What happens at each step: who sends to whom, or receives from whom.
+/// Returns the event of each step: `a>b` if `a` sends to `b`, `a<b` if `a` receives from `b`.
 fn told(tree: &Tree<Diagram>) -> Vec<String> {
     let log = tree.machine().log();
     let event = |step: u32| match &log.record(step).expect("it is known").event {
@@ -32,7 +32,7 @@ fn a_message_is_drawn_before_others_and_moved_behind_them() {
     tree.send((0, 2), 3, 4).expect("it can be drawn");
     tree.send((0, 3), 1, 3).expect("it can be drawn");
     assert_eq!(told(&tree), ["0>3", "0>1", "3<0", "1<0", "0>2", "2<0"]);
-    // The one to p1 is the second that p0 sends now.
+    // The message to p1 is now the second that p0 sends.
     let second = MessageId { from: ProcessId(0), nth: 2, copy: 0 };
     tree.redeliver(second, 6).expect("it can be moved");
     assert_eq!(told(&tree), ["0>3", "0>1", "3<0", "0>2", "2<0", "1<0"]);
@@ -41,7 +41,8 @@ fn a_message_is_drawn_before_others_and_moved_behind_them() {
     assert_eq!(told(&tree), ["0>1", "1<0", "0>2", "2<0"]);
 }
 
-/// Whatever is drawn wherever, each message is sent before it arrives, and what was there keeps its order.
+/// Wherever a message is drawn, it is sent before it arrives, and the existing events keep their
+/// order.
 #[test]
 fn what_is_drawn_leaves_the_others_in_their_order() {
     for seed in 0..200 {

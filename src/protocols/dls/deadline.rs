@@ -1,4 +1,4 @@
-//! The paper's promise: once messages arrive in time, all decide within so many rounds.
+//! Monitors the paper's termination bound: all processes decide within 4(N + 1) rounds after GST.
 
 use super::process::{Member, ROUNDS, tolerated};
 use bivalent_engine::check::{Monitor, Status, Verdict};
@@ -6,24 +6,27 @@ use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Status as Life, T
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
-/// How many rounds after stabilisation all have decided: 4(N + 1).
+/// Returns the bound on the number of rounds from GST until all have decided: 4(N + 1).
 pub fn rounds(n: u32) -> u32 {
     ROUNDS * (n + 1)
 }
 
-/// After the global stabilisation time, which the paper calls GST, all decide within 4(N + 1) rounds.
+/// Checks that all processes decide within 4(N + 1) rounds after the global stabilization time
+/// (GST).
 ///
-/// That time is not known to anybody before the end. Here it is the round after the last one in which a message
-/// could be lost or late, or somebody intervened.
+/// GST is known only in hindsight. The monitor takes it to be the round after the last intervention
+/// or the last round in which a message could be lost or late.
 #[derive(Clone, Debug, Default)]
 pub struct Deadline {
-    /// True if a bug is injected, so that the paper's bound predicts nothing.
+    /// True if a bug is seeded, in which case the paper's bound does not apply.
     has_bug: bool,
-    /// The first round from which all has been well, if all is well.
+    /// The first round of the current synchronous period, or `None` if the system is not
+    /// synchronous now.
     stable_from: Option<u32>,
-    /// After how many interventions, with which processes up, and whether messages were timed, when it was last looked.
+    /// The conditions at the last check: the number of interventions, the running processes, and
+    /// whether the schedule was timed.
     seen: Option<(u32, ProcessSet, bool)>,
-    /// Who was in which round when it was over the deadline without a decision, and at which step.
+    /// The first process that missed the deadline, with its round and the step.
     missed: Option<(ProcessId, u32, u32)>,
 }
 
@@ -36,7 +39,8 @@ impl Deadline {
 fn is_well(engine: &dyn GlobalState<Member>, up: ProcessSet) -> bool {
     let configuration = engine;
     let n = configuration.processes();
-    // Rounds need not begin at the same moment: who is late by half of one still hears all of it.
+    // Rounds need not start simultaneously: a process that is half a round late still receives all
+    // messages.
     let span = Time(configuration.slot(ProcessId(0)).process.rules.round.0 / 2);
     let has_true_clock = |p: ProcessId| engine.clock(p).drift == 0;
     let is_between = |(a, b): &(ProcessId, ProcessId)| up.contains(*a) && up.contains(*b);

@@ -1,61 +1,62 @@
-//! What the processes send and tell, and what is on their disks.
+//! The messages, timer and persistent state of the DLS protocol.
 
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::ProcessId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a process says in a round.
+/// The content of a message within a round.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Says {
-    /// To the phase's coordinator: I could accept these values.
+    /// To the coordinator of the phase: the values acceptable to the sender.
     Acceptable(BTreeSet<Value>),
-    /// From the coordinator: lock this value.
+    /// From the coordinator: a request to lock this value.
     Lock(Value),
-    /// To the coordinator: I have locked it.
+    /// To the coordinator: the sender has locked the value.
     Locked,
-    /// To all: these are my locks, each with its phase.
+    /// To all: the sender's locks, each with its phase.
     Locks(BTreeMap<Value, u32>),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Something that was said in this round, with all values that the sender knows to be proposed.
+    /// The round, the payload, and the sender's `PROPER` set: all values that it knows were
+    /// proposed.
     Round(u32, Says, BTreeSet<Value>),
-    /// I have decided this.
+    /// The sender has decided this value.
     Decided(Value),
 }
 
-/// The round is over.
+/// The timer that ends a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RoundOver;
 
-/// All that a process knows, which is on its disk too.
+/// The state of a process. All of it is persistent.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Memory {
     pub proposed: Option<Value>,
-    /// From 1.
+    /// The current round, from 1.
     pub round: u32,
-    /// The values that it knows to be proposed: `PROPER` in the paper.
+    /// The values known to have been proposed: `PROPER` in the paper.
     pub proper: BTreeSet<Value>,
-    /// The values that it has locked, each with the phase in which it did so last.
+    /// The locked values, each with the phase in which it was last locked.
     pub locks: BTreeMap<Value, u32>,
-    /// What it was told in this round.
+    /// The messages received in the current round.
     pub heard: BTreeMap<ProcessId, Says>,
-    /// As a coordinator: the value that all are to lock in this phase.
+    /// At the coordinator: the value that it asks all to lock in this phase.
     pub chosen: Option<Value>,
     pub decided: Option<Value>,
 }
 
-/// Nothing can be asked of a process.
+/// The protocol has no inputs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {}
 
-/// Why a stimulus was ignored.
+/// The reason why a message was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// The message comes after the end of its round.
+    /// The message arrived after the end of this round.
     Late(u32),
-    /// This process has said so already.
+    /// A message from this sender was already received in this round.
     Heard(ProcessId),
     Decided(Value),
 }

@@ -1,18 +1,22 @@
-//! Consensus in partial synchrony: C. Dwork, N. Lynch, L. Stockmeyer, *Consensus in the Presence of Partial
-//! Synchrony*, JACM 35(2), 1988, algorithm 1, for processes that crash or lose messages.
+//! DLS consensus under partial synchrony: C. Dwork, N. Lynch, L. Stockmeyer, *Consensus in the
+//! Presence of Partial Synchrony*, JACM 35(2), 1988, algorithm 1, for crash and omission faults.
 //!
-//! Messages may be lost and late for as long as the network likes, but from some moment on, which nobody knows, they
-//! arrive in time. Until then, nothing goes wrong; after it, everybody decides within 4(N + 1) rounds.
+//! Messages may be lost or late until an unknown global stabilization time (GST), after which they
+//! arrive in time. The protocol is always safe, and all processes decide within 4(N + 1) rounds
+//! after GST.
 //!
-//! Processes go from round to round by their clocks. Four rounds are a phase, and each phase has a coordinator:
+//! Rounds are driven by local clocks. A phase consists of four rounds and has one coordinator:
 //!
-//! 1. All tell it which values they could accept: those that were proposed, unless they have locked another one.
-//! 2. If there is a value that n - t of them could accept, it tells all to lock that.
-//! 3. Who did so tells it. With t + 1 such answers it decides.
-//! 4. All tell each other what they have locked. Who hears of a newer lock on another value gives up its own.
+//! 1. Each process sends the coordinator its acceptable values: the proposed values, unless it has
+//!    locked a different one.
+//! 2. If a value is acceptable to n - t processes, the coordinator asks all to lock it.
+//! 3. Each process that locked the value acknowledges. With t + 1 acks, the coordinator decides.
+//! 4. All processes exchange their locks. A process releases a lock when it learns of a newer lock
+//!    on another value.
 //!
-//! In the paper the processes share a common clock and a decided one goes on for ever. Here, who hears of a later round
-//! goes to it at once, and who has decided says so to whoever still asks.
+//! In the paper, the processes share a clock and keep running after they decide. Here a process
+//! that hears of a later round skips to it, and a process that has decided replies to further
+//! messages with its decision.
 
 mod deadline;
 pub mod messages;
@@ -159,7 +163,7 @@ fn known(memory: &Memory, language: Language) -> Vec<Entry> {
     ]
 }
 
-/// What a coordinator gathers.
+/// Returns the coordinator's progress towards a quorum of lists or acks.
 fn gathering(memory: &Memory, n: u32, language: Language) -> Option<Gathering> {
     let (title, need) = match part(memory.round) {
         Part::Ask => (phrase!("lists", "清单"), n - tolerated(n)),
@@ -175,7 +179,7 @@ impl Words for Dls {
         let memory = &member.memory;
         let is_active = memory.round > 0 && memory.decided.is_none();
         let leader = is_active.then(|| coordinator(memory.round, n));
-        // Only the coordinator is told anything while it gathers.
+        // Only the coordinator receives messages in the rounds that collect a quorum.
         let leads = is_active && !memory.heard.is_empty();
         let mut state = known(memory, language);
         state.insert(2, Entry::new(phrase!("coordinator", "协调者"), or_dash(leader)));

@@ -1,4 +1,4 @@
-//! A process that goes from round to round by its clock.
+//! A process of the DLS protocol, and the analysis of whether it can still decide.
 
 use super::messages::{Input, Memory, Message, Reason, RoundOver, Says};
 use bivalent_engine::check::{
@@ -13,20 +13,19 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A phase is so many rounds.
 pub const ROUNDS: u32 = 4;
 
-/// A rule that is broken.
+/// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
-    /// A coordinator proposes what a single process could accept.
+    /// A coordinator proposes a value that is acceptable to a single process.
     OneIsEnough,
-    /// A process accepts any value, whatever it has locked.
+    /// A process treats every value as acceptable, regardless of its locks.
     ForgetsLocks,
     /// A coordinator decides as soon as it has locked the value itself.
     Hasty,
-    /// Nobody gives up a lock.
+    /// Locks are never released.
     KeepsLocks,
 }
 
@@ -34,12 +33,13 @@ pub enum Bug {
 pub struct Rules {
     pub bug: Bug,
     pub proposal: Value,
-    /// How long a round takes.
+    /// The duration of a round.
     pub round: Time,
 }
 
 impl Rules {
-    /// How many processes have to find a value acceptable before a coordinator chooses it.
+    /// Returns the number of processes to which a value must be acceptable before a coordinator
+    /// chooses it.
     fn lists(self, n: u32) -> u32 {
         match self.bug {
             Bug::OneIsEnough => 1,
@@ -47,7 +47,7 @@ impl Rules {
         }
     }
 
-    /// How many processes have to lock a value before its coordinator decides it.
+    /// Returns the number of processes that must lock a value before the coordinator decides it.
     fn confirmations(self, n: u32) -> u32 {
         if self.bug == Bug::Hasty { 1 } else { tolerated(n) + 1 }
     }
@@ -59,20 +59,20 @@ pub struct Member {
     pub memory: Memory,
 }
 
-/// What happens in a round.
+/// The purpose of a round within its phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// The coordinator hears what all could accept.
+    /// Each process sends the coordinator its list of acceptable values.
     Ask,
-    /// It tells all what to lock.
+    /// The coordinator asks all to lock a value.
     Lock,
-    /// It hears who did.
+    /// Each process that locked the value acknowledges.
     Count,
-    /// All tell each other what they have locked, and give up what is older.
+    /// All processes exchange their locks and release outdated ones.
     Release,
 }
 
-/// The phase of a round, from 1.
+/// Returns the phase of a round, from 1.
 pub fn phase(round: u32) -> u32 {
     (round - 1) / ROUNDS + 1
 }
@@ -86,12 +86,12 @@ pub fn part(round: u32) -> Part {
     }
 }
 
-/// The phases take turns in who coordinates them.
+/// Returns the coordinator of a round. The role rotates from phase to phase.
 pub fn coordinator(round: u32, n: u32) -> ProcessId {
     ProcessId((phase(round) - 1) % n)
 }
 
-/// How many of `n` processes may fail: fewer than half.
+/// Returns t, the number of faults tolerated among `n` processes: fewer than half.
 pub fn tolerated(n: u32) -> u32 {
     n.saturating_sub(1) / 2
 }
@@ -106,7 +106,7 @@ impl Member {
         fx.send_all(to, &Message::Round(*round, says, proper.clone()));
     }
 
-    /// What it could accept: any value that was proposed, unless it has locked another one.
+    /// Returns the acceptable values: each proposed value, unless a different one is locked.
     fn acceptable(&self) -> BTreeSet<Value> {
         let Memory { proper, locks, .. } = &self.memory;
         let has_locked_another = |value: &Value| locks.keys().any(|locked| locked != value);
@@ -151,7 +151,7 @@ impl Member {
         self.count(cx, fx);
     }
 
-    /// Decides once enough processes have locked the value that it chose.
+    /// At the coordinator: decides once enough processes have locked the chosen value.
     fn count(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Memory { round, heard, chosen: Some(value), .. } = &self.memory else { return };
         let voters: ProcessSet =
@@ -175,7 +175,7 @@ impl Member {
         fx.cancel_timer(RoundOver);
     }
 
-    /// Draws its conclusions from what it was told in this round.
+    /// Processes the messages received in the round that is ending.
     fn end(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let memory = &mut self.memory;
         let phase = phase(memory.round);
@@ -222,7 +222,7 @@ impl Member {
         }
     }
 
-    /// What leaves the process rests on what is written.
+    /// Persists the state before any message of this step is sent.
     fn write(&self, fx: &mut Effects<Self>) {
         fx.persist_first(self.memory.clone());
     }
@@ -247,7 +247,8 @@ impl Process for Member {
 
     fn receive(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
         match (message, self.memory.decided) {
-            // Who has decided takes part no more. Whoever goes on without it is told why.
+            // A process that has decided stops running rounds, and replies with its decision
+            // instead.
             (Message::Round(..), Some(value)) => fx.send(from, Message::Decided(value)),
             (Message::Decided(_), Some(value)) => fx.ignored(Reason::Decided(value)),
             (Message::Decided(value), None) => {
@@ -259,7 +260,7 @@ impl Process for Member {
                 fx.ignored(Reason::Late(*round));
             }
             (Message::Round(round, says, proper), None) => {
-                // Its own clock is behind: it is told so by others.
+                // The local clock is behind, so skip to the sender's round.
                 if *round > self.memory.round {
                     self.end(cx, fx);
                     self.begin(cx, *round, fx);
@@ -305,12 +306,13 @@ fn memory(configuration: &dyn GlobalState<Member>, p: ProcessId) -> &Memory {
     configuration.slot(p).known(|process| &process.memory)
 }
 
-/// Whose words of a round are under way to `p`.
+/// Returns the senders of the in-flight messages to `p` for `round`.
 fn coming(configuration: &dyn GlobalState<Member>, p: ProcessId, round: u32) -> ProcessSet {
     under_way(configuration, p, |it| matches!(it, Message::Round(of, ..) if *of == round))
 }
 
-/// What `p`, as coordinator, still lacks in this round, and from whom it is under way: (kind, need, from).
+/// If in-flight messages would complete the quorum that coordinator `p` needs in this round,
+/// returns (message kind, number missing, senders).
 fn gathered(
     configuration: &dyn GlobalState<Member>,
     p: ProcessId,
@@ -331,8 +333,9 @@ fn gathered(
     (need > 0 && sent.len() >= need).then_some((kind, need, sent))
 }
 
-/// Whether `p` can choose a value in this round, which it coordinates: enough lists with the same one have reached it,
-/// are under way or can still be sent. Who has left the round sends one only if it forgets that.
+/// True if coordinator `p` can choose a value in `round`: enough lists with a common value have
+/// arrived, are in flight or can still be sent. A process that has left the round sends a list
+/// again only if it loses its disk.
 fn can_choose(
     configuration: &dyn GlobalState<Member>,
     p: ProcessId,
@@ -357,7 +360,7 @@ fn can_choose(
         })
         .collect();
     let is_enough = |value: Value| {
-        // In the first round everybody knows its own proposal only.
+        // In the first round, each process knows only its own proposal.
         let can_list = |q: &ProcessId| {
             (memory(configuration, *q).round < round || can_forget)
                 && (round > 1 || configuration.slot(*q).process.rules.proposal == value)
@@ -370,17 +373,17 @@ fn can_choose(
     proposals.collect::<BTreeSet<Value>>().into_iter().any(is_enough)
 }
 
-/// How many lists a coordinator needs.
+/// Returns the number of lists that a coordinator needs.
 fn lists(configuration: &dyn GlobalState<Member>) -> u32 {
     configuration.slot(ProcessId(0)).process.rules.lists(configuration.processes())
 }
 
-/// How many processes have to confirm a value to its coordinator.
+/// Returns the number of acks that a coordinator needs.
 fn confirmations(configuration: &dyn GlobalState<Member>) -> u32 {
     configuration.slot(ProcessId(0)).process.rules.confirmations(configuration.processes())
 }
 
-/// How many processes a decision needs: those of the lists, and those that confirm.
+/// Returns the number of processes that a decision needs: the larger of the two quorums.
 fn needed(configuration: &dyn GlobalState<Member>) -> u32 {
     lists(configuration).max(confirmations(configuration))
 }
@@ -414,7 +417,7 @@ impl Consensus for Member {
 
     fn missing(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Missing {
         let others = configuration.left().without([p].into_iter().collect());
-        // Who has decided says so to whoever still goes from round to round.
+        // A process that has decided replies with its decision to any that still runs rounds.
         let knows = |q: &ProcessId| memory(configuration, *q).decided.is_some();
         let informed: ProcessSet = others.iter().filter(knows).collect();
         if !informed.is_empty() {
@@ -437,7 +440,8 @@ impl Consensus for Member {
         configuration.processes() - tolerated(configuration.processes())
     }
 
-    /// With enough processes left, a later phase can succeed. With fewer, it takes words of those that are gone.
+    /// With enough survivors, a later phase can succeed. With fewer, a decision needs messages that
+    /// the crashed processes have already sent.
     fn prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> Prospect {
         let (left, n) = (configuration.left(), configuration.processes());
         if left.len() >= needed(configuration) {
@@ -447,7 +451,7 @@ impl Consensus for Member {
             let all = configuration.messages().map(|(_, envelope)| envelope);
             all.filter(|one| left.contains(one.to))
         };
-        // Who is past the round in which it confirms does so again only if it begins anew.
+        // A process that is past the ack round acknowledges again only if it loses its disk.
         let may_confirm = |p: ProcessId, of: u32, can_forget: bool| {
             let Memory { round, heard, .. } = memory(configuration, p);
             let count = (phase(of) - 1) * ROUNDS + 3;
@@ -475,7 +479,7 @@ impl Consensus for Member {
                 });
             all.chain([memory(configuration, p).round])
         };
-        // The rounds in which a coordinator could still hear enough of them, and be confirmed.
+        // Looks for a round in which a coordinator could still get enough lists and acks.
         let may_choose = |can_forget: bool| {
             left.iter().any(|p| {
                 rounds_of(p).any(|round| {
@@ -497,7 +501,7 @@ impl Consensus for Member {
         configuration.ids().all(|p| configuration.slot(p).process.rules.bug == Bug::None)
     }
 
-    /// Who has locked a value lets no other one be chosen, and for that all but a minority are needed.
+    /// Processes that hold a lock block every other value, because choosing one needs n - t lists.
     fn binds(
         configuration: &dyn GlobalState<Self>,
         ballot: Ballot,

@@ -1,4 +1,5 @@
-//! Before and after messages arrive in time, and what each rule is for.
+//! Built-in scenarios for DLS: runs before and after the global stabilization time, and one run per
+//! seeded bug.
 
 use super::Dls;
 use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};

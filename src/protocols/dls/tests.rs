@@ -1,10 +1,10 @@
-//! Nothing goes wrong before messages arrive in time, and afterwards the deadline is kept.
+//! Tests that DLS is safe before the global stabilization time and meets its deadline afterwards.
 
 use super::Dls;
 use bivalent_engine::check::Status;
 use bivalent_engine::run::{Machine, Protocol};
 
-/// How the promises stand after many steps.
+/// Runs a scenario and returns the final status of each property.
 fn end(seed: u32, set: &[(&str, &str)]) -> Vec<(&'static str, Status)> {
     let seed = seed.to_string();
     let scenario = Dls.arranged(&[&[("seed", seed.as_str())], set].concat(), "", 0);

@@ -1,4 +1,4 @@
-//! What the processes send and tell, and what is on their disks.
+//! The messages, timer and persistent state of the protocol for initially dead processes.
 
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::{ProcessId, ProcessSet};
@@ -6,44 +6,44 @@ use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// First stage: I am alive.
+    /// Stage 1: the sender is alive.
     Alive,
-    /// Second stage: this is what I propose, and these I heard of in the first.
+    /// Stage 2: the sender's proposal and the processes that it heard from in stage 1.
     Heard(Told),
-    /// Say again what you said last.
+    /// Requests a retransmission of the receiver's latest message.
     Repeat,
 }
 
-/// What a process says of itself in the second stage.
+/// A process's stage 2 message: its proposal and the processes that it heard from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Told {
     pub value: Value,
     pub heard: ProcessSet,
 }
 
-/// It waits for others, and asks them again.
+/// The timer that requests missing messages again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Again;
 
-/// All that a process knows, which is on its disk too.
+/// The state of a process. All of it is persistent.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Memory {
     pub proposed: Option<Value>,
-    /// Of whom it heard in the first stage.
+    /// The processes heard from in stage 1.
     pub heard: ProcessSet,
-    /// What it was told in the second, and what it told itself.
+    /// The stage 2 reports received, including this process's own.
     pub told: BTreeMap<ProcessId, Told>,
     pub decided: Option<Value>,
 }
 
-/// Nothing can be asked of a process.
+/// The protocol has no inputs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {}
 
-/// Why a stimulus was ignored.
+/// The reason why a message was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// It has heard of enough processes, or of this one.
+    /// The message is a duplicate, or stage 1 is already complete.
     NotNeeded,
     Decided(Value),
 }

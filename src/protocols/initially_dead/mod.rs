@@ -1,17 +1,20 @@
-//! Consensus when all who fail are dead from the beginning: M. J. Fischer, N. Lynch, M. Paterson, *Impossibility of
+//! Consensus with initially dead processes: M. J. Fischer, N. Lynch, M. Paterson, *Impossibility of
 //! Distributed Consensus with One Faulty Process*, JACM 32(2), 1985, section 4.
 //!
-//! The same paper that shows what is impossible has this protocol, which always decides: if more than half of the
-//! processes are alive, and none of them dies on the way.
+//! This protocol from the FLP paper always decides, provided that a majority of the processes is
+//! alive and none crashes during the run.
 //!
-//! 1. Each tells all that it is alive, and waits until it has heard of enough others to be a majority with them.
-//! 2. Each tells all what it proposes and of whom it heard, and waits for the same from all of these, from all of whom
-//!    these heard, and so on.
+//! 1. Each process announces that it is alive, and waits until it has heard from enough others to
+//!    form a majority with them.
+//! 2. Each process broadcasts a report: its proposal and the processes that it heard from. It waits
+//!    for the reports of all its ancestors: those processes, the ones that they heard from, and so
+//!    on.
 //!
-//! Then everybody knows the same group of processes that heard only of each other, and takes the value of its first
-//! member. There is one such group, since each has a majority behind it.
+//! All processes then compute the same initial clique, a group whose members heard only from each
+//! other, and decide the value of its first member. The clique is unique, because each such group
+//! is a majority.
 //!
-//! Since links lose messages here, who waits for long asks the others to say it again.
+//! Because links can lose messages here, a process that times out requests retransmissions.
 
 pub mod messages;
 pub mod process;
@@ -106,7 +109,7 @@ impl Protocol for InitiallyDead {
     }
 }
 
-/// So many processes are named; more are counted.
+/// The maximum number of processes listed by name. Larger sets are shown as a count.
 const FEW: u32 = 6;
 
 fn named_or_counted(all: ProcessSet, language: Language) -> String {

@@ -1,4 +1,5 @@
-//! A process that asks who is alive, and then who heard of whom.
+//! A process of the protocol for initially dead processes, and the analysis of whether it can still
+//! decide.
 
 use super::messages::{Again, Input, Memory, Message, Reason, Told};
 use bivalent_engine::check::{
@@ -11,16 +12,16 @@ use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
-/// How long it waits for others before it asks them again.
+/// The time that a process waits before it requests retransmissions.
 const PATIENCE: Time = Time::millis(400);
 
-/// A rule that is broken.
+/// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
-    /// It decides without having heard of all on whom the outcome rests.
+    /// Decides before it has the reports of all its ancestors.
     Hasty,
-    /// It waits for one process fewer: then there can be two groups.
+    /// Waits for one process too few in stage 1, so that two cliques can form.
     TooFew,
 }
 
@@ -36,12 +37,12 @@ pub struct Member {
     pub memory: Memory,
 }
 
-/// How many have to be alive: more than half.
+/// Returns the number of processes that must be alive: more than half.
 pub fn majority(n: u32) -> u32 {
     n / 2 + 1
 }
 
-/// A process, those of whom it heard, those of whom these heard, and so on, as far as that is known.
+/// Returns `of` and its known ancestors: the transitive closure of the `heard` relation.
 fn ancestors(of: ProcessId, heard: impl Fn(ProcessId) -> ProcessSet) -> ProcessSet {
     let mut all = ProcessSet::from_iter([of]);
     loop {
@@ -53,8 +54,8 @@ fn ancestors(of: ProcessId, heard: impl Fn(ProcessId) -> ProcessSet) -> ProcessS
     }
 }
 
-/// The processes that all others heard of, directly or through others, and that heard only of each other: there is
-/// one such group, and everybody finds the same.
+/// Returns the initial clique: the processes that are ancestors of all others and heard only from
+/// each other. It is unique, so every process computes the same one.
 fn initial_clique(me: ProcessId, told: &BTreeMap<ProcessId, Told>) -> ProcessSet {
     let heard = |p: ProcessId| told.get(&p).map_or(ProcessSet::default(), |it| it.heard);
     let of = |p: ProcessId| ancestors(p, heard);
@@ -70,7 +71,7 @@ impl Member {
         majority(n) - 1 - u32::from(self.rules.bug == Bug::TooFew && majority(n) > 1)
     }
 
-    /// Of whom it has to hear before it can decide.
+    /// Returns the processes whose reports are still needed for a decision.
     pub fn awaited(&self, me: ProcessId) -> ProcessSet {
         let Memory { heard, told, .. } = &self.memory;
         let known = |p: ProcessId| told.get(&p).map_or(ProcessSet::default(), |it| it.heard);
@@ -101,7 +102,7 @@ impl Member {
         }
     }
 
-    /// What it says of itself at present.
+    /// Returns this process's message for its current stage.
     fn words(&self, me: ProcessId) -> Message {
         self.memory.told.get(&me).map_or(Message::Alive, |told| Message::Heard(*told))
     }
@@ -141,7 +142,7 @@ impl Process for Member {
         }
         let is_first = !self.memory.told.contains_key(&cx.me);
         let is_new = is_first && self.memory.heard.insert(from);
-        // Who lost its disk may say something else later: what it said first stays.
+        // A process that lost its disk may send a different report later. The first one stays.
         let told = match message {
             Message::Heard(told) if !self.memory.told.contains_key(&from) => {
                 self.memory.told.insert(from, *told).is_none()
@@ -177,13 +178,13 @@ fn memory(configuration: &dyn GlobalState<Member>, p: ProcessId) -> &Memory {
     configuration.slot(p).known(|process| &process.memory)
 }
 
-/// Those of whom `p` can still be told all on whom their word rests: who is left tells it, of the others a message has to
-/// be under way. Who still waits for signs of life can choose among these, and so can who is in `fresh` and comes back
-/// without its disk.
+/// Returns the processes for which `p` can still get the reports of all ancestors. A survivor can
+/// resend its report, while that of a crashed process must have arrived or be in flight. A process
+/// that is still in stage 1, or that restarts with a `wiped` disk, can choose whom it hears from.
 fn helpful(configuration: &dyn GlobalState<Member>, p: ProcessId, fresh: ProcessSet) -> ProcessSet {
     let left = configuration.left();
     let known = |q: ProcessId| Some(memory(configuration, q)).filter(|_| !fresh.contains(q));
-    // What it was told first stays, whatever the others say once they have lost their disks.
+    // The first report received stays, whatever its sender says after losing its disk.
     let heard_by = |q: ProcessId| known(p)?.told.get(&q).map(|it| it.heard);
     let told: ProcessSet = known(p).iter().flat_map(|it| it.told.keys().copied()).collect();
     let mut signs = vec![left; configuration.processes() as usize];
@@ -211,12 +212,12 @@ fn helpful(configuration: &dyn GlobalState<Member>, p: ProcessId, fresh: Process
     }
 }
 
-/// Whose accounts are under way to `p`.
+/// Returns the senders of the reports in flight to `p`.
 fn accounts(configuration: &dyn GlobalState<Member>, p: ProcessId) -> ProcessSet {
     under_way(configuration, p, |it| matches!(it, Message::Heard(_)))
 }
 
-/// Whether `p` can still decide, if those in `fresh` may come back without their disks.
+/// True if `p` can still decide, given that the `wiped` processes may restart with empty disks.
 fn may_decide(configuration: &dyn GlobalState<Member>, p: ProcessId, fresh: ProcessSet) -> bool {
     let Member { rules, .. } = &configuration.slot(p).process;
     let need = configuration.slot(p).process.need(configuration.processes());
@@ -225,8 +226,8 @@ fn may_decide(configuration: &dyn GlobalState<Member>, p: ProcessId, fresh: Proc
     is_sure || rules.bug == Bug::Hasty && may_hasten(configuration, p, fresh)
 }
 
-/// Whether `p` can get as many accounts as the hasty need, from whomever: those that have given theirs repeat them only
-/// if they are asked, and it asks those of whom it heard, or hears in the accounts that it gets.
+/// True if `p` can get enough reports, from any senders, for `Bug::DecidesEarly`. Reports already
+/// sent are resent only on request, and `p` asks only its known ancestors.
 fn may_hasten(configuration: &dyn GlobalState<Member>, p: ProcessId, fresh: ProcessSet) -> bool {
     let coming = accounts(configuration, p);
     let named = |q: ProcessId| {
@@ -270,7 +271,7 @@ impl Consensus for Member {
                 (phrase!("sign", "个存活信号"), need, others.or(coming).without(*heard))
             }
             true => {
-                // The others have settled on whom their accounts will name.
+                // A process that has sent its report has fixed its set of predecessors.
                 let named = |q: ProcessId| {
                     let own = memory(configuration, q).told.get(&q);
                     told.get(&q).or(own).map_or(ProcessSet::default(), |it| it.heard)
@@ -291,7 +292,8 @@ impl Consensus for Member {
         configuration.ids().all(|p| configuration.slot(p).process.rules.bug == Bug::None)
     }
 
-    /// Nobody may die on the way: what it heard is known to nobody else.
+    /// A crash during the run can block the others, because only the crashed process knew whom it
+    /// heard from.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Prospect {
         let left = configuration.left();
         match left.len() == configuration.processes() {

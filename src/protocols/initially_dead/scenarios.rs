@@ -1,4 +1,5 @@
-//! The dead from the beginning, and those who die on the way.
+//! Built-in scenarios: processes that are dead from the start, a crash during the run, and the
+//! seeded bugs.
 
 use super::InitiallyDead;
 use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
@@ -9,7 +10,7 @@ use bivalent_wire::words::Phrase;
 const DEATHS: Phrase = phrase!("Dead from the beginning, or not", "从未启动，或中途崩溃");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
-/// Who crashes takes along what it has sent: as if it had never lived.
+/// A crash also discards the process's in-flight messages, as if it had never started.
 const DEAD: (&str, &str) = ("crashes", "stop.lost.lost.lost");
 
 fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {

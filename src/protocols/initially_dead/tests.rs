@@ -1,4 +1,4 @@
-//! It always ends if the dead are dead from the beginning.
+//! Tests that the protocol terminates if all faulty processes are dead from the start.
 
 use super::InitiallyDead;
 use bivalent_engine::check::Status;
@@ -28,7 +28,6 @@ fn all_who_live_decide_in_any_order_and_with_any_minority_dead() {
     }
 }
 
-/// Each of the living tells all others two things.
 #[test]
 fn the_living_send_two_messages_to_everybody() {
     for n in [3, 4, 7] {

@@ -1,20 +1,20 @@
-//! What the processes send, are asked and tell.
+//! The messages, timers, inputs and outputs of Lamport clocks.
 
 use bivalent_engine::check::Stamp;
 use bivalent_engine::sim::ProcessId;
 
-/// A message: it carries the timestamp of its sending.
+/// A message, which carries the timestamp of its send event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
     /// Tm in the paper.
     pub timestamp: u64,
 }
 
-/// The timer of the random workload: something happens when it fires.
+/// The timer that triggers the next event of the random workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tick;
 
-/// What can be asked of a process.
+/// A user's request to a process: an internal event or a send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
     Event,
@@ -22,11 +22,11 @@ pub enum Input {
     Send(ProcessId),
 }
 
-/// An event got its timestamp.
+/// The output that reports an event and its timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Stamped(pub Stamp);
 
-/// Why a request was ignored.
+/// The reason why an input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// There is no such receiver.

@@ -1,24 +1,23 @@
-//! Logical clocks, as in L. Lamport, *Time, Clocks, and the Ordering of Events in a Distributed
-//! System*, CACM 21(7), 1978.
+//! Lamport clocks (logical clocks), as in L. Lamport, *Time, Clocks, and the Ordering of Events in
+//! a Distributed System*, CACM 21(7), 1978.
 //!
-//! Which of two events came first? In a distributed system there may be no answer. Lamport defines
-//! *happened before* without any clock: an event comes before the next one in its own process, a
-//! send comes before the receipt of the same message, and so on transitively. Two events that are
-//! not so ordered are concurrent.
+//! Lamport defines *happened before* without any clock: an event precedes the next one in its own
+//! process, a send precedes the receipt of the same message, and the relation is transitive. Two
+//! events that it does not order are concurrent.
 //!
-//! A logical clock C gives each event a number such that (the *clock condition*) a → b implies
-//! C(a) < C(b). Two rules are enough:
+//! A logical clock C gives each event a number such that a → b implies C(a) < C(b) (the *clock
+//! condition*). Two rules are enough:
 //!
 //! * **IR1**: a process increments its clock between any two successive events.
 //! * **IR2**: a message carries the timestamp Tm of its sending; on receipt the clock is set to a
 //!   value not below its present one and *greater than* Tm.
 //!
-//! The converse does not hold: a smaller number does not mean earlier. Ordering events by
-//! timestamp, ties by process, gives one of many total orders that extend happened-before
-//! ([`process::Clock::stamp`] shows timestamps as `clock.process` for that reason).
+//! The converse does not hold: a smaller timestamp does not imply happened before. Ordering events
+//! by timestamp and breaking ties by process gives one of many total orders that extend
+//! happened-before, which is why timestamps are shown as `clock.process`.
 //!
-//! Two variants break a rule each: `no-jump` sets the clock to at least Tm instead of above it, and
-//! `no-tick` forgets IR1. The monitor, which computes vector clocks of its own, convicts both.
+//! There are two seeded bugs: `no-jump` sets the clock to at least Tm instead of above it, and
+//! `no-tick` omits IR1. The monitor computes its own vector clocks and detects both.
 
 pub mod messages;
 pub mod process;

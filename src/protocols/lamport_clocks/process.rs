@@ -4,7 +4,7 @@ use super::messages::{Input, Message, Reason, Stamped, Tick};
 use bivalent_engine::check::{Local, LogicalClock, Stamp};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 
-/// A rule of the paper that is broken.
+/// A seeded bug: a violation of one of the paper's implementation rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     /// IR2 without 'greater than Tm'.
@@ -12,10 +12,10 @@ pub enum Bug {
     NoTick,
 }
 
-/// What a process does by itself.
+/// The events that a process generates by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Pattern {
-    /// Internal events and messages to anybody, at random times.
+    /// Internal events and messages to random processes, at random times.
     Random,
     /// Each message received is answered by one to the next process.
     Ring,
@@ -29,12 +29,13 @@ pub struct Clock {
     pattern: Pattern,
     pace: u32,
     clock: u64,
-    /// How many events the process had.
+    /// The number of events at this process.
     pub events: u32,
 }
 
 impl Clock {
-    /// A process whose clock shows 0; `pace` is the longest wait between its own events, in ms.
+    /// Creates a process whose clock is 0. `pace` is the longest wait between its own events, in
+    /// ms.
     pub fn new(bug: Option<Bug>, pattern: Pattern, pace: u32) -> Self {
         Self { bug, pattern, pace, clock: 0, events: 0 }
     }
@@ -46,8 +47,8 @@ impl Clock {
         }
     }
 
-    /// Tells the world of an event. Its place in the total order is (clock, process). The clock is
-    /// stable, or a process that comes back from a crash would begin to count anew.
+    /// Outputs an event with its timestamp; the total order is by (clock, process). The clock is
+    /// persisted, so that a recovered process does not restart from 0.
     pub fn stamp(&mut self, event: Local, fx: &mut Effects<Self>) {
         self.events += 1;
         fx.persist(self.clock);
@@ -95,7 +96,7 @@ impl Process for Clock {
         self.begin(cx, fx);
     }
 
-    /// IR2 (b): the clock becomes at least what it is and greater than Tm.
+    /// IR2 (b): the clock becomes at least its present value and greater than Tm.
     fn receive(&mut self, cx: Context, _: ProcessId, message: &Message, fx: &mut Effects<Self>) {
         let Message { timestamp } = *message;
         self.clock = match self.bug {
@@ -114,7 +115,8 @@ impl Process for Clock {
         self.rest(fx);
     }
 
-    /// An internal event if the choice falls on the process itself, else a message to the chosen.
+    /// Performs an internal event if the process chose itself, and otherwise sends to the chosen
+    /// process.
     fn chosen(&mut self, cx: Context, option: u32, fx: &mut Effects<Self>) {
         match ProcessId(option) {
             me if me == cx.me => self.internal(fx),

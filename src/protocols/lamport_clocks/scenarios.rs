@@ -1,4 +1,4 @@
-//! Runs that show what logical clocks promise, and what becomes of it without a rule.
+//! Built-in scenarios: the clock condition, and how each seeded bug violates it.
 
 use super::LamportClocks;
 use bivalent_engine::check::Status;

@@ -1,4 +1,4 @@
-//! The rules one by one, and the converse that does not hold.
+//! Tests of the rules IR1 and IR2 and of the seeded bugs.
 
 use super::messages::Message;
 use super::process::{Bug, Clock, Pattern};

@@ -1,42 +1,42 @@
-//! What the processes send, are asked and tell.
+//! The messages, inputs and outputs of the bit flip model.
 
 use bivalent_engine::check::Incident;
 use bivalent_engine::sim::ProcessId;
 
-/// The balance, with the number of deposits that are in it.
+/// A balance, with the number of deposits that it includes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
     pub deposits: u32,
     pub balance: u8,
 }
 
-/// When it fires, a process reads its memory and reports its balance to the next one.
+/// The timer on which a process reads its memory and reports its balance to the next process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Report;
 
-/// What can be done to a process.
+/// A deposit or an injected fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
     Deposit(u8),
-    /// A bit of its memory flips.
+    /// Flips this bit of the process's memory.
     Flip(u32),
 }
 
-/// Something happened that matters for what is right.
+/// An event that the fault, error and failure monitors observe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Output(pub Incident);
 
-/// Why something was ignored.
+/// The reason why a message or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// It has the same balance already.
+    /// The process already has the same balance.
     Known,
-    /// It has a newer one.
+    /// The process has a newer balance.
     Older,
-    /// Somebody else takes deposits.
+    /// Only the given process takes deposits.
     NotFirst(ProcessId),
-    /// It has no balance, or cannot read it.
+    /// The process has no balance, or cannot read it.
     NoBalance,
-    /// Its memory has only so many bits.
+    /// The bit index is out of range. The field is the width of the memory.
     NoSuchBit(u32),
 }

@@ -1,21 +1,22 @@
-//! Fault, error, failure, as in A. Avižienis, J.-C. Laprie, B. Randell, C. Landwehr, *Basic Concepts and
-//! Taxonomy of Dependable and Secure Computing*, IEEE TDSC 1(1), 2004.
+//! Bit flips that illustrate fault, error and failure, as defined in A. Avižienis, J.-C. Laprie, B.
+//! Randell, C. Landwehr, *Basic Concepts and Taxonomy of Dependable and Secure Computing*, IEEE
+//! TDSC 1(1), 2004.
 //!
-//! The three words are often mixed up. They name three stages of one mishap:
+//! The three terms name successive stages:
 //!
-//! * A **fault** is a cause: a bit of a memory flips.
-//! * An **error** is a state that is wrong. If the bit is corrected before anybody uses it, there is none.
-//! * A **failure** is a wrong state that others are told of. For them it is a fault from outside, and the
-//!   chain begins anew.
+//! * A **fault** is a cause: a bit flips in memory.
+//! * An **error** is an incorrect state. There is none if the bit is corrected before it is used.
+//! * A **failure** is an incorrect state that reaches other components. For them it is an external
+//!   fault, and the chain starts again.
 //!
-//! A few processes keep copies of one balance. `p0` takes deposits; at regular intervals each tells the next
-//! one what it has, and who is told takes it over. So a flipped bit travels from a memory to a message, and
-//! from there to the next memory, unless something stands in its way: an error-correcting code (R. Hamming,
-//! *Error Detecting and Error Correcting Codes*, 1950, with a parity over all bits) corrects one flipped bit and
-//! detects two; of three copies two are right if one flipped.
+//! A chain of processes replicates an account balance. `p0` takes deposits, and each process
+//! periodically sends its balance to the next, which adopts it. A flipped bit therefore propagates
+//! from memory to a message and on to the next memory, unless it is masked. An extended Hamming
+//! code (R. Hamming, *Error Detecting and Error Correcting Codes*, 1950) corrects one flipped bit
+//! and detects two. Triple redundancy outvotes one corrupted copy.
 //!
-//! The variant `no-parity` leaves the last parity out. Then two flipped bits look like one other, which is
-//! 'corrected', and what was detected before is an error that nobody notices.
+//! The seeded bug `no-parity` omits the code's overall parity bit. Two flipped bits then look like
+//! a single different one and are miscorrected, so a detectable error becomes a silent one.
 
 pub mod messages;
 pub mod process;
@@ -77,7 +78,7 @@ const PACE: Parameter = Parameter::number(
 )
 .of(Group::Timing);
 
-/// The most bits that a memory has.
+/// The width of the largest memory word.
 const BITS: u32 = 24;
 
 pub const ABOUT: About = About {
@@ -151,7 +152,7 @@ impl Protocol for Memories {
     }
 }
 
-/// The bits of a memory, the highest first, in groups of four.
+/// Formats a memory word in groups of four bits, most significant first.
 fn bits(Copy { word, .. }: &Copy, width: u32) -> String {
     let bit = |place: u32| {
         let digit = if word >> place & 1 == 1 { "1" } else { "0" };

@@ -1,20 +1,20 @@
-//! A process that keeps a copy of the balance.
+//! A process that stores a replica of the balance.
 
 use super::messages::{Input, Message, Output, Reason, Report};
 use super::word::{Protection, Reading};
 use bivalent_engine::check::{Held, Incident, Safekeeping};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 
-/// Who takes deposits.
+/// The process that takes deposits.
 const FIRST: ProcessId = ProcessId(0);
 
 /// The balance before any deposit.
 const START: u8 = 10;
 
-/// A balance as it lies in memory and on disk.
+/// A balance in its encoded form, in memory or on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Copy {
-    /// How many deposits are in it.
+    /// The number of deposits included.
     pub deposits: u32,
     pub word: u32,
 }
@@ -22,9 +22,9 @@ pub struct Copy {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Keeper {
     pub protection: Protection,
-    /// How long it waits between its reports, in milliseconds.
+    /// The time between two reports, in milliseconds.
     pace: u32,
-    /// Nothing once it came back without its disk, until somebody tells it.
+    /// The stored balance. `None` after a restart with a wiped disk, until a report arrives.
     pub copy: Option<Copy>,
 }
 
@@ -38,7 +38,7 @@ impl Keeper {
         self.copy.map(|copy| self.protection.read(copy.word))
     }
 
-    /// Reads the balance, and writes it anew if something in it had flipped.
+    /// Reads the balance, and writes it back if the read corrected a flipped bit.
     fn read(&mut self, fx: &mut Effects<Self>) -> Option<Message> {
         let Copy { deposits, .. } = self.copy?;
         match self.reading()? {
@@ -57,8 +57,8 @@ impl Keeper {
         fx.persist(self.copy);
     }
 
-    /// Tells the next process, if there is one. Who cannot read its balance says nothing, rather than something
-    /// wrong.
+    /// Sends the balance to the next process, if there is one. Stays silent if the balance is
+    /// unreadable.
     fn report(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let next = ProcessId(cx.me.0 + 1);
         if let Some(message) = self.read(fx).filter(|_| next.0 < cx.processes) {

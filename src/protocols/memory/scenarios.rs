@@ -1,4 +1,4 @@
-//! A flipped bit on its way, and what can stop it.
+//! Built-in scenarios: a flipped bit that propagates, and the protections that stop it.
 
 use super::Memories;
 use bivalent_engine::check::Status::{Holds, Violated};

@@ -1,4 +1,4 @@
-//! What each protection corrects, detects and misses.
+//! Tests of the bit flips that each protection corrects, detects or misses.
 
 use super::word::{Protection, Reading};
 

@@ -1,25 +1,26 @@
-//! A byte as it lies in memory, with what protects it.
+//! Encodings of a byte in memory: unprotected, Hamming-coded or triplicated.
 
-/// What protects a byte against bits that flip.
+/// The protection of a byte against bit flips.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Protection {
-    /// Eight bits and nothing else.
+    /// Eight bits without redundancy.
     Nothing,
-    /// An extended Hamming code: of 13 bits, one that flipped is found and corrected, two are detected.
+    /// An extended Hamming code of 13 bits, which corrects one flipped bit and detects two.
     Code,
-    /// The same without the parity over all bits: two that flipped are taken for another one.
+    /// The Hamming code without the overall parity bit. It mistakes two flipped bits for a single
+    /// different one.
     CodeWithoutParity,
-    /// Three copies. Of each bit what most of them say counts.
+    /// Three copies with a bitwise majority vote.
     Triple,
 }
 
-/// What is read from a memory.
+/// The result of decoding a memory word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reading {
     Fine(u8),
-    /// Something had flipped, and this is what it was.
+    /// A flip was detected, and this is the corrected value.
     Repaired(u8),
-    /// Something has flipped, and nobody can tell what it was.
+    /// A flip was detected but cannot be corrected.
     Unreadable,
 }
 
@@ -32,26 +33,27 @@ impl Reading {
     }
 }
 
-/// The places in a Hamming code at which the data lie; powers of two have the parity bits, 0 that of all.
+/// The positions of the data bits in the Hamming code. Parity bits are at the powers of two, and
+/// the overall parity is at 0.
 const DATA: [u32; 8] = [3, 5, 6, 7, 9, 10, 11, 12];
 const PARITY: [u32; 4] = [1, 2, 4, 8];
 
-/// How many places the code without the last parity has, counted from 1.
+/// The length of the code without the overall parity bit. Its positions count from 1.
 const CODED: u32 = 12;
 
 impl Protection {
-    /// How many bits a byte takes.
+    /// Returns the number of bits in an encoded byte.
     pub fn width(self) -> u32 {
         match self {
             Self::Nothing => 8,
             Self::Code => 1 + CODED,
-            // The place of the last parity is there, and nobody looks at it.
+            // The overall parity bit is stored but never checked.
             Self::CodeWithoutParity => 1 + CODED,
             Self::Triple => 24,
         }
     }
 
-    /// The bits that are written for a byte.
+    /// Encodes a byte as a memory word.
     pub fn write(self, value: u8) -> u32 {
         let value = u32::from(value);
         match self {
@@ -93,7 +95,8 @@ impl Protection {
     }
 }
 
-/// The place of the bit that flipped, if one did: the places of all bits that are set, added without carry.
+/// Returns the XOR of the positions of all set bits. After a single flip, that is the position of
+/// the flipped bit.
 fn syndrome(word: u32) -> u32 {
     (1..=CODED).filter(|place| word >> place & 1 == 1).fold(0, |sum, place| sum ^ place)
 }

@@ -1,9 +1,10 @@
-//! Which entries can still change.
+//! Determines which log entries can still be replaced.
 //!
-//! An entry is lost when a new leader proposes another one in its place. By phase 1 it hears what a majority has accepted,
-//! and is bound by the entry of the highest ballot. So an entry **can change** if some majority does not have it there, or
-//! has another one of a higher ballot. It **stays** once a majority has accepted it in one ballot: whoever asks a majority
-//! from then on hears of it. Between the two nobody new could miss it, but it is not chosen yet.
+//! An entry is lost when a new leader proposes a different one in its slot. In phase 1, the leader
+//! learns what a majority has accepted and must adopt the entry with the highest ballot. An entry
+//! therefore **can change** if some majority lacks it or has a different entry with a higher
+//! ballot. It is **chosen** once a majority has accepted it in one ballot, because every later
+//! majority includes it. In between, no new leader could miss the entry, but it is not chosen yet.
 
 use super::messages::{Ballot, Content, Disk, Entry};
 use super::process::{Server, majority};
@@ -11,17 +12,17 @@ use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// These could promise a new leader their votes, and leave it free to propose something else.
+    /// Promises from these servers would leave a new leader free to propose a different entry.
     CanChange(ProcessSet),
-    /// A majority has accepted it in one ballot.
+    /// A majority has accepted the entry in one ballot.
     Stays,
-    /// A majority has accepted another one.
+    /// A different entry has been chosen.
     Lost,
-    /// Neither is so.
+    /// The entry is not chosen, but no majority of the survivors would let a new leader replace it.
     Depends,
 }
 
-/// The disks of all servers, with those that can still take part.
+/// The disks of all servers, and the servers that have not crashed permanently.
 pub struct Outlook<'a> {
     disks: Vec<(ProcessId, &'a Disk)>,
     left: ProcessSet,
@@ -48,7 +49,8 @@ impl<'a> Outlook<'a> {
         if let Some(chosen) = entries().find(is_chosen) {
             return if chosen.content == content { Fate::Stays } else { Fate::Lost };
         }
-        // A leader is not bound to it that hears of it only in lower ballots than of another entry, or not at all.
+        // A leader need not adopt the entry if no promise reports it, or if one reports a different
+        // entry with a higher ballot.
         let others = all().filter(|(p, _)| self.left.contains(*p));
         let others = others.filter_map(|(p, entry)| Some((Some(p), entry?)));
         let others = others.filter(|(_, entry)| entry.content != content);
@@ -65,7 +67,7 @@ impl<'a> Outlook<'a> {
         bounds.into_iter().find_map(free).map_or(Fate::Depends, Fate::CanChange)
     }
 
-    /// What servers have at an index.
+    /// Returns the distinct entries that servers have at `index`, highest ballot first.
     pub fn contents(&self, index: u32) -> Vec<Entry> {
         let mut all: Vec<Entry> =
             self.disks.iter().filter_map(|(_, disk)| disk.log.get(index)).collect();
@@ -79,7 +81,7 @@ impl<'a> Outlook<'a> {
         found
     }
 
-    /// The last index at which anybody has an entry.
+    /// Returns the last index at which any server has an entry.
     pub fn length(&self) -> u32 {
         self.disks.iter().map(|(_, disk)| disk.log.length()).max().unwrap_or_default()
     }

@@ -1,4 +1,5 @@
-//! The ballots of given logs, in which numbers may fall and entries be missing.
+//! Builds the initial Multi-Paxos logs. Unlike Raft's terms, their ballots may decrease, and they
+//! may have gaps.
 
 use super::messages::{Ballot, Content, Disk, Entry};
 use super::process::majority;
@@ -17,8 +18,9 @@ pub const FORM: TextForm = TextForm {
     program: None,
 };
 
-/// The disk with which server `p` of `n` begins. Everybody has promised the highest ballot, which is over. Whose ballots these
-/// were is not asked: the numbers of an exam need not be those that the servers would take here.
+/// Returns the initial disk of server `p` of `n`. Every server has promised the highest given
+/// ballot, which has no leader any more. Ballot ownership is not checked, because the numbers in an
+/// exam question need not follow this implementation's scheme.
 pub fn disk(text: &str, p: ProcessId, n: u32) -> Disk {
     let logs = given::read(text);
     let promised = logs.iter().flatten().copied().max().unwrap_or_default();
@@ -36,9 +38,10 @@ pub fn disk(text: &str, p: ProcessId, n: u32) -> Disk {
     disk
 }
 
-/// The ballot in which the entry of a ballot was proposed for the first time, by what each server accepted last. The leader
-/// has asked a majority. If one has accepted nothing before, the leader was free; it asked that one. Otherwise it had to
-/// propose an earlier entry again.
+/// Infers the ballot in which the value accepted in `ballot` was first proposed, from the ballot
+/// that each server last accepted. If some majority has no earlier accepted value, the leader is
+/// assumed to have asked that majority and proposed a new value. Otherwise it had to re-propose an
+/// earlier one.
 fn first_proposed(ballot: Ballot, accepted: &[Ballot]) -> Ballot {
     let mut before: Vec<Ballot> =
         accepted.iter().map(|it| if *it < ballot { *it } else { 0 }).collect();

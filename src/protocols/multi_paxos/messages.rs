@@ -1,4 +1,4 @@
-//! What servers send, are asked and tell, and what is on their disks.
+//! The messages, timers, inputs and persistent state of Multi-Paxos.
 
 use crate::access;
 use crate::blocks::Blocks;
@@ -8,29 +8,29 @@ use bivalent_engine::check::Value;
 use bivalent_engine::sim::{Context, ProcessId};
 use std::sync::Arc;
 
-/// The number of a ballot; 0 is before the first. Server p of n has p + 1, p + 1 + n, p + 1 + 2n, ..., so that no two
-/// servers ever use the same.
+/// A ballot number. 0 precedes all ballots. Server p of n owns p + 1, p + 1 + n, p + 1 + 2n and so
+/// on, so ballots are unique.
 pub type Ballot = u32;
 
-/// The server's first ballot above another one.
+/// Returns this server's lowest ballot that is higher than `other`.
 pub fn ballot_above(cx: Context, other: Ballot) -> Ballot {
     let first = cx.me.0 + 1;
     first + (other + cx.processes).saturating_sub(first) / cx.processes * cx.processes
 }
 
-/// What one place of a log can hold.
+/// The value in one log slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Content {
-    /// It fills a gap.
+    /// A no-op that fills a gap.
     Empty,
-    /// A command that somebody gave the leader.
+    /// A command submitted directly to the leader.
     Command(Value),
-    /// What a client asks for, in each place to which a leader wrote it.
+    /// A client request. After retries, it may appear in several slots.
     Request(Request),
 }
 
 impl Content {
-    /// The value that it gives the store.
+    /// Returns the value written to the state machine, if any.
     pub fn command(self) -> Option<Value> {
         match self {
             Self::Command(value) => Some(value),
@@ -40,22 +40,22 @@ impl Content {
     }
 }
 
-/// What a server accepted at one index.
+/// The proposal that a server has accepted in one slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// The last ballot in which it did.
+    /// The last ballot in which the server accepted a value here.
     pub ballot: Ballot,
     pub content: Content,
-    /// True if it knows that this was chosen.
+    /// True if the server knows that this value was chosen.
     pub is_chosen: bool,
 }
 
-/// The entries of a server, from index 1 on, with gaps.
+/// A server's log, indexed from 1. It may have gaps.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log(Blocks<Option<Entry>>);
 
 impl Log {
-    /// The last index that has an entry.
+    /// Returns the last index that has an entry.
     pub fn length(&self) -> u32 {
         self.0.len() as u32
     }
@@ -71,38 +71,39 @@ impl Log {
         self.0.set(index as usize - 1, Some(entry));
     }
 
-    /// The entries behind an index, with theirs.
+    /// Returns the entries after `index`, with their indices.
     pub fn after(&self, index: u32) -> impl Iterator<Item = (u32, Entry)> {
         (index + 1..=self.length()).filter_map(|index| Some((index, self.get(index)?)))
     }
 }
 
-/// What survives a crash.
+/// The persistent state of a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// It takes part in no ballot below this one, at any index.
+    /// The highest ballot promised. The server rejects lower ballots in every slot.
     pub promised: Ballot,
     pub log: Log,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Phase 1 for all places behind an index.
+    /// Phase 1a, for all slots after index `after`.
     Prepare {
         ballot: Ballot,
         after: u32,
     },
-    /// The sender takes part in no lower ballot. These are the entries that it has there.
+    /// Phase 1b: the sender will reject lower ballots. `entries` are those that it has in the
+    /// requested slots.
     Promise {
         ballot: Ballot,
         entries: Arc<Vec<(u32, Entry)>>,
     },
-    /// Phase 2 for one place.
+    /// Phase 2a, for one slot.
     Accept {
         ballot: Ballot,
         index: u32,
         content: Content,
-        /// Up to where the leader knows everything to be chosen.
+        /// The index up to which the leader knows all slots to be chosen.
         chosen: u32,
     },
     Accepted {
@@ -113,26 +114,26 @@ pub enum Message {
     Refused {
         promised: Ballot,
     },
-    /// The leader is there.
+    /// The leader is alive, and all slots up to `chosen` are chosen.
     Heartbeat {
         ballot: Ballot,
         chosen: u32,
     },
-    /// The sender does not know what was chosen behind this index.
+    /// Requests the chosen entries after index `after`.
     Behind {
         after: u32,
     },
     Chosen {
         entries: Arc<Vec<(u32, Entry)>>,
     },
-    /// A client asks, or repeats what it asked.
+    /// A client request, or a retry of one.
     Ask(Request),
-    /// What a read found, or a write wrote.
+    /// The reply to a client, with the value read or written.
     Done {
         number: u32,
         value: Value,
     },
-    /// The receiver does not lead, and knows who does, if anybody.
+    /// The sender is not the leader. It redirects the client to `leader`, if it knows one.
     Elsewhere {
         number: u32,
         leader: Option<ProcessId>,
@@ -141,35 +142,35 @@ pub enum Message {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// It has heard no leader for too long.
+    /// The server has not heard from a leader within the timeout.
     Lead,
-    /// Time for a heartbeat, and for what was not answered.
+    /// Sends a heartbeat and retransmits unanswered messages.
     Beat,
-    /// The client begins its next operation.
+    /// The client invokes its next operation.
     Next,
-    /// The client has waited long enough for an answer.
+    /// The client retries its request.
     Again,
 }
 
-/// What somebody asks of a server, or of the client beside it.
+/// A request from the user to a server or its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
     Command(Value),
-    /// To lead, whoever else does.
+    /// Starts phase 1, even if another server is leader.
     Lead,
     Client(access::Input),
 }
 
-/// Why a stimulus was ignored.
+/// The reason why a message or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// The answer is about a ballot that is over.
+    /// The reply belongs to an outdated ballot.
     Stale(Ballot),
-    /// It has enough answers to this already.
+    /// A quorum has already replied.
     Enough,
-    /// It does not lead, and knows who does, if anybody.
+    /// The server is not the leader. The field is the leader, if known.
     NoLeader(Option<ProcessId>),
-    /// It is about a client.
+    /// The server's client ignored the event.
     Client(Refusal),
 }
 

@@ -1,21 +1,23 @@
-//! Multi-Paxos: the log of L. Lamport, *The Part-Time Parliament*, TOCS 16(2), 1998, section 3, and *Paxos Made Simple*,
-//! 2001, section 3. What these leave open follows the exam sheet of D. Ongaro, *Consensus: Bridging Theory and Practice*,
-//! 2014.
+//! Multi-Paxos: the replicated log of L. Lamport, *The Part-Time Parliament*, TOCS 16(2), 1998,
+//! section 3, and *Paxos Made Simple*, 2001, section 3. Details that these leave open follow the
+//! Paxos summary in the user study of D. Ongaro, *Consensus: Bridging Theory and Practice*, 2014.
 //!
-//! Servers keep one log, and agree on each place of it by Paxos ([`crate::paxos`]).
+//! The servers replicate a log and run one instance of Paxos ([`crate::paxos`]) for each slot.
 //!
-//! * **Phase 1, once.** Who wants to lead takes a ballot above all that it knows, and asks for promises for *all* places that
-//!   are open at once. Each server tells what it has accepted there. With the promises of a majority it leads.
-//! * **Phase 2, place by place.** The leader first proposes again what it was told, under its own ballot, and fills gaps with
-//!   empty entries. From then on a command takes one round trip.
-//! * **Chosen** is what a majority accepted in one ballot. Places can be chosen in any order. They are applied in order.
-//! * **Learning.** The leader tells up to where all is chosen. Who accepted its proposal there in the same ballot knows
-//!   what; who did not asks for it.
+//! * **Phase 1 runs once per leader.** A would-be leader picks a ballot higher than any that it
+//!   knows and sends one prepare for *all* open slots. Each server's promise lists what it has
+//!   accepted in them. Promises from a majority make it leader.
+//! * **Phase 2 runs per slot.** The leader first re-proposes the reported values in its own ballot
+//!   and fills gaps with no-ops. After that, a command takes one round trip.
+//! * A value is **chosen** once a majority has accepted it in the same ballot. Slots can be chosen
+//!   in any order but are applied in order.
+//! * **Learning.** The leader announces the index up to which all slots are chosen. A server that
+//!   accepted a slot in the leader's ballot knows its value. Any other server requests it.
 //!
-//! Who leads does not matter for what is promised: several may. So that one lasts, the others wait as long as they hear
-//! it, and the one with the highest number waits shortest.
+//! Safety does not depend on a unique leader. To keep leadership stable, a server waits as long as
+//! it hears from a leader, and the server with the highest ID has the shortest timeout.
 //!
-//! A server answers only when what the answer rests on is on its disk.
+//! A server persists its state before it sends a reply that depends on it.
 
 mod fate;
 mod given;
@@ -45,7 +47,7 @@ use settings::{BUG, CLIENTS, COMMANDS, HEARTBEATS, LOGS, OPERATIONS, TIMEOUT};
 #[derive(Clone, Copy, Debug, Default)]
 pub struct MultiPaxos;
 
-/// What a server can be asked. After those come what its client can be asked, if there are clients.
+/// The inputs of a server, followed by those of its client, if there are clients.
 const INPUTS: [InputForm; 4] = [
     service::COMMAND,
     InputForm {

@@ -1,4 +1,4 @@
-//! A server: proposer, acceptor and learner at once.
+//! A Multi-Paxos server, which acts as proposer, acceptor and learner.
 
 use super::messages::{
     Ballot, Content, Disk, Entry, Input, Message, Notice, Reason, Timer, ballot_above,
@@ -10,7 +10,7 @@ use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Tim
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// A rule that is broken.
+/// A seeded bug. `settings::BUGS` describes each one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
@@ -29,9 +29,9 @@ pub enum Bug {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
     pub bug: Bug,
-    /// How many commands a new leader is given.
+    /// The number of commands that each new leader proposes.
     pub commands: u32,
-    /// How long the server with the highest number waits for a leader, in milliseconds.
+    /// The election timeout of the server with the highest ID, in milliseconds.
     pub timeout: u32,
     pub heartbeats: bool,
     pub has_clients: bool,
@@ -41,18 +41,19 @@ pub struct Rules {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
     Follower,
-    /// Phase 1, for all places behind an index at once.
+    /// Phase 1, for all slots after index `after`.
     Preparing {
         ballot: Ballot,
         after: u32,
         promises: ProcessSet,
-        /// The entry by which it is bound at each index.
+        /// The entry that the leader must adopt in each slot: the one with the highest ballot, or
+        /// one known to be chosen.
         bound: BTreeMap<u32, Entry>,
     },
-    /// Phase 2, place by place.
+    /// Phase 2, for each slot.
     Leading {
         ballot: Ballot,
-        /// Who accepted what is not chosen yet, by index.
+        /// The acceptors of each slot that is not chosen yet.
         votes: BTreeMap<u32, ProcessSet>,
     },
 }
@@ -62,11 +63,11 @@ pub struct Server {
     pub rules: Rules,
     pub disk: Disk,
     pub role: Role,
-    /// Up to where it has applied its log: everything up to there is chosen.
+    /// The highest applied index. All slots up to it are chosen.
     pub applied: u32,
-    /// Whom it heard last as a leader.
+    /// The most recent leader that the server has heard from.
     pub leader: Option<ProcessId>,
-    /// The highest ballot that somebody refused it for.
+    /// The highest ballot reported in a rejection.
     pub heard: Ballot,
     pub store: Store,
     pub client: Client,
@@ -94,7 +95,7 @@ impl Server {
         matches!(self.role, Role::Leading { .. })
     }
 
-    /// The ballot that it holds.
+    /// Returns the server's own ballot, or `None` for a follower.
     pub fn ballot(&self) -> Option<Ballot> {
         match self.role {
             Role::Follower => None,
@@ -106,7 +107,7 @@ impl Server {
         self.rules.bug == bug
     }
 
-    /// What gets to the disk of what the server knows.
+    /// Returns the state to persist. The amnesia bugs omit parts of it.
     fn written(&self) -> Disk {
         let disk = self.disk.clone();
         match self.rules.bug {
@@ -121,7 +122,7 @@ impl Server {
         }
     }
 
-    /// Reacts, and writes what changed before anything leaves that rests on it.
+    /// Runs a handler, and persists any changes before the handler's messages are sent.
     fn react(&mut self, fx: &mut Effects<Self>, act: impl FnOnce(&mut Self, &mut Effects<Self>)) {
         let before = self.disk.clone();
         act(self, fx);
@@ -131,14 +132,15 @@ impl Server {
         }
     }
 
-    /// Waits for a leader. The higher a server's number, the sooner it leads itself, so that not all do at once.
+    /// Restarts the election timer. Servers with higher IDs time out sooner, so that they do not
+    /// all compete at once.
     fn wait(&self, cx: Context, fx: &mut Effects<Self>) {
         let later = (cx.processes - 1 - cx.me.0) * (self.rules.timeout / 5);
         let span = Time::millis((self.rules.timeout + later).into());
         fx.set_timer(Timer::Lead, span, span);
     }
 
-    /// Gives up its own ballot, if it has one.
+    /// Abandons the server's own ballot, if any, and restarts the election timer.
     fn follow(&mut self, cx: Context, fx: &mut Effects<Self>) {
         if self.role != Role::Follower {
             self.role = Role::Follower;
@@ -147,13 +149,13 @@ impl Server {
         self.wait(cx, fx);
     }
 
-    /// Hears the leader of a ballot that it takes part in.
+    /// Records a message from the leader of a current ballot.
     fn hear(&mut self, cx: Context, leader: ProcessId, fx: &mut Effects<Self>) {
         self.leader = Some(leader);
         self.follow(cx, fx);
     }
 
-    /// Applies what is chosen, in order and without gaps.
+    /// Applies the chosen entries in order, up to the first gap.
     fn apply(&mut self, fx: &mut Effects<Self>) {
         let (before, mut command) = (self.applied, None);
         let last = match self.has(Bug::SkipGaps) {
@@ -182,9 +184,9 @@ impl Server {
     }
 }
 
-/// What a proposer does.
+/// The proposer role.
 impl Server {
-    /// Phase 1, once for all places that it does not know to be chosen.
+    /// Starts phase 1 for all slots that are not applied yet.
     fn prepare(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let (ballot, after) = (ballot_above(cx, self.disk.promised.max(self.heard)), self.applied);
         self.disk.promised = ballot;
@@ -238,7 +240,8 @@ impl Server {
         }
     }
 
-    /// Proposes again what it is bound to, fills the gaps, and goes on with new commands.
+    /// Starts phase 2: re-proposes the adopted entries, fills gaps with no-ops, and proposes new
+    /// commands.
     fn lead(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Role::Preparing { ballot, after, bound, .. } = &mut self.role else { return };
         let (ballot, after, bound) = (*ballot, *after, std::mem::take(bound));
@@ -265,12 +268,12 @@ impl Server {
         }
     }
 
-    /// Puts something into the next place that is free.
+    /// Proposes a value in the next free slot.
     fn take(&mut self, cx: Context, content: Content, fx: &mut Effects<Self>) {
         self.propose(cx, self.disk.log.length() + 1, content, fx);
     }
 
-    /// Phase 2 for one place.
+    /// Starts phase 2 for one slot.
     fn propose(&mut self, cx: Context, index: u32, content: Content, fx: &mut Effects<Self>) {
         let Some(ballot) = self.ballot() else { return };
         self.disk.log.set(index, Entry { ballot, content, is_chosen: false });
@@ -304,7 +307,7 @@ impl Server {
         }
     }
 
-    /// Somebody takes part in a higher ballot.
+    /// Handles a rejection: the sender has promised a higher ballot.
     fn on_refused(&mut self, cx: Context, promised: Ballot, fx: &mut Effects<Self>) {
         self.heard = self.heard.max(promised);
         if self.ballot().is_none_or(|ballot| ballot > promised) {
@@ -329,7 +332,7 @@ impl Server {
         self.beat(fx);
     }
 
-    /// Says that it is there, and asks again whoever has not answered.
+    /// Retransmits to the servers that have not replied, and sends heartbeats.
     fn remind(&mut self, cx: Context, fx: &mut Effects<Self>) {
         match &self.role {
             Role::Follower => return,
@@ -350,9 +353,10 @@ impl Server {
     }
 }
 
-/// What an acceptor does, and a learner.
+/// The acceptor and learner roles.
 impl Server {
-    /// Takes part in a ballot, unless it has promised a higher one. Its own ends if that is lower.
+    /// Rejects `ballot` and returns false if a higher one was promised. Otherwise steps down if the
+    /// server's own ballot is lower.
     fn joins(
         &mut self,
         cx: Context,
@@ -410,8 +414,8 @@ impl Server {
         fx.send(from, Message::Accepted { ballot, index });
     }
 
-    /// Learns that all up to an index is chosen. That is what it accepted in the same ballot: in another one it may have
-    /// accepted something else.
+    /// Marks the entries up to index `chosen` as chosen, but only those accepted in `ballot`. An
+    /// entry from another ballot may differ from the chosen value.
     fn mark(&mut self, ballot: Ballot, chosen: u32, fx: &mut Effects<Self>) {
         for index in self.applied + 1..=chosen.min(self.disk.log.length()) {
             let is_it = |it: &Entry| it.ballot == ballot || self.has(Bug::MarkUnchecked);

@@ -1,4 +1,5 @@
-//! What is judged: Paxos' agreement at each index, and the order in which servers apply their logs.
+//! The properties of Multi-Paxos: agreement in each slot, and the order in which servers apply
+//! their logs.
 
 use super::messages::{Content, Entry, Message};
 use super::process::{Bug, Role, Server, majority};
@@ -82,16 +83,16 @@ impl Delivers for Server {
 /// No two different entries are chosen at one index.
 #[derive(Clone, Debug, Default)]
 pub struct OneValue {
-    /// What was chosen at each index, as far as servers know, who knew it first, and when.
+    /// The value chosen at each index, with the first server that learned it and the step.
     chosen: BTreeMap<u32, (Content, ProcessId, u32)>,
-    /// Up to where each server's log was compared.
+    /// The index up to which each server's log has been checked.
     upto: BTreeMap<ProcessId, u32>,
 }
 
 impl Invariant<Server> for OneValue {
     const NAME: &'static str = "one-value";
     const TITLE: Phrase = phrase!("one value per index", "每处只选定一个值");
-    /// The index, and who took what for chosen there, and when.
+    /// The index, and the (server, step) of the two conflicting values.
     type Breach = (u32, (ProcessId, u32), (ProcessId, u32));
 
     fn look(
@@ -101,7 +102,7 @@ impl Invariant<Server> for OneValue {
         state: LocalState<'_, Server>,
     ) -> Option<Self::Breach> {
         let Server { disk, applied, .. } = state.process;
-        // What was applied does not change any more.
+        // Applied entries do not change.
         let before = self.upto.insert(p, *applied).unwrap_or_default().min(*applied);
         let mut breach = None;
         for (index, entry) in disk.log.after(before).filter(|(_, entry)| entry.is_chosen) {
@@ -138,7 +139,8 @@ impl Invariant<Server> for OneValue {
 impl Replica for Server {
     fn replication(state: LocalState<'_, Self>) -> Replication {
         let Server { disk, applied, .. } = state.process;
-        // What an earlier leader left behind the end is overwritten one day.
+        // Leftover entries from an earlier ballot do not count, because a later leader may
+        // overwrite them.
         let is_open = |entry: Entry| entry.is_chosen || entry.ballot == disk.promised;
         Replication {
             committed: *applied,
@@ -156,8 +158,9 @@ impl Replica for Server {
     }
 }
 
-/// True if a server has the chosen entries up to `target`, and no gap before a later one. It waits for what it has only
-/// accepted no longer than its ballot lasts. For one that is down, its disk counts.
+/// True if a server has all chosen entries up to `target`, and no gap before a later chosen one.
+/// Entries that are only accepted do not count, because it waits for them only while their ballot
+/// lasts. For a server that is down, its disk is used.
 fn has_all_chosen(slot: LocalState<'_, Server>, target: u32) -> bool {
     let log = &slot.known(|server| &server.disk).log;
     let is_chosen = |index: &u32| log.get(*index).is_some_and(|entry| entry.is_chosen);
@@ -185,7 +188,8 @@ fn is_known_chosen(all: &dyn GlobalState<Server>, index: u32) -> bool {
         || all.messages().any(|(_, one)| says(one.message))
 }
 
-/// True if a minority may still learn of a chosen entry: from a leader, or by what stopped servers have sent.
+/// True if a minority may still learn a chosen entry, from a leader or from messages that crashed
+/// servers have sent.
 fn may_learn(all: &dyn GlobalState<Server>) -> bool {
     let (left, need) = (all.left(), majority(all.processes()));
     let may_tell = |server: &Server| match &server.role {

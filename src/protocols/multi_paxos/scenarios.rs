@@ -1,4 +1,4 @@
-//! How a log is agreed on place by place, and what each rule is for.
+//! Built-in scenarios for Multi-Paxos: leaders, slots, clients, and one run per seeded bug.
 
 use super::MultiPaxos;
 use bivalent_engine::check::Status::{self, Holds, Impossible, Pending, Violated};
@@ -12,7 +12,8 @@ const BROADCAST: Phrase = phrase!("Atomic broadcast", "原子广播");
 const CLIENTS: Phrase = phrase!("What clients read", "客户端读到什么");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
-/// In the order of the monitors. Only the first are there without clients.
+/// The property names, in the order of the monitors. Runs without clients have only the first
+/// `WITHOUT_CLIENTS`.
 const LANES: &[&str] = &[
     "one-value",
     "order",
@@ -26,7 +27,8 @@ const LANES: &[&str] = &[
 
 const WITHOUT_CLIENTS: usize = 3;
 
-/// Where nothing happens by itself, and leaders are given nothing but what is asked.
+/// Settings for a manually driven run: nothing happens automatically, and leaders propose only
+/// explicit commands.
 pub const BY_HAND: [(&str, &str); 2] = [("schedule", "async"), ("commands", "0")];
 
 fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
@@ -168,7 +170,7 @@ const SCENES: &[(u32, Phrase)] = &[
     ),
 ];
 
-/// The steps of figure 8 of Raft's paper, with its servers S1 to S5 as p0 to p4, up to where p4 leads again.
+/// The steps of figure 8 of the Raft paper, with S1 to S5 as p0 to p4, until p4 leads again.
 const FIGURE_8: &str = "ask.0.lead;next.0-1;next.0-2;next.1-1;next.2-1;ask.0.command.1;next.0-9;next.0-10;next.0-11;\
      next.0-12;next.1-2;next.2-2;crash.0;recover.0;ask.0.lead;next.0-13;next.0-14;next.1-3;next.2-3;ask.0.command.2;\
      next.0-21;crash.0;recover.0;ask.4.lead;next.4-5;next.4-4;next.2-4;next.3-2;ask.4.lead;next.4-9;next.4-8;next.3-3;\
@@ -176,7 +178,7 @@ const FIGURE_8: &str = "ask.0.lead;next.0-1;next.0-2;next.1-1;next.2-1;ask.0.com
      next.1-5;next.2-7;next.0-29;next.0-30;next.1-6;next.2-8;crash.0;recover.0;ask.4.lead;next.4-20;next.4-21;next.2-9;\
      next.3-5;next.4-24;next.4-25;next.2-10;next.3-6";
 
-/// A run in which one rule is broken: its name, texts, how many servers, what is done, and how the lanes stand.
+/// Returns one scenario per seeded bug.
 fn broken() -> Vec<BuiltIn> {
     let one = |name, title, about, n, acts: &str, lanes: [Status; 3]| {
         let set = [("n", n), ("bug", name)];

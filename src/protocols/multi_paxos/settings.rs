@@ -1,4 +1,4 @@
-//! What can be set, and which rules follow from it.
+//! The parameters of Multi-Paxos, and the server configuration derived from them.
 
 use super::given;
 use super::process::{Bug, Rules};
@@ -145,7 +145,7 @@ pub const HEARTBEATS: Parameter = Parameter {
     )
 };
 
-/// Whether there are clients: the bug that needs them brings them.
+/// True if the run has clients. The bug `run-twice` needs them and enables them.
 pub fn has_clients(settings: &Settings) -> bool {
     settings.choice(&CLIENTS, &ALL_CLIENTS) || settings.choice(&BUG, &BUGS) == Bug::RunTwice
 }

@@ -1,4 +1,4 @@
-//! Ballots and logs, against the papers.
+//! Tests of Multi-Paxos ballots and logs against the papers.
 
 use super::MultiPaxos;
 use super::fate::{Fate, Outlook};
@@ -17,7 +17,7 @@ fn run(set: &[(&str, &str)], acts: &str, steps: u32) -> Machine<MultiPaxos> {
     machine
 }
 
-/// A built-in scenario, at a step.
+/// Runs a built-in scenario up to `step`.
 fn built_in(name: &str, step: u32) -> Machine<MultiPaxos> {
     let found = MultiPaxos.scenarios().into_iter().find(|one| one.name == name);
     let mut machine =
@@ -31,7 +31,7 @@ fn servers(machine: &Machine<MultiPaxos>) -> Vec<&Server> {
     configuration.ids().map(|p| &configuration.slot(p).process).collect()
 }
 
-/// What each server has at an index: the ballot, the command, and whether it is chosen.
+/// Returns each server's entry at `index` as (ballot, command, is chosen).
 fn at(machine: &Machine<MultiPaxos>, index: u32) -> Vec<Option<(u32, u32, bool)>> {
     let held = |server: &&Server| {
         let entry = server.disk.log.get(index)?;
@@ -42,7 +42,7 @@ fn at(machine: &Machine<MultiPaxos>, index: u32) -> Vec<Option<(u32, u32, bool)>
 
 #[test]
 fn in_figure_8_the_old_entry_is_chosen_on_three_of_five_and_stays() {
-    // p0 has crashed, and p4 has written something else.
+    // p0 has crashed, and p4 has accepted a different entry.
     let machine = built_in("figure-8", 40);
     assert_eq!(
         at(&machine, 2),
@@ -176,7 +176,8 @@ fn the_questions_are_answered_at_every_step() {
     let account = MultiPaxos.account(machine.engine(), Language::English).expect("there is one");
     let told: Vec<&str> = account.parts[1].lines.iter().map(|line| &*line.text).collect();
     assert!(told[0].starts_with("index 1: no"), "{told:?}");
-    // Whoever asks p1, p2 and p3 hears only of the entry of p0, and whoever asks p2, p3 and p4 only of the other.
+    // A leader that asks p1, p2 and p3 learns only of p0's entry. One that asks p2, p3 and p4
+    // learns only of the other.
     assert!(
         told[1].starts_with("3 at index 2: yes") && told[2].starts_with("2 at index 2: yes"),
         "{told:?}"

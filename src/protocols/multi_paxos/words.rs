@@ -1,4 +1,4 @@
-//! What Multi-Paxos says of itself.
+//! The display texts and views of Multi-Paxos.
 
 use super::MultiPaxos;
 use super::fate::{Fate, Outlook};
@@ -31,7 +31,7 @@ fn part(server: &Server, language: Language) -> String {
     }
 }
 
-/// The ballots of a log's last entries: `1 · 6`.
+/// Formats the ballots of a log's last entries, such as `1 · 6`.
 fn ballots(log: &Log) -> String {
     logs::numbers(0, log.length(), |index| Some(log.get(index)?.ballot))
 }
@@ -96,7 +96,7 @@ fn what_could_change(all: &dyn GlobalState<Server>, language: Language) -> (Phra
         contents.map(|it| (index, it, outlook.fate(index, it.content))).collect::<Vec<_>>()
     });
     let fates: Vec<_> = fates.collect();
-    // Those at the beginning have one line together.
+    // The chosen prefix of the log shares one line.
     let firm = fates.iter().take_while(|(.., fate)| *fate == Fate::Stays).count();
     let line = |text| LineView { who: None, text, mark: None };
     let one = |(index, entry, fate): &(u32, super::messages::Entry, Fate)| {

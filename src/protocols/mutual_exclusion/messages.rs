@@ -1,4 +1,4 @@
-//! Messages, timers, requests and outputs.
+//! The messages, timers, input and outputs of Lamport's mutual exclusion.
 
 use crate::ordering::{self, Stamp};
 use std::sync::Arc;
@@ -8,7 +8,7 @@ pub type Message = ordering::Message<Body>;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Body {
     pub kind: Kind,
-    /// The requests that happened before it. The algorithm does not read them.
+    /// The requests that happened before this message. Only the monitors use it.
     pub past: Past,
 }
 
@@ -21,20 +21,21 @@ pub enum Kind {
     Grant,
 }
 
-/// A vector clock of requests: how many of each process happened before. It is what their order is judged by.
+/// A vector clock of requests: the number of each process's requests that happened before. The
+/// monitor uses it to check the order of grants.
 pub type Past = Arc<[u32]>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// It wants the resource.
+    /// The process makes its next request.
     Next,
-    /// It is done with the resource.
+    /// The process releases the resource.
     Leave,
-    /// It has waited long enough.
+    /// The process withdraws its request.
     GiveUp,
 }
 
-/// Somebody is to request the resource.
+/// The input that makes a process request the resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Ask;
 
@@ -44,16 +45,16 @@ pub enum Notice {
     Enters,
     Leaves,
     GivesUp,
-    /// A message came too early, and waits for an earlier one.
+    /// A message arrived out of order and was buffered.
     KeepsBack,
 }
 
-/// Why something is ignored.
+/// The reason why a message, timer or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// It waits for the resource already, or has it.
+    /// The process is already waiting for the resource, or holds it.
     Busy,
-    /// It has the message already.
+    /// The message was already received.
     Again,
     Forgotten,
 }

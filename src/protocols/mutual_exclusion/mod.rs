@@ -1,27 +1,30 @@
-//! Mutual exclusion by logical clocks: L. Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*,
-//! CACM 21(7), 1978.
+//! Lamport's distributed mutual exclusion: L. Lamport, *Time, Clocks, and the Ordering of Events in
+//! a Distributed System*, CACM 21(7), 1978.
 //!
-//! Processes share a resource that only one may have at a time. Nobody is in charge. Each keeps a queue of requests,
-//! ordered by timestamp, and by process if timestamps are equal:
+//! The processes share a resource that only one may hold at a time, without a coordinator. Each
+//! keeps a queue of requests, ordered by timestamp and then by process ID:
 //!
-//! 1. Who wants the resource sends a REQUEST with its timestamp to all others, and puts it into its own queue.
-//! 2. Who gets a REQUEST puts it into its queue, and sends a later ACK.
-//! 3. Who is done removes its request, and sends a RELEASE to all others.
-//! 4. Who gets a RELEASE removes the request of its sender.
-//! 5. A process has the resource when its request is the first in its own queue, and it has heard from everybody else
-//!    with a later timestamp: then nothing earlier can come any more.
+//! 1. To request the resource, a process sends a timestamped REQUEST to all others and adds it to
+//!    its own queue.
+//! 2. A process that receives a REQUEST queues it and sends an ACK with a later timestamp.
+//! 3. To release the resource, a process removes its request and sends a RELEASE to all others.
+//! 4. A process that receives a RELEASE removes the sender's request.
+//! 5. A process holds the resource when its request is first in its own queue and it has received a
+//!    later timestamp from every other process, so that no earlier request can still arrive.
 //!
-//! That takes 3(n-1) messages for each turn. An ACK may be left out where a later message was sent anyhow (footnote 5):
-//! then it takes between 2(n-1) and 3(n-1).
+//! Each entry to the critical section costs 3(n-1) messages. An ACK may be omitted if a later
+//! message was already sent (footnote 5), which brings the cost to between 2(n-1) and 3(n-1).
 //!
-//! All of them compute the same queue, each for itself: this is the first replicated state machine. But a single crash
-//! stops everybody. To go on without those who are gone, the others have to agree that they are: that is consensus.
+//! All processes compute the same queue independently: this is the first replicated state machine.
+//! A single crash blocks all of them, however. To continue, the others would have to agree on which
+//! processes have crashed, which is consensus.
 //!
-//! In the paper one process has the resource from the beginning; here it is free at first.
+//! In the paper, one process holds the resource initially. Here it starts out free.
 //!
-//! The variants are what is easily got wrong. `removes-first` alone does no harm, since requests are granted in the order
-//! of the queue; it does as soon as somebody gives up waiting (`patience`). With `scheduler`, p0 alone decides, by the order in
-//! which requests arrive: the paper's example of why happened-before is not what arrives first.
+//! The seeded bugs are common mistakes. `removes-first` alone is harmless, because requests are
+//! granted in queue order. It does harm once a process can withdraw its request (`patience`). With
+//! `scheduler`, p0 grants requests in arrival order: the paper's example of how arrival order
+//! differs from happened-before.
 
 pub mod messages;
 pub mod process;

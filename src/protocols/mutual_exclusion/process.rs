@@ -1,4 +1,4 @@
-//! A process that shares a resource with the others.
+//! A process of Lamport's mutual exclusion algorithm.
 
 use super::messages::{Ask, Body, Kind, Message, Notice, Past, Reason, Timer};
 use crate::access::Habit;
@@ -9,17 +9,17 @@ use bivalent_engine::sim::{
 use bivalent_wire::words::Phrase;
 use std::collections::BTreeSet;
 
-/// A rule that is broken.
+/// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
     /// Channels are not FIFO.
     Overtaking,
-    /// IR2 without 'greater than Tm'.
+    /// Omits the "greater than Tm" condition of rule IR2.
     NoJump,
-    /// Equal timestamps have no order that is the same for all.
+    /// Each process breaks timestamp ties in its own favour.
     OwnFirst,
-    /// A RELEASE removes the first request, whoever sent it.
+    /// A RELEASE removes the first request in the queue, regardless of its sender.
     RemovesFirst,
     /// p0 grants requests as they arrive.
     Scheduler,
@@ -28,20 +28,22 @@ pub enum Bug {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
     pub bug: Bug,
-    /// True if an ACK is left out where the requester knows enough without it: footnote 5.
+    /// True if an ACK is omitted when a later message was already sent to the requester (footnote
+    /// 5).
     pub spares: bool,
-    /// How often it requests the resource by itself.
+    /// The number and pace of automatic requests.
     pub habit: Habit,
-    /// The shortest time for which it keeps the resource. The longest is twice that.
+    /// The minimum time for which the resource is held. The maximum is twice as long.
     pub stay: Time,
-    /// The shortest time after which it gives up waiting, if it ever does. The longest is twice that.
+    /// The minimum time after which a request is withdrawn, or `None` to wait forever. The maximum
+    /// is twice as long.
     pub patience: Option<Time>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
     pub stamp: Stamp,
-    /// The requests that happened before it.
+    /// The requests that happened before this one.
     pub past: Past,
 }
 
@@ -49,7 +51,7 @@ pub struct Request {
 pub enum Phase {
     Idle,
     Waits(Request),
-    /// It has the resource.
+    /// The process holds the resource.
     Inside(Request),
 }
 
@@ -57,15 +59,15 @@ pub enum Phase {
 pub struct Member {
     pub rules: Rules,
     pub peer: Peer<Body>,
-    /// The requests that it knows of, its own among them.
+    /// The request queue, including the process's own request.
     pub queue: BTreeSet<Stamp>,
     pub phase: Phase,
-    /// How many requests it has made.
+    /// The number of requests made so far.
     pub asked: u32,
     past: Past,
-    /// If ACKs are spared: the latest timestamp that it sent to each process.
+    /// The latest timestamp sent to each process. Empty unless ACKs are omitted.
     told: Vec<u64>,
-    /// At the central scheduler: who has asked, in the order of arrival. The first has the permission.
+    /// At the central scheduler: the requesters in arrival order. The first holds the grant.
     line: Vec<ProcessId>,
 }
 
@@ -90,7 +92,7 @@ impl Member {
         matches!(self.phase, Phase::Inside(_))
     }
 
-    /// The request that waits, if there is one.
+    /// Returns the pending request, if any.
     pub fn waiting(&self) -> Option<&Request> {
         if let Phase::Waits(request) = &self.phase { Some(request) } else { None }
     }
@@ -102,7 +104,7 @@ impl Member {
         self.peer.send(to, Body { kind, past: self.past.clone() }, fx);
     }
 
-    /// IR1: a new event, in which everybody is told the same.
+    /// Sends a message to all others as one event, with one timestamp (rule IR1).
     fn tell_all(&mut self, cx: Context, kind: Kind, fx: &mut Effects<Self>) {
         cx.others().for_each(|p| self.send(p, kind, fx));
     }
@@ -111,7 +113,7 @@ impl Member {
         self.rules.habit.rest(self.asked, Timer::Next, fx);
     }
 
-    /// Rule 1.
+    /// Rule 1: requests the resource.
     fn request(&mut self, cx: Context, fx: &mut Effects<Self>) {
         self.peer.clock += 1;
         let stamp = Stamp { clock: self.peer.clock, process: cx.me };
@@ -132,7 +134,7 @@ impl Member {
         }
     }
 
-    /// What the message of another process leads to.
+    /// Handles a message that the FIFO channel has delivered.
     fn take(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
         self.peer.hear(from, message.timestamp);
         let known = message.body.past.iter().zip(self.past.iter());
@@ -160,7 +162,7 @@ impl Member {
         self.enter_if_granted(cx, fx);
     }
 
-    /// True if a request in the queue comes before its own.
+    /// True if the queued request `other` precedes the process's `own`.
     fn is_before(&self, other: Stamp, own: Stamp) -> bool {
         match self.rules.bug {
             Bug::OwnFirst => other.clock < own.clock,
@@ -168,7 +170,8 @@ impl Member {
         }
     }
 
-    /// Rule 5: its request is the first, and nothing earlier can come any more.
+    /// Rule 5: takes the resource if the process's request is first and no earlier one can still
+    /// arrive.
     fn enter_if_granted(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Some(&Request { stamp, .. }) = self.waiting() else { return };
         let is_first = !self.queue.iter().any(|other| self.is_before(*other, stamp));
@@ -188,7 +191,7 @@ impl Member {
         fx.set_timer(Timer::Leave, self.rules.stay, Time(2 * self.rules.stay.0));
     }
 
-    /// Rule 3. Who gives up does the same.
+    /// Rule 3: releases the resource, or withdraws the request.
     fn release(&mut self, cx: Context, notice: Notice, fx: &mut Effects<Self>) {
         self.phase = Phase::Idle;
         self.queue.retain(|it| it.process != cx.me);
@@ -201,7 +204,7 @@ impl Member {
         self.rest(fx);
     }
 
-    /// At the central scheduler: a request has arrived.
+    /// At the central scheduler: queues a request.
     fn line_up(&mut self, cx: Context, who: ProcessId, fx: &mut Effects<Self>) {
         if cx.me.0 == 0 {
             self.line.push(who);
@@ -211,7 +214,7 @@ impl Member {
         }
     }
 
-    /// At the central scheduler: the resource is free again.
+    /// At the central scheduler: passes the released resource to the next requester.
     fn go_on(&mut self, cx: Context, fx: &mut Effects<Self>) {
         if !self.line.is_empty() {
             self.line.remove(0);
@@ -230,7 +233,8 @@ impl Member {
         }
     }
 
-    /// True if it may need nothing more from `q` after some of these messages from it.
+    /// True if some prefix of `messages` from `q` may give the pending request all that it needs
+    /// from `q`.
     fn is_served_by(&self, me: ProcessId, q: ProcessId, messages: &[Message]) -> bool {
         let mut later = self.clone();
         self.rules.bug == Bug::Scheduler
@@ -247,7 +251,7 @@ impl Member {
             })
     }
 
-    /// True if its waiting request needs something more from `q`.
+    /// True if the pending request needs another message from `q`.
     fn needs(&self, me: ProcessId, q: ProcessId) -> bool {
         let Some(&Request { stamp, .. }) = self.waiting() else { return false };
         let blocks = |other: &Stamp| other.process == q && self.is_before(*other, stamp);
@@ -322,12 +326,12 @@ impl Ordered for Member {
     }
 }
 
-/// True if a process takes part and waits for nothing.
+/// True if a process is running, has not lost its state, and has no pending request.
 pub fn is_content(it: LocalState<'_, Member>) -> bool {
     !it.status.is_down() && !it.process.peer.is_out && it.process.waiting().is_none()
 }
 
-/// Why processes can never get the resource any more, where that is so.
+/// Returns the waiting processes that can never get the resource, each with the reason.
 pub fn obstacles(all: &dyn GlobalState<Member>, waiting: ProcessSet) -> Vec<(ProcessId, Phrase)> {
     let suspects = suspects(all);
     if suspects.is_empty() {
@@ -339,7 +343,7 @@ pub fn obstacles(all: &dyn GlobalState<Member>, waiting: ProcessSet) -> Vec<(Pro
         if status.is_down() || process.peer.is_out {
             return Some(FORGOTTEN);
         }
-        // Who gives up in the end does not wait for ever.
+        // A process that eventually withdraws its request does not wait forever.
         if process.rules.patience.is_some() {
             return None;
         }

@@ -1,4 +1,4 @@
-//! The order of the grants.
+//! Monitors the order in which requests are granted.
 
 use super::process::{Member, Phase, Request};
 use bivalent_engine::check::Invariant;
@@ -7,8 +7,8 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
-/// The paper's second condition: requests are granted in the order in which they are made. Only happened-before counts as
-/// an order here; of two concurrent requests either may be first.
+/// The paper's condition II: requests are granted in the order in which they are made. The order is
+/// happened-before, so concurrent requests may be granted in either order.
 #[derive(Clone, Debug, Default)]
 pub struct InOrder {
     /// The waiting request of each process: its number, and the step that made it.
@@ -30,7 +30,7 @@ impl Invariant<Member> for InOrder {
     fn look(&mut self, step: u32, p: ProcessId, it: LocalState<'_, Member>) -> Option<Overtaken> {
         let before = self.waiting.remove(&p);
         match &it.process.phase {
-            // The request of who is gone is granted to nobody.
+            // The request of a crashed process is dropped.
             _ if it.status.is_down() => None,
             Phase::Idle => None,
             Phase::Waits(_) => {

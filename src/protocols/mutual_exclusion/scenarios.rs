@@ -1,4 +1,4 @@
-//! Whose turn it is, and what each rule is for.
+//! Built-in scenarios for mutual exclusion: normal runs, faults, and one run per seeded bug.
 
 use super::MutualExclusion;
 use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};

@@ -1,4 +1,4 @@
-//! Grants and numbers of messages, against the paper.
+//! Tests of the grant order and message counts against the paper.
 
 use super::MutualExclusion;
 use super::messages::Notice;
@@ -8,7 +8,7 @@ use bivalent_engine::check::Status;
 use bivalent_engine::run::{Happening, Machine, Protocol};
 use bivalent_engine::sim::{Event, ProcessId};
 
-/// A run to its end.
+/// Runs a scenario to its end.
 fn ended(set: &[(&str, &str)], acts: &str) -> Machine<MutualExclusion> {
     let mut machine = Machine::new(MutualExclusion, &MutualExclusion.arranged(set, acts, 0))
         .expect("it is a run");

@@ -1,4 +1,4 @@
-//! What the processes of a visitor's program send, are asked and tell, and the names in it.
+//! The messages, inputs, outputs and interned names of user-written programs.
 
 use bivalent_engine::check::{Notice, Stamp};
 use bivalent_language::{self as language, Mistake, Value};
@@ -7,7 +7,8 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// A name in a program. The page knows what has a name for as long as it runs, so each is kept once and never freed.
+/// An interned identifier from a program. The page needs `'static` names, so each is allocated once
+/// and never freed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Name(pub &'static str);
 
@@ -30,16 +31,16 @@ impl fmt::Debug for Name {
     }
 }
 
-/// A message, with what the function that receives it calls its fields.
+/// A message, with the field names from the parameters of its handler.
 #[derive(Clone, Debug)]
 pub struct Message {
     pub inner: language::Message,
-    /// Its kind, as an index in the program's list.
+    /// The index of the message's kind in the program's list.
     pub kind: usize,
     pub fields: Arc<[String]>,
 }
 
-/// The names of its fields follow from its kind, so they are not compared.
+/// Field names follow from the kind, so they are not compared.
 impl PartialEq for Message {
     fn eq(&self, other: &Self) -> bool {
         self.inner == other.inner
@@ -54,7 +55,7 @@ impl Hash for Message {
     }
 }
 
-/// A request: the name of a function, and a number for it.
+/// An input from the user: the name of a handler and an optional numeric argument.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
     pub name: Name,
@@ -64,22 +65,22 @@ pub struct Request {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Output {
     Notice(Notice),
-    /// An event got its timestamp.
+    /// An event was assigned a timestamp.
     Stamped(Stamp),
     /// A broadcast message was delivered to the application.
     Delivered(Value),
     Log(Arc<str>),
-    /// The program ran into a mistake, and the process does nothing more.
+    /// The program hit a runtime error, and the process has halted.
     Failed(Arc<Mistake>),
 }
 
-/// Why a stimulus was ignored.
+/// The reason why an event was ignored.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// For the reason that the program gives.
+    /// The reason given by the program.
     Told(Arc<str>),
-    /// The program has no function for it.
+    /// The program has no handler with this name.
     Unknown(Name),
-    /// The process stopped at a mistake before.
+    /// The process has halted after a runtime error.
     Stopped,
 }

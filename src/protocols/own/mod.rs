@@ -1,23 +1,17 @@
-//! A protocol that a visitor writes, in the language of [`bivalent_language`].
+//! User-written protocols, in the language of [`bivalent_language`].
 //!
-//! Its program travels in the link, as the parameter `code`, so that it runs, branches, is searched and shared like any
-//! other protocol. `docs/own-protocol.md` is its manual.
+//! The program is stored in the link as the parameter `code`, so it can be run, branched, searched
+//! and shared like any built-in protocol. The manual is `docs/own-protocol.md`.
 //!
-//! Which properties are judged follows from what the program calls and defines:
+//! The checked properties follow from what the program calls and defines:
 //!
-//! * `decide` makes it a protocol for consensus: agreement, validity, termination, integrity.
-//! * `stamp` gives events timestamps, which have to keep the clock condition.
-//! * `deliver` hands over the messages of a broadcast, which have to come in the same order everywhere.
-//! * `never_...`, `always_...` and `eventually_...` are promises of its own.
+//! * `decide` makes it a consensus protocol: agreement, validity, termination and integrity.
+//! * `stamp` assigns timestamps to events, which must satisfy the clock condition.
+//! * `deliver` delivers broadcast messages, which must be in the same order at all processes.
+//! * Functions named `never_...`, `always_...` and `eventually_...` are user-defined properties.
 //!
-//! A mistake that shows only while it runs breaks a property too, *no errors*: so the search finds the order of
-//! messages that makes a program fail. The process stops there, and keeps its variables to be looked at.
-//!
-//! | file | what it holds |
-//! |---|---|
-//! | `program` | a text as a protocol: its parameters, requests and kinds of messages |
-//! | `process` | a process that runs it |
-//! | `properties` | the judges that other protocols do not have |
+//! A runtime error violates the property *no errors*, so the search can find a message order that
+//! makes a program fail. The failing process halts and keeps its variables for inspection.
 
 pub mod messages;
 pub mod process;
@@ -61,7 +55,7 @@ pub const CODE: Parameter = Parameter::text(
     },
 );
 
-/// The version of the language. What version 1 means stays as it is for ever.
+/// The language version. The semantics of version 1 never change.
 const LANGUAGE: Parameter = Parameter::number(
     "lang",
     phrase!("version of the language", "语言版本"),
@@ -130,7 +124,8 @@ impl Protocol for Own {
         all
     }
 
-    /// Which requests there are depends on the program: a process ignores one that it does not know, and says so.
+    /// Accepts any well-formed name, because the valid inputs depend on the program. A process
+    /// ignores an unknown one with a reason.
     fn parse_input(&self, text: &str) -> Result<Request, BadInput> {
         let (verb, number) = text.split_once('.').unwrap_or((text, ""));
         let is_name = |c: char| c.is_alphanumeric() || c == '_';
@@ -154,35 +149,37 @@ impl Protocol for Own {
     }
 }
 
-/// Whether a scenario is the run of a visitor's program.
+/// True if the scenario runs a user-written program.
 pub fn is_program(scenario: &Scenario) -> bool {
     scenario.protocol == ABOUT.name
 }
 
-/// The functions by which a program is judged, as they are written; nothing if it has mistakes.
+/// Returns the source of the functions that define the program's properties, or `None` if it has
+/// errors.
 pub fn judges(code: &str) -> Option<BTreeSet<String>> {
     program(code).program.as_ref().ok().map(|program| program.judges())
 }
 
-/// The handlers that run only if their message, timer or button occurs: (first line, function name).
+/// Returns the handlers that run only when their message, timer or input occurs, as (first line,
+/// function name).
 pub fn handlers(code: &str) -> Vec<(u32, String)> {
     let Ok(program) = &program(code).program else { return Vec::new() };
     let all = program.messages.iter().chain(&program.timers).chain(&program.inputs);
     all.filter(|it| !it.is_called).map(|it| (it.at.line, format!("on_{}", it.name))).collect()
 }
 
-/// The warnings about a program that has no mistakes.
+/// Returns the warnings for a program. Empty if it has errors.
 pub fn warnings(code: &str, language: Language) -> Vec<MistakeView> {
     let Ok(program) = &program(code).program else { return Vec::new() };
     program.warnings.iter().map(|warning| mistake_view(warning, language)).collect()
 }
 
-/// A program without comments, to see whether two are the same.
+/// Returns the program without comments, for comparisons, or `None` if it has errors.
 pub fn bare(code: &str) -> Option<String> {
     program(code).program.as_ref().ok().map(|program| program.bare())
 }
 
-/// The value as people read it, at a glance.
+/// The maximum number of characters of a value in a process's short summary.
 const BRIEF: usize = 24;
 
 fn entry(name: &str, value: &language::Value) -> Entry {
@@ -199,7 +196,8 @@ fn entry(name: &str, value: &language::Value) -> Entry {
     Entry::new(title(name), text).marked(mark)
 }
 
-/// Variables that a person looks at: not those that are the same for ever.
+/// True if a variable is worth displaying. Constants are hidden, as are `decided` and `proposed`
+/// while they are unset.
 fn is_shown(variable: &language::Variable, value: &language::Value) -> bool {
     let is_given = matches!(variable.name.as_str(), "decided" | "proposed");
     variable.changes && !(is_given && *value == language::Value::None)
@@ -347,8 +345,8 @@ impl Words for Own {
     }
 }
 
-/// A program as its reader sees it. The one that opens where a link has none is the same run in every language, so only
-/// here are its comments translated.
+/// Returns the source to display. The default program must give the same run in every language, so
+/// its comments are translated only here.
 fn shown(source: &str, language: Language) -> String {
     let first = &language::EXAMPLES[0];
     match source == first.source(Language::English) {
@@ -362,7 +360,7 @@ fn mistake_view(mistake: &language::Mistake, language: Language) -> MistakeView 
     MistakeView { line, column, text: mistake.sentence(language).to_owned() }
 }
 
-/// The mistakes in a text that is to become a program.
+/// Returns the errors in a program's source.
 pub fn mistakes(source: &str, language: Language) -> Vec<MistakeView> {
     let mistakes = language::read(source).err().unwrap_or_default();
     mistakes.iter().map(|mistake| mistake_view(mistake, language)).collect()

@@ -1,4 +1,4 @@
-//! A process that runs a visitor's program.
+//! A process that runs a user-written program.
 
 use super::messages::{Message, Name, Output, Reason, Request};
 use super::program::Described;
@@ -15,15 +15,16 @@ use bivalent_wire::words::Language;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// What a process wrote to stable storage: the variables marked `disk`, after its decision and its proposal.
+/// The persistent state: the decision, the proposal, then the variables marked `disk`.
 pub type Disk = Vec<language::Value>;
 
 #[derive(Clone, Debug)]
 pub struct Script {
     pub inner: language::Process,
-    /// The last timestamp that it gave.
+    /// The most recent timestamp assigned.
     clock: u64,
-    /// The lines that the last step ran. They are no part of its state.
+    /// The range of source lines that the last step ran. Not part of the state for comparison or
+    /// hashing.
     pub ran: Option<(u32, u32)>,
 }
 
@@ -42,7 +43,7 @@ impl Hash for Script {
 }
 
 impl Script {
-    /// Process `p` of `n`. One whose program cannot be read does nothing.
+    /// Creates process `p` of `n`. If the program has errors, the process does nothing.
     pub fn new(described: &Described, p: ProcessId, n: u32, settings: &Settings) -> Self {
         let nothing = || language::read("").unwrap_or_else(|_| unreachable!("it has no mistakes"));
         let program = described.program.clone().unwrap_or_else(|_| nothing());
@@ -133,8 +134,9 @@ impl Script {
     }
 }
 
-/// What kind of event a timestamp belongs to, by the place of its effect: the first one after a receipt is that of the
-/// receipt, and one that a message follows is that of the sending.
+/// Returns, for each effect, the kind of event that a timestamp there belongs to. The first
+/// timestamp after a receipt belongs to the receipt, and one followed by a message belongs to the
+/// send.
 fn events(effects: &[Effect], mut is_receipt: bool) -> Vec<Local> {
     let is_stamp = |effect: &Effect| matches!(effect, Effect::Stamp(_));
     let event = |(place, effect)| {
@@ -209,7 +211,7 @@ impl Process for Script {
     }
 }
 
-/// A value of consensus on the disk.
+/// Reads a consensus value from the persistent variable at `index`.
 fn on_disk(disk: &[language::Value], place: usize) -> Option<Value> {
     match disk.get(place) {
         Some(language::Value::Int(number)) => u32::try_from(*number).ok().map(Value),
@@ -236,7 +238,7 @@ impl Consensus for Script {
         }
     }
 
-    /// What a program waits for, only its author knows.
+    /// The monitor cannot infer what a user's program is waiting for.
     fn missing(_: &dyn GlobalState<Self>, _: ProcessId) -> Missing {
         Missing::Outcome(ProcessSet::default())
     }

@@ -1,4 +1,5 @@
-//! The program in a link: unpacked, read, and described as the protocols of the playground describe themselves.
+//! Loads the program in a link: unpacks and compiles it, and derives its parameters, inputs and
+//! message kinds.
 
 use super::messages::Name;
 use bivalent_engine::run::{InputForm, Parameter};
@@ -9,22 +10,22 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// The highest number that a setting takes, or that a person can give to a process.
+/// The maximum value of a numeric setting or input.
 const HIGH: u32 = 1_000_000;
 
-/// How many programs are kept ready: those of two branches, and what was typed last.
+/// The number of compiled programs cached: enough for two branches and the latest edits.
 const READY: usize = 8;
 
-/// Names of fields in a link that belong to all runs.
+/// The link keys that all runs use, which a program's settings may not take.
 const TAKEN: [&str; 17] = [
     "n", "seed", "schedule", "crashes", "loss", "dup", "reorder", "jitter", "fifo", "storm",
     "name", "do", "at", "d", "notes", "lang", "code",
 ];
 
-/// A kind of message: (name in code, name in words).
+/// A kind of message: (identifier, title).
 pub type Kind = (&'static str, Phrase);
 
-/// What a text says, as the rest of the playground asks for it.
+/// A program's source, its compilation result and its protocol metadata.
 pub struct Described {
     pub source: String,
     pub program: Result<Arc<Program>, Vec<Mistake>>,
@@ -33,7 +34,8 @@ pub struct Described {
     pub kinds: &'static [Kind],
 }
 
-/// The program of this `code` in a link. Reading one takes longer than a step, so the last ones are kept.
+/// Returns the program for the `code` parameter of a link. Compiling takes longer than a step, so
+/// recent results are cached.
 pub fn program(code: &str) -> Arc<Described> {
     static READ: Mutex<Vec<(Arc<str>, Arc<Described>)>> = Mutex::new(Vec::new());
     let mut read = READ.lock().unwrap_or_else(PoisonError::into_inner);
@@ -63,7 +65,7 @@ fn describe(source: String) -> Described {
     Described { source, program, parameters, inputs, kinds }
 }
 
-/// A name of the program in words: that name.
+/// Converts an identifier to a title, the same in all languages.
 pub fn title(name: &str) -> Phrase {
     let words = Name::new(&name.replace('_', " ")).0;
     Phrase { en: words, zh: words }
@@ -90,7 +92,7 @@ fn input(name: &str, field: Option<&String>) -> InputForm {
     InputForm { name: Name::new(name).0, title: title(name), number, high: HIGH, is_process: false }
 }
 
-/// Keeps a list for as long as the page runs. Most versions of a program have the same.
+/// Interns a list, which is never freed. Most versions of a program share the same lists.
 fn kept<T: Keep>(list: Vec<T>) -> &'static [T] {
     let mut known = T::known().lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(same) = known.iter().find(|one| ***one == *list) {
@@ -103,7 +105,7 @@ fn kept<T: Keep>(list: Vec<T>) -> &'static [T] {
 
 type Lists<T> = Mutex<Vec<&'static [T]>>;
 
-/// What a program describes itself with.
+/// A metadata type whose lists can be interned.
 trait Keep: PartialEq + Sized + 'static {
     fn known() -> &'static Lists<Self>;
 }

@@ -1,4 +1,4 @@
-//! What a visitor's program is judged by: its own promises, that it makes no mistake, and total order.
+//! Monitors for user-written programs: user-defined properties, absence of errors, and total order.
 
 use super::messages::{Name, Output};
 use super::process::Script;
@@ -11,20 +11,20 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::sync::Arc;
 
-/// `line 12: ...`
+/// Formats a diagnostic as `line 12: ...`.
 pub fn told(mistake: &Mistake, language: Language) -> String {
     let (line, sentence) = (mistake.at.line, mistake.sentence(language));
     say!(language, "line {line}: {sentence}", "第 {line} 行：{sentence}")
 }
 
-/// A promise of the program: a function over all processes.
+/// Monitors a user-defined property: a predicate over all processes.
 #[derive(Clone)]
 pub struct Promised {
     pub program: Arc<Program>,
     pub promise: Promise,
-    /// The variables of each process that the promise reads.
+    /// The variables of each process that the property reads.
     seen: Vec<Value>,
-    /// Any of the processes: it knows the settings.
+    /// An arbitrary process, which supplies the settings.
     one: Option<Process>,
     broken: Option<(u32, Option<Mistake>)>,
 }
@@ -34,7 +34,7 @@ impl Promised {
         Self { program, promise, seen: Vec::new(), one: None, broken: None }
     }
 
-    /// Whether the promise is kept in the present state.
+    /// Evaluates the property in the current state.
     fn holds(&self) -> Result<bool, Mistake> {
         let Some(one) = &self.one else { return Ok(true) };
         self.program.holds(&self.promise, one, self.seen.clone())
@@ -50,7 +50,7 @@ impl Monitor<Script> for Promised {
         Name::new(&self.promise.name).0
     }
 
-    /// In quotes, since it stands in sentences such as `You broke agreement`.
+    /// The title is quoted, because it appears in sentences such as `You broke agreement`.
     fn title(&self) -> Phrase {
         title(&format!("“{}”", self.promise.name))
     }
@@ -130,10 +130,10 @@ impl Monitor<Script> for Promised {
     }
 }
 
-/// No process runs into a mistake of the program.
+/// The property that the program compiles and no process hits a runtime error.
 #[derive(Clone, Default)]
 pub struct NoErrors {
-    /// A mistake that was found while the program was read.
+    /// The first compile error, if any.
     pub unread: Option<Mistake>,
     met: Option<(u32, ProcessId, Mistake)>,
 }
@@ -206,11 +206,11 @@ impl Monitor<Script> for NoErrors {
     }
 }
 
-/// Total order: all processes deliver the same messages in the same order, as far as each has come.
+/// Total order: the sequences of messages that the processes deliver are prefixes of one another.
 #[derive(Clone, Default)]
 pub struct TotalOrder {
     delivered: Vec<Blocks<Value>>,
-    /// The first delivery that differs: its step, where in the order, and the two processes.
+    /// The first conflicting delivery: its step, its position in the order, and the two processes.
     broken: Option<(u32, usize, [ProcessId; 2])>,
 }
 

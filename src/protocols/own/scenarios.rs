@@ -1,4 +1,4 @@
-//! The programs that come with the page: to run, to change, and to finish.
+//! The built-in example programs and exercises.
 
 use super::{CODE, Own};
 use bivalent_engine::check::Status;
@@ -21,7 +21,7 @@ const MISSING: Phrase = phrase!(
     "这里缺了一个想法。把它补上，再按程序下方的“写对了吗？”。"
 );
 
-/// The program that opens where none is asked for.
+/// Returns the scenario with the default program.
 pub fn first() -> Scenario {
     let about = Own.about();
     let mut scenario = Scenario::new(about.name, about.parameters);
@@ -30,11 +30,11 @@ pub fn first() -> Scenario {
     scenario
 }
 
-/// Where somebody begins who wants nothing given.
+/// The source of a blank program.
 const EMPTY: &str = "def on_start():\n    pass\n";
 
-/// What a person does in the run of a program, where it ends or is judged, and what is broken in it then. All else
-/// holds.
+/// For each built-in program: its name, the interventions, the step at which it is checked, and the
+/// properties violated there. All others hold.
 const JUDGED: [(&str, &str, u32, &[&str]); 18] = [
     ("lamport-clocks", "", 60, &[]),
     ("ring-election", "", 8, &[]),
@@ -56,13 +56,13 @@ const JUDGED: [(&str, &str, u32, &[&str]); 18] = [
     ("write-paxos", "", 33, &["agreement", "integrity"]),
 ];
 
-/// Two people speak at once.
+/// Two processes broadcast concurrently.
 const SAY: &str = "1:ask.0.say.7;ask.1.say.8";
 
-/// The snapshot where messages overtake each other.
+/// The name of the snapshot scenario with non-FIFO channels.
 const OVERTAKEN: &str = "snapshot-overtaken";
 
-/// What a program needs of the network or must not have, and its settings.
+/// The network and program settings of each scenario that needs any.
 const SETTINGS: [(&str, &[(&str, &str)]); 5] = [
     ("write-two-phase-commit", &[("against", "1")]),
     ("lamport-order", &[("fifo", "1")]),
@@ -86,7 +86,8 @@ fn built_in(title: Phrase, source: &str, name: String, about: Phrase, idea: Phra
 }
 
 pub fn all() -> Vec<BuiltIn> {
-    // Every view of a run looks for its title among them, and packing a program takes longer than a step.
+    // Cached, because every view of a run searches these for its title, and packing a program takes
+    // longer than a step.
     static ALL: OnceLock<Vec<BuiltIn>> = OnceLock::new();
     ALL.get_or_init(build).clone()
 }
@@ -120,7 +121,7 @@ fn build() -> Vec<BuiltIn> {
     run.chain(overtaken).chain([empty]).chain(finish).collect()
 }
 
-/// The protocols that a program to finish is about, and its name.
+/// Maps a protocol to the exercise that implements it.
 const ABOUT: [(&str, &str); 5] = [
     ("lamport", "write-lamport-clocks"),
     ("commit", "write-two-phase-commit"),
@@ -129,13 +130,14 @@ const ABOUT: [(&str, &str); 5] = [
     ("total-order", "write-lamport-order"),
 ];
 
-/// The program to finish that does what a protocol does, if there is one.
+/// Returns the programming exercise for a protocol, if there is one.
 pub fn exercise_on(protocol: &str) -> Option<BuiltIn> {
     let (_, name) = ABOUT.iter().find(|(of, _)| *of == protocol)?;
     all().into_iter().find(|one| one.name == *name)
 }
 
-/// The same scenario, with the comments of a program that comes with the page in this language.
+/// Returns the scenario with the comments of a built-in program translated to `language`. Other
+/// programs are unchanged.
 pub fn in_language(scenario: &Scenario, language: Language) -> Scenario {
     let mut scenario = scenario.clone();
     let code = scenario.settings.text(&CODE);

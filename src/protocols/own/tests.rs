@@ -1,4 +1,4 @@
-//! Programs as protocols.
+//! Tests of user-written programs as protocols.
 
 use super::{CODE, Own};
 use bivalent_engine::check::Status;

@@ -1,41 +1,42 @@
-//! The three conditions on sets of ballots (Part-Time Parliament, section 2.1).
+//! The conditions B1, B2 and B3 on a set of ballots (*The Part-Time Parliament*, section 2.1).
 
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 
-/// A ballot as the paper draws it: its number, its value, its quorum, and who of it voted.
+/// A ballot as the paper defines it: a number, a value, a quorum and the set of voters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Held {
     pub number: u32,
     pub value: Value,
-    /// The processes whose votes it needs.
+    /// The processes whose votes the ballot needs.
     pub quorum: ProcessSet,
-    /// Those of them who voted.
+    /// The members of the quorum that voted.
     pub voted: ProcessSet,
 }
 
 impl Held {
-    /// Whether all of its quorum voted.
+    /// True if the whole quorum voted.
     pub fn is_successful(&self) -> bool {
         self.quorum.without(self.voted).is_empty()
     }
 }
 
-/// The condition that a set of ballots does not meet, and the numbers of the guilty ballots.
+/// A violated condition, with the numbers of the ballots involved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Breach {
     /// B1: two ballots have this number.
     Number(u32),
-    /// B2: these two ballots' quorums have nobody in common.
+    /// B2: the quorums of these two ballots are disjoint.
     Quorums(u32, u32),
-    /// B3: the first ballot ought to have the value of the second, in which one of its quorum voted.
+    /// B3: the first ballot must have the value of the second, in which a member of its quorum
+    /// voted.
     Value(u32, u32),
 }
 
 /// Checks B1, B2 and B3 on a set of ballots.
 ///
 /// # Errors
-/// The first condition that is not met.
+/// Returns the first violated condition.
 pub fn check(ballots: &[Held]) -> Result<(), Breach> {
     for (i, a) in ballots.iter().enumerate() {
         for b in &ballots[i + 1..] {
@@ -58,7 +59,7 @@ pub fn check(ballots: &[Held]) -> Result<(), Breach> {
     Ok(())
 }
 
-/// The latest earlier ballot in which somebody of this ballot's quorum voted.
+/// Returns the latest earlier ballot in which a member of this ballot's quorum voted.
 fn latest_before<'a>(ballots: &'a [Held], ballot: &Held) -> Option<&'a Held> {
     let earlier = ballots
         .iter()
@@ -66,7 +67,7 @@ fn latest_before<'a>(ballots: &'a [Held], ballot: &Held) -> Option<&'a Held> {
     earlier.max_by_key(|b| b.number)
 }
 
-/// A set of processes written as letters, A for the first.
+/// Parses a set of processes (the paper's priests) written as letters, with A for p0.
 pub fn priests(letters: &str) -> ProcessSet {
     letters.bytes().map(|letter| ProcessId(u32::from(letter.saturating_sub(b'A')))).collect()
 }

@@ -1,4 +1,4 @@
-//! What the processes send, are asked and tell, and what is on their disks.
+//! The messages, timers, inputs and persistent state of Paxos.
 
 use bivalent_engine::check::{Ballot, Notice, Value};
 use bivalent_engine::sim::ProcessSet;
@@ -10,76 +10,77 @@ pub struct Vote {
     pub value: Value,
 }
 
-/// The five messages, and two of the election.
+/// The five messages of Paxos, and two for electing a distinguished proposer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Phase 1a, `NextBallot(b)`: will you take part in this ballot, and in none before it?
+    /// Phase 1a, `NextBallot(b)`: asks acceptors to promise not to vote in lower ballots.
     Prepare(Ballot),
-    /// Phase 1b, `LastVote(b, v)`: yes, and this is the latest I voted for.
+    /// Phase 1b, `LastVote(b, v)`: the promise, with the acceptor's latest vote.
     Promise(Ballot, Option<Vote>),
-    /// Phase 2a, `BeginBallot(b, d)`: vote for this value.
+    /// Phase 2a, `BeginBallot(b, d)`: asks acceptors to vote for this value.
     Accept(Ballot, Value),
-    /// Phase 2b, `Voted(b)`: done.
+    /// Phase 2b, `Voted(b)`: the acceptor's vote.
     Accepted(Ballot, Value),
-    /// `Success(d)`: this value is chosen, by these votes.
+    /// `Success(d)`: the chosen value, with its ballot and voters.
     Chosen(Ballot, Value, ProcessSet),
-    /// I am here: the processes elect the last among those heard.
+    /// A heartbeat. The highest process ID heard from becomes the distinguished proposer.
     Here,
-    /// Please propose this for me, distinguished proposer.
+    /// Forwards a value to the distinguished proposer.
     Suggest(Value),
 }
 
-/// What a process sets timers for.
+/// A timer of a Paxos process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The ballot did not succeed in time: try another.
+    /// Starts a new ballot, because no outcome was reached in time.
     Retry,
-    /// Say that I am here.
+    /// Sends the next heartbeat.
     Beat,
-    /// No process later in the order was heard for so long: I am the distinguished proposer.
+    /// No higher process was heard from within the timeout, so this one becomes the distinguished
+    /// proposer.
     Silence,
 }
 
-/// What survives a crash.
+/// The persistent state of a process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     /// The highest round that this proposer has tried (`lastTried`).
     pub tried: u32,
     /// The highest ballot that this acceptor has promised (`nextBal`).
     pub promised: Option<Ballot>,
-    /// Its latest vote (`prevVote`).
+    /// The acceptor's latest vote (`prevVote`).
     pub accepted: Option<Vote>,
-    /// What is written in the ledger (`outcome`).
+    /// The chosen value, once learned (`outcome`).
     pub outcome: Option<Value>,
 }
 
-/// What can be asked of a process.
+/// A request from the user to a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
     Propose(Value),
-    /// Begin a ballot now.
+    /// Starts a ballot immediately.
     Ballot,
 }
 
-/// What a process tells the world.
+/// An output of a process.
 pub type Output = Notice;
 
-/// Why a stimulus was ignored.
+/// The reason why a message, timer or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// The acceptor has promised this ballot, which is not lower.
+    /// The acceptor has already promised this ballot, which is at least as high.
     Promised(Ballot),
-    /// The acceptor has not promised the ballot in which it is to vote.
+    /// A strict acceptor has not promised the ballot in which it is asked to vote.
     NotPromised,
-    /// The answer belongs to a ballot that is no longer under way.
+    /// The reply belongs to a ballot that is no longer in progress.
     Stale(Ballot),
-    /// A majority has answered already.
+    /// A majority has already replied.
     Enough,
-    /// This process has answered already.
+    /// The sender's reply has already been counted.
     Counted,
     /// The outcome is known.
     Decided(Value),
-    /// There is nothing to propose.
+    /// The proposer has no value of its own, and no promise reported one.
     NothingToPropose,
     /// Another process is the distinguished proposer.
     NotDistinguished,

@@ -1,37 +1,40 @@
-//! Single-decree Paxos, as in L. Lamport, *Paxos Made Simple*, 2001, with the state variables of its
-//! first description, *The Part-Time Parliament*, TOCS 16(2), 1998. There an acceptor votes only in the
-//! ballot that it promised last; `acceptor=strict` does so too.
+//! Single-decree Paxos, as in L. Lamport, *Paxos Made Simple*, 2001, with the state variables of
+//! *The Part-Time Parliament*, TOCS 16(2), 1998. In the latter, an acceptor votes only in the
+//! ballot that it last promised; `acceptor=strict` selects that rule.
 //!
-//! Several processes are to choose one value, although messages may be lost, duplicated, delayed and
-//! overtaken, and processes may crash and come back with what they wrote to stable storage.
+//! The processes choose one value, although messages may be lost, duplicated, delayed or reordered,
+//! and processes may crash and restart from stable storage.
 //!
-//! Voting once is not enough: votes may split, and waiting for a process may mean waiting for ever.
-//! So there are many ballots, numbered (round, process), and three conditions make them safe:
+//! A single vote is not enough: it may split, and a crashed process may never answer. Paxos
+//! therefore runs many ballots, numbered (round, process). Three conditions make them safe:
 //!
-//! * **B1** every ballot has a number of its own;
-//! * **B2** the quorums of any two ballots have a process in common (here: majorities);
-//! * **B3** if any process of a ballot's quorum voted in an earlier ballot, the value is that of the
-//!   latest such ballot.
+//! * **B1**: each ballot has a unique number.
+//! * **B2**: the quorums of any two ballots intersect. Here, quorums are majorities.
+//! * **B3**: if any process in a ballot's quorum voted in an earlier ballot, the ballot has the
+//!   value of the latest such ballot.
 //!
-//! A ballot goes like this ([`process::Priest`] has a function for each message):
+//! A ballot has six steps ([`process::Priest`] has one handler per message):
 //!
-//! 1. A proposer picks a number above all it has tried (`lastTried`), and sends *prepare*.
-//! 2. An acceptor for which the number is above all it has promised (`nextBal`) promises to vote in
-//!    no lower ballot, and tells its latest vote (`prevVote`).
-//! 3. With promises from a majority, the proposer knows the value by B3, or is free to take its own.
-//!    It sends *accept* to everyone: the votes need not come from those who promised.
-//! 4. An acceptor votes unless it has promised a higher ballot, and by its vote it promises this one.
-//! 5. With votes from a majority, the value is chosen; the proposer tells everyone.
-//! 6. They write it down.
+//! 1. A proposer picks a number higher than any that it has tried (`lastTried`) and sends
+//!    *prepare*.
+//! 2. If the number is higher than any that an acceptor has promised (`nextBal`), the acceptor
+//!    promises not to vote in lower ballots and reports its latest vote (`prevVote`).
+//! 3. With promises from a majority, the proposer takes the value that B3 requires, or otherwise
+//!    its own. It sends *accept* to all, because the voters need not be the acceptors that
+//!    promised.
+//! 4. An acceptor votes unless it has promised a higher ballot. Its vote also promises this ballot.
+//! 5. With votes from a majority, the value is chosen, and the proposer announces it.
+//! 6. The learners persist the outcome.
 //!
-//! What an answer rests on is written to stable storage *before* the answer is sent. Safety never
-//! depends on time; progress does: two proposers can overtake each other for ever. A distinguished
-//! proposer (`elect=on`) ends that, elected as in the paper's section 2.4: the last in the order
-//! among those heard. A process that has heard no outcome for long begins a ballot to learn it
-//! (`learn=on`), which the paper's readers do by asking.
+//! State is written to stable storage *before* any reply that depends on it is sent. Safety never
+//! depends on timing, but progress does: two proposers can preempt each other forever. A
+//! distinguished proposer (`elect=on`) prevents that. It is elected as in section 2.4 of *The
+//! Part-Time Parliament*: the highest process ID heard from wins. With `learn=on`, a process that
+//! has not heard the outcome for a long time starts a ballot to learn it, where the paper's
+//! learners would ask.
 //!
-//! Nine [`variants`] break one rule each. For every one there is a scenario in which the agreement
-//! monitor convicts it, and which the correct protocol survives.
+//! Each of the nine seeded bugs in [`variants`] breaks one rule. For each, a scenario violates
+//! agreement with the bug and satisfies it without.
 
 pub mod ballots;
 pub mod messages;
@@ -245,7 +248,8 @@ fn voters(who: &ProcessSet, language: Language) -> String {
     or_dash((!who.is_empty()).then(|| list(language, who.iter())))
 }
 
-/// The part that a process plays beside that of an acceptor, which all play.
+/// Returns the display entry for the process's proposer role, if it is active. Every process is
+/// also an acceptor.
 fn part(process: &Priest) -> Option<Entry> {
     match process.attempt {
         Attempt::Preparing { ballot, .. } => {

@@ -1,4 +1,5 @@
-//! A process that is proposer, acceptor and learner at once: a priest of Paxos.
+//! A Paxos process, which acts as proposer, acceptor and learner (a "priest" in *The Part-Time
+//! Parliament*).
 
 use super::messages::{Disk, Input, Message, Output, Reason, Timer, Vote};
 use super::variants::Variant;
@@ -12,68 +13,70 @@ use bivalent_engine::sim::{
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 
-/// What a process is told once for all.
+/// The fixed configuration of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// Whether a rule is broken, and which.
+    /// The seeded bug, if any.
     pub variant: Variant,
-    /// The shortest and the longest wait before another ballot, in ms.
+    /// The minimum and maximum wait before the next ballot, in milliseconds.
     pub retry: (u32, u32),
-    /// Whether a process that took part and heard nothing more begins a ballot itself.
+    /// True if a process that does not hear the outcome starts a ballot to learn it.
     pub learn: bool,
-    /// Whether only a distinguished proposer begins ballots.
+    /// True if only a distinguished proposer starts ballots.
     pub elect: bool,
-    /// Whether an acceptor votes only in the ballot that it promised last.
+    /// True if an acceptor votes only in the ballot that it last promised.
     pub strict: bool,
-    /// What the process proposes when it starts.
+    /// The value that the process proposes at startup, if any.
     pub proposal: Option<Value>,
 }
 
-/// How far the present ballot of a proposer has come.
+/// The state of a proposer's current ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Attempt {
-    /// None is under way.
+    /// No ballot is in progress.
     Idle,
-    /// Gathering promises (steps 1 to 3).
+    /// Phase 1: collecting promises (steps 1 to 3).
     Preparing {
         ballot: Ballot,
         promises: ProcessSet,
-        /// How many promises were counted; more than there are only with a bug.
+        /// The number of promises counted. It exceeds the size of `promises` only with a seeded
+        /// bug.
         count: u32,
-        /// The vote whose value it is bound to.
+        /// The reported vote whose value the proposer must adopt (B3).
         bound: Option<Vote>,
     },
-    /// Gathering votes (steps 3 to 5).
+    /// Phase 2: collecting votes (steps 3 to 5).
     Proposing {
         ballot: Ballot,
         value: Value,
         votes: ProcessSet,
-        /// How many votes were counted.
+        /// The number of votes counted.
         count: u32,
     },
 }
 
-/// How often a process says that it is here, in ms.
+/// The time between heartbeats, in milliseconds.
 const BEAT: u64 = 80;
-/// How long a process listens for others before it takes itself for the distinguished one, in ms.
+/// The time without a heartbeat from a higher process after which a process becomes the
+/// distinguished proposer, in milliseconds.
 const SILENCE: u64 = 200;
-/// A process that only wants to learn waits so many times longer than a proposer.
+/// The factor by which a learner waits longer than a proposer before it starts a ballot.
 const PATIENCE: u64 = 4;
 
-/// A process with all three roles.
+/// A process that acts as proposer, acceptor and learner.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Priest {
     rules: Rules,
-    /// What will be on its disk, except where a bug forgets something.
+    /// The in-memory copy of the persistent state. A seeded bug may fail to write parts of it.
     pub disk: Disk,
-    /// The highest round it has heard of; volatile, and only a help.
+    /// The highest round seen in any message. Volatile, and only an optimization.
     pub heard: u32,
-    /// What it would propose in a ballot that is free.
+    /// The value to propose if no promise reports an earlier vote.
     pub wanted: Option<Value>,
     pub attempt: Attempt,
-    /// The distinguished proposer, as far as it knows.
+    /// The distinguished proposer, if known.
     pub leader: Option<ProcessId>,
-    /// Where votes are added up across ballots: who voted for what.
+    /// The voters for each value. Used only by the bug that adds up votes across ballots.
     tally: Vec<(Value, ProcessSet)>,
 }
 
@@ -82,7 +85,7 @@ fn majority(n: u32) -> u32 {
 }
 
 impl Priest {
-    /// A process that was never started.
+    /// Creates a process in its initial state.
     pub fn new(rules: Rules) -> Self {
         Self {
             rules,
@@ -95,12 +98,12 @@ impl Priest {
         }
     }
 
-    /// Writes what the paper says must be stable.
+    /// Writes the state that the paper requires to be stable.
     fn persist(&self, fx: &mut Effects<Self>) {
         fx.persist(self.rules.variant.written(self.disk));
     }
 
-    /// An acceptor answers only when what it answers is stable.
+    /// Persists the acceptor's state, then sends its reply. A seeded bug reverses the order.
     fn answer(&self, to: ProcessId, message: Message, fx: &mut Effects<Self>) {
         if self.rules.variant.writes_first() {
             self.persist(fx);
@@ -121,7 +124,8 @@ impl Priest {
         fx.set_timer(Timer::Retry, span(low), span(high));
     }
 
-    /// A process that proposes nothing wants to hear the outcome in the end.
+    /// Sets the timer on which a process that proposes nothing starts a ballot to learn the
+    /// outcome.
     fn wait_to_learn(&self, fx: &mut Effects<Self>) {
         let busy = self.attempt != Attempt::Idle || self.wanted.is_some();
         if self.rules.learn && !self.rules.elect && !busy && self.disk.outcome.is_none() {
@@ -129,7 +133,7 @@ impl Priest {
         }
     }
 
-    /// Step 1: a new ballot, higher than any tried before.
+    /// Step 1: starts a ballot higher than any tried or seen.
     fn begin_ballot(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let round = self.disk.tried.max(self.heard) + 1;
         let ballot = Ballot { round, leader: cx.me };
@@ -150,7 +154,8 @@ impl Priest {
         self.pursue(cx, fx);
     }
 
-    /// Begins a ballot for what is wanted, or asks the distinguished proposer to.
+    /// Starts a ballot for the process's own value, or forwards the value to the distinguished
+    /// proposer.
     fn pursue(&mut self, cx: Context, fx: &mut Effects<Self>) {
         match (self.wanted, self.leader) {
             (None, _) => {}
@@ -164,7 +169,7 @@ impl Priest {
         }
     }
 
-    /// Step 2: an acceptor promises a ballot that is higher than all it promised.
+    /// Step 2: the acceptor promises a ballot that is higher than any it has promised.
     fn on_prepare(&mut self, ballot: Ballot, fx: &mut Effects<Self>) {
         self.heard = self.heard.max(ballot.round);
         if let Some(promised) = self.disk.promised
@@ -177,7 +182,8 @@ impl Priest {
         self.wait_to_learn(fx);
     }
 
-    /// Step 3: with promises from a majority, the ballot has its value.
+    /// Step 3: with promises from a majority, the proposer picks the ballot's value and starts
+    /// phase 2.
     fn on_promise(
         &mut self,
         cx: Context,
@@ -233,7 +239,8 @@ impl Priest {
         }
     }
 
-    /// Step 4: an acceptor votes unless it has promised a higher ballot. With its vote it promises this one.
+    /// Step 4: the acceptor votes unless it has promised a higher ballot. The vote also promises
+    /// this ballot.
     fn on_accept(&mut self, ballot: Ballot, value: Value, fx: &mut Effects<Self>) {
         self.heard = self.heard.max(ballot.round);
         if let Some(promised) = self.disk.promised
@@ -325,7 +332,7 @@ impl Priest {
         fx.send_all(cx.others(), &Message::Chosen(ballot, value, voters));
     }
 
-    /// Step 6: the value is written in the ledger.
+    /// Step 6: the learner persists the chosen value.
     fn decide(&mut self, ballot: Ballot, value: Value, voters: ProcessSet, fx: &mut Effects<Self>) {
         self.disk.outcome = Some(value);
         self.attempt = Attempt::Idle;
@@ -349,7 +356,8 @@ impl Priest {
         }
     }
 
-    /// Presidential selection (Part-Time Parliament, 2.4): whoever is later in the order wins.
+    /// Presidential selection (*The Part-Time Parliament*, section 2.4): the highest process ID
+    /// wins.
     fn on_here(&mut self, cx: Context, from: ProcessId, fx: &mut Effects<Self>) {
         if self.disk.outcome.is_some() || from < cx.me || Some(from) < self.leader {
             return;
@@ -452,14 +460,14 @@ impl Process for Priest {
     }
 }
 
-/// Who can still answer a proposer in its present ballot.
+/// The replies that a proposer has received, or can still receive, in its current phase.
 struct Canvass {
-    /// What they would answer.
+    /// The kind of reply: promise or vote.
     kind: Phrase,
     have: ProcessSet,
-    /// Whose answer is under way.
+    /// The acceptors whose replies are in flight.
     sent: ProcessSet,
-    /// Whom the question can still reach.
+    /// The acceptors that a request in flight can still reach and that would grant it.
     asked: ProcessSet,
 }
 
@@ -499,13 +507,14 @@ impl Canvass {
         Some(Self { kind, have, sent: sent.without(have), asked: asked.without(have) })
     }
 
-    /// Who has answered or still can.
+    /// Returns the acceptors that have replied or still can.
     fn all(&self) -> ProcessSet {
         self.have.or(self.sent).or(self.asked)
     }
 }
 
-/// Whether a process has a value to propose; of one that is down, once it is back.
+/// True if a process has a value to propose. For a process that is down, this refers to its state
+/// after recovery.
 fn wants(slot: LocalState<'_, Priest>) -> bool {
     match slot.status.is_down() {
         true => slot.process.rules.proposal.is_some() || slot.stable.accepted.is_some(),
@@ -513,7 +522,7 @@ fn wants(slot: LocalState<'_, Priest>) -> bool {
     }
 }
 
-/// Whether a process, which is up, will begin a ballot by itself.
+/// True if `p` is up and will start a ballot on its own.
 fn will_begin(configuration: &dyn GlobalState<Priest>, p: ProcessId) -> bool {
     let has = |q: ProcessId, timer: Timer| {
         configuration.slot(q).status == Status::Up && configuration.is_set(q, timer)
@@ -522,17 +531,18 @@ fn will_begin(configuration: &dyn GlobalState<Priest>, p: ProcessId) -> bool {
     if !rules.elect {
         return has(p, Timer::Retry);
     }
-    // Of those that are heard, the last one leads, and is asked to propose what the others want.
+    // The highest process that sends heartbeats leads, and the others forward their values to it.
     let is_last = !configuration.ids().any(|q| q > p && has(q, Timer::Beat));
     is_last && has(p, Timer::Beat)
 }
 
-/// Whose votes are under way to a process.
+/// Returns the senders of the votes in flight to a process.
 fn cast(configuration: &dyn GlobalState<Priest>, to: ProcessId) -> ProcessSet {
     under_way(configuration, to, |message| matches!(message, Message::Accepted(..)))
 }
 
-/// Whether a process can still succeed with votes, without beginning another ballot. A crash ends its ballot.
+/// True if `p` can still get a majority of votes without starting another ballot. A crash ends its
+/// ballot.
 fn may_succeed(configuration: &dyn GlobalState<Priest>, p: ProcessId) -> bool {
     let slot = configuration.slot(p);
     if slot.status.is_down() {
@@ -543,13 +553,13 @@ fn may_succeed(configuration: &dyn GlobalState<Priest>, p: ProcessId) -> bool {
     let is_voting = matches!(process.attempt, Attempt::Proposing { .. });
     let of_ballot = Canvass::of(configuration, p).filter(|_| is_voting);
     let in_ballot = of_ballot.is_some_and(|canvass| canvass.all().len() >= need);
-    // Votes of other ballots count where a rule is broken.
+    // With a seeded bug, votes from other ballots count too.
     let voters = process.tally.iter().map(|(_, it)| it.or(cast(configuration, p)).or(left).len());
     in_ballot || may_count_copies(configuration, p) || voters.max() >= Some(need)
 }
 
-/// Whether a process is at a ballot, or will begin one, that a few can decide: where copies count, one that arrives twice
-/// is enough.
+/// True if `p` counts duplicate replies (a seeded bug) and is in a ballot or will start one. A
+/// minority can then decide that ballot.
 fn may_count_copies(configuration: &dyn GlobalState<Priest>, p: ProcessId) -> bool {
     let process = &configuration.slot(p).process;
     let is_at_one = process.attempt != Attempt::Idle;
@@ -588,7 +598,7 @@ impl Consensus for Priest {
         }
         let slot = configuration.slot(p);
         let is_voting = matches!(slot.process.attempt, Attempt::Proposing { .. });
-        // Without a majority left, promises lead to no votes.
+        // Without a surviving majority, phase 2 cannot succeed even if phase 1 does.
         if let Some(canvass) = Canvass::of(configuration, p).filter(|_| can_begin || is_voting) {
             let need = need.saturating_sub(canvass.have.len()).max(1);
             let from = canvass.sent.or(canvass.asked);
@@ -612,7 +622,7 @@ impl Consensus for Priest {
             let canvass = Canvass::of(configuration, q).filter(|_| is_up);
             will_begin(configuration, q) || canvass.is_some_and(|it| it.all().len() >= need)
         };
-        // Who comes back tries to learn the outcome, or has a value of its own.
+        // A recovering process tries to learn the outcome, or has a value of its own.
         let comes_back = |q: ProcessId| {
             let LocalState { status, process, stable, .. } = configuration.slot(q);
             let tries = process.rules.learn || process.rules.proposal.is_some();
@@ -632,8 +642,8 @@ impl Consensus for Priest {
         will_begin(configuration, p)
     }
 
-    /// With a majority left, another ballot can succeed. Without one, somebody can still be told an outcome,
-    /// or gather votes that were cast before.
+    /// With a surviving majority, another ballot can succeed. Without one, a process can still
+    /// receive the outcome or collect votes that were already cast.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Prospect {
         let (left, need) = (configuration.left(), majority(configuration.processes()));
         if left.len() >= need {
@@ -641,12 +651,12 @@ impl Consensus for Priest {
         }
         let mut messages = configuration.messages().map(|(_, envelope)| envelope);
         let is_told = messages.any(|one| one.to == p && Self::outcome(one.message).is_some());
-        // Where copies count, whoever is asked to begin a ballot may decide it.
+        // If duplicates count, any process that is asked to start a ballot may decide it.
         let can_count = |q| configuration.slot(q).process.rules.variant.counts_copies();
         if is_told || left.iter().any(|q| can_count(q) || may_succeed(configuration, q)) {
             return Prospect::Open;
         }
-        // Who forgets its ballots may begin one again for which there are votes.
+        // A process that loses its disk may reuse a ballot for which votes are in flight.
         match left.iter().any(|q| cast(configuration, q).or(left).len() >= need) {
             true => Prospect::IfForgotten,
             false => Prospect::Closed,
@@ -658,7 +668,8 @@ impl Consensus for Priest {
         configuration.ids().all(is_sound)
     }
 
-    /// By B2 and B3, where no rule is broken. Who voted again since has voted for the same value.
+    /// Follows from B2 and B3 if no bug is seeded. An acceptor that has voted again since has voted
+    /// for the same value.
     fn binds(
         configuration: &dyn GlobalState<Self>,
         ballot: Ballot,

@@ -1,4 +1,4 @@
-//! Runs that show Paxos at work, and what becomes of it without a rule.
+//! Built-in scenarios for Paxos: normal runs, runs without progress, and one run per seeded bug.
 
 use super::Paxos;
 use bivalent_engine::check::Status;
@@ -10,7 +10,7 @@ const WORKING: Phrase = phrase!("Agreeing on one value", "就一个值达成共�
 const STUCK: Phrase = phrase!("Safe, but not live", "安全，却没有进展");
 const BROKEN: Phrase = phrase!("Paxos with a rule missing", "缺少一条规则的 Paxos");
 
-/// How all four lanes stand: agreement, validity, integrity, and termination apart.
+/// Returns the expected statuses of the four properties. Validity and integrity always hold.
 fn expect(agreement: Status, termination: Status) -> Vec<(&'static str, Status)> {
     vec![
         ("agreement", agreement),
@@ -94,7 +94,7 @@ fn stuck() -> Vec<BuiltIn> {
     let one = |name, title, about, scenario, termination| {
         BuiltIn::new(name, title, about, STUCK, scenario, expect(Status::Holds, termination))
     };
-    // With p2 gone, a majority takes both proposers. Alone, p0 is done at step 12.
+    // With p2 down, a majority needs both proposers. Without a rival, p0 finishes at step 12.
     let duel = |acts| {
         let set = [
             ("n", "3"),
@@ -154,8 +154,8 @@ fn stuck() -> Vec<BuiltIn> {
     ]
 }
 
-/// A scenario for each variant: what convicts it. The schedule is asynchronous and every step is an
-/// intervention, as a search found them ([`crate::explore`]) or the paper's argument gives them.
+/// Returns a counterexample for each seeded bug. The schedule is asynchronous and every step is an
+/// intervention, taken from a search ([`crate::explore`]) or from the paper's argument.
 fn broken() -> Vec<BuiltIn> {
     let one = |name, title, about, more: &[(&str, &str)], acts: &str| {
         let bug = [("n", "3"), ("schedule", "async"), ("learn", "off"), ("bug", name)];

@@ -1,4 +1,4 @@
-//! Paxos rule by rule, and the paper's own example.
+//! Unit tests for each rule of Paxos, and for the paper's example ballots.
 
 use super::Paxos;
 use super::ballots::{Breach, Held, check, priests};
@@ -26,7 +26,7 @@ fn priest(bug: &str) -> Priest {
     Paxos.process(ME, 3, &scenario.settings)
 }
 
-/// Lets a process react to what it is sent, and returns what it did last.
+/// Delivers a message to a process and returns its effects.
 fn receive(process: &mut Priest, from: u32, message: Message) -> Vec<Effect<Priest>> {
     let mut fx = Effects::default();
     process.receive(cx(), ProcessId(from), &message, &mut fx);
@@ -158,7 +158,7 @@ fn a_ballot_succeeds_by_votes_of_a_majority_and_nothing_else() {
     assert_eq!(p.attempt, Attempt::Idle);
 }
 
-/// Figure 1 of the Part-Time Parliament: five priests A, B, Γ, Δ, E (here A to E).
+/// Figure 1 of *The Part-Time Parliament*, with the five priests A, B, Γ, Δ, E as A to E.
 fn figure_1() -> Vec<Held> {
     let held = |number, value: u32, quorum, voted| Held {
         number,

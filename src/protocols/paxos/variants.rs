@@ -1,14 +1,14 @@
-//! The ways in which a rule of the algorithm can be broken.
+//! The seeded bugs of Paxos.
 //!
-//! [`process`](super::process) reads as the algorithm does. Where a variant departs from it, the process asks
-//! its [`Variant`], and the answer is that of the paper unless exactly this rule is broken.
+//! [`process`](super::process) follows the paper. Wherever a bug could deviate, it consults
+//! [`Variant`], which gives the paper's behaviour unless that bug is selected.
 
 use super::messages::{Disk, Vote};
 use bivalent_engine::check::Ballot;
 use bivalent_engine::run::Choice;
 use bivalent_wire::phrase;
 
-/// A rule that is broken.
+/// A seeded bug. `VARIANTS` describes each one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Bug {
     PromiseAmnesia,
@@ -22,7 +22,7 @@ enum Bug {
     LatePersist,
 }
 
-/// The variants, each with its name in links and with what is done wrong.
+/// The selectable bugs, each with its name in links and a description.
 pub const VARIANTS: [Choice<Variant>; 10] = [
     (Variant(None), "none", phrase!("none, as in the paper", "无，与论文一致")),
     (
@@ -78,12 +78,12 @@ pub const VARIANTS: [Choice<Variant>; 10] = [
     ),
 ];
 
-/// The algorithm as in the paper, or with a rule broken.
+/// The selected seeded bug, if any. Its methods give the rules that a bug can change.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Variant(Option<Bug>);
 
 impl Variant {
-    /// What is written to disk: everything.
+    /// Returns the state to persist: all of it, unless a bug omits a field.
     pub fn written(self, disk: Disk) -> Disk {
         match self.0 {
             Some(Bug::PromiseAmnesia) => Disk { promised: None, ..disk },
@@ -93,22 +93,24 @@ impl Variant {
         }
     }
 
-    /// Whether an acceptor writes to disk before it answers.
+    /// True if an acceptor persists its state before it replies.
     pub fn writes_first(self) -> bool {
         self.0 != Some(Bug::LatePersist)
     }
 
-    /// Whether a promise for the ballot `of` counts for the `present` one: only if they are the same.
+    /// True if a promise for ballot `of` counts for the `present` ballot. Without a bug, they must
+    /// be equal.
     pub fn counts_promise(self, present: Ballot, of: Ballot) -> bool {
         present == of || self.0 == Some(Bug::StaleReplies)
     }
 
-    /// Whether an answer counts again that arrives a second time.
+    /// True if a duplicate reply is counted again.
     pub fn counts_copies(self) -> bool {
         self.0 == Some(Bug::CountTwice)
     }
 
-    /// The one of two votes that binds a proposer: that of the higher ballot.
+    /// Returns the vote whose value a proposer must adopt. Without a bug, that is the one with the
+    /// higher ballot.
     pub fn binding(self, a: Vote, b: Vote) -> Vote {
         let is_bound_by_first = match self.0 {
             Some(Bug::WrongPick) => a.ballot <= b.ballot,
@@ -117,12 +119,12 @@ impl Variant {
         if is_bound_by_first { a } else { b }
     }
 
-    /// Whether an acceptor that votes in a ballot takes part in no lower one any more.
+    /// True if voting in a ballot also promises that ballot.
     pub fn votes_promise(self) -> bool {
         self.0 != Some(Bug::NoRaise)
     }
 
-    /// Whether votes for a value are added up across ballots.
+    /// True if votes for a value are added up across ballots.
     pub fn adds_up_ballots(self) -> bool {
         self.0 == Some(Bug::CountByValue)
     }

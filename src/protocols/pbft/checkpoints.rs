@@ -1,4 +1,4 @@
-//! Checkpoints and what they free, and how a replica that fell behind catches up.
+//! PBFT checkpoints, garbage collection, state transfer and retransmission.
 
 use super::digest::Digest;
 use super::memory::State;
@@ -9,11 +9,11 @@ use bivalent_engine::sim::{ProcessId, Signed};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// The most places for which CHECKPOINTs are kept.
+/// The maximum number of sequence numbers for which CHECKPOINT messages are stored.
 const MOST_VOTES: usize = 32;
 
 impl Step<'_> {
-    /// CHECKPOINT(n, d, i) after every K places.
+    /// Takes a checkpoint and multicasts CHECKPOINT(n, d, i). Called every K sequence numbers.
     pub fn take_checkpoint(&mut self, place: Sequence) {
         let state = Arc::clone(&self.memory.state);
         let digest = Digest::of_state(&state);
@@ -23,7 +23,7 @@ impl Step<'_> {
         self.count_checkpoint(vote);
     }
 
-    /// CHECKPOINT: 2f+1 that match make it stable.
+    /// Handles CHECKPOINT. 2f+1 matching ones make the checkpoint stable.
     pub fn on_checkpoint(&mut self, vote: Signed<Checkpoint>) {
         let votes = self.memory.votes.get(&vote.place);
         let is_known = votes.is_some_and(|all| all.iter().any(|known| known.by() == vote.by()));
@@ -56,7 +56,7 @@ impl Step<'_> {
         }
     }
 
-    /// The checkpoint is stable: everything up to it is forgotten, and the water marks move on.
+    /// Makes a checkpoint stable: discards the log up to it and advances the water marks.
     pub fn stabilise(&mut self, place: Sequence, proof: Vec<Signed<Checkpoint>>) {
         let memory = self.edit();
         memory.low = place;
@@ -78,7 +78,8 @@ impl Step<'_> {
         self.propose_waiting();
     }
 
-    /// The latest state that at least one correct replica has and this one is not at.
+    /// Returns the latest checkpoint ahead of this replica that at least one correct replica is
+    /// known to have.
     pub fn certified(&self) -> Option<Checkpoint> {
         let memory = &self.memory;
         let mut later = memory.votes.range(memory.executed + 1..).rev();
@@ -98,7 +99,7 @@ impl Step<'_> {
         self.send_to_others(&Message::Fetch(fetch));
     }
 
-    /// Asks for the requests that were proposed without this replica knowing them.
+    /// Requests the missing bodies of the requests that this replica knows only by digest.
     pub fn fetch_bodies(&mut self) {
         let memory = &self.memory;
         let proposed = memory.log.values().filter(|entry| entry.owes).map(|entry| entry.proposal);
@@ -111,7 +112,7 @@ impl Step<'_> {
         }
     }
 
-    /// Gives another what it lacks.
+    /// Replies to a `Fetch` with the request or state, if this replica has it.
     pub fn on_fetch(&mut self, lack: Signed<Lack>) {
         let memory = &self.memory;
         let found = match *lack {
@@ -127,7 +128,7 @@ impl Step<'_> {
         }
     }
 
-    /// A request that was lacking: what waited for it goes on.
+    /// Handles a fetched request, and resumes the log entries that were waiting for it.
     pub fn on_body(&mut self, request: &SignedRequest) {
         let digest = Digest::of_request(request);
         let memory = &self.memory;
@@ -153,7 +154,7 @@ impl Step<'_> {
         self.execute();
     }
 
-    /// A state that was lacking: taken over if it has the digest that f+1 replicas signed.
+    /// Handles a fetched state. It is installed only if f+1 replicas vouch for its digest.
     pub fn on_state(&mut self, place: Sequence, state: &Arc<State>) {
         if place <= self.memory.executed {
             return self.fx.ignored(Reason::Known);
@@ -180,8 +181,8 @@ impl Step<'_> {
         self.execute();
     }
 
-    /// It has waited for something long enough: it says how far it is, and asks for what it knows
-    /// that it lacks.
+    /// Handles the status timer: multicasts this replica's status and fetches whatever it knows to
+    /// be missing.
     pub fn ask(&mut self) {
         let memory = &self.memory;
         let (view, stable, executed) = (memory.view, memory.low, memory.executed);
@@ -202,7 +203,7 @@ impl Step<'_> {
         self.ask_later();
     }
 
-    /// Sends another what it seems to lack.
+    /// Retransmits the messages that the sender of a status seems to be missing.
     pub fn on_status(&mut self, status: Signed<Progress>) {
         let from = status.by();
         if !self.rules.is_replica(from) || from == self.cx.me {
@@ -227,7 +228,8 @@ impl Step<'_> {
         }
     }
 
-    /// Sends again what this replica said in the present view of the places after `executed`.
+    /// Retransmits this replica's messages of the current view for sequence numbers after
+    /// `executed`.
     fn send_votes_again(&mut self, to: ProcessId, executed: Sequence) {
         let (memory, me) = (Arc::clone(self.memory), self.cx.me);
         for entry in memory.log.range(executed + 1..).map(|(_, entry)| entry) {

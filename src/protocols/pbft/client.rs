@@ -1,8 +1,9 @@
-//! A client: one request at a time, and f+1 matching replies before it believes a result.
+//! A PBFT client. It has one outstanding request at a time, and accepts a result after f+1 matching
+//! replies.
 //!
-//! With fast reads (`reads=on`) it takes a quorum of them, also for a write: a read is answered by a quorum,
-//! and must meet a correct replica that has executed every write that some client knows to be done (Berger,
-//! Reiser and Bessani, SRDS 2021).
+//! With fast reads (`reads=on`), it needs a quorum of matching replies, even for a write. The
+//! quorum that answers a read must include a correct replica that has executed every completed
+//! write (Berger, Reiser and Bessani, SRDS 2021).
 
 use super::digest::Digest;
 use super::messages::{
@@ -16,36 +17,36 @@ use bivalent_engine::check::{Asks, Deed, KEYS, Key, Operation, RequestId};
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed};
 use std::sync::Arc;
 
-/// A request that is not answered yet.
+/// An outstanding request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pending {
-    /// The request, as it was sent last.
+    /// The request as last sent.
     pub request: SignedRequest,
     /// The last reply of each replica.
     pub replies: Vec<Signed<Reply>>,
-    /// How often it was sent again.
+    /// The number of retransmissions.
     pub tries: u32,
 }
 
-/// What a client remembers.
+/// The persistent state of a client.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Notebook {
-    /// The timestamp of its last request.
+    /// The timestamp of the last request.
     pub timestamp: u32,
-    /// The view that it believes in, to know the primary.
+    /// The latest known view, which identifies the primary.
     pub view: View,
-    /// How many of its own requests it has made.
+    /// The number of workload requests issued so far.
     pub made: u32,
-    /// What it was asked to request and has not yet.
+    /// The operations that the user has requested and that are not issued yet.
     pub queue: Vec<Operation>,
-    /// What it waits for.
+    /// The outstanding request, if any.
     pub pending: Option<Pending>,
-    /// The last result that it accepted.
+    /// The last accepted result.
     pub accepted: Option<(RequestId, u32)>,
 }
 
 impl Notebook {
-    /// The request that it waits for.
+    /// Returns the ID of the outstanding request, if any.
     pub fn awaits(&self) -> Option<RequestId> {
         let request = &self.pending.as_ref()?.request;
         Some(RequestId { client: request.by(), timestamp: request.timestamp })
@@ -54,10 +55,9 @@ impl Notebook {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
-    /// What it was told once for all.
     pub rules: Rules,
     pub notebook: Notebook,
-    /// How it misbehaves, if it does.
+    /// The Byzantine behaviour, or `None` for a correct client.
     pub conduct: Option<Conduct>,
 }
 
@@ -66,7 +66,7 @@ impl Client {
         Self { rules, notebook: Notebook::default(), conduct: None }
     }
 
-    /// The `k`-th request that the client with this place among clients makes by itself.
+    /// Returns the `k`-th operation of a client's automatic workload.
     fn scripted(place: u32, k: u32) -> Operation {
         let key = Key((k as usize % KEYS) as u8);
         match (place + k) % 3 {
@@ -76,7 +76,7 @@ impl Client {
         }
     }
 
-    /// Makes the next request, if there is one to make and none is under way.
+    /// Issues the next request, if there is one and none is outstanding.
     pub(super) fn go_on(&mut self, cx: Context, fx: &mut Effects<Node>) {
         if self.notebook.pending.is_some() {
             return;
@@ -126,7 +126,7 @@ impl Client {
         Arc::new(cx.sign(Request { timestamp, operation, read, full, unreadable }))
     }
 
-    /// A client that equivocates signs another request with the same timestamp for the backups.
+    /// Equivocates: sends the backups a different request with the same timestamp.
     fn contradict(&self, cx: Context, operation: Operation, fx: &mut Effects<Node>) {
         let other = match operation {
             Operation::Put(key, value) => Operation::Put(key, value + 1),
@@ -143,12 +143,12 @@ impl Client {
         fx.set_timer(Timer::Retry, self.rules.wait(tries), self.rules.wait(tries));
     }
 
-    /// It waited too long: the request goes to all replicas, to be answered by all in full, and a
-    /// read takes a place in the sequence like everything else.
+    /// Handles a timeout: resends the request to all replicas and asks each for the full result. A
+    /// read-only request is reissued as a regular, ordered one.
     pub(super) fn retry(&mut self, cx: Context, fx: &mut Effects<Node>) {
         let Some(mut pending) = self.notebook.pending.take() else { return };
         if pending.request.read {
-            // Another request: late replies to the read do not count for it.
+            // Use a new timestamp, so that late replies to the read-only request do not count.
             self.notebook.timestamp += 1;
             pending.replies.clear();
         }
@@ -164,7 +164,7 @@ impl Client {
         self.wait(fx);
     }
 
-    /// After a crash: what was under way is sent again.
+    /// Resumes after a crash, resending any outstanding request.
     pub(super) fn wake(&mut self, cx: Context, fx: &mut Effects<Node>) {
         match self.notebook.pending {
             Some(_) => self.retry(cx, fx),
@@ -172,8 +172,8 @@ impl Client {
         }
     }
 
-    /// REPLY: with f+1 that match, one of them is from a correct replica. Tentative ones, and
-    /// reads, take 2f+1.
+    /// Handles REPLY. f+1 matching replies include one from a correct replica. Tentative replies
+    /// and reads need 2f+1.
     pub(super) fn on_reply(&mut self, cx: Context, reply: Signed<Reply>, fx: &mut Effects<Node>) {
         let is_replica = self.rules.is_replica(reply.by());
         let Some(pending) = &mut self.notebook.pending else {
@@ -190,7 +190,7 @@ impl Client {
         }
     }
 
-    /// The result that enough replies agree on, and a view that one of them is in.
+    /// Returns the result on which enough replies agree, and the lowest view among them.
     fn believed(&self) -> Option<(u32, View)> {
         let replies = &self.notebook.pending.as_ref()?.replies;
         let results = replies.iter().filter_map(|reply| match reply.outcome {
@@ -228,7 +228,7 @@ impl Client {
         self.go_on(cx, fx);
     }
 
-    /// How many more matching replies it needs, and who has not answered.
+    /// Returns the number of further replies needed, and the replicas that have not replied.
     pub fn missing(&self) -> Option<(u32, ProcessSet)> {
         let pending = self.notebook.pending.as_ref()?;
         let answered: ProcessSet = pending.replies.iter().map(Signed::by).collect();

@@ -1,4 +1,4 @@
-//! Digests: SHA-256, cut to 128 bits.
+//! Message digests: SHA-256, truncated to 128 bits.
 
 use super::memory::State;
 use super::messages::Request;
@@ -7,7 +7,7 @@ use bivalent_engine::sim::{ProcessId, Signed};
 use sha2::{Digest as _, Sha256};
 use std::fmt;
 
-/// A digest of a request or of a state. Shown by its first four hexadecimal digits.
+/// The digest of a request or a state. Displayed as its first four hexadecimal digits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Digest([u8; 16]);
 
@@ -22,8 +22,8 @@ impl Digest {
         Self(cut)
     }
 
-    /// D(m): whose request it is, its timestamp and what it asks. Whether it is to be answered in
-    /// full is no part of it, and so does not change when a client asks again.
+    /// Returns D(m), which covers the client, the timestamp, the operation and the read-only flag.
+    /// It excludes the designated replier, so it does not change on retransmission.
     pub fn of_request(request: &Signed<Request>) -> Self {
         let (kind, key, value) = match request.operation {
             Operation::Put(key, value) => (0, key, value),
@@ -39,7 +39,7 @@ impl Digest {
         Self::of(&bytes)
     }
 
-    /// The digest of a state: the store and the last reply to each client.
+    /// Returns the digest of a service state: the store and the last reply to each client.
     pub fn of_state(state: &State) -> Self {
         let mut bytes = Vec::with_capacity(12 + 8 * state.replies.len());
         state.store.0.iter().for_each(|value| bytes.extend(value.to_le_bytes()));
@@ -50,23 +50,23 @@ impl Digest {
         Self::of(&bytes)
     }
 
-    /// The digest of a result, for replies that carry no more.
+    /// Returns the digest of a result, for digest replies.
     pub fn of_result(result: u32) -> Self {
         Self::of(&result.to_le_bytes())
     }
 
-    /// A digest that somebody made up: of no request and of no state.
+    /// Returns a fabricated digest that matches no request or state.
     pub fn made_up(by: ProcessId, number: u32) -> Self {
         Self::of(format!("{by} made up {number}").as_bytes())
     }
 
-    /// Its first 64 bits, for those who only compare.
+    /// Returns the first 64 bits, for equality checks.
     pub fn word(self) -> u64 {
         let [a, b, c, d, e, f, g, h, ..] = self.0;
         u64::from_le_bytes([a, b, c, d, e, f, g, h])
     }
 
-    /// A number from 10 to 99 by which a person tells requests apart.
+    /// Returns a number from 10 to 99 that identifies the request on screen.
     pub fn mark(self) -> u32 {
         10 + u32::from(self.0[0]) * 90 / 256
     }

@@ -1,4 +1,4 @@
-//! Execution in the order of the sequence, for good or tentatively, and what clients are answered.
+//! Executes requests in sequence number order, finally or tentatively, and replies to clients.
 
 use super::digest::Digest;
 use super::memory::{Ahead, LastReply, State};
@@ -9,7 +9,7 @@ use bivalent_engine::sim::ProcessId;
 use std::sync::Arc;
 
 impl Step<'_> {
-    /// Executes what committed, in the order of the sequence.
+    /// Executes the committed requests in sequence number order.
     pub fn execute(&mut self) {
         loop {
             let place = self.memory.executed + 1;
@@ -63,7 +63,8 @@ impl Step<'_> {
         }
     }
 
-    /// The state after a request: unchanged if its client has had a reply to it or to a later one.
+    /// Returns the state after executing a request. It is unchanged if that request, or a later one
+    /// from the same client, was already executed.
     fn after(&self, before: &Arc<State>, request: Option<&SignedRequest>) -> Arc<State> {
         let mut after = Arc::clone(before);
         let Some(request) = request else { return after };
@@ -78,7 +79,8 @@ impl Step<'_> {
         after
     }
 
-    /// Executes what prepared at the next place, when all before it is executed for good.
+    /// Tentatively executes the request prepared at the next sequence number. All earlier ones have
+    /// committed and executed.
     fn execute_tentatively(&mut self) {
         let place = self.memory.executed + 1;
         let Some(entry) = self.memory.log.get(&place) else { return };
@@ -100,7 +102,7 @@ impl Step<'_> {
         }
     }
 
-    /// Waits no longer for what is executed.
+    /// Removes executed requests from the waiting queue.
     pub fn forget_executed(&mut self) {
         let state = Arc::clone(&self.memory.state);
         let last = |id: &RequestId| self.last_reply(&state, id.client).timestamp;
@@ -113,7 +115,7 @@ impl Step<'_> {
         }
     }
 
-    /// REPLY, in full or by its digest.
+    /// Sends REPLY, with the full result or only its digest.
     pub fn answer(&mut self, request: &SignedRequest, result: u32, tentative: bool) {
         let only_digest =
             self.rules.digests && request.full.is_some_and(|replica| replica != self.cx.me);
@@ -126,8 +128,8 @@ impl Step<'_> {
         self.fx.send(client, Message::Reply(reply));
     }
 
-    /// A read sees everything that prepared here, in whichever view, and is answered once that is executed:
-    /// some client may know of it already.
+    /// Handles a read-only request. The reply is delayed until all requests prepared here, in any
+    /// view, have executed, because a client may already have seen their results.
     pub fn on_read(&mut self, request: &SignedRequest) {
         let after = self.memory.log.range(self.memory.executed + 1..);
         let mut prepared = after.filter(|(_, entry)| entry.prepared.is_some());
@@ -157,13 +159,13 @@ impl Step<'_> {
         ready.iter().for_each(|(request, _)| self.read(request));
     }
 
-    /// The last reply to a client, tentative ones included.
+    /// Returns the last reply to a client, including tentative ones.
     pub fn reply_of(&self, client: ProcessId) -> LastReply {
         let state = self.memory.ahead.as_ref().map_or(&self.memory.state, |ahead| &ahead.state);
         self.last_reply(state, client)
     }
 
-    /// The last reply to a client in a state.
+    /// Returns the last reply to a client that is recorded in `state`.
     pub fn last_reply(&self, state: &State, client: ProcessId) -> LastReply {
         let place = client.0.checked_sub(self.rules.replicas);
         place.and_then(|place| state.replies.get(place as usize)).copied().unwrap_or_default()

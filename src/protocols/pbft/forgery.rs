@@ -1,5 +1,5 @@
-//! Forgery by hand: what a traitor can make its messages say, and what it cannot, because others
-//! signed it.
+//! Manual editing of a Byzantine process's messages. Fields signed by other processes cannot be
+//! changed.
 
 use super::digest::Digest;
 use super::memory::Memory;
@@ -27,7 +27,8 @@ fn signer(message: &Message) -> Option<ProcessId> {
     })
 }
 
-/// The parts of a message: what its signer could make it say, and what others signed in it.
+/// Returns the fields of a message. Those signed by a process other than `sender` are marked as
+/// sealed.
 pub fn editable(sender: ProcessId, message: &Message) -> Vec<Editable> {
     let sealed = signer(message).filter(|signer| *signer != sender);
     let part = |name, value: u32| Editable { name, value: Some(value), sealed };
@@ -51,7 +52,7 @@ pub fn editable(sender: ProcessId, message: &Message) -> Vec<Editable> {
             part("place", vote.place),
             choice("digest", sealed),
             Editable { name: "request", value: body.as_ref().map(|r| r.by().0), sealed },
-            // The request goes along outside the signed part.
+            // The request is piggybacked outside the signed part.
             Editable { name: "body", value: body.as_ref().map(|r| r.by().0), sealed: None },
         ],
         Message::Vote(vote) => {
@@ -86,7 +87,8 @@ pub fn editable(sender: ProcessId, message: &Message) -> Vec<Editable> {
                 choice("omit", sealed),
                 choice("claim", sealed.or(certified)),
             ];
-            // Without signatures there are claims of what was proposed, and of states.
+            // With MACs, a VIEW-CHANGE also has unproven claims about pre-prepared requests and
+            // checkpoints.
             if !change.checkpoints.is_empty() {
                 parts.push(choice("vouch", sealed));
                 parts.push(choice("checkpoint", sealed));
@@ -122,10 +124,11 @@ pub fn editable(sender: ProcessId, message: &Message) -> Vec<Editable> {
     }
 }
 
-/// A traitor's message with one part saying something else.
+/// Returns a Byzantine process's message with one field changed.
 ///
 /// # Errors
-/// Why that cannot be: the part does not exist, others signed it, or the number means nothing.
+/// Returns an error if the field does not exist, another process signed it, or `value` refers to no
+/// known request.
 pub fn forge(
     memory: Option<&Memory>,
     cx: Context,
@@ -236,7 +239,7 @@ fn forge_request(request: &Request, field: &str, value: u32) -> Request {
     Request { operation, timestamp, read, ..*request }
 }
 
-/// The number of what is asked for: put, add or get.
+/// Returns the number that encodes the kind of operation: 0 for put, 1 for add, 2 for get.
 fn kind(operation: Operation) -> u32 {
     match operation {
         Operation::Put(..) => 0,
@@ -253,7 +256,7 @@ fn asked(kind: u32, key: Key, value: u32) -> Operation {
     }
 }
 
-/// The latest request of this client that the traitor knows, besides the one with this digest.
+/// Returns the latest known request of `client`, other than the one with the digest `besides`.
 fn other_request(memory: &Memory, besides: Digest, client: u32) -> Option<(Digest, SignedRequest)> {
     let known = memory.bodies.iter();
     let known = known.filter(|(digest, r)| r.by() == ProcessId(client) && **digest != besides);

@@ -1,4 +1,4 @@
-//! What a replica remembers: its log, the state that it replicates, and its timers.
+//! The state of a PBFT replica: its message log, the replicated service state and its timer flags.
 
 use super::digest::Digest;
 use super::messages::{Checkpoint, NewView, Prepared, SignedRequest, View, ViewChange, Vote};
@@ -11,100 +11,101 @@ use std::sync::Arc;
 /// The last reply to a client.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LastReply {
-    /// To which of its requests; 0 for none.
+    /// The timestamp of the request, or 0 if there was none.
     pub timestamp: u32,
     pub result: u32,
 }
 
-/// The state that is replicated: the store, and the last reply to each client, which is what makes
-/// a request be executed once.
+/// The replicated service state: the store, and the last reply to each client, which ensures
+/// exactly-once execution.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     pub store: Store,
-    /// By client, from the first.
+    /// The last reply to each client, indexed from the first client.
     pub replies: Vec<LastReply>,
 }
 
-/// What a replica logs of one place of the sequence.
+/// The messages that a replica has logged for one sequence number.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// The PRE-PREPARE that it accepted in the present view.
+    /// The PRE-PREPARE accepted in the current view.
     pub proposal: Option<Signed<Vote>>,
-    /// The PREPAREs of the present view, its own included: one for each backup.
+    /// The PREPAREs of the current view, at most one per backup, including the replica's own.
     pub prepares: Vec<Signed<Vote>>,
-    /// The COMMITs of the present view, its own included: one for each replica.
+    /// The COMMITs of the current view, at most one per replica, including its own.
     pub commits: Vec<Signed<Vote>>,
-    /// Whether it cannot prepare yet, because it lacks the request.
+    /// True if the replica cannot prepare yet, because it lacks the request body.
     pub owes: bool,
-    /// What prepared here last, in whichever view: it goes into P of a view change.
+    /// The request most recently prepared here, in any view. It goes into the set P of a
+    /// VIEW-CHANGE.
     pub prepared: Option<Arc<Prepared>>,
-    /// With MACs: what was ever proposed here, for each digest the last view (Q of TOCS'02).
+    /// With MACs: each digest ever pre-prepared here, with its latest view (the set Q of TOCS'02).
     pub proposed: Vec<Arc<Prepared>>,
     pub committed: Option<Digest>,
 }
 
-/// What would come of the next place if what prepared there commits.
+/// The result of tentatively executing the request prepared at the next sequence number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Ahead {
     pub digest: Digest,
-    /// The state after it.
+    /// The service state after the request.
     pub state: Arc<State>,
 }
 
-/// Everything that a replica remembers. It is on stable storage before anything is sent that rests
-/// on it, so that a crash makes a replica slow, and not a liar.
+/// The entire state of a replica. It is persisted before any message that depends on it is sent, so
+/// a crash makes a replica slow but never Byzantine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Memory {
-    /// The view that it is in or asks for.
+    /// The current view, or the one requested during a view change.
     pub view: View,
-    /// Whether it takes part in that view; if not, it asked for it and waits for NEW-VIEW.
+    /// True if the view is active. False while the replica waits for NEW-VIEW.
     pub active: bool,
-    /// The last view in which it took part.
+    /// The last view that was active at this replica.
     pub last_active: View,
     /// h, the low water mark: the last stable checkpoint.
     pub low: Sequence,
-    /// The place after which the present view began. With MACs a view can begin after a checkpoint
-    /// that is not stable yet, because f+1 vouch for it and not 2f+1.
+    /// The sequence number after which the current view began. With MACs, this can be a checkpoint
+    /// that is not stable yet, because only f+1 replicas vouch for it.
     pub floor: Sequence,
     /// The CHECKPOINTs that prove the low water mark.
     pub proof: Vec<Signed<Checkpoint>>,
     /// The log between the water marks.
     pub log: BTreeMap<Sequence, Arc<Entry>>,
-    /// The last place that it gave out as a primary.
+    /// The last sequence number assigned as primary.
     pub assigned: Sequence,
-    /// The last place that it executed for good.
+    /// The last sequence number executed after it committed.
     pub executed: Sequence,
-    /// The state after that.
+    /// The service state after executing it.
     pub state: Arc<State>,
-    /// What it executed tentatively.
+    /// The tentative execution of the next request, if any.
     pub ahead: Option<Ahead>,
-    /// Its checkpoints from the last stable one on, with their states.
+    /// The replica's own checkpoints from the last stable one onwards, with their states.
     pub checkpoints: BTreeMap<Sequence, (Digest, Arc<State>)>,
     /// The CHECKPOINTs of all replicas after the last stable one.
     pub votes: BTreeMap<Sequence, Vec<Signed<Checkpoint>>>,
-    /// A checkpoint that a new view begins with and this replica lacks.
+    /// The checkpoint from which a new view starts, if this replica still has to fetch it.
     pub target: Option<Checkpoint>,
-    /// The requests that it knows, by digest.
+    /// The known requests, by digest.
     pub bodies: BTreeMap<Digest, SignedRequest>,
-    /// The requests that it waits to execute, first come first.
+    /// The requests awaiting execution, in arrival order.
     pub waiting: Vec<(RequestId, Digest)>,
-    /// Reads whose answer is withheld until what they saw commits: (request, place).
+    /// Read-only requests, each with the sequence number that must execute before it is answered.
     pub reads: Vec<(SignedRequest, Sequence)>,
     /// The last VIEW-CHANGE of each replica.
     pub changes: BTreeMap<ProcessId, Arc<Signed<ViewChange>>>,
-    /// The NEW-VIEW of the present view.
+    /// The NEW-VIEW of the current view.
     pub new_view: Option<Arc<Signed<NewView>>>,
-    /// How many view changes there were since it last executed something: doubles the timers.
+    /// The number of view changes since the last execution. Each one doubles the timeouts.
     pub attempts: u32,
-    /// How often it asked for what it lacks, without getting on.
+    /// The number of status messages sent without progress.
     pub asked: u32,
-    /// The request whose execution the timer waits for.
+    /// The request that the request timer is waiting for.
     pub watched: Option<RequestId>,
-    /// Whether the timer of the view change runs.
+    /// True while the view change timer is running.
     pub hurried: bool,
-    /// Whether the timer for telling how far it is runs.
+    /// True while the status timer is running.
     pub restless: bool,
-    /// Votes of a view that it has not entered yet.
+    /// Buffered votes for a view that the replica has not entered yet.
     pub early: Vec<Signed<Vote>>,
 }
 
@@ -142,24 +143,25 @@ impl Memory {
         }
     }
 
-    /// The place after which votes are taken: what the view began with is settled.
+    /// Returns the sequence number above which votes are accepted: the low water mark, or the start
+    /// of the view if that is higher.
     pub(super) fn settled(&self) -> Sequence {
         self.low.max(self.floor)
     }
 
-    /// H, the high water mark. Only a stable checkpoint lets the log forget, so a view that began
-    /// after one that is not yet stable takes no more than the log can hold all the same.
+    /// Returns H, the high water mark. Only a stable checkpoint truncates the log, so H is capped
+    /// by the log's capacity if the view began at a checkpoint that is not stable yet.
     pub(super) fn high(&self, rules: &Rules) -> Sequence {
         let most = self.low.saturating_add(rules.most_logged());
         self.settled().saturating_add(rules.window).min(most)
     }
 
-    /// What is logged of a place, to change it.
+    /// Returns the log entry for a sequence number, creating it if necessary.
     pub(super) fn entry(&mut self, place: Sequence) -> &mut Entry {
         Arc::make_mut(self.log.entry(place).or_default())
     }
 
-    /// Whether the request with this digest is known; the null request always is.
+    /// True if the request with this digest is known. The null request always is.
     pub fn knows(&self, digest: Digest) -> bool {
         digest == Digest::NULL || self.bodies.contains_key(&digest)
     }

@@ -1,4 +1,4 @@
-//! What replicas and clients send, are asked and tell, and why they ignore something.
+//! The messages, timers, inputs and outputs of PBFT.
 
 use super::digest::Digest;
 use super::memory::State;
@@ -6,54 +6,52 @@ use bivalent_engine::check::{Deed, Operation, Sequence};
 use bivalent_engine::sim::{ProcessId, ProcessSet, Signed};
 use std::sync::Arc;
 
-/// A view: a time in which one replica is the primary.
+/// A view number. Each view has one primary.
 pub type View = u32;
 
-/// REQUEST(o, t, c); c is who signed it.
+/// REQUEST(o, t, c), where the client c is the signer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
     /// t: a client's requests have increasing timestamps.
     pub timestamp: u32,
-    /// o.
+    /// o: the operation.
     pub operation: Operation,
-    /// Whether it is to be answered at once, without a place in the sequence.
+    /// True for a read-only request, which is answered without being assigned a sequence number.
     pub read: bool,
-    /// The one replica that sends the whole result; without one, all do.
+    /// The replica designated to send the full result. If `None`, all do.
     pub full: Option<ProcessId>,
-    /// With MACs: the replicas for which the authenticator is no good. A correct client's is good
-    /// for all.
+    /// With MACs: the replicas for which the authenticator is invalid. Empty for a correct client.
     pub unreadable: ProcessSet,
 }
 
 /// A request with its client's signature.
 pub type SignedRequest = Arc<Signed<Request>>;
 
-/// In which phase something is said of a request.
+/// A phase of the three-phase protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
-    /// The primary proposes it.
+    /// The primary proposes a sequence number for a request.
     PrePrepare,
     /// A backup accepts the proposal.
     Prepare,
-    /// A replica knows that it is prepared.
+    /// A replica has prepared the request.
     Commit,
 }
 
-/// What is signed in PRE-PREPARE(v, n, d), PREPARE(v, n, d, i) and COMMIT(v, n, d, i); i is who
-/// signed it.
+/// The signed part of PRE-PREPARE(v, n, d), PREPARE(v, n, d, i) and COMMIT(v, n, d, i), where i is
+/// the signer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Vote {
-    /// Which of the three it is.
     pub phase: Phase,
-    /// v.
+    /// v: the view.
     pub view: View,
-    /// n.
+    /// n: the sequence number.
     pub place: Sequence,
-    /// d = D(m).
+    /// d: the digest D(m) of the request.
     pub digest: Digest,
 }
 
-/// What a reply says of the result.
+/// The result in a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
     /// The result itself.
@@ -62,45 +60,44 @@ pub enum Outcome {
     Digest(Digest),
 }
 
-/// REPLY(v, t, c, i, r); i is who signed it.
+/// REPLY(v, t, c, i, r), where i is the signer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Reply {
-    /// v: so that the client can tell who the primary is.
+    /// v: the current view, from which the client learns the primary.
     pub view: View,
-    /// t.
+    /// t: the timestamp of the request.
     pub timestamp: u32,
-    /// c.
+    /// c: the client.
     pub client: ProcessId,
-    /// r.
+    /// r: the result.
     pub outcome: Outcome,
-    /// Whether the request was executed tentatively, or read, and may not be committed.
+    /// True for a tentative execution or a read-only request. The result may not be committed.
     pub tentative: bool,
 }
 
-/// CHECKPOINT(n, d, i); i is who signed it.
+/// CHECKPOINT(n, d, i), where i is the signer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Checkpoint {
-    /// n: the place after which the state is meant.
+    /// n: the last sequence number reflected in the state.
     pub place: Sequence,
     /// d: the digest of the state.
     pub digest: Digest,
 }
 
-/// That a request prepared, or pre-prepared, at a replica.
+/// A claim that a request prepared, or pre-prepared, at a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Prepared {
-    /// The view in which it did.
+    /// The view in which the request prepared.
     pub view: View,
-    /// Its place.
+    /// The request's sequence number.
     pub place: Sequence,
-    /// Its digest.
+    /// The request's digest.
     pub digest: Digest,
-    /// The proof: the PRE-PREPARE and 2f PREPAREs. MACs prove nothing to others, so with them there
-    /// is none.
+    /// The PRE-PREPARE and 2f PREPAREs that prove the claim. `None` with MACs, which prove nothing
+    /// to third parties.
     pub proof: Option<Certificate>,
 }
 
-/// A prepared certificate.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Certificate {
     /// The PRE-PREPARE, without the request.
@@ -109,60 +106,61 @@ pub struct Certificate {
     pub prepares: Vec<Signed<Vote>>,
 }
 
-/// VIEW-CHANGE(v, n, C, P, i); i is who signed it.
+/// VIEW-CHANGE(v, n, C, P, i), where i is the signer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ViewChange {
-    /// v: the view that is asked for.
+    /// v: the requested view.
     pub view: View,
     /// n: the last stable checkpoint.
     pub stable: Sequence,
     /// C: 2f+1 CHECKPOINTs that prove it.
     pub proof: Vec<Signed<Checkpoint>>,
-    /// P: what prepared after n.
+    /// P: the requests that prepared after n.
     pub prepared: Vec<Arc<Prepared>>,
-    /// With MACs only, as in TOCS'02, Q: what pre-prepared after n, for each digest the last view.
+    /// Q (MACs only, as in TOCS'02): the requests that pre-prepared after n, with the latest view
+    /// for each digest.
     pub proposed: Vec<Arc<Prepared>>,
-    /// With MACs only, as in TOCS'02: the checkpoints that it holds.
+    /// The checkpoints that the sender holds (MACs only, as in TOCS'02).
     pub checkpoints: Vec<Checkpoint>,
 }
 
 /// NEW-VIEW(v, V, O), signed by the primary of v.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NewView {
-    /// v.
+    /// v: the new view.
     pub view: View,
-    /// V: the VIEW-CHANGEs that it follows from.
+    /// V: the VIEW-CHANGEs that justify the new view.
     pub changes: Vec<Arc<Signed<ViewChange>>>,
-    /// O: a PRE-PREPARE for each place between the last stable checkpoint and the last place at
-    /// which anything prepared.
+    /// O: a PRE-PREPARE for each sequence number between the last stable checkpoint and the highest
+    /// prepared request.
     pub order: Vec<Signed<Vote>>,
 }
 
-/// How far a replica is, so that others send it what it lacks. Not in OSDI'99, whose library sent
-/// nothing twice; TOCS'02 has it.
+/// A replica's status, from which the others infer what to retransmit. It comes from TOCS'02: the
+/// OSDI'99 library did not retransmit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Progress {
-    /// Its view.
+    /// The sender's view.
     pub view: View,
-    /// Its last stable checkpoint.
+    /// The sender's last stable checkpoint.
     pub stable: Sequence,
-    /// The last place that it has executed.
+    /// The last sequence number that the sender executed.
     pub executed: Sequence,
 }
 
-/// Something that a replica lacks and knows the digest of.
+/// Data that a replica is missing and can verify by its digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Lack {
-    /// A request that was proposed without it.
+    /// A request of which the replica has only the digest.
     Request(Digest),
-    /// The state after a place.
+    /// The service state at this sequence number.
     State(Sequence),
 }
 
-/// The messages.
+/// A PBFT message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// REQUEST, from the client or passed on by a backup.
+    /// REQUEST, from the client or relayed by a backup.
     Request(SignedRequest),
     /// PRE-PREPARE, with the request outside the signed part.
     PrePrepare(Signed<Vote>, Option<SignedRequest>),
@@ -176,85 +174,87 @@ pub enum Message {
     ViewChange(Arc<Signed<ViewChange>>),
     /// NEW-VIEW.
     NewView(Arc<Signed<NewView>>),
-    /// This is how far I am: send me what I lack.
+    /// The sender's status, which triggers retransmissions.
     Status(Signed<Progress>),
-    /// Send me this.
+    /// Asks for a missing request or state.
     Fetch(Signed<Lack>),
-    /// A request that was asked for.
+    /// Reply to `Fetch`: the body of a request.
     Body(SignedRequest),
-    /// A state that was asked for, after this place; its digest is its proof.
+    /// Reply to `Fetch`: the service state at this sequence number. The receiver verifies its
+    /// digest.
     State(Sequence, Arc<State>),
 }
 
-/// What timers are set for.
+/// A timer of a replica or a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// A backup waited too long for a request to be executed.
     Request,
     /// A view change took too long.
     Change,
-    /// Something is still missing: tell the others how far this replica is.
+    /// The replica is still missing messages, and multicasts its status.
     Status,
     /// A client waited too long for replies.
     Retry,
-    /// A primary that is slow on purpose proposes at last.
+    /// A deliberately slow Byzantine primary sends its delayed proposal.
     Dawdle,
 }
 
-/// What a client can be asked to request.
+/// An operation that the user asks a client to request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Input(pub Operation);
 
-/// What a process tells the world.
+/// An output of a replica or a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Output {
-    /// What the properties are about.
+    /// An event that the property monitors observe.
     Deed(Deed),
-    /// A request prepared: view, place, digest.
+    /// A request prepared: (view, sequence number, digest).
     Prepared(View, Sequence, Digest),
-    /// A request was executed before it committed: place.
+    /// The request at this sequence number was executed tentatively.
     Tentative(Sequence),
-    /// What was executed tentatively is undone: place.
+    /// The tentative execution at this sequence number was rolled back.
     Undone(Sequence),
-    /// It asks for this view.
+    /// The replica started a view change to this view.
     Suspects(View),
-    /// It entered this view.
+    /// The replica entered this view.
     Entered(View),
-    /// This checkpoint is stable, and everything up to it forgotten.
+    /// This checkpoint became stable, and the log up to it was discarded.
     Stable(Sequence),
 }
 
-/// Why a stimulus was ignored.
+/// The reason why a message, timer or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// It belongs to another view than this one.
+    /// The message is for a view other than this one.
     OtherView(View),
-    /// It is changing views and takes part in nothing else.
+    /// The replica is in a view change, during which it ignores normal-case messages.
     Changing(View),
-    /// The place is not between the water marks.
+    /// The sequence number is not between these water marks.
     OutsideMarks(Sequence, Sequence),
-    /// Only the primary of a view proposes, and it does nothing else.
+    /// The sender's role does not allow this message. For example, only the primary sends
+    /// PRE-PREPARE, and it sends no PREPARE.
     WrongRole,
-    /// Another request was proposed for this place in this view.
+    /// A different request was proposed for this view and sequence number.
     OtherProposal,
-    /// The request does not have the digest that was signed.
+    /// The request or state does not match the signed digest.
     WrongDigest,
-    /// It is counted already.
+    /// The sender's message has already been counted.
     Counted,
-    /// It is no news.
+    /// The message has no new information.
     Known,
     /// The request is older than the last one executed for its client.
     Old,
-    /// It is incomplete or does not follow from what it claims to follow from.
+    /// The message is incomplete, or its proof does not justify it.
     Invalid,
-    /// Not enough is known yet to decide what the new view begins with.
+    /// The VIEW-CHANGEs do not yet determine the new view's initial requests.
     Undecided,
-    /// The authenticator is no good for this replica.
+    /// The MAC authenticator is invalid for this replica.
     Unreadable,
-    /// It is not meant for a process of this kind.
+    /// The message is not meant for this kind of process.
     NotForMe,
-    /// It cannot send what is asked for.
+    /// The replica does not have the requested data.
     HaveNot,
-    /// The client is waiting for another answer, or for none.
+    /// The reply does not match an outstanding request of the client.
     NotAsked,
 }

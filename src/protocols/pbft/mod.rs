@@ -1,71 +1,77 @@
-//! Practical Byzantine fault tolerance, as in M. Castro and B. Liskov, *Practical Byzantine Fault
-//! Tolerance*, OSDI 1999, with its signatures; the names are the paper's.
+//! PBFT, as in M. Castro and B. Liskov, *Practical Byzantine Fault Tolerance*, OSDI 1999, with
+//! signatures. Names follow the paper.
 //!
-//! A service is to go on correctly although some of the replicas that run it lie: not only stop, but
-//! say different things to different others, hide what they know, or say what never was. With n =
-//! 3f+1 replicas, f may be traitors. Fewer will not do: whoever waits for more than n-f answers may
-//! wait for ever, and of n-f answers f may be lies while f correct replicas are only slow, so the
-//! honest answers, n-2f, must outnumber the lies. The quorum is therefore 2f+1: any two share f+1
-//! replicas, of which one is correct.
+//! PBFT keeps a replicated service correct although some replicas are Byzantine: they may stop,
+//! equivocate, withhold information or send false messages. With n = 3f+1 replicas, it tolerates f
+//! Byzantine ones. Fewer do not suffice: a process can wait for at most n-f replies, and f of those
+//! may be false while f correct replicas are merely slow, so the n-2f correct replies must
+//! outnumber f. A quorum is therefore 2f+1. Any two quorums share f+1 replicas, at least one of
+//! which is correct.
 //!
-//! The replicas move through *views*; replica v mod n is the *primary* of view v. A request goes like
-//! this (`normal` has a function for each message):
+//! The replicas move through *views*, and replica v mod n is the *primary* of view v. In the normal
+//! case (`normal` has one handler per message):
 //!
-//! 1. A client sends REQUEST to the primary, signed, with a timestamp that makes it unique.
-//! 2. The primary gives it a place in the sequence, and sends PRE-PREPARE to the backups.
-//! 3. A backup that has accepted nothing else for this view and place sends PREPARE to all.
-//! 4. With the request, its PRE-PREPARE and 2f PREPAREs of *different backups*, it is *prepared*: no
-//!    correct replica can prepare anything else here in this view. The primary sends no PREPARE, and
-//!    none of its is counted. Now COMMIT is sent to all.
-//! 5. With 2f+1 COMMITs it is *committed*: f+1 correct replicas have it prepared, so that every
-//!    later view will know of it. That is what the third phase is for: being prepared is a fact
+//! 1. A client sends a signed REQUEST to the primary. A timestamp makes it unique.
+//! 2. The primary assigns it a sequence number and sends PRE-PREPARE to the backups.
+//! 3. A backup that has accepted no other request for this view and sequence number sends PREPARE
+//!    to all.
+//! 4. With the request, its PRE-PREPARE and 2f PREPAREs from *different backups*, the request is
+//!    *prepared*: no correct replica can prepare another one for this view and sequence number. The
+//!    primary sends no PREPARE, and none from it is counted. The replica then sends COMMIT to all.
+//! 5. With 2f+1 COMMITs, the request is *committed*: f+1 correct replicas have prepared it, so
+//!    every later view learns of it. This third phase is needed because being prepared holds only
 //!    within one view, and a view change can lose it.
-//! 6. It is executed when everything before it is, and the client told. The client believes a result
-//!    that f+1 replicas agree on.
+//! 6. A replica executes the request after all earlier ones and replies. The client accepts a
+//!    result on which f+1 replicas agree.
 //!
-//! Every K places a replica signs the digest of its state in a CHECKPOINT. 2f+1 that match are
-//! *stable*: what came before is forgotten, and the *water marks* move: only places between h and
-//! H = h + L are taken, or a traitor could use up all numbers. A replica that fell behind fetches the
-//! state, which the digest proves ([`checkpoints`]).
+//! Every K sequence numbers, a replica signs the digest of its state in a CHECKPOINT. With 2f+1
+//! matching ones, the checkpoint is *stable*: the earlier log is discarded and the *water marks*
+//! advance. Only sequence numbers between h and H = h + L are accepted, so that a faulty primary
+//! cannot exhaust them. A replica that has fallen behind fetches the state and verifies it against
+//! the digest ([`checkpoints`]).
 //!
-//! A backup that waits too long for the first request in its queue asks for the next view
-//! ([`view_change`]): VIEW-CHANGE carries the last stable checkpoint with its proof, and for each
-//! place after it the prepared certificate, whichever view it is from. With 2f+1 of them the new
-//! primary computes what the view begins with: at each place the request with the certificate of
-//! the highest view, and the null request where there is none. NEW-VIEW shows what it follows from,
-//! and every backup computes it again. Whoever sees f+1 others ask for later views joins the
-//! smallest; waiting times double; so at most f bad primaries come in a row.
+//! A backup that waits too long for the first request in its queue starts a view change
+//! ([`view_change`]). Its VIEW-CHANGE carries the last stable checkpoint with its proof, and the
+//! prepared certificate, from any view, for each later sequence number. From 2f+1 of them, the new
+//! primary computes the new view's initial requests: for each sequence number, the request whose
+//! certificate has the highest view, or the null request if there is none. NEW-VIEW includes those
+//! VIEW-CHANGEs, and every backup repeats the computation. A replica that sees f+1 others ask for
+//! later views joins the smallest of them. Timeouts double, and at most f faulty primaries come in
+//! a row.
 //!
-//! Safety never depends on time. Progress does: messages must arrive, in the end, sooner than the
+//! Safety never depends on timing. Liveness requires that messages eventually arrive before the
 //! timers expire.
 //!
-//! **Signatures** are symbols: a [`Signed`](crate::sim::Signed) is made by its signer's own
-//! [`Context`](crate::sim::Context) and by nothing else, so a traitor ([`traitor`], or a hand:
-//! [`forgery`]) can copy, withhold and repeat what others signed, and never forge it. Digests are
-//! SHA-256.
+//! **Signatures** are symbolic: only the signer's own [`Context`](crate::sim::Context) can create a
+//! [`Signed`](crate::sim::Signed). A Byzantine process, whether scripted ([`traitor`]) or
+//! controlled by the user ([`forgery`]), can copy, withhold and replay what others signed, but
+//! cannot forge it. Digests are SHA-256.
 //!
-//! Options, with their published effect: `auth=macs` replaces signatures by MAC authenticators
-//! except on VIEW-CHANGE and NEW-VIEW; they prove nothing to third parties, so certificates become
-//! claims, and a new view is decided as in TOCS'02. `tentative=on` executes when prepared and saves a
-//! message delay, for 2f+1 replies; `reads=on` answers reads in one round trip; `digests=on` has one
-//! replica send the result and the others its digest.
+//! The papers' optimizations are options. `auth=macs` replaces signatures with MAC authenticators,
+//! except on VIEW-CHANGE and NEW-VIEW. MACs prove nothing to third parties, so certificates become
+//! unproven claims, and a new view is decided as in TOCS'02. `tentative=on` executes a request once
+//! it is prepared, which saves a message delay but needs 2f+1 replies. `reads=on` answers read-only
+//! requests in one round trip. With `digests=on`, one replica sends the result and the others only
+//! its digest.
 //!
-//! Fast reads have a price. A write must be confirmed by a quorum then, or a read could miss it, and
-//! so a traitor that leaves one correct replica out can keep a client waiting for ever (Berger, Reiser and
-//! Bessani, *Making Reads in BFT State Machine Replication Fast, Linearizable, and Live*, SRDS 2021).
+//! Fast reads have a cost. A quorum must then confirm each write, or a read could miss it. A
+//! Byzantine replica that excludes one correct replica can therefore block a client forever
+//! (Berger, Reiser and Bessani, *Making Reads in BFT State Machine Replication Fast, Linearizable,
+//! and Live*, SRDS 2021).
 //!
-//! Where *Practical Byzantine Fault Tolerance and Proactive Recovery* (TOCS 20(4), 2002) differs: its
-//! VIEW-CHANGEs are not signed and carry P and Q, what prepared and what was only proposed. The new
-//! primary takes from P what no quorum contradicts (A1) *and* what f+1 have in Q (A2), so that one
-//! liar's claim is not enough; where a quorum claims nothing, null (B); else it waits for more. The
-//! view may begin after a checkpoint for which only f+1 vouch; here nobody forgets its log before
-//! 2f+1 have signed it, so the water marks are counted from where the view began, and the log may
-//! grow to 2L meanwhile. It also has replicas tell each other how far they are, so that lost messages are sent again; OSDI'99
-//! leaves that open, and here it is done ([`messages::Progress`]). The rule that a backup's timer
-//! stops only for the *first* request in its queue is TOCS'02's as well.
+//! *Practical Byzantine Fault Tolerance and Proactive Recovery* (TOCS 20(4), 2002) differs as
+//! follows. Its VIEW-CHANGEs are unsigned and carry the sets P (prepared) and Q (pre-prepared). The
+//! new primary selects a request from P if a quorum does not contradict it (A1) *and* f+1 replicas
+//! have it in Q (A2), so one false claim is not enough. If a quorum claims nothing, it selects the
+//! null request (B). Otherwise it waits for more messages. A view may start from a checkpoint that
+//! only f+1 replicas vouch for. Here no log is discarded until 2f+1 have signed a checkpoint, so
+//! the water marks count from the start of the view, and the log may grow to 2L in the meantime.
+//! TOCS'02 also has replicas exchange status messages to trigger retransmissions. OSDI'99 leaves
+//! that open, and it is implemented here ([`messages::Progress`]). The rule that a backup's timer
+//! stops only for the *first* request in its queue is also from TOCS'02.
 //!
-//! Fifteen variants break one rule each; for every one there is a scenario that shows what the rule
-//! was for.
+//! Each of the fifteen seeded bugs breaks one rule, and has a scenario that shows why the rule is
+//! needed.
 
 pub mod checkpoints;
 pub mod client;
@@ -400,7 +406,7 @@ impl Protocol for Pbft {
         match (parameter, value) {
             ("bug", "believe-claims") => &[("auth", "macs")],
             ("bug", "cheap-reads") => &[("reads", "on")],
-            // Two requests have to compete for one place.
+            // Two requests must compete for one sequence number.
             ("bug", "not-highest-view") => &[("n", "6"), ("clients", "2")],
             _ => &[],
         }

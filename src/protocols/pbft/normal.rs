@@ -1,4 +1,5 @@
-//! The normal case: a request gets its place in three phases, PRE-PREPARE, PREPARE and COMMIT.
+//! PBFT's normal-case operation: a request gets its sequence number in three phases, PRE-PREPARE,
+//! PREPARE and COMMIT.
 
 use super::digest::Digest;
 use super::memory::Entry;
@@ -11,11 +12,12 @@ use bivalent_engine::check::{Deed, RequestId, Sequence};
 use bivalent_engine::sim::{ProcessId, Signed};
 use std::sync::Arc;
 
-/// The most votes kept for a view to come.
+/// The maximum number of buffered votes for future views.
 const MOST_EARLY: usize = 512;
 
 impl Step<'_> {
-    /// REQUEST: the primary gives it a place, a backup passes it on and starts its timer.
+    /// Handles REQUEST. The primary assigns it a sequence number. A backup relays it to the primary
+    /// and starts its timer.
     pub fn on_request(&mut self, from: ProcessId, request: &SignedRequest) {
         if let Err(reason) = self.readable(request) {
             return self.fx.ignored(reason);
@@ -43,7 +45,7 @@ impl Step<'_> {
         self.propose_waiting();
     }
 
-    /// Keeps a request that is to be executed.
+    /// Stores a request and queues it for execution.
     fn want(&mut self, request: &SignedRequest, digest: Digest) {
         if !self.memory.bodies.contains_key(&digest) {
             self.edit().bodies.insert(digest, Arc::clone(request));
@@ -56,7 +58,8 @@ impl Step<'_> {
         }
     }
 
-    /// The primary proposes what waits and has no place yet, as far as there is room.
+    /// At the primary: proposes the queued requests that have no sequence number yet, up to the
+    /// high water mark.
     pub fn propose_waiting(&mut self) {
         if !self.memory.active || !self.is_primary() || self.memory.waiting.is_empty() {
             return;
@@ -65,7 +68,7 @@ impl Step<'_> {
             return self.dawdle();
         }
         if self.treachery.equivocates() && self.rules.clients > 1 && self.memory.bodies.len() < 2 {
-            // With one request it has only one thing to say: it waits for another.
+            // Equivocation needs two different requests, so wait for a second one.
             return;
         }
         while let Some(digest) = self.next_to_propose() {
@@ -73,7 +76,7 @@ impl Step<'_> {
         }
     }
 
-    /// The first request that waits and has no place yet, if there is room for it.
+    /// Returns the first queued request without a sequence number, unless the log is full.
     pub fn next_to_propose(&self) -> Option<Digest> {
         let memory = &self.memory;
         self.between_marks(memory.assigned + 1).ok()?;
@@ -88,7 +91,7 @@ impl Step<'_> {
         waiting.find(|(id, digest)| !starved(id) && !has_place(*digest)).map(|(_, digest)| *digest)
     }
 
-    /// PRE-PREPARE goes out with the request.
+    /// Assigns the next sequence number and multicasts PRE-PREPARE with the request.
     pub fn propose(&mut self, digest: Digest) {
         let place = self.memory.assigned + 1;
         let (view, high) = (self.memory.view, self.high());
@@ -107,7 +110,8 @@ impl Step<'_> {
         self.check_prepared(place);
     }
 
-    /// PRE-PREPARE: accepted if nothing else was for this view and place, and the request fits.
+    /// Handles PRE-PREPARE. It is accepted if no other was for this view and sequence number, and
+    /// the request matches its digest.
     pub fn on_pre_prepare(&mut self, vote: Signed<Vote>, body: Option<&SignedRequest>) {
         if self.conspire(vote) {
             return;
@@ -141,8 +145,8 @@ impl Step<'_> {
         if fits { Ok(()) } else { Err(Reason::WrongDigest) }
     }
 
-    /// Takes a proposal of the present view into the log and prepares it, unless the request is
-    /// lacking.
+    /// Logs a PRE-PREPARE of the current view, and sends PREPARE unless the request body is
+    /// missing.
     pub fn accept(&mut self, vote: Signed<Vote>) {
         let Vote { place, digest, .. } = *vote;
         let knows = self.memory.knows(digest);
@@ -160,7 +164,7 @@ impl Step<'_> {
         }
     }
 
-    /// PREPARE goes out, and is counted here too.
+    /// Logs this replica's PREPARE and multicasts it.
     pub fn prepare(&mut self, proposal: Signed<Vote>) {
         let vote = self.cx.sign(Vote { phase: Phase::Prepare, ..*proposal });
         let entry = self.edit().entry(vote.place);
@@ -170,7 +174,7 @@ impl Step<'_> {
         self.check_prepared(vote.place);
     }
 
-    /// With MACs: notes in Q what was proposed.
+    /// With MACs: records a pre-prepared request in the set Q.
     pub fn note_proposed(&mut self, vote: Signed<Vote>) {
         if self.rules.macs {
             let Vote { view, place, digest, .. } = *vote;
@@ -180,7 +184,7 @@ impl Step<'_> {
         }
     }
 
-    /// PREPARE or COMMIT: logged, one of a replica, and counted.
+    /// Handles PREPARE or COMMIT: logs at most one per replica, and checks for a quorum.
     pub fn on_vote(&mut self, vote: Signed<Vote>) {
         if let Err(reason) = self.countable(vote) {
             self.keep_early(vote);
@@ -209,7 +213,8 @@ impl Step<'_> {
         };
         match vote.phase {
             Phase::PrePrepare => Err(Reason::WrongRole),
-            // The primary's proposal stands for its PREPARE: it sends none, and none is counted.
+            // The PRE-PREPARE stands in for the primary's PREPARE, so none from the primary is
+            // counted.
             Phase::Prepare if vote.by() == self.rules.primary(vote.view) => Err(Reason::WrongRole),
             Phase::Prepare if counted(|entry| &entry.prepares) => Err(Reason::Counted),
             Phase::Commit if counted(|entry| &entry.commits) => Err(Reason::Counted),
@@ -217,7 +222,7 @@ impl Step<'_> {
         }
     }
 
-    /// Keeps a vote of a view that this replica has not entered yet.
+    /// Buffers a vote for a view that this replica has not entered yet.
     fn keep_early(&mut self, vote: Signed<Vote>) {
         let memory = &self.memory;
         let is_early = vote.view > memory.view || vote.view == memory.view && !memory.active;
@@ -228,7 +233,8 @@ impl Step<'_> {
         }
     }
 
-    /// prepared(m, v, n, i): the request, its PRE-PREPARE, and matching PREPAREs of 2f backups.
+    /// Checks prepared(m, v, n, i): the request, its PRE-PREPARE and matching PREPAREs from 2f
+    /// backups. If it holds, multicasts COMMIT.
     pub fn check_prepared(&mut self, place: Sequence) {
         let Some(entry) = self.memory.log.get(&place) else { return };
         let Some(proposal) = entry.proposal else { return };
@@ -256,7 +262,8 @@ impl Step<'_> {
         self.execute();
     }
 
-    /// committed-local(m, v, n, i): prepared, and matching COMMITs of 2f+1 replicas.
+    /// Checks committed-local(m, v, n, i): prepared, and matching COMMITs from 2f+1 replicas. If it
+    /// holds, executes.
     fn check_committed(&mut self, place: Sequence) {
         let Some(entry) = self.memory.log.get(&place) else { return };
         let Some(proposal) = entry.proposal else { return };
@@ -271,7 +278,7 @@ impl Step<'_> {
         self.execute();
     }
 
-    /// Whether a message of the normal case with this view is taken.
+    /// Checks that normal-case messages of `view` are accepted now.
     fn takes_part(&self, view: View) -> Result<(), Reason> {
         let memory = &self.memory;
         if memory.active {
@@ -283,7 +290,7 @@ impl Step<'_> {
         Err(Reason::Changing(memory.view))
     }
 
-    /// Whether this is something that a client can ask.
+    /// Checks that a request comes from a client and, with MACs, is authentic for this replica.
     fn readable(&self, request: &SignedRequest) -> Result<(), Reason> {
         let client = request.by();
         if self.rules.is_replica(client) || client.0 >= self.cx.processes {

@@ -1,6 +1,7 @@
-//! What can still come of a request when replicas have crashed for good.
+//! Termination analysis for PBFT: whether a request can still complete after permanent crashes.
 //!
-//! What a process remembers is read from its disk: that is what it goes on with if it comes back.
+//! Each process's state is read from its disk, because that is what it resumes from after a
+//! restart.
 
 use super::memory::{Memory, State};
 use super::messages::{Message, Phase, Vote};
@@ -10,13 +11,13 @@ use super::rules::Rules;
 use bivalent_engine::check::{RequestId, Sequence};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed, Status};
 
-/// The replicas that have not crashed for good.
+/// Returns the replicas that have not crashed permanently.
 pub fn left(configuration: &dyn GlobalState<Node>, rules: &Rules) -> ProcessSet {
     let stays = |p: &ProcessId| configuration.slot(*p).status != Status::Stopped;
     rules.everyone().filter(stays).collect()
 }
 
-/// What a replica has on its disk.
+/// Returns the persistent state of `p`, if it is a replica.
 pub fn memory(configuration: &dyn GlobalState<Node>, p: ProcessId) -> Option<&Memory> {
     match configuration.slot(p).stable {
         Disk::Replica(memory) => Some(memory),
@@ -24,8 +25,9 @@ pub fn memory(configuration: &dyn GlobalState<Node>, p: ProcessId) -> Option<&Me
     }
 }
 
-/// Whether a replica can still execute everything up to a place. With a quorum it can. Without one it takes votes that were
-/// cast before, or a state that others keep and enough of them vouch for.
+/// True if a replica can still execute all requests up to `sequence`. A surviving quorum suffices.
+/// Otherwise it needs votes that were already cast, or a state transfer that enough replicas vouch
+/// for.
 pub fn can_reach(configuration: &dyn GlobalState<Node>, p: ProcessId, place: Sequence) -> bool {
     let rules = configuration.slot(p).process.rules();
     let senders = configuration.messages().map(|(_, envelope)| envelope.id.from);
@@ -46,7 +48,7 @@ pub fn can_reach(configuration: &dyn GlobalState<Node>, p: ProcessId, place: Seq
     let vouch = |(_, it): &&(ProcessId, &Memory)| latest(it) > own.executed || !it.votes.is_empty();
     let vouchers = others.iter().filter(vouch).map(|(q, _)| *q);
     let signers = own.votes.values().flatten().map(Signed::by);
-    // Who enters a view takes the checkpoint that it begins with on the word of NEW-VIEW.
+    // A replica that enters a view trusts the starting checkpoint in NEW-VIEW.
     let is_proven = own.target.is_some() || others.iter().any(|(_, it)| it.view > own.view);
     let is_vouched = vouchers.chain(signers).collect::<ProcessSet>().len() >= rules.weak();
     let state = others.iter().map(|(_, it)| latest(it)).max().filter(|_| is_proven || is_vouched);
@@ -54,8 +56,8 @@ pub fn can_reach(configuration: &dyn GlobalState<Node>, p: ProcessId, place: Seq
     (from + 1..=place).all(|at| commits(own, at))
 }
 
-/// Whether a request can still be answered. With a quorum left it can. Without one nothing new is agreed on,
-/// but what was agreed on may still be executed, and its results may be under way.
+/// True if a request can still be answered. A surviving quorum suffices. Without one, nothing new
+/// commits, but committed requests may still execute, and replies may be in flight.
 pub fn can_answer(configuration: &dyn GlobalState<Node>, request: RequestId) -> bool {
     let slot = configuration.slot(request.client);
     let (rules, Disk::Client(notebook)) = (slot.process.rules(), &slot.stable) else { return true };
@@ -67,7 +69,7 @@ pub fn can_answer(configuration: &dyn GlobalState<Node>, request: RequestId) -> 
     let messages = || configuration.messages().map(|(_, envelope)| envelope);
     let replies = messages().filter_map(|envelope| match &envelope.message {
         Message::Reply(reply) if envelope.to == request.client => {
-            // A liar can still make its reply say that it is to this request.
+            // A Byzantine replica can still edit its reply to match this request.
             let fits = reply.timestamp == request.timestamp || is_liar(reply.by());
             fits.then(|| reply.by())
         }
@@ -80,7 +82,7 @@ pub fn can_answer(configuration: &dyn GlobalState<Node>, request: RequestId) -> 
     };
     let has_result = |state: &State| has_reply(state, request.timestamp);
     let is_kept = |memory: &Memory| memory.checkpoints.values().any(|(_, it)| has_result(it));
-    // A state that one of them keeps can be fetched by the others.
+    // A state that one survivor holds can be fetched by the others.
     let is_shared = left.iter().filter_map(memory).any(is_kept)
         || messages().any(|envelope| match &envelope.message {
             Message::State(_, state) => has_result(state),
@@ -102,14 +104,15 @@ pub fn can_answer(configuration: &dyn GlobalState<Node>, request: RequestId) -> 
         let votes: Vec<Signed<Vote>> = votes.collect();
         let may_execute = |memory: &Memory| {
             let votes = [&votes[..], &memory.early[..]].concat();
-            // One place is executed after the other.
+            // Requests execute in sequence number order.
             let places = memory.executed + 1..=memory.high(rules);
             let mut able = places.take_while(|at| may_commit(rules, memory, *at, &votes, left));
             able.any(|at| is_liar(*p) || may_be(memory, at, request))
         };
-        // A liar can pass off an old reply as a new one, if somebody still asks it for that.
+        // A Byzantine replica can pass off an old reply as a new one, if an old request still
+        // reaches it.
         let since = if is_liar(*p) && is_asked_again { 1 } else { request.timestamp };
-        // A read takes no agreement.
+        // A read-only request needs no agreement.
         let is_free = pending.request.read;
         is_free
             || is_shared
@@ -121,7 +124,8 @@ pub fn can_answer(configuration: &dyn GlobalState<Node>, request: RequestId) -> 
     all.len() >= need
 }
 
-/// Whether something can still commit at a place, with the votes that are logged, those to come, and those of `left`.
+/// True if a request can still commit at `sequence`, given the logged votes, those in `to_come` and
+/// those of the `left` replicas.
 fn may_commit(
     rules: &Rules,
     memory: &Memory,
@@ -133,7 +137,7 @@ fn may_commit(
     if entry.is_some_and(|entry| entry.committed.is_some()) {
         return true;
     }
-    // Who wants another view takes no more votes of the old one.
+    // A replica in a view change accepts no more votes of the old view.
     let logged = entry.filter(|_| memory.active || rules.lingers());
     let is_commit = |vote: &&Signed<Vote>| vote.phase == Phase::Commit;
     let to_come = || to_come.iter().filter(|vote| vote.place == place);
@@ -146,7 +150,8 @@ fn may_commit(
         && (rules.skips_commits() || is_enough(commits.map(Signed::by).collect()))
 }
 
-/// Whether a request can be what is executed at a place: nothing else is known to be proposed there.
+/// True if `request` may be the one executed at `sequence`, because no other is known to be
+/// proposed there.
 fn may_be(memory: &Memory, place: Sequence, request: RequestId) -> bool {
     let entry = memory.log.get(&place);
     let digest = entry.and_then(|it| it.committed.or(it.proposal.map(|vote| vote.digest)));

@@ -1,4 +1,4 @@
-//! What PBFT shows of all replicas together: the log as a table, and how a view change comes about.
+//! Cluster-wide views of PBFT: the table of all logs, and the explanation of a view change.
 
 use super::digest::Digest;
 use super::memory::{Entry, Memory};
@@ -19,10 +19,10 @@ use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// The most places shown at once.
+/// The maximum number of sequence numbers shown at once.
 const MOST_PLACES: u32 = 16;
 
-/// What becomes of a request at a replica, in its order.
+/// The stages of a request at a replica, in order.
 pub const STAGES: &[Phrase] = &[
     phrase!("pre-prepared", "已预准备"),
     phrase!("prepared", "已准备"),
@@ -30,7 +30,7 @@ pub const STAGES: &[Phrase] = &[
     phrase!("executed", "已执行"),
 ];
 
-/// How many of the [`STAGES`] a place of a replica's log has come through.
+/// Returns the number of [`STAGES`] that `sequence` has completed at a replica.
 pub fn stage(memory: &Memory, place: Sequence) -> u32 {
     let entry = memory.log.get(&place);
     let has = |reached: fn(&Entry) -> bool| entry.is_some_and(|entry| reached(entry));
@@ -48,7 +48,7 @@ pub fn stage(memory: &Memory, place: Sequence) -> u32 {
     }
 }
 
-/// The replicas of a run, with what they remember.
+/// Returns the replicas of a run.
 fn replicas(configuration: &dyn GlobalState<Node>) -> Vec<(ProcessId, &Replica)> {
     let all = configuration.ids();
     all.filter_map(|p| Some((p, configuration.slot(p).process.replica()?))).collect()
@@ -58,7 +58,7 @@ fn is_down(configuration: &dyn GlobalState<Node>, p: ProcessId) -> bool {
     configuration.slot(p).status.is_down()
 }
 
-/// What a digest stands for, if any replica knows the request.
+/// Resolves a digest to a request ID, if any replica knows the request.
 struct Names<'a>(Vec<(ProcessId, &'a Replica)>);
 
 impl Names<'_> {
@@ -74,7 +74,7 @@ impl Names<'_> {
     }
 }
 
-/// The log of every replica between the water marks.
+/// Returns the table of all replicas' logs between the water marks.
 pub fn ledger(configuration: &dyn GlobalState<Node>, language: Language) -> Option<LedgerView> {
     let all = replicas(configuration);
     let names = Names(all.clone());
@@ -164,8 +164,8 @@ fn holding(
     }
 }
 
-/// The certificates of the present view, vote by vote: the PRE-PREPARE stands for the primary's
-/// PREPARE.
+/// Returns the progress of the current view's prepared and committed certificates. The PRE-PREPARE
+/// stands in for the primary's PREPARE.
 fn votes(replica: &Replica, entry: &Entry, language: Language) -> Vec<(u32, Gathering)> {
     let Some(proposal) = entry.proposal else { return Vec::new() };
     let agree = |votes: &[Signed<Vote>]| -> ProcessSet {
@@ -182,7 +182,8 @@ fn votes(replica: &Replica, entry: &Entry, language: Language) -> Vec<(u32, Gath
     ]
 }
 
-/// A word on what committed in an earlier view, where the votes of the present one are still too few.
+/// Returns a note for a request that committed in an earlier view and lacks a quorum of votes in
+/// the current one.
 fn committed_before(replica: &Replica, entry: &Entry, language: Language) -> Option<String> {
     let (proposal, rules) = (entry.proposal?, &replica.rules);
     entry.committed?;
@@ -199,7 +200,7 @@ fn committed_before(replica: &Replica, entry: &Entry, language: Language) -> Opt
     })
 }
 
-/// A checkpoint that was taken here and is not stable yet.
+/// Returns a note for a checkpoint at `sequence` that is not stable yet.
 fn checkpoint(memory: &Memory, place: Sequence, language: Language) -> Option<String> {
     let (digest, _) = memory.checkpoints.get(&place)?;
     let votes = memory.votes.get(&place).map_or(&[][..], Vec::as_slice);
@@ -211,8 +212,8 @@ fn checkpoint(memory: &Memory, place: Sequence, language: Language) -> Option<St
     ))
 }
 
-/// The latest view change: who asks for it, what the new primary holds, and why each place got its
-/// request.
+/// Explains the latest view change: the replicas that requested it, the VIEW-CHANGEs at the new
+/// primary, and the reason for each sequence number's request.
 pub fn account(configuration: &dyn GlobalState<Node>, language: Language) -> Option<AccountView> {
     let all = replicas(configuration);
     let names = Names(all.clone());
@@ -258,7 +259,7 @@ pub fn account(configuration: &dyn GlobalState<Node>, language: Language) -> Opt
     Some(AccountView { title, parts })
 }
 
-/// The VIEW-CHANGEs for a view that have reached its primary.
+/// Returns the VIEW-CHANGEs for `view` that have reached its primary.
 fn asked(
     all: &[(ProcessId, &Replica)],
     primary: ProcessId,
@@ -295,7 +296,7 @@ fn accusers(
     all.iter().map(line).collect()
 }
 
-/// What the VIEW-CHANGEs say, and how many are lacking.
+/// Describes the VIEW-CHANGEs and, before the view has begun, whether they suffice.
 fn shown(
     rules: &Rules,
     held: &[Arc<Signed<ViewChange>>],
@@ -343,7 +344,7 @@ fn shown(
     lines
 }
 
-/// What one VIEW-CHANGE says to have prepared, and what proves it.
+/// Describes one prepared claim in a VIEW-CHANGE, and its proof.
 fn certificate(one: &Prepared, names: &Names<'_>, language: Language) -> LineView {
     let Prepared { view, place, digest, proof } = one;
     let what = names.of(*digest, language);
@@ -370,7 +371,7 @@ fn certificate(one: &Prepared, names: &Names<'_>, language: Language) -> LineVie
     LineView { who: None, text, mark: mark(*digest).map(|value| value.0) }
 }
 
-/// Why a new view gives each place what it gives.
+/// Explains the request that a NEW-VIEW assigns to each sequence number.
 fn reasons(
     rules: &Rules,
     new_view: &Signed<NewView>,
@@ -458,7 +459,7 @@ fn why(ground: &Ground, language: Language) -> String {
     }
 }
 
-/// What a request takes without faults: 2n² - n + 1 messages.
+/// Returns the message complexity of a request without faults: 2n² - n + 1.
 pub fn tariff(configuration: &dyn GlobalState<Node>) -> Option<Tariff> {
     let n = replicas(configuration).first()?.1.rules.replicas;
     let price = |kind, formula, count| Price { kind, formula, count };

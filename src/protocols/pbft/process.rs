@@ -1,4 +1,4 @@
-//! A process of the run: a replica or a client.
+//! A PBFT process: a replica or a client.
 
 use super::client::{Client, Notebook};
 use super::forgery;
@@ -26,10 +26,10 @@ pub enum Node {
     Client(Client),
 }
 
-/// What is on a process's disk: everything that it remembers.
+/// The persistent state of a process, which is all of its protocol state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Disk {
-    /// Nothing was ever written.
+    /// The disk is empty.
     #[default]
     Blank,
     Replica(Arc<Memory>),
@@ -44,7 +44,7 @@ impl Node {
         }
     }
 
-    /// What it was told once for all.
+    /// Returns the process's configuration.
     pub fn rules(&self) -> &Rules {
         match self {
             Node::Replica(replica) => &replica.rules,
@@ -52,7 +52,7 @@ impl Node {
         }
     }
 
-    /// The replica that it is, if it is one.
+    /// Returns the replica, or `None` for a client.
     pub fn replica(&self) -> Option<&Replica> {
         match self {
             Node::Replica(replica) => Some(replica),
@@ -62,7 +62,7 @@ impl Node {
 }
 
 impl Client {
-    /// Lets a client react, and writes down what it is to remember.
+    /// Runs a client's event handler and persists any changes.
     fn step(
         &mut self,
         fx: &mut Effects<Node>,
@@ -163,7 +163,7 @@ impl Process for Node {
         }
     }
 
-    /// Who turns traitor, or keeps to the protocol again, has done so even if it crashes meanwhile.
+    /// A change of Byzantine behaviour takes effect even if the process crashes during that step.
     fn interrupted(&mut self, after: &Self) {
         match (self, after) {
             (Node::Replica(replica), Node::Replica(after))
@@ -250,7 +250,8 @@ impl Process for Node {
     }
 }
 
-/// The clients that had forgotten their requests by then, and the steps at which they did.
+/// Describes the clients that had lost their disks by `step`, and returns the steps at which they
+/// did.
 fn forgetful_by(
     engine: &dyn GlobalState<Node>,
     step: u32,
@@ -270,7 +271,7 @@ fn forgetful_by(
 }
 
 impl Registers for Node {
-    // Whether replies match one execution is judged more strictly.
+    // `OneExecution` checks the replies more strictly.
     const IS_SEARCHED: bool = false;
 
     fn cause(
@@ -333,12 +334,12 @@ impl Replication for Node {
         let wait = Wait::new(request.client, kind, need, from);
         let behind = client.rules.everyone().find_map(|p| {
             let slot = configuration.slot(p);
-            // Of a traitor nobody knows what it waits for.
+            // There is no telling what a Byzantine replica waits for.
             let is_sound = !slot.status.is_down() && !slot.is_traitor;
             let replica = slot.process.replica().filter(|_| is_sound && from.contains(p))?;
             replica.missing(p)
         });
-        // Of those that crashed for good only what is under way can still come.
+        // From a permanently crashed replica, only in-flight messages can still arrive.
         let left = outlook::left(configuration, &client.rules);
         let sent = |to: ProcessId| -> ProcessSet {
             let under_way = configuration.messages().filter(|(_, sent)| sent.to == to);

@@ -1,4 +1,4 @@
-//! A replica: how it reacts, what it waits for, and what every reaction asks of its memory.
+//! A PBFT replica, and the context shared by its event handlers.
 
 use super::memory::Memory;
 use super::messages::{Message, Output, Reason, Vote};
@@ -12,10 +12,9 @@ use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replica {
-    /// What it was told once for all.
     pub rules: Rules,
     pub memory: Arc<Memory>,
-    /// How it misbehaves, if it does.
+    /// The Byzantine behaviour, if any, and its state.
     pub treachery: Treachery,
 }
 
@@ -25,8 +24,8 @@ impl Replica {
         Self { rules, memory, treachery: Treachery::default() }
     }
 
-    /// Lets the replica react, writes down what changed before anything is sent, and lets the
-    /// traitor have a word in what is sent.
+    /// Runs an event handler, applies any Byzantine behaviour to its messages, and persists changes
+    /// before those are sent.
     pub(super) fn step(
         &mut self,
         cx: Context,
@@ -45,12 +44,13 @@ impl Replica {
         }
     }
 
-    /// The water marks: places after the first and up to the second are taken.
+    /// Returns the water marks (h, H). A sequence number n is accepted if h < n ≤ H.
     pub fn marks(&self) -> (Sequence, Sequence) {
         (self.memory.settled(), self.memory.high(&self.rules))
     }
 
-    /// What it waits for, to get on with the sequence or with a view change.
+    /// Returns the messages that the replica needs for the next sequence number or the pending view
+    /// change.
     pub(super) fn missing(&self, me: ProcessId) -> Option<Wait> {
         let memory = &self.memory;
         let all = ProcessSet::first(self.rules.replicas);
@@ -103,7 +103,7 @@ impl Replica {
     }
 }
 
-/// A replica in the middle of a reaction.
+/// A replica while it handles one event.
 pub(super) struct Step<'a> {
     pub rules: &'a Rules,
     pub memory: &'a mut Arc<Memory>,
@@ -113,7 +113,7 @@ pub(super) struct Step<'a> {
 }
 
 impl Step<'_> {
-    /// What it remembers, to change it.
+    /// Returns the state for modification, copying it first if it is shared.
     pub fn edit(&mut self) -> &mut Memory {
         Arc::make_mut(self.memory)
     }
@@ -134,7 +134,7 @@ impl Step<'_> {
         self.rules.primary(self.memory.view) == self.cx.me
     }
 
-    /// H, the high water mark.
+    /// Returns H, the high water mark.
     pub fn high(&self) -> Sequence {
         self.memory.high(self.rules)
     }
@@ -146,12 +146,13 @@ impl Step<'_> {
     }
 }
 
-/// Whether a vote is for what was proposed.
+/// True if a vote matches the view and digest of a PRE-PREPARE.
 pub(super) fn matches(vote: &Signed<Vote>, proposal: &Signed<Vote>) -> bool {
     vote.view == proposal.view && vote.digest == proposal.digest
 }
 
-/// Logs what somebody signed, in the order of signers: who was counted matters, and not who came first.
+/// Inserts a signed message, sorted by signer so that the state does not depend on the arrival
+/// order.
 pub(super) fn log_signed<T>(signed: &mut Vec<Signed<T>>, one: Signed<T>) {
     let place = signed.partition_point(|known| known.by() <= one.by());
     signed.insert(place, one);

@@ -1,9 +1,9 @@
-//! What every process is told once for all: sizes, options, and which rule is broken.
+//! The configuration of a PBFT run: sizes, options and the seeded bug.
 
 use bivalent_engine::run::Settings;
 use bivalent_engine::sim::{ProcessId, Time};
 
-/// A rule of the paper that is broken.
+/// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     /// A request is executed when it is prepared: there is no commit phase.
@@ -14,11 +14,11 @@ pub enum Bug {
     NotHighestView,
     /// Prepared certificates are dropped when the next view is entered.
     DropPrepared,
-    /// A NEW-VIEW is believed without computing O again.
+    /// A backup accepts a NEW-VIEW without recomputing O.
     NoRecompute,
     /// There are no water marks.
     NoWaterMarks,
-    /// A replica does not join f+1 others who ask for a later view.
+    /// A replica does not join a view change that f+1 others request.
     NoJoin,
     /// Any execution resets the backup's timer.
     TimerReset,
@@ -26,65 +26,65 @@ pub enum Bug {
     FirstReply,
     /// A gap in the sequence of a new view is not filled with the null request.
     NoNull,
-    /// A backup does not check that the request has the digest that it prepares.
+    /// A backup does not check that a request matches the digest that it prepares.
     UncheckedDigest,
-    /// With MACs: what a VIEW-CHANGE claims to have prepared is believed on its word.
+    /// With MACs: the prepared claims in a VIEW-CHANGE are accepted without corroboration.
     BelieveClaims,
-    /// A backup that passes a request on does not start its timer.
+    /// A backup that relays a request does not start its timer.
     NoForwardTimer,
-    /// A replica goes on taking part in the old view after it asked for a new one.
+    /// A replica keeps participating in the old view after it has requested a new one.
     StayInView,
-    /// Fast reads do not cost anything: they see what is executed only, and f+1 replies confirm a write.
+    /// Fast reads see only executed requests, and f+1 replies confirm a write.
     CheapReads,
 }
 
-/// The rules of a run.
+/// The configuration shared by all replicas and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// How many replicas there are: the processes from 0.
+    /// The number of replicas. Their process IDs start at 0.
     pub replicas: u32,
-    /// How many clients there are: the processes after them.
+    /// The number of clients. Their process IDs follow those of the replicas.
     pub clients: u32,
-    /// How many replicas may be faulty.
+    /// f: the number of faulty replicas tolerated.
     pub faults: u32,
-    /// How many replicas it takes to prepare, to commit, for a stable checkpoint, for a new view.
+    /// The number of replicas needed to prepare, commit, stabilize a checkpoint or start a view.
     pub quorum: u32,
-    /// K: every how manieth place there is a checkpoint.
+    /// K: the number of sequence numbers between checkpoints.
     pub interval: u32,
-    /// L: how many places there are between the water marks.
+    /// L: the distance between the water marks.
     pub window: u32,
-    /// T: how long a backup waits, in ms.
+    /// T: a backup's initial view change timeout, in milliseconds.
     pub timeout: u32,
-    /// How long a client waits, in ms.
+    /// A client's initial retransmission timeout, in milliseconds.
     pub retry: u32,
-    /// How many requests each client makes by itself.
+    /// The number of requests that each client issues automatically.
     pub requests: u32,
     /// MAC authenticators instead of signatures, except on VIEW-CHANGE and NEW-VIEW.
     pub macs: bool,
     /// Requests are executed tentatively when they are prepared.
     pub tentative: bool,
-    /// Reads take no place in the sequence.
+    /// Read-only requests bypass ordering.
     pub reads: bool,
     /// All replicas but one reply with a digest.
     pub digests: bool,
-    /// Which rule is broken.
+    /// The seeded bug, if any.
     pub bug: Option<Bug>,
 }
 
-/// How many replicas make a quorum where there are fewer than 3f+1.
+/// The rule for the quorum size. The two rules agree for 3f+1 replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quorum {
-    /// Enough that any two share a correct replica.
+    /// Large enough that any two quorums share a correct replica.
     Safe,
-    /// No more than answer without the traitors.
+    /// n - f, so that the correct replicas alone form a quorum.
     Live,
 }
 
-/// The longest wait is this many doublings of the first.
+/// The maximum number of times that a timeout doubles.
 const MOST_DOUBLINGS: u32 = 8;
 
 impl Rules {
-    /// The rules for `n` processes with these settings.
+    /// Derives the configuration for `n` processes from the settings.
     pub fn new(n: u32, settings: &Settings) -> Self {
         let bug = settings.choice(&super::BUG, &super::BUGS);
         let clients = settings.get(&super::CLIENTS).min(n.saturating_sub(1));
@@ -122,116 +122,117 @@ impl Rules {
         (0..self.replicas).map(ProcessId)
     }
 
-    /// All replicas but `me`.
+    /// Returns all replicas except `me`.
     pub fn others(&self, me: ProcessId) -> impl Iterator<Item = ProcessId> + use<> {
         self.everyone().filter(move |p| *p != me)
     }
 
-    /// Whether this process is a replica.
     pub fn is_replica(&self, p: ProcessId) -> bool {
         p.0 < self.replicas
     }
 
-    /// How many places a log can hold after the last stable checkpoint: L, and with MACs once more,
-    /// because a view can begin after a checkpoint before it is stable.
+    /// Returns the log's capacity above the last stable checkpoint: L, or 2L with MACs, where a
+    /// view can begin at a checkpoint that is not stable yet.
     pub fn most_logged(&self) -> u32 {
         if self.macs { self.window.saturating_mul(2) } else { self.window }
     }
 
-    /// The primary of a view.
+    /// Returns the primary of a view.
     pub fn primary(&self, view: u32) -> ProcessId {
         ProcessId(view % self.replicas)
     }
 
-    /// How many matching messages come from at least one correct replica.
+    /// Returns f+1, the size of a weak certificate, which includes at least one correct replica.
     pub fn weak(&self) -> u32 {
         self.faults + 1
     }
 
-    /// How many matching replies confirm what is executed for good.
+    /// Returns the number of matching non-tentative replies that a client needs.
     pub fn answers(&self) -> u32 {
         if self.reads && !self.reads_cheaply() { self.quorum } else { self.weak() }
     }
 
-    /// T after so many view changes without progress.
+    /// Returns the view change timeout after `attempts` view changes without progress.
     pub fn patience(&self, attempts: u32) -> Time {
         Time::millis(u64::from(self.timeout) << attempts.min(MOST_DOUBLINGS))
     }
 
-    /// How long a client waits after so many tries.
+    /// Returns a client's timeout after `tries` retransmissions.
     pub fn wait(&self, tries: u32) -> Time {
         Time::millis(u64::from(self.retry) << tries.min(MOST_DOUBLINGS))
     }
 }
 
-/// Where a variant departs from the protocol: each is so only if exactly this rule is broken.
+/// The points at which a seeded bug deviates from the protocol.
 impl Rules {
-    /// Whether a client believes the first reply.
+    /// True if a client accepts the first reply.
     pub fn believes_anybody(&self) -> bool {
         self.bug == Some(Bug::FirstReply)
     }
 
-    /// Whether a backup waits anew for the first request in its queue when another is executed.
+    /// True if executing any request restarts a backup's timer for the first request in its queue.
     pub fn rests_after_any_request(&self) -> bool {
         self.bug == Some(Bug::TimerReset)
     }
 
-    /// Whether a backup that passes a request on starts no timer for it.
+    /// True if a backup that relays a request starts no timer for it.
     pub fn forgets_what_it_forwards(&self) -> bool {
         self.bug == Some(Bug::NoForwardTimer)
     }
 
-    /// Whether a backup prepares a proposal whose request does not have the digest that was signed.
+    /// True if a backup prepares a request that does not match the signed digest.
     pub fn takes_any_body(&self) -> bool {
         self.bug == Some(Bug::UncheckedDigest)
     }
 
-    /// Whether what is prepared is committed.
+    /// True if a prepared request counts as committed.
     pub fn skips_commits(&self) -> bool {
         self.bug == Some(Bug::CommitOnPrepared)
     }
 
-    /// Whether a replica goes on taking part in a view that it asked to leave.
+    /// True if a replica keeps participating in a view that it has asked to leave.
     pub fn lingers(&self) -> bool {
         self.bug == Some(Bug::StayInView)
     }
 
-    /// Whether a place beyond the high water mark is taken.
+    /// True if sequence numbers above the high water mark are accepted.
     pub fn takes_any_place(&self) -> bool {
         self.bug == Some(Bug::NoWaterMarks)
     }
 
-    /// Whether a new view takes the request that prepared in the lowest view, not in the highest.
+    /// True if a new view selects the request that prepared in the lowest view instead of the
+    /// highest.
     pub fn takes_oldest(&self) -> bool {
         self.bug == Some(Bug::NotHighestView)
     }
 
-    /// Whether a new view leaves a place empty at which nothing prepared.
+    /// True if a new view leaves a gap where no request prepared.
     pub fn leaves_gaps(&self) -> bool {
         self.bug == Some(Bug::NoNull)
     }
 
-    /// Whether a replica ignores f+1 others who ask for later views.
+    /// True if a replica ignores f+1 others that request later views.
     pub fn stays_alone(&self) -> bool {
         self.bug == Some(Bug::NoJoin)
     }
 
-    /// Whether a backup believes a NEW-VIEW without computing O again.
+    /// True if a backup accepts a NEW-VIEW without recomputing O.
     pub fn takes_any_order(&self) -> bool {
         self.bug == Some(Bug::NoRecompute)
     }
 
-    /// Whether prepared certificates are dropped when the next view is entered.
+    /// True if prepared certificates are dropped on entering the next view.
     pub fn drops_certificates(&self) -> bool {
         self.bug == Some(Bug::DropPrepared)
     }
 
-    /// Whether fast reads see only what is executed, and f+1 replies confirm a write.
+    /// True if fast reads see only executed requests, and f+1 replies confirm a write.
     pub fn reads_cheaply(&self) -> bool {
         self.bug == Some(Bug::CheapReads)
     }
 
-    /// With MACs: whether what a VIEW-CHANGE claims is weighed against what the others say.
+    /// True if the claims in a VIEW-CHANGE are checked against the other VIEW-CHANGEs. That is the
+    /// correct behaviour with MACs.
     pub fn weighs_claims(&self) -> bool {
         self.macs && self.bug != Some(Bug::BelieveClaims)
     }

@@ -1,4 +1,5 @@
-//! Runs that show PBFT at work, what its traitors achieve, and what becomes of it without a rule.
+//! Built-in scenarios for PBFT: normal runs, Byzantine behaviours, the limits of the guarantee, and
+//! one run per seeded bug.
 
 use super::Pbft;
 use bivalent_engine::check::Status;
@@ -11,7 +12,7 @@ const TRAITORS: Phrase = phrase!("Traitors, within f", "不超过 f 个叛徒");
 const LIMITS: Phrase = phrase!("Where the guarantee ends", "保证到此为止");
 const BROKEN: Phrase = phrase!("PBFT with a rule missing", "缺少一条规则的 PBFT");
 
-/// All lanes, in their order.
+/// The property names, in the order of the monitors.
 const LANES: [&str; 8] = [
     "agreement",
     "order",
@@ -23,7 +24,7 @@ const LANES: [&str; 8] = [
     "assumptions",
 ];
 
-/// Every lane holds, except these.
+/// Returns expected statuses in which every property holds, apart from `except`.
 fn all_but(except: &[(&'static str, Status)]) -> Vec<(&'static str, Status)> {
     let status = |lane| {
         let found = except.iter().find(|(name, _)| *name == lane);
@@ -32,14 +33,14 @@ fn all_but(except: &[(&'static str, Status)]) -> Vec<(&'static str, Status)> {
     LANES.iter().map(|lane| (*lane, status(*lane))).collect()
 }
 
-/// The plain scenario with parameters set as in a link (`n=7&f=2`) and acts done, to be judged at
+/// Builds a scenario from parameters in link syntax (`n=7&f=2`) and interventions, to be checked at
 /// step `at`.
 fn scenario(set: &str, acts: &str, at: u32) -> Scenario {
     let set: Vec<_> = set.split('&').filter_map(|field| field.split_once('=')).collect();
     Pbft.arranged(&set, acts, at)
 }
 
-/// A scenario with its words: (name, title, what there is to see).
+/// A scenario's (name, title, description).
 type Told = (&'static str, Phrase, Phrase);
 
 fn built(
@@ -247,7 +248,8 @@ fn traitors() -> Vec<BuiltIn> {
             "turn.0.digest",
             84,
         ),
-        // The primary that crashes is as faulty as the liar: progress is not promised, and made.
+        // The crashed primary counts as faulty, like the Byzantine replica. Progress is then not
+        // guaranteed, but it happens here.
         built(
             TRAITORS,
             (
@@ -630,7 +632,8 @@ fn broken() -> Vec<BuiltIn> {
             200,
             &[pending],
         ),
-        // p0 is slow to tell the others that the write is done, and p1 confirms it and denies it.
+        // p0's messages about the write are delayed, and Byzantine p1 first confirms the write and
+        // then denies it.
         one(
             (
                 "cheap-reads",

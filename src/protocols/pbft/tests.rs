@@ -1,4 +1,4 @@
-//! PBFT rule by rule.
+//! Unit tests for each rule of PBFT.
 
 use super::Pbft;
 use super::digest::Digest;
@@ -54,13 +54,13 @@ fn vote(by: u32, phase: Phase, view: u32, place: u32, digest: Digest) -> Signed<
     cx(by).sign(Vote { phase, view, place, digest })
 }
 
-/// A proposal of view 0 by its primary, with its request.
+/// Returns the primary's PRE-PREPARE in view 0 for a request, with the request attached.
 fn proposal(place: u32, request: &SignedRequest) -> Message {
     let digest = Digest::of_request(request);
     Message::PrePrepare(vote(0, Phase::PrePrepare, 0, place, digest), Some(Arc::clone(request)))
 }
 
-/// Lets process `p` react to what `from` sends, and returns what it did.
+/// Delivers a message from `from` to process `p` and returns its effects.
 fn receive(node: &mut Node, p: u32, from: u32, message: &Message) -> Vec<Effect<Node>> {
     let mut fx = Effects::default();
     node.receive(cx(p), ProcessId(from), message, &mut fx);
@@ -187,7 +187,7 @@ fn a_replica_that_asks_for_a_view_takes_part_in_no_other() {
     assert_eq!(ignored(&receive(&mut backup, 2, 0, &checkpoint)), None, "these it takes");
 }
 
-/// A certificate that `digest` prepared at `place` in `view`.
+/// Returns a certificate that `digest` prepared at `sequence` in `view`.
 fn certificate(view: u32, place: u32, digest: Digest, backups: &[u32]) -> Arc<Prepared> {
     let proposal = vote(view % 4, Phase::PrePrepare, view, place, digest);
     let prepares =
@@ -263,7 +263,7 @@ fn a_view_change_is_believed_only_with_its_proofs() {
     assert!(!is_valid(&rules, &by_a_client));
 }
 
-/// With MACs: a VIEW-CHANGE that claims what prepared and what was proposed.
+/// Returns a VIEW-CHANGE for MAC mode, with these claims in P and Q.
 fn claims(
     by: u32,
     prepared: &[(u32, Digest)],
@@ -403,7 +403,7 @@ fn a_client_believes_what_f_plus_1_replicas_say_whatever_their_views() {
 
 #[test]
 fn digests_are_sha_256_and_tell_requests_and_states_apart() {
-    // Of p4's request 1, a := 1, as Python's hashlib computes it.
+    // The digest of p4's request 1 (a := 1), as computed with Python's hashlib.
     assert_eq!(digest(1).to_string(), "41f5");
     assert_eq!(Digest::of(b"abc").to_string(), "ba78", "FIPS 180-2, appendix B.1");
     assert_ne!(digest(1), digest(2));
@@ -474,7 +474,7 @@ fn a_hand_can_make_every_part_say_something_else_that_the_traitor_signed() {
         let parts = forgery::editable(ProcessId(1), message);
         assert!(!parts.is_empty(), "{message:?} has no parts");
         for part in parts {
-            // Numbers that mean something: a client, a place, a switch, a process.
+            // Meaningful values: a client, a sequence number, a flag, a process.
             let values = [4, 1, 0, 2, 9];
             let forge =
                 |value| forgery::forge(Some(&replica.memory), me, message, part.name, value);
@@ -523,7 +523,7 @@ fn every_conduct_has_a_name_and_clients_only_those_that_suit_them() {
     assert_eq!(can(&client), ["hand", "silent", "equivocate", "unreadable"]);
 }
 
-/// What is said of totality at a step: its status, and why.
+/// Returns the status of the totality property at a step, and its explanation.
 fn totality(set: &[(&str, &str)], acts: &str, at: u32) -> (Status, String) {
     let mut machine = Machine::new(Pbft, &Pbft.arranged(set, acts, at)).expect("it is a run");
     machine.seek(at);

@@ -1,16 +1,16 @@
-//! The timers of a replica: how long it waits for a request, and when it asks for what it lacks.
+//! A PBFT replica's request timer and status timer.
 
 use super::messages::Timer;
 use super::replica::Step;
 use bivalent_engine::sim::Time;
 
 impl Step<'_> {
-    /// Sets and cancels timers: a backup waits for the first request in its queue, and whoever lacks
-    /// something asks for it again and again, ever more rarely.
+    /// Sets and cancels timers after each event. A backup times the first request in its queue. A
+    /// replica that is missing messages sends its status repeatedly, with exponential backoff.
     ///
-    /// The paper gives the primary no timer. Without one a correct primary whose backups have left
-    /// its view, fewer than f+1 of them, would be stuck with those who executed everything; so it
-    /// waits as well, twice as long.
+    /// The paper gives the primary no timer. Without one, a correct primary would be stuck if fewer
+    /// than f+1 backups had left its view and the rest had executed everything. The primary
+    /// therefore also runs a timer, twice as long.
     pub fn watch(&mut self) {
         let memory = &self.memory;
         let head = memory.waiting.first().map(|(id, _)| *id).filter(|_| memory.active);
@@ -35,7 +35,7 @@ impl Step<'_> {
         }
     }
 
-    /// After a crash: the timers are gone, and are set again as needed.
+    /// Resumes after a crash. The timers were lost, so they are set again as needed.
     pub fn wake(&mut self) {
         let memory = self.edit();
         (memory.watched, memory.hurried, memory.restless) = (None, false, false);

@@ -1,5 +1,6 @@
-//! Totality: what one correct replica executes, every correct replica executes in the end. Atomic broadcast calls it
-//! agreement; here that is the name of what holds for each place.
+//! The totality property: if one correct replica executes a request, every correct replica
+//! eventually does. Atomic broadcast calls this agreement, but here that name is used for agreement
+//! on each sequence number.
 
 use super::memory::Memory;
 use super::messages::Message;
@@ -10,12 +11,13 @@ use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Statu
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
-/// It has no state of its own: how far a replica got stands on its disk, even if it has crashed for good.
+/// The totality monitor. It is stateless: each replica's progress is on its disk, even after a
+/// permanent crash.
 #[derive(Clone, Copy, Debug)]
 pub struct Totality;
 
-/// How far correct replicas got, and which of them are still to get there. Neither traitors count nor those that lost their
-/// disks.
+/// Returns the highest sequence number executed by a correct replica, and the surviving correct
+/// replicas that lag behind it. Byzantine replicas and those that lost their disks are excluded.
 fn behind(all: &dyn GlobalState<Node>) -> (Sequence, ProcessSet) {
     let forgot: ProcessSet = all.forgotten().iter().map(|(_, p)| *p).collect();
     let is_correct = |p: &ProcessId| !forgot.contains(*p) && !all.slot(*p).is_traitor;
@@ -27,7 +29,7 @@ fn behind(all: &dyn GlobalState<Node>) -> (Sequence, ProcessSet) {
     (most, late.filter(|p| all.slot(*p).status != Life::Stopped).collect())
 }
 
-/// What keeps those that are behind, as far as that is certain: `p1 down, p2 not aware of it`.
+/// Describes the known reasons why replicas lag, such as `p1 down, p2 not aware of it`.
 fn reasons(all: &dyn GlobalState<Node>, late: ProcessSet, language: Language) -> Option<String> {
     let of = |is_so: &dyn Fn(ProcessId, &Memory) -> bool| -> ProcessSet {
         late.iter().filter(|p| memory(all, *p).is_some_and(|own| is_so(*p, own))).collect()

@@ -1,8 +1,8 @@
-//! Traitors: what a replica or a client does that does not keep to the protocol.
+//! Scripted Byzantine behaviours of PBFT replicas and clients.
 //!
-//! A traitor is a correct process with a mouth that lies: it follows the protocol inside, and what
-//! it sends is dropped, changed or doubled on its way out; a primary may also choose badly what it
-//! proposes. It signs with its own key only, so it can never make others seem to say something.
+//! A Byzantine process runs the correct protocol internally, but its outgoing messages are dropped,
+//! changed or duplicated. A Byzantine primary may also choose its proposals maliciously. It signs
+//! only with its own key, so it cannot impersonate others.
 
 use super::digest::Digest;
 use super::memory::State;
@@ -13,38 +13,38 @@ use super::rules::Rules;
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed, Time};
 use std::sync::Arc;
 
-/// A way to misbehave.
+/// A Byzantine behaviour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Conduct {
-    /// It keeps to the protocol, and a hand forges what it sends.
+    /// Follows the protocol, while the user edits its messages.
     Hand,
     Silent,
-    /// As a primary, it proposes different requests to different halves. A client signs two
-    /// requests with one timestamp.
+    /// A primary proposes different requests to two halves of the backups. A client signs two
+    /// requests with the same timestamp.
     Equivocate,
-    /// As a primary, it passes over the first client.
+    /// A primary ignores the first client.
     Starve,
-    /// As a primary, it is just fast enough not to be replaced.
+    /// A primary is just fast enough not to be replaced.
     Slow,
-    /// It votes for digests of nothing.
+    /// Votes for fabricated digests.
     Digest,
-    /// In a view change, it hides what prepared; with MACs, it makes something up.
+    /// Hides its prepared requests in a view change. With MACs, it also makes false claims.
     Lie,
-    /// Its checkpoints are of states that never were.
+    /// Sends checkpoints of states that never existed.
     Checkpoint,
-    /// Its replies are wrong.
+    /// Sends wrong results to clients.
     Reply,
-    /// It sends old messages again and again.
+    /// Keeps resending old messages.
     Replay,
-    /// Several equivocate together: the accomplices vote with each half.
+    /// The primary equivocates, and its accomplices vote with each half.
     Collude,
-    /// A client whose authenticators only the primary can read.
+    /// A client sends authenticators that are valid only for the primary.
     Unreadable,
-    /// One replica hears nothing from it, and no client does.
+    /// Sends nothing to one replica or to any client.
     Exclude,
 }
 
-/// The names of conducts in links, in the order of [`Conduct`]'s list.
+/// The names of the behaviours in links, in the order of the variants of [`Conduct`].
 pub const NAMES: &[&str] = &[
     "hand",
     "silent",
@@ -77,47 +77,47 @@ const ALL: [Conduct; 13] = [
     Conduct::Exclude,
 ];
 
-/// The most messages that a replayer keeps.
+/// The maximum number of messages stored for replay.
 const ATTIC: usize = 24;
 
 impl Conduct {
-    /// The conduct at this place of [`NAMES`].
+    /// Returns the behaviour at this index of [`NAMES`].
     pub fn at(place: u8) -> Option<Self> {
         ALL.get(usize::from(place)).copied()
     }
 
-    /// Whether a client can misbehave like this.
+    /// True if a client can have this behaviour.
     pub fn suits_a_client(self) -> bool {
         matches!(self, Conduct::Hand | Conduct::Silent | Conduct::Equivocate | Conduct::Unreadable)
     }
 }
 
-/// How a replica misbehaves, and what it needs for that.
+/// A replica's Byzantine behaviour, and the state that it needs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Treachery {
-    /// The conduct, if it misbehaves at present.
+    /// The current behaviour, or `None` if the replica follows the protocol.
     pub conduct: Option<Conduct>,
     pub accomplices: ProcessSet,
-    /// Whether a slow primary's timer runs.
+    /// True while a slow primary's delay timer is running.
     dawdles: bool,
-    /// What a replayer sent, and how often it has replayed.
+    /// The sent messages available for replay. `replayed` selects the next one.
     attic: Vec<Message>,
     replayed: usize,
     plots: Vec<Signed<Vote>>,
 }
 
 impl Treachery {
-    /// Whether it misbehaves in this way.
+    /// True if the replica has this behaviour.
     pub fn does(&self, conduct: Conduct) -> bool {
         self.conduct == Some(conduct)
     }
 
-    /// Whether it proposes different requests to different halves.
+    /// True if the replica proposes different requests to different halves.
     pub fn equivocates(&self) -> bool {
         self.does(Conduct::Equivocate) || self.does(Conduct::Collude)
     }
 
-    /// Has its word in what is sent from the `first` effect on.
+    /// Applies the behaviour to the messages sent from effect index `first` onwards.
     pub(super) fn distort(
         &mut self,
         rules: &Rules,
@@ -144,7 +144,7 @@ impl Treachery {
         }
     }
 
-    /// Remembers what it sends, and sends something old besides.
+    /// Stores the outgoing messages, and also resends an old one.
     fn replay(&mut self, rules: &Rules, cx: Context, fx: &mut Effects<Node>, first: usize) {
         fx.censor(first, |_, message| {
             let is_worth_it = matches!(
@@ -179,8 +179,8 @@ fn wrong_digest(cx: Context, message: Message) -> Message {
     }
 }
 
-/// What others signed it can only leave out. With MACs nothing is proved, and it claims that the
-/// null request prepared everywhere, later than everything else.
+/// Falsifies a VIEW-CHANGE. Signed certificates can only be omitted. With MACs, it also claims that
+/// the null request prepared in the latest view at the next K sequence numbers.
 fn lie(rules: &Rules, cx: Context, message: Message) -> Message {
     let Message::ViewChange(change) = message else { return message };
     let mut lie = (**change).clone();
@@ -223,14 +223,14 @@ fn wrong_reply(cx: Context, message: Message) -> Message {
 }
 
 impl Step<'_> {
-    /// It misbehaves from now on, or keeps to the protocol again.
+    /// Sets the replica's Byzantine behaviour. `None` makes it follow the protocol again.
     pub fn turn(&mut self, conduct: Option<Conduct>, accomplices: ProcessSet) {
         *self.treachery = Treachery { conduct, accomplices, ..Treachery::default() };
         self.fx.cancel_timer(Timer::Dawdle);
         self.propose_waiting();
     }
 
-    /// A slow primary proposes later: so late that it is hardly in time.
+    /// At a slow primary: delays the next proposal until it is barely in time.
     pub fn dawdle(&mut self) {
         if !self.treachery.dawdles {
             self.treachery.dawdles = true;
@@ -239,7 +239,7 @@ impl Step<'_> {
         }
     }
 
-    /// A slow primary proposes at last, one request.
+    /// At a slow primary: proposes one request after the delay.
     pub fn propose_at_last(&mut self) {
         self.treachery.dawdles = false;
         if !self.memory.active || !self.is_primary() {
@@ -253,7 +253,7 @@ impl Step<'_> {
         }
     }
 
-    /// The replicas that are to be told different things, in two halves.
+    /// Splits the other replicas, except accomplices, into two halves.
     fn halves(&self) -> (Vec<ProcessId>, Vec<ProcessId>) {
         let accomplices = self.treachery.accomplices;
         let victims = self.rules.others(self.cx.me).filter(|p| !accomplices.contains(*p));
@@ -262,8 +262,8 @@ impl Step<'_> {
         (first, second)
     }
 
-    /// An equivocating primary proposes one request to one half and another to the other, and
-    /// commits each at once. With no second request it leaves the second half out.
+    /// At an equivocating primary: proposes a different request to each half, and sends each a
+    /// COMMIT at once. Without a second request, the second half gets nothing.
     pub fn equivocate(&mut self, vote: Signed<Vote>) {
         let bodies = self.memory.bodies.keys();
         let other = bodies.copied().find(|digest| *digest != vote.digest);
@@ -281,8 +281,9 @@ impl Step<'_> {
         }
     }
 
-    /// An accomplice of an equivocating primary votes with each half for what it was told, and says
-    /// nothing else about it; false if it is no accomplice.
+    /// At an accomplice of an equivocating primary: sends each half votes for the proposal that it
+    /// received, instead of handling the PRE-PREPARE. Returns false if this replica is no
+    /// accomplice of the signer.
     pub fn conspire(&mut self, vote: Signed<Vote>) -> bool {
         let accomplices = self.treachery.accomplices;
         if !self.treachery.does(Conduct::Collude) || !accomplices.contains(vote.by()) {

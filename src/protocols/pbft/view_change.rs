@@ -1,4 +1,5 @@
-//! View changes: who asks for one, and what the new view begins with.
+//! PBFT view changes: starting one, validating VIEW-CHANGE and NEW-VIEW, and computing the new
+//! view's initial requests.
 
 use super::digest::Digest;
 use super::messages::{
@@ -12,22 +13,23 @@ use bivalent_engine::sim::{ProcessSet, Signed};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// What a new view begins with: the stable checkpoint, and what has which place after it.
+/// The start of a new view: a stable checkpoint, and the request for each sequence number after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Beginning {
     /// min-s: the last stable checkpoint.
     pub stable: Sequence,
-    /// The digest of its state, where there is a proof.
+    /// The digest of the checkpoint's state, if there is a proof.
     pub state: Option<Digest>,
-    /// The places up to max-s, with the null request in the gaps.
+    /// The digest for each sequence number up to max-s, with the null request in the gaps.
     pub order: Vec<(Sequence, Digest)>,
 }
 
-/// With no water marks a traitor's number can be any: then this many places are filled at most.
+/// The maximum number of sequence numbers that a new view fills. Without water marks, a Byzantine
+/// primary could otherwise create an arbitrarily large gap.
 const MOST_GAPS: Sequence = 200;
 
-/// What the new view begins with, computed from the VIEW-CHANGEs alone, so that every backup can
-/// compute it again. Nothing if they do not suffice (only with MACs).
+/// Computes the start of a new view from the VIEW-CHANGEs alone, so that every backup can recompute
+/// it. Returns `None` if they do not suffice, which happens only with MACs.
 pub fn beginning(rules: &Rules, changes: &[Arc<Signed<ViewChange>>]) -> Option<Beginning> {
     if rules.weighs_claims() {
         return by_claims(rules, changes);
@@ -54,7 +56,7 @@ pub fn beginning(rules: &Rules, changes: &[Arc<Signed<ViewChange>>]) -> Option<B
     Some(Beginning { stable, state, order: order.collect() })
 }
 
-/// The decision procedure of TOCS'02 (Figure 4), for when nothing can be proved to others.
+/// The decision procedure of TOCS'02 (Figure 4), for MACs, where claims cannot be proved to others.
 fn by_claims(rules: &Rules, changes: &[Arc<Signed<ViewChange>>]) -> Option<Beginning> {
     let count = |wanted: &dyn Fn(&ViewChange) -> bool| {
         changes.iter().filter(|change| wanted(change)).count() as u32
@@ -66,8 +68,8 @@ fn by_claims(rules: &Rules, changes: &[Arc<Signed<ViewChange>>]) -> Option<Begin
             && count(&|c| c.checkpoints.contains(&Checkpoint { place, digest })) >= rules.weak()
     })?;
     let mut order = Vec::new();
-    // What committed is claimed by somebody whose stable checkpoint is not after this one, so no
-    // claim of a place further off than a log reaches can matter.
+    // A committed request is claimed by some replica whose stable checkpoint is not after this one,
+    // so claims beyond the log's capacity cannot matter.
     let claimed = changes.iter().flat_map(|change| &change.prepared).map(|one| one.place);
     let last = claimed.max().unwrap_or(stable).min(stable.saturating_add(rules.most_logged()));
     for place in stable + 1..=last {
@@ -79,7 +81,7 @@ fn by_claims(rules: &Rules, changes: &[Arc<Signed<ViewChange>>]) -> Option<Begin
     Some(Beginning { stable, state: Some(state), order })
 }
 
-/// With MACs: that a request prepared at some place, as somebody says.
+/// With MACs: a replica's claim that a request prepared at some sequence number.
 #[derive(Clone, Copy)]
 struct Claim {
     view: View,
@@ -87,19 +89,21 @@ struct Claim {
 }
 
 impl Claim {
-    /// A1: whether what another claims for the place leaves room for this.
+    /// Condition A1: true if another prepared claim for this sequence number does not contradict
+    /// this one.
     fn fits(self, other: &Prepared) -> bool {
         other.view < self.view || other.view == self.view && other.digest == self.digest
     }
 
-    /// A2: whether another's having had it proposed vouches for this.
+    /// Condition A2: true if another replica's pre-prepared claim vouches for this one.
     fn is_vouched(self, other: &Prepared) -> bool {
         other.view >= self.view && other.digest == self.digest
     }
 }
 
-/// What is to have a place: by condition A what A1 no quorum contradicts and A2 a correct replica
-/// vouches for, by condition B the null request, and otherwise nothing yet.
+/// Selects the request for a sequence number. Condition A selects a claim that a quorum does not
+/// contradict (A1) and a correct replica vouches for (A2). Condition B selects the null request.
+/// Returns `None` if neither holds yet.
 fn by_claims_at(
     rules: &Rules,
     changes: &[Arc<Signed<ViewChange>>],
@@ -124,31 +128,33 @@ fn by_claims_at(
     chosen.map(|claim| claim.digest).or_else(|| nobody().then_some(Digest::NULL))
 }
 
-/// Why a place of a new view gets what it gets.
+/// The reason why a new view assigns a request to a sequence number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ground {
-    /// A certificate is shown, and none of a later view.
+    /// The request has a certificate, and no request has one from a later view.
     Certificate {
         view: View,
         by: ProcessSet,
-        /// The latest view of a certificate of another request, if one is shown.
+        /// The latest view of a certificate for a different request, if any.
         passed_over: Option<View>,
     },
-    /// Nobody shows a certificate here, but somebody does for a later place.
+    /// No certificate exists for this sequence number, but one does for a later one.
     Gap,
-    /// With MACs: no quorum contradicts the claim (A1), and a correct replica vouches for it (A2).
+    /// With MACs: a quorum does not contradict the claim (A1), and a correct replica vouches for it
+    /// (A2).
     Vouched {
         view: View,
-        /// Who does not contradict it.
+        /// The replicas that do not contradict the claim.
         fits: ProcessSet,
-        /// Who vouches for it.
+        /// The replicas that vouch for the claim.
         vouchers: ProcessSet,
     },
     /// With MACs: a quorum claims nothing here (B).
     Unclaimed { by: ProcessSet },
 }
 
-/// Why the place gets `digest`, which is what follows from the VIEW-CHANGEs.
+/// Explains why `sequence` gets `digest`, which must be the digest that follows from the
+/// VIEW-CHANGEs.
 pub fn grounds(
     rules: &Rules,
     changes: &[Arc<Signed<ViewChange>>],
@@ -186,7 +192,8 @@ pub fn grounds(
     Ground::Certificate { view, by: who(&|c| here(c).iter().any(shows)), passed_over: others.max() }
 }
 
-/// Whether a VIEW-CHANGE proves what it says.
+/// True if a VIEW-CHANGE is well formed and, with signatures, proves its checkpoint and prepared
+/// requests.
 pub fn is_valid(rules: &Rules, change: &Signed<ViewChange>) -> bool {
     let in_window = |place: Sequence| {
         let high = change.stable.saturating_add(rules.most_logged());
@@ -229,7 +236,7 @@ fn proves_prepared(rules: &Rules, prepared: &Prepared) -> bool {
 }
 
 impl Step<'_> {
-    /// Stops taking part and asks for `view`.
+    /// Leaves the current view and multicasts a VIEW-CHANGE for `view`.
     pub fn suspect(&mut self, view: View) {
         let memory = self.edit();
         if memory.active {
@@ -255,7 +262,7 @@ impl Step<'_> {
         self.count_changes();
     }
 
-    /// VIEW-CHANGE(v, n, C, P, i).
+    /// Builds VIEW-CHANGE(v, n, C, P, i).
     fn view_change(&self) -> ViewChange {
         let memory = &self.memory;
         let log = memory.log.values();
@@ -273,7 +280,8 @@ impl Step<'_> {
         ViewChange { view, stable, proof, prepared, proposed, checkpoints }
     }
 
-    /// VIEW-CHANGE: f+1 of them for later views are a reason to join; 2f+1 for one begin it.
+    /// Handles VIEW-CHANGE. f+1 for later views make this replica join. 2f+1 for one view start
+    /// that view.
     pub fn on_view_change(&mut self, change: &Arc<Signed<ViewChange>>) {
         let memory = &self.memory;
         let is_past = change.view < memory.view || change.view == memory.view && memory.active;
@@ -298,8 +306,8 @@ impl Step<'_> {
         self.count_changes();
     }
 
-    /// The smallest view that is asked for by f+1 who all ask for later views than this one, or by all others where those
-    /// are fewer.
+    /// Returns the smallest later view requested, if f+1 replicas request later views (or all
+    /// others, if those are fewer).
     fn view_to_join(&self) -> Option<View> {
         if self.rules.stays_alone() {
             return None;
@@ -310,8 +318,9 @@ impl Step<'_> {
         later.into_iter().min().filter(|_| enough)
     }
 
-    /// With 2f+1 VIEW-CHANGEs the timer of the change starts, and the new primary begins the view.
-    /// For the timer those count too who have asked for a later view since: they asked for this one.
+    /// With 2f+1 VIEW-CHANGEs, starts the view change timer and, at the new primary, the new view.
+    /// Requests for later views also count for the timer, because their senders had requested this
+    /// one.
     pub fn count_changes(&mut self) {
         if self.memory.active {
             return;
@@ -348,7 +357,7 @@ impl Step<'_> {
         self.enter(&new_view, beginning);
     }
 
-    /// NEW-VIEW: believed only if O is what follows from V.
+    /// Handles NEW-VIEW. It is accepted only if O follows from V.
     pub fn on_new_view(&mut self, new_view: &Arc<Signed<NewView>>) {
         let memory = &self.memory;
         let view = new_view.view;
@@ -365,7 +374,7 @@ impl Step<'_> {
         }
     }
 
-    /// What the new view begins with, if it follows from what the NEW-VIEW shows.
+    /// Validates a NEW-VIEW and returns the start of the view, or `None` if it is invalid.
     fn follows(&self, new_view: &Signed<NewView>) -> Option<Beginning> {
         let NewView { view, changes, order } = &**new_view;
         let fits = |c: &Arc<Signed<ViewChange>>| c.view == *view && is_valid(self.rules, c);
@@ -383,7 +392,7 @@ impl Step<'_> {
         (is_same || self.rules.takes_any_order()).then_some(beginning)
     }
 
-    /// Enters a new view: O is proposed, the backups prepare it.
+    /// Enters a new view: the primary logs the PRE-PREPAREs in O, and the backups prepare them.
     fn enter(&mut self, new_view: &Arc<Signed<NewView>>, beginning: &Beginning) {
         let view = new_view.view;
         let drop_prepared = self.rules.drops_certificates();
@@ -423,8 +432,8 @@ impl Step<'_> {
         }
     }
 
-    /// Takes into the log what the present view began with, as far as there is room; the rest when
-    /// the water marks move.
+    /// Logs the PRE-PREPAREs of the current NEW-VIEW that lie between the water marks. The rest
+    /// follow when the marks advance.
     pub fn take_order(&mut self) {
         let Some(new_view) = self.memory.new_view.clone().filter(|_| self.memory.active) else {
             return;
@@ -448,9 +457,10 @@ impl Step<'_> {
         }
     }
 
-    /// Begins after the checkpoint that the new view begins with, and fetches its state if need be.
-    /// It is stable only with the proof: with MACs f+1 vouch for it, of whom but one may be correct,
-    /// and whoever forgot the log on their word might be left with neither log nor state.
+    /// Adopts the new view's starting checkpoint, and fetches its state if necessary. The
+    /// checkpoint becomes stable only with a full proof. With MACs, just f+1 replicas vouch for it
+    /// and only one of them may be correct, so discarding the log could leave neither log nor
+    /// state.
     fn begin_at(&mut self, beginning: &Beginning) {
         let Beginning { stable: place, state, .. } = *beginning;
         self.edit().floor = 0;

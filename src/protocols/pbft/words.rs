@@ -1,4 +1,4 @@
-//! How PBFT's processes, messages and reasons read.
+//! The display texts for PBFT's processes, messages and outputs.
 
 use super::Pbft;
 use super::client::Client;
@@ -29,7 +29,7 @@ fn show(request: &SignedRequest) -> String {
     format!("{} {}", name(request), request.operation)
 }
 
-/// What a digest stands for, where the request is known.
+/// Returns the ID of the request with this digest, or the digest itself if the request is unknown.
 fn stands_for(memory: &Memory, digest: Digest) -> String {
     match memory.bodies.get(&digest) {
         Some(request) => name(request).to_string(),
@@ -37,7 +37,7 @@ fn stands_for(memory: &Memory, digest: Digest) -> String {
     }
 }
 
-/// How far a place of the log has come.
+/// Describes a log entry and its stage.
 fn phase(memory: &Memory, place: u32, entry: &Logged, language: Language) -> String {
     let word = match pages::stage(memory, place).checked_sub(1) {
         Some(stage) => STAGES[stage as usize],
@@ -54,8 +54,8 @@ fn log(memory: &Memory, language: Language) -> String {
     row(places.map(|(place, entry)| phase(memory, *place, entry, language)), "; ")
 }
 
-/// The certificate that fills up next: that of a view change, or of the first place that is not
-/// executed yet.
+/// Returns the progress of the next certificate: that of a view change, or of the first unexecuted
+/// sequence number.
 fn gathering(replica: &Replica, language: Language) -> Option<Gathering> {
     let (memory, need) = (&replica.memory, replica.rules.quorum);
     if !memory.active {
@@ -81,7 +81,7 @@ fn gathering(replica: &Replica, language: Language) -> Option<Gathering> {
     Some(run::gathering(title, have.iter(), need, mark(proposal.digest), language))
 }
 
-/// The place that it works on, or the last one that it executed.
+/// Returns the display entry for the sequence number in progress, or for the last one executed.
 fn at_hand(memory: &Memory, language: Language) -> Entry {
     let place = memory.executed + 1;
     let digest = memory
@@ -102,7 +102,7 @@ fn at_hand(memory: &Memory, language: Language) -> Entry {
     .marked(mark(digest))
 }
 
-/// The view without its primary, whom the stage marks.
+/// Describes the view without naming its primary, which the diagram already marks.
 fn view(&Memory { view, active, .. }: &Memory, language: Language) -> String {
     match active {
         true => view.to_string(),
@@ -204,7 +204,7 @@ fn vote(vote: &Vote, language: Language) -> String {
     say!(language, "view {view}, number {place}: {digest}", "视图 {view}，序号 {place}：{digest}")
 }
 
-/// The kinds of messages: their names in code and in words.
+/// The kinds of messages, as (identifier, title).
 pub const KINDS: &[(&str, Phrase)] = &[
     ("request", phrase!("request", "请求")),
     ("pre-prepare", phrase!("pre-prepare", "预准备")),
@@ -502,7 +502,7 @@ impl Words for Pbft {
     }
 }
 
-/// A deed, if it is worth a sentence.
+/// Describes an event, or returns `None` if it is not worth showing.
 fn told(deed: &Deed, language: Language) -> Option<String> {
     Some(match deed {
         Deed::Issued { request, .. } => say!(language, "requests {request}", "发出请求 {request}"),

@@ -1,24 +1,24 @@
 //! Messages, timers and outputs.
 
-/// What the sender's clock shows.
+/// A message that carries the sender's clock reading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
     /// Tm in the paper, in microseconds.
     pub timestamp: i64,
 }
 
-/// It is time to tell the neighbours.
+/// The periodic timer for sending the time to the neighbours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tell;
 
-/// Nothing can be asked of a clock.
+/// The input type, which is empty: this protocol takes no requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Ask {}
 
-/// The clock was set by so many microseconds.
+/// The output that the clock was adjusted by this many microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Set(pub i64);
 
-/// Why a message changes nothing.
+/// The reason for ignoring a message: the receiver's clock is not behind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct NotBehind;

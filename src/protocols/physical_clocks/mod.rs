@@ -1,18 +1,20 @@
-//! Physical clocks that are kept together by messages: L. Lamport, *Time, Clocks, and the Ordering of Events in a
-//! Distributed System*, CACM 21(7), 1978.
+//! Lamport's physical clock synchronization: L. Lamport, *Time, Clocks, and the Ordering of Events
+//! in a Distributed System*, CACM 21(7), 1978.
 //!
-//! Every quartz runs a little too fast or too slow, so clocks drift apart however well they were set. Nobody has the right
-//! time. Each tells its neighbours what its clock shows, and whoever learns that it is late sets its clock forward:
+//! Every hardware clock runs slightly fast or slow, so clocks drift apart however well they were
+//! set. There is no reference clock. Each process sends its time to its neighbours, and a process
+//! that learns that it is behind sets its clock forward:
 //!
 //! * **IR2'** (a): a message carries the time Tm of its sending.
-//! * **IR2'** (b): on receipt the clock becomes at least Tm + μ, where μ is the least time that a message takes.
+//! * **IR2'** (b): on receipt the clock becomes at least Tm + μ, where μ is the minimum message
+//!   delay.
 //!
-//! No clock is ever set back, so that the clock condition holds here as well.
+//! No clock is ever set back, so the clock condition holds here as well.
 //!
-//! How far can clocks be apart? If none drifts by more than κ, each link has a message every τ, messages take at most ξ
-//! longer than μ, and the time travels over at most d links, then by no more than about **d(2κτ + ξ)**, from the moment
-//! on at which everybody has heard of everybody. The processes stand in a row here, the fastest clock at one end: that is
-//! how the bound is approached.
+//! If no clock drifts by more than κ, each link carries a message every τ, delays exceed μ by at
+//! most ξ, and the network's diameter is d, then the skew is at most about **d(2κτ + ξ)** once
+//! every process has heard from every other, directly or indirectly. Here the processes form a line
+//! with the fastest clock at one end, which approaches the bound.
 
 pub mod messages;
 pub mod process;
@@ -146,7 +148,7 @@ impl Protocol for PhysicalClocks {
     }
 }
 
-/// Microseconds as milliseconds, with a sign.
+/// Formats microseconds as milliseconds, with a sign.
 fn signed(by: i64) -> String {
     let sign = if by < 0 { "-" } else { "+" };
     format!("{sign}{}", Time(by.unsigned_abs()))
@@ -155,7 +157,7 @@ fn signed(by: i64) -> String {
 impl Words for PhysicalClocks {
     fn portrait(&self, it: &Node, stable: &i64, _: u32, language: Language) -> Portrait {
         let entry = |by: i64| vec![Entry::new(phrase!("set by (ms)", "拨动（毫秒）"), signed(by))];
-        // At a glance whole milliseconds are enough, and have room on a phone.
+        // The summary shows whole milliseconds, which fit on a phone.
         let sign = if it.correction < 0 { "-" } else { "+" };
         let by = it.correction.unsigned_abs() / 1000;
         let by = say!(language, "{sign}{by} ms", "{sign}{by} 毫秒");

@@ -1,16 +1,16 @@
-//! A process whose clock is never quite right.
+//! A process with a drifting physical clock.
 
 use super::messages::{Ask, Message, NotBehind, Set, Tell};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 
-/// The least time that a message takes, as everybody knows: μ in the paper.
+/// The minimum message delay, known to all processes: μ in the paper.
 pub const LEAST: Time = Time::millis(2);
 
-/// A rule that is broken.
+/// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
-    /// Nobody tells the time.
+    /// No process sends its time.
     Silent,
     /// Clocks are also set back.
     SetBack,
@@ -23,14 +23,15 @@ pub struct Rules {
     pub drift: u32,
     /// The longest time between two messages to a neighbour: τ in the paper.
     pub period: Time,
-    /// True if who sets its clock tells its neighbours at once.
+    /// True if a process that adjusts its clock notifies its neighbours immediately.
     pub relays: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Node {
     pub rules: Rules,
-    /// By how much its clock is set forward, in microseconds. The quartz itself cannot be set.
+    /// The offset added to the hardware clock, in microseconds. The hardware clock itself cannot be
+    /// set.
     pub correction: i64,
 }
 
@@ -39,7 +40,7 @@ impl Node {
         Self { rules, correction: 0 }
     }
 
-    /// The period on a clock that may be slow.
+    /// Returns the period, shortened so that it stays within τ even on the slowest clock.
     fn period(&self) -> Time {
         let (drift, million) = (u64::from(self.rules.drift), 1_000_000);
         Time(self.rules.period.0 * (million - drift) / million)
@@ -49,7 +50,7 @@ impl Node {
         fx.set_timer(Tell, self.period(), self.period());
     }
 
-    /// IR2' (a).
+    /// IR2' (a): sends the clock's reading to the neighbours.
     fn tell(&self, cx: Context, fx: &mut Effects<Self>) {
         if self.rules.bug != Bug::Silent {
             let message = Message { timestamp: shows(cx.clock, self.correction) };
@@ -58,12 +59,12 @@ impl Node {
     }
 }
 
-/// What a clock shows when its quartz has this reading.
+/// Returns the corrected clock reading for a reading of the hardware clock.
 pub fn shows(quartz: Time, correction: i64) -> i64 {
     i64::try_from(quartz.0).unwrap_or(i64::MAX).saturating_add(correction)
 }
 
-/// True if two processes tell each other the time. They stand in a row.
+/// True if the two processes exchange their time. The processes form a line.
 pub fn is_neighbour(p: ProcessId, q: ProcessId) -> bool {
     p.0.abs_diff(q.0) == 1
 }
@@ -81,7 +82,7 @@ impl Process for Node {
         self.rest(fx);
     }
 
-    /// IR2' (b): it is at least as late as the message says, and the time that the message took.
+    /// IR2' (b): sets the clock to at least the message's timestamp plus the minimum delay.
     fn receive(&mut self, cx: Context, _: ProcessId, message: &Message, fx: &mut Effects<Self>) {
         let least = message.timestamp.saturating_add(LEAST.0 as i64);
         let ahead = least.saturating_sub(shows(cx.clock, self.correction));

@@ -1,4 +1,4 @@
-//! How far the clocks are apart, and how far they may be.
+//! Monitors for the clock skew and its bound, and for monotonic clocks.
 
 use super::process::{LEAST, Node, shows};
 use bivalent_engine::check::{Invariant, Monitor, Status, Verdict};
@@ -12,32 +12,33 @@ use std::collections::BTreeMap;
 
 const MILLION: u64 = 1_000_000;
 
-/// How many points a curve has at most.
+/// The maximum number of points in the skew curve.
 const POINTS: usize = 400;
 
-/// Readings are whole microseconds: what that adds to a difference for each message on the way.
+/// The rounding error in microseconds that each hop may add to the skew, since readings are whole
+/// microseconds.
 const ROUNDING: u64 = 4;
 
-/// What the bound is computed from. Times are in microseconds, drifts in parts per million.
+/// The parameters of the skew bound. Times are in microseconds, drifts in parts per million.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Network {
-    /// d: over how many links the time travels at most.
+    /// d: the diameter of the network, in links.
     pub diameter: u64,
-    /// κ
+    /// κ: the maximum drift.
     pub drift: u64,
-    /// τ
+    /// τ: the maximum time between two messages on a link.
     pub period: u64,
-    /// ν: the longest time that a message takes.
+    /// ν: the maximum message delay.
     pub longest: u64,
 }
 
 impl Network {
-    /// ξ: the part of that time which nobody can know.
+    /// ξ: the unpredictable part of a message's delay.
     fn uncertainty(self) -> u64 {
         self.longest.saturating_sub(LEAST.0)
     }
 
-    /// How long it takes until everybody has heard of everybody.
+    /// The time until every process has heard from every other, directly or indirectly.
     fn round(self) -> u64 {
         self.diameter * (self.period + self.longest)
     }
@@ -48,7 +49,7 @@ impl Network {
         diameter * (2 * drift * period / MILLION + self.uncertainty())
     }
 
-    /// The same where messages take their time too: inequality (10) of the paper's appendix.
+    /// The exact bound, which includes message delays: inequality (10) of the paper's appendix.
     pub fn bound(self) -> u64 {
         let least = LEAST.0 * MILLION / (MILLION - self.drift) + 1;
         let drifted = (2 * self.drift * (self.round() + least)).div_ceil(MILLION);
@@ -56,31 +57,32 @@ impl Network {
     }
 }
 
-/// The clocks never differ by more than the bound: the paper's condition PC2.
+/// Checks that the clocks never differ by more than the bound: the paper's condition PC2.
 ///
-/// The promise begins once everybody has heard of everybody, and begins anew after whatever is done to the run. Nothing is
-/// promised while somebody is down, messages are lost or held, or a clock drifts more than it may.
+/// The bound applies after the convergence time, which restarts with every intervention. It does
+/// not apply while a process is down, messages are lost or held, or a clock drifts more than
+/// allowed.
 #[derive(Clone, Debug, Default)]
 pub struct Together {
-    /// True if a bug is injected, so that the theorem predicts nothing.
+    /// True if a bug is seeded, so that the theorem does not apply.
     has_bug: bool,
     network: Network,
-    /// The number of interventions at which it was computed.
+    /// The number of interventions when the bound's parameters were last computed.
     acts: Option<u32>,
-    /// Since when nothing was wrong.
+    /// The time since which the theorem's assumptions have held.
     since: Time,
     is_promised: bool,
-    /// The corrections after the step before.
+    /// The clock corrections after the previous step.
     corrections: Vec<i64>,
-    /// The largest difference, since the step before.
+    /// The skew after the latest step.
     apart: u64,
-    /// The largest while the promise held.
+    /// The maximum skew while the bound applied.
     worst: u64,
     broken: Option<(u32, u64)>,
     curve: Curve,
 }
 
-/// The largest difference in each piece of time.
+/// The maximum skew in each time bucket.
 #[derive(Clone, Debug)]
 struct Curve {
     piece: u64,
@@ -112,7 +114,8 @@ impl Together {
         Self { has_bug, ..Self::default() }
     }
 
-    /// The difference of the first and the last of the clocks that run, with these corrections.
+    /// Returns the difference between the highest and the lowest clock of the running processes,
+    /// given these corrections.
     fn spread(&self, all: &dyn GlobalState<Node>, corrections: &[i64]) -> u64 {
         let is_up = |p: &ProcessId| !all.slot(*p).status.is_down();
         let reading = |p: ProcessId| {
@@ -146,7 +149,7 @@ impl Together {
         }
     }
 
-    /// True if everything is as the theorem presupposes.
+    /// True if the theorem's assumptions hold.
     fn is_calm(&self, all: &dyn GlobalState<Node>) -> bool {
         let network = all.network();
         let is_whole = |(p, q)| !network.is_cut(p, q) && network.quality(p, q).loss == 0;
@@ -186,7 +189,7 @@ impl Monitor<Node> for Together {
             self.since = now;
         }
         self.is_promised = now.since(self.since).0 > self.network.round();
-        // Between two steps the difference is largest at one end.
+        // Between two steps, the skew is largest at the start or the end of the interval.
         let before = if is_new { 0 } else { self.spread(all, &self.corrections) };
         let after = self.spread(all, &corrections);
         self.corrections = corrections;
@@ -290,13 +293,13 @@ impl Monitor<Node> for Together {
     }
 }
 
-/// No clock is ever set back: otherwise later events would have earlier times.
+/// Checks that no clock is ever set back, which would give later events earlier times.
 #[derive(Clone, Debug, Default)]
 pub struct Forward {
     corrections: BTreeMap<ProcessId, i64>,
 }
 
-/// A process set its clock back, at a step, by so much.
+/// A violation: process `who` set its clock back by `by` microseconds at `step`.
 #[derive(Clone, Copy, Debug)]
 pub struct Back {
     who: ProcessId,

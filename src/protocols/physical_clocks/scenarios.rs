@@ -1,4 +1,4 @@
-//! How far clocks can be apart, and when the promise begins.
+//! Built-in scenarios: the skew bound, when it starts to apply, and the seeded bugs.
 
 use super::PhysicalClocks;
 use bivalent_engine::check::Status::{Holds, Violated};

@@ -1,4 +1,4 @@
-//! The theorem's bound: never passed, and approached where the paper says so.
+//! Tests that the theorem's bound is never exceeded, and is approached where the paper says so.
 
 use super::PhysicalClocks;
 use super::process::{LEAST, shows};
@@ -12,7 +12,7 @@ fn machine(set: &[(&str, &str)]) -> Machine<PhysicalClocks> {
     Machine::new(PhysicalClocks, &scenario).expect("it is a run")
 }
 
-/// The difference of the first and the last clock, measured without the monitor.
+/// Returns the difference between the highest and the lowest clock, measured without the monitor.
 fn apart(machine: &Machine<PhysicalClocks>) -> u64 {
     let engine = machine.engine();
     let shown = |p: ProcessId| {
@@ -23,7 +23,7 @@ fn apart(machine: &Machine<PhysicalClocks>) -> u64 {
     all.iter().max().zip(all.iter().min()).map_or(0, |(first, last)| first.abs_diff(*last))
 }
 
-/// The longest time that a message to a neighbour takes.
+/// Returns the maximum delay of a message to a neighbour.
 fn longest(machine: &Machine<PhysicalClocks>) -> u64 {
     let engine = machine.engine();
     let links = (1..engine.configuration().processes()).map(|p| (ProcessId(p - 1), ProcessId(p)));
@@ -59,7 +59,7 @@ fn clocks_never_differ_by_more_than_the_bound_once_everybody_has_heard_of_everyb
 
 #[test]
 fn the_bound_is_approached_if_the_fast_clock_is_at_the_end_of_a_row() {
-    // Every message takes as long as it may, and nobody knows: μ is all that they count on.
+    // Every message takes the maximum delay, but receivers can assume only μ.
     let mut machine = machine(&[("jitter", "0"), ("period", "1000"), ("apart", "0")]);
     let longest = longest(&machine);
     let network = Network { diameter: 4, drift: 10_000, period: 1_000_000, longest };
@@ -81,7 +81,7 @@ fn clocks_that_are_far_apart_come_together_fast_if_the_time_is_passed_on_at_once
     let after = |relay| {
         let mut machine = machine(&[&rarely[..], &[("relay", relay)]].concat());
         assert_eq!(apart(&machine), 10_000_000);
-        // The paper has 2d(μ + ξ) seconds.
+        // The paper's convergence time is 2d(μ + ξ).
         let mut left = apart(&machine);
         while machine.advance() && machine.engine().now() < Time(2 * 4 * longest) {
             left = apart(&machine);

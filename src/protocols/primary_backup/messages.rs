@@ -1,12 +1,12 @@
-//! What the processes send, are asked and tell.
+//! The messages and timers of primary-backup replication.
 
 use crate::access::KEYS;
 use bivalent_engine::check::{Key, Value};
 
-/// The whole store after so many writes.
+/// The whole store after a number of writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
-    /// The number of the last write.
+    /// The number of writes applied.
     pub number: u32,
     pub values: [u32; KEYS],
 }
@@ -22,43 +22,43 @@ impl State {
     }
 }
 
-/// What somebody wants of the store.
+/// A read or write of one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Wish {
     pub key: Key,
-    /// What is to be written; nothing if it is to be read.
+    /// The value to write, or `None` for a read.
     pub writes: Option<Value>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A wish, with its number among those of its sender.
+    /// An operation, with the sender's serial number for it.
     Request(u32, Wish),
-    /// The wish of this number is done; what was read or written.
+    /// The reply to the request with this serial number: the value read or written.
     Reply(u32, Value),
-    /// The primary's store, to be kept.
+    /// The primary's store, sent to a backup.
     Copy(State),
-    /// The store is kept as of this write.
+    /// The backup has stored this version.
     Kept(u32),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// It begins its next operation.
+    /// The process invokes its next operation.
     Next,
-    /// It asks the primary again.
+    /// The process resends its request to the primary.
     Again,
-    /// The primary sends its store again to those who lack it.
+    /// The primary resends its store to the backups that lack it.
     Spread,
 }
 
-/// Why something was ignored.
+/// The reason why a message, timer or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// It is at another operation.
+    /// Another operation is pending.
     Busy,
-    /// It has had this answer.
+    /// The reply is for an operation that has already completed.
     NotNeeded,
-    /// Its own store is newer.
+    /// The local store is at least as new.
     Old,
 }

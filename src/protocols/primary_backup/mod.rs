@@ -1,21 +1,23 @@
-//! A store with a primary and backups, as many databases have it.
+//! Primary-backup replication of a key-value store, as in many databases.
 //!
-//! P. Alsberg and J. Day, *A Principle for Resilient Sharing of Distributed Resources*, ICSE 1976, were the first to
-//! describe one. There a second host knows of a write before the client hears that it is done, and a backup takes over
-//! when the primary fails. Neither is so here.
+//! It was first described by P. Alsberg and J. Day, *A Principle for Resilient Sharing of
+//! Distributed Resources*, ICSE 1976. There, a second host learns of a write before the client is
+//! answered, and a backup takes over when the primary fails. This model guarantees neither.
 //!
-//! All writes go to the primary, which gives them an order. It sends the store to the backups, which keep what is newer
-//! than theirs. Reads ask the primary as well: only it knows what is current. So this is linearizable, whether or not a
-//! write waits until every backup has it. If it does, a single crash stops all writes; if not, that is asynchronous
-//! replication.
+//! All writes go to the primary, which orders them. It sends its whole store to the backups, which
+//! keep it if it is newer than theirs. Reads also go to the primary, the only replica that is
+//! always current. The store is therefore linearizable, whether or not writes wait for every
+//! backup. If they do (synchronous replication), a single crash blocks all writes. If not,
+//! replication is asynchronous.
 //!
-//! Most systems let a read take the copy at hand, for speed. That is the variant `own-copy`, and now it matters what
-//! writes do: if they wait for every backup, the store is still sequentially consistent; if not, a client may miss even
-//! its own write. The variant `last-arrival` also forgets that messages overtake each other: a backup goes back to an
-//! older store.
+//! Many systems serve reads from the local replica for speed, which is the seeded bug `own-copy`.
+//! The store is then still sequentially consistent with synchronous replication. With asynchronous
+//! replication, a client may miss even its own write. The bug `last-arrival` also ignores message
+//! reordering, so a backup can revert to an older store.
 //!
-//! The primary stays the primary. When it crashes, everybody waits until it is back with its disk: that a backup takes
-//! over needs agreement on who it is, which is what [`paxos`](super::paxos) and [`pbft`](super::pbft) are for.
+//! The primary never changes. After it crashes, all wait until it recovers from its disk. Failover
+//! would require agreement on the new primary, which is what [`paxos`](super::paxos) and
+//! [`pbft`](super::pbft) provide.
 
 pub mod messages;
 pub mod process;

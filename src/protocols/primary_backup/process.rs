@@ -1,4 +1,4 @@
-//! A process that reads and writes the store, and keeps a copy of it. The first is the primary.
+//! A primary-backup process: a client and a replica of the store. p0 is the primary.
 
 use super::messages::{Message, Reason, State, Timer, Wish};
 use crate::access::{Habit, Input, Of, Output, would_write, written};
@@ -11,35 +11,35 @@ use bivalent_engine::sim::{
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 
-/// How long it waits for an answer before it asks again, in milliseconds.
+/// The time that a process waits for a reply before it retransmits.
 const PATIENCE: Time = Time::millis(400);
 
 pub const PRIMARY: ProcessId = ProcessId(0);
 
-/// What can be wrong with the algorithm.
+/// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
-    /// A read takes the copy at hand, and does not ask the primary.
+    /// Reads use the local replica instead of asking the primary.
     OwnCopy,
-    /// The same, and a backup keeps whatever arrives last, also what is older.
+    /// Reads are local, and a backup keeps the last store that arrives, even if it is older.
     LastArrival,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
     pub bug: Bug,
-    /// Whether a write waits until every backup has it.
+    /// True if a write waits until every backup has it.
     pub waits: bool,
-    /// What each does by itself.
+    /// The operations that each process issues automatically.
     pub habit: Habit,
 }
 
-/// What is on the disk.
+/// The persistent state of a process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     pub state: State,
-    /// The primary's last write for each process: the number of the wish and that of the write.
+    /// At the primary: each process's last write, as (request serial number, store version).
     pub served: Vec<(u32, u32)>,
 }
 
@@ -47,11 +47,12 @@ pub struct Disk {
 pub struct Member {
     pub rules: Rules,
     pub disk: Disk,
-    /// What it wants at present.
+    /// The pending operation, if any.
     pub wish: Option<Wish>,
-    /// How many operations it has begun. Answers name theirs, so this is known after a crash too.
+    /// The number of operations invoked. It survives crashes, because replies refer to these
+    /// numbers.
     pub begun: u32,
-    /// As of which write each process is known to have a copy. Only the primary asks.
+    /// At the primary: the store version that each process has acknowledged.
     pub copies: Vec<u32>,
 }
 
@@ -73,7 +74,7 @@ impl Member {
         self.ask(cx, fx);
     }
 
-    /// Asks the primary, if it is not the primary itself.
+    /// Sends the pending operation to the primary, or serves it locally at the primary.
     fn ask(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Some(wish) = self.wish else { return };
         if cx.me == PRIMARY {
@@ -83,7 +84,7 @@ impl Member {
         fx.set_timer(Timer::Again, PATIENCE, PATIENCE);
     }
 
-    /// The primary does what somebody wants, unless it has done so before.
+    /// At the primary: executes an operation. A duplicate write is not applied again.
     fn serve(&mut self, cx: Context, p: ProcessId, nth: u32, wish: Wish, fx: &mut Effects<Self>) {
         let Some(value) = wish.writes else {
             let found = self.disk.state.get(wish.key);
@@ -113,7 +114,7 @@ impl Member {
         cx.others().all(|p| self.copies[p.0 as usize] >= number)
     }
 
-    /// The primary sends its store to those who are not known to have it.
+    /// At the primary: sends the store to the backups that have not acknowledged it.
     fn spread(&self, cx: Context, fx: &mut Effects<Self>) {
         let state = self.disk.state;
         let lacks = |p: &ProcessId| self.copies[p.0 as usize] < state.number;
@@ -136,7 +137,7 @@ impl Member {
         self.rules.habit.rest(self.begun, Timer::Next, fx);
     }
 
-    /// The primary answers those who waited for a write to be everywhere.
+    /// At the primary: replies to the writes that have just become fully replicated.
     fn answer_waiting(&mut self, cx: Context, before: u32, fx: &mut Effects<Self>) {
         for p in cx.everyone() {
             let (nth, number) = self.disk.served[p.0 as usize];
@@ -146,7 +147,7 @@ impl Member {
         }
     }
 
-    /// As of which write everybody has a copy.
+    /// Returns the highest version that every backup has acknowledged.
     fn everywhere(&self, cx: Context) -> u32 {
         cx.others().map(|p| self.copies[p.0 as usize]).min().unwrap_or(u32::MAX)
     }
@@ -226,7 +227,7 @@ impl Process for Member {
     }
 
     fn recover(&mut self, cx: Context, stable: &Disk, fx: &mut Effects<Self>) {
-        // An empty disk has no places for the others.
+        // A blank disk has no per-process entries, so keep the initial ones.
         if !stable.served.is_empty() {
             self.disk = stable.clone();
         }
@@ -245,7 +246,7 @@ impl Registers for Member {
 
 impl SharedRegister for Member {
     fn is_busy(LocalState { process, status, .. }: LocalState<'_, Self>) -> bool {
-        // What a crash cut short is not taken up again.
+        // An operation interrupted by a crash is not resumed.
         let is_at_one = process.wish.is_some() && !status.is_down();
         status != Status::Stopped
             && (is_at_one || !process.rules.habit.left(process.begun).is_empty())
@@ -264,7 +265,7 @@ impl SharedRegister for Member {
             !can_end(configuration, process, p, wish.writes.is_some())
                 && !under_way.any(|(_, one)| is_answer(one.message))
         });
-        // It can still be asked to read instead of what it would do next.
+        // The user can still ask it to read instead of its next operation.
         let has_more = !process.rules.habit.left(process.begun).is_empty();
         let can_begin = |writes| can_begin(configuration, process, writes);
         is_stuck || has_more && !can_begin(true) && !can_begin(false)
@@ -319,7 +320,7 @@ impl SharedRegister for Member {
     }
 }
 
-/// Whether an operation that begins from now on can end.
+/// True if an operation invoked from now on can complete.
 fn can_begin(configuration: &dyn GlobalState<Member>, process: &Member, writes: bool) -> bool {
     let is_gone = |p: ProcessId| configuration.slot(p).status == Status::Stopped;
     match writes {
@@ -329,7 +330,8 @@ fn can_begin(configuration: &dyn GlobalState<Member>, process: &Member, writes: 
     }
 }
 
-/// Whether the operation that `p` is at can end: those that are gone may have kept its write before.
+/// True if the pending operation of `p` can complete. Crashed backups may have acknowledged its
+/// write before they crashed.
 fn can_end(
     configuration: &dyn GlobalState<Member>,
     process: &Member,

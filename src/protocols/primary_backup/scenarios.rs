@@ -1,4 +1,5 @@
-//! What readers see of asynchronous replication, and what waiting for every backup costs.
+//! Built-in scenarios for primary-backup: stale reads under asynchronous replication, and blocking
+//! under synchronous replication.
 
 use super::PrimaryBackup;
 use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};

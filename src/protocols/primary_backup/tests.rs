@@ -1,10 +1,12 @@
-//! What the module's essay says, under many seeds, crashes and lost messages.
+//! Checks the consistency claims of the module documentation under random delays, crashes and
+//! message loss.
 
 use super::PrimaryBackup;
 use bivalent_engine::check::Status;
 use bivalent_engine::run::{Machine, Protocol};
 
-/// In how many of 60 stormy runs each lane is violated.
+/// Returns the number of 60 faulty runs that violate linearizability, and the number that violate
+/// sequential consistency.
 fn violated(set: &[(&str, &str)]) -> [u32; 2] {
     let mut violated = [0, 0];
     for seed in 0..60 {

@@ -1,7 +1,8 @@
-//! How servers answer their clients, chapter 6 of the dissertation.
+//! Client interaction, from chapter 6 of the dissertation.
 //!
-//! A read need not go through the log. But a leader that was replaced does not know it: so it first asks a majority whether
-//! it still leads (read index), or has their promise to elect nobody else for a while (lease).
+//! Reads need not go through the log, but a deposed leader may not know that it was replaced. The
+//! leader therefore first confirms its leadership with a majority (ReadIndex), or relies on a
+//! lease, during which a majority will not elect another leader.
 
 use super::messages::{Content, Message, Notice, Reason, Timer};
 use super::process::{Bug, Server};
@@ -11,14 +12,14 @@ use bivalent_engine::check::{Event, Key, Registers};
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Time};
 use std::collections::BTreeMap;
 
-/// How clients read.
+/// The way in which a leader serves reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reads {
-    /// As they write.
+    /// Reads are appended to the log, like writes.
     Log,
-    /// The leader asks a majority whether it still leads.
+    /// The leader confirms its leadership with a majority for each read.
     Index,
-    /// The leader needs to ask only now and then.
+    /// The leader confirms its leadership once per lease period.
     Lease,
 }
 
@@ -27,19 +28,20 @@ pub enum Reads {
 struct Waiting {
     client: ProcessId,
     number: u32,
-    /// The round in which a majority has to confirm the leader; none as long as it does not know what is committed.
+    /// The confirmation round that this read waits for. `None` until the leader knows its commit
+    /// index.
     round: Option<u32>,
 }
 
-/// The reads at a leader.
+/// A leader's state for ReadIndex and lease reads.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Reading {
     waiting: Vec<Waiting>,
-    /// The last round that it began.
+    /// The latest confirmation round started.
     round: u32,
-    /// The last round that each server confirmed.
+    /// The latest round that each server has confirmed.
     confirmed: BTreeMap<ProcessId, u32>,
-    /// The round whose confirmation gives it a lease, while that time runs.
+    /// The round whose confirmation grants the lease. `None` after the lease expires.
     lease: Option<u32>,
 }
 
@@ -50,7 +52,7 @@ impl Reading {
         rounds.min().map(|round| self.confirmed(round)).unwrap_or_default()
     }
 
-    /// Who has confirmed a round, or a later one.
+    /// Returns the servers that have confirmed `round` or a later one.
     fn confirmed(&self, round: u32) -> ProcessSet {
         self.confirmed.iter().filter(|(_, it)| **it >= round).map(|(p, _)| *p).collect()
     }
@@ -89,9 +91,9 @@ impl Hosts for Server {
     }
 }
 
-/// What servers do for clients.
+/// Handling of client requests.
 impl Server {
-    /// Executes what a client asked for. The leader answers it.
+    /// Applies a client request to the state machine. The leader also replies.
     pub fn execute(&mut self, request: Request, fx: &mut Effects<Self>) {
         let value = self.store.execute(request, self.has(Bug::RunTwice));
         if self.leads() {
@@ -117,7 +119,8 @@ impl Server {
         }
     }
 
-    /// Begins a round for the reads that have none, if the leader knows what is committed.
+    /// Assigns a confirmation round to the reads that have none, once the leader has committed an
+    /// entry of its own term.
     pub fn confirm(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let is_new = self.duty.reading.waiting.iter().any(|it| it.round.is_none());
         if !is_new || !(self.has_committed_own() || self.has(Bug::ReadIndexEarly)) {
@@ -125,7 +128,7 @@ impl Server {
         }
         let may_lease = !self.duty.has_offered || self.has(Bug::LeaseAfterTransfer);
         let reading = &mut self.duty.reading;
-        // A lease serves reads that come after its round as well.
+        // A lease also serves reads that arrive after its round.
         if reading.lease.is_none() {
             reading.round += 1;
         }
@@ -133,7 +136,7 @@ impl Server {
         reading.waiting.iter_mut().for_each(|it| it.round = it.round.or(Some(round)));
         if self.rules.reads == Some(Reads::Lease) && reading.lease.is_none() && may_lease {
             reading.lease = Some(round);
-            // Shorter than the promise, since clocks differ.
+            // Shorter than the minimum election timeout, to allow for clock drift.
             let span = Time::millis(u64::from(self.rules.timeout.0) * 4 / 5);
             fx.set_timer(Timer::Lease, span, span);
         }
@@ -141,7 +144,7 @@ impl Server {
         self.ask_again(cx, fx);
     }
 
-    /// Reads need a round of their own again, also those that the lease was to serve.
+    /// Ends the lease. Pending reads need a new round, including those that the lease was to serve.
     pub fn end_lease(&mut self, cx: Context, fx: &mut Effects<Self>) {
         if self.duty.reading.lease.take().is_some() {
             self.duty.reading.waiting.iter_mut().for_each(|it| it.round = None);
@@ -149,7 +152,8 @@ impl Server {
         }
     }
 
-    /// True if a majority promised to elect nobody else for now.
+    /// True if a majority has confirmed the lease's round, and will therefore not elect another
+    /// leader yet.
     pub fn holds_lease(&self, me: ProcessId, n: u32) -> bool {
         let reading = &self.duty.reading;
         let mine = ProcessSet::from_iter([me]);
@@ -157,7 +161,7 @@ impl Server {
         self.leads() && reading.lease.is_some_and(has)
     }
 
-    /// Asks who has not confirmed the present round, if somebody waits for it.
+    /// Asks the servers that have not confirmed the current round, if any read is waiting.
     pub fn ask_again(&self, cx: Context, fx: &mut Effects<Self>) {
         let reading = &self.duty.reading;
         if reading.waiting.iter().any(|it| it.round.is_some()) {

@@ -1,6 +1,6 @@
-//! Elections: figure 2's rules for followers and candidates. Below them the rules of the dissertation that keep a server
-//! from disturbing the others: pre-vote (9.6), check-quorum (6.2), loyalty to a leader that is heard (4.2.3), and the
-//! leader's wish who should follow it (3.10).
+//! Leader election: the rules of figure 2 for followers and candidates, followed by the
+//! dissertation's extensions: PreVote (9.6), CheckQuorum (6.2), leader stickiness (4.2.3) and
+//! leadership transfer (3.10).
 
 use super::messages::{Content, Entry, Message, Notice, Position, Reason, Timer};
 use super::process::{Bug, Duty, Role, Server};
@@ -12,7 +12,7 @@ impl Server {
         fx.set_timer(Timer::Election, Time::millis(from.into()), Time::millis(to.into()));
     }
 
-    /// Follows whoever leads its present term.
+    /// Converts to follower in the current term.
     pub fn follow(&mut self, fx: &mut Effects<Self>) {
         if self.leads() {
             fx.cancel_timer(Timer::Heartbeat);
@@ -22,7 +22,7 @@ impl Server {
         self.role = Role::Follower;
     }
 
-    /// Hears the leader of its present term.
+    /// Records a message from the leader of the current term, and resets the election timer.
     pub fn hear(&mut self, leader: ProcessId, fx: &mut Effects<Self>) {
         self.follow(fx);
         self.leader = Some(leader);
@@ -30,7 +30,8 @@ impl Server {
         self.listen(fx);
     }
 
-    /// Stands for election; `is_asked` if the leader of the term before wishes it.
+    /// Converts to candidate and starts an election. `is_transfer` is true if the previous leader
+    /// requested it with TimeoutNow.
     pub fn stand(&mut self, cx: Context, is_asked: bool, fx: &mut Effects<Self>) {
         let votes = match &self.role {
             Role::Candidate { votes, .. } if self.has(Bug::VotesSurvive) => *votes,
@@ -49,7 +50,7 @@ impl Server {
         self.count(cx, cx.me, fx);
     }
 
-    /// Counts a vote for itself.
+    /// Counts a vote, and converts to leader on a majority.
     fn count(&mut self, cx: Context, from: ProcessId, fx: &mut Effects<Self>) {
         let (is_lax, members) = (self.has(Bug::CountVotes), self.members(cx.processes));
         let Role::Candidate { votes, count } = &mut self.role else { return };
@@ -121,9 +122,9 @@ impl Server {
     }
 }
 
-/// Beyond figure 2.
+/// Extensions beyond figure 2.
 impl Server {
-    /// It has heard no leader for too long.
+    /// Handles the election timeout.
     pub fn lose_patience(&mut self, cx: Context, fx: &mut Effects<Self>) {
         self.is_led = false;
         match self.may_stand(cx) {
@@ -133,7 +134,7 @@ impl Server {
         }
     }
 
-    /// Asks who would vote for it, and stays in its term until a majority would.
+    /// Starts a PreVote round. The term is not incremented until a majority would grant its vote.
     fn sound_out(&mut self, cx: Context, fx: &mut Effects<Self>) {
         self.role = Role::Asking { votes: ProcessSet::default() };
         self.wait(fx);
@@ -167,7 +168,7 @@ impl Server {
         }
     }
 
-    /// Counts a pre-vote, if it is for the term in which this server would stand.
+    /// Counts a granted pre-vote, if it is for this server's next term.
     pub fn on_pre_voted(
         &mut self,
         cx: Context,
@@ -189,12 +190,14 @@ impl Server {
         }
     }
 
-    /// True if it leads, or heard a leader within the shortest timeout.
+    /// True if this server is the leader, or has heard from one within the minimum election
+    /// timeout.
     pub fn is_content(&self) -> bool {
         self.is_led || self.leads()
     }
 
-    /// Remembers for the shortest timeout that it heard a leader.
+    /// Records contact with a leader for the minimum election timeout, if PreVote or leader
+    /// stickiness is enabled.
     pub fn listen(&mut self, fx: &mut Effects<Self>) {
         if self.rules.pre_vote || self.rules.is_loyal {
             self.is_led = true;
@@ -211,7 +214,8 @@ impl Server {
         }
     }
 
-    /// The leader steps down if no majority has answered for the shortest timeout.
+    /// CheckQuorum: the leader steps down if no majority has replied within the minimum election
+    /// timeout.
     pub fn count_followers(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let heard = self.duty.heard.or(ProcessSet::from_iter([cx.me]));
         match self.members(cx.processes).agree(heard) {
@@ -223,7 +227,7 @@ impl Server {
         }
     }
 
-    /// Gives up what only a leader has.
+    /// Clears the leader-only state and timers.
     fn resign(&mut self, fx: &mut Effects<Self>) {
         if self.duty != Duty::default() || self.rules.check_quorum {
             self.duty = Duty::default();
@@ -232,14 +236,15 @@ impl Server {
         }
     }
 
-    /// A leader that has no part in its own log's future stops, and does not stand again.
+    /// Steps down after removal from the cluster, and starts no further election.
     pub fn retire(&mut self, fx: &mut Effects<Self>) {
         self.leader = None;
         self.follow(fx);
         fx.cancel_timer(Timer::Election);
     }
 
-    /// Takes no more commands, and tells the successor to stand as soon as that has the whole log.
+    /// Starts a leadership transfer: stops accepting commands, and sends TimeoutNow once the
+    /// target's log is up to date.
     pub fn hand_over(&mut self, cx: Context, to: ProcessId, fx: &mut Effects<Self>) {
         if !self.others(cx).contains(to) {
             return fx.ignored(Reason::NoChange);
@@ -251,13 +256,14 @@ impl Server {
         self.offer(cx, fx);
     }
 
-    /// Tells the successor to stand, if it has the whole log.
+    /// Sends TimeoutNow to the transfer target, if its log is up to date.
     pub fn offer(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let (Role::Leader { matched, .. }, Some(to)) = (&self.role, self.duty.successor) else {
             return;
         };
         if matched[to.0 as usize] == self.disk.log.length() && !self.duty.is_told {
-            // Whoever votes for the successor breaks the promise that a lease rests on.
+            // Followers vote for the transfer target despite a recent leader, which invalidates the
+            // lease.
             (self.duty.is_told, self.duty.has_offered) = (true, true);
             if !self.has(Bug::LeaseAfterTransfer) {
                 self.end_lease(cx, fx);

@@ -1,17 +1,20 @@
-//! Which entries can still be lost.
+//! Determines which log entries can still be lost.
 //!
-//! An entry is lost when a server without it leads and has the others copy its log. Whether that can still come about is
-//! decided by the ends of the logs alone.
+//! An entry is lost when a server without it becomes leader and overwrites the other logs. Whether
+//! that is still possible depends only on the last entries of the logs.
 //!
-//! **It can** if a server without it would be elected: its log, perhaps with one more entry if it leads a term already, is at
-//! least as up to date as those of a majority. Let the others crash, have it stand, and it replaces what differs.
+//! **It can be lost** if a server without it could be elected: that server's log, with one more
+//! entry if it is already a leader, is at least as up to date as those of a majority. If the other
+//! servers crash and it starts an election, it overwrites the entry.
 //!
-//! **It cannot** if so many servers have the entry, and a log that ends later than any without it, that the others are no
-//! majority. The next leader needs the vote of one of them, so its log ends as late, and it has the entry. Whoever copies that
-//! log comes to have both. So the same is true at the next election, and for ever. Counted as logs without the entry are those
-//! that can still come about: by messages that are under way, and by leaders and candidates of terms that may be over.
+//! **It cannot be lost** if so many servers have both the entry and a log more up to date than any
+//! log without it that the remaining servers are no majority. The next leader needs a vote from one
+//! of them, so its log is as up to date and contains the entry. Followers that copy that log gain
+//! both, so the condition holds at every later election. The logs without the entry include those
+//! that can still arise from in-flight messages, or from leaders and candidates of possibly
+//! outdated terms.
 //!
-//! Between the two it depends on messages that are under way, and the answer says so.
+//! In between, the outcome depends on in-flight messages, and the result says so.
 
 use super::log::Log;
 use super::messages::{Disk, Entry, Message, Position};
@@ -20,43 +23,45 @@ use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// This server would be elected by these, and does not have it.
+    /// This server lacks the entry, and these servers would elect it.
     CanBeLost(ProcessId, ProcessSet),
-    /// Whoever can still be elected has it.
+    /// Every server that can still be elected has the entry.
     Stays,
-    /// No election alone loses it, but a message that is under way may lead to one that does.
+    /// An election alone cannot lose the entry, but an in-flight message may lead to one that does.
     Depends,
 }
 
-/// What counts of a server: for one that is down, what is on its disk.
+/// The election-related state of a server. For a server that is down, it comes from the disk.
 struct Voter<'a> {
     p: ProcessId,
     disk: &'a Disk,
     leads: bool,
-    /// True if it leads its term, or can still be elected in it.
+    /// True if the server leads its term, or can still be elected in it.
     may_lead: bool,
-    /// Who voted for it in its term, if it stands for election.
+    /// The votes received in the current term, if the server is a candidate.
     votes: Option<ProcessSet>,
 }
 
 impl Voter<'_> {
-    /// The end of its log, with one more entry if it leads its term.
+    /// Returns the position of the last log entry, after one more append if `leads` is set.
     fn reach(&self, leads: bool) -> Position {
         let log = &self.disk.log;
         if leads { Position { term: self.disk.term, index: log.length() + 1 } } else { log.last() }
     }
 }
 
-/// Everything that an answer rests on, read once for all entries.
+/// A snapshot of all logs and in-flight entries, shared by the queries for all entries.
 pub struct Outlook<'a> {
     servers: Vec<Voter<'a>>,
-    /// Entries that are under way and would be accepted: to whom, in which term, behind which place.
+    /// The in-flight AppendEntries whose term the receiver would accept, as (receiver, term,
+    /// previous position, entries).
     sent: Vec<(ProcessId, u32, Position, &'a [Entry])>,
     majority: u32,
 }
 
 impl<'a> Outlook<'a> {
-    /// Nothing if the servers themselves change, or took snapshots: then more than the logs decides.
+    /// Returns `None` if there are membership changes or snapshots, because the logs alone then do
+    /// not decide.
     pub fn of(all: &'a dyn GlobalState<Server>) -> Option<Self> {
         let voter = |p: ProcessId| {
             let LocalState { process, stable, status, .. } = all.slot(p);
@@ -85,14 +90,15 @@ impl<'a> Outlook<'a> {
         });
         let sent = sent.collect();
         let mut outlook = Self { servers, sent, majority: all.processes() / 2 + 1 };
-        // One that may lead can shorten a log, whose server then votes for another.
+        // A possible leader can truncate another server's log, which may then vote for a further
+        // candidate.
         while let Some(place) = outlook.servers.iter().position(|it| outlook.can_win(it, all)) {
             outlook.servers[place].may_lead = true;
         }
         Some(outlook)
     }
 
-    /// True if a candidate can be elected in its present term, by votes and requests that are under way.
+    /// True if a candidate can still win its current term, given the votes and requests in flight.
     fn can_win(&self, candidate: &Voter<'_>, all: &dyn GlobalState<Server>) -> bool {
         let Some(votes) = candidate.votes.filter(|_| !candidate.may_lead) else { return false };
         let (term, last) = (candidate.disk.term, candidate.disk.log.last());
@@ -115,7 +121,7 @@ impl<'a> Outlook<'a> {
         coming.collect::<ProcessSet>().or(votes).len() >= self.majority
     }
 
-    /// The fate of the entry that these servers have at an index.
+    /// Returns the durability of `entry`, which some server has at `index`.
     pub fn fate(&self, index: u32, entry: Entry) -> Fate {
         let (with, without): (Vec<_>, Vec<_>) =
             self.servers.iter().partition(|it| it.disk.log.get(index) == Some(entry));
@@ -167,8 +173,8 @@ impl<'a> Outlook<'a> {
         entry_at(previous, entries, index) != Some(entry)
     }
 
-    /// True if a leader or a message of a term that is not over for this server can shorten its log, down to what ends no
-    /// later than `latest`.
+    /// True if a leader or an in-flight message whose term this server still accepts can truncate
+    /// its log, so that it is no more up to date than `latest`.
     fn may_shrink(&self, server: &Voter<'_>, latest: Position) -> bool {
         let Disk { term: own, log, .. } = server.disk;
         let leaders = self.servers.iter().filter(|it| it.may_lead && it.p != server.p);
@@ -192,28 +198,29 @@ impl<'a> Outlook<'a> {
     }
 }
 
-/// The position of the last of the entries that are sent behind `previous`.
+/// Returns the position of the last of `entries`, which follow `previous`.
 fn end(previous: Position, entries: &[Entry]) -> Position {
     let term = entries.last().map_or(previous.term, |last| last.term);
     Position { term, index: previous.index + entries.len() as u32 }
 }
 
-/// The entry for a log index among those that are sent behind `previous`.
+/// Returns the entry for a log index among `entries`, which follow `previous`.
 fn entry_at(previous: Position, entries: &[Entry], index: u32) -> Option<Entry> {
     entries.get(index.checked_sub(previous.index + 1)? as usize).copied()
 }
 
-/// Entries that stand one behind the other in a log, and have the same fate.
+/// A range of consecutive entries of one log with the same durability.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
     pub first: u32,
     pub last: u32,
-    /// The term of the last.
+    /// The term of the last entry.
     pub term: u32,
     pub fate: Fate,
 }
 
-/// The fate of the last entries of all logs, of at most so many places.
+/// Returns the durability of the entries at the last `max_indices` indices of all logs, grouped
+/// into ranges.
 pub fn stretches(all: &dyn GlobalState<Server>, most: u32) -> Option<Vec<Stretch>> {
     let outlook = Outlook::of(all)?;
     let longest = outlook.servers.iter().map(|it| it.disk.log.length()).max()?;
@@ -239,7 +246,7 @@ pub fn stretches(all: &dyn GlobalState<Server>, most: u32) -> Option<Vec<Stretch
             }
         }
     }
-    // What comes before the first place shown stays if that stays.
+    // If the first entry shown is safe, so are all earlier ones.
     if let Some(first) = found.first_mut().filter(|it| it.fate == Fate::Stays) {
         first.first = 1;
     }

@@ -1,4 +1,4 @@
-//! The terms of given logs, and what Raft says of them.
+//! Parses and validates the initial Raft logs of a run.
 
 use super::log::Log;
 use super::messages::{Content, Disk, Entry, Position};
@@ -53,8 +53,9 @@ fn check_terms(p: ProcessId, log: &[u32]) -> Result<(), TextError> {
     Ok(())
 }
 
-/// The log with which the leader of each term was elected, and a server that shows it: the entries before the first one
-/// of that term. A term has one leader, so all servers have to agree on them.
+/// Returns, for each term, the log with which its leader was elected (the entries before that
+/// term's first one) and a server that has it. A term has one leader, so all servers must agree on
+/// those entries.
 fn leaders_logs(logs: &[Vec<u32>]) -> Result<BTreeMap<u32, (ProcessId, &[u32])>, TextError> {
     let mut found = BTreeMap::new();
     for (p, log) in servers(logs) {
@@ -122,8 +123,8 @@ pub fn impossible_election(logs: &[Vec<u32>], n: u32, language: Language) -> Opt
     })
 }
 
-/// The disk with which a server begins. Everybody has heard of the latest term, as if its leader had just been there, and
-/// that term is over: whoever stands for election does so in the next one.
+/// Returns a server's initial disk. Every server is in the highest given term, which has no leader
+/// any more, so the next election uses a new term.
 pub fn disk(text: &str, server: u32) -> Disk {
     let logs = given::read(text);
     let term = logs.iter().flatten().copied().max().unwrap_or_default();
@@ -143,9 +144,9 @@ mod tests {
     #[test]
     fn an_exam_asks_which_logs_can_be_and_the_form_knows() {
         let accepts = |text: &str| parse(text).is_ok();
-        // One log alone.
+        // Single logs.
         assert!(!accepts("11322") && accepts("112223") && accepts("11335") && !accepts("1102222"));
-        // Followers of a leader that has 1 1 3 3 3 5.
+        // Followers of a leader whose log is 1 1 3 3 3 5.
         let can = ["11223", "112245", "1166666", "113322", "111111"]
             .map(|follower| accepts(&format!("113335/{follower}")));
         assert_eq!(can, [false, false, true, false, true]);

@@ -1,4 +1,4 @@
-//! What reads within a lease rest on: clocks that run alike, timers on time, and disks that are kept.
+//! Monitors the assumptions of lease reads: bounded clock drift, punctual timers and intact disks.
 
 use super::process::{Role, Server};
 use bivalent_engine::check::{Monitor, Status, Verdict};
@@ -9,14 +9,14 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use std::collections::BTreeMap;
 
-/// Nobody is elected as long as another server holds a lease.
+/// Checks that no leader is elected while another server holds a lease, and that no disk is lost.
 #[derive(Clone, Debug, Default)]
 pub struct Promise {
     /// The latest term that had a leader.
     latest: u32,
-    /// Who holds a lease, and in which term.
+    /// The current lease holders, with their terms.
     holders: BTreeMap<ProcessId, u32>,
-    /// The step at which it was broken, and who held a lease then; nobody if a disk was lost.
+    /// The step of the first violation, with the stale lease holder, or `None` if a disk was lost.
     broken: Option<(u32, Option<ProcessId>)>,
 }
 
@@ -37,7 +37,8 @@ impl Monitor<Server> for Promise {
             return;
         }
         self.latest = self.latest.max(term);
-        // Who told another to stand has released the others from their promise: no clock is to blame then.
+        // A leader that sent TimeoutNow has released the followers from the lease itself, so the
+        // clocks are not at fault.
         if server.holds_lease(p, next.len() as u32) && !server.duty.has_offered {
             self.holders.insert(p, term);
         }

@@ -1,26 +1,26 @@
-//! The log of a server.
+//! A Raft server's log.
 
 use super::members::Change;
 use super::messages::{Content, Entry, Position};
 use crate::blocks::Blocks;
 use std::sync::Arc;
 
-/// The entries of a server, from index 1 on. Those up to `start` are only in its snapshot.
+/// A log, indexed from 1. The entries up to `start` have been compacted into the snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
     start: Position,
     entries: Blocks<Entry>,
-    /// The entries that change who the servers are: (index, change).
+    /// The membership changes in the log, as (index, change).
     changes: Arc<Vec<(u32, Change)>>,
 }
 
 impl Log {
-    /// A log that goes on behind a snapshot.
+    /// Creates an empty log that follows a snapshot.
     pub fn behind(start: Position) -> Self {
         Self { start, ..Self::default() }
     }
 
-    /// The last entry that only the snapshot has.
+    /// Returns the position of the last entry included in the snapshot.
     pub fn start(&self) -> Position {
         self.start
     }
@@ -33,12 +33,12 @@ impl Log {
         index.checked_sub(self.start.index + 1).map(|place| place as usize)
     }
 
-    /// The entry with this index, unless the log has none or only the snapshot has it.
+    /// Returns the entry at `index`, or `None` if there is none or it has been compacted.
     pub fn get(&self, index: u32) -> Option<Entry> {
         self.entries.get(self.place(index)?).copied()
     }
 
-    /// The entry with this index as a position.
+    /// Returns the index and term of the entry at `index`. The term is 0 if the entry is unknown.
     pub fn at(&self, index: u32) -> Position {
         if index == self.start.index {
             return self.start;
@@ -50,14 +50,14 @@ impl Log {
         self.at(self.length())
     }
 
-    /// The entries behind this index, in order.
+    /// Returns the entries after `index`, in order.
     pub fn after(&self, index: u32) -> impl DoubleEndedIterator<Item = Entry> {
         (index + 1..=self.length()).filter_map(|index| self.get(index))
     }
 
-    /// The first index behind those of earlier terms.
+    /// Returns the first index whose term is at least `term`, or the next free index.
     pub fn first_of(&self, term: u32) -> u32 {
-        // Terms never fall.
+        // Binary search works because terms never decrease.
         let (mut low, mut high) = (self.start.index + 1, self.length() + 1);
         while low < high {
             let middle = low.midpoint(high);
@@ -66,12 +66,12 @@ impl Log {
         low
     }
 
-    /// The last index before those of later terms.
+    /// Returns the last index whose term is at most `term`.
     pub fn last_of(&self, term: u32) -> u32 {
         self.first_of(term + 1) - 1
     }
 
-    /// The changes of who the servers are, with their indexes.
+    /// Returns the membership changes, with their indices.
     pub fn changes(&self) -> &[(u32, Change)] {
         &self.changes
     }
@@ -84,7 +84,7 @@ impl Log {
         }
     }
 
-    /// Drops what is behind this index.
+    /// Removes the entries after `index`.
     pub fn truncate(&mut self, index: u32) {
         self.entries.truncate(index.saturating_sub(self.start.index) as usize);
         if self.changes.last().is_some_and(|(at, _)| *at > index) {
@@ -92,15 +92,15 @@ impl Log {
         }
     }
 
-    /// Drops the entries up to this index, which a snapshot holds from now on.
+    /// Discards the entries up to `index`, which a snapshot now covers.
     pub fn compact(&mut self, index: u32) {
         let mut rest = Self::behind(self.at(index));
         self.after(index).for_each(|entry| rest.push(entry));
         *self = rest;
     }
 
-    /// Up to where both are the same, from an index on up to which they are known to be. What only a snapshot has is taken
-    /// for the same.
+    /// Returns the last index up to which both logs match, given that they match up to `known`.
+    /// Compacted entries are assumed to match.
     pub fn shared(&self, other: &Self, known: u32) -> u32 {
         if self.start == other.start && known <= self.start.index {
             return self.start.index + self.entries.shared(&other.entries) as u32;
@@ -112,7 +112,7 @@ impl Log {
             .map_or(last.max(from), |it| it - 1)
     }
 
-    /// True if both are the same log in memory.
+    /// True if both logs share all their storage.
     pub fn is(&self, other: &Self) -> bool {
         self.start == other.start && self.entries.is(&other.entries)
     }

@@ -1,9 +1,10 @@
-//! Who the servers are, and how that changes: chapter 4 of the dissertation, and section 6 of the paper.
+//! Cluster membership changes: chapter 4 of the dissertation and section 6 of the paper.
 //!
-//! A change is an entry of the log, and counts as soon as a server has it, committed or not. One server is added or removed
-//! at a time, so that a majority of the old servers and one of the new ones always have a server in common. To replace a
-//! server by another in one go takes two entries: from the first on a majority of the old servers *and* one of the new ones
-//! has to agree, from the second on the new ones decide alone.
+//! A change is a log entry, and takes effect on a server as soon as it is in that server's log,
+//! committed or not. Single-server changes add or remove one server at a time, so the old and new
+//! majorities always overlap. Replacing a server uses joint consensus, with two entries. From the
+//! first (C_old,new), decisions need a majority of the old *and* of the new servers. From the
+//! second (C_new), the new servers decide alone.
 
 use super::messages::{Content, Entry, Notice, Reason};
 use super::process::{Bug, Server};
@@ -13,16 +14,17 @@ use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet};
 pub enum Change {
     Add(ProcessId),
     Remove(ProcessId),
-    /// The first takes the place of the second. Both sets of servers have to agree until it is settled.
+    /// Replaces the second server with the first. Starts joint consensus, which lasts until
+    /// `LeaveJoint`.
     Replace(ProcessId, ProcessId),
     Settle,
 }
 
-/// The servers that count, as one of them knows it.
+/// A cluster configuration, as one server knows it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Members {
     pub now: ProcessSet,
-    /// Those before, while both have to agree.
+    /// The old configuration, during joint consensus.
     pub before: Option<ProcessSet>,
 }
 
@@ -35,12 +37,13 @@ impl Members {
         Self { now: ProcessSet::first(n), before: None }
     }
 
-    /// All that have a say.
+    /// Returns all voting servers, old and new.
     pub fn all(&self) -> ProcessSet {
         self.now.or(self.before.unwrap_or_default())
     }
 
-    /// True if these can decide.
+    /// True if `have` is a quorum: a majority of the current configuration and, during joint
+    /// consensus, of the old one.
     pub fn agree(&self, have: ProcessSet) -> bool {
         has_majority(self.now, have) && self.before.is_none_or(|before| has_majority(before, have))
     }
@@ -59,36 +62,37 @@ impl Members {
 }
 
 impl Server {
-    /// The servers that count, by the last change in its log.
+    /// Returns the latest configuration in the server's log.
     pub fn members(&self, n: u32) -> Members {
         self.members_at(n, if self.has(Bug::MembersWhenApplied) { self.commit } else { u32::MAX })
     }
 
-    /// Those that counted at an index of its log.
+    /// Returns the configuration in effect at a log index.
     pub fn members_at(&self, n: u32, index: u32) -> Members {
         let first = self.disk.snapshot.members.unwrap_or(Members::first(self.rules.members.min(n)));
         let changes = self.disk.log.changes().iter().filter(|(at, _)| *at <= index);
         changes.fold(first, |members, (_, change)| members.after(*change))
     }
 
-    /// All others that have a say.
+    /// Returns the voting servers other than this one.
     pub fn others(&self, cx: Context) -> ProcessSet {
         self.members(cx.processes).all().without(ProcessSet::from_iter([cx.me]))
     }
 
-    /// The first server that does not take part.
+    /// Returns the first server that is not a member.
     pub fn unused(&self, cx: Context) -> Option<ProcessId> {
         let members = self.members(cx.processes).all();
         cx.everyone().find(|p| !members.contains(*p))
     }
 
-    /// True if it may have to lead: who was removed still may until that is committed.
+    /// True if the server may start an election. A removed server may until its removal is
+    /// committed.
     pub fn may_stand(&self, cx: Context) -> bool {
         let is_settled = self.disk.log.changes().last().is_none_or(|(at, _)| *at <= self.commit);
         self.members(cx.processes).all().contains(cx.me) || !is_settled
     }
 
-    /// The leader is asked for a change.
+    /// At the leader: appends a membership change, if it is valid and no other is pending.
     pub fn change(&mut self, cx: Context, change: Change, fx: &mut Effects<Self>) {
         let members = self.members(cx.processes);
         let is_one = |p: ProcessId| members.all().contains(p);
@@ -112,7 +116,8 @@ impl Server {
         self.replicate(cx, fx);
     }
 
-    /// The leader has committed a change: it settles it, or leaves if it has no part in what follows.
+    /// At the leader, once the last change is committed: leaves joint consensus, or steps down if
+    /// it is no longer a member.
     pub fn settle(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let last = self.disk.log.changes().last().copied();
         if last.is_some_and(|(at, _)| at > self.commit) || !self.leads() {

@@ -1,4 +1,4 @@
-//! What servers send, are asked and tell, and what is on their disks.
+//! The messages, timers, inputs and persistent state of Raft.
 
 use super::log::Log;
 use super::members::Change;
@@ -11,7 +11,7 @@ use bivalent_engine::sim::ProcessId;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// What one place of a log holds.
+/// A log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     pub term: u32,
@@ -20,18 +20,18 @@ pub struct Entry {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Content {
-    /// By this a new leader learns what is committed.
+    /// The no-op by which a new leader learns which entries are committed.
     Empty,
-    /// A command that somebody gave the leader.
+    /// A command submitted directly to the leader.
     Command(Value),
-    /// What a client asks for, in each place to which a leader wrote it.
+    /// A client request. After retries, it may appear at several indices.
     Request(Request),
-    /// Other servers take part from here on.
+    /// A membership change, which takes effect from this entry on.
     Change(Change),
 }
 
 impl Entry {
-    /// The value that it gives the store.
+    /// Returns the value written to the state machine, if any.
     pub fn command(&self) -> Option<Value> {
         match self.content {
             Content::Command(value) => Some(value),
@@ -41,70 +41,72 @@ impl Entry {
     }
 }
 
-/// The end of a log, or a place in it. Of two logs the one that ends in the later term is more up to date, and of those
-/// the longer one.
+/// The term and index of a log entry. The ordering is Raft's "up to date" comparison of last
+/// entries: by term, then by index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
     pub term: u32,
-    /// From 1; 0 is before the first entry.
+    /// The index, from 1. 0 precedes the first entry.
     pub index: u32,
 }
 
-/// What survives a crash.
+/// The persistent state of a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     pub term: u32,
-    /// For whom it voted in this term.
+    /// The candidate that received this server's vote in the current term.
     pub voted: Option<ProcessId>,
     pub log: Log,
-    /// What the entries came to that the log has no more.
+    /// The state that results from the compacted entries.
     pub snapshot: Arc<Snapshot>,
 }
 
-/// Those of figure 2 come first. The others are sent only with options.
+/// A Raft message. The RPCs of figure 2 come first. The others are sent only when options enable
+/// them.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     RequestVote {
         term: u32,
-        /// The end of the candidate's log.
+        /// The paper's `lastLogIndex` and `lastLogTerm`.
         last: Position,
     },
     Vote {
         term: u32,
         granted: bool,
     },
-    /// The leader's entries behind a place, or none: then it is a heartbeat.
+    /// Replicates the entries that follow `prev_log`. Without entries, it is a heartbeat.
     Append {
         term: u32,
         previous: Position,
         entries: Arc<Vec<Entry>>,
-        /// Up to where the leader knows its log to be committed.
+        /// The leader's commit index.
         commit: u32,
     },
     Appended {
         term: u32,
         answer: Answer,
     },
-    /// Whether the receiver would vote for the sender if that stood in this term, which is not yet the sender's.
+    /// Asks whether the receiver would vote for the sender in `term`, which the sender has not
+    /// entered yet.
     PreVote {
         term: u32,
         last: Position,
     },
     PreVoted {
-        /// That of the question after a yes, its own after a no.
+        /// The requested term if granted, otherwise the sender's current term.
         term: u32,
         granted: bool,
     },
-    /// The leader asks the receiver to stand for election at once.
+    /// Tells the target of a leadership transfer to start an election immediately.
     TimeoutNow {
         term: u32,
     },
-    /// A request for votes that the leader of the term before wished for.
+    /// A RequestVote that follows a TimeoutNow. It overrides leader stickiness.
     RequestSuccession {
         term: u32,
         last: Position,
     },
-    /// The leader makes sure that it still leads.
+    /// Asks a follower to confirm that the sender is still leader, for ReadIndex and lease reads.
     Confirm {
         term: u32,
         round: u32,
@@ -113,41 +115,43 @@ pub enum Message {
         term: u32,
         round: u32,
     },
-    /// In place of entries that the leader has no more: what they came to, up to the last of them.
+    /// Sends a snapshot in place of entries that the leader has compacted.
     Install {
         term: u32,
         last: Position,
         snapshot: Arc<Snapshot>,
     },
-    /// A client asks, or repeats what it asked.
+    /// A client request, or a retry of one.
     Ask(Request),
-    /// What a read found, or a write wrote.
+    /// The reply to a client, with the value read or written.
     Done {
         number: u32,
         value: Value,
     },
-    /// The receiver does not lead, and knows who does, if anybody.
+    /// The sender cannot serve the request. It redirects the client to `leader`, if it knows one.
     Elsewhere {
         number: u32,
         leader: Option<ProcessId>,
     },
 }
 
-/// What a follower says to entries that it was sent.
+/// A follower's result for AppendEntries or InstallSnapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// Its log is the leader's up to this index.
+    /// The follower's log matches the leader's up to this index.
     Matches(u32),
-    /// It has another entry before those, or none. So that the leader need not go back one by one: the term of that
-    /// entry, and the first index that it has of it, or that is free.
+    /// The consistency check failed. `term` is that of the conflicting entry, if any, and `first`
+    /// is the follower's first index of that term, or its first free index. They let the leader
+    /// skip a whole term at once.
     Conflict { term: Option<u32>, first: u32 },
-    /// It lacks the entry before those, although that is of the leader's own term. A leader sends only behind such an
-    /// entry once it is acknowledged, so the follower has lost its log.
+    /// The follower lacks the preceding entry, although it is from the leader's own term. The
+    /// leader uses such an entry as `prev_log` only after it was acknowledged, so the follower must
+    /// have lost its log.
     LogLost,
 }
 
 impl Message {
-    /// The term in which its sender is, if it says so.
+    /// Returns the sender's current term, if the message carries it.
     pub fn term(&self) -> Option<u32> {
         match self {
             Self::RequestVote { term, .. }
@@ -171,38 +175,39 @@ impl Message {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// It has heard no leader for too long.
+    /// The election timeout.
     Election,
-    /// The leader lets its followers know that it is there.
+    /// The leader sends heartbeats.
     Heartbeat,
-    /// It heard a leader, but not within the shortest time after which anybody stands for election.
+    /// The minimum election timeout has passed since the last contact with a leader.
     Silence,
-    /// The leader looks whether a majority still answers.
+    /// The leader checks that a majority still replies.
     Quorum,
-    /// The leader's time of answering reads by itself is over.
+    /// The leader's read lease expires.
     Lease,
-    /// The successor has not been elected in time.
+    /// The leadership transfer has not completed in time.
     Transfer,
-    /// The client begins its next operation.
+    /// The client invokes its next operation.
     Next,
-    /// The client has waited long enough for an answer.
+    /// The client retries its request.
     Again,
 }
 
-/// What somebody asks of a server, or of the client beside it.
+/// A request from the user to a server or its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Input {
     Command(Value),
-    /// To hand its leadership over.
+    /// Transfers leadership to this server.
     Transfer(ProcessId),
-    /// To have a server take part, or no longer, or another one in its place.
+    /// Adds this server to the cluster. `Remove` removes one, and `Replace` swaps one for the first
+    /// non-member.
     Add(ProcessId),
     Remove(ProcessId),
     Replace(ProcessId),
     Client(access::Input),
 }
 
-/// Commands have the digests that they had when nothing else could be asked.
+/// Hashes a command without a tag, so that digests in existing links stay valid.
 impl Hash for Input {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match self {
@@ -216,35 +221,38 @@ impl Hash for Input {
     }
 }
 
-/// Why a stimulus was ignored or rejected.
+/// The reason why a message or input was ignored or rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// The answer is of an earlier term.
+    /// The message is from this earlier term.
     Stale(u32),
-    /// It asks for no votes any more.
+    /// The server is no longer a candidate or pre-candidate.
     NoCandidate,
-    /// It does not lead, and knows who does, if anybody.
+    /// The server is not the leader. The field is the leader, if known.
     NoLeader(Option<ProcessId>),
-    /// It hears a leader, and listens to nobody else.
+    /// The server has a recent leader, so it ignores RequestVote.
     Loyal,
-    /// It hands its leadership over to this server.
+    /// The leader is transferring leadership to this server.
     Leaves(ProcessId),
-    /// The change before is not committed, or nothing of the leader's own term.
+    /// The previous membership change is incomplete, or the leader has not committed an entry of
+    /// its own term.
     NotYet,
-    /// There is no such server, or nothing would change.
+    /// The server does not exist, or the change would have no effect.
     NoChange,
-    /// It is about a client.
+    /// The server's client ignored the event.
     Client(Refusal),
-    /// The pre-vote is for this term, which is not the one that it asks about.
+    /// The pre-vote is for this term, which is not the one that the server is asking about.
     OtherPreVote(u32),
-    /// The request is of a term that is over, or a pre-vote for one that has begun. It is in this term.
+    /// The request is from an earlier term, or is a pre-vote for a term that has already begun. The
+    /// field is the server's current term.
     InTerm(u32),
-    /// It has voted for this server in its term.
+    /// The server has already voted for this candidate in its current term.
     Voted(ProcessId),
-    /// Its log ends here, and is more up to date than the candidate's.
+    /// The server's log, which ends here, is more up to date than the candidate's.
     NewerLog(Position),
-    /// It leads, or has heard from a leader within the shortest timeout.
+    /// The server is the leader, or has heard from one within the minimum election timeout.
     HasLeader,
-    /// It lacks the entry before those that were sent, and has one of this term there, if any.
+    /// The server lacks this preceding entry. The second field is the term of its own entry at that
+    /// index, if any.
     Lacks(Position, Option<u32>),
 }

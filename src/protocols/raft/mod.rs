@@ -1,25 +1,31 @@
-//! Raft: D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm*, USENIX ATC 2014, figure 2 of
-//! its extended version; and D. Ongaro, *Consensus: Bridging Theory and Practice*, 2014.
+//! Raft: D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm*, USENIX
+//! ATC 2014, figure 2 of the extended version; and D. Ongaro's dissertation, *Consensus: Bridging
+//! Theory and Practice*, 2014.
 //!
-//! Servers keep copies of one log of commands. Each applies the commands in the order of the log, so that all come to the
-//! same state. One server leads, takes the commands, and has the others copy its log.
+//! The servers replicate a log of commands and apply them in log order, so that all reach the same
+//! state. One server, the leader, accepts commands and replicates its log to the others.
 //!
-//! * **Terms** are numbered. In each a server votes once, so that at most one is elected by a majority. Whoever sees a later
-//!   term moves on to it, and a leader of an earlier one steps down.
-//! * **Elections.** Who hears no leader for a while raises the term and asks for votes. A server votes only for a log that
-//!   is at least as up to date as its own: the later last term counts, then the length.
-//! * **Replication.** The leader sends its entries together with the place before them. A follower that has another entry
-//!   there refuses, and the leader goes back until they agree; from there on the follower's log becomes the leader's.
-//! * **Commitment.** An entry of the leader's own term is committed once a majority has it, and with it everything before. An
-//!   older entry is never committed by counting copies alone (figure 8): a later leader could still remove it.
+//! * **Terms.** Each server votes at most once per term, so at most one candidate wins a majority.
+//!   A server that sees a later term adopts it, and a leader of an earlier term steps down.
+//! * **Leader election.** A server that hears from no leader within its election timeout increments
+//!   its term and sends RequestVote. A server votes only for a candidate whose log is at least as
+//!   up to date as its own: the last terms are compared first, then the lengths.
+//! * **Log replication.** AppendEntries carries the index and term of the preceding entry. A
+//!   follower without that entry rejects it, and the leader backs up until the logs match. From
+//!   there on, the leader's entries overwrite the follower's.
+//! * **Commitment.** An entry of the leader's current term is committed once a majority stores it,
+//!   and with it all earlier entries. An entry from an earlier term is never committed by counting
+//!   replicas (figure 8), because a later leader could still overwrite it.
 //!
-//! What an answer rests on is on disk before the answer leaves. `commitIndex` is not: a server that comes back learns it
-//! from the leader. `no-op=on` has a new leader append an empty entry (section 8), by which it commits what it inherited.
+//! State is persisted before any reply that depends on it is sent. `commitIndex` is volatile: a
+//! restarted server learns it from the leader. With `no-op=on`, a new leader appends a no-op entry
+//! (section 8), which commits the entries that it inherited.
 //!
-//! The paper's later sections and the dissertation are options: clients and four ways to read, pre-vote, check-quorum,
-//! handing over, snapshots, and servers that come and go. [`process`] says where each stands.
+//! The extensions from the paper's later sections and the dissertation are options: clients with
+//! four ways to read, PreVote, CheckQuorum, leadership transfer, snapshots and membership changes.
 //!
-//! Each variant breaks one rule. Most happened in real systems; [`properties`] convicts those that are dangerous.
+//! Each seeded bug breaks one rule, and most have occurred in real systems. The monitors in
+//! [`properties`] detect those that violate safety.
 
 mod clients;
 mod elections;
@@ -67,7 +73,7 @@ const fn asks_for(name: &'static str, title: Phrase) -> InputForm {
     InputForm { name, title, number, high: MAX_PROCESSES - 1, is_process: true }
 }
 
-/// What a server can be asked. After those come what its client can be asked, if there are clients.
+/// The inputs of a server, followed by those of its client, if there are clients.
 const INPUTS: [InputForm; 7] = [
     service::COMMAND,
     asks_for("transfer", phrase!("hand over to", "移交给")),
@@ -146,7 +152,8 @@ impl Protocol for Raft {
 
     fn companions(&self, parameter: &str, value: &str) -> &'static [(&'static str, &'static str)] {
         match (parameter, value) {
-            // A leader that begins with an entry of its own sends it with everything else, which hides these.
+            // A new leader's own entry is sent along with all older ones, which would mask these
+            // bugs.
             ("bug", "count-old-terms" | "ack-whole-log") => &[("no-op", "off"), ("commands", "0")],
             ("bug", "members-too-soon") => &[("members", "4")],
             ("bug", "same-name-new-disk") => &[("members", "3")],

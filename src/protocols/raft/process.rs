@@ -1,11 +1,4 @@
-//! A server, and which rule answers which message.
-//!
-//! | file | rules |
-//! |---|---|
-//! | `elections` | timeouts and votes; pre-vote, check-quorum and handing over the leadership |
-//! | `replication` | the leader's entries, and what is committed |
-//! | `clients` | the store, its clients, and how they read |
-//! | `snapshots`, `members` | short logs; servers that come and go |
+//! A Raft server: its state, and the dispatch of messages, timers and inputs to their handlers.
 
 use super::clients::{Reading, Reads};
 use super::members::Change;
@@ -14,7 +7,7 @@ use crate::access::Habit;
 use crate::service::{Client, Hosts, Store};
 use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet};
 
-/// A rule that is broken.
+/// A seeded bug. `settings::BUGS` describes each one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
@@ -50,24 +43,24 @@ pub enum Bug {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
     pub bug: Bug,
-    /// Whether a new leader appends an empty entry, by which it learns what is committed.
+    /// True if a new leader appends a no-op entry, by which it learns what is committed.
     pub no_op: bool,
-    /// How many commands a new leader is given.
+    /// The number of commands that each new leader appends.
     pub commands: u32,
-    /// The shortest and the longest time without a leader before a server stands for election, in milliseconds.
+    /// The minimum and maximum election timeout, in milliseconds.
     pub timeout: (u32, u32),
-    /// Whether a server first asks who would vote for it.
+    /// True if a server runs a PreVote round before an election.
     pub pre_vote: bool,
-    /// Whether a leader steps down that a majority no longer answers.
+    /// True if a leader steps down when no majority replies.
     pub check_quorum: bool,
-    /// Whether a server that hears a leader ignores who asks for votes.
+    /// True if a server with a recent leader ignores RequestVote.
     pub is_loyal: bool,
-    /// How clients read, if there are any.
+    /// The way in which reads are served, or `None` if there are no clients.
     pub reads: Option<Reads>,
     pub habit: Habit,
-    /// After how many applied entries a server takes a snapshot; never if this is 0.
+    /// The number of applied entries after which a server takes a snapshot. 0 disables snapshots.
     pub snapshots: u32,
-    /// How many servers take part at first.
+    /// The number of servers in the initial configuration.
     pub members: u32,
 }
 
@@ -76,31 +69,31 @@ pub enum Role {
     Follower,
     Candidate {
         votes: ProcessSet,
-        /// How many messages with a vote came, which only matters if a rule is broken.
+        /// The number of vote messages received, including duplicates. Only a seeded bug uses it.
         count: u32,
     },
     Leader {
-        /// The index of the next entry to send, for each server.
+        /// For each server, the index of the next entry to send.
         next: Vec<u32>,
-        /// Up to where each server's log is known to be the leader's.
+        /// For each server, the highest index known to be replicated on it.
         matched: Vec<u32>,
     },
-    /// It asks who would vote for it, and stays in its term meanwhile.
+    /// The server is collecting pre-votes, and has not incremented its term.
     Asking {
         votes: ProcessSet,
     },
 }
 
-/// What a leader keeps for the rules beyond figure 2.
+/// A leader's state for the extensions beyond figure 2.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Duty {
-    /// Who answered since it looked last.
+    /// The servers that have replied since the last CheckQuorum.
     pub heard: ProcessSet,
-    /// To whom it hands over.
+    /// The target of the leadership transfer in progress.
     pub successor: Option<ProcessId>,
-    /// Whether it told that one to stand.
+    /// True if TimeoutNow was sent to the current target.
     pub is_told: bool,
-    /// Whether it told anybody in this term to stand, which may still arrive.
+    /// True if TimeoutNow was sent to any server in this term. It may still arrive.
     pub has_offered: bool,
     pub reading: Reading,
 }
@@ -110,11 +103,13 @@ pub struct Server {
     pub rules: Rules,
     pub disk: Disk,
     pub role: Role,
-    /// Up to where it knows its log to be committed. It applies entries as soon as it does.
+    /// The highest index known to be committed. Entries are applied at once, so this is also
+    /// `lastApplied`.
     pub commit: u32,
-    /// Who leads this term, as far as it knows.
+    /// The leader of the current term, if known.
     pub leader: Option<ProcessId>,
-    /// Whether it heard a leader within the shortest timeout, where a rule asks for that.
+    /// True if a leader was heard from within the minimum election timeout. Tracked only with
+    /// PreVote or leader stickiness.
     pub is_led: bool,
     pub duty: Duty,
     pub store: Store,
@@ -144,7 +139,8 @@ impl Server {
         self.rules.bug == bug
     }
 
-    /// What gets to the disk of what the server knows, where `before` was there already.
+    /// Returns the state to persist, given the state `before` this step. Some seeded bugs omit
+    /// parts of it.
     fn written(&self, before: &Disk) -> Disk {
         let disk = self.disk.clone();
         match self.rules.bug {
@@ -155,7 +151,7 @@ impl Server {
         }
     }
 
-    /// Reacts, and writes what changed before anything leaves that rests on it.
+    /// Runs a handler, and persists any changes before the handler's messages are sent.
     fn react(
         &mut self,
         cx: Context,
@@ -170,7 +166,7 @@ impl Server {
         }
     }
 
-    /// Whoever shows a later term is right.
+    /// Adopts a later term and converts to follower.
     fn adopt(&mut self, cx: Context, term: u32, fx: &mut Effects<Self>) {
         if self.has(Bug::RelabelledEntry) && self.leads() {
             let content = self.command(cx, term, 0);
@@ -256,7 +252,7 @@ impl Process for Server {
     fn timer(&mut self, cx: Context, timer: Timer, fx: &mut Effects<Self>) {
         self.react(cx, fx, |it, fx| match timer {
             Timer::Election => it.lose_patience(cx, fx),
-            // Without entries these rules can be broken.
+            // These bugs show only in heartbeats without entries.
             Timer::Heartbeat if it.has(Bug::HeartbeatUnchecked) || it.has(Bug::CommitUnsent) => {
                 it.others(cx).iter().for_each(|p| it.send_beat(p, fx));
                 it.beat(fx);
@@ -318,13 +314,13 @@ impl Process for Server {
         }
         self.load();
         self.wait(fx);
-        // It may have promised a leader not to vote yet.
+        // Before the crash, it may have confirmed a leader's lease, so it must not vote yet.
         self.listen(fx);
         self.rest(fx);
     }
 }
 
-/// Whose logs let them vote for a server, among those that are up. In a new term everybody is free to vote.
+/// Returns the running members whose logs allow them to vote for `candidate` in a new term.
 pub fn voters(all: &dyn GlobalState<Server>, candidate: ProcessId) -> ProcessSet {
     let last = |p: ProcessId| all.slot(p).process.disk.log.last();
     let votes = |p: &ProcessId| !all.slot(*p).status.is_down() && last(candidate) >= last(*p);

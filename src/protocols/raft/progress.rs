@@ -1,4 +1,5 @@
-//! Progress: which servers have not committed everything yet, and which never will.
+//! Progress analysis for Raft: the servers that have not committed everything yet, and those that
+//! never will.
 
 use super::members::Members;
 use super::messages::{Answer, Message};
@@ -14,7 +15,7 @@ impl Replica for Server {
         Replication {
             committed: server.commit,
             has_open_entries: server.commit != last.index,
-            // A leader that removes itself takes part until that is committed.
+            // A leader that removes itself remains a member until the removal is committed.
             members: server.members(ProcessSet::CAPACITY).all().or(leader.into_iter().collect()),
             recency: (last.term, last.index, server.leads()),
         }
@@ -66,7 +67,8 @@ pub fn lacks_quorum(all: &dyn GlobalState<Server>) -> bool {
     left.iter().all(is_powerless) && !may_have_quorum(all, left)
 }
 
-/// True if `p` may learn that this index is committed: from its snapshot, a leader, or a message in flight.
+/// True if `p` may learn that this index is committed: from its snapshot, a leader, or a message in
+/// flight.
 pub fn may_catch_up(all: &dyn GlobalState<Server>, p: ProcessId, index: u32) -> bool {
     let tells = |server: &Server| server.leads() && server.commit >= index;
     let informs = |message: &Message| match message {
@@ -79,7 +81,7 @@ pub fn may_catch_up(all: &dyn GlobalState<Server>, p: ProcessId, index: u32) -> 
         || all.messages().any(|(_, one)| one.to == p && informs(one.message))
 }
 
-/// True if the receiver may be left with a log that is committed to its end.
+/// True if the message may leave its receiver with a fully committed log.
 fn completes_log(message: &Message) -> bool {
     match message {
         Message::Append { previous, entries, commit, .. } => {
@@ -90,7 +92,8 @@ fn completes_log(message: &Message) -> bool {
     }
 }
 
-/// True if the servers that are left are a majority of a configuration that one of them has or may come to have.
+/// True if the surviving servers are a majority of a configuration that one of them has or may
+/// receive.
 fn may_have_quorum(all: &dyn GlobalState<Server>, left: ProcessSet) -> bool {
     let n = all.processes();
     let is_quorum_for = |p: ProcessId| all.slot(p).process.members(n).agree(left);
@@ -104,7 +107,7 @@ fn may_have_quorum(all: &dyn GlobalState<Server>, left: ProcessSet) -> bool {
         })
 }
 
-/// True if a server without a quorum may still commit its whole log and lead the others there.
+/// True if a server without a quorum may still commit its whole log and replicate it as leader.
 fn may_finish(all: &dyn GlobalState<Server>, p: ProcessId) -> bool {
     let server = all.slot(p).process;
     let (log, members) = (&server.disk.log, server.members(all.processes()));
@@ -114,7 +117,8 @@ fn may_finish(all: &dyn GlobalState<Server>, p: ProcessId) -> bool {
         coming.map(|(_, one)| one.id.from).collect::<ProcessSet>().or(all.left())
     };
     match &server.role {
-        // Votes of servers that have stopped since can elect it, but commit nothing that it appends.
+        // Votes from servers that have since crashed can elect it, but cannot commit anything that
+        // it appends.
         Role::Candidate { votes, .. } => {
             let is_vote = |it: &Message| matches!(it, Message::Vote { granted: true, .. });
             let appends = server.rules.no_op || server.rules.commands > 0;

@@ -1,4 +1,5 @@
-//! The five properties of the paper's figure 3. The last of them is the total order of [`crate::broadcast`].
+//! The five safety properties of the paper's figure 3. State Machine Safety is the total order of
+//! [`crate::broadcast`].
 
 use super::log::Log;
 use super::messages::{Content, Entry};
@@ -13,7 +14,8 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
-/// What matters of a server: whether it leads which term, its log, and up to where it has applied it.
+/// Returns a digest of the state that the properties depend on: leadership, term, log and commit
+/// index.
 fn heeded(state: LocalState<'_, Server>) -> u128 {
     let Server { disk, commit, .. } = state.process;
     digest_of(&(state.process.leads(), disk.term, &disk.log, commit))
@@ -80,10 +82,10 @@ impl Delivers for Server {
     }
 }
 
-/// A server in one term, and since when.
+/// A leader, and the step at which it was first seen.
 type Seen = (ProcessId, u32);
 
-/// At most one server leads a term.
+/// Election Safety: at most one leader is elected in a term.
 #[derive(Clone, Debug, Default)]
 pub struct ElectionSafety(BTreeMap<u32, Seen>);
 
@@ -130,7 +132,7 @@ impl Invariant<Server> for ElectionSafety {
     }
 }
 
-/// A leader never changes or removes entries of its own log.
+/// Leader Append-Only: a leader never overwrites or deletes entries in its log.
 #[derive(Clone, Debug, Default)]
 pub struct AppendOnly(BTreeMap<ProcessId, (u32, Log)>);
 
@@ -174,11 +176,12 @@ impl Invariant<Server> for AppendOnly {
     }
 }
 
-/// If two logs have an entry of the same term at one index, they are equal up to there.
+/// Log Matching: if two logs have an entry with the same index and term, they are identical up to
+/// that index.
 #[derive(Clone, Debug, Default)]
 pub struct LogMatching {
     logs: BTreeMap<ProcessId, Log>,
-    /// Up to where two logs are equal, the server with the lower id first.
+    /// The index up to which each pair of logs is identical. The lower server ID comes first.
     equal: BTreeMap<(ProcessId, ProcessId), u32>,
 }
 
@@ -229,10 +232,11 @@ impl Invariant<Server> for LogMatching {
     }
 }
 
-/// By index, less 1: what a leader committed, in which term and at which step. Nothing where no entry was seen.
+/// The committed entries as (term of commitment, entry, step), with index 1 at position 0. `None`
+/// if the entry was not seen.
 type Committed = Blocks<Option<(u32, Entry, u32)>>;
 
-/// What was committed in a term is in the log of every leader of a later one.
+/// Leader Completeness: an entry committed in a term is in the log of every leader of a later term.
 #[derive(Clone, Debug, Default)]
 pub struct LeaderCompleteness {
     committed: Committed,
@@ -240,7 +244,8 @@ pub struct LeaderCompleteness {
 }
 
 impl LeaderCompleteness {
-    /// The first committed entry from an index on that a leader lacks: index, since when it was committed, in which term.
+    /// Returns the first committed entry at or after `from` that a leader lacks, as (index, step,
+    /// term of commitment).
     fn lacks(&self, from: u32, (term, log): &(u32, Log)) -> Option<(u32, u32, u32)> {
         (from.max(log.start().index + 1)..=self.committed.len() as u32).find_map(|index| {
             let (since, entry, then) = (*self.committed.get(index as usize - 1)?)?;
@@ -252,7 +257,7 @@ impl LeaderCompleteness {
 impl Invariant<Server> for LeaderCompleteness {
     const NAME: &'static str = "leader-completeness";
     const TITLE: Phrase = phrase!("leader completeness", "领导者完整性");
-    /// The step, the leader, its term, and the entry that it lacks: index, since when it was committed, in which term.
+    /// The step, the leader, its term, and the missing entry as (index, step, term of commitment).
     type Breach = (u32, ProcessId, u32, (u32, u32, u32));
 
     fn look(
@@ -272,7 +277,8 @@ impl Invariant<Server> for LeaderCompleteness {
         }
         let before = self.leaders.insert(p, (disk.term, disk.log.clone()));
         let is_new = before.is_none_or(|(term, _)| term != disk.term);
-        // A leader is compared with all when it is elected, and each entry with all leaders when it is committed.
+        // A new leader is checked against all committed entries, and a newly committed entry
+        // against all leaders.
         self.leaders.iter().find_map(|(q, leader)| {
             let from = if *q == p && is_new { 1 } else { known + 1 };
             Some((step, *q, leader.0, self.lacks(from, leader)?))

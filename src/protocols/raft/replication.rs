@@ -1,4 +1,4 @@
-//! Replication: figure 2's rules for AppendEntries, and for what is committed.
+//! Log replication: figure 2's rules for AppendEntries and for advancing the commit index.
 
 use super::messages::{Answer, Content, Entry, Message, Notice, Position, Reason, Timer};
 use super::process::{Bug, Role, Server};
@@ -12,19 +12,19 @@ impl Server {
         fx.set_timer(Timer::Heartbeat, pause, pause);
     }
 
-    /// A command that nobody else is given.
+    /// Returns a generated command that is unique to this server, term and `nth`.
     pub fn command(&self, cx: Context, term: u32, nth: u32) -> Content {
         let before = (term - 1).wrapping_mul(self.rules.commands.max(1)).wrapping_add(nth);
         Content::Command(Value(before.wrapping_mul(cx.processes).wrapping_add(cx.me.0 + 1)))
     }
 
-    /// The leader appends what it is asked to.
+    /// At the leader: appends an entry and replicates it.
     pub fn take(&mut self, cx: Context, content: Content, fx: &mut Effects<Self>) {
         self.disk.log.push(Entry { term: self.disk.term, content });
         self.replicate(cx, fx);
     }
 
-    /// Sends all others what they lack, or a heartbeat.
+    /// Sends AppendEntries to all followers. For one that is up to date, it is a heartbeat.
     pub fn replicate(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let mut last = None;
         self.others(cx).iter().for_each(|p| self.send_behind(p, &mut last, fx));
@@ -37,7 +37,9 @@ impl Server {
         self.send_behind(to, &mut None, fx);
     }
 
-    /// Sends what a follower lacks. Most lack the same: `last` is what was sent to the one before, from which index.
+    /// Sends a follower the entries from its `next_index` on, or the snapshot if those are
+    /// compacted. `last` caches the previous follower's entries and their preceding index, because
+    /// most followers need the same ones.
     fn send_behind(
         &self,
         to: ProcessId,
@@ -58,7 +60,7 @@ impl Server {
         fx.send(to, Message::Append { term, previous, entries, commit });
     }
 
-    /// A heartbeat that carries no entries, whatever the follower lacks.
+    /// Sends an AppendEntries without entries, even if the follower is behind.
     pub fn send_beat(&self, to: ProcessId, fx: &mut Effects<Self>) {
         let Role::Leader { next, .. } = &self.role else { return };
         let log = &self.disk.log;
@@ -70,7 +72,8 @@ impl Server {
         fx.send(to, Message::Append { term, previous, entries: Arc::default(), commit });
     }
 
-    /// Commits what a majority has, if the last of it is of the leader's own term: what is older is committed with it.
+    /// Advances the commit index to the highest entry of the current term that a majority stores.
+    /// Earlier entries are committed with it.
     pub fn advance(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Role::Leader { matched, .. } = &self.role else { return };
         let (log, members) = (&self.disk.log, self.members(cx.processes));
@@ -90,12 +93,13 @@ impl Server {
         }
     }
 
-    /// True if the leader committed an entry of its own term, and so knows all that is committed.
+    /// True if the leader has committed an entry of its own term, and therefore knows all committed
+    /// entries.
     pub fn has_committed_own(&self) -> bool {
         self.disk.log.at(self.commit).term == self.disk.term
     }
 
-    /// Applies the entries up to this index.
+    /// Raises the commit index to `index` and applies the new entries.
     fn apply(&mut self, index: u32, fx: &mut Effects<Self>) {
         if index > self.commit {
             let (log, before) = (self.disk.log.clone(), self.commit);
@@ -128,7 +132,7 @@ impl Server {
         self.hear(from, fx);
         let is_trusted = self.has(Bug::HeartbeatUnchecked) && entries.is_empty();
         let log = &mut self.disk.log;
-        // What a snapshot holds is committed, and so the same everywhere.
+        // Entries in the snapshot are committed, so they match the leader's.
         let start = log.start().index;
         let has_previous = previous.index < start || log.at(previous.index) == previous;
         if !has_previous && !is_trusted {
@@ -187,13 +191,14 @@ impl Server {
                 self.advance(cx, fx);
             }
             Answer::Conflict { term, first } => {
-                // What it has of that term itself may be the same there.
+                // If the leader has entries of the conflicting term, the follower may share them.
                 let own = term.map(|term| log.last_of(term));
                 let has =
                     own.filter(|index| *index > 0 && log.at(*index).term == term.unwrap_or(0));
                 let back = has.map_or(first, |index| index + 1);
-                // Once an entry of this term is acknowledged, a conflict can only be a delayed answer. Before that the
-                // follower may also have lost its disk, and `nextIndex` goes back as in figure 2.
+                // Once an entry of this term is acknowledged, a conflict can only be a delayed
+                // reply. Before that, the follower may also have lost its disk, so `next_index`
+                // backs up as in figure 2.
                 let acknowledged = matched[place];
                 let may_be_lost =
                     acknowledged >= log.start().index && log.at(acknowledged).term < self.disk.term;

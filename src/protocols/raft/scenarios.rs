@@ -1,4 +1,5 @@
-//! Elections, logs that part, and what each rule is for.
+//! Built-in scenarios for Raft: elections, diverging logs, the extensions, course exercises, and
+//! one run per seeded bug.
 
 use super::Raft;
 use bivalent_engine::check::Status::{self, Holds, Impossible, Pending, Violated};
@@ -16,7 +17,8 @@ const LAB: Phrase =
     phrase!("What a course tests: MIT 6.5840, lab 3", "课程的测试：MIT 6.5840 实验 3");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
-/// In the order of the monitors. Those from linearizability on are there with clients.
+/// The property names, in the order of the monitors. Those from linearizability onwards require
+/// clients.
 const LANES: &[&str] = &[
     "election-safety",
     "append-only",
@@ -31,10 +33,11 @@ const LANES: &[&str] = &[
     "integrity",
 ];
 
-/// How many lanes there are without clients.
+/// The number of properties in a run without clients.
 const WITHOUT_CLIENTS: usize = 6;
 
-/// Where nothing happens by itself, and leaders are given nothing but what is asked.
+/// Settings for a manually driven run: nothing happens automatically, and leaders append only
+/// explicit commands.
 pub const BY_HAND: [(&str, &str); 3] = [("schedule", "async"), ("no-op", "off"), ("commands", "0")];
 
 fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
@@ -50,7 +53,7 @@ pub fn all() -> Vec<BuiltIn> {
     without.chain(beyond()).collect()
 }
 
-/// With the options beyond figure 2, and what can be wrong with them.
+/// Returns the scenarios for the extensions beyond figure 2, and for their seeded bugs.
 fn beyond() -> Vec<BuiltIn> {
     let one = |name, title, about, idea, scenario: Scenario, lanes: &[Status]| {
         let expect = LANES.iter().copied().zip(lanes.iter().copied()).collect();
@@ -349,7 +352,8 @@ fn beyond() -> Vec<BuiltIn> {
     ]
 }
 
-/// The tests that students' servers have to pass. There the first command gets index 1, so no empty entry is before it.
+/// Returns scenarios modelled on the tests of MIT 6.5840, lab 3. Those expect the first command at
+/// index 1, so the no-op is disabled.
 fn lab() -> Vec<BuiltIn> {
     let one = |name, title, about, set: &[(&str, &str)], acts: &str, at| {
         let set = [&[("no-op", "off"), ("commands", "0")], set].concat();
@@ -433,7 +437,7 @@ fn lab() -> Vec<BuiltIn> {
     ]
 }
 
-/// Runs that begin with the logs of a question, and answer it.
+/// Returns scenarios that start from the logs of an exam question and show its answer.
 fn exams() -> Vec<BuiltIn> {
     let one = |name, title, about, (n, logs): (&str, &str), acts: &str| {
         let set = [&BY_HAND[..], &[("n", n), ("logs", logs)]].concat();
@@ -621,7 +625,7 @@ const FIGURE_8: &str = "fire.0-1;next.0-1;next.1-1;next.0-2;next.2-1;ask.0.comma
      next.4-27;next.1-9;next.4-30;next.1-10;next.4-28;next.2-12;next.4-31;next.2-13;next.4-29;\
      next.3-5;next.4-32;next.3-6";
 
-/// A run by hand in which one rule is broken: its name, texts, how many servers, what is done, and how the lanes stand.
+/// Returns a manually driven counterexample for each seeded bug in the rules of figure 2.
 fn broken() -> Vec<BuiltIn> {
     let one = |name, title, about, n, acts: &str, lanes: [Status; 6]| {
         let set = [&BY_HAND[..], &[("n", n), ("bug", name)]].concat();

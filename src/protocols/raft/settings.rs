@@ -1,4 +1,4 @@
-//! What can be set, and which rules follow from it.
+//! The parameters of Raft, and the server configuration derived from them.
 
 use super::clients::Reads;
 use super::given;
@@ -311,7 +311,8 @@ pub const MEMBERS: Parameter = Parameter::processes(
     100,
 );
 
-/// How clients read, if there are any: bugs that need clients bring them.
+/// Returns the read mode, or `None` if there are no clients. Seeded bugs that need clients enable
+/// them.
 pub fn reads(settings: &Settings) -> Option<Reads> {
     let reads = settings.choice(&READS, &ALL_READS);
     match settings.choice(&BUG, &BUGS) {
@@ -333,7 +334,7 @@ pub fn rules(settings: &Settings) -> Rules {
         timeout: (timeout, timeout + settings.get(&SPREAD)),
         pre_vote: settings.is_on(&PRE_VOTE) || bug == Bug::PrevoteDeaf,
         check_quorum: settings.is_on(&CHECK_QUORUM),
-        // Without this promise a lease is worth nothing.
+        // A lease is safe only with leader stickiness.
         is_loyal: settings.is_on(&LOYAL) || reads == Some(Reads::Lease),
         reads,
         habit: match reads {

@@ -1,4 +1,5 @@
-//! Snapshots: section 7 of the paper. Each server replaces entries that it has applied by what they came to.
+//! Log compaction, from section 7 of the paper. Each server replaces applied entries with a
+//! snapshot of the resulting state.
 
 use super::log::Log;
 use super::members::Members;
@@ -8,11 +9,11 @@ use crate::service::Store;
 use bivalent_engine::sim::{Context, Effects, ProcessId};
 use std::sync::Arc;
 
-/// What the entries came to that a log has no more. Its last index is where the log starts.
+/// The state that results from the compacted entries. Its last included index is the log's `start`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Snapshot {
     pub store: Store,
-    /// Who the servers are at that place; nothing before the first snapshot.
+    /// The cluster configuration at that index. `None` before the first snapshot.
     pub members: Option<Members>,
 }
 
@@ -27,13 +28,14 @@ impl Server {
         }
     }
 
-    /// Begins where the snapshot on its disk ends.
+    /// Resets the state machine and the commit index from the stored snapshot.
     pub fn load(&mut self) {
         self.store = self.disk.snapshot.store.clone();
         self.commit = self.disk.log.start().index;
     }
 
-    /// The leader has no more the entries that it lacks.
+    /// Handles InstallSnapshot, which the leader sends when it has compacted the entries that this
+    /// server lacks.
     pub fn on_install(
         &mut self,
         from: ProcessId,

@@ -1,4 +1,4 @@
-//! Elections and logs, against the paper.
+//! Tests of Raft's elections and logs against the paper.
 
 use super::Raft;
 use super::fate::{Fate, Outlook, stretches};
@@ -23,13 +23,13 @@ fn servers(machine: &Machine<Raft>) -> Vec<&Server> {
     configuration.ids().map(|p| &configuration.slot(p).process).collect()
 }
 
-/// The terms of each log.
+/// Returns the terms of the entries in each log.
 fn terms(machine: &Machine<Raft>) -> Vec<Vec<u32>> {
     let terms = |server: &Server| server.disk.log.after(0).map(|it| it.term).collect();
     servers(machine).into_iter().map(terms).collect()
 }
 
-/// A built-in scenario, at the step that it is about.
+/// Runs a built-in scenario up to the step that it illustrates.
 fn built_in(name: &str) -> Machine<Raft> {
     let found = Raft.scenarios().into_iter().find(|one| one.name == name);
     let scenario = found.expect("it is there").scenario;
@@ -49,7 +49,7 @@ fn figure_7_says_which_logs_can_win_and_how_often_followers_refuse() {
     let votes: Vec<u32> = all.map(|p| voters(machine.engine(), p).len()).collect();
     assert_eq!(votes, [5, 4, 2, 6, 7, 3, 1]);
 
-    // The first heartbeat to each follower, and then whatever answers what.
+    // Delivers the first heartbeat to each follower, then each reply and retry in turn.
     let refusals = (1..7).map(|follower| {
         let won = "fire.0-1;next.0-1;next.1-1;next.0-2;next.2-1;next.0-5;next.5-1";
         let (mut acts, mut sent, mut step) = (won.to_owned(), 6 + follower, 7);
@@ -105,7 +105,8 @@ fn who_could_win_is_told_at_every_step() {
     machine.seek(53);
     let account = Raft.account(machine.engine(), Language::English).expect("there is one");
     let told = account.parts[0].lines.iter().map(|line| line.text.starts_with("yes"));
-    // Logs 1 2, 1 2, 1 2, 1, and 1 3: the last one wins, though a majority has the entry of term 2.
+    // The logs are 1 2, 1 2, 1 2, 1 and 1 3. The last one can win, although a majority has the
+    // entry of term 2.
     assert_eq!(told.collect::<Vec<_>>(), [true, true, true, false, true]);
     let told: Vec<&str> = account.parts[1].lines.iter().map(|line| &*line.text).collect();
     assert!(told[0].starts_with("entry 1 of term 1: no"), "{told:?}");
@@ -115,10 +116,10 @@ fn who_could_win_is_told_at_every_step() {
     );
 }
 
-/// What elections can do to logs, step by step: the rules without messages that are late.
+/// A reference model of elections and replication, without delayed messages.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct World {
-    /// The terms of each log, the term that each server is in, and whether it leads that.
+    /// Each server's (log terms, current term, is leader).
     servers: Vec<(Vec<u32>, u32, bool)>,
 }
 
@@ -128,14 +129,14 @@ impl World {
         (log.last().copied().unwrap_or_default(), log.len())
     }
 
-    /// All that can happen next, up to a term and a length of logs.
+    /// Returns all successor states, up to term `latest` and log length `longest`.
     fn next(&self, latest: u32, longest: usize) -> Vec<Self> {
         let n = self.servers.len();
         let mut all = Vec::new();
         for p in 0..n {
             let (log, term, leads) = &self.servers[p];
             let next = self.servers.iter().map(|it| it.1).max().unwrap_or_default() + 1;
-            // It stands for election, and just these vote for it.
+            // `p` starts an election and gets exactly these votes.
             for voters in (0..1_u32 << n).filter(|_| next <= latest) {
                 let votes = |q: usize| voters >> q & 1 == 1;
                 let is_majority = voters.count_ones() as usize > n / 2 && votes(p);
@@ -168,7 +169,7 @@ impl World {
         all
     }
 
-    /// True if nobody may have this entry any more.
+    /// True if a state is reachable in which no server has this entry.
     fn can_lose(&self, index: usize, term: u32) -> bool {
         let latest = self.servers.iter().map(|it| it.1).max().unwrap_or_default() + 2;
         let longest = self.servers.iter().map(|it| it.0.len()).max().unwrap_or_default();
@@ -185,7 +186,7 @@ impl World {
     }
 }
 
-/// Logs with up to so many entries, with terms up to 3.
+/// Returns all valid logs with up to `length` entries and terms up to 3.
 fn small_logs(length: usize) -> Vec<String> {
     let mut all = vec![String::new()];
     for _ in 0..length {
@@ -204,7 +205,7 @@ fn an_entry_can_be_lost_just_if_some_course_of_elections_loses_it() {
     let triples = logs.iter().flat_map(|a| logs.iter().map(move |b| (a, b)));
     for (a, b, c) in triples.flat_map(|(a, b)| logs.iter().map(move |c| (a, b, c))) {
         let given = format!("{a}/{b}/{c}");
-        // The servers are alike.
+        // The servers are symmetric, so sorted triples suffice.
         if !(a <= b && b <= c && (given::FORM.parse)(&given).is_ok()) {
             continue;
         }

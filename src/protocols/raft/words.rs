@@ -1,4 +1,4 @@
-//! What Raft says of itself.
+//! The display texts and views of Raft.
 
 use super::Raft;
 use super::fate::{Fate, Stretch, stretches};
@@ -21,7 +21,7 @@ use bivalent_wire::words::{Language, Phrase, list, or_dash, row, spaced};
 use bivalent_wire::{AccountView, LedgerView, LineView};
 use bivalent_wire::{phrase, say};
 
-/// The terms of a log's last entries: `1 1 2`.
+/// Formats the terms of a log's last entries, such as `1 1 2`.
 fn terms(log: &log::Log) -> String {
     logs::numbers(log.start().index, log.length(), |index| Some(log.get(index)?.term))
 }
@@ -141,7 +141,8 @@ impl Words for Raft {
         let part = part(server, language);
         let now = say!(language, "{part}, term {term}", "{part}，任期 {term}");
         let now = Field::new(phrase!("role", "角色"), now);
-        // The stage tells who leads, and most are followers.
+        // Only candidates are labelled: the diagram already marks the leader, and the rest are
+        // followers.
         let standing = match server.role {
             Role::Candidate { .. } => say!(language, "{term}, candidate", "{term}，候选人"),
             _ => term.to_string(),

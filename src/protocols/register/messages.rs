@@ -1,22 +1,22 @@
-//! What the processes send, are asked and tell.
+//! The messages, timers and persistent state of the ABD register.
 
 use crate::access::{KEYS, Of};
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::ProcessId;
 
-/// What a process keeps of each register. If there is only one it is the first.
+/// The persistent state of a replica: one version per key. A single register uses the first.
 pub type Copies = [Version; KEYS];
 
-/// The value of a register, as of some write.
+/// A register's value, with the tag of the write that produced it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// The number of the write, and who wrote it: of two versions the greater is newer.
+    /// The write's (sequence number, writer). A greater tag is newer.
     pub number: (u32, ProcessId),
     pub value: u32,
 }
 
 impl Default for Version {
-    /// What there is before any write.
+    /// Returns the initial version, before any write.
     fn default() -> Self {
         Self { number: (0, ProcessId(0)), value: 0 }
     }
@@ -31,13 +31,13 @@ impl Version {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
     pub of: Of,
-    /// Which of the sender's or the receiver's operations it belongs to.
+    /// The serial number of the client operation that this message belongs to.
     pub operation: u32,
     pub body: Body,
 }
 
 impl Message {
-    /// The version that it carries.
+    /// Returns the version in the message, if any.
     pub fn version(&self) -> Option<Version> {
         match self.body {
             Body::Answer(version) | Body::Store(version) => Some(version),
@@ -48,29 +48,29 @@ impl Message {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Body {
-    /// What is your copy?
+    /// Phase 1: asks for the replica's version.
     Ask,
-    /// My copy is this.
+    /// Reply to `Query`: the replica's version.
     Answer(Version),
-    /// Keep this, unless yours is newer.
+    /// Phase 2: asks the replica to store this version, unless its own is newer.
     Store(Version),
-    /// My copy is at least as new.
+    /// Reply to `Update`: the replica's version is now at least as new.
     Stored,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// It begins its next operation.
+    /// The process invokes its next operation.
     Next,
-    /// It asks those again who have not answered.
+    /// The process resends its request to the replicas that have not replied.
     Again,
 }
 
-/// Why something was ignored.
+/// The reason why a message, timer or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// It is at another operation.
+    /// Another operation is pending.
     Busy,
-    /// It has enough answers, or has heard this one.
+    /// The reply is a duplicate, or belongs to a completed phase.
     NotNeeded,
 }

@@ -1,29 +1,33 @@
-//! A register that many processes read and write, as in H. Attiya, A. Bar-Noy, D. Dolev, *Sharing Memory Robustly in
-//! Message-Passing Systems*, JACM 42(1), 1995, in the form for several writers.
+//! The ABD register, in its multi-writer form: H. Attiya, A. Bar-Noy, D. Dolev, *Sharing Memory
+//! Robustly in Message-Passing Systems*, JACM 42(1), 1995.
 //!
-//! Each of some processes keeps a copy of one value. Still every answer is to look as if there were a single copy. An
-//! operation has two phases, and in each it waits for a majority of the copies:
+//! Several processes replicate one value, and all reads and writes are linearizable. An operation
+//! has two phases, each of which waits for a majority of the replicas:
 //!
-//! 1. It asks for the newest version. A write takes the next number, and puts its own name to it.
-//! 2. It has the version kept: its own if it writes, or else the one that it found.
+//! 1. The query phase finds the newest version. A write then picks the next number and tags it with
+//!    the writer's ID.
+//! 2. The update phase stores a version: the new one for a write, or the one found for a read (the
+//!    write-back).
 //!
-//! Two majorities have a process in common, so whoever asks later hears of it. A crash of fewer than half the copies
-//! stops nobody. Reads have the second phase too: otherwise one may find a version that few have, and the next read
-//! miss it.
+//! Majorities intersect, so every later query finds that version or a newer one. Crashes of fewer
+//! than half the replicas block no operation. Reads need the write-back, because otherwise one read
+//! could return a version that few replicas have, and the next read miss it.
 //!
-//! A store with several keys is a register for each: what is linearizable for each of them is so for all together
-//! (M. Herlihy, J. Wing, *Linearizability*, TOPLAS 12(3), 1990). That does not hold for sequential consistency.
+//! A key-value store is one register per key. Linearizability composes: if each key is
+//! linearizable, so is the store (M. Herlihy, J. Wing, *Linearizability*, TOPLAS 12(3), 1990).
+//! Sequential consistency does not compose.
 //!
-//! The variants leave out what seems dispensable, and are what many systems do for speed:
+//! The seeded bugs are shortcuts that many systems take for speed:
 //!
-//! * `no-write-back`: reads have one phase. The register is *regular*: during a write the new value may be read, and
-//!   then the old one.
-//! * `own-copy`: a read returns the copy at hand, as a cache does. Each process still sees all writes in one order, so
-//!   one register is sequentially consistent (H. Attiya, J. Welch, *Sequential Consistency versus Linearizability*, TOCS
-//!   12(2), 1994), and not linearizable. Two of them are neither: each of two processes writes one key, and then misses
-//!   what the other wrote to the other.
-//! * `no-wait`: a write returns before others have it, as with asynchronous replication.
-//! * `shared-number`: two writes can have the same number, and copies keep different ones for good.
+//! * `no-write-back`: reads have only one phase. The register is then *regular*: during a write,
+//!   one read may return the new value and a later read the old one.
+//! * `own-copy`: a read returns the local replica, like a cache. All processes still see the writes
+//!   in one order, so a single register is sequentially consistent but not linearizable (H. Attiya,
+//!   J. Welch, *Sequential Consistency versus Linearizability*, TOCS 12(2), 1994). Two registers
+//!   are neither: two processes can each write one key and then miss the other's write.
+//! * `no-wait`: a write returns before other replicas have it, as with asynchronous replication.
+//! * `shared-number`: two writes can have the same version number, so replicas can diverge
+//!   permanently.
 
 pub mod messages;
 pub mod process;
@@ -176,7 +180,7 @@ fn number(Version { number: (number, writer), .. }: Version) -> String {
     if number == 0 { "0".to_owned() } else { format!("{number}.{}", writer.0) }
 }
 
-/// What is said of a version, and about which key.
+/// Formats the key and the version that a message carries.
 fn told(of: Of, version: Option<Version>) -> String {
     match (of.0, version) {
         (None, None) => String::new(),

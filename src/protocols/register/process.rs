@@ -1,4 +1,4 @@
-//! A process that reads and writes the register, and may keep a copy of it.
+//! A process of the ABD register: a client that may also hold a replica.
 
 use super::messages::{Body, Copies, Message, Reason, Timer, Version};
 use crate::access::{Habit, Input, Of, Output, would_write, written};
@@ -11,52 +11,52 @@ use bivalent_engine::sim::{
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 
-/// How long it waits for answers before it asks again, in milliseconds.
+/// The time that a process waits for replies before it retransmits.
 const PATIENCE: Time = Time::millis(400);
 
-/// What can be wrong with the algorithm.
+/// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
-    /// A read returns what it found without making sure that a majority has it.
+    /// A read returns the value found, without ensuring that a majority has it.
     NoWriteBack,
-    /// A read returns the process's own copy and asks nobody.
+    /// A read returns the local replica without asking the others.
     OwnCopy,
-    /// A write returns before others have it.
+    /// A write returns before other replicas have it.
     NoWait,
-    /// The number of a write does not say whose it is.
+    /// Tags omit the writer's ID, so two writes can have the same tag.
     SharedNumber,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
     pub bug: Bug,
-    /// The first so many processes keep copies.
+    /// The number of replicas. They are the processes with the lowest IDs.
     pub copies: u32,
-    /// Whether there is a register for each key, or only one.
+    /// True for one register per key, false for a single register.
     pub has_keys: bool,
-    /// What each does by itself.
+    /// The operations that each process issues automatically.
     pub habit: Habit,
 }
 
-/// What a process is at.
+/// A pending read or write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Operation {
     pub of: Of,
-    /// What it writes; nothing if it reads.
+    /// The value to write, or `None` for a read.
     pub writes: Option<Value>,
     pub phase: Phase,
-    /// Who has answered in this phase.
+    /// The replicas that have replied in this phase.
     pub heard: ProcessSet,
-    /// The newest version that it heard of; in the second phase what it has others keep.
+    /// In the query phase, the newest version seen. In the update phase, the version being stored.
     pub version: Version,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It asks for the newest version.
+    /// Asking a majority for the newest version.
     Asks,
-    /// It waits for a majority to have the version.
+    /// Waiting for a majority to store the version.
     Spreads,
 }
 
@@ -65,7 +65,8 @@ pub struct Member {
     pub rules: Rules,
     pub copies: Copies,
     pub operation: Option<Operation>,
-    /// How many operations it has begun. Answers name theirs, so this is known after a crash too.
+    /// The number of operations invoked. It survives crashes, because replies refer to these
+    /// numbers.
     pub begun: u32,
 }
 
@@ -82,7 +83,7 @@ impl Member {
         p.0 < self.rules.copies
     }
 
-    /// Its own copy.
+    /// Returns the local replica's version of a key.
     pub fn copy(&self, of: Of) -> Version {
         self.copies[usize::from(of.key().0)]
     }
@@ -102,7 +103,7 @@ impl Member {
         }
     }
 
-    /// Sends what its phase is about to all who have a copy and have not answered.
+    /// Sends the current phase's request to the replicas that have not replied.
     fn send(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Some(Operation { of, phase, heard, version, .. }) = self.operation else { return };
         let body = match phase {
@@ -114,7 +115,7 @@ impl Member {
         fx.set_timer(Timer::Again, PATIENCE, PATIENCE);
     }
 
-    /// In the first phase somebody has this version; in the second somebody keeps what was sent.
+    /// Counts a reply to the current phase, and advances the operation on a majority.
     fn hear(&mut self, cx: Context, from: ProcessId, version: Version, fx: &mut Effects<Self>) {
         let majority = self.majority();
         let Some(operation) = &mut self.operation else { return };
@@ -148,7 +149,7 @@ impl Member {
         }
     }
 
-    /// The second phase: a majority is to have the version before the operation ends.
+    /// Starts the update phase, which stores the version at a majority.
     fn spread(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Some(operation) = &mut self.operation else { return };
         (operation.phase, operation.heard) = (Phase::Spreads, ProcessSet::default());
@@ -173,18 +174,18 @@ impl Member {
         self.rest(fx);
     }
 
-    /// Whether it will begin another operation by itself.
+    /// True if the workload has more operations.
     fn has_more(&self) -> bool {
         !self.rules.habit.left(self.begun).is_empty()
     }
 
-    /// Whether an operation ends with the phase that it is in.
+    /// True if an operation completes with its current phase.
     fn is_last(&self, one: &Operation) -> bool {
         let skips = if one.writes.is_some() { Bug::NoWait } else { Bug::NoWriteBack };
         one.phase == Phase::Spreads || self.rules.bug == skips
     }
 
-    /// From whom an answer to the present phase is under way.
+    /// Returns the senders of the in-flight replies to the current phase.
     fn coming(&self, configuration: &dyn GlobalState<Self>, me: ProcessId) -> ProcessSet {
         let phase = self.operation.map(|one| one.phase);
         under_way(configuration, me, |it| {
@@ -258,7 +259,7 @@ impl Process for Member {
 
     fn input(&mut self, cx: Context, input: &Input, fx: &mut Effects<Self>) {
         let (Input::Read(of) | Input::Write(of)) = *input;
-        // A link may ask for a key of the only register.
+        // A link may name a key although there is only one register.
         let of = Of(self.rules.has_keys.then_some(of.key()));
         match self.operation {
             Some(_) => fx.ignored(Reason::Busy),
@@ -288,7 +289,7 @@ impl Registers for Member {
 
 impl SharedRegister for Member {
     fn is_busy(LocalState { process, status, .. }: LocalState<'_, Self>) -> bool {
-        // What a crash cut short is not taken up again.
+        // An operation interrupted by a crash is not resumed.
         let is_at_one = process.operation.is_some() && !status.is_down();
         status != Status::Stopped && (is_at_one || process.has_more())
     }
@@ -304,12 +305,12 @@ impl SharedRegister for Member {
         if left.len() >= process.majority() {
             return false;
         }
-        // The last phase may still end, by answers that are under way.
+        // In-flight replies may still complete the last phase.
         let is_stuck = process.operation.filter(|_| !status.is_down()).is_some_and(|one| {
             let all = one.heard.or(left).or(process.coming(configuration, p));
             !process.is_last(&one) || all.len() < process.majority()
         });
-        // It can still be asked to read instead of what it would do next.
+        // The user can still ask it to read instead of its next operation.
         let can_read = process.rules.bug == Bug::OwnCopy && process.has_copy(p);
         is_stuck || process.has_more() && !can_read
     }

@@ -1,4 +1,5 @@
-//! What a majority is good for, and what readers see where a rule is left out for speed.
+//! Built-in scenarios for the ABD register: correct runs, and the anomalies that each shortcut
+//! causes.
 
 use super::Register;
 use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};

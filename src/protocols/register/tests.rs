@@ -1,4 +1,4 @@
-//! What the algorithm promises, under many seeds, crashes and lost messages.
+//! Consistency tests of the ABD register under random delays, message loss and duplication.
 
 use super::Register;
 use bivalent_engine::check::Status;

@@ -1,8 +1,8 @@
-//! What the processes send, are asked and tell.
+//! The messages, input and outputs of the ring election.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A candidate's number, on its way round the ring.
+    /// A candidate's number, travelling round the ring.
     Number(u32),
     /// The process with this number is elected.
     Elected(u32),
@@ -15,7 +15,7 @@ impl Message {
     }
 }
 
-/// Somebody is to begin an election.
+/// The input that makes a process start an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Begin;
 
@@ -23,14 +23,14 @@ pub struct Begin;
 pub enum Notice {
     /// The process is elected, with this number.
     Elected(u32),
-    /// It has learned who is.
+    /// The process has learned the leader's number.
     Follows(u32),
 }
 
-/// Why a message goes no further.
+/// The reason why a message is not forwarded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// The process has sent this number, which is higher.
+    /// The process has already sent its own number, which is higher.
     Lower(u32),
     RoundTrip,
 }

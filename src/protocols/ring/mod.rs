@@ -1,20 +1,21 @@
-//! Election in a ring: E. Chang and R. Roberts, *An Improved Algorithm for Decentralized Extrema-Finding in Circular
-//! Configurations of Processes*, CACM 22(5), 1979.
+//! Chang-Roberts leader election in a ring: E. Chang and R. Roberts, *An Improved Algorithm for
+//! Decentralized Extrema-Finding in Circular Configurations of Processes*, CACM 22(5), 1979.
 //!
-//! Processes stand in a ring, and each can send only to the next. Every one has a number of its own. They are to find
-//! the highest, without anybody who sees them all.
+//! The processes form a unidirectional ring, and each has a unique number. They elect the one with
+//! the highest number.
 //!
-//! 1. Who begins sends its number to the next.
-//! 2. Who gets a higher number than its own passes it on. A lower one goes no further; who has not sent its own yet
-//!    sends that instead.
-//! 3. A number that comes back to its owner has gone past everybody, and so is the highest: its owner is elected, and
-//!    tells all by a second message round the ring.
+//! 1. An initiator sends its number to the next process.
+//! 2. A process forwards a number that is higher than its own. It discards a lower one, and sends
+//!    its own instead if it has not done so yet.
+//! 3. A number that returns to its owner has passed all processes and is therefore the highest. Its
+//!    owner is elected, and announces that with a second message round the ring.
 //!
-//! How many messages that takes depends on how the numbers stand. If each meets a higher one at once, there are 2n-1; if
-//! each has to go as far as it can, n(n+1)/2; on average about n ln n. The announcement adds n.
+//! The message count depends on the order of the numbers: 2n-1 if each meets a higher one at once,
+//! n(n+1)/2 if each travels as far as possible, and about n ln n on average. The announcement adds
+//! n.
 //!
-//! The paper takes it for granted that no process fails and no message is lost. Here both can happen: then the ring is
-//! broken, and somebody has to begin anew.
+//! The paper assumes that no process fails and no message is lost. Here both can happen. The
+//! election then stalls until a process starts a new one.
 
 pub mod messages;
 pub mod process;
@@ -50,7 +51,7 @@ const BUGS: [Choice<Bug>; 3] = [
 
 const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
 
-/// The number of process `p` of `n`, from 1 to `n`.
+/// Maps process `p` of `n` to its number, from 1 to `n`.
 type Numbering = fn(u32, u32) -> u32;
 
 const NUMBERINGS: [Choice<Numbering>; 3] = [

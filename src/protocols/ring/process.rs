@@ -1,15 +1,15 @@
-//! A process of the ring.
+//! A process of the Chang-Roberts ring election.
 
 use super::messages::{Begin, Message, Notice, Reason};
 use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, Status};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-/// A rule that is broken.
+/// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
-    /// Every number gets back to its owner.
+    /// Lower numbers are forwarded too, so every number returns to its owner.
     PassesAll,
     /// Numbers are not unique.
     Twins,
@@ -19,12 +19,12 @@ pub enum Bug {
 pub struct Rules {
     pub bug: Bug,
     pub number: u32,
-    /// Whether it begins an election when it starts.
+    /// True if the process starts an election at startup.
     pub begins: bool,
 }
 
 impl Rules {
-    /// Whether the number of a candidate gets past this process.
+    /// True if this process forwards a candidate's number.
     fn passes(self, number: u32) -> bool {
         number > self.number || self.bug == Bug::PassesAll
     }
@@ -33,13 +33,13 @@ impl Rules {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Member {
     pub rules: Rules,
-    /// Whether it has sent its number.
+    /// True if the process has sent its own number.
     is_candidate: bool,
-    /// The number of the leader that it knows.
+    /// The leader's number, if known.
     pub leader: Option<u32>,
 }
 
-/// The process to which `p` of `n` sends.
+/// Returns the successor of `p` in a ring of `n`.
 pub(super) fn next(p: ProcessId, n: u32) -> ProcessId {
     ProcessId((p.0 + 1) % n)
 }
@@ -49,7 +49,7 @@ impl Member {
         Self { rules, is_candidate: false, leader: None }
     }
 
-    /// Whether it takes itself for the leader.
+    /// True if the process considers itself the leader.
     pub fn is_elected(&self) -> bool {
         self.leader == Some(self.rules.number)
     }
@@ -120,18 +120,18 @@ impl Process for Member {
         Self::new(self.rules)
     }
 
-    /// It knows its number, and nothing else: so it asks who is the highest.
+    /// A restarted process knows only its own number, so it starts an election.
     fn recover(&mut self, cx: Context, (): &(), fx: &mut Effects<Self>) {
         self.begin(cx, fx);
     }
 }
 
-/// Why a process can no longer learn who is elected, if that is so: a new election needs the whole ring, and nothing that
-/// is under way gets to it.
+/// Returns the reason why `p` can never learn the leader, or `None` if it still can. A new election
+/// needs the whole ring, so after a permanent crash only in-flight messages can help.
 pub fn obstacle(all: &dyn GlobalState<Member>, p: ProcessId) -> Option<Phrase> {
     let n = all.processes();
     let is_whole = all.left().len() == n;
-    // Whoever begins anew may be taken for another with the same number.
+    // With duplicate numbers, a new initiator may be mistaken for another process.
     let may_begin =
         |q| gets_to(all, next(q, n), Message::Number(all.slot(q).process.rules.number), p);
     let may_hear = || {
@@ -145,7 +145,7 @@ pub fn obstacle(all: &dyn GlobalState<Member>, p: ProcessId) -> Option<Phrase> {
     (!is_whole && !may_hear()).then_some(broken)
 }
 
-/// Whether a message to `first`, or the election that it leads to, tells `p` who is elected.
+/// True if a message to `first`, or the announcement that it leads to, informs `p` of the leader.
 fn gets_to(
     all: &dyn GlobalState<Member>,
     first: ProcessId,

@@ -1,4 +1,4 @@
-//! How numbers go round, and what happens if they do not.
+//! Built-in scenarios for the ring election: normal runs, a crash, and the seeded bugs.
 
 use super::Ring;
 use bivalent_engine::check::Status::{Holds, Impossible, Violated};

@@ -1,11 +1,11 @@
-//! Elections in a ring, against the numbers of the paper.
+//! Tests of the ring election against the paper's message counts.
 
 use super::Ring;
 use bivalent_engine::check::Status;
 use bivalent_engine::run::{Happening, Machine, Protocol};
 use bivalent_engine::sim::ProcessId;
 
-/// A run to its end.
+/// Runs a scenario to its end.
 fn ended(set: &[(&str, &str)], acts: &str) -> Machine<Ring> {
     let mut machine = Machine::new(Ring, &Ring.arranged(set, acts, 0)).expect("it is a run");
     while machine.advance() {}

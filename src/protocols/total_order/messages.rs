@@ -1,4 +1,4 @@
-//! Messages, timers, requests and outputs.
+//! The messages, timer, inputs and outputs of totally ordered multicast.
 
 use crate::access::{Input, Output};
 use crate::ordering::{self, Stamp};
@@ -9,7 +9,7 @@ pub type Message = ordering::Message<Body>;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Body {
     Command(Command),
-    /// A later time than that of a command.
+    /// Acknowledges a command with a later timestamp.
     Ack,
 }
 
@@ -19,7 +19,7 @@ pub enum Command {
     Write(Value),
 }
 
-/// The next operation of a process's own.
+/// The timer on which a process invokes its next operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Next;
 
@@ -29,32 +29,32 @@ pub struct Ask {
     pub call: Option<Call>,
 }
 
-/// A telephone call from whoever gave the last command. The system knows nothing of it.
+/// A telephone call from the user who issued the last command. It happens outside the system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Call {
-    /// The timestamp that the caller names.
+    /// The timestamp that the caller passes on, if any.
     pub names: Option<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Notice {
     Client(Output),
-    /// A command got its place in the order.
+    /// A command was issued with this timestamp.
     Issues {
         stamp: Stamp,
-        /// True if it was given because of a telephone call.
+        /// True if the command was prompted by a telephone call.
         is_called: bool,
     },
-    /// A message came too early, and waits for an earlier one.
+    /// A message arrived out of order and was buffered.
     KeepsBack,
 }
 
-/// Why something is ignored.
+/// The reason why a message, timer or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// Its last command has not been executed.
+    /// The process's previous command has not been executed yet.
     Busy,
-    /// It has the message already.
+    /// The message was already received.
     Again,
     Forgotten,
 }

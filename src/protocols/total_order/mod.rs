@@ -1,20 +1,22 @@
-//! Commands in one order for everybody, by logical clocks: L. Lamport, *Time, Clocks, and the Ordering of Events in a
-//! Distributed System*, CACM 21(7), 1978.
+//! Totally ordered multicast with Lamport clocks: L. Lamport, *Time, Clocks, and the Ordering of
+//! Events in a Distributed System*, CACM 21(7), 1978.
 //!
-//! Each process has a copy of a register, and reads and writes it by commands that all execute. If they do so in the same
-//! order, all copies go through the same states: the paper's state machine, from which replicated logs come.
+//! Each process holds a replica of a register, and reads and writes it through commands that all
+//! processes execute. If they use the same order, all replicas go through the same states. This is
+//! the paper's state machine approach, the origin of replicated logs.
 //!
-//! 1. A command goes to everybody, with its timestamp.
-//! 2. Who gets it puts it into its queue, and tells everybody a later time.
-//! 3. A process executes the first command of its queue once it has heard from everybody else with a later timestamp: then
-//!    it knows all commands that come before.
+//! 1. A command is sent to all processes with its timestamp.
+//! 2. A receiver queues it and sends all others an ACK with a later timestamp.
+//! 3. A process executes the first command in its queue once it has received a later timestamp from
+//!    every other process. It then knows all earlier commands.
 //!
-//! That takes n(n-1) messages for each command, and everybody: who is gone stops all others. Raft and Paxos need a
-//! majority only.
+//! Each command costs n(n-1) messages and needs every process, so one crash blocks all. Raft and
+//! Paxos need only a majority.
 //!
-//! The order extends happened-before, and knows nothing else. If somebody gives a command, telephones a friend, and the
-//! friend gives another, that one may come first. The paper has two cures: the caller names the timestamp, or timestamps
-//! follow physical clocks that differ by less than a call takes.
+//! The order extends happened-before, but knows nothing of causality outside the system. If one
+//! user issues a command and telephones another, who then issues a second command, the second may
+//! be ordered first. The paper gives two remedies: the caller passes on the timestamp, or
+//! timestamps follow physical clocks that differ by less than the duration of a call.
 
 pub mod messages;
 pub mod process;
@@ -171,7 +173,7 @@ impl Protocol for TotalOrder {
     }
 }
 
-/// The value that a command writes, in its colour.
+/// Returns the colour mark of the value that a command writes, if any.
 fn written(command: Command) -> Option<Value> {
     if let Command::Write(value) = command { mark(value) } else { None }
 }

@@ -1,4 +1,4 @@
-//! A replica that executes the commands of all.
+//! A replica that executes the commands of all processes in timestamp order.
 
 use super::messages::{Ask, Body, Call, Command, Message, Next, Notice, Reason};
 use crate::access::{Habit, Input, Of, Output, would_write, written};
@@ -9,15 +9,15 @@ use bivalent_engine::sim::{
 };
 use bivalent_wire::words::Phrase;
 
-/// A rule that is broken.
+/// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
     /// Channels are not FIFO.
     Overtaking,
-    /// Equal timestamps have no order that is the same for all.
+    /// Each process breaks timestamp ties in its own favour.
     OwnFirst,
-    /// A command is executed although an earlier one may come.
+    /// A command is executed although an earlier one may still arrive.
     Hasty,
 }
 
@@ -33,12 +33,12 @@ pub struct Rules {
 pub struct Replica {
     pub rules: Rules,
     pub peer: Peer<Body>,
-    /// The commands that are not executed yet, in order.
+    /// The queued commands, in timestamp order.
     pub waiting: Vec<(Stamp, Command)>,
-    /// The commands that are.
+    /// The executed commands.
     pub log: Vec<(Stamp, Command)>,
     pub value: Value,
-    /// Its own command that is not executed yet.
+    /// The timestamp of the replica's own pending command, if any.
     pub own: Option<Stamp>,
     begun: u32,
 }
@@ -55,7 +55,8 @@ impl Replica {
         self.rules.habit.rest(self.begun, Next, fx);
     }
 
-    /// IR1, and the paper's second cure: a clock that shows physical time is also later than what it was not told of.
+    /// Advances the clock (rule IR1). With physical timestamps, it also catches up with physical
+    /// time, which orders it after events outside the system.
     fn tick(&mut self, cx: Context) {
         self.peer.clock += 1;
         if self.rules.is_physical {
@@ -87,7 +88,7 @@ impl Replica {
         if let Body::Command(command) = message.body {
             self.enqueue(cx, Stamp { clock: message.timestamp, process: from }, command);
             self.tick(cx);
-            // All are to know that nothing earlier comes from here.
+            // The ACK tells all that this process will send no earlier command.
             cx.others().for_each(|p| self.peer.send(p, Body::Ack, fx));
         }
         self.execute(cx, fx);
@@ -100,7 +101,7 @@ impl Replica {
         self.waiting.insert(place, (stamp, command));
     }
 
-    /// Executes what nothing earlier can come before.
+    /// Executes the queued commands that no earlier command can still precede.
     fn execute(&mut self, cx: Context, fx: &mut Effects<Self>) {
         while let Some(&(stamp, command)) = self.waiting.first() {
             let is_settled = cx.others().all(|q| self.peer.is_past(q, stamp));
@@ -189,12 +190,12 @@ impl Registers for Replica {
     }
 }
 
-/// True if a process takes part and its own commands are executed.
+/// True if a process is running, has not lost its state, and has no pending command.
 pub fn is_content(it: LocalState<'_, Replica>) -> bool {
     !it.status.is_down() && !it.process.peer.is_out && it.process.own.is_none()
 }
 
-/// Why processes can never have their commands executed, where that is so.
+/// Returns the waiting processes whose commands can never be executed, each with the reason.
 pub fn obstacles(all: &dyn GlobalState<Replica>, waiting: ProcessSet) -> Vec<(ProcessId, Phrase)> {
     let suspects = suspects(all);
     if suspects.is_empty() {

@@ -1,4 +1,5 @@
-//! The order of commands: the same for all, and as people know it.
+//! Monitors for totally ordered multicast: a common order, and consistency with causality outside
+//! the system.
 
 use super::messages::Notice;
 use super::process::Replica;
@@ -12,13 +13,13 @@ use std::collections::BTreeMap;
 /// All replicas execute the same commands in the same order.
 #[derive(Clone, Debug, Default)]
 pub struct SameOrder {
-    /// The longest log so far, and who executed each command first, at which step.
+    /// The longest log so far, with the process and step that first executed each command.
     longest: Vec<(Stamp, ProcessId, u32)>,
-    /// How many commands of each process are compared.
+    /// The number of commands already checked for each process.
     compared: BTreeMap<ProcessId, usize>,
 }
 
-/// Two replicas executed different commands at the same place.
+/// Two replicas executed different commands at the same log position.
 #[derive(Clone, Copy, Debug)]
 pub struct Parted {
     place: usize,
@@ -67,16 +68,16 @@ impl Invariant<Replica> for SameOrder {
     }
 }
 
-/// A command with its timestamp, and the step in which it was given.
+/// A command's timestamp, and the step at which it was issued.
 type Issued = (Stamp, u32);
 
-/// What people agree on by telephone, outside the system, is no part of happened-before: a command given after a call can
-/// come before that of the caller. The paper calls this anomalous behaviour.
+/// Detects the paper's anomalous behaviour. A telephone call is not part of happened-before, so a
+/// command issued after a call can be ordered before the caller's.
 #[derive(Clone, Debug, Default)]
 pub struct Telephone {
     last: Option<Issued>,
     calls: u32,
-    /// The caller's command, and the later one that comes before it.
+    /// The caller's command, and the later command that was ordered before it.
     anomaly: Option<(Issued, Issued)>,
 }
 

@@ -1,4 +1,5 @@
-//! One order for everybody, what it cannot know, and what each rule is for.
+//! Built-in scenarios for totally ordered multicast: normal runs, the telephone anomaly, and the
+//! seeded bugs.
 
 use super::TotalOrder;
 use bivalent_engine::check::Status::{Holds, Impossible, Violated};
@@ -14,7 +15,7 @@ fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
     TotalOrder.arranged(set, acts, at)
 }
 
-/// Nobody does anything by itself.
+/// Disables the automatic workload.
 const QUIET: (&str, &str) = ("operations", "0");
 
 pub fn all() -> Vec<BuiltIn> {

@@ -1,4 +1,4 @@
-//! The same order everywhere, and the numbers of messages.
+//! Tests of the common order and the message count.
 
 use super::TotalOrder;
 use super::messages::Notice;
@@ -7,7 +7,7 @@ use bivalent_engine::check::Status;
 use bivalent_engine::run::{Happening, Machine, Protocol};
 use bivalent_engine::sim::ProcessId;
 
-/// A run to its end.
+/// Runs a scenario to its end.
 fn ended(set: &[(&str, &str)], acts: &str) -> Machine<TotalOrder> {
     let scenario = TotalOrder.arranged(set, acts, 0);
     let mut machine = Machine::new(TotalOrder, &scenario).expect("it is a run");

@@ -1,4 +1,4 @@
-//! One story under two protocols.
+//! Shows the same scenario under two protocols, side by side.
 
 use crate::Session;
 use crate::{built_in_link, built_in_link_at};
@@ -9,7 +9,8 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Beside, SceneView, Telling};
 
 impl Session {
-    /// The built-in run that this began as, and the one that tells the same story, if there is one.
+    /// Returns the built-in scenario that this run started from and its counterpart under another
+    /// protocol, if it has one.
     fn twins(&self) -> Option<[(AnyProtocol, BuiltIn); 2]> {
         let find = |protocol: AnyProtocol, name: &str| {
             Some((protocol, protocol.scenarios().into_iter().find(|one| one.name == name)?))
@@ -19,7 +20,7 @@ impl Session {
         Some([own, find(AnyProtocol::named(protocol)?, name)?])
     }
 
-    /// What leads to the same story under another protocol.
+    /// Returns the link to the same scenario under another protocol.
     pub(super) fn beside(&self, language: Language) -> Option<Beside> {
         let [_, (protocol, other)] = self.twins()?;
         let (of, title) = (protocol.about().title.say(language), other.title.say(language));
@@ -30,7 +31,7 @@ impl Session {
         })
     }
 
-    /// Plays the story under both protocols, this one first. Empty if there is no other.
+    /// Runs the scenario under both protocols, this one first. Empty if it has no counterpart.
     pub fn side_by_side(&self, language: Language) -> Vec<Telling> {
         let both = self.twins().into_iter().flatten();
         both.filter_map(|(protocol, run)| telling(protocol, &run, language)).collect()
@@ -60,7 +61,7 @@ mod tests {
     #[test]
     fn in_figure_8_paxos_commits_what_raft_may_not() {
         let run = crate::open("#v1/raft?name=figure-8").expect("it opens");
-        // The second command of each server, and whether anybody takes it for committed.
+        // The second log entry of each server, and whether any server considers it committed.
         let second = |SceneView { ledger, .. }: &SceneView| {
             let cells = &ledger.rows[1].cells;
             let commands = cells.iter().map(|it| it.mark.unwrap_or_default().to_string());

@@ -1,4 +1,4 @@
-//! The branches of an open run, and what two of them have in common.
+//! Lists and compares the branches of an open run.
 
 use super::parameters::parameters;
 use super::tell;
@@ -12,14 +12,14 @@ use bivalent_wire::{BranchView, Comparison, Side};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 
-/// How many of the gestures that made a branch are told.
+/// The maximum number of undo groups described in a branch's title.
 const TOLD_GESTURES: usize = 3;
 
 impl Session {
-    /// How two branches differ.
+    /// Compares two branches.
     ///
     /// # Errors
-    /// If there is none of one of these numbers.
+    /// Returns an error if one of the ids is unknown.
     pub fn compare(
         &self,
         left: u32,
@@ -45,7 +45,7 @@ impl Session {
         self.tree.futures().map(|branch| self.branch_view(branch, &listed, language)).collect()
     }
 
-    /// The branches that a person is shown.
+    /// Returns the ids of the branches that are shown to the user.
     fn listed(&self) -> BTreeSet<u32> {
         self.tree.futures().map(|branch| branch.id).collect()
     }
@@ -68,8 +68,8 @@ impl Session {
         }
     }
 
-    /// A branch and those between it and the one that it grew from, which were only where the next
-    /// gesture was made.
+    /// Returns a branch and its unlisted ancestors, which were only intermediate undo groups,
+    /// newest first.
     fn gestures<'a>(&'a self, branch: &'a Branch, listed: &BTreeSet<u32>) -> Vec<&'a Branch> {
         let parent = |branch: &Branch| {
             let id = branch.parent.filter(|id| !listed.contains(id))?;
@@ -79,7 +79,7 @@ impl Session {
         std::iter::successors(Some(branch), |branch| parent(branch)).collect()
     }
 
-    /// What the gestures were, in words: the first ones of them if they are many.
+    /// Describes the undo groups that led to a branch, or the first few if there are many.
     fn done_since(&self, gestures: &[&Branch], language: Language) -> String {
         let told = gestures.iter().rev().take(TOLD_GESTURES);
         let told: Vec<String> =
@@ -91,7 +91,7 @@ impl Session {
         }
     }
 
-    /// How a branch left its parent, in words.
+    /// Describes how a branch diverged from its parent.
     fn departure(&self, departure: &Departure, language: Language) -> String {
         match departure {
             Departure::None => phrase!("from the start", "从头开始").say(language).to_owned(),
@@ -114,7 +114,7 @@ impl Session {
         }
     }
 
-    /// One of two branches that are compared, which are the same up to step `same`.
+    /// Summarizes one side of a comparison of two branches that agree up to step `same`.
     fn side(
         &self,
         branch: &Branch,
@@ -139,7 +139,8 @@ impl Session {
     }
 }
 
-/// How many messages processes sent, lost or not; copies that the network made are not counted.
+/// Counts the messages that processes sent, lost or not. Duplicates made by the network are
+/// excluded.
 fn messages_sent<P: Process>(done: &[Happening<P>]) -> u64 {
     let is_send = |done: &&Happening<P>| match done {
         Happening::Sent { id, .. } => id.copy == 0,
@@ -149,7 +150,8 @@ fn messages_sent<P: Process>(done: &[Happening<P>]) -> u64 {
     done.iter().filter(is_send).count() as u64
 }
 
-/// The last step up to which two runs are the same; nothing if they begin differently.
+/// Returns the last step up to which two runs are identical, or `None` if they differ from the
+/// start.
 fn same_until(left: &Machine<AnyProtocol>, right: &Machine<AnyProtocol>) -> Option<u32> {
     let (left, right) = (left.log(), right.log());
     let is_same = |step: &u32| {

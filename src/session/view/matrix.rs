@@ -1,4 +1,4 @@
-//! Who sent what to whom, and what it cost.
+//! The message matrix: the number and size of the messages between each pair of processes.
 
 use super::kinds;
 use bivalent_engine::run::{Happening, Machine, Tariff, Words};
@@ -9,7 +9,7 @@ use bivalent_wire::{Cell, Matrix, TariffView};
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
-/// What was sent, arrived and was lost up to the present step of a run.
+/// Counts the messages sent, delivered and lost up to the current step of a run.
 pub fn matrix(machine: &Machine<AnyProtocol>, language: Language) -> Matrix {
     let (log, step) = (machine.log(), machine.step());
     let mut cells = Cells::default();
@@ -33,7 +33,7 @@ pub fn matrix(machine: &Machine<AnyProtocol>, language: Language) -> Matrix {
                     if matches!(log.record(at).map(|r| &r.event),
                         Some(Event::Deliver { id: arrived, .. }) if arrived == id)
                     {
-                        // It was lost on arrival, so that it did not arrive after all.
+                        // The message was lost on arrival, so undo its count as delivered.
                         cell.delivered -= 1;
                     }
                 }
@@ -45,7 +45,8 @@ pub fn matrix(machine: &Machine<AnyProtocol>, language: Language) -> Matrix {
     Matrix { step, kinds, cells, tariff: tariff(machine) }
 }
 
-/// What a request takes without faults, and how many there were.
+/// Returns the protocol's message complexity per request without faults, and the number of requests
+/// so far.
 fn tariff(machine: &Machine<AnyProtocol>) -> Option<TariffView> {
     let Tariff { prices, formula } = machine.protocol().tariff(machine.engine())?;
     let done = (0..=machine.step()).flat_map(|step| machine.log().done(step));
@@ -85,8 +86,8 @@ fn count(cell: &mut Cell, message: &impl Hash) {
     cell.bytes += size.0;
 }
 
-/// Counts the bytes of a message's content, every number as wide as it is declared and a byte for
-/// each choice between variants, alike on every machine.
+/// A hasher that measures a message's size in bytes: each number at its declared width and one byte
+/// per enum discriminant, identically on every platform.
 struct Size(u64);
 
 impl Hasher for Size {

@@ -1,4 +1,4 @@
-//! What a person sees of an open run at the step where it is.
+//! Builds the view of an open run at its current step.
 
 mod beside;
 mod branches;
@@ -28,13 +28,14 @@ use bivalent_wire::{
 use parameters::parameters;
 use std::collections::BTreeSet;
 
-/// The most warnings shown.
+/// The maximum number of warnings in a view.
 const MAX_WARNINGS: usize = 5;
-/// The most messages under way that a view lists: a hundred processes can have fifty thousand.
+/// The maximum number of messages in transit that a view lists. A hundred processes can have fifty
+/// thousand.
 const MAX_MESSAGES: usize = 500;
 
 impl Session {
-    /// The run as it is now.
+    /// Returns the view of the run at its current step.
     pub fn view(&mut self, language: Language) -> View {
         let stage = self.stage_view(language);
         let (title, about) = self.title(language);
@@ -118,7 +119,7 @@ impl Session {
         }
     }
 
-    /// The portraits of the step before this one, to tell what changed.
+    /// Returns the process summaries of the previous step, to show what changed.
     fn portraits_before(&mut self, language: Language) -> Option<Vec<Portrait>> {
         let step = self.tree.machine().step();
         let (before, branch) = (step.checked_sub(1)?, self.tree.current().id);
@@ -176,7 +177,7 @@ impl Session {
             choices: (0..options)
                 .map(|option| self.protocol().choice(p, option, language))
                 .collect(),
-            // What a process was gathering is in its volatile memory, and gone when it is down.
+            // A quorum being collected is volatile state, so it is lost in a crash.
             gathering: portrait.gathering.filter(|_| !slot.status.is_down()),
             decided: portrait.decided.map(|v| v.0),
             doomed: engine.doom(p),
@@ -259,7 +260,7 @@ impl Session {
             .collect()
     }
 
-    /// How many interventions another value of a parameter has made impossible, if it has.
+    /// Returns a warning if changing a parameter made interventions impossible.
     fn left_out(&self, language: Language) -> Option<String> {
         let now = self.tree.current();
         let before = self.tree.branches().iter().find(|branch| Some(branch.id) == now.parent)?;
@@ -280,7 +281,7 @@ impl Session {
         }
     }
 
-    /// What the run is called, and what there is to see in it.
+    /// Returns the run's title and description.
     fn title(&self, language: Language) -> (String, String) {
         let now = self.scenario();
         let About { title, summary, .. } = *self.protocol().about();
@@ -289,7 +290,7 @@ impl Session {
         let Some(original) = now.name.as_deref().and_then(built_in) else {
             return (title.say(language).to_owned(), summary.say(language).to_owned());
         };
-        // A title that is a sentence invites people to interfere, and still does after they have.
+        // A title that is a full sentence invites interventions, so it still applies after them.
         let invites = original.title.en.ends_with('.');
         let parts_from = original.scenario.parts_from(now);
         if parts_from.is_none_or(|step| invites && step > 0) {
@@ -300,7 +301,7 @@ impl Session {
         run::retitled(title, &self.changes(&original.scenario, language), language)
     }
 
-    /// How the scenario differs from what it began as.
+    /// Describes how the scenario differs from the built-in one that it started from.
     fn changes(&self, original: &Scenario, language: Language) -> Vec<String> {
         let now = self.scenario();
         let before = parameters(original, language);
@@ -354,7 +355,7 @@ fn difference(machine: &Machine<AnyProtocol>, mismatch: Mismatch, language: Lang
     }
 }
 
-/// What is said of a link that could be read only in part, and is shown at step `at`.
+/// Returns the warning for a link that could be read only in part and is shown at step `at`.
 fn unread(damage: &LoadError, at: u32, language: Language) -> String {
     match damage {
         LoadError::Link(LinkError::Fragment(BadFragment::Version(_))) => {
@@ -399,7 +400,7 @@ fn fields(now: Vec<Entry>, before: Option<&Vec<Entry>>, language: Language) -> V
     now.into_iter().map(show).collect()
 }
 
-/// How each lane stands at the present step of a run.
+/// Returns the status of each property at the current step of a run.
 pub(super) fn lanes(machine: &Machine<AnyProtocol>, language: Language) -> Vec<Lane> {
     let show = |lane: bivalent_engine::run::Lane<'_>| Lane {
         name: lane.name.to_owned(),
@@ -431,7 +432,7 @@ fn quality(quality: LinkQuality, slow: Time) -> QualityView {
     QualityView { loss, duplicate, reorder, slow }
 }
 
-/// The links that the protocol uses, if those are not all.
+/// Returns the links that the protocol uses, or an empty list if it uses all.
 fn topology(protocol: &AnyProtocol, configuration: &Configuration<AnyProcess>) -> Vec<(u32, u32)> {
     let n = configuration.processes();
     let pairs = configuration.ids().flat_map(|from| configuration.ids().map(move |to| (from, to)));
@@ -440,7 +441,7 @@ fn topology(protocol: &AnyProtocol, configuration: &Configuration<AnyProcess>) -
     if unused.is_empty() { Vec::new() } else { used.into_iter().map(|(a, b)| (a.0, b.0)).collect() }
 }
 
-/// The links that are not as all others are.
+/// Returns the links whose quality or delay is set individually.
 fn links(network: &Network) -> Vec<LinkView> {
     let own: BTreeSet<_> = network.links.keys().chain(network.slow_links.keys()).collect();
     let show = |&(from, to): &(ProcessId, ProcessId)| LinkView {
@@ -461,7 +462,7 @@ fn input(form: &bivalent_engine::run::InputForm, language: Language) -> InputVie
     }
 }
 
-/// The kinds of messages that a protocol has, as in code and in words.
+/// Returns (identifier, display name) for each message kind of the protocol.
 pub fn kinds(machine: &Machine<AnyProtocol>, language: Language) -> Vec<(String, String)> {
     let words =
         |(name, title): &(&str, Phrase)| ((*name).to_owned(), title.say(language).to_owned());

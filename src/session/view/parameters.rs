@@ -1,11 +1,11 @@
-//! What a scenario may set, in words.
+//! The parameters of a scenario, with their display texts.
 
 use bivalent_engine::run::{FLAG, MAX_PROCESSES, Scenario, options, seed};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Group, ParameterView};
 
-/// What stands in a link for [`FLAG`] where it says whether links keep the order.
+/// The values of the `fifo` parameter in a link, for the options of [`FLAG`].
 const IN_ORDER: [&str; 2] = ["0", "1"];
 
 const SCHEDULES: [(&str, Phrase); 2] =
@@ -17,8 +17,8 @@ const CRASHES: [(&str, Phrase); 3] = [
     ("amnesia", phrase!("crash-recovery, disk lost", "崩溃可恢复，数据全丢")),
 ];
 
-/// The parameters of a scenario, each with its words, its value and what it allows. Those of the
-/// protocol stand after the number of processes.
+/// Returns the parameters of a scenario, each with its texts, value and allowed range. The
+/// protocol's own parameters follow the number of processes.
 pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView> {
     let plain = Scenario::new(scenario.protocol, &[]);
     let said = |name: &str, title: Phrase, help: Phrase, group: Group| ParameterView {
@@ -41,7 +41,7 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
     };
     let choice = |name, title, help, group, all: &[(&str, Phrase)]| {
         let view = said(name, title, help, group);
-        // What stands after the first word has no place in a form.
+        // The settings form offers only the part of the value before the first dot.
         let first = |value: &str| {
             let word = value.split('.').next().unwrap_or_default();
             let is_known = all.iter().any(|(option, _)| *option == word);

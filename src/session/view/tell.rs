@@ -1,4 +1,4 @@
-//! Events in words.
+//! Describes the events of a run in text, for the event log.
 
 use bivalent_engine::run::{Happening, Log, Words, describe};
 use bivalent_engine::sim::{Action, Event, HONEST, Loss, MessageId, ProcessId};
@@ -8,7 +8,7 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Explain, Language, Phrase, list};
 use bivalent_wire::{EventKind, EventView, Passage, Turn};
 
-/// Why a message never arrived.
+/// Describes why a message was lost.
 pub fn loss(why: Loss, language: Language) -> String {
     let words = match why {
         Loss::Link => phrase!("the link lost it", "被链路丢失"),
@@ -21,7 +21,7 @@ pub fn loss(why: Loss, language: Language) -> String {
     words.say(language).to_owned()
 }
 
-/// A message as a person calls it: its kind, and what it says. Some say all by their kind.
+/// Describes a message by its kind and, if it has any, its content.
 fn named(
     protocol: &AnyProtocol,
     message: &AnyMessage,
@@ -45,20 +45,21 @@ fn named(
     }
 }
 
-/// The message of this name that was sent before step `end`: `p0's prepare 1.0 to p2`.
+/// Describes the message with this id that was sent before step `end`, such as
+/// `p0's prepare 1.0 to p2`.
 pub fn message(log: Log<'_, AnyProtocol>, id: MessageId, end: u32, language: Language) -> String {
     let Some((to, sent)) = log.sending(id, end) else { return some_message(id, language) };
     let (from, named) = (id.from, named(log.protocol(), sent.message, sent.forged, language));
     say!(language, "{from}'s {named} to {to}", "{from} 发给 {to} 的“{named}”")
 }
 
-/// A message of which nothing but the name is at hand.
+/// Describes a message of which only the id is known.
 pub fn some_message(id: MessageId, language: Language) -> String {
     let from = id.from;
     say!(language, "a message from {from}", "{from} 的一条消息")
 }
 
-/// One step of the log, told.
+/// Returns the view of one step of the event log, or `None` if the step is not in the log.
 pub fn event(log: Log<'_, AnyProtocol>, step: u32, language: Language) -> Option<EventView> {
     let record = log.record(step)?;
     let done = log.done(step);
@@ -91,8 +92,8 @@ pub fn event(log: Log<'_, AnyProtocol>, step: u32, language: Language) -> Option
     Some(view)
 }
 
-/// The steps that led to one directly: what its process did before, and what sent what arrives or
-/// is acted upon.
+/// Returns the direct causal predecessors of a step: the previous step of its process, and the step
+/// that sent the message that it delivers or affects.
 fn causes(log: Log<'_, AnyProtocol>, step: u32, event: &Event<AnyProcess>) -> Vec<u32> {
     let sent = match event {
         Event::Deliver { origin, .. } => Some(log.step_of(*origin)),
@@ -106,7 +107,7 @@ fn causes(log: Log<'_, AnyProtocol>, step: u32, event: &Event<AnyProcess>) -> Ve
     causes
 }
 
-/// What happened, before what was done about it.
+/// Describes the event of a step, without its effects.
 fn what(
     log: Log<'_, AnyProtocol>,
     event: &Event<AnyProcess>,
@@ -191,7 +192,7 @@ fn what(
     }
 }
 
-/// What somebody did, or tried to do, in a step.
+/// Describes the intervention that was applied or attempted in a step.
 pub fn act_in_words(
     log: Log<'_, AnyProtocol>,
     act: &Action<AnyInput>,
@@ -201,7 +202,7 @@ pub fn act_in_words(
     describe(log.protocol(), act, &|id| message(log, id, step, language), language)
 }
 
-/// What an intervention makes of a process that lasts.
+/// Returns the change of a process's status that an intervention causes, if any.
 fn turn<I>(action: &Action<I>) -> Option<Turn> {
     match action {
         Action::Crash(_) => Some(Turn::Crash),
@@ -212,8 +213,8 @@ fn turn<I>(action: &Action<I>) -> Option<Turn> {
     }
 }
 
-/// What was sent in a step, lost or not, and what an intervention took off its way. A message that
-/// fails on arrival is told as the event itself.
+/// Returns the messages sent in a step, lost or not, and those that an intervention removed from
+/// the network. A message lost on arrival is reported as the event itself.
 fn sends(log: Log<'_, AnyProtocol>, step: u32, language: Language) -> Vec<Passage> {
     let on_arrival = |why: &Loss| *why == Loss::ReceiverDown;
     let is_arrival = log.record(step).is_some_and(|r| matches!(r.event, Event::Deliver { .. }));
@@ -247,7 +248,7 @@ fn sends(log: Log<'_, AnyProtocol>, step: u32, language: Language) -> Vec<Passag
     log.done(step).iter().filter_map(passage).collect()
 }
 
-/// What was done about it, in words.
+/// Describes the effects of a step, and records them in `view`.
 fn consequences(
     protocol: &AnyProtocol,
     done: &[Happening<AnyProcess>],
@@ -288,7 +289,8 @@ fn consequences(
     told.join(&say!(language, "; ", "；"))
 }
 
-/// What was sent, by kind; and by whom, where that is not the process that the step is about.
+/// Describes the sent messages by kind. Names their senders if the step belongs to no single
+/// process.
 fn sent(
     protocol: &AnyProtocol,
     done: &[Happening<AnyProcess>],

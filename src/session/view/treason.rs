@@ -1,4 +1,5 @@
-//! Traitors as they are shown: how they misbehave, what they can send again and what they can forge.
+//! Views of Byzantine processes: their behaviours, the messages they can replay and the fields they
+//! can forge.
 
 use bivalent_engine::run::Words;
 use bivalent_engine::sim::{Configuration, Editable, Envelope, HONEST, Process, Slot};
@@ -7,10 +8,11 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Memento, Part};
 
-/// The most messages shown that a traitor can send again.
+/// The maximum number of replayable messages shown for a Byzantine process.
 const MAX_MEMENTOS: usize = 40;
 
-/// The ways in which processes can be made to misbehave, and out of it.
+/// Returns (name, title) for each Byzantine behaviour of the protocol, followed by the honest
+/// behaviour.
 pub fn conducts(
     protocol: &AnyProtocol,
     known: &'static [&'static str],
@@ -22,12 +24,12 @@ pub fn conducts(
     known.iter().map(title).chain(honest).collect()
 }
 
-/// A way to misbehave, in words.
+/// Returns the display name of a Byzantine behaviour.
 pub fn conduct_title(protocol: &AnyProtocol, name: &str, language: Language) -> String {
     protocol.conduct(name).map_or(name, |conduct| conduct.say(language)).to_owned()
 }
 
-/// The last messages that a traitor can send again.
+/// Returns the latest messages that a Byzantine process can replay.
 pub fn mementos(
     protocol: &AnyProtocol,
     slot: &Slot<AnyProcess>,
@@ -45,7 +47,7 @@ pub fn mementos(
     seen.map(show).collect()
 }
 
-/// What a hand may make a traitor's message say.
+/// Returns the fields of a message that the user can forge. Empty unless its sender is Byzantine.
 pub fn parts(
     protocol: &AnyProtocol,
     configuration: &Configuration<AnyProcess>,

@@ -12,7 +12,6 @@ use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Stoica et al., Chord, SIGCOMM 2001";
 
-/// The figures of this paper.
 pub(super) const FIGURES: &[Figure] = &[
     Figure {
         name: "chord-figure-8a",
@@ -122,7 +121,7 @@ fn dice(seed: u64, figure: u32, nth: u64) -> Dice {
     Dice::keyed(seed, Part::Workload, figure, nth)
 }
 
-/// Keys on nodes, again and again.
+/// Measures the number of keys per node over repeated random assignments.
 struct Keys {
     at: u64,
     places: u32,
@@ -134,7 +133,7 @@ struct Keys {
     cells: fn(u64, &Balance, u32) -> Vec<Cell>,
 }
 
-/// On so many nodes.
+/// The number of physical nodes in the load balance experiments.
 const KEEPERS: u32 = 10_000;
 
 impl Keys {
@@ -163,7 +162,7 @@ impl Run for Keys {
     }
 }
 
-/// What figure 8(a) prints: keys in 100,000s, and the 99th percentile.
+/// Figure 8(a): the 99th percentile of keys per node, for 100,000 to 1,000,000 keys.
 const FIGURE_8A: [i64; 10] = [48, 91, 138, 181, 228, 273, 320, 364, 411, 463];
 
 fn figure_8a(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
@@ -190,14 +189,14 @@ fn figure_8b(seed: u64) -> Vec<Box<dyn Run>> {
     vec![Keys::run(500_000, (1, 500_000), 1, seed, |_, balance, nodes| {
         vec![
             beside(whole(balance.p99.into()), whole(230), whole(20)),
-            // One draw's maximum is no test of another's.
+            // The maximum of one random sample is not comparable with that of another.
             Cell { paper: Some(whole(457)), ..measured(whole(balance.max.into())) },
             measured(ratio(balance.empty.into(), nodes.into(), 10_000) as i64),
         ]
     })]
 }
 
-/// What figure 9 prints: virtual nodes, 1st and 99th percentile.
+/// Figure 9: the number of virtual nodes, and the 1st and 99th percentiles.
 const FIGURE_9: [(u64, u64, u64); 5] =
     [(1, 0, 477), (2, 7, 347), (5, 24, 220), (10, 38, 186), (20, 50, 161)];
 
@@ -220,7 +219,7 @@ fn figure_9(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
     FIGURE_9[..some].iter().map(run).collect()
 }
 
-/// Lookups on a ring at rest.
+/// Measures lookup path lengths on a static ring.
 struct Paths {
     bits: u32,
     lookups: u64,
@@ -244,7 +243,8 @@ impl Paths {
 impl Run for Paths {
     fn advance(&mut self, budget: u64) -> Progress {
         let nodes = 1 << self.bits;
-        // A few small rings rather than one: where 64 nodes lie moves the mean by a tenth.
+        // Average over several small rings, because the placement of 64 nodes shifts the mean by
+        // 0.1.
         let each = self.lookups.div_ceil((1 << 12 >> self.bits).max(1));
         let nth = self.lengths.total() / each;
         if self.lengths.total().is_multiple_of(each) {
@@ -268,7 +268,7 @@ impl Run for Paths {
     }
 }
 
-/// What figure 10(a) prints for 8, 16, 32, ... nodes, in hundredths: the mean; and the 99th
+/// Figure 10(a), for 8, 16, 32, ... nodes: the mean path length in hundredths, and the 99th
 /// percentile.
 const FIGURE_10A: [(i64, u64); 12] = [
     (172, 3),
@@ -293,10 +293,12 @@ fn figure_10a(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
     let run = |&bits: &u32| {
         Paths::run(bits, each.min(100 << bits), seed, |bits, lengths| {
             let (mean, p99) = FIGURE_10A[bits as usize - 3];
-            // Where so few nodes lie moves the mean by a tenth, and the paper had one draw.
+            // With so few nodes their placement shifts the mean by 0.1, and the paper used one
+            // sample.
             let within = if bits < 8 { 1500 } else { 1000 };
             let mean = beside(from_thousandths(lengths.mean()), mean * 100, within);
-            // Below 64 nodes the convention decides, and the paper's is not known.
+            // Below 64 nodes the result depends on how hops are counted, which the paper does not
+            // state.
             let mean = if bits < 6 { Cell { within: None, ..mean } } else { mean };
             let p99 = beside(whole(lengths.percentile(99)), whole(p99), Cell::ONE);
             let cells = vec![mean, measured(whole(lengths.percentile(1))), p99];
@@ -306,7 +308,7 @@ fn figure_10a(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
     bits.iter().map(run).collect()
 }
 
-/// What figure 10(b) prints for path lengths of 1 to 12, in ten-thousandths.
+/// Figure 10(b): the share of lookups with path lengths 1 to 12, in ten-thousandths.
 const FIGURE_10B: [i64; 12] = [33, 180, 571, 1288, 2124, 2254, 1938, 1094, 412, 92, 12, 2];
 
 fn figure_10b(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
@@ -321,7 +323,7 @@ fn figure_10b(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
     })]
 }
 
-/// A ring of which a part dies at once.
+/// Measures failed lookups after a fraction of the nodes fail simultaneously.
 struct MassFailure {
     percent: u64,
     paper: i64,
@@ -334,7 +336,7 @@ struct MassFailure {
     asked: u64,
 }
 
-/// So long the survivors have to find each other: many rounds.
+/// The time that the survivors get to stabilize, which covers many rounds.
 const MEND: Time = Time::millis(200_000);
 
 impl MassFailure {
@@ -356,7 +358,7 @@ impl MassFailure {
         (ring, dead)
     }
 
-    /// Looks up keys that were stored before: lost is one whose node died.
+    /// Looks up keys stored before the failure. A key is lost if its node failed.
     fn ask(&mut self, budget: u64) {
         let Some(ring) = &mut self.ring else { return };
         for _ in 0..budget.min(self.keys - self.asked) {
@@ -399,7 +401,7 @@ impl Run for MassFailure {
             self.ask(budget.min(1000));
             return Progress { done: self.keys + self.asked - 1, total };
         }
-        // The last answers are on their way.
+        // Wait for the last replies.
         let until = MEND + Time::millis(600_000);
         let answered = ring.run_until(until, budget).is_done();
         Progress { done: if answered { total } else { total - 1 }, total }
@@ -414,7 +416,7 @@ impl Run for MassFailure {
     }
 }
 
-/// What figure 11 prints: thousandths failed, and ten-thousandths of lookups.
+/// Figure 11: failed nodes per thousand, and failed lookups per ten thousand.
 const FIGURE_11: [(u64, i64); 6] =
     [(10, 93), (25, 211), (50, 467), (100, 944), (150, 1466), (200, 2006)];
 
@@ -431,7 +433,7 @@ fn figure_11(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
     points.iter().map(run).collect()
 }
 
-/// Rings in which nodes join and fail all the time, one after the other.
+/// Measures failed lookups under continuous churn, over several consecutive runs.
 struct ComingAndGoing {
     rate: u32,
     paper: i64,
@@ -463,13 +465,13 @@ impl Run for ComingAndGoing {
     fn rows(&self) -> Vec<Row> {
         let share = ratio(self.failed.into(), self.lookups.into(), 10_000) as i64;
         let at = u64::from(self.rate) / 10;
-        // A factor of one and a half, or what the paper's own intervals leave open.
+        // Allow a factor of 1.5, or the width of the paper's own confidence intervals.
         let within = if self.runs < 3 { self.paper / 2 } else { self.paper / 3 }.max(26);
         vec![Row { at, cells: vec![beside(share, self.paper, within)] }]
     }
 }
 
-/// What figure 12 prints: joins, and failures, in 1000 seconds, and ten-thousandths of lookups.
+/// Figure 12: joins (and as many failures) per 1,000 s, and failed lookups per ten thousand.
 const FIGURE_12: [(u32, i64); 4] = [(10, 30), (20, 95), (50, 245), (100, 645)];
 
 fn figure_12(size: Size, seed: u64) -> Vec<Box<dyn Run>> {

@@ -1,4 +1,5 @@
-//! The four overlays on the same nodes, keys, comings, goings and failures: no paper's figure.
+//! Compares the four overlays on the same nodes, keys, churn and failures. These figures are not
+//! from a paper.
 
 use super::series::{Run, Series, from_thousandths, measured};
 use super::{Cell, Figure, Over, Row, Size};
@@ -11,7 +12,6 @@ use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Bivalent: no paper has this figure";
 
-/// The figures of the comparison.
 pub(super) const FIGURES: &[Figure] = &[
     Figure {
         name: "compare-rest",
@@ -78,7 +78,7 @@ const CHURN: &[Phrase] = &[
     phrase!("Kademlia, upkeep", "Kademlia，维护"),
 ];
 
-/// One comparison, and how it is put into rows.
+/// One comparison, and the function that turns its results into rows.
 struct Compared {
     at: u64,
     plan: Plan,
@@ -107,7 +107,7 @@ fn share(part: u64, one: &Summary) -> Cell {
     measured(ratio(part.into(), one.found.total().into(), 10_000) as i64)
 }
 
-/// A row for each overlay.
+/// Returns one row per overlay.
 fn by_overlay(all: &[Summary], measures: usize) -> Vec<Row> {
     let row = |(at, one): (u64, &Summary)| {
         let found = &one.found;
@@ -134,7 +134,7 @@ fn rest(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
     vec![Compared::run(0, plan, |_, all| by_overlay(all, 6))]
 }
 
-/// So many minutes in which nodes stay for so many on average.
+/// Returns a plan with churn and a mean session length of `minutes`.
 fn alive(size: Size, minutes: u64, seed: u64) -> Plan {
     let (nodes, time, lookups) =
         if size == Size::Small { (120, 300, 200) } else { (1_000, 3_600, 5_000) };

@@ -1,26 +1,26 @@
-//! Five shapes of routing on the same 2^16 nodes with 16 neighbours each, before any repair: the
-//! comparison of Gummadi and others (SIGCOMM 2003), as far as notes on it report.
+//! Static resilience of five routing geometries on the same 2^16 nodes, with 16 neighbours each and
+//! no repair. It follows Gummadi et al. (SIGCOMM 2003), as reported in secondary notes on the
+//! paper.
 
 use bivalent_engine::sim::{Dice, Part};
 
-/// Bits of an identifier; every identifier is a node.
+/// The number of bits in an identifier. Every identifier is a node.
 pub(super) const BITS: u32 = 16;
 
-/// How many nodes there are.
 const NODES: u32 = 1 << BITS;
 
-/// A way to choose neighbours, and among them the next hop.
+/// A routing geometry: the rules for choosing neighbours and the next hop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Shape {
-    /// Kademlia's: the neighbour closest by exclusive or.
+    /// Kademlia: the neighbour closest by XOR distance.
     Xor,
-    /// Chord's: the farthest neighbour not beyond the goal.
+    /// Chord: the farthest neighbour that does not overshoot the destination.
     Ring,
-    /// Plaxton's: the one neighbour that mends the first wrong bit.
+    /// Plaxton: the one neighbour that corrects the first differing bit.
     Tree,
-    /// CAN's at many dimensions: a neighbour that mends any wrong bit.
+    /// CAN with many dimensions: any neighbour that corrects a differing bit.
     Hypercube,
-    /// Pastry's at one bit a digit: the tree's, or else one that is numerically closer.
+    /// Pastry with one-bit digits: the tree's neighbour, or else a numerically closer one.
     Hybrid,
 }
 
@@ -28,7 +28,7 @@ impl Shape {
     pub(super) const ALL: [Shape; 5] =
         [Shape::Xor, Shape::Ring, Shape::Tree, Shape::Hypercube, Shape::Hybrid];
 
-    /// Neighbour `nth` of a node, drawn where the shape leaves a choice.
+    /// Returns a node's `nth` neighbour, chosen at random where the geometry allows a choice.
     fn neighbour(self, node: u32, nth: u32, dice: &mut Dice) -> u32 {
         let lower = dice.below(1 << nth);
         match self {
@@ -40,8 +40,7 @@ impl Shape {
         }
     }
 
-    /// How good a neighbour is as the next hop, the smaller the better; nothing if it does not bring
-    /// the message closer.
+    /// Ranks `next` as the next hop; lower is better. Returns `None` if it makes no progress.
     fn merit(self, at: u32, next: u32, goal: u32) -> Option<u32> {
         let ahead = |node: u32| goal.wrapping_sub(node) % NODES;
         let apart = |node: u32| ahead(node).min(NODES - ahead(node));
@@ -51,7 +50,7 @@ impl Shape {
             Shape::Xor => Some(after).filter(|_| after < before),
             Shape::Ring => Some(ahead(next)).filter(|&left| left < ahead(at)),
             Shape::Tree => Some(after).filter(|_| shares(after) > shares(before)),
-            // Only bits that are wrong are mended; which of them first is left open.
+            // Only differing bits are corrected, in any order.
             Shape::Hypercube => Some(after).filter(|_| after.count_ones() < before.count_ones()),
             Shape::Hybrid if shares(after) > shares(before) => Some(0),
             Shape::Hybrid => {
@@ -62,7 +61,7 @@ impl Shape {
     }
 }
 
-/// The nodes of one shape, some of them dead.
+/// A network with one geometry, in which some nodes have failed.
 pub(super) struct Nodes {
     shape: Shape,
     neighbours: Vec<u16>,
@@ -70,7 +69,7 @@ pub(super) struct Nodes {
 }
 
 impl Nodes {
-    /// All nodes with their neighbours, of which `per_mille` die.
+    /// Builds the network, and fails each node with a probability of `per_mille` in 1,000.
     pub(super) fn new(shape: Shape, per_mille: u16, seed: u64) -> Self {
         let mut dice = Dice::keyed(seed, Part::Workload, shape as u32, 20);
         let mut neighbours = Vec::with_capacity((NODES * BITS) as usize);
@@ -82,7 +81,7 @@ impl Nodes {
         Self { shape, neighbours, dead }
     }
 
-    /// Two nodes that are up.
+    /// Picks two live nodes at random.
     pub(super) fn pair(&self, dice: &mut Dice) -> (u32, u32) {
         let mut draw = || loop {
             let node = dice.below(NODES);
@@ -93,7 +92,7 @@ impl Nodes {
         (draw(), draw())
     }
 
-    /// The hops from one node to another; nothing if the message gets stuck.
+    /// Returns the hop count from `from` to `goal`, or `None` if routing gets stuck.
     pub(super) fn hops(&self, from: u32, goal: u32) -> Option<u32> {
         let (mut at, mut hops) = (from, 0);
         while at != goal {

@@ -1,5 +1,5 @@
-//! Kademlia against the bound that its paper states (it prints no figure of hops), and five
-//! geometries side by side.
+//! Measures Kademlia against the bound in its paper, which has no figure of hop counts, and
+//! compares five routing geometries.
 
 use super::geometries::{Nodes, Shape};
 use super::series::{Run, Series, beside, from_thousandths, measured, whole};
@@ -16,7 +16,6 @@ const SOURCE: &str = "Maymounkov, Mazières, Kademlia, IPTPS 2002";
 const GEOMETRIES: &str =
     "Gummadi et al., The Impact of DHT Routing Geometry, SIGCOMM 2003, by notes on it";
 
-/// The figures of this paper, and the comparison.
 pub(super) const FIGURES: &[Figure] = &[
     Figure {
         name: "kademlia-hops",
@@ -112,7 +111,7 @@ const STUCK: &[Phrase] = &[
     phrase!("hybrid", "混合"),
 ];
 
-/// Lookups among nodes at rest.
+/// Measures lookup depth in a static network.
 struct Depth {
     bits: u32,
     lookups: u64,
@@ -161,7 +160,7 @@ fn depth(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
     bits.iter().map(run).collect()
 }
 
-/// Nodes that come and go.
+/// Measures lookups under churn.
 struct Churning {
     minutes: u64,
     nodes: u32,
@@ -202,19 +201,19 @@ fn churn(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
     minutes.iter().map(run).collect()
 }
 
-/// Values that were published once, and are looked for so many hours later.
+/// Measures how many values, published once, can be found `hours` later.
 struct Kept {
     hours: u64,
     nodes: u32,
     seed: u64,
-    /// The one that publishes again, and the one that does not.
+    /// One network with republishing, and one without.
     systems: Vec<Live>,
     asked: bool,
 }
 
-/// So many values are published.
+/// The number of values published.
 const VALUES_PUBLISHED: u64 = 200;
-/// And so long their finding, or their publishing, takes at most.
+/// The time allowed for publishing or finding the values.
 const SHORTLY: Time = Time::millis(30_000);
 
 impl Kept {
@@ -243,7 +242,7 @@ impl Kept {
     }
 }
 
-/// The first node that is up.
+/// Returns the first live node.
 fn somebody(live: &Live) -> u32 {
     (0..live.pool()).find(|&node| live.is_live(node)).unwrap_or(0)
 }
@@ -289,7 +288,7 @@ fn values(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
     hours.iter().map(run).collect()
 }
 
-/// Paths among nodes of one shape.
+/// Measures path lengths in one geometry.
 struct Paths {
     shape: Shape,
     pairs: u64,
@@ -312,7 +311,8 @@ impl Run for Paths {
 
     fn rows(&self) -> Vec<Row> {
         let (mean, median) = if self.shape == Shape::Ring { (74_000, 7) } else { (77_000, 8) };
-        // Half of sixteen bits are wrong: 8 hops where every identifier is a node, as here.
+        // On average half of the 16 bits differ, which gives 8 hops when every identifier is a
+        // node.
         let within = 4_000;
         let cells = vec![
             beside(from_thousandths(self.hops.mean()), mean, within),
@@ -331,7 +331,7 @@ fn shapes(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
     Shape::ALL.into_iter().map(run).collect()
 }
 
-/// Paths of every shape among nodes of which some are dead.
+/// Measures failed paths in each geometry when some nodes have failed.
 struct Stuck {
     percent: u16,
     pairs: u64,

@@ -1,7 +1,8 @@
-//! The papers' figures: the values they print, how each is run, and how far off is too far.
+//! Reproduces figures from the papers: their published values, the experiments and the tolerances.
 //!
-//! A [`Figure`] is data and a way to start it. The integration tests run them small, the command
-//! `bivalent figures` runs them whole, and both judge by the tolerances that stand here.
+//! A [`Figure`] is a description plus a function that starts its experiment. The integration tests
+//! run small versions and `bivalent figures` runs the full ones. Both use the tolerances defined
+//! here.
 
 mod chord;
 mod compare;
@@ -15,50 +16,50 @@ mod series;
 use bivalent_overlay::Work;
 use bivalent_wire::words::Phrase;
 
-/// How much of a figure is run.
+/// The scale at which an experiment is run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Size {
-    /// As little as still decides: seconds without optimisation.
+    /// The smallest scale that is still conclusive: seconds in an unoptimized build.
     Small,
-    /// As much as the paper did.
+    /// The paper's own scale.
     Whole,
 }
 
-/// A figure or a table of a paper.
+/// A figure or table of a paper, with the experiment that reproduces it.
 pub struct Figure {
-    /// Its name in the command and in files: `pastry-figure-4`.
+    /// The name used on the command line and in file names: `pastry-figure-4`.
     pub name: &'static str,
     pub title: Phrase,
-    /// The paper, and where in it.
+    /// The citation.
     pub source: &'static str,
-    /// How it is run here, and under which reading.
+    /// The experimental setup, including how the paper was interpreted.
     pub setup: Phrase,
-    /// What the rows are over.
+    /// The independent variable.
     pub over: Over,
-    /// Starts it under a seed.
+    /// Starts the experiment at a given scale and seed.
     pub start: fn(Size, u64) -> Box<dyn Experiment>,
 }
 
-/// What the rows of a figure are over.
+/// The independent variable of a figure, with its label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Over {
-    /// A number: `hops`, `row`.
+    /// A number on a linear scale: `hops`, `row`.
     Number(Phrase),
-    /// A number that doubles from row to row, or more: `nodes`.
+    /// A number on a logarithmic scale: `nodes`.
     Magnitude(Phrase),
-    /// One of these: a row's place on the axis is a place in the list.
+    /// Named categories. A row's x value is an index into the list.
     Names(Phrase, &'static [Phrase]),
 }
 
 impl Over {
-    /// What the axis is called.
+    /// Returns the axis label.
     pub const fn axis(self) -> Phrase {
         match self {
             Self::Number(axis) | Self::Magnitude(axis) | Self::Names(axis, _) => axis,
         }
     }
 
-    /// What a place on the axis is called, if not by its number.
+    /// Returns the name of category `at`, or `None` on a numeric axis.
     pub fn name(self, at: u64) -> Option<Phrase> {
         match self {
             Self::Names(_, names) => names.get(at as usize).copied(),
@@ -67,48 +68,48 @@ impl Over {
     }
 }
 
-/// A figure being run.
+/// A running experiment.
 pub trait Experiment: Work {
-    /// What is measured so far.
+    /// Returns the results so far.
     fn table(&self) -> Table;
 }
 
-/// What a figure measures, beside what the paper prints.
+/// The measured and published values of a figure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Table {
-    /// The names of the columns after the first.
+    /// The column labels, without that of the x axis.
     pub columns: Vec<Phrase>,
-    /// One for each number on the axis.
+    /// One row per x value.
     pub rows: Vec<Row>,
-    /// What to know about it: what does not reproduce, and the reading that does.
+    /// Notes on what does not reproduce, and on the interpretation that does.
     pub notes: Vec<Phrase>,
 }
 
-/// One row of a [`Table`].
+/// One row of a [`ResultTable`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// Where on the axis.
+    /// The x value.
     pub at: u64,
-    /// One for each column.
+    /// One cell per column.
     pub cells: Vec<Cell>,
 }
 
-/// A value measured, in ten-thousandths, beside the paper's.
+/// A measured value and the published one, in ten-thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cell {
-    /// What was measured; nothing while it was not.
+    /// The measured value, or `None` if it is not yet measured.
     pub measured: Option<i64>,
-    /// What the paper has there, if it does.
+    /// The published value, if there is one.
     pub paper: Option<i64>,
-    /// How far the two may be apart, if that is a test at all.
+    /// The allowed absolute difference, or `None` if the values are not compared.
     pub within: Option<i64>,
 }
 
 impl Cell {
-    /// What one is worth in a cell: values are in ten-thousandths.
+    /// The fixed-point representation of 1: values are in ten-thousandths.
     pub const ONE: i64 = 10_000;
 
-    /// Whether it was measured and is close enough to the paper's, where that is a test.
+    /// True unless there is a tolerance and the measurement is missing or outside it.
     pub fn agrees(&self) -> bool {
         match (self.measured, self.paper, self.within) {
             (Some(measured), Some(paper), Some(within)) => {
@@ -121,7 +122,7 @@ impl Cell {
 }
 
 impl Table {
-    /// The cells that are too far from the paper's, with their rows' places and their columns.
+    /// Returns the cells that are outside their tolerance, with their x values and column indexes.
     pub fn disagreements(&self) -> Vec<(u64, usize, Cell)> {
         let cells = self.rows.iter().flat_map(|row| {
             row.cells.iter().enumerate().map(|(column, cell)| (row.at, column, *cell))
@@ -130,7 +131,7 @@ impl Table {
     }
 }
 
-/// Every figure, in the order in which they are printed: a list for each paper.
+/// Returns all figures in printing order, grouped by paper.
 pub fn all() -> impl Iterator<Item = &'static Figure> {
     let others =
         [one_hop::FIGURES, chord::FIGURES, kademlia::FIGURES, compare::FIGURES, raft::FIGURES];

@@ -1,5 +1,6 @@
-//! What One-Hop's papers say that could be verified, and this project's own formulas beside what is
-//! measured. No figure of their evaluation could be read: none is quoted.
+//! Compares measurements of One-Hop with the verifiable claims of its papers and with this
+//! project's own formulas. The figures of the papers' evaluation were not available, so none is
+//! quoted.
 
 use super::series::{Run, Series, beside, from_thousandths, measured, whole};
 use super::{Figure, Over, Row, Size};
@@ -12,7 +13,6 @@ use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Gupta, Liskov, Rodrigues, One Hop Lookups, HotOS 2003; NSDI 2004";
 
-/// The figures of these papers.
 pub(super) const FIGURES: &[Figure] = &[
     Figure {
         name: "one-hop-events",
@@ -85,7 +85,7 @@ const TWO_HOPS: &[Phrase] = &[
     phrase!("hops", "跳数"),
 ];
 
-/// A system that is measured once it has warmed up.
+/// A run that is measured after a warm-up.
 struct Measured {
     at: u64,
     settings: Settings,
@@ -97,7 +97,7 @@ struct Measured {
     rows: fn(&Measured, &OneHop) -> Vec<Row>,
 }
 
-/// Until then the first events have reached everybody.
+/// The warm-up time, by which the first events have reached every node.
 const WARM: Time = Time::millis(150_000);
 
 impl Measured {
@@ -110,22 +110,23 @@ impl Measured {
         Box::new(Self { at, settings, span, system: None, warm: false, events: 0, steps: 0, rows })
     }
 
-    /// What the simulator did for a node in an hour, in ten-thousandths.
+    /// Returns the simulator's steps per node and hour, in ten-thousandths.
     fn steps_a_node_and_hour(&self, system: &OneHop) -> i64 {
         let steps = u128::from(system.done() - self.steps) * 3_600_000_000;
         let spent = u128::from(self.span.0) * u128::from(system.live().max(1));
         ratio(steps, spent, 10_000) as i64
     }
 
-    /// Events a second, in thousandths.
+    /// Returns the membership events per 1,000 s.
     fn rate(&self, system: &OneHop) -> u64 {
         u64::from(system.history().len() - self.events) * 1_000_000_000 / self.span.0
     }
 
-    /// The share of lookups that fail at first, in ten-thousandths of a percent: `r t / N`.
+    /// Returns the predicted share of lookups whose first attempt fails, `r t / N`, in parts per
+    /// million.
     fn predicted(&self, system: &OneHop) -> i64 {
         let unheard = u128::from(self.rate(system)) * u128::from(system.spread().mean_delay().0);
-        // Thousandths and microseconds go, a million ten-thousandths of a percent come.
+        // Convert from thousandths times microseconds to parts per million.
         (unheard / 1000 / u128::from(system.live().max(1))) as i64
     }
 }

@@ -1,4 +1,5 @@
-//! Raft's figures: who could be elected, what a command costs, and how long nobody leads after a crash.
+//! Reproduces results of the Raft paper: the elections of figure 7, message counts, and the time
+//! without a leader (figure 16).
 
 use super::series::{Run, Series, beside, whole};
 use super::{Cell, Figure, Over, Row, Size};
@@ -14,7 +15,6 @@ use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, extended version, 2014";
 
-/// The figures of this paper.
 pub(super) const FIGURES: &[Figure] = &[
     Figure {
         name: "raft-figure-7",
@@ -71,12 +71,12 @@ const LEADERLESS: &[Phrase] = &[
     phrase!("90th percentile, ms", "第 90 百分位（毫秒）"),
 ];
 
-/// What was seen of a run.
+/// Observations collected during a run.
 #[derive(Default)]
 struct Seen {
     sent: u64,
     votes: u64,
-    /// Who refused entries.
+    /// The servers that rejected entries, once per rejection.
     refused: Vec<ProcessId>,
     leader: Option<ProcessId>,
 }
@@ -103,7 +103,7 @@ impl Observer<AnyProcess> for Seen {
     }
 }
 
-/// Servers that do nothing but what they are asked, and what was seen of them.
+/// A Raft cluster with no workload of its own, and its observations.
 struct Course {
     engine: Engine<AnyProcess>,
     seen: Seen,
@@ -122,7 +122,7 @@ impl Course {
         Self { engine: Engine::new(settings, processes, &mut seen), seen }
     }
 
-    /// Does something that a link can say.
+    /// Applies interventions written in link syntax.
     fn act(&mut self, act: &str) {
         for one in RAFT.arranged(&[], act, 0).interventions {
             if let Ok(action) = one.action.try_map(|text| RAFT.parse_input(&text)) {
@@ -131,7 +131,7 @@ impl Course {
         }
     }
 
-    /// Goes on until no message is under way.
+    /// Runs until no message is in flight.
     fn settle(&mut self) {
         while self.engine.configuration().buffer.iter().next().is_some()
             && self.engine.step(&mut self.seen)
@@ -139,14 +139,15 @@ impl Course {
     }
 }
 
-/// Figure 7's logs: who gets how many votes, and how often each refuses the leader's entries.
+/// Figure 7's logs: measures each server's votes as a candidate, and how often it rejects the
+/// leader's `AppendEntries`.
 struct Logs;
 
 const FIGURE_7: &str = "1114455666/111445566/1114/11144556666/111445566677/1114444/11122233333";
 const VOTES: [u64; 7] = [5, 4, 2, 6, 7, 3, 1];
 const REFUSALS: [Option<u64>; 7] = [None, Some(1), Some(1), Some(0), Some(0), Some(2), Some(2)];
 
-/// Nobody stands by itself.
+/// An election timeout so long that no server starts an election by itself.
 const PATIENT: (&str, &str) = ("timeout", "60000");
 
 impl Run for Logs {
@@ -167,7 +168,7 @@ impl Run for Logs {
             let refusals = refused.iter().filter(|q| q.0 as usize == p).count() as u64;
             let refusals = REFUSALS[p]
                 .map_or(Cell::default(), |paper| beside(whole(refusals), whole(paper), 0));
-            // Its own vote is not sent.
+            // A candidate's vote for itself is not a message.
             let votes = beside(whole(1 + stand(p).votes), whole(VOTES[p]), 0);
             Row { at: p as u64, cells: vec![votes, refusals] }
         };
@@ -175,7 +176,7 @@ impl Run for Logs {
     }
 }
 
-/// What an election and a command cost among so many servers.
+/// Counts the messages of an election and of a command, for the given number of servers.
 struct Messages(u64);
 
 impl Run for Messages {
@@ -212,7 +213,8 @@ const TIMEOUTS: &[Phrase] = &[
     phrase!("12-24", "12-24"),
 ];
 
-/// For each of these the shortest timeout and the spread, and what the figure has: the median and the 90th percentile.
+/// For each of `TIMEOUTS`: the minimum timeout, its random spread, and the published median and
+/// 90th percentile, in milliseconds.
 const FIGURE_16: [(u32, u32, u64, u64); 9] = [
     (150, 1, 1200, 3130),
     (150, 5, 287, 610),
@@ -236,13 +238,13 @@ fn figure_16(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
     rows.iter().map(run).collect()
 }
 
-/// How long it takes until somebody leads again, trial by trial.
+/// Measures the time from a leader's crash to the next leader, over many trials.
 struct Leaderless {
-    /// Of [`FIGURE_16`].
+    /// An index into [`FIGURE_16`].
     row: usize,
     trials: usize,
     seed: u64,
-    /// In microseconds.
+    /// The downtime of each trial, in microseconds.
     took: Vec<u64>,
 }
 
@@ -266,7 +268,8 @@ impl Leaderless {
             jitter: Time(3_000),
             ..Network::default()
         };
-        // It begins when the last heartbeat of p0 arrives. p0 crashed between sending it and the next.
+        // The run starts when p0's last heartbeat arrives. p0 crashed between sending that one and
+        // the next.
         let mut course = Course::begin(&set, network);
         course.act("crash.0");
         while course.seen.leader.is_none() && course.engine.step(&mut course.seen) {}
@@ -289,7 +292,8 @@ impl Run for Leaderless {
         took.sort_unstable();
         let at = |hundredths: usize| (took[took.len() * hundredths / 100] * 10) as i64;
         let (_, spread, median, most) = FIGURE_16[self.row];
-        // With a millisecond of chance the latency decides, and the paper does not say what that was.
+        // With only 1 ms of randomness the result depends on the latency, which the paper does not
+        // state.
         let within = (spread > 1).then_some(whole(median) / 4);
         let cells = vec![
             Cell { measured: Some(at(50)), paper: Some(whole(median)), within },

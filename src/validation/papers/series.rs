@@ -1,26 +1,26 @@
-//! Figures whose rows are measured one after the other.
+//! Experiments whose rows are measured one after another.
 
 use super::{Cell, Experiment, Row, Table};
 use bivalent_overlay::{Progress, Work};
 use bivalent_wire::words::Phrase;
 
-/// One run, and what it says about the figure.
+/// One measurement that contributes rows to a figure.
 pub(super) trait Run {
-    /// Does about so many steps.
+    /// Runs about `budget` steps.
     fn advance(&mut self, budget: u64) -> Progress;
 
-    /// The rows that it fills in, once it is done. Rows at the same place are one.
+    /// Returns the resulting rows, once the measurement is done.
     fn rows(&self) -> Vec<Row>;
 }
 
-/// Runs, one after the other, that fill in one table.
+/// An experiment that fills one table from a sequence of measurements.
 pub(super) struct Series {
     table: Table,
     runs: Vec<Box<dyn Run>>,
     at: usize,
 }
 
-/// How finely the progress of a run is told.
+/// The units of progress per measurement.
 const FINE: u64 = 1000;
 
 impl Series {
@@ -51,17 +51,17 @@ impl Experiment for Series {
     }
 }
 
-/// A value that was measured and that no paper has.
+/// Returns a cell without a published value.
 pub(super) fn measured(value: i64) -> Cell {
     Cell { measured: Some(value), ..Cell::default() }
 }
 
-/// A value that was measured, and the paper's, and how far they may be apart.
+/// Returns a cell with a measured value, a published value and a tolerance.
 pub(super) fn beside(value: i64, paper: i64, within: i64) -> Cell {
     Cell { measured: Some(value), paper: Some(paper), within: Some(within) }
 }
 
-/// The same where the paper has a value only for some rows.
+/// Like `compared`, but the published value is optional.
 pub(super) fn beside_any(value: i64, paper: Option<i64>, within: i64) -> Cell {
     Cell { measured: Some(value), paper, within: paper.map(|_| within) }
 }
@@ -70,7 +70,7 @@ pub(super) fn from_thousandths(value: u64) -> i64 {
     (value * 10) as i64
 }
 
-/// A whole number in a cell.
+/// Converts an integer to a cell's fixed-point representation.
 pub(super) fn whole(value: u64) -> i64 {
     value as i64 * Cell::ONE
 }

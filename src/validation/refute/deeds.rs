@@ -1,4 +1,4 @@
-//! Everything that a person can do to a run, drawn at random.
+//! Generates random interventions of every kind that a user can make.
 
 use bivalent_engine::run::{InputForm, Moment, Protocol};
 use bivalent_engine::sim::{
@@ -6,7 +6,7 @@ use bivalent_engine::sim::{
     ProcessId, Recovery, Schedule, Time, TimerId,
 };
 
-/// How often something else is drawn where something is not possible.
+/// The maximum number of draws to find a possible intervention.
 const TRIES: u32 = 8;
 
 /// The requests that processes accept under the settings of a run: for a program, its buttons.
@@ -21,14 +21,14 @@ pub fn any<P: Protocol>(moment: &Moment<P>, inputs: Inputs, dice: &mut Dice) -> 
     })
 }
 
-/// Something that is asked of a process.
+/// Returns a random client request to process `p`, in link syntax.
 pub fn question(inputs: Inputs, p: u32, dice: &mut Dice) -> Option<Action> {
     let form = inputs.get(dice.below(inputs.len() as u32) as usize)?;
     let number = form.number.map(|_| format!(".{}", dice.below(form.high.min(9) + 1)));
     Some(Action::Input(ProcessId(p), format!("{}{}", form.name, number.unwrap_or_default())))
 }
 
-/// A deed as the engine takes it.
+/// Parses an intervention into the engine's action.
 pub fn read<P: Protocol>(
     protocol: &P,
     deed: &Action,

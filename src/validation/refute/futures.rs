@@ -1,4 +1,4 @@
-//! What can still come: many ways on from where a run stands.
+//! Checks liveness verdicts by trying many continuations of a run.
 
 use super::deeds::Inputs;
 use super::{Halt, Patience, Wrong, deeds};
@@ -13,34 +13,37 @@ use bivalent_wire::property::{ASSUMPTIONS, TERMINATION};
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 
-/// How many ways on are tried where something is called pending: one that leads to it is enough, and at times few do.
+/// The number of continuations tried for a pending property. One that satisfies it is enough, but
+/// sometimes few do.
 const WAYS: u32 = 2000;
-/// Where something is called impossible, every third of so many is tried: many runs find more than many ways on.
+/// For an impossible property, every third of this many continuations is tried: checking more runs
+/// finds more than trying more continuations.
 const FEW_WAYS: u32 = 34;
-/// On so many ways nothing is done at random.
+/// The number of initial continuations that have no random interventions.
 const GUIDED: u32 = 16;
-/// How many random things are done on such a way at most, and how many steps are taken after each.
+/// The maximum number of random interventions in a continuation, and of steps after each.
 const DEEDS: u32 = 12;
 const PAUSE: u32 = 5;
-/// How many steps a way goes on after everything was done that helps, and how often: in between everybody is asked
-/// something.
+/// After all faults are healed, a continuation runs `ROUNDS` rounds of `STEPS_PER_ROUND` steps.
+/// Between rounds every process gets a client request.
 const REST: u32 = 500;
 const ROUNDS: u32 = 3;
-/// After so many steps everybody crashes again, on ways on which that helps.
+/// The interval, in steps, at which some continuations reboot all processes.
 const GIVE_UP: u32 = 50;
-/// For a few times so many steps everybody is asked for the same thing, on ways on which that helps.
+/// Some continuations send the same request to most processes for a multiple of this many steps.
 const INSISTING: u32 = 40;
-/// After so many steps without a hand, what is promised has come.
+/// The number of steps without intervention within which guaranteed progress must occur.
 const PATIENCE: u32 = 30_000;
 
-/// So many configurations are visited where something is called impossible: all of them, if a run is small.
+/// The number of states model-checked for an impossible property, which is exhaustive for small
+/// runs.
 const SMALL: usize = 3000;
 const A_FEW: usize = 100;
 const FAULTS: Budget = Budget { crashes: 1, timeouts: 1, duplicates: 1, lies: 0 };
 
-/// What was said of the future so far.
+/// The oracle for liveness verdicts. It remembers each property's previous status.
 pub struct Futures<'a> {
-    /// Whether the algorithm is as its paper describes it.
+    /// True if the algorithm is as published, without a seeded bug.
     is_correct: bool,
     inputs: Inputs,
     patience: Patience<'a>,
@@ -52,7 +55,7 @@ impl<'a> Futures<'a> {
         Self { is_correct, inputs, patience, before: BTreeMap::new() }
     }
 
-    /// Tries to refute what is said at the present step of what will be.
+    /// Tries to refute the liveness verdicts of the current step.
     pub fn look<P: Protocol + Words>(&mut self, machine: &Machine<P>) -> Result<(), Halt> {
         for (lane, status) in machine.moment().statuses() {
             let before = self.before.insert(lane, status);
@@ -75,7 +78,7 @@ impl<'a> Futures<'a> {
         Ok(())
     }
 
-    /// Tries to refute what is said at the last step.
+    /// Tries to refute the liveness verdicts of the last step.
     pub fn end<P: Protocol + Words>(&self, machine: &Machine<P>) -> Result<(), Halt> {
         for (lane, status) in machine.moment().statuses() {
             if status == Status::Impossible {
@@ -100,7 +103,7 @@ impl<'a> Futures<'a> {
                 return Err(Wrong { claim: "a promise", told }.into());
             }
         }
-        // Who is to crash within its next event is not counted out before.
+        // A process that will crash during its next event does not count as failed yet.
         let engine = machine.engine();
         let is_doomed = engine.configuration().ids().any(|p| engine.doom(p).is_some());
         if is_doomed || is(ASSUMPTIONS, Status::Impossible) {
@@ -109,7 +112,7 @@ impl<'a> Futures<'a> {
         self.check_pending(now, WAYS)
     }
 
-    /// Checks that each pending property holds on at least one of so many continuations.
+    /// Checks that each pending property holds in at least one of `count` continuations.
     pub fn check_pending<P: Protocol>(&self, now: &Moment<P>, ways: u32) -> Result<(), Halt> {
         // Timeliness can depend on the distances between processes, which no continuation here changes.
         let is_pending = |(lane, status): &_| *status == Status::Pending && *lane != ASSUMPTIONS;
@@ -139,7 +142,7 @@ impl<'a> Futures<'a> {
                 }
             }
         }
-        // A search asks nothing of processes, and some runs are too large for it.
+        // The model checker issues no client requests, and some runs are too large for it.
         let ways = (0..FEW_WAYS).step_by(3);
         let Some(way) = self.find_way(machine.moment(), lane, ways, Status::Impossible)? else {
             return Ok(());
@@ -150,7 +153,7 @@ impl<'a> Futures<'a> {
         Err(Wrong { claim: "impossible", told }.into())
     }
 
-    /// The first of these ways on which `lane` holds somewhere.
+    /// Returns the first of these continuations in which the property holds at some step.
     fn find_way<P: Protocol>(
         &self,
         now: &Moment<P>,
@@ -174,13 +177,13 @@ fn status<P: Protocol>(moment: &Moment<P>, lane: &str) -> Option<Status> {
     Some(monitor.status(moment.engine()))
 }
 
-/// The same moment with a single lane: steps from it are taken faster.
+/// Returns the same state with only one property monitored, which makes steps faster.
 pub fn only<P: Protocol>(moment: &Moment<P>, lane: &str) -> Option<Moment<P>> {
     let monitor = moment.monitors().iter().find(|monitor| monitor.name() == lane)?;
     Some(moment.judged_by(monitor.clone()))
 }
 
-/// Whether the single lane of a moment holds.
+/// True if the only monitored property is satisfied.
 fn has_come<P: Protocol>(moment: &Moment<P>) -> bool {
     moment.monitors().first().is_some_and(|monitor| {
         let is_awaited = monitor.has_come();
@@ -196,12 +199,14 @@ pub fn act<P: Protocol>(moment: &mut Moment<P>, deed: &Action) {
     }
 }
 
-/// Goes a way on that the failure model allows; whether the only lane holds anywhere on it.
+/// Runs one continuation that the failure model allows. Returns true if the only monitored property
+/// holds at some step.
 ///
-/// For a pending `verdict` it is enough that each process that waits now is served, though others may wait by then.
+/// For a pending `verdict` it is enough that each process that is waiting now is served, even if
+/// others are waiting by then.
 ///
-/// No process fails permanently in the continuation, since liveness would then hold for it vacuously. Where a protocol
-/// has Byzantine faults, losing the disk counts as one.
+/// No process fails permanently in the continuation, since liveness would then hold for it
+/// vacuously. If a protocol has Byzantine faults, losing the disk counts as one.
 fn try_way<P: Protocol>(now: &Moment<P>, inputs: Inputs, way: u32, verdict: Status) -> bool {
     let mut moment = now.clone();
     let mut dice = Dice::keyed(u64::from(way), Part::Workload, 8, u64::from(now.engine().steps()));
@@ -248,9 +253,11 @@ fn try_way<P: Protocol>(now: &Moment<P>, inputs: Inputs, way: u32, verdict: Stat
         start_over(&mut moment, &mut dice, way / 8);
     }
     help(&mut moment);
-    // On every second way messages arrive before any timer fires, and on half of them all coins fall alike.
+    // In every second continuation messages arrive before any timer fires, and in half of them all
+    // coins show the same side.
     let (is_prompt, coin) = (way % 2 == 1, Some(way / 4 % 2).filter(|_| way / 2 % 2 == 1));
-    // Where nothing can be asked, more of the same seldom brings what is called impossible.
+    // Without client requests, further rounds seldom satisfy a property that is reported as
+    // impossible.
     let rounds = if verdict == Status::Impossible && inputs.is_empty() { 1 } else { ROUNDS };
     for round in 0..rounds {
         if failed(&moment) > before {
@@ -260,11 +267,11 @@ fn try_way<P: Protocol>(now: &Moment<P>, inputs: Inputs, way: u32, verdict: Stat
             if has_come(&moment) {
                 return true;
             }
-            // Who crashes gives up what it was at.
+            // A process that crashes abandons its current operation.
             if way % 8 == 3 && step % GIVE_UP == 0 {
                 reboot(&mut moment);
             }
-            // Who is asked for something simple again and again has no time for what it would do by itself.
+            // A process that keeps getting a simple request has no time for its own workload.
             if [4, 9].contains(&(way % 16)) && step < INSISTING * (1 + way / 16 % 8) {
                 ask_most(&mut moment, inputs, way / 16, &mut dice);
             }
@@ -285,7 +292,7 @@ fn try_way<P: Protocol>(now: &Moment<P>, inputs: Inputs, way: u32, verdict: Stat
     has_come(&moment)
 }
 
-/// Asks almost everybody for the same thing.
+/// Sends the same request to almost all processes.
 fn ask_most<P: Protocol>(moment: &mut Moment<P>, inputs: Inputs, nth: u32, dice: &mut Dice) {
     let Some(form) = inputs.get(nth as usize % inputs.len().max(1)) else { return };
     let number = form.number.map(|_| ".0").unwrap_or_default();
@@ -294,7 +301,7 @@ fn ask_most<P: Protocol>(moment: &mut Moment<P>, inputs: Inputs, nth: u32, dice:
     }
 }
 
-/// Has everybody crash and come back with its disk who can.
+/// Crashes and recovers every process that can recover, keeping its disk.
 fn reboot<P: Protocol>(moment: &mut Moment<P>) {
     for p in moment.engine().configuration().ids() {
         act(moment, &Action::Resume(p));
@@ -305,8 +312,8 @@ fn reboot<P: Protocol>(moment: &mut Moment<P>) {
     }
 }
 
-/// Has processes begin anew with an empty disk: everybody who can, with no old message under way, or some of them, with
-/// the oldest of these messages.
+/// Restarts processes with an empty disk: either all that can recover, dropping all messages in
+/// transit, or a random subset, keeping the oldest messages.
 fn start_over<P: Protocol>(moment: &mut Moment<P>, dice: &mut Dice, nth: u32) {
     let all = || moment.engine().configuration().ids();
     let can_return = |p: &ProcessId| {
@@ -333,7 +340,8 @@ fn start_over<P: Protocol>(moment: &mut Moment<P>, dice: &mut Dice, nth: u32) {
     who.iter().for_each(|&p| act(moment, &Action::Recover(p, Some(Memory::Nothing))));
 }
 
-/// Loses what those have sent who crashed for good: whoever heard of them may wait for more.
+/// Drops the messages of permanently crashed processes, since their receivers might wait for more
+/// from them.
 fn silence_dead<P: Protocol>(moment: &mut Moment<P>) {
     let configuration = moment.engine().configuration();
     let is_dead = |p: ProcessId| configuration.slot(p).status == Life::Stopped;
@@ -342,7 +350,7 @@ fn silence_dead<P: Protocol>(moment: &mut Moment<P>) {
     lost.into_iter().for_each(|id| act(moment, &Action::Drop(id)));
 }
 
-/// Has all coins that are in the air fall on this side.
+/// Resolves all pending coin flips to this side.
 fn toss<P: Protocol>(moment: &mut Moment<P>, side: u32) {
     for p in moment.engine().configuration().ids() {
         let action = Action::Choose(p, side);
@@ -352,13 +360,13 @@ fn toss<P: Protocol>(moment: &mut Moment<P>, side: u32) {
     }
 }
 
-/// How many have crashed for good.
+/// Returns the number of permanently crashed processes.
 fn failed<P: Protocol>(moment: &Moment<P>) -> usize {
     let configuration = moment.engine().configuration();
     configuration.ids().filter(|p| configuration.slot(*p).status == Life::Stopped).count()
 }
 
-/// Has the message that was sent first arrive, if one is under way.
+/// Delivers the oldest message in transit. Returns false if that is not possible.
 fn deliver<P: Protocol>(moment: &mut Moment<P>) -> bool {
     let engine = moment.engine();
     let under_way = engine.configuration().buffer.iter();
@@ -373,7 +381,8 @@ fn deliver<P: Protocol>(moment: &mut Moment<P>) -> bool {
     is_possible
 }
 
-/// Does everything that helps: the network is as good as it can be, and everybody is there.
+/// Heals all faults: makes the network reliable and timely, stops clock drift and brings back the
+/// processes.
 pub fn help<P: Protocol>(moment: &mut Moment<P>) {
     let (engine, mut deeds) = (moment.engine(), Vec::new());
     let network = engine.network();
@@ -395,7 +404,7 @@ pub fn help<P: Protocol>(moment: &mut Moment<P>) {
     revive(moment);
 }
 
-/// Has everybody be there who can come back.
+/// Resumes or recovers every process that can come back.
 pub fn revive<P: Protocol>(moment: &mut Moment<P>) {
     for p in moment.engine().configuration().ids() {
         if moment.engine().configuration().slot(p).status != Life::Up {

@@ -1,12 +1,13 @@
-//! Tries to prove the page wrong.
+//! Fuzzes the verdicts: compares the monitors with independent oracles on random runs.
 //!
-//! A random run, in which everything is done that a person can do, is looked at step by step: what is said
-//! of it against what is so. `truth` computes again from states and inputs what safety properties say;
-//! `futures` tries many ways on from where something is called impossible, promised or still awaited;
-//! `reasons` holds against runs what verdicts argue from; `statements` checks what a reason says of the processes
-//! that it names; `sentences` reads what is written. Protocols come
-//! from the registry, and a new one is tried without a word here. What is found is made as small as it can
-//! be, and is a scenario like any other.
+//! A random run, with every kind of intervention a user can make, is checked step by step. `safety`
+//! recomputes the safety properties from states and inputs. `liveness` tries many continuations
+//! where a property is reported as impossible, guaranteed or pending. `reasons` tests the claims
+//! from which verdicts argue, `statements` checks what an explanation says about the processes it
+//! names, and `sentences` checks the generated text.
+//!
+//! Protocols come from the registry, so a new one is fuzzed without changes here. A failing run is
+//! shrunk and reported as an ordinary scenario.
 
 mod deeds;
 mod futures;
@@ -25,25 +26,25 @@ use futures::Futures;
 use statements::Statements;
 use truth::Truth;
 
-/// Something that is said of a run and is not so.
+/// A false claim that the monitors make about a run, with the run that shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refutation {
-    /// Which kind of claim is refuted.
+    /// The kind of claim that is refuted.
     pub claim: &'static str,
-    /// What is said, and what is so.
+    /// A description of what was claimed and what is true.
     pub told: String,
-    /// The run, to be looked at in its last step.
+    /// The run, whose last step shows the false claim.
     pub scenario: Scenario,
 }
 
-/// A claim that is refuted at the present step of a run, and by what.
+/// A claim that is refuted at the current step of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Wrong {
     claim: &'static str,
     told: String,
 }
 
-/// Why a run is looked at no further.
+/// The reason why checking a run ended early.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Halt {
     Wrong(Wrong),
@@ -56,7 +57,7 @@ impl From<Wrong> for Halt {
     }
 }
 
-/// Says whether to stop. It is asked every few milliseconds.
+/// A callback that returns true if checking should stop. It is polled every few milliseconds.
 #[derive(Clone, Copy)]
 struct Patience<'a>(&'a (dyn Fn() -> bool + Sync));
 
@@ -66,22 +67,22 @@ impl Patience<'_> {
     }
 }
 
-/// How many things are done in a run at most.
+/// The maximum number of random actions (interventions or advances) in a generated run.
 const DEEDS: u32 = 50;
 
-/// The reasons of verdicts are read in every so many steps, and in the last.
+/// The interval, in steps, at which explanations are checked. The last step is always checked.
 const READ_EVERY: u32 = 4;
 
-/// Draws the run of a seed and tries to refute what is said of it.
+/// Generates the random run for `seed` and tries to refute its verdicts.
 ///
 /// # Errors
-/// What is not so, with the smallest run found that shows it.
+/// Returns the false claim, with the smallest run found that shows it.
 pub fn refute(seed: u64) -> Result<(), Box<Refutation>> {
     refute_until(seed, &|| false).unwrap_or(Ok(()))
 }
 
-/// The same until `stop` is true; nothing if that came first. A claim that was refuted by then is told, by a run that
-/// may not be the smallest.
+/// Like `refute`, but gives up when `stop` returns true, and then returns `None`. A claim refuted
+/// before that is still reported, possibly with a run that is not fully shrunk.
 pub fn refute_until(
     seed: u64,
     stop: &(dyn Fn() -> bool + Sync),
@@ -91,16 +92,16 @@ pub fn refute_until(
     smallest(&protocol, &draw(&protocol, &mut dice), Patience(stop))
 }
 
-/// Tries to refute what is said of one scenario.
+/// Tries to refute the verdicts of one scenario.
 ///
 /// # Errors
-/// What is not so, with the smallest run found that shows it.
+/// Returns the false claim, with the smallest run found that shows it.
 pub fn examine(scenario: &Scenario) -> Result<(), Box<Refutation>> {
     let Some(protocol) = AnyProtocol::named(scenario.protocol) else { return Ok(()) };
     smallest(&protocol, scenario, Patience(&|| false)).unwrap_or(Ok(()))
 }
 
-/// A random scenario, and random things done in it.
+/// Generates a scenario with random parameters and random interventions.
 fn draw<P: Protocol>(protocol: &P, dice: &mut Dice) -> Scenario {
     let mut scenario = protocol.plain();
     scenario.processes = dice.between(1, 8) as u32;
@@ -108,7 +109,7 @@ fn draw<P: Protocol>(protocol: &P, dice: &mut Dice) -> Scenario {
     for parameter in protocol.about().parameters {
         if dice.chance(200) {
             let value = value(protocol, parameter, dice);
-            // A value of its own range is always taken.
+            // A value within the parameter's range is always accepted.
             let _ = scenario.settings.set(parameter.name, &value);
         }
     }
@@ -137,14 +138,14 @@ fn draw<P: Protocol>(protocol: &P, dice: &mut Dice) -> Scenario {
             let on = tree.machine().step() + 1 + dice.below(4);
             tree.machine_mut().seek(on);
         } else if let Some(deed) = deeds::any(tree.machine().moment(), inputs, dice) {
-            // What is possible can be done, unless the run is as long as a run may be.
+            // A possible intervention fails only if the run has reached its maximum length.
             let _ = tree.intervene(&[deed]);
         }
     }
     Scenario { at: tree.machine().step(), ..tree.current().scenario.clone() }
 }
 
-/// A random value of a parameter; of a text, one that a built-in scenario has.
+/// Returns a random value for a parameter. Text values are taken from a built-in scenario.
 fn value<P: Protocol>(protocol: &P, parameter: &Parameter, dice: &mut Dice) -> String {
     match parameter.kind.options().len() {
         _ if matches!(parameter.kind, Kind::Text(_)) => {
@@ -163,15 +164,16 @@ fn value<P: Protocol>(protocol: &P, parameter: &Parameter, dice: &mut Dice) -> S
     }
 }
 
-/// Whether the scenario runs an algorithm that is as its paper describes it, and not one that is known to
-/// fail.
+/// True if the scenario runs an algorithm as published, without a seeded bug and not one that is
+/// known to be incorrect.
 fn is_correct<P: Protocol>(protocol: &P, scenario: &Scenario) -> bool {
     let has_variants =
         protocol.about().parameters.iter().any(|p| matches!(p.kind, Kind::Variant(_)));
     has_variants && !scenario.settings.has_bug()
 }
 
-/// What is wrongly said of a run at any of its steps, and at which; or that there was no time to see.
+/// Checks every step of a run. The error holds the step at which a claim was refuted or checking
+/// was stopped.
 fn wrong<P: Protocol + Words>(
     protocol: &P,
     scenario: &Scenario,
@@ -217,7 +219,8 @@ fn wrong<P: Protocol + Words>(
     }
 }
 
-/// The smallest run that shows the same as this one, if it shows anything; nothing if there was no time to see.
+/// Checks a run and, if a claim is refuted, shrinks the run. Returns `None` if stopped before a
+/// result.
 fn smallest<P: Protocol + Words>(
     protocol: &P,
     scenario: &Scenario,
@@ -250,15 +253,15 @@ fn smallest<P: Protocol + Words>(
     Some(Err(Box::new(Refutation { claim, told, scenario })))
 }
 
-/// The scenario up to a step.
+/// Truncates the scenario at a step.
 fn cut(scenario: &Scenario, at: u32) -> Scenario {
     let mut scenario = Scenario { at, ..scenario.clone() };
     scenario.interventions.retain(|one| one.step <= at);
     scenario
 }
 
-/// The scenario with as little done in it as still shows the same: at first half of it is left out, in the end single
-/// interventions.
+/// Removes as many interventions as possible while the run still fails, in chunks of halving size
+/// (delta debugging).
 fn fewer(mut scenario: Scenario, shows: &mut impl FnMut(Scenario) -> Option<Scenario>) -> Scenario {
     let mut size = scenario.interventions.len();
     while size > 0 {
@@ -275,7 +278,7 @@ fn fewer(mut scenario: Scenario, shows: &mut impl FnMut(Scenario) -> Option<Scen
     scenario
 }
 
-/// The scenario with a parameter as it usually is.
+/// Returns the scenario with one parameter reset to its default.
 fn unset(scenario: &Scenario, name: &str) -> Option<Scenario> {
     let usual = match Scenario::new(scenario.protocol, &[]).common(name) {
         common if common.is_empty() => scenario.settings.usual(name)?,

@@ -1,5 +1,5 @@
-//! Whether the reasons of verdicts are so: what somebody waits for has to bring it further once it comes, and what an
-//! argument rests on has to stay so whatever fails.
+//! Tests the claims behind verdicts: a message that a process waits for must let it progress, and a
+//! value that is claimed to be fixed must stay fixed under faults.
 
 use super::deeds::Inputs;
 use super::futures::{act, help, only, revive};
@@ -12,17 +12,17 @@ use bivalent_engine::sim::{
 };
 use bivalent_wire::words::Language;
 
-/// How many ways on are tried for each claim, and how many steps each has.
+/// The number of continuations tried for each claim, and the number of steps in each.
 const WAYS: u32 = 20;
 const STEPS: u32 = 300;
-/// How many the first of them has.
+/// The number of steps in the first continuation.
 const PATIENCE: u32 = 10_000;
-/// After so many steps those come back who crashed meanwhile.
+/// The interval, in steps, at which crashed processes are recovered.
 const PAUSE: u32 = 30;
-/// How many random things are done on a way.
+/// The number of random interventions in a continuation.
 const DEEDS: u32 = 12;
 
-/// Tries to refute what the reasons at this moment say of what is to come.
+/// Tries to refute the monitors' current claims about the future.
 pub fn look<P: Protocol + Words>(
     now: &Moment<P>,
     inputs: Inputs,
@@ -51,7 +51,8 @@ pub fn look<P: Protocol + Words>(
     Ok(())
 }
 
-/// That nothing which `who` gets from those whom it waits for brings it further.
+/// Refutes the claim that `who` waits for `from`, if messages from them arrive but never end the
+/// wait.
 fn useless<P: Protocol>(
     start: &Moment<P>,
     claim: Claim,
@@ -64,14 +65,15 @@ fn useless<P: Protocol>(
         let monitors = moment.monitors().iter();
         monitors.flat_map(|monitor| monitor.claims(moment.engine())).any(|other| other == claim)
     };
-    // Where a rule is broken, only what tells it nothing may ever come; whether more can is another question.
+    // With a seeded bug, only messages without effect may ever arrive. That does not refute the
+    // claim.
     let mut has_come = false;
     let state = |moment: &Moment<P>| digest_of(moment.engine().configuration().slot(who));
     for way in 0..WAYS {
         patience.check()?;
         let mut moment = start.clone();
         help(&mut moment);
-        // Where a rule is broken, what is waited for may have to arrive twice.
+        // With a seeded bug, the awaited message may have to arrive twice.
         if way % 2 == 1 {
             let duplicating = LinkQuality { duplicate: 1000, ..LinkQuality::default() };
             act(&mut moment, &Action::SetLink(None, duplicating));
@@ -80,15 +82,17 @@ fn useless<P: Protocol>(
             moment = moment.in_another_order(way.into());
         }
         let mut dice = Dice::keyed(way.into(), Part::Workload, 9, 0);
-        // Where timers are short, their delays have to double many times first, and time has to pass as it does.
+        // Short timeouts must double many times first, so the first continuation is long and keeps
+        // the timed schedule.
         let steps = if way == 0 { PATIENCE } else { STEPS };
         for step in 0..steps {
-            // Who crashes on the way comes back, and a traitor may say what the others wait for.
+            // Crashed processes recover and Byzantine ones turn honest, so that they can send the
+            // awaited messages.
             if step % PAUSE == 0 {
                 revive(&mut moment);
                 reform(&mut moment);
             }
-            // Whatever else has ended the waiting, the claim was not wrong.
+            // If the wait has ended for any reason, the claim is not refuted.
             if !is_so(&moment) {
                 return Ok(None);
             }
@@ -101,7 +105,7 @@ fn useless<P: Protocol>(
                     has_come |= before.is_some_and(|before| state(&moment) != before);
                 }
                 _ if moment.step() => {}
-                // Some wait until somebody asks.
+                // Some processes wait until a client request arrives.
                 _ => {
                     let p = dice.below(moment.engine().configuration().processes());
                     let Some(question) = deeds::question(inputs, p, &mut dice) else {
@@ -115,7 +119,7 @@ fn useless<P: Protocol>(
     Ok(has_come.then(|| format!("no message of {from:?} brings {who} further")))
 }
 
-/// Has all traitors keep to the protocol again.
+/// Makes all Byzantine processes follow the protocol again.
 fn reform<P: Protocol>(moment: &mut Moment<P>) {
     let configuration = moment.engine().configuration();
     let lies = |p: &ProcessId| configuration.slot(*p).conduct().is_some();
@@ -123,7 +127,7 @@ fn reform<P: Protocol>(moment: &mut Moment<P>) {
     liars.iter().for_each(|p| act(moment, &Action::Turn(vec![*p], HONEST.to_owned())));
 }
 
-/// Whether a process has no timer, and nothing happens to it otherwise.
+/// True if a process has no timer and its state does not change within `STEPS` steps.
 fn is_idle<P: Protocol>(start: &Moment<P>, who: ProcessId) -> bool {
     let state = |moment: &Moment<P>| digest_of(moment.engine().configuration().slot(who));
     let (mut moment, before) = (start.clone(), state(start));
@@ -131,7 +135,7 @@ fn is_idle<P: Protocol>(start: &Moment<P>, who: ProcessId) -> bool {
     !has_timer && !(0..STEPS).any(|_| moment.step() && state(&moment) != before)
 }
 
-/// How a process gets to its end by itself.
+/// Refutes the claim that `who` is stuck, if it finishes without intervention in some continuation.
 fn ends<P: Protocol>(
     start: &Moment<P>,
     who: ProcessId,
@@ -139,7 +143,7 @@ fn ends<P: Protocol>(
 ) -> Result<Option<String>, Halt> {
     let is_awaited = |moment: &Moment<P>| {
         let monitors = moment.monitors().iter();
-        // Of one that crashes meanwhile nothing is said.
+        // The claim does not cover a process that crashes meanwhile.
         moment.engine().configuration().slot(who).status != Life::Up
             || monitors.clone().any(|it| it.status(moment.engine()) == Status::Impossible)
             || monitors.flat_map(|it| it.claims(moment.engine())).any(|claim| match claim {
@@ -160,7 +164,8 @@ fn ends<P: Protocol>(
     Ok(None)
 }
 
-/// Who decides something else, though all keep what is on their disks.
+/// Refutes the claim that `value` is fixed, if a process decides another value although no disk is
+/// lost.
 fn other_value<P: Protocol + Words>(
     start: &Moment<P>,
     value: Value,

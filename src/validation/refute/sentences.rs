@@ -1,17 +1,18 @@
-//! Reads what is written: whether sentences are complete, and whether both languages say the same.
+//! Checks generated text: sentences must be complete, and both languages must mention the same
+//! numbers.
 
 use super::Wrong;
 use bivalent_engine::run::{Lane, Machine, Protocol, Scenario, Words};
 use bivalent_playground::{Link, arrive};
 use bivalent_wire::words::Language;
 
-/// What no sentence has in it, in either language: signs that something is missing.
+/// Character sequences that indicate a missing word, in either language.
 const GAPS: [&str; 16] = [
     "  ", " .", " ,", " ;", " : ", "( ", " )", "()", ": .", ": ;", ", ,", "（）", "：。", "：；",
     "、、", "，，",
 ];
 
-/// Reads how each property is explained at the present step.
+/// Checks the explanation of each property at the current step.
 pub fn read<P: Protocol + Words>(machine: &Machine<P>, english: &[Lane<'_>]) -> Result<(), Wrong> {
     let chinese = machine.lanes(Language::Chinese);
     for (english, chinese) in english.iter().zip(&chinese) {
@@ -37,7 +38,8 @@ pub fn read<P: Protocol + Words>(machine: &Machine<P>, english: &[Lane<'_>]) -> 
     Ok(())
 }
 
-/// Reads everything else that the page writes of a run: what happened in each step, and the view of the last.
+/// Checks all other text that the page shows for a run: the event log and the view of the last
+/// step.
 pub fn read_page(scenario: &Scenario) -> Result<(), Wrong> {
     let link = Link { scenario: scenario.clone(), checks: Vec::new() };
     let Ok(mut session) = arrive(link) else { return Ok(()) };
@@ -68,7 +70,7 @@ pub fn read_page(scenario: &Scenario) -> Result<(), Wrong> {
     Ok(())
 }
 
-/// What is wrong with a sentence, if something is.
+/// Describes the defect of a sentence, if it has one.
 fn flaw(text: &str) -> Option<String> {
     // This is how a program writes an empty set.
     let text = &text.replace("set()", "{}");
@@ -84,7 +86,7 @@ fn flaw(text: &str) -> Option<String> {
     words.windows(3).find_map(|at| number_differs(at).then(|| format!("`{}`", at.join(" "))))
 }
 
-/// Whether a noun or a verb does not fit the number before it.
+/// True if a noun or verb does not agree in number with the word before it.
 fn number_differs(words: &[&str]) -> bool {
     let is_name = |word: &str| word.strip_prefix('p').is_some_and(|it| it.parse::<u32>().is_ok());
     let plural = ["are", "were", "have", "all"];
@@ -97,8 +99,8 @@ fn number_differs(words: &[&str]) -> bool {
     one_of_many || one_are
 }
 
-/// The numbers and names in a sentence, in order of size. Chinese counts where English has an article, so
-/// 1 is left out.
+/// Returns the numbers and names in a sentence, sorted. 1 is omitted because Chinese counts where
+/// English has an article.
 fn numbers(text: &str) -> Vec<String> {
     let parts = text.split(|c: char| !c.is_ascii_alphanumeric() && c != '#');
     let mut all: Vec<String> = parts

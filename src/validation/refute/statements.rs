@@ -1,7 +1,7 @@
-//! Checks the statements in the English reason of a verdict against the run.
+//! Checks the statements in a verdict's English explanation against the run.
 //!
-//! The text itself is read, not data that a monitor supplies with it, because a reason can be false where the data
-//! behind it are right.
+//! It reads the text itself and not data supplied by the monitor, because an explanation can be
+//! false even if the data behind it are right.
 
 use super::futures::{help, only};
 use super::truth::violated_safety;
@@ -11,12 +11,12 @@ use bivalent_engine::run::{Machine, Moment, Protocol, Words};
 use bivalent_engine::sim::{Process, ProcessId, ProcessSet, Status as Life};
 use bivalent_wire::words::Language;
 
-/// The number of steps for which a prediction is followed.
+/// The number of steps simulated to check a predicted bound.
 const MAX_STEPS: u32 = 2000;
-/// The number of steps for which a process that can never finish is followed.
+/// The number of steps simulated to check that a process can never finish.
 const MAX_BLOCKED_STEPS: u32 = 100;
 
-/// A phrase, and the side of it on which the processes are listed that it is about.
+/// A phrase, and the side of it on which the processes that it refers to are listed.
 #[derive(Clone, Copy)]
 enum Subjects {
     Before(&'static str),
@@ -51,7 +51,7 @@ const BOUNDS: [&str; 3] = ["will have decided", "everybody decides within", "is 
 /// Statements that no safety property is violated.
 const GUARANTEES: [&str; 2] = ["afety is promised", "is still promised"];
 
-/// The part of a run's past that statements refer to.
+/// Checks explanations, and remembers the part of the run's past that they refer to.
 #[derive(Default)]
 pub struct Statements {
     crashed: ProcessSet,
@@ -65,7 +65,7 @@ impl Statements {
         self.crashed = self.crashed.or(down.collect());
     }
 
-    /// Checks what the reason of a lane says about the present step.
+    /// Checks what a property's explanation says about the current step.
     pub fn check_present<P: Protocol + Words>(
         &self,
         machine: &Machine<P>,
@@ -97,7 +97,7 @@ impl Statements {
     }
 }
 
-/// Checks what the reason of a lane predicts.
+/// Checks what a property's explanation predicts.
 pub fn check_future<P: Protocol>(
     now: &Moment<P>,
     lane: &str,
@@ -172,7 +172,7 @@ fn is_abridged(text: &str) -> bool {
     text.match_indices(" more").any(|(at, _)| text[..at].ends_with(|c: char| c.is_ascii_digit()))
 }
 
-/// The process that a word names, whatever punctuation surrounds it.
+/// Returns the process that a word names, ignoring surrounding punctuation.
 fn process(word: &str) -> Option<ProcessId> {
     let name = word.trim_matches(|c: char| c.is_ascii_punctuation());
     name.strip_prefix('p')?.parse().ok().map(ProcessId)

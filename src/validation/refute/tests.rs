@@ -1,4 +1,4 @@
-//! The refuter finds false verdicts and reasons, and accepts true ones.
+//! Tests that the fuzzer's oracles refute false verdicts and explanations and accept true ones.
 
 use super::futures::{Futures, only};
 use super::statements::{Statements, check_future};
@@ -24,7 +24,7 @@ fn run(link: &str) -> (Scenario, Machine<AnyProtocol>, Statements) {
     (scenario, machine, statements)
 }
 
-/// The refutation of `why` as the reason of a lane, if there is one.
+/// Returns the refutation of `why` as the explanation of a property, if there is one.
 fn refutation(link: &str, lane: &str, why: &str) -> Option<String> {
     let (_, machine, statements) = run(link);
     let present = statements.check_present(&machine, lane, why).map_err(Halt::from);

@@ -1,4 +1,5 @@
-//! Safety computed again, from what processes show and were asked, and never from what monitors heard.
+//! An independent oracle for safety properties. It uses only the processes' states, inputs and
+//! outputs, never the monitors' state.
 
 use super::Wrong;
 use bivalent_engine::check::{Status, Value};
@@ -10,25 +11,25 @@ use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS, TERMINATION, VALIDITY};
 use bivalent_wire::words::Language;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Lanes that are about more than what an algorithm promises: what is awaited, what is presupposed, what becomes of a
-/// flipped bit, and what people tell each other by telephone.
+/// The properties that are not safety guarantees of an algorithm: liveness, assumptions, the
+/// consequences of a flipped bit, and ordering through an out-of-band channel.
 const OTHER_LANES: [&str; 6] =
     [TERMINATION, ASSUMPTIONS, "no-fault", "no-error", "no-failure", "telephone"];
 
-/// What is known of a run so far.
+/// The oracle's record of a run so far.
 pub struct Truth {
-    /// Whether the algorithm is as its paper describes it.
+    /// True if the algorithm is as published, without a seeded bug.
     is_correct: bool,
-    /// Whether what the algorithm presupposes was so all the time.
+    /// True if the algorithm's assumptions have held throughout the run.
     is_promised: bool,
     proposed: BTreeSet<Value>,
-    /// Whether a value was decided that nobody had proposed by then.
+    /// True if a value was decided before it was proposed.
     is_invented: bool,
     decided: BTreeSet<(ProcessId, Value)>,
-    /// What correct processes hold for good of a sequence that they have in common.
+    /// For each log index, the entries that correct processes have committed there.
     settled: BTreeMap<u32, BTreeSet<String>>,
     forgetful: BTreeSet<ProcessId>,
-    /// The last message that arrived over each link.
+    /// The last message delivered on each link.
     last: BTreeMap<(ProcessId, ProcessId), MessageId>,
 }
 
@@ -46,7 +47,7 @@ impl Truth {
         }
     }
 
-    /// Looks at the present step and compares it with the lanes.
+    /// Records the current step and compares the oracle's verdicts with the monitors'.
     pub fn look<P: Protocol + Words>(&mut self, machine: &Machine<P>) -> Result<(), Wrong> {
         self.hear(machine)?;
         self.see(machine);
@@ -54,7 +55,8 @@ impl Truth {
             let mut all = machine.moment().statuses();
             all.find(|(name, _)| *name == wanted).map(|(_, status)| status)
         };
-        // Where only liveness is lost, `statements` goes on checking the guarantee that the reason gives.
+        // If only liveness is lost, `statements` still checks the guarantee that the explanation
+        // gives.
         if status(ASSUMPTIONS) == Some(Status::Impossible) {
             self.is_promised = false;
         }
@@ -62,7 +64,8 @@ impl Truth {
         self.is_invented |= !values.is_subset(&self.proposed);
         let by: BTreeSet<ProcessId> = self.decided.iter().map(|(p, _)| *p).collect();
         let parted = self.settled.iter().find(|(_, held)| held.len() > 1);
-        // Of a log, agreement may be that everybody gets its entries; that they are the same has a name of its own then.
+        // For a log, `agreement` may mean that all replicas get the entries. Their equality is then
+        // a property of its own.
         let has_own_name =
             ["one-value", "state-machine-safety"].iter().any(|lane| status(lane).is_some());
         let is_parted = parted.is_some();
@@ -96,7 +99,7 @@ impl Truth {
         }
     }
 
-    /// What happened in the present step.
+    /// Records the event and the outputs of the current step.
     fn hear<P: Protocol + Words>(&mut self, machine: &Machine<P>) -> Result<(), Wrong> {
         let (log, step) = (machine.log(), machine.step());
         let outputs = log.done(step).iter().filter_map(|done| match done {
@@ -104,7 +107,8 @@ impl Truth {
             _ => None,
         });
         self.proposed.extend(outputs);
-        // Whoever crashes in the middle of a step has forgotten by its end what it decided in it.
+        // A process that crashes in the middle of a step no longer shows the decision that it made
+        // in that step.
         let configuration = machine.engine().configuration();
         let lost = log.done(step).iter().filter_map(|done| match done {
             Happening::Output(p, output) if configuration.slot(*p).status.is_down() => {
@@ -113,7 +117,7 @@ impl Truth {
             _ => None,
         });
         let mut lost = lost.peekable();
-        // What is settled in a log is no decision of a process.
+        // A committed log entry does not count as a decision of a process.
         let has_log = || machine.protocol().ledger(machine.engine(), Language::English).is_some();
         if lost.peek().is_some() && !has_log() {
             self.decided.extend(lost);
@@ -132,7 +136,7 @@ impl Truth {
                 }
             }
             Event::Act(action) => match &**action {
-                // What a process ignores it does not propose.
+                // An ignored input is not a proposal.
                 Action::Input(_, input) if !is_ignored(log.done(step)) => {
                     let said = machine.protocol().input(ProcessId(0), input, Language::English);
                     let number = said.rsplit(' ').next().and_then(|word| word.parse().ok());
@@ -159,7 +163,8 @@ impl Truth {
         }
     }
 
-    /// Without stable storage nothing is promised, except where a lane says what is presupposed.
+    /// Records a lost disk. This voids the guarantees, unless the protocol monitors its assumptions
+    /// itself.
     fn forget<P: Protocol>(&mut self, machine: &Machine<P>) {
         let mut lanes = machine.moment().statuses();
         self.is_promised &= lanes.any(|(name, _)| name == ASSUMPTIONS);
@@ -201,7 +206,7 @@ pub fn violated_safety<P: Protocol + Words>(machine: &Machine<P>) -> Option<&'st
     (!is_of_forgetting(machine, lane)).then_some(lane)
 }
 
-/// Whether the proof of a violation names the step at which somebody forgot everything.
+/// True if the witness of a violation includes a step at which a process lost its disk.
 fn is_of_forgetting<P: Protocol + Words>(machine: &Machine<P>, lane: &str) -> bool {
     let forgotten = machine.engine().forgotten();
     let mut lanes = machine.lanes(Language::English).into_iter().filter(|one| one.name == lane);

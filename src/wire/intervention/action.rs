@@ -13,9 +13,10 @@ use crate::FailureModel;
 pub enum Action<I = String> {
     /// Crashes the process, with the crash semantics in force.
     Crash(ProcessId),
-    /// Crashes the process during its next event, after so many effects.
+    /// Crashes the process during its next event, after the given number of effects.
     CrashDuring(ProcessId, u32),
-    /// Recovers the process; `None` for the memory that the crash semantics leave it.
+    /// Recovers the process. With `None`, the crash semantics decide whether it keeps its stable
+    /// storage.
     Recover(ProcessId, Option<Memory>),
     /// Pauses the process. It keeps its state, and messages to it wait.
     Pause(ProcessId),
@@ -55,22 +56,22 @@ pub enum Action<I = String> {
     SetSchedule(Schedule),
     /// Sets the crash semantics.
     SetCrashSemantics(CrashSemantics),
-    /// Makes the message arrive earlier, now at the earliest.
+    /// Makes the message arrive earlier by this duration, but not before now.
     Hurry(MessageId, Time),
-    /// Sets the latency added on one link (from, to), or the default one.
+    /// Sets the extra latency of one link (from, to), or the default one.
     Slow(Option<(ProcessId, ProcessId)>, Time),
-    /// Makes the processes Byzantine, with this behaviour and as accomplices, or lets them follow their protocol
-    /// again ([`HONEST`]).
+    /// Makes the processes Byzantine and colluding, with the named behaviour, or lets them follow
+    /// their protocol again ([`HONEST`]).
     Turn(Vec<ProcessId>, String),
-    /// Forges a message in transit from a Byzantine process: this field, this number.
+    /// Sets a field of a message in transit from a Byzantine process to the given number.
     Forge(MessageId, String, u32),
-    /// Has a Byzantine process replay a message, to this receiver.
+    /// Makes a Byzantine process replay a recorded message to this receiver.
     Replay(MessageId, ProcessId),
     /// Send omission: cuts all links from the process.
     Mute(ProcessId),
     /// Receive omission: cuts all links to the process.
     Deafen(ProcessId),
-    /// Determines the pending random choice of the process.
+    /// Resolves the pending random choice of the process.
     Choose(ProcessId, u32),
     /// Sets the failure model of the process.
     SetFailures(ProcessId, FailureModel),
@@ -82,7 +83,7 @@ impl<I> Action<I> {
     ///
     /// # Errors
     ///
-    /// If `read` fails.
+    /// Returns the error of `read`.
     pub fn try_map<J, E>(self, read: impl FnOnce(I) -> Result<J, E>) -> Result<Action<J>, E> {
         Ok(match self {
             Action::Input(p, input) => Action::Input(p, read(input)?),
@@ -121,7 +122,7 @@ impl<I> Action<I> {
 }
 
 impl<I> Action<I> {
-    /// The message in transit that it affects, if it affects one.
+    /// Returns the message in transit that it affects, if any.
     pub fn message(&self) -> Option<MessageId> {
         match self {
             Action::Drop(id)

@@ -8,7 +8,7 @@ use std::ops::{Add, AddAssign};
 pub struct Time(pub u64);
 
 impl Time {
-    /// The end of time.
+    /// The maximum time, later than every event.
     pub const NEVER: Time = Time(u64::MAX);
 
     /// `n` milliseconds.
@@ -16,7 +16,7 @@ impl Time {
         Time(n * 1000)
     }
 
-    /// The duration since `earlier`; zero if that is later.
+    /// Returns the duration since `earlier`, or zero if that is later.
     pub const fn since(self, earlier: Time) -> Time {
         Time(self.0.saturating_sub(earlier.0))
     }
@@ -47,9 +47,9 @@ impl fmt::Display for Time {
 /// A clock that runs fast makes its process's timers fire early.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LocalClock {
-    /// How far the clock is ahead (positive) or behind, in microseconds.
+    /// The offset from virtual time, in microseconds. Positive means ahead.
     pub offset: i64,
-    /// How much faster (positive) or slower it runs, in parts per million; above -1,000,000.
+    /// The rate error in parts per million, above -1,000,000. Positive means fast.
     pub drift: i32,
 }
 
@@ -60,13 +60,13 @@ impl LocalClock {
     /// The maximum drift in either direction, in parts per million: half or one and a half speed.
     pub const MAX_DRIFT: i32 = 500_000;
 
-    /// The reading at virtual time `now`, never below zero.
+    /// Returns the reading at virtual time `now`, clamped to zero.
     pub fn reading(&self, now: Time) -> Time {
         let run = i128::from(now.0) * (MILLION + i128::from(self.drift)) / MILLION;
         Time((run + i128::from(self.offset)).clamp(0, i128::from(u64::MAX)) as u64)
     }
 
-    /// The virtual duration of a local one.
+    /// Converts a duration on this clock to virtual time.
     pub fn real(&self, span: Time) -> Time {
         if self.drift == 0 {
             return span;

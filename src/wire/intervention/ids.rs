@@ -12,8 +12,8 @@ impl fmt::Display for ProcessId {
     }
 }
 
-/// The permanent name of a message: its sender, its send number (from 1), and a copy number for duplicates. Shown as
-/// `2-4`, or `2-4.1` for the first duplicate.
+/// The stable ID of a message: its sender, its send number (from 1), and a copy number for
+/// duplicates. Shown as `2-4`, or `2-4.1` for the first duplicate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageId {
     pub from: ProcessId,
@@ -30,7 +30,7 @@ impl fmt::Display for MessageId {
     }
 }
 
-/// The permanent name of a timer: its process and its timer number (from 1). Shown as `2-4`.
+/// The stable ID of a timer: its process and its timer number (from 1). Shown as `2-4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TimerId {
     /// The process that set it.

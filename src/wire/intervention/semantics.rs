@@ -29,12 +29,12 @@ impl fmt::Display for Schedule {
     }
 }
 
-/// What a process recovers with.
+/// The state that a process recovers with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Memory {
-    /// Its stable storage, and nothing else.
+    /// Only its stable storage.
     Stable,
-    /// Nothing: stable storage is lost too.
+    /// No state: stable storage is lost too.
     Nothing,
 }
 
@@ -50,14 +50,14 @@ pub enum Recovery {
     Amnesia,
 }
 
-/// Whether something survives a crash.
+/// Specifies whether messages or timers survive a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Keep {
     Lost,
     Kept,
 }
 
-/// Crash semantics: what is lost in a crash.
+/// The crash semantics: which state, messages and timers a crash loses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct CrashSemantics {
     /// The recovery model.

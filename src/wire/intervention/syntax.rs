@@ -20,7 +20,7 @@ pub struct Intervention {
     pub action: Action<String>,
 }
 
-/// Invalid text of an intervention.
+/// An error from parsing an intervention.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadIntervention {
     /// An unknown verb.
@@ -33,7 +33,7 @@ pub enum BadIntervention {
         /// The syntax of its arguments.
         form: &'static str,
     },
-    /// No step, or not a number from 1 on.
+    /// The step is missing or not a positive number.
     #[error("`{0}`: expected STEP:VERB with a step from 1 on, as in 12:crash.0")]
     Step(String),
 }
@@ -144,7 +144,7 @@ impl FromStr for Intervention {
     }
 }
 
-/// The text of several actions that are one gesture.
+/// Formats the actions of one undo group, separated by `;`.
 pub fn gesture(actions: &[Action<String>]) -> String {
     actions.iter().map(Action::to_string).collect::<Vec<_>>().join(";")
 }
@@ -202,7 +202,7 @@ fn show_group(group: &[ProcessId]) -> String {
     group.iter().map(|p| p.0.to_string()).collect::<Vec<_>>().join("-")
 }
 
-/// The text of a link, or of all links.
+/// Formats a network link, or `all`.
 fn show_links(link: Option<(ProcessId, ProcessId)>) -> String {
     match link {
         Some((from, to)) => format!("{}-{}", from.0, to.0),

@@ -1,8 +1,9 @@
-//! A search that widens by itself: which of its rounds comes next, and what all of them come to.
+//! The search portfolio: schedules the model checker's rounds and merges their results.
 //!
-//! It begins without any fault and allows ever more of them. Exhaustive rounds exclude what they have visited; searches
-//! at random between them reach deeper. Any number of workers can share the rounds: the result is the shortest run that
-//! the first round by number to find one, or a few after it, came to, whoever was quicker.
+//! Exhaustive rounds start without faults and allow more and more of them; each rules out
+//! violations within its fault budget. Randomized rounds between them reach deeper. Any number of
+//! workers can share the rounds. The result does not depend on their timing: it is the shortest
+//! counterexample from the lowest-numbered round that finds one and the few rounds after it.
 
 mod report;
 pub mod tuning;
@@ -20,7 +21,7 @@ use tuning::{
     RANDOM_ROUND_WORK, SHORTENING_ROUNDS, STATES_PER_RANDOM_ROUND,
 };
 
-/// As many faults of a kind as there may be.
+/// A fault count that means "any number": this kind of fault has no effect or cannot occur.
 const ANY: u8 = u8::MAX;
 
 const CRASHES: Phrase = phrase!("crashes", "崩溃");
@@ -28,26 +29,26 @@ const TIMEOUTS: Phrase = phrase!("timeouts", "超时");
 const DUPLICATES: Phrase = phrase!("duplicated messages", "重复的消息");
 const LIES: Phrase = phrase!("lies", "谎言");
 
-/// A search in rounds.
+/// The scheduler of a search's rounds, with their merged results.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Widening {
     sought: Sought,
     exhaustive: Vec<(Faults, u32)>,
     limits: Faults,
-    /// True if the limits were given, and allow lies.
+    /// True if the caller gave limits that allow Byzantine faults.
     wants_lies: bool,
-    /// The last round, unless something is found before.
+    /// The last round, unless a counterexample is found earlier.
     last_round: u32,
     next: u32,
-    /// The rounds that somebody is at.
+    /// The rounds that workers are running.
     open: BTreeSet<u32>,
-    /// The most that may go wrong without anything breaking, as exhaustive rounds have proven.
+    /// The maximal fault budgets within which exhaustive rounds proved that there is no violation.
     excluded: Vec<Faults>,
     /// True if that holds only for runs without further requests.
     omits_requests: bool,
     /// True once an exhaustive round has run out of memory.
     was_full: bool,
-    /// What was found, with the number of the round.
+    /// The counterexamples found, each with the number of its round.
     findings: Vec<(u32, Finding)>,
     configurations: u64,
     samples: u64,
@@ -57,20 +58,20 @@ pub struct Widening {
     sampled: Option<Faults>,
     /// The handlers that no round has run; `None` before the first round.
     unreached: Option<Vec<String>>,
-    /// What else exhaustive rounds had to say, each with what it excluded.
+    /// Further remarks of exhaustive rounds, each with the fault budget that the round verified.
     remarks: Vec<(Faults, String)>,
-    /// That a run gets stuck, in words, and the way there.
+    /// A stuck state that was found: (description, trace).
     stuck: Option<(String, String)>,
 }
 
 impl Faults {
-    /// How many faults there are, but for those that change nothing.
+    /// Returns the total number of faults, ignoring unlimited kinds.
     fn sum(self) -> u8 {
         let counts = [self.crashes, self.timeouts, self.duplicates, self.lies];
         counts.into_iter().filter(|count| *count < ANY).fold(0, u8::saturating_add)
     }
 
-    /// Whether nothing is allowed that `other` does not allow.
+    /// True if `other` allows at least as many faults of every kind.
     fn is_within(self, other: Self) -> bool {
         self.crashes <= other.crashes
             && self.timeouts <= other.timeouts
@@ -78,7 +79,7 @@ impl Faults {
             && self.lies <= other.lies
     }
 
-    /// How much may go wrong, in words: `with at most 2 timeouts`. What changes nothing is left out.
+    /// Describes the budget: `with at most 2 timeouts`. Unlimited kinds are omitted.
     pub fn limits(self, language: Language) -> String {
         let Self { crashes, timeouts, duplicates, lies } = self;
         let kinds = [
@@ -122,7 +123,8 @@ impl Faults {
         say!(language, "with at most {some}", "最多有{some}")
     }
 
-    /// All ways of allowing so many faults within limits, few before many.
+    /// Returns all budgets within `limits` that have at most `most` faults in total, smallest
+    /// first.
     fn up_to(most: u8, limits: Self) -> Vec<Self> {
         let counts = |limit: u8| (0..=limit.min(most)).rev();
         let mut all: Vec<Self> = counts(limits.timeouts)
@@ -145,7 +147,8 @@ impl Faults {
 }
 
 impl Widening {
-    /// A search within limits; without them it goes on until somebody has enough.
+    /// Creates a search within `limits`. Without limits, it uses a default budget and runs until it
+    /// is stopped.
     pub fn new(sought: Sought, limits: Option<Faults>) -> Self {
         let within = limits.unwrap_or(DEFAULT_FAULTS);
         let up_to = |(faults, most): (u8, u32)| {
@@ -153,7 +156,7 @@ impl Widening {
         };
         let mut exhaustive: Vec<(Faults, u32)> =
             EXHAUSTIVE_STAGES.into_iter().flat_map(up_to).collect();
-        // In a small system everything can be excluded at once, and the search ends early.
+        // Try the full budget early: a small system can be verified at once, which ends the search.
         let (few, small) = EXHAUSTIVE_STAGES[0];
         exhaustive.insert(Faults::up_to(few, within).len(), (within, small));
         if limits.is_some() && within.sum() > EXHAUSTIVE_STAGES[3].0 {
@@ -170,17 +173,18 @@ impl Widening {
         }
     }
 
-    /// Cuts the search off after so many rounds. Rounds are measured in work, so the verdict is deterministic.
+    /// Limits the search to `rounds` rounds. Rounds are measured in work and not time, so the
+    /// verdict is deterministic.
     pub fn with_rounds(self, rounds: u32) -> Self {
         Self { last_round: rounds.saturating_sub(1), ..self }
     }
 
-    /// The rounds that are done or skipped, and the most that there will be.
+    /// Returns (rounds done or skipped, maximum number of rounds).
     pub fn progress(&self) -> (u32, u32) {
         (self.open.first().copied().unwrap_or(self.next), self.last_round + 1)
     }
 
-    /// The round of this number.
+    /// Returns the round with this number.
     fn round(&self, nth: u32) -> Round {
         let (mut turn, mut drawn) = (0, nth);
         for (place, &(faults, most)) in self.exhaustive.iter().enumerate() {
@@ -202,12 +206,12 @@ impl Widening {
         }
     }
 
-    /// Whether it is known that nothing breaks within these faults.
+    /// True if it is proven that there is no violation within this budget.
     fn is_excluded(&self, faults: Faults) -> bool {
         self.excluded.iter().any(|known| faults.is_within(*known))
     }
 
-    /// Whether an exhaustive round was there before, but for faults that change nothing.
+    /// True if another exhaustive round is the same except for faults that have no effect.
     fn is_repeated(&self, faults: Faults, most: u32) -> bool {
         let matters = |count: u8, kind: fn(&Faults) -> u8| {
             if self.excluded.iter().any(|known| kind(known) == ANY) { 0 } else { count }
@@ -221,7 +225,7 @@ impl Widening {
         same != faults && self.exhaustive.contains(&(same, most))
     }
 
-    /// Whether it is known that a round finds nothing.
+    /// True if a round cannot find anything new.
     fn is_futile(&self, round: Round) -> bool {
         match round {
             Round::Exhaustive { faults, most } => {
@@ -231,7 +235,7 @@ impl Widening {
         }
     }
 
-    /// The last round that counts.
+    /// Returns the last round whose result counts.
     fn last(&self) -> u32 {
         let first = self.findings.iter().min_by_key(|(nth, _)| nth);
         let last = first.map(|(nth, it)| {
@@ -240,7 +244,8 @@ impl Widening {
         last.unwrap_or(MAX_ROUNDS).min(self.last_round)
     }
 
-    /// A round for whoever has nothing to do, with its number; nothing if there is none.
+    /// Assigns the next round to an idle worker. Returns it with its number, or `None` if no round
+    /// is left.
     pub fn hand_out(&mut self) -> Option<(u32, Round)> {
         while self.next <= self.last() && !self.is_exhausted() {
             let nth = self.next;
@@ -254,7 +259,7 @@ impl Widening {
         None
     }
 
-    /// Hears what came of a round.
+    /// Records the result of a round.
     pub fn hear(&mut self, nth: u32, searched: Searched) {
         self.open.remove(&nth);
         self.configurations += searched.configurations;
@@ -281,50 +286,51 @@ impl Widening {
         self.findings.extend(searched.finding.map(|finding| (nth, finding)));
     }
 
-    /// The shortest run that was found so far, of the rounds that count.
+    /// Returns the shortest counterexample so far, among the rounds that count.
     pub fn finding(&self) -> Option<&Finding> {
         let last = self.last();
         let all = self.findings.iter().filter(|(nth, _)| *nth <= last);
         all.min_by_key(|(nth, finding)| (finding.steps, *nth)).map(|(_, finding)| finding)
     }
 
-    /// Whether everything is excluded that was to be searched. The smallest rounds are only first tries.
+    /// True if every budget that was to be searched is verified. The smallest rounds are only first
+    /// attempts and are not required.
     pub fn is_exhausted(&self) -> bool {
         let is_due = |(_, most): &&(Faults, u32)| *most > EXHAUSTIVE_STAGES[0].1;
         !self.scope.has_buttons
             && self.exhaustive.iter().filter(is_due).all(|(faults, _)| self.is_excluded(*faults))
     }
 
-    /// Whether nothing more will come of it.
+    /// True if the result is final.
     pub fn is_over(&self) -> bool {
         let last = self.last();
         let is_at_end = self.is_exhausted() || self.next > last;
         is_at_end && self.open.first().is_none_or(|open| *open > last)
     }
 
-    /// How many configurations were visited.
+    /// Returns the number of configurations visited.
     pub fn configurations(&self) -> u64 {
         self.configurations
     }
 
-    /// How many searches at random were made.
+    /// Returns the number of randomized searches.
     pub fn samples(&self) -> u64 {
         self.samples
     }
 
-    /// The properties that are looked at, as a list.
+    /// Returns the checked properties, as a list for display.
     pub fn properties(&self) -> &str {
         &self.properties
     }
 
-    /// The interventions that lead to a run that gets stuck, if one was seen.
+    /// Returns the interventions that lead to a stuck state, if one was found.
     pub fn stuck(&self) -> Option<&str> {
         self.stuck.as_ref().map(|(_, way)| way.as_str())
     }
 }
 
 impl Finding {
-    /// That the broken rule would have prevented it, if it would.
+    /// Returns a sentence saying that fixing the seeded bug prevents the violation, if it does.
     pub fn prevented(&self, language: Language) -> Option<String> {
         self.is_rule_at_fault.then(|| {
             say!(
@@ -335,7 +341,8 @@ impl Finding {
         })
     }
 
-    /// All of it in words: what breaks, why, what has to go wrong, and what would have prevented it.
+    /// Describes the counterexample in full: the violation, its cause, the faults that it needs,
+    /// and whether fixing the seeded bug prevents it.
     pub fn explained(&self, language: Language) -> String {
         let Self { told, why, faults, .. } = self;
         let faults = match &faults[..] {
@@ -355,7 +362,8 @@ impl Finding {
 mod tests {
     use super::*;
 
-    /// Has so many workers share a search in which some rounds find something; which finding is the result.
+    /// Runs a search on `workers` workers in which the rounds selected by `finds` succeed. Returns
+    /// the round whose counterexample wins.
     fn result(workers: usize, finds: impl Fn(u32) -> bool) -> Option<String> {
         let mut search = Widening::new(Sought::Violation, None);
         let mut at = Vec::new();
@@ -364,7 +372,7 @@ mod tests {
                 let Some((nth, _)) = search.hand_out() else { break };
                 at.push(nth);
             }
-            // The last to begin is the first to end.
+            // Finish the rounds in reverse order.
             let nth = at.pop()?;
             let steps = if nth.is_multiple_of(7) { 20 } else { 30 };
             let finding = Finding { told: nth.to_string(), steps, ..Finding::default() };

@@ -1,11 +1,11 @@
-//! The result of a widening search without a counterexample, in words and with its bounds.
+//! Describes the result and bounds of a search that found no counterexample.
 
 use super::{ANY, Widening};
 use crate::words::{Language, Phrase, grouped, list, one_of};
 use crate::{Bounds, Scope, Sought};
 use crate::{phrase, say};
 
-/// The most fault budgets that are listed as exhaustively searched.
+/// The maximum number of fault budgets listed as exhaustively searched.
 const MAX_LISTED: usize = 3;
 
 const UNASKED: Phrase =
@@ -30,7 +30,7 @@ const UNMODELLED: Phrase = phrase!(
     "未覆盖：拜占庭进程，以及一步执行到中途时的崩溃。",
 );
 
-/// The warning for a search that allows lies where there can be none.
+/// The warning for a search that allows Byzantine faults in a protocol that has none.
 pub const NO_BYZANTINE: Phrase = phrase!(
     "Warning: no process can be Byzantine here, so no lies were searched.",
     "警告：这里没有进程能成为拜占庭进程，所以没有搜索任何谎言。",
@@ -91,18 +91,19 @@ impl Widening {
         join(&sentences, language)
     }
 
-    /// The result for a program's safety properties, once the search has ended or was stopped.
+    /// Describes the result for a program's safety properties, once the search has ended or was
+    /// stopped.
     pub fn safety(&self, language: Language) -> String {
         let (excluded, notes) = (self.excluded_runs(language), self.notes(language));
         join(&[&self.cut_off(language), &excluded, &notes], language)
     }
 
-    /// The result for a program's other properties; empty if it has none.
+    /// Describes the result for a program's other properties; empty if it has none.
     pub fn liveness(&self, language: Language) -> String {
         join(&[&unchecked(&self.scope, language), self.besides()], language)
     }
 
-    /// A short form of the result, for a row of marks.
+    /// Returns a short form of the result, for a table of grades.
     pub fn bounds(&self, language: Language) -> Bounds {
         let is_complete = self.is_exhausted();
         let result =
@@ -125,7 +126,8 @@ impl Widening {
         )
     }
 
-    /// That a run gets stuck, or else what is true of all runs that are excluded.
+    /// Returns the description of a stuck state, or else a remark that is true of all verified
+    /// budgets.
     fn besides(&self) -> &str {
         if let Some((told, _)) = &self.stuck {
             return told;
@@ -135,7 +137,7 @@ impl Widening {
         if all.all(|(_, remark)| remark == first) { first } else { "" }
     }
 
-    /// The result of the exhaustive rounds that were completed.
+    /// Describes the result of the completed exhaustive rounds.
     fn excluded_runs(&self, language: Language) -> String {
         if self.excluded.is_empty() {
             return String::new();
@@ -167,7 +169,7 @@ impl Widening {
         }
     }
 
-    /// The result of the random rounds, unless exhaustive rounds make it irrelevant.
+    /// Describes the result of the random rounds, unless exhaustive rounds make it irrelevant.
     fn sampled_runs(&self, language: Language) -> String {
         let (samples, limits) = (grouped(self.samples), self.sampled_limits(language));
         match self.excluded.is_empty() {

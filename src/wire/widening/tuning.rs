@@ -39,7 +39,7 @@ pub const MAX_ROUNDS: u32 = 1_000_000;
 /// The rounds that check a program task, in the page and in grading.
 pub const TASK_ROUNDS: u32 = 40;
 
-/// The rounds in which the page checks a program without a task.
+/// The number of rounds with which the page checks a program that has no task.
 pub const PROGRAM_ROUNDS: u32 = 120;
 
 // Exhaustive search.

@@ -32,7 +32,8 @@ impl Agreement {
         Some((ballot, value, who))
     }
 
-    /// The votes that bind all later ballots, if there are such: (ballot, value, voters).
+    /// Returns the votes that lock the value for all later ballots, if any: (ballot, value,
+    /// voters).
     fn binding<P: Consensus>(
         &self,
         engine: &dyn GlobalState<P>,
@@ -56,7 +57,7 @@ impl Agreement {
         binds.then_some(votes)
     }
 
-    /// Why these votes bind all later ballots.
+    /// Explains why these votes lock the value for all later ballots.
     fn lasts<P: Consensus>(
         engine: &dyn GlobalState<P>,
         (ballot, value, voters): (Ballot, Value, ProcessSet),
@@ -76,8 +77,8 @@ impl Agreement {
         )
     }
 
-    /// The processes whose lost stable storage may have led to two decisions, if no rule is broken: those that voted
-    /// for both, otherwise for one, otherwise all.
+    /// Returns the processes whose lost stable storage may have caused two decisions, absent a
+    /// seeded bug: those that voted for both, otherwise for one, otherwise all.
     fn suspects<P: Consensus>(&self, engine: &dyn GlobalState<P>) -> ProcessSet {
         let voters = |one: &Option<Decision>| {
             one.and_then(|it| it.grounds).map_or(ProcessSet::default(), |(_, voters)| voters)

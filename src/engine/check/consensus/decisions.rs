@@ -6,7 +6,7 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// One decision, and when.
+/// A decision of a process, with its step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Decision {
     pub step: u32,
@@ -16,7 +16,7 @@ pub(super) struct Decision {
     pub grounds: Option<(Ballot, ProcessSet)>,
 }
 
-/// The decisions that were reported in the present step.
+/// The decisions that were reported in the current step.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Announced(Vec<Decision>);
 
@@ -27,8 +27,8 @@ impl Announced {
         }
     }
 
-    /// The decisions after a step: those that were reported, then the one in the state of `process`, which may be
-    /// known already.
+    /// Passes a step's decisions to `take`: the reported ones, then the one in the state of
+    /// `process`, which may be a repeat.
     pub fn each<P: Consensus>(
         &mut self,
         step: u32,
@@ -56,7 +56,8 @@ pub(super) fn heeded<P: Consensus>(told: &[P::Output], slot: LocalState<'_, P>) 
 /// The votes so far: the step in which each process voted for a value in a ballot.
 pub(super) type Votes = BTreeMap<(Ballot, Value, ProcessId), u32>;
 
-/// Why a process decided: the votes cast in its ballot, and those that it counted without a vote.
+/// Explains a decision by the votes cast in its ballot, and names voters that it counted although
+/// they had not voted.
 pub(super) fn because<P: Consensus>(
     votes: &Votes,
     decision: &Decision,

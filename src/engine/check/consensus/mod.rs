@@ -1,7 +1,7 @@
 //! Consensus: processes propose values and decide on one of them.
 //!
-//! Decisions are read from the state of a process, or from its stable storage while it is down, whether or not it had
-//! the time to report them. Its report gives the reason.
+//! Decisions are read from a process's state, or from its stable storage while it is down, even if
+//! it crashed before reporting them. Its report supplies the reason.
 
 mod agreement;
 mod decisions;
@@ -61,7 +61,7 @@ pub enum Notice {
 }
 
 impl Notice {
-    /// The output in words.
+    /// Describes the event.
     pub fn told(&self, language: Language) -> String {
         match self {
             Notice::Proposed(value) => say!(language, "proposes {value}", "提出 {value}"),
@@ -85,7 +85,7 @@ impl Notice {
     }
 }
 
-/// What an undecided process waits for.
+/// The event that an undecided process is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Missing {
     /// A proposal.
@@ -102,17 +102,17 @@ pub enum Missing {
     Asked(Phrase),
 }
 
-/// Whether an undecided process can still decide.
+/// Classifies whether an undecided process can still decide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Prospect {
     Open,
     /// Only if a process recovers without its stable storage and takes part again.
     IfForgotten,
-    /// Never, whatever the processes do that have not crashed for good.
+    /// Never, regardless of what the surviving processes do.
     Closed,
 }
 
-/// Why a process cannot decide any more.
+/// The reason why a process can no longer decide, with the evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Obstacle {
     /// The reason, as a clause.
@@ -130,12 +130,12 @@ impl Obstacle {
     }
 }
 
-/// The protocol's terms for its attempts to decide.
+/// The protocol's own words for votes, ballots and decisions, used in explanations.
 #[derive(Clone, Copy, Debug)]
 pub struct Terms {
-    /// `accepted`
+    /// The verb for voting: `accepted`.
     pub accepted: Phrase,
-    /// `later ballots`
+    /// The phrase for later attempts: `later ballots`.
     pub later: Phrase,
     /// The message that announces a decision: `chosen`.
     pub outcome: Phrase,
@@ -149,11 +149,12 @@ impl Terms {
     };
 }
 
-/// The problem: processes propose values, and each is to decide on the same one of them.
+/// The problem trait of consensus: processes propose values, and all must decide on the same one of
+/// them.
 pub trait Consensus: Process {
     const TERMS: Terms = Terms::BALLOTS;
 
-    /// An attempt in words.
+    /// Describes a ballot in the protocol's own terms.
     fn attempt(ballot: Ballot, language: Language) -> String {
         say!(language, "ballot {ballot}", "第 {ballot} 轮")
     }
@@ -172,8 +173,8 @@ pub trait Consensus: Process {
     /// The proposal of a process.
     fn proposal(slot: LocalState<'_, Self>) -> Option<Value>;
 
-    /// What an undecided process that is up waits for. Called only if it can still decide, and no message in transit
-    /// announces the decision to it.
+    /// Returns the event that an undecided, running process is waiting for. Called only if it can
+    /// still decide and no message in transit announces the decision to it.
     fn missing(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Missing;
 
     /// True if process `p` tries again without help if this attempt fails.
@@ -181,12 +182,12 @@ pub trait Consensus: Process {
         false
     }
 
-    /// The quorum of a new attempt.
+    /// Returns the quorum size of a new attempt.
     fn quorum(configuration: &dyn GlobalState<Self>) -> u32 {
         configuration.processes() / 2 + 1
     }
 
-    /// Whether an undecided process can still decide.
+    /// Classifies whether an undecided process can still decide.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Prospect;
 
     /// True if process `p`, whose prospect is [`Prospect::IfForgotten`], can decide if these processes lose their
@@ -198,8 +199,8 @@ pub trait Consensus: Process {
     /// True if agreement holds as long as no process loses its stable storage.
     fn is_sound(configuration: &dyn GlobalState<Self>) -> bool;
 
-    /// True if the votes of a majority for a value in one ballot prevent other values in later ballots, as long as
-    /// stable storage is kept.
+    /// True if a majority's votes for a value in one ballot rule out other values in later ballots,
+    /// as long as no stable storage is lost.
     fn binds(
         _: &dyn GlobalState<Self>,
         _ballot: Ballot,
@@ -209,7 +210,7 @@ pub trait Consensus: Process {
         false
     }
 
-    /// Why it cannot decide.
+    /// Explains why `p` can no longer decide.
     fn obstacle(
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
@@ -217,7 +218,7 @@ pub trait Consensus: Process {
     ) -> Obstacle;
 }
 
-/// The senders of such messages in transit to a process.
+/// Returns the senders of the messages in transit to a process that match a predicate.
 pub fn under_way<P: Process>(
     configuration: &dyn GlobalState<P>,
     to: ProcessId,
@@ -227,8 +228,8 @@ pub fn under_way<P: Process>(
     all.filter(|one| one.to == to && is_such(one.message)).map(|one| one.id.from).collect()
 }
 
-/// What `p` waits for if too few processes are left for a new attempt: messages of crashed ones, in transit to it or
-/// to others that can use them.
+/// Returns the event that `p` waits for if too few processes survive for a new attempt: messages
+/// from crashed processes that are still in transit, to it or to others that can use them.
 pub fn last_words<P: Process>(configuration: &dyn GlobalState<P>, p: ProcessId) -> Missing {
     let left = configuration.left();
     let messages = || configuration.messages().map(|(_, envelope)| envelope);
@@ -243,7 +244,7 @@ pub fn last_words<P: Process>(configuration: &dyn GlobalState<P>, p: ProcessId) 
     Missing::Outcome(if told.is_empty() { others } else { told })
 }
 
-/// Why no process can decide any more if `need` of them have to take part.
+/// Explains that no process can decide any more, because fewer than `need` survive.
 pub fn too_few_left<P: Process>(
     configuration: &dyn GlobalState<P>,
     need: u32,

@@ -9,20 +9,21 @@ use bivalent_wire::words::{Language, Phrase, list, one_of};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
-/// The number of processes whose waits are listed; the rest is counted.
+/// The maximum number of processes whose waits are listed. The rest are only counted.
 const FEW: usize = 7;
 
-/// Termination: every correct process decides eventually. A process is correct unless it has crashed for good: one
-/// that may recover has to decide then.
+/// Termination: every correct process decides eventually. A process is correct unless it has
+/// crashed permanently; one that may recover must decide after recovery.
 ///
-/// A finite run never violates it. It holds once all correct processes have decided, is impossible if one of them
-/// never can, with the reason, and is pending otherwise, with what it waits for.
+/// A finite run never violates it. It holds once all correct processes have decided, is impossible
+/// if one of them never can, and is pending otherwise. The verdict gives the obstacle or the
+/// awaited messages.
 #[derive(Clone, Debug, Default)]
 pub struct Termination {
     decided: BTreeMap<ProcessId, u32>,
     /// The correct processes without a decision.
     undecided: ProcessSet,
-    /// The step at which each process crashed for good.
+    /// The step at which each process crashed permanently.
     stopped: BTreeMap<ProcessId, u32>,
     /// The step of each process's last vote.
     voted: BTreeMap<ProcessId, u32>,
@@ -84,7 +85,7 @@ impl Termination {
         }
     }
 
-    /// Why a process can never decide, and the evidence.
+    /// Explains why a process can never decide, with the evidence.
     fn impossible<P: Consensus>(
         &self,
         engine: &dyn GlobalState<P>,
@@ -146,7 +147,7 @@ impl Termination {
     }
 }
 
-/// Why these processes cannot decide, grouped by reason: (processes, reason).
+/// Explains why these processes cannot decide, grouped by reason: (processes, reason).
 fn blocked<P: Consensus>(
     engine: &dyn GlobalState<P>,
     all: &[ProcessId],
@@ -163,7 +164,7 @@ fn blocked<P: Consensus>(
     reasons.into_iter().map(|(who, why)| (list(language, who), why)).collect()
 }
 
-/// True if `p` can reach a quorum at present.
+/// True if `p` can currently reach a quorum.
 fn reaches_enough<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> bool {
     let configuration = engine;
     let reached = configuration.ids().filter(|q| can_help(engine, p, *q, false));
@@ -182,8 +183,8 @@ fn told<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> Option<(Valu
     Some((value, others.chain([first]).collect()))
 }
 
-/// What a process that is up waits for. If too few senders can reach it, that is its own next attempt, if it makes
-/// one.
+/// Returns the event that a running process is waiting for. If too few senders can reach it and it
+/// retries by itself, that is its next attempt.
 fn missing<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> Missing {
     let missing = P::missing(engine, p);
     let (from, sent, need) = match missing {
@@ -196,7 +197,7 @@ fn missing<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> Missing {
     if helpers < need && may_retry() { Missing::Retry } else { missing }
 }
 
-/// What a process waits for, in words.
+/// Describes the event that a process is waiting for.
 fn awaited<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId, language: Language) -> String {
     let configuration = engine;
     let nobody = ProcessSet::default();
@@ -275,7 +276,7 @@ fn awaited<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId, language: La
     }
 }
 
-/// What a process waits for, as a claim that can be tested.
+/// Returns the wait of a process as a claim that tests can check.
 fn claim<P: Consensus>(engine: &dyn GlobalState<P>, who: ProcessId) -> Option<Claim> {
     let configuration = engine;
     if configuration.slot(who).status != Life::Up {

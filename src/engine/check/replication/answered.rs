@@ -10,14 +10,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Termination: every request of a correct client is answered eventually.
 ///
-/// A finite run never violates it. It is impossible if too many replicas crashed for good and the messages in transit
-/// do not suffice, and pending otherwise, with what it waits for.
+/// A finite run never violates it. It is impossible if too many replicas crashed permanently and
+/// the messages in transit do not suffice. Otherwise it is pending, and the verdict lists the
+/// awaited messages.
 #[derive(Clone, Debug, Default)]
 pub struct Answered {
     issued: BTreeMap<RequestId, u32>,
     answered: u32,
     traitors: ProcessSet,
-    /// The step at which each process crashed for good.
+    /// The step at which each process crashed permanently.
     stopped: BTreeMap<ProcessId, u32>,
 }
 
@@ -34,7 +35,7 @@ impl Answered {
         })
     }
 
-    /// Why too few replicas are left, and the evidence.
+    /// Explains that too few replicas survive, with the evidence.
     fn impossible<P: Replication>(
         &self,
         engine: &dyn GlobalState<P>,
@@ -61,7 +62,7 @@ impl Answered {
     }
 }
 
-/// What a request waits for, in words.
+/// Describes the messages that a request is waiting for.
 fn awaited<P: Replication>(
     engine: &dyn GlobalState<P>,
     request: RequestId,

@@ -1,4 +1,5 @@
-//! The assumptions in force: n, f, Byzantine replicas, synchrony.
+//! Monitors the assumptions of Byzantine replication: n, f, the number of faulty replicas, and
+//! synchrony.
 
 use super::{Deed, Replication, Tolerance, tolerance};
 use crate::check::{Monitor, Status, Verdict};
@@ -10,26 +11,28 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The number of replicas that are named; more are counted.
+/// The maximum number of replicas that are named. More are only counted.
 const FEW: u32 = 7;
 
 /// The number of successive message delays that a replica waits before it suspects the primary.
 const DELAYS: u64 = 3;
 
-/// The assumptions of the guarantees, and whether they hold.
+/// The monitor of the assumptions on which the protocol's guarantees depend.
 ///
-/// It does not judge events: if more replicas are Byzantine than tolerated, it says that the guarantees are void
-/// before anything is violated. For liveness, it compares the network with what is assumed: links that are cut or
-/// lossy, messages that are held, or later than the timeouts.
+/// It checks no events. If more replicas are Byzantine than tolerated, it reports that the
+/// guarantees are void, before anything is violated. For liveness, it looks for links that are cut
+/// or lossy, and for messages that are held or slower than the timeouts.
 #[derive(Clone, Debug, Default)]
 pub struct Assumptions {
-    /// True if a bug is injected, so that the guarantees of the correct algorithm do not apply.
+    /// True if a seeded bug is enabled, so that the guarantees of the correct algorithm do not
+    /// apply.
     has_bug: bool,
     traitors: ProcessSet,
     /// Replicas that recovered without their stable storage. They may contradict themselves like Byzantine ones.
     forgetful: ProcessSet,
     steps: Vec<u32>,
-    /// The cache key of `faulty`: number of interventions, and replicas in question.
+    /// The cache key of `faulty`: the number of interventions, and the replicas whose links were
+    /// examined.
     seen: Option<(u32, ProcessSet)>,
     faulty: Faulty,
 }
@@ -39,9 +42,9 @@ type Links = BTreeSet<(ProcessId, ProcessId)>;
 /// Faulty replicas by kind of fault.
 #[derive(Clone, Debug, Default)]
 struct Faulty {
-    /// Replicas that may send false statements.
+    /// Replicas that may send false statements: Byzantine ones, and those that lost their storage.
     untrue: ProcessSet,
-    /// Replicas that crashed for good.
+    /// Replicas that crashed permanently.
     stopped: ProcessSet,
     /// Replicas that are down or paused, and may recover.
     away: ProcessSet,
@@ -56,7 +59,7 @@ impl Faulty {
         self.untrue.or(self.stopped).or(self.away).or(self.apart)
     }
 
-    /// Permanent faults.
+    /// Returns the permanently faulty replicas.
     fn lasting(&self) -> ProcessSet {
         self.untrue.or(self.stopped)
     }
@@ -65,17 +68,17 @@ impl Faulty {
 /// A violated assumption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Breach {
-    /// n is too small.
+    /// n is at most 3f.
     Few,
     /// Too many replicas may send false statements.
     Untrue,
-    /// Too many replicas crashed for good.
+    /// Too many replicas crashed permanently.
     Stopped,
-    /// Clients wait for more answers than correct replicas are sure to give.
+    /// Clients wait for more replies than the correct replicas are sure to send.
     Answers,
     /// The schedule is asynchronous.
     Asynchronous,
-    /// This many replicas more than are tolerated do not take part at present.
+    /// The number of replicas that currently do not take part exceeds the tolerance by this much.
     Away(u32),
     /// This client cannot reach enough replicas in time.
     Client(ProcessId),
@@ -266,7 +269,7 @@ impl<P: Replication> Monitor<P> for Assumptions {
     }
 }
 
-/// Says which links are timely, while no assumption is violated.
+/// Describes which links are timely, while no assumption is violated.
 fn timeliness<P: Replication>(
     engine: &dyn GlobalState<P>,
     faulty: &Faulty,
@@ -286,7 +289,7 @@ fn timeliness<P: Replication>(
     }
 }
 
-/// The guarantees that hold, and those that do not.
+/// Describes which guarantees still hold.
 fn consequence(breach: Breach, tolerance: Tolerance, has_bug: bool, language: Language) -> String {
     let Tolerance { faults: f, .. } = tolerance;
     let needed = 3 * f + 1;
@@ -357,7 +360,7 @@ fn consequence(breach: Breach, tolerance: Tolerance, has_bug: bool, language: La
     }
 }
 
-/// The replicas that the other properties are about, if some are faulty.
+/// Names the correct replicas, to which the other properties apply, if some are faulty.
 fn about(correct: ProcessSet, untrue: ProcessSet, language: Language) -> String {
     if untrue.is_empty() || correct.is_empty() {
         return String::new();

@@ -5,7 +5,8 @@ use crate::sim::{ProcessId, ProcessSet, digest_of};
 use bivalent_wire::words::{Language, list};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A statement about a sequence number.
+/// A statement of replicas about a sequence number: the request committed there, or the state after
+/// it.
 #[derive(Clone, Debug)]
 pub(super) struct Claim {
     /// Its digest.
@@ -44,7 +45,7 @@ impl Claims {
         }
     }
 
-    /// Excludes `p`. Violations from the time when it was correct remain.
+    /// Excludes `p` as faulty. Violations from the time when it was correct remain.
     pub(super) fn strike(&mut self, p: ProcessId) {
         if self.traitors.insert(p) {
             for claims in self.places.values_mut() {

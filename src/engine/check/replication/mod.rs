@@ -33,7 +33,7 @@ use bivalent_wire::words::{Language, list};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-/// The name of a request: client and request number. Shown as `p4#2`.
+/// The ID of a request: its client and request number. Shown as `p4#2`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RequestId {
     pub client: ProcessId,
@@ -110,20 +110,20 @@ pub enum Deed {
 /// The fault tolerance of a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tolerance {
-    /// n. The replicas are numbered from 0.
+    /// The number of replicas, n. They are numbered from 0.
     pub replicas: u32,
     /// f, the number of Byzantine replicas that are tolerated.
     pub faults: u32,
-    /// The quorum.
+    /// The quorum size.
     pub quorum: u32,
-    /// The number of equal answers that a client waits for.
+    /// The number of matching replies that a client waits for.
     pub answers: u32,
     /// The timeout after which a replica suspects the primary.
     pub patience: Time,
 }
 
-/// The problem: replicas, of which some may be Byzantine, execute the requests of clients as one correct process
-/// would.
+/// The problem trait of state machine replication: replicas, some of which may be Byzantine,
+/// execute client requests as a single correct server would.
 pub trait Replication: Process {
     /// The replication event in an output.
     fn deed(output: &Self::Output) -> Option<Deed>;
@@ -134,7 +134,7 @@ pub trait Replication: Process {
     /// The pending request of a client. For one that is down, the one that it will repeat after recovery.
     fn awaits(slot: LocalState<'_, Self>) -> Option<RequestId>;
 
-    /// True if a request can still be answered without the replicas that crashed for good.
+    /// True if a request can still be answered without the replicas that crashed permanently.
     fn can_answer(configuration: &dyn GlobalState<Self>, request: RequestId) -> bool;
 
     /// The wait-for chain of the request.
@@ -146,8 +146,9 @@ fn tolerance<P: Replication>(engine: &dyn GlobalState<P>) -> Tolerance {
     engine.slot(ProcessId(0)).process.tolerance()
 }
 
-/// For a violation: the replicas that were faulty by then, if they are more than are tolerated or a rule is broken as
-/// well, and the steps at which they became so.
+/// Describes the replicas that were Byzantine or had lost their storage by `step`, and notes if
+/// they exceed the tolerated number. Also returns the steps at which they became faulty. `None` if
+/// there are none.
 pub fn faulty_by<P: Replication>(
     engine: &dyn GlobalState<P>,
     step: u32,

@@ -14,7 +14,7 @@ struct Answer {
     request: RequestId,
     operation: Operation,
     result: u32,
-    /// How many results were accepted before it.
+    /// The number of results accepted before it.
     nth: usize,
     /// For a read-only request: the interval of its execution.
     read: Option<Period>,
@@ -23,15 +23,15 @@ struct Answer {
 /// The interval of a read-only request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Period {
-    /// How many results had been accepted at its invocation.
+    /// The number of results that had been accepted at its invocation.
     after: usize,
     /// The last sequence number that was executed at its response.
     until: Sequence,
 }
 
-/// Replies: every result that a correct client accepts is that of one execution in the order of sequence numbers. A
-/// read-only request returns the state after some sequence number that is not before those of the results, of reads
-/// too, that had been accepted at its invocation.
+/// Replies: every result that a correct client accepts matches a single execution in sequence
+/// number order. A read-only request must return the state after a sequence number that is no
+/// earlier than that of any result (including reads) accepted before its invocation.
 ///
 /// The monitor executes the requests itself.
 #[derive(Clone, Debug)]
@@ -44,13 +44,14 @@ pub struct OneExecution {
     /// The sequence number and the result of each request.
     results: BTreeMap<RequestId, (Sequence, u32)>,
     accepted: usize,
-    /// The sequence numbers of accepted results, by how many were accepted before.
+    /// The sequence numbers of accepted results, by their position in acceptance order.
     places: BTreeMap<usize, Sequence>,
-    /// The maximum sequence number among the first results accepted, as far as they are known.
+    /// Element i is the highest sequence number among the first i accepted results, as far as they
+    /// are known.
     latest: Vec<Sequence>,
-    /// For each pending read-only request, how many results had been accepted at its invocation.
+    /// For each pending read-only request, the number of results accepted at its invocation.
     reads: BTreeMap<RequestId, usize>,
-    /// Accepted results that cannot be judged before correct replicas have executed more.
+    /// Accepted results that cannot be checked until correct replicas have executed more.
     open: Vec<Answer>,
     wrong: Option<(Answer, Option<u32>)>,
 }
@@ -73,7 +74,7 @@ impl Default for OneExecution {
 }
 
 impl OneExecution {
-    /// Executes the next requests, and judges the results that waited for them.
+    /// Executes the next requests, and checks the results that waited for them.
     fn execute(&mut self) {
         while let Some((request, done)) = self.ahead.remove(&(self.stores.len() as Sequence)) {
             let place = self.stores.len() as Sequence;

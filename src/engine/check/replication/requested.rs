@@ -7,7 +7,7 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
-/// Validity: what a correct replica executes was requested by a client.
+/// Validity: every request that a correct replica executes was issued by a client.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Requested {
     /// The last timestamp of each client.

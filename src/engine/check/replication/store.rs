@@ -34,7 +34,7 @@ impl Operation {
         key
     }
 
-    /// The invocation on a register.
+    /// Returns the equivalent invocation on a register.
     pub fn asked(self) -> RegisterAction {
         match self {
             Self::Put(_, new) => RegisterAction::Write(i64::from(new).into()),
@@ -43,7 +43,8 @@ impl Operation {
         }
     }
 
-    /// The response of a register. Operations that return the old value or the sum are compare-and-sets.
+    /// Returns the equivalent response of a register. Operations that return the old value or the
+    /// sum become compare-and-sets.
     pub fn answered(self, result: u32) -> Event {
         let (expected, new) = match self {
             Self::Put(_, new) => (result, new),
@@ -67,7 +68,7 @@ impl fmt::Display for Operation {
     }
 }
 
-/// The store. All values are 0 at first.
+/// A key-value store in which all values start at 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Store(pub [u32; KEYS]);
 

@@ -15,21 +15,22 @@ pub trait Rule: Clone + Debug + Hash + Send + Sync + 'static {
     /// The name in links and logs.
     const NAME: &'static str;
 
-    /// The name that people read.
+    /// The display name.
     const TITLE: Phrase;
 
     /// Processes an event. Returns the violation, if the event is one. Events of Byzantine processes are passed too,
     /// and their violations ignored.
     fn hear(&mut self, p: ProcessId, deed: Deed, traitors: ProcessSet) -> Option<Self::Breach>;
 
-    /// How `p` violated the property.
+    /// Describes how `p` violated the property.
     fn broken(p: ProcessId, breach: Self::Breach, language: Language) -> String;
 
-    /// The verdict without a violation.
+    /// Describes the verdict without a violation.
     fn kept(language: Language) -> String;
 }
 
-/// The monitor of a rule: it excludes Byzantine processes, and keeps the first violation by another.
+/// The monitor of a rule. It ignores faulty processes and records the first violation by a correct
+/// one.
 #[derive(Clone, Debug)]
 pub struct Watch<R: Rule> {
     rule: R,
@@ -38,7 +39,7 @@ pub struct Watch<R: Rule> {
 }
 
 impl<R: Rule> Watch<R> {
-    /// A monitor of `rule` from the beginning of a run.
+    /// Creates a monitor of `rule` for a new run.
     pub fn over(rule: R) -> Self {
         Self { rule, traitors: ProcessSet::default(), first: None }
     }

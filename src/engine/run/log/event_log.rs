@@ -1,4 +1,4 @@
-//! The event log: an index of all steps, and pages of events that can be dropped.
+//! The event log: an index of all steps, and pages of events that can be evicted.
 
 use super::index::Index;
 use super::pages::{Page, Pages};

@@ -2,15 +2,15 @@
 
 use crate::sim::{Event, Process, ProcessId};
 
-/// A step in the index. Effects are numbered through the run.
+/// A step in the index. Effects are numbered consecutively across the run.
 #[derive(Clone, Copy, Debug)]
 struct Entry {
     /// The number of its first effect.
     first: u32,
-    /// Its process, if it has one, and the step before there.
+    /// Its process, if it has one, and that process's previous step.
     place: Option<(ProcessId, u32)>,
     lamport: u32,
-    /// The digest of the run up to and including it, cut to the length in links.
+    /// The digest of the run up to and including it, truncated to 16 bits as in links.
     digest: u16,
 }
 
@@ -83,14 +83,14 @@ impl Index {
         std::mem::replace(&mut self.latest[place], step)
     }
 
-    /// Numbers an effect of the last step.
+    /// Assigns the next effect number to an effect of the last step.
     pub fn number(&mut self) -> u32 {
         self.next += 1;
         self.next - 1
     }
 
-    /// Gives the last step the Lamport time of the effect with this number, if it has no process: a copy or a forgery
-    /// made by hand is as old as the original.
+    /// Gives the last step the Lamport time of the effect with this number, if the step has no
+    /// process. A duplicate or forgery made by an intervention has the time of the original.
     pub fn date_like(&mut self, number: u32) {
         let lamport = self.lamport(self.step_of(number));
         if let Some(last) = self.entries.last_mut().filter(|last| last.place.is_none()) {

@@ -11,7 +11,7 @@ use crate::sim::{Event, Loss, MessageId, Performed, Process, ProcessId, Time, Ti
 pub(super) use event_log::EventLog;
 pub(super) use pages::Page;
 
-/// An effect of a step, as the log keeps it.
+/// An effect of a step, as stored in the log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Happening<P: Process> {
     /// A message was sent.
@@ -19,7 +19,7 @@ pub enum Happening<P: Process> {
         id: MessageId,
         to: ProcessId,
         message: P::Message,
-        /// True if a Byzantine process forged it or sent it out of turn.
+        /// True if a Byzantine process forged it or sent it outside the protocol.
         forged: bool,
     },
     /// A message was lost.
@@ -36,7 +36,7 @@ pub enum Happening<P: Process> {
     TimerSet {
         id: TimerId,
         timer: P::Timer,
-        /// When it fires.
+        /// Its scheduled firing time.
         due: Time,
     },
     /// A timer was cancelled.
@@ -47,9 +47,9 @@ pub enum Happening<P: Process> {
     Output(ProcessId, P::Output),
     /// A process asked for a random choice.
     Choosing(ProcessId, u32),
-    /// A process ignored the stimulus.
+    /// A process ignored the event.
     Ignored(ProcessId, P::Reason),
-    /// A process answered a request with no.
+    /// A process rejected a request.
     Rejected(ProcessId, P::Reason),
     /// A process crashed in the middle of the step.
     CrashedHere(ProcessId),
@@ -76,7 +76,7 @@ impl<P: Process> From<&Performed<'_, P>> for Happening<P> {
     }
 }
 
-/// A step, as the log keeps it.
+/// The time and event of a step, as stored in the log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record<P: Process> {
     pub time: Time,
@@ -89,14 +89,14 @@ pub struct Passage<'a, P: Process> {
     /// The step that sent it.
     pub step: u32,
     pub message: &'a P::Message,
-    /// True if a Byzantine process forged it or sent it out of turn.
+    /// True if a Byzantine process forged it or sent it outside the protocol.
     pub forged: bool,
 }
 
 /// Read access to the event log. Step 0 is the start.
 ///
-/// The causal order is always in memory. Old pages of events are dropped if nobody reads them, and replayed from a
-/// snapshot when somebody does.
+/// The causal order is always in memory. Old pages of events are evicted while they are not read,
+/// and replayed from a snapshot on demand.
 pub struct Log<'a, P: Protocol> {
     events: &'a EventLog<P::Process>,
     machine: &'a Machine<P>,
@@ -130,9 +130,10 @@ impl<'a, P: Protocol> Log<'a, P> {
         self.events.index.previous(step)
     }
 
-    /// The Lamport time of a step: the clock of its process after the step if the protocol keeps one, and otherwise one
-    /// more than the maximum of its direct predecessors. A step without a process has the time of the step before, and
-    /// a duplicate or a forgery made by hand that of the original; neither counts for any process.
+    /// Returns the Lamport time of a step: its process's clock after the step if the protocol keeps
+    /// one, otherwise one more than the maximum of its direct predecessors. A step without a
+    /// process has the time of the previous step, and an intervention that duplicates or forges a
+    /// message has the time of the original. Neither advances any process's time.
     pub fn lamport(self, step: u32) -> u32 {
         self.events.index.lamport(step)
     }
@@ -143,7 +144,7 @@ impl<'a, P: Protocol> Log<'a, P> {
         Some(self.machine.clock(record.event.process()?, step).reading(record.time))
     }
 
-    /// The digest of the run up to and including a step, cut to the length in links.
+    /// Returns the digest of the run up to and including a step, truncated to 16 bits as in links.
     pub fn digest(self, step: u32) -> u16 {
         self.events.index.digest(step)
     }
@@ -175,7 +176,8 @@ impl<'a, P: Protocol> Log<'a, P> {
         self.done(step).get((origin - self.events.index.first(step)) as usize)
     }
 
-    /// The last sending of this message before step `end`, and its receiver. A forgery counts as a sending.
+    /// Returns the last send of this message before step `end`, and its receiver. A forgery counts
+    /// as a send.
     pub fn sending(
         self,
         name: MessageId,

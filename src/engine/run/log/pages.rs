@@ -1,4 +1,4 @@
-//! The pages of the event log, which can be dropped and replayed.
+//! The pages of the event log, which can be evicted and replayed.
 
 use super::{Happening, Record};
 use crate::sim::Process;
@@ -8,7 +8,7 @@ use std::ops::Range;
 /// The number of steps per page.
 const STEPS: u32 = 1024;
 
-/// How many pages may be in memory before unread ones are dropped.
+/// The number of pages in memory above which unread ones are evicted.
 const KEPT: usize = 16;
 
 /// Consecutive steps with their effects.
@@ -64,17 +64,17 @@ impl<P: Process> Page<P> {
     }
 }
 
-/// A page that may have been dropped.
+/// A page that may have been evicted.
 #[derive(Clone, Debug)]
 struct Leaf<P: Process> {
     page: OnceCell<Page<P>>,
-    /// The reference bit of the clock algorithm: true if it was read since pages were last dropped.
+    /// The reference bit of the clock algorithm: true if the page was read since the last eviction.
     seen: Cell<bool>,
 }
 
-/// The pages of a run; all but the last are full.
+/// The pages of a run. All but the last are full.
 ///
-/// Appending moves nothing that is written.
+/// Appending a page never moves existing events.
 #[derive(Clone, Debug)]
 pub struct Pages<P: Process>(Vec<Leaf<P>>);
 
@@ -85,7 +85,7 @@ impl<P: Process> Default for Pages<P> {
 }
 
 impl<P: Process> Pages<P> {
-    /// The page of a step. If it was dropped, `again` replays it from its first step.
+    /// Returns the page of a step. If it was evicted, `replay` rebuilds it from its first step.
     pub fn page(&self, step: u32, again: impl FnOnce(u32) -> Page<P>) -> Option<&Page<P>> {
         let place = step / STEPS;
         let leaf = self.0.get(place as usize)?;
@@ -107,8 +107,8 @@ impl<P: Process> Pages<P> {
         self.0.push(Leaf { page: OnceCell::from(page), seen: Cell::new(true) });
     }
 
-    /// Drops pages that were not read since the last call, if many are in memory. The first one stays, since there is
-    /// no snapshot before it to replay it from, and so does the last.
+    /// Evicts the pages that were not read since the last call, if too many are in memory. The last
+    /// page stays, and so does the first, which has no earlier snapshot to replay from.
     pub fn let_go(&mut self) {
         let kept = self.0.iter().filter(|leaf| leaf.page.get().is_some()).count();
         if kept <= KEPT {

@@ -14,7 +14,7 @@ impl<P: Process> Engine<P> {
     ///
     /// # Errors
     ///
-    /// If it is not, with the reason.
+    /// Returns the reason if it is not.
     pub fn possible(&self, action: &Action<P::Input>) -> Result<(), Refusal> {
         match action {
             Action::Input(p, _) => self.up(*p),
@@ -130,7 +130,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Carries out an action that is possible.
+    /// Applies an action that is possible.
     pub(super) fn enact(&mut self, action: Action<P::Input>, observer: &mut dyn Observer<P>) {
         match action {
             Action::Crash(p) => self.crash(p, observer),
@@ -206,7 +206,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Checks that all of the group can behave in this way.
+    /// Checks that all processes of the group support the named behaviour.
     fn can_turn(&self, group: &[ProcessId], conduct: &str) -> Result<(), Refusal> {
         let known = self.conduct(conduct);
         group.iter().try_for_each(|&p| {
@@ -222,7 +222,7 @@ impl<P: Process> Engine<P> {
         })
     }
 
-    /// A Byzantine behaviour by its name; `Some(None)` for correct behaviour.
+    /// Looks up a Byzantine behaviour by name. Returns `Some(None)` for correct behaviour.
     pub(super) fn conduct(&self, name: &str) -> Option<Option<u8>> {
         let known = self.configuration.conducts();
         if name == HONEST && !known.is_empty() {
@@ -231,7 +231,7 @@ impl<P: Process> Engine<P> {
         known.iter().position(|known| *known == name).map(|place| Some(place as u8))
     }
 
-    /// A message in transit from a Byzantine process, with a forged field.
+    /// Returns a copy of a Byzantine process's message in transit with one field forged.
     pub(super) fn forged(
         &self,
         id: MessageId,
@@ -258,7 +258,7 @@ impl<P: Process> Engine<P> {
         slot.map(|s| s.status).ok_or(Refusal::NoSuchProcess { process, processes })
     }
 
-    /// Checks that the failure model of a process allows a failure of the model `least`.
+    /// Checks that a process's failure model allows the faults of the model `least`.
     fn allowed(&self, p: ProcessId, least: FailureModel) -> Result<(), Refusal> {
         let model = self.failures(p);
         if model <= least { Ok(()) } else { Err(Refusal::FailsOtherwise(p, model)) }
@@ -272,7 +272,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// True if the link is cut.
+    /// Validates a link and returns true if it is cut.
     fn link(&self, from: ProcessId, to: ProcessId) -> Result<bool, Refusal> {
         self.status(from)?;
         self.status(to)?;
@@ -305,7 +305,8 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Replaces a message in transit by a forged one with the same name. The log has a loss and a sending.
+    /// Replaces a message in transit by a forged one with the same ID. The log records a loss and a
+    /// send.
     fn replace(&mut self, id: MessageId, field: &str, value: u32, observer: &mut dyn Observer<P>) {
         let Ok(message) = self.forged(id, field, value) else { return };
         let Some(key) = self.configuration.buffer.find(id) else { return };
@@ -327,7 +328,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Records a message of a Byzantine process.
+    /// Records a message for replay, if `p` is Byzantine.
     pub(super) fn remember(
         &mut self,
         p: ProcessId,

@@ -1,4 +1,4 @@
-//! Scheduled events (deliveries, timers, choices) and the effects of a step.
+//! Execution of scheduled events (deliveries, timers, choices) and of a step's effects.
 
 use super::queue::Pending;
 use super::{Engine, Flight};
@@ -9,7 +9,7 @@ use crate::sim::{
 };
 use std::hash::{Hash, Hasher};
 
-/// The payload size from which the copies of a broadcast share their memory.
+/// The payload size, in bytes, from which the copies of a broadcast share their memory.
 const SHARED_PAYLOAD: u64 = 1024;
 
 impl<P: Process> Engine<P> {
@@ -71,7 +71,7 @@ impl<P: Process> Engine<P> {
         self.pick(p, |options| dice.below(options), observer);
     }
 
-    /// Determines the oldest pending choice of a process.
+    /// Resolves the oldest pending choice of a process.
     pub(super) fn pick(
         &mut self,
         p: ProcessId,
@@ -102,7 +102,7 @@ impl<P: Process> Engine<P> {
         });
     }
 
-    /// Lets process `p` react, and performs the effects.
+    /// Applies a state change at process `p` and performs its effects.
     pub(super) fn change(
         &mut self,
         p: ProcessId,
@@ -117,7 +117,7 @@ impl<P: Process> Engine<P> {
         self.count(&effects);
         self.perform(p, &mut effects, observer);
         self.effects = effects;
-        // A process that crashed in mid-step has not reached the state after it.
+        // A process that crashed mid-step has not reached the state after that step.
         if let Some((done, mut before)) = before {
             let process = &mut self.configuration.slot_mut(p).process;
             if done > 0 {

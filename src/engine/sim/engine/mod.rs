@@ -35,21 +35,21 @@ pub struct EngineSettings {
     pub crashes: CrashSemantics,
 }
 
-/// The delivery of a message in transit.
+/// The scheduling state of a message in transit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flight {
-    /// When it was sent.
+    /// The send time.
     pub sent: Time,
-    /// When it arrives, unless that changes.
+    /// The scheduled arrival time.
     pub due: Time,
-    /// True if it is held by hand.
+    /// True if an intervention holds it back.
     pub held: bool,
     /// The number of the effect that sent it.
     pub origin: u32,
     ticket: u64,
 }
 
-/// The environment, without the types of a protocol.
+/// The protocol-independent part of an engine: time, network, schedule, clocks and the event queue.
 #[derive(Clone, Debug)]
 pub struct Surroundings {
     now: Time,
@@ -116,7 +116,7 @@ impl Surroundings {
         }
     }
 
-    /// The present virtual time.
+    /// The current virtual time.
     pub fn now(&self) -> Time {
         self.now
     }
@@ -126,7 +126,7 @@ impl Surroundings {
         self.step
     }
 
-    /// The network at present.
+    /// The current network settings.
     pub fn network(&self) -> &Network {
         &self.network
     }
@@ -155,7 +155,7 @@ impl Surroundings {
         self.failures.get(&p).copied().unwrap_or_default()
     }
 
-    /// The crash semantics of a process: those in force, as far as its failure model allows.
+    /// Returns the crash semantics of a process: those in force, restricted by its failure model.
     pub fn crashes_of(&self, p: ProcessId) -> CrashSemantics {
         let recovery = match self.failures(p) {
             FailureModel::Any => self.crashes.recovery,
@@ -166,17 +166,18 @@ impl Surroundings {
         CrashSemantics { recovery, ..self.crashes }
     }
 
-    /// Recoveries without stable storage: (step, process). Promises made before count for nothing afterwards.
+    /// Returns the recoveries without stable storage, as (step, process). The process is not bound
+    /// by its earlier votes afterwards.
     pub fn forgotten(&self) -> &[(u32, ProcessId)] {
         &self.forgotten
     }
 
-    /// The processes that became Byzantine, with the first step: (step, process).
+    /// Returns the processes that became Byzantine, as (first step, process).
     pub fn turned(&self) -> &[(u32, ProcessId)] {
         &self.turned
     }
 
-    /// The number of interventions. As long as it stays the same, so do the network and the positions.
+    /// Returns the number of interventions. The network and the positions change only when it does.
     pub fn acts(&self) -> u32 {
         self.acts
     }
@@ -196,12 +197,13 @@ impl Surroundings {
         self.clocks.get(&p).copied().unwrap_or_default()
     }
 
-    /// If the process will crash during its next event: after how many effects.
+    /// If the process will crash during its next event, returns the number of effects before the
+    /// crash.
     pub fn doom(&self, p: ProcessId) -> Option<u32> {
         self.doomed.get(&p).copied()
     }
 
-    /// The delivery of the message with this key.
+    /// Returns the scheduling state of the message with this key.
     pub fn flight(&self, key: u32) -> Flight {
         self.flights[key as usize]
     }
@@ -234,11 +236,11 @@ impl<P: Process> Deref for Engine<P> {
 }
 
 impl<P: Process> Engine<P> {
-    /// Starts all `processes`: step 0.
+    /// Creates an engine and starts all `processes`, which is step 0.
     ///
     /// # Panics
     ///
-    /// If the numbers of positions and processes differ.
+    /// Panics if the numbers of positions and processes differ.
     pub fn new(
         settings: EngineSettings,
         processes: impl IntoIterator<Item = P>,
@@ -276,7 +278,8 @@ impl<P: Process> Engine<P> {
         &self.configuration
     }
 
-    /// The memory limit that the run has exceeded, if any. The caller then takes no more steps.
+    /// Returns the main consumer if the run has exceeded its memory budget. The caller must then
+    /// stop stepping.
     pub fn exceeded(&self) -> Option<Exceeded> {
         self.around.footprint.exceeded(self.configuration.buffer.len())
     }
@@ -317,8 +320,8 @@ impl<P: Process> Engine<P> {
         self.next_choice().is_none() && self.live().next().is_none()
     }
 
-    /// Takes an intervention as the next step. If it is not possible, the step is a refusal without effects, so that
-    /// links can be replayed on other variants.
+    /// Applies an intervention as the next step. An impossible one takes a step without effects, so
+    /// that links can be replayed on other variants of a protocol.
     pub fn act(&mut self, action: Action<P::Input>, observer: &mut dyn Observer<P>) {
         self.around.acts += 1;
         if let Err(refusal) = self.possible(&action) {

@@ -17,7 +17,7 @@ pub(super) enum Pending {
 /// The ticket of a message or timer that is not in the queue.
 pub(super) const WAITING: u64 = u64::MAX;
 
-/// The least number of entries for which removing stale ones is worth its time.
+/// The minimum number of entries at which stale ones are removed.
 pub(super) const TIDY: usize = 256;
 
 impl<P: Process> Engine<P> {
@@ -125,7 +125,8 @@ impl<P: Process> Engine<P> {
         first
     }
 
-    /// Takes an event out of the queue until its process is running, or its turn comes.
+    /// Takes an event out of the queue until its process is running or it is first on its FIFO
+    /// link.
     fn set_aside(&mut self, pending: Pending, ticket: u64) {
         match pending {
             Pending::Message(key) => self.around.flights[key as usize].ticket = WAITING,
@@ -155,7 +156,7 @@ impl<P: Process> Engine<P> {
         }))
     }
 
-    /// A random enabled event.
+    /// Picks an enabled event at random and advances the time.
     pub(super) fn any(&mut self) -> Option<(Pending, u64)> {
         let count = self.live().count() as u32;
         let mut dice =

@@ -1,16 +1,16 @@
-//! Places that random runs have come to, kept so that later runs can go on from the rare ones.
+//! An archive of states reached by rollouts, so that later rollouts can resume from the rare ones.
 
 use bivalent_engine::sim::Dice;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The rarest of so many places is taken.
+/// The number of random entries from which the rarest is chosen.
 const RAREST_OF: usize = 32;
 
-/// So many traits are kept, which bounds the memory.
+/// The maximum number of features stored, which bounds the memory.
 const MOST: usize = 2_000;
 
-/// For each trait, the cheapest place known that has it.
+/// Maps each feature to the cheapest known state that has it.
 pub struct Archive<T> {
     numbers: BTreeMap<u64, usize>,
     kept: Vec<Kept<T>>,
@@ -19,7 +19,7 @@ pub struct Archive<T> {
 struct Kept<T> {
     place: Rc<T>,
     price: u64,
-    /// How often runs came there, or began there.
+    /// The number of rollouts that reached this feature or resumed from it.
     visits: u64,
 }
 
@@ -30,7 +30,7 @@ impl<T> Default for Archive<T> {
 }
 
 impl<T: Clone> Archive<T> {
-    /// Notes a place with these traits, and its price. Returns true if it is kept.
+    /// Records a state with its features and its cost. Returns true if the state is stored.
     pub fn note(&mut self, traits: &[u64], place: &T, price: u64) -> bool {
         let mut copy = None;
         let mut shared = || Rc::clone(copy.get_or_insert_with(|| Rc::new(place.clone())));
@@ -49,7 +49,7 @@ impl<T: Clone> Archive<T> {
         copy.is_some()
     }
 
-    /// A place that is rare and cheap, if any is known.
+    /// Picks a state that is rare and cheap, or `None` if the archive is empty.
     pub fn draw(&mut self, dice: &mut Dice) -> Option<Rc<T>> {
         let count = self.kept.len();
         let few = (0..RAREST_OF.min(count)).map(|_| dice.below(count as u32) as usize);

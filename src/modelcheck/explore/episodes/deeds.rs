@@ -1,4 +1,5 @@
-//! The single moves of an episode.
+//! The individual moves of an episode: deliveries, spontaneous actions, forgeries and stale
+//! messages.
 
 use super::novelty::is_eventful;
 use super::play::{MESSAGES_A_STEP, Play};
@@ -10,14 +11,15 @@ use crate::explore::trial::{Mail, bulk};
 use bivalent_engine::sim::{Process, ProcessId, ProcessSet, Status, Stimulus, digest_of};
 use std::rc::Rc;
 
-/// In so many of a hundred steps a process is ready to crash halfway.
+/// The percentage of steps in which a process may crash midway.
 const TORN: u16 = 3;
 
-/// So many lies, or old messages, are tried until one makes a difference.
+/// The maximum number of forgeries or stale messages tried to find one that has an effect.
 const TRIES: usize = 12;
 
 impl<P: Process> Play<'_, P> {
-    /// Delivers a message if it can arrive now; on a FIFO link those before it arrive first or are dropped.
+    /// Delivers a message if the receiver is ready. On a FIFO link, the messages ahead of it are
+    /// first delivered or dropped.
     pub fn deliver(&mut self, letter: &Mail<P>) {
         self.choose(letter.to);
         while self.at.trial.is_ready(letter.to)
@@ -36,8 +38,8 @@ impl<P: Process> Play<'_, P> {
         }
     }
 
-    /// Has a process do something by itself whose sort and cost fit. Returns the sort: a hash that the same timer or
-    /// kind of request has at every process.
+    /// Makes `p` take a spontaneous action whose kind and cost satisfy `fits`. Returns the kind: a
+    /// hash that is equal for the same timer or kind of request at every process.
     pub fn act(&mut self, p: ProcessId, fits: &dyn Fn(u64, Budget) -> bool) -> Option<u64> {
         self.choose(p);
         let mut all = self.deeds(p);
@@ -59,7 +61,8 @@ impl<P: Process> Play<'_, P> {
         Some(sort)
     }
 
-    /// What a process can do by itself: one of each sort, so that a sort with many forms hides no other.
+    /// Returns the spontaneous actions of `p`, one per kind, so that a kind with many variants does
+    /// not crowd out the others.
     fn deeds(&mut self, p: ProcessId) -> Vec<(u64, What<P>)> {
         let trial = &self.at.trial;
         let slot = trial.slot(p);
@@ -76,7 +79,7 @@ impl<P: Process> Play<'_, P> {
             all.push((1, What::Reboot));
         }
         if slot.treason.is_none() && trial.may_lie(p) {
-            // The first behaviour is that of one whose messages are forged.
+            // Behaviour 0 only has its messages forged.
             let conduct = self.dice.below(trial.setting.conducts.into()) as u8;
             if conduct > 0 && slot.process.can_turn(conduct) {
                 all.push((2, What::Turn(conduct)));
@@ -89,7 +92,8 @@ impl<P: Process> Play<'_, P> {
         all
     }
 
-    /// Forges a message of the wave so that its receiver heeds it: that one alone, or all that say the same.
+    /// Forges a message of the current wave so that its receiver reacts to it, either for that
+    /// receiver or for all receivers of the same message.
     pub fn lie(&mut self) {
         let (trial, group, wave) = (&self.at.trial, self.at.group, &self.at.wave);
         if trial.left.lies == 0 {
@@ -104,7 +108,8 @@ impl<P: Process> Play<'_, P> {
         let (liar, meant) = (letter.from, &letter.message);
         let mut words: Vec<_> = P::editable(liar, meant).iter().flat_map(other_words).collect();
         self.dice.shuffle(&mut words);
-        // A lie is believed most where it says what could be true: the first of something, or nothing yet.
+        // A forgery is most often accepted if its value is plausible: 0 (nothing yet) or 1 (the
+        // first).
         if self.dice.chance(600) {
             words.retain(|(_, value)| *value <= 1);
         }
@@ -123,13 +128,15 @@ impl<P: Process> Play<'_, P> {
         let meant = meant.clone();
         let letters = self.at.trial.forge((liar, to), &meant, &forged);
         let to = letters.iter().map(|it| it.to).collect();
-        // What was forged is no longer in transit, and so does not arrive with the wave.
+        // The originals are no longer in transit, so the forged messages join the wave in their
+        // place.
         self.at.wave.extend(letters);
         self.take(liar, What::Lie(Rc::new(Lie { meant, field, value, to })));
     }
 
-    /// Delivers a late message to the actor, or an old one again, if that makes it go on: as one that lacks a single vote
-    /// does if it counts what it should not. Returns true if it did.
+    /// Delivers a delayed or duplicated message to the actor if that lets it make progress, as when
+    /// it lacks one vote and counts one that it should not. Returns true if a message was
+    /// delivered.
     pub fn revive(&mut self) -> bool {
         let (trial, actor) = (&self.at.trial, self.at.actor);
         if !trial.is_ready(actor) || self.is_over() {
@@ -158,7 +165,7 @@ impl<P: Process> Play<'_, P> {
         true
     }
 
-    /// Makes the random choices of a process, as it has to before anything else.
+    /// Resolves the pending random choices of `p`, which precede its other steps.
     fn choose(&mut self, p: ProcessId) {
         while let Some(options) = self.at.trial.slot(p).choices.first()
             && self.at.trial.slot(p).status == Status::Up
@@ -169,7 +176,7 @@ impl<P: Process> Play<'_, P> {
         }
     }
 
-    /// Makes a move. What is sent by it belongs to the next wave.
+    /// Applies a move. The messages that it sends join the next wave.
     fn take(&mut self, p: ProcessId, what: What<P>) {
         if self.is_over() {
             return;

@@ -1,43 +1,48 @@
-//! How one run is drawn. No single distribution finds everything, so each run has its own (swarm testing).
+//! The probabilities with which one rollout is generated. No single distribution finds every bug,
+//! so each rollout draws its own (swarm testing).
 
 use super::Guide;
 use bivalent_engine::sim::{Dice, digest_of};
 
-/// Chances are in percent.
+/// The random parameters of one rollout. All probabilities are in percent.
 #[derive(Clone, Copy, Default)]
 pub struct Manner {
     pub episodes: u16,
-    /// That the line changes before an episode.
+    /// The probability that the lineup is reversed or shuffled before an episode.
     pub turn: u16,
-    /// That another than the first of the line acts.
+    /// The probability that the actor is not the first process of the lineup.
     pub inner: u16,
-    /// That a group is everybody, that it is any quorum, and that it is both ends of the line.
+    /// The probabilities that the group is all processes, a random quorum, or both ends of the
+    /// lineup.
     pub whole: u16,
     pub stray: u16,
     pub ends: u16,
-    /// That an episode begins with late messages.
+    /// The probability that an episode begins with delayed messages.
     pub late: u16,
-    /// That the whole group does what the actor does, or loses patience in another way.
+    /// The probability that the whole group repeats the actor's action, or times out in another
+    /// way.
     pub chorus: u16,
-    /// That the actor does it twice, and only the second is heard.
+    /// The probability that the actor acts twice and only the second action's messages are
+    /// delivered.
     pub twice: u16,
-    /// After a broadcast: that somebody is asked for something, that the episode ends, that its group changes, that only a
-    /// few hear it.
+    /// The probabilities that, after a broadcast: a process takes an extra fault-free action, the
+    /// episode ends, its group changes, or only a few processes receive the broadcast.
     pub meddle: u16,
     pub cut: u16,
     pub regroup: u16,
     pub narrow: u16,
-    /// That the episode becomes that of another who broadcasts in it.
+    /// The probability that another process that broadcasts becomes the actor of the episode.
     pub usurp: u16,
-    /// That the actor does yet another thing, in the same group.
+    /// The probability that the actor takes another action in the same group.
     pub persist: u16,
-    /// That a wave has a lie in it.
+    /// The probability that a wave contains a forged message.
     pub lie: u16,
-    /// That an episode that has ended goes on by a message from long ago.
+    /// The probability that a finished episode is continued by a stale message.
     pub revive: u16,
-    /// That a message on a FIFO link arrives and those before it are dropped.
+    /// The probability that delivering a message on a FIFO link drops those ahead of it.
     pub loss: u16,
-    /// That a sort of deed does not occur at all; `key` says which.
+    /// The probability that a kind of action is disabled for the whole rollout; `omit_seed` selects
+    /// the kinds.
     omit: u16,
     key: u32,
 }
@@ -71,7 +76,7 @@ impl Manner {
         }
     }
 
-    /// True if deeds of this sort occur.
+    /// True if actions of this kind are enabled in this rollout.
     pub fn allows(&self, sort: u64) -> bool {
         digest_of(&(self.key, sort)) as u64 % 100 >= self.omit.into()
     }

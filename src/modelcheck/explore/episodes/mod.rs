@@ -1,16 +1,12 @@
-//! Random runs that consist of a few episodes each.
+//! Random search with rollouts that consist of a few episodes each.
 //!
-//! A deep violation takes dozens of steps, but only a few decisions: somebody begins a ballot, just enough others hear
-//! of it, and it breaks off halfway. So these decisions are drawn, and not the steps. Such runs seldom meet a local state
-//! twice, so they run the processes themselves: that is several times as fast as filling the tables of the other searches.
+//! A deep violation takes dozens of steps but only a few decisions: a process starts a ballot, just
+//! enough others hear of it, and it breaks off halfway. An episode is one such activity, and the
+//! search randomizes these decisions instead of single steps. Each rollout draws its own
+//! probabilities (swarm testing), and may resume from an archived state that showed rare behaviour.
 //!
-//! | file | what it holds |
-//! |---|---|
-//! | `manner` | the chances by which one run is drawn |
-//! | `play` | the episodes of one run: who begins what, and who hears of it |
-//! | `deeds` | single moves in them: what a process does by itself, lies, and messages from long ago |
-//! | `novelty` | what a run has shown that others may not have |
-//! | `archive` | the places where runs showed something rare, from which later ones go on |
+//! Rollouts seldom visit a local state twice, so they run the processes directly. That is several
+//! times faster than filling the transition tables of the other searches.
 
 mod archive;
 mod deeds;
@@ -26,38 +22,40 @@ use super::trial::Trial;
 use bivalent_engine::sim::{Dice, Process};
 use play::Play;
 
-/// The parameters of a search by episodes.
+/// The parameters of an episode search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Episodes {
     pub guide: Guide,
-    /// About so many steps are taken in all; fewer if they send many messages.
+    /// The approximate total number of steps. Fewer are taken if they send many messages.
     pub steps: u64,
 }
 
-/// What makes a place rare, so that later runs go on from it.
+/// The novelty measure that selects the states from which later rollouts resume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Guide {
-    /// Nothing: each run begins anew.
+    /// No guidance: every rollout begins at the initial state.
     None,
-    /// Which numbers of a message or an output differ from those of an earlier one of its shape. Safety breaks where two
-    /// statements differ that should not: one ballot with two values, one place with two requests.
+    /// The pattern of fields in which a message or output differs from an earlier one of the same
+    /// shape. Safety is violated where two statements conflict: one ballot with two values, one log
+    /// slot with two requests.
     Contrasts,
-    /// Which kinds of messages, outputs and timers a run has had, and the more the better: some violations take several
-    /// features of a protocol at once.
+    /// The set of message, output and timer kinds in a rollout; more is better, since some
+    /// violations need several features of a protocol at once.
     Variety,
 }
 
-/// The result of a search by episodes.
+/// The result of an episode search.
 pub(super) struct Played<P: Process> {
     pub steps: u64,
-    /// The steps, and as much as it took to send messages and to copy runs.
+    /// The number of steps plus the cost of sending messages and cloning rollouts.
     pub effort: u64,
-    /// The moves to the aim of the search, if it was reached.
+    /// The moves that reach the search target, if it was reached.
     pub way: Option<Vec<Move<P>>>,
 }
 
 impl Episodes {
-    /// Plays runs until one reaches the aim of the search. Deterministic for a seed.
+    /// Runs rollouts until one reaches the search target or the step limit. Deterministic for a
+    /// seed.
     pub(super) fn play<'a, P: Process>(
         self,
         trial: Trial<'a, P>,

@@ -1,21 +1,24 @@
-//! What a run has shown, in terms that many runs share: its traits.
+//! Novelty tracking: abstracts a rollout's behaviour into features that can be compared across
+//! rollouts.
 
 use super::Guide;
 use crate::explore::moves::What;
 use crate::explore::outline::Outline;
 use bivalent_engine::sim::{Effect, Process, digest_of};
 
-/// A statement is compared with so many before it.
+/// The maximum number of earlier messages and outputs that a new one is compared with.
 const REMEMBERED: usize = 200;
 
-/// Counts as so many steps more, so that the very first places do not get all the runs.
+/// A number of steps added to every state's cost, so that the earliest states do not get all the
+/// rollouts.
 const HEAD_START: u64 = 40;
 
 #[derive(Clone)]
 pub struct Novelty {
     guide: Guide,
     said: Vec<Outline>,
-    /// The contrasts or the kinds that the run has shown, and how many of them were handed out.
+    /// The features of the rollout so far. The first `reported` of them were already returned by
+    /// `take_new_features`.
     shown: Vec<u64>,
     old: usize,
 }
@@ -25,7 +28,7 @@ impl Novelty {
         Self { guide, said: Vec::new(), shown: Vec::new(), old: 0 }
     }
 
-    /// Takes in a move. `is_late` if its message is from an earlier episode.
+    /// Records a move. `is_late` is true if its message is from an earlier episode.
     pub fn hear<P: Process>(&mut self, what: &What<P>, is_late: bool, effects: &[Effect<P>]) {
         let told = effects.iter().filter_map(|effect| match effect {
             Effect::Output(output) => Some(Outline::of(output)),
@@ -56,7 +59,8 @@ impl Novelty {
         }
     }
 
-    /// Shows how a statement differs from each earlier one of its shape. Returns the shape.
+    /// Records how a message or output differs from each earlier one of its shape. Returns the
+    /// shape.
     fn compare(&mut self, statement: Outline) -> u64 {
         if !self.said.contains(&statement) {
             self.show(statement.shape);
@@ -78,7 +82,7 @@ impl Novelty {
         }
     }
 
-    /// The traits that the run has got since this was asked last.
+    /// Returns the features gained since the last call.
     pub fn fresh(&mut self) -> Vec<u64> {
         let old = std::mem::replace(&mut self.old, self.shown.len());
         match self.guide {
@@ -89,14 +93,15 @@ impl Novelty {
         }
     }
 
-    /// How little a run of so many steps promises. Where variety counts, each kind takes a fifth off.
+    /// Returns the cost of a state reached in `steps` steps; lower is more promising. With
+    /// `Guidance::FeatureCoverage`, each kind seen reduces it by a fifth.
     pub fn price(&self, steps: usize) -> u64 {
         let kinds = if self.guide == Guide::Variety { self.shown.len() } else { 0 };
         (0..kinds).fold((steps as u64 + HEAD_START) << 20, |price, _| price - price / 5)
     }
 }
 
-/// True if a process does more than to answer: it puts something out, or tells several others.
+/// True if the effects are more than a reply: they include an output or several messages.
 pub fn is_eventful<P: Process>(effects: &[Effect<P>]) -> bool {
     effects.iter().any(|effect| matches!(effect, Effect::Output(_)))
         || effects.iter().filter(|effect| matches!(effect, Effect::Send { .. })).count() > 1

@@ -1,10 +1,12 @@
-//! The episodes of a run.
+//! Generates the episodes of a rollout.
 //!
-//! In an episode one process does something, and what follows from that spreads in waves within a group around it. All
-//! other messages are late, until another episode begins with them.
+//! In an episode one process, the actor, takes an action, and the resulting messages spread in
+//! waves within a group around it. All other messages are delayed until a later episode begins with
+//! them.
 //!
-//! The processes stand in a line, and the group is its front. Turned round, the line gives the quorum that has least in
-//! common with the one before. Clients stand aside, and belong to every group.
+//! The processes are ordered in a lineup, and the group is its front. Reversing the lineup gives
+//! the quorum that overlaps least with the previous one. Clients are not in the lineup and belong
+//! to every group.
 
 use super::Guide;
 use super::archive::Archive;
@@ -15,35 +17,36 @@ use crate::explore::requests::Requests;
 use crate::explore::trial::{Mail, Trial};
 use bivalent_engine::sim::{Dice, Process, ProcessId, ProcessSet};
 
-/// A run ends after so many steps, or among many processes after so many for each.
+/// A rollout ends after `MAX_STEPS` steps or `MAX_STEPS_PER_PROCESS` per process, whichever is
+/// more.
 const LONGEST: usize = 250;
 const LONGEST_EACH: usize = 20;
 
-/// A crash, a duplicate or a lie makes a way as much longer as so many steps: it may be needed later.
+/// The cost of a crash, duplicate or forgery, in steps: the budget it uses may be needed later.
 const FAULT: usize = 8;
 
-/// To send or to copy so many messages takes as long as a step.
+/// The number of messages that take as long to send or copy as one step.
 pub const MESSAGES_A_STEP: u64 = 32;
 
-/// How far a run has come.
+/// A rollout together with the state of its current episode.
 #[derive(Clone)]
 pub struct Place<'a, P: Process> {
     pub trial: Trial<'a, P>,
     pub novelty: Novelty,
     line: Vec<ProcessId>,
-    /// Who hears anything at present.
+    /// The processes to which messages are currently delivered.
     pub group: ProcessSet,
-    /// The process that the episode is about.
+    /// The process that drives the episode.
     pub actor: ProcessId,
     /// The messages of the next wave.
     pub wave: Vec<Mail<P>>,
-    /// True if they are from earlier episodes.
+    /// True if the wave consists of messages from earlier episodes.
     pub is_late: bool,
-    /// True if a broadcast is among them.
+    /// True if the wave includes a broadcast.
     pub is_broadcast: bool,
 }
 
-/// The run that is being drawn, and what is kept of those before.
+/// The generator of rollouts: the current one, and the archive of states from earlier ones.
 pub struct Play<'a, P: Process> {
     pub requests: &'a Requests<P>,
     pub dice: Dice,
@@ -54,10 +57,10 @@ pub struct Play<'a, P: Process> {
     pub manner: Manner,
     pub at: Place<'a, P>,
     pub archive: Archive<Place<'a, P>>,
-    /// The steps of all runs, and the messages that were sent or copied for them.
+    /// The total steps of all rollouts, and the number of messages sent or copied for them.
     pub steps: u64,
     pub handled: u64,
-    /// The effort at which a run breaks off.
+    /// The effort at which a rollout is aborted.
     pub most: u64,
 }
 
@@ -72,7 +75,7 @@ impl<'a, P: Process> Play<'a, P> {
         let (clients, peers): (Vec<_>, Vec<_>) =
             group.iter().partition(|p| trial.slot(*p).process.is_client());
         let n = peers.len();
-        // Who reckons with liars needs more than a majority.
+        // A protocol that tolerates Byzantine faults needs more than a majority.
         let quorum = if trial.setting.conducts > 0 { n - (n - 1) / 3 } else { n / 2 + 1 };
         let line = line(peers, &trial, &mut dice);
         Self {
@@ -100,12 +103,12 @@ impl<'a, P: Process> Play<'a, P> {
         }
     }
 
-    /// What all runs took, in steps.
+    /// The total cost of all rollouts, in steps.
     pub fn effort(&self) -> u64 {
         self.steps + self.handled / MESSAGES_A_STEP
     }
 
-    /// Draws another run, from a rare place or from the start.
+    /// Generates another rollout, from a rare archived state or from `start`.
     pub fn again(&mut self, start: &Place<'a, P>) {
         self.manner = Manner::any(self.guide, &mut self.dice);
         let known = self.archive.draw(&mut self.dice).filter(|_| self.chance(90));
@@ -118,7 +121,8 @@ impl<'a, P: Process> Play<'a, P> {
             self.spread();
         }
         for _ in 0..self.manner.episodes {
-            // It counts even if nothing can happen in it, so that every search ends.
+            // Every episode has a cost, even if nothing can happen in it, so that the search
+            // terminates.
             self.handled += MESSAGES_A_STEP;
             if self.is_over() {
                 return;
@@ -148,7 +152,8 @@ impl<'a, P: Process> Play<'a, P> {
             || trial.way.len() >= LONGEST.max(LONGEST_EACH * self.at.line.len())
     }
 
-    /// Draws the actor and the group of an episode. Perhaps one crashes on whom much depends, or one turns traitor.
+    /// Picks the actor and the group of an episode. May also crash a pivotal process or make a
+    /// process Byzantine.
     fn cast(&mut self) {
         match self.chance(self.manner.turn) {
             true if self.guide != Guide::None || self.chance(50) => self.at.line.reverse(),
@@ -178,7 +183,7 @@ impl<'a, P: Process> Play<'a, P> {
         }
     }
 
-    /// Makes the first wave of an episode.
+    /// Creates the first wave of an episode.
     fn begin(&mut self) {
         let (actor, group, way) = (self.at.actor, self.at.group, &self.at.trial.way);
         let is_first = way.is_empty();
@@ -200,7 +205,7 @@ impl<'a, P: Process> Play<'a, P> {
         }
     }
 
-    /// Perhaps has what the actor did done again: by its likes in the group, or by itself.
+    /// May repeat the actor's action, either at its peers in the group or at the actor itself.
     fn echo(&mut self, sort: u64) {
         let (actor, first) = (self.at.actor, self.at.wave.len());
         let is_same = |other, _| other == sort;
@@ -216,7 +221,7 @@ impl<'a, P: Process> Play<'a, P> {
         }
     }
 
-    /// Lets an episode run its course.
+    /// Runs an episode to its end.
     fn spread(&mut self) {
         self.waves();
         if self.chance(self.manner.revive) && self.revive() {
@@ -225,7 +230,7 @@ impl<'a, P: Process> Play<'a, P> {
         }
     }
 
-    /// Delivers wave after wave, until none is left or the episode breaks off.
+    /// Delivers waves of messages until none is left or the episode is aborted.
     fn waves(&mut self) {
         while !self.at.wave.is_empty() && !self.is_over() {
             if self.chance(self.manner.lie) {
@@ -240,7 +245,7 @@ impl<'a, P: Process> Play<'a, P> {
             wave.iter().for_each(|letter| self.deliver(letter));
             self.at.is_late = false;
             self.note();
-            // A broadcast begins a phase, and it matters most who hears of that.
+            // A broadcast starts a protocol phase, so it matters most which processes receive it.
             if self.at.is_broadcast || self.chance(5) {
                 if self.at.is_broadcast && self.chance(self.manner.usurp) {
                     self.usurp();
@@ -256,7 +261,8 @@ impl<'a, P: Process> Play<'a, P> {
         }
     }
 
-    /// Makes another sender of the wave the actor, among those who have heard least.
+    /// Makes another sender of the wave the actor, in a group of the processes that have heard
+    /// least.
     fn usurp(&mut self) {
         if let Some(letter) = self.at.wave.iter().rfind(|it| it.from != self.at.actor) {
             self.at.actor = letter.from;
@@ -265,7 +271,7 @@ impl<'a, P: Process> Play<'a, P> {
         }
     }
 
-    /// One receiver of a wave or a few, within the group or anywhere.
+    /// Picks one or a few receivers of a wave, from the group or from all processes.
     fn few(&mut self, wave: &[Mail<P>]) -> ProcessSet {
         let is_open = self.chance(70);
         let all: ProcessSet = wave.iter().map(|it| it.to).collect();
@@ -276,7 +282,7 @@ impl<'a, P: Process> Play<'a, P> {
         all.into_iter().take(1 + more as usize).collect()
     }
 
-    /// Perhaps has the actor or a client do something that is no fault, of which the others may hear only later.
+    /// May make the actor or a client take a fault-free action, whose messages may be delayed.
     fn meddle(&mut self) {
         let before = self.at.wave.len();
         let who =
@@ -294,7 +300,7 @@ impl<'a, P: Process> Play<'a, P> {
         }
     }
 
-    /// Draws the group anew, perhaps too small.
+    /// Picks a new group, which may be smaller than a quorum.
     fn regroup(&mut self) {
         let usual = self.quorum;
         let size = *self.dice.pick(&[usual, usual, usual - 1, usual.div_ceil(2)]);
@@ -314,7 +320,8 @@ impl<'a, P: Process> Play<'a, P> {
         self.at.group = others.chain([actor]).chain(self.clients.iter().copied()).collect();
     }
 
-    /// Makes a wave of all or some late messages: from the actor, to it, or within the group.
+    /// Forms a wave from all or some delayed messages: those from the actor, to the actor, or from
+    /// the group.
     fn release(&mut self) {
         let (which, actor, group) = (self.dice.below(3) as usize, self.at.actor, self.at.group);
         self.recall(&|from, to| [from == actor, to == actor, group.contains(from)][which]);
@@ -324,13 +331,13 @@ impl<'a, P: Process> Play<'a, P> {
         self.at.is_late = true;
     }
 
-    /// Makes a wave of the messages in transit on these links.
+    /// Forms a wave from the messages in transit on the links that `is_on` selects.
     fn recall(&mut self, is_on: &dyn Fn(ProcessId, ProcessId) -> bool) {
         let all = self.at.trial.mail.iter();
         self.at.wave = all.filter(|it| is_on(it.from, it.to)).cloned().collect();
     }
 
-    /// Offers the present place to the archive.
+    /// Offers the current state to the archive.
     fn note(&mut self) {
         if self.guide != Guide::None && !self.is_over() {
             let (traits, trial) = (self.at.novelty.fresh(), &self.at.trial);
@@ -344,7 +351,8 @@ impl<'a, P: Process> Play<'a, P> {
     }
 }
 
-/// A random line. Two that have sent something stand at its ends; one alone stands where both sides hear it.
+/// Returns a random lineup. If several processes have sent messages, two of them are put at its
+/// ends; a single sender is put in the middle, where both quorums include it.
 fn line<P: Process>(
     mut all: Vec<ProcessId>,
     trial: &Trial<'_, P>,

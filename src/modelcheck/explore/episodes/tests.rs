@@ -1,4 +1,4 @@
-//! Episodes do not use the simulator, so they have to agree with it.
+//! Differential test: rollouts bypass the simulator, so their states must match the simulator's.
 
 use super::*;
 use crate::explore::moves::What;
@@ -11,7 +11,8 @@ use std::collections::BTreeSet;
 
 const BUDGET: Budget = Budget { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
 
-/// Plays runs from where a link looks, and has the simulator repeat each. Returns the sorts of moves in them.
+/// Generates rollouts from the state that a link opens and replays each in the simulator. Returns
+/// the kinds of moves that occurred.
 fn repeated(link: &str) -> BTreeSet<&'static str> {
     let scenario = Link::read(&format!("#v1/{link}")).expect("it is a link").scenario;
     let name = link.split('?').next();

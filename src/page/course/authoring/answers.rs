@@ -1,4 +1,5 @@
-//! A question about what happens next: its answers, what is said of each, and what the run shows of them.
+//! The form for a question about what happens next: its answers, their feedback and the run's
+//! actual outcome.
 
 use super::fields::{OPTIONAL, result, signature, text_field, tick, typing};
 use crate::context::{Page, use_page};
@@ -29,7 +30,7 @@ const INCOMPLETE: Phrase = phrase!(
     "写好问题和至少两个答案，并标出正确的答案，链接就会出现在这里。"
 );
 
-/// How many answers are shown at first.
+/// The initial number of answer fields.
 const SHOWN: usize = 4;
 
 fn right(language: Language, number: usize) -> String {
@@ -44,7 +45,7 @@ fn remark(language: Language, number: usize) -> String {
     say!(language, "Remark on answer {number}", "对答案 {number} 的说明")
 }
 
-/// What has been written so far.
+/// The current content of the form.
 #[derive(Clone, Default, PartialEq)]
 struct Draft {
     text: String,
@@ -56,7 +57,7 @@ struct Draft {
 }
 
 impl Draft {
-    /// The question, with all that is written of it.
+    /// Builds the question, omitting empty answers.
     fn question(&self) -> Question {
         let is_written = |option: &&Choice| !option.text.trim().is_empty();
         let answers = Answers {
@@ -69,7 +70,7 @@ impl Draft {
         Question { signed: self.signed.clone(), ..question }
     }
 
-    /// What speaks against the marked answers, if the run goes on like this.
+    /// Returns a warning if the run's outcome matches an answer that is not marked correct.
     fn doubt(&self, outcome: &Outcome, language: Language) -> Option<String> {
         let same = |option: &&Choice, fact: &String| option.text.trim() == fact;
         let mut facts = [&outcome.decided, &outcome.first].into_iter().flatten();
@@ -102,7 +103,7 @@ pub struct AnswersFormProps {
 pub fn AnswersForm(props: &AnswersFormProps) -> Html {
     let page = &use_page();
     let (language, given) = (page.language, &props.given);
-    // What has been seen of the run already is where the answer shows.
+    // If the author has played further, the question plays to that step by default.
     let known = given.run.as_ref().filter(|view| view.steps > view.step).map(|view| view.steps);
     let draft = use_state_eq(|| Draft {
         options: vec![Choice::default(); SHOWN],
@@ -161,7 +162,7 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
     }
 }
 
-/// Changes the draft by what was entered.
+/// Returns a callback that applies `set` to a copy of the draft and stores it.
 fn change<T: 'static>(
     draft: &UseStateHandle<Draft>,
     set: impl Fn(&mut Draft, T) + 'static,
@@ -174,7 +175,7 @@ fn change<T: 'static>(
     })
 }
 
-/// An answer, the mark that says that it is right, and a remark on it.
+/// One answer: a checkbox that marks it correct, its text and its feedback.
 fn row(page: &Page, draft: &UseStateHandle<Draft>, place: usize) -> Html {
     let (language, number) = (page.language, place + 1);
     let Choice { text, right: is_right, reveal } = &draft.options[place];

@@ -17,7 +17,7 @@ const SIGNED: Phrase = phrase!("Solutions are signed", "解答需要署名");
 const SIGNED_WITH: Phrase = phrase!("What solvers sign with", "解题者用什么署名");
 const SIGNED_LIKE: Phrase = phrase!("Your student number", "你的学号");
 
-/// The question or the task itself.
+/// The textarea for the text of the question or task.
 pub fn text_field(title: &str, like: &str, oninput: Callback<String>) -> Html {
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>() {
@@ -45,7 +45,7 @@ pub fn edit<D: Clone + 'static, T>(
     })
 }
 
-/// Calls back with what is typed into a field of one line.
+/// Adapts a callback to receive the value of an `<input>`.
 pub fn typing(then: Callback<String>) -> Callback<InputEvent> {
     Callback::from(move |event: InputEvent| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
@@ -54,7 +54,7 @@ pub fn typing(then: Callback<String>) -> Callback<InputEvent> {
     })
 }
 
-/// A box to tick.
+/// A labelled checkbox.
 pub fn tick(title: &str, is_on: bool, onset: Callback<bool>) -> Html {
     let onchange = Callback::from(move |_: Event| onset.emit(!is_on));
     html! {
@@ -64,7 +64,7 @@ pub fn tick(title: &str, is_on: bool, onset: Callback<bool>) -> Html {
     }
 }
 
-/// Whether solvers sign, and what with.
+/// The option that requires solvers to sign, and the label of their signature field.
 pub fn signature(
     language: Language,
     signed: Option<&String>,
@@ -83,7 +83,7 @@ pub fn signature(
     }
 }
 
-/// The link that asks this, or what is still missing.
+/// The link with the question, or the message `missing` if the question is incomplete.
 pub fn result(given: &Given, question: Question, start: &str, missing: &'static str) -> Html {
     match question.in_link(start) {
         Some(link) => html! {

@@ -1,10 +1,4 @@
-//! "Make this a question": the form in which an author writes what a link asks of whoever opens it.
-//!
-//! | file | what it holds |
-//! |---|---|
-//! | `answers` | a question, its answers, and what the run shows of them |
-//! | `program` | a program to be written: its author has written one |
-//! | `task` | something to bring about: its author has done it, and chooses what of it counts |
+//! The "Make this a question" form, in which an author attaches a question or a task to a link.
 
 mod answers;
 mod fields;
@@ -23,13 +17,12 @@ const PREDICT: Phrase = phrase!("Ask what happens next", "问接下来会怎样"
 const REACH: Phrase = phrase!("Set a task", "布置一个任务");
 const KIND: Phrase = phrase!("Kind of question", "问题类型");
 
-/// What the [`AskForm`] shows.
 #[derive(PartialEq, Properties)]
 pub struct AskFormProps {
     pub given: Given,
 }
 
-/// The form, and below it the link as soon as nothing is missing.
+/// The form for a question or a task. The link appears below it once the form is complete.
 #[component]
 pub fn AskForm(props: &AskFormProps) -> Html {
     let language = use_page().language;

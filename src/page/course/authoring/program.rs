@@ -1,5 +1,5 @@
-//! A program to be written. What is open is where its writers begin; the author's own solution is tried out before the
-//! link appears, and is no part of it.
+//! The form for a programming task. Solvers start from the open program. The author's solution is
+//! checked before the link appears, and is not part of the link.
 
 use super::fields::{HINT, OPTIONAL, TASK, edit, result, signature, text_field, tick, typing};
 use crate::context::use_page;
@@ -30,7 +30,7 @@ const INCOMPLETE: Phrase = phrase!(
     "写好任务并给出解答，链接就会出现在这里。"
 );
 
-/// An ordinary run of the solution goes on for so many steps, to see what it keeps.
+/// The length of the ordinary run that determines which properties the solution satisfies.
 const STEPS: u32 = 300;
 
 #[derive(Clone, Default, PartialEq)]
@@ -38,7 +38,7 @@ struct Draft {
     text: String,
     hint: String,
     solution: String,
-    /// Which of [`FAULTS`] it has to bear.
+    /// For each entry of [`FAULTS`], whether a solution must tolerate it.
     bears: [bool; 3],
     signed: Option<String>,
 }
@@ -62,7 +62,8 @@ impl Draft {
     }
 }
 
-/// The condition that a run keeps everything it promises, or what it does not keep.
+/// Returns the condition that all of the run's properties hold, or an error that names one that
+/// does not.
 fn kept(view: &View, language: Language) -> Result<String, String> {
     if let Some(lane) = view.lanes.iter().find(|lane| lane.verdict != Status::Holds) {
         let (title, why) = (&lane.title, &lane.why);
@@ -90,7 +91,7 @@ pub fn ProgramForm(props: &ProgramFormProps) -> Html {
     let goal = use_goal(solution.clone(), language);
     let refused = goal.as_ref().and_then(|goal| goal.clone().err());
     let task = goal.and_then(Result::ok).and_then(|goal| {
-        // The words of the task do not matter here.
+        // The task's text does not matter for the check.
         let question = Draft { text: "-".to_owned(), ..(*draft).clone() }.question(goal.clone());
         Some((goal, question.in_link(&given.link)?))
     });
@@ -141,7 +142,8 @@ fn told(text: &'static str) -> Html {
     html! { <p class="quiet" role="status">{ text }</p> }
 }
 
-/// What an ordinary run of a solution keeps, as a condition: the task asks for it. Or what it does not keep.
+/// Runs the author's solution and returns the task's goal condition, or an error if a property does
+/// not hold.
 #[hook]
 fn use_goal(solution: Option<String>, language: Language) -> Option<Result<String, String>> {
     let goal = use_state_eq(|| None::<Result<String, String>>);
@@ -164,7 +166,7 @@ fn use_goal(solution: Option<String>, language: Language) -> Option<Result<Strin
     (*goal).clone()
 }
 
-/// Whether the program of a link solves a task, or why not; nothing until it is known.
+/// Checks whether the program of a link solves a task. Returns `None` until the result is known.
 #[hook]
 fn use_judged(
     program: Option<String>,

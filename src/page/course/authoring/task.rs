@@ -1,4 +1,5 @@
-//! Something to bring about. Its author has done it: what is open is the solution, so that it is known to be possible.
+//! The form for a task. The open run is the author's solution, which shows that the task can be
+//! solved.
 
 use super::fields::{HINT, OPTIONAL, TASK, edit, result, signature, text_field, tick, typing};
 use super::program::ProgramForm;
@@ -41,12 +42,12 @@ const BY_ITSELF: Phrase = phrase!(
 const INCOMPLETE: Phrase =
     phrase!("The link appears here once there is a task.", "写好任务，链接就会出现在这里。");
 
-/// What has been written so far.
+/// The current content of the form.
 #[derive(Clone, Default, PartialEq)]
 struct Draft {
     text: String,
     hint: String,
-    /// The conditions that were ticked; before anything was, what was brought about first.
+    /// The checked goal conditions. `None` selects the first goal that needs an intervention.
     aims: Option<BTreeSet<String>>,
     means: Means,
     from: Option<u32>,

@@ -1,4 +1,5 @@
-//! Answers to choose or to type; once one is given, which is right, why, and the run goes on.
+//! The answer controls of a question. Once it is answered, they show the feedback and the run
+//! continues.
 
 use super::submission::HandIn;
 use crate::components::{Answers as OneOf, icons};
@@ -76,13 +77,14 @@ pub fn AnswersPart(props: &AnswersProps) -> Html {
     }
 }
 
-/// Lets the run go on once the page knows that an answer was given.
+/// Continues the run on the next frame, when the state contains the answer.
 fn go_on_soon(session: &Handle, answers: &Answers) {
     let (session, answers) = (session.clone(), answers.clone());
     browser::next_frame(move |_| go_on(&session, &answers));
 }
 
-/// Lets the run go on to where the answer shows, or does what the question has to be done.
+/// Plays the run to the step that shows the answer. For other documents, applies the question's
+/// interventions.
 fn go_on(session: &Handle, answers: &Answers) {
     let state = session.state();
     if state.view().is_none() {
@@ -99,7 +101,7 @@ fn go_on(session: &Handle, answers: &Answers) {
     }
 }
 
-/// Whether the answer was right, and what its author says of it; of a wrong one also which would have been.
+/// The author's feedback on the given answer and, if it is wrong, the correct one.
 fn remarks(page: &Page, answers: &Answers, chosen: &[usize], typed: &str) -> Html {
     let language = page.language;
     let is_right = answers.is_right(chosen);
@@ -131,13 +133,13 @@ fn remarks(page: &Page, answers: &Answers, chosen: &[usize], typed: &str) -> Htm
 #[derive(PartialEq, Properties)]
 struct PartProps {
     answers: Answers,
-    /// Those that were chosen, once that is settled.
+    /// The indices of the submitted options, once answered.
     #[prop_or_default]
     chosen: Option<Vec<usize>>,
     reply: Callback<(Vec<usize>, String)>,
 }
 
-/// Answers of which several are right: all of them are to be chosen.
+/// Checkboxes for a question with several correct options, all of which must be chosen.
 #[component]
 fn AllOf(props: &PartProps) -> Html {
     let language = use_page().language;
@@ -179,7 +181,7 @@ fn AllOf(props: &PartProps) -> Html {
     }
 }
 
-/// A field for the answer.
+/// A text field for a typed answer.
 #[component]
 fn Typed(props: &PartProps) -> Html {
     let language = use_page().language;

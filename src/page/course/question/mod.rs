@@ -1,10 +1,4 @@
-//! What the link asks of whoever opened it. It stands above everything else, and the run waits for the answer.
-//!
-//! | file | what it holds |
-//! |---|---|
-//! | `answers` | answers to choose or to type, and what is said of each |
-//! | `task` | something to bring about: what is allowed, how far it is, a hint |
-//! | `hand_in` | the link of a solution, to be handed in |
+//! The panel for a link's question or task. It appears above the run, which waits for the answer.
 
 mod answers;
 mod submission;
@@ -24,7 +18,7 @@ use yew::prelude::*;
 const AGAIN: Phrase = phrase!("Start again", "重新开始");
 const CLOSE: Phrase = phrase!("Close the question", "关闭问题");
 
-/// What the link asks, if it asks something.
+/// Renders the open question, if any.
 pub fn question(state: &State) -> Html {
     let Some(asked) = state.course.asked.clone() else { return html! {} };
     let is_under_way = state.overlay().is_some_and(|overlay| overlay.view.work.is_some());
@@ -36,9 +30,9 @@ pub fn question(state: &State) -> Html {
 #[derive(PartialEq, Properties)]
 struct QuestionProps {
     asked: Asked,
-    /// The link of what is shown, if something is and nothing is under way in it.
+    /// The link of the open document, or `None` if there is none or it is still computing.
     link: Option<AttrValue>,
-    /// The way through the worksheet to which the question belongs, if there is one.
+    /// The navigation bar of the question's worksheet, if any.
     steps: Html,
 }
 
@@ -65,7 +59,7 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
     }
 }
 
-/// The way back to the question as it was asked, and the one to the run alone.
+/// The buttons that restart the question and that close it.
 fn ways_on(page: &Page, asked: &Asked) -> Html {
     let (session, link) = (page.session.clone(), asked.link.clone());
     let onagain = Callback::from(move |_: MouseEvent| session.open_one(&link, false));

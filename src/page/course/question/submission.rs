@@ -1,4 +1,4 @@
-//! The link of a solution, to be handed in. Nothing leaves the browser unless somebody sends it.
+//! Builds the link with which a solution is submitted. The page itself sends no data anywhere.
 
 use crate::components::CopyField;
 use crate::context::use_page;
@@ -18,7 +18,7 @@ const SIGN_FIRST: Phrase =
 #[derive(PartialEq, Properties)]
 pub struct HandInProps {
     pub asked: Asked,
-    /// The link of the run that solves it.
+    /// The link of the run that solves the task.
     pub way: AttrValue,
 }
 

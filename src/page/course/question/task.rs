@@ -1,4 +1,4 @@
-//! Something to bring about: by which means, how far it is, and once it is done the way to hand it in.
+//! Shows a task's goals and rules with their status and, once it is solved, the link to submit.
 
 use super::submission::HandIn;
 use crate::components::{icons, met};
@@ -22,7 +22,7 @@ const EDIT: Phrase =
 pub struct TaskProps {
     pub asked: Asked,
     pub task: Assignment,
-    /// The link of what is shown, if nothing is under way in it.
+    /// The link of the open document, or `None` while it is still computing.
     pub link: Option<AttrValue>,
 }
 
@@ -97,8 +97,8 @@ fn checks(title: Phrase, checks: &[Check], language: Language) -> Html {
     }
 }
 
-/// How what is open stands to the task of a link, judged anew whenever it changes. The first way that solves it is
-/// kept, whatever becomes of the run.
+/// Checks the open document against a task whenever it changes. The first solution is recorded,
+/// regardless of later changes.
 #[hook]
 fn use_checklist(task: &str, link: Option<AttrValue>) -> Checklist {
     let page = use_page();

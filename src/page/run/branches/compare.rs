@@ -1,4 +1,4 @@
-//! Two branches beside each other: where they part, and what came of it.
+//! Compares two branches: where they diverge and how their outcomes differ.
 
 use crate::components::{Mark, Strip, icons};
 use crate::context::{Page, use_page};
@@ -25,13 +25,12 @@ const STEPS: Phrase = phrase!("steps", "步数");
 const GO: Phrase = phrase!("Go to where they diverge", "转到分叉处");
 const DIFFERS: Phrase = phrase!("differs", "不同");
 
-/// What [`Compared`] shows.
 #[derive(PartialEq, Properties)]
 pub struct ComparedProps {
     pub comparison: Shared<Comparison>,
 }
 
-/// A table of what the two have in common and what not.
+/// A table that compares two branches row by row.
 #[component]
 pub fn Compared(props: &ComparedProps) -> Html {
     let page = &use_page();
@@ -83,7 +82,7 @@ pub fn Compared(props: &ComparedProps) -> Html {
     }
 }
 
-/// What there is to learn of it, in sentences.
+/// Summarizes the comparison in two sentences.
 fn summary(language: Language, comparison: &Comparison) -> String {
     let Comparison { same_until, left, right } = comparison;
     if left.parts_with.is_none() && right.parts_with.is_none() {
@@ -137,7 +136,7 @@ fn told(language: Language, side: &Side) -> Html {
     }
 }
 
-/// A lane of both, under each other's eyes: the word, and the strip over as many steps.
+/// A row with a property's verdict and strip in both branches, on the same step scale.
 fn lanes(language: Language, left: &Lane, right: &Lane, steps: u32) -> Html {
     let show = |lane: &Lane| {
         html! {

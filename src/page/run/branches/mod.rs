@@ -1,4 +1,4 @@
-//! The kept branches as a tree, and the choice of two that are compared.
+//! The run's branches as a tree, with a selection of two branches to compare.
 
 mod compare;
 pub mod strip;
@@ -13,12 +13,12 @@ use bivalent_wire::{BranchView, Command, Comparison, View};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
-/// How high a branch's row is, in pixels: a finger's width; where there is little room, two, since
-/// the buttons stand under the words.
+/// The height of a branch's row in pixels, enough for a finger. The narrow layout needs more,
+/// because the buttons wrap below the text.
 const ROW: f64 = 48.0;
 const NARROW_ROW: f64 = 104.0;
 
-/// The room at either side of the drawing.
+/// The margin on each side of the tree, in pixels.
 const MARGIN: f64 = 10.0;
 
 const WITHOUT: Phrase = phrase!("The same run without this", "同一次运行，但不做这件事");
@@ -31,15 +31,14 @@ const ONLY_ONE: Phrase = phrase!(
     "目前只有一个分支。退回到较早的一步，做点什么：原来的后续会保留下来，可以与新的后续比较。"
 );
 
-/// What [`Branches`] shows.
 #[derive(PartialEq, Properties)]
 pub struct BranchesProps {
     pub view: Shared<View>,
-    /// Two branches that are compared.
+    /// The comparison of the two selected branches.
     pub comparison: Option<Shared<Comparison>>,
 }
 
-/// The tree, with a way to each branch, and what two of them differ in.
+/// The branch tree, with a button for each branch and the comparison of two of them.
 #[component]
 pub fn Branches(props: &BranchesProps) -> Html {
     let page = &use_page();
@@ -83,7 +82,7 @@ pub fn Branches(props: &BranchesProps) -> Html {
     }
 }
 
-/// Two at a time: a third one takes the place of the first.
+/// Toggles `id` in a selection of at most two. A third replaces the oldest.
 fn toggled(marked: &[u32], id: u32) -> Vec<u32> {
     if marked.contains(&id) {
         return marked.iter().copied().filter(|other| *other != id).collect();
@@ -99,7 +98,8 @@ struct BranchRowProps {
     onmark: Callback<u32>,
 }
 
-/// One branch: a way to it, a box that chooses it, and the comparison with what it left.
+/// A branch's row: a button that switches to it, a button that compares it with its parent, and a
+/// checkbox.
 #[component]
 fn BranchRow(props: &BranchRowProps) -> Html {
     let page = &use_page();
@@ -142,8 +142,7 @@ fn without(page: &Page, props: &BranchRowProps, parent: u32) -> Callback<MouseEv
     })
 }
 
-/// Every branch right after what it grew from, and among those that grew from the same the last to
-/// leave first, so that no line crosses another.
+/// Orders branches depth first, with the latest fork first among siblings, so that no lines cross.
 pub fn in_order(branches: &[BranchView]) -> Vec<&BranchView> {
     let is_listed = |id: u32| branches.iter().any(|branch| branch.id == id);
     let is_root = |branch: &&BranchView| branch.parent.is_none_or(|parent| !is_listed(parent));
@@ -173,7 +172,7 @@ struct TreeProps {
     view: Shared<View>,
 }
 
-/// The branches as lines over the steps, each leaving what it grew from at its step.
+/// Draws each branch as a line along the steps that forks from its parent.
 #[component]
 fn Tree(props: &TreeProps) -> Html {
     let room = use_node_ref();
@@ -187,7 +186,7 @@ fn Tree(props: &TreeProps) -> Html {
     let down = |row: usize| row as f64 * high + ROW / 2.0;
     let line = |(row, branch): (usize, &&BranchView)| {
         let above = rows.iter().position(|other| Some(other.id) == branch.parent);
-        // Where what it left is not listed, its sister that is shares the way up to there.
+        // If the parent is not listed, connect to a listed sibling, which shares the common prefix.
         let sister = || rows.iter().position(|other| other.parent == branch.parent);
         let above = above.or_else(sister).filter(|above| *above < row);
         let (at, end, y) = (across(branch.at), across(branch.steps.max(branch.at)), down(row));
@@ -231,7 +230,7 @@ fn Tree(props: &TreeProps) -> Html {
     }
 }
 
-/// How many branches there are, for the button that opens them.
+/// Returns the label of the button that opens the branch dialog.
 pub fn told_count(language: Language, count: usize) -> String {
     match count {
         0 | 1 => texts::BRANCHES.say(language).to_owned(),

@@ -1,5 +1,5 @@
-//! The kept branches over the timeline, as a tree of thin lines: where each leaves, and how far it is
-//! known. A press goes there; the sheet of branches tells more of them, and takes any key.
+//! A small branch tree above the scrubber. Clicking a line switches to its branch. The branch
+//! dialog has the details and is keyboard accessible.
 
 use super::in_order;
 use crate::components::tenths;
@@ -9,19 +9,18 @@ use crate::texts;
 use bivalent_wire::{BranchView, Command, View};
 use yew::prelude::*;
 
-/// The most lines: there is no room for more above the timeline.
+/// The maximum number of branches that fit above the scrubber.
 const MOST: usize = 4;
 
-/// How high a line's row is.
+/// The height of a branch's row, in pixels.
 const ROW: f64 = 8.0;
 
-/// What [`Twigs`] shows.
 #[derive(PartialEq, Properties)]
 pub struct TwigsProps {
     pub view: Shared<View>,
 }
 
-/// The tree, in the scale of the timeline.
+/// The branch tree, on the same step scale as the scrubber.
 #[component]
 pub fn Twigs(props: &TwigsProps) -> Html {
     let page = &use_page();
@@ -56,7 +55,7 @@ pub fn Twigs(props: &TwigsProps) -> Html {
     }
 }
 
-/// The branch that is shown and the latest others, as a tree is drawn.
+/// Returns the current branch and the most recent others, in drawing order.
 fn chosen(branches: &[BranchView]) -> Vec<&BranchView> {
     let mut latest: Vec<u32> = branches.iter().map(|branch| branch.id).collect();
     let is_current = |id: u32| branches.iter().any(|branch| branch.id == id && branch.current);

@@ -1,4 +1,4 @@
-//! The menu of an arrow: its message's arrival moved without dragging.
+//! The menu of a message arrow, which moves the message's delivery without dragging.
 
 use crate::components::{Tool, icons, use_entry};
 use crate::context::{Page, use_page};
@@ -19,20 +19,19 @@ const MOVE: Phrase = phrase!("Move", "改变");
 const SENDING: Phrase = phrase!("Go to where it is sent", "转到发送的那一步");
 const ARRIVAL: Phrase = phrase!("Go to where it arrives", "转到到达的那一步");
 
-/// What an [`ArrowMenu`] is about.
 #[derive(PartialEq, Properties)]
 pub struct ArrowMenuProps {
-    /// The element, which is put where the arrow ends.
+    /// The menu's element, which the scene positions at the arrowhead.
     pub node: NodeRef,
     /// The message and its arrival.
     pub delivery: Delivery,
-    /// The last step that is known.
+    /// The last known step.
     pub last: u32,
-    /// It is to be closed.
+    /// Called to close the menu.
     pub onclose: Callback<()>,
 }
 
-/// What can be done to a message's arrival.
+/// Controls that move a message's delivery to another step.
 #[component]
 pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
     let page = &use_page();
@@ -46,7 +45,7 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
             browser::focus_on(&menu);
         }
     });
-    // A complaint is about what was tried last.
+    // An error applies only to the last attempt.
     use_effect_with((message.clone(), *arrival), {
         let refused = refused.setter();
         move |_| refused.set(None)
@@ -133,7 +132,7 @@ fn closing(close: &Callback<()>) -> Callback<KeyboardEvent> {
             event.prevent_default();
             close.emit(());
         }
-        // The keys of the diagram are not those of its menu.
+        // Keep keys pressed in the menu from reaching the diagram.
         event.stop_propagation();
         if event.target().is_some_and(|target| target.dyn_into::<HtmlInputElement>().is_err())
             && event.key().starts_with("Arrow")

@@ -1,4 +1,4 @@
-//! The line below the diagram: what the event under the pointer has to do with the others.
+//! The caption below the diagram, which describes the causal relations of the hovered event.
 
 use crate::context::{Page, use_page};
 use crate::platform::browser;
@@ -30,27 +30,26 @@ const DRAW_HINT: Phrase = phrase!(
 const GO: Phrase = phrase!("Go to this step", "转到这一步");
 const CARRY: Phrase = phrase!("Change its arrival", "改变到达时间");
 
-/// What a [`Caption`] says.
 #[derive(PartialEq, Properties)]
 pub struct CaptionProps {
     pub view: Shared<View>,
     pub events: Shared<Story>,
-    /// The event under the pointer, and what has to do with it.
+    /// The causal past and future of the hovered event.
     pub cone: Rc<Option<Cone>>,
     pub timestamps: Rc<Timestamps>,
-    /// What a cut comes to, if there is one.
+    /// The description of the cut, if there is one.
     #[prop_or_default]
     pub cut: Option<String>,
-    /// What can be done to it.
+    /// The label and handler of the button that straightens the cut.
     #[prop_or_default]
     pub bend: Option<(Phrase, Callback<MouseEvent>)>,
-    /// Goes to a step.
+    /// Seeks to a step.
     pub go: Callback<u32>,
-    /// Chooses the message that arrives in a step.
+    /// Selects the message that is delivered at a step.
     pub carry: Callback<u32>,
 }
 
-/// What the event under the pointer has to do with the others, and with the present one.
+/// Describes the cut, or how the hovered event relates to the others and to the current event.
 #[component]
 pub fn Caption(props: &CaptionProps) -> Html {
     let page = &use_page();
@@ -130,7 +129,7 @@ fn concurrent(language: Language, count: usize) -> String {
     say!(language, "{count} {verb} concurrent", "{count} 步与它并发")
 }
 
-/// How the clocks that were chosen tell what it and the present event have to do with each other.
+/// Explains how each enabled clock orders the hovered event and the current event.
 fn compared(page: &Page, props: &CaptionProps, cone: &Cone) -> Vec<String> {
     let now = props.view.step;
     let both = props.events.get(&cone.step).zip(props.events.get(&now));
@@ -139,7 +138,7 @@ fn compared(page: &Page, props: &CaptionProps, cone: &Cone) -> Vec<String> {
     told.unwrap_or_default()
 }
 
-/// How the event under the pointer and the present one relate.
+/// Describes the happened-before relation between the hovered event and the current event.
 fn relation(page: &Page, props: &CaptionProps, cone: &Cone) -> String {
     let (language, now) = (page.language, props.view.step);
     let is_somewhere = props.events.get(&now).is_some_and(|event| event.process.is_some());

@@ -1,7 +1,8 @@
-//! The space-time diagram: a line for each process, an arrow for each message, time to the right.
+//! The space-time diagram: a line per process and an arrow per message, with time running to the
+//! right.
 //!
-//! It is painted on a canvas by a [`Scene`], which the pointer, the wheel and the keys move; what
-//! stands around it (buttons, the caption, the menu of an arrow) is ordinary page.
+//! A [`Scene`] paints it on a canvas and handles pointer, wheel and keyboard input. The buttons,
+//! the caption and the arrow menu are ordinary components.
 
 mod arrow;
 mod caption;
@@ -75,18 +76,17 @@ const HOW: Phrase = phrase!(
     "方向键在事件之间移动，回车键转到该步，M 键改变其消息的到达时间，X 键让割线从它之后穿过，加号、减号和 0 缩放。在手绘时空图中，按 D 键再按两个进程的编号，就画出一条从前者到后者的消息。"
 );
 
-/// How much nearer or farther a press of a button goes.
+/// The zoom factor of one button press.
 const ZOOM: f64 = 1.4;
 
-/// What the [`Diagram`] shows.
 #[derive(PartialEq, Properties)]
 pub struct DiagramProps {
     pub theme: Theme,
     pub view: Shared<View>,
     pub log: Shared<Story>,
-    /// The step under the pointer.
+    /// The step that is hovered or focused.
     pub pointed: Option<u32>,
-    /// The lane whose witness is lit.
+    /// The property whose witness is highlighted.
     pub lit: Option<Lit>,
 }
 
@@ -105,7 +105,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         let step = pointed.filter(|step| events.contains_key(step))?;
         Some(Cone::new(events, step))
     });
-    // What was pressed counts at once: the next press may come before the answer.
+    // Apply a toggle locally at once, because the next click may come before the engine's answer.
     let clocks = use_state_eq(|| props.view.clocks);
     use_effect_with(props.view.clocks, {
         let clocks = clocks.setter();
@@ -195,7 +195,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     }
 }
 
-/// What the diagram shows, for who cannot see it.
+/// Returns the diagram's description for screen readers.
 fn summary(language: Language, view: &View, events: usize) -> String {
     let (processes, step) = (view.processes.len(), view.step);
     say!(
@@ -228,7 +228,7 @@ fn axes(language: Language, axis: &UseStateHandle<Axis>) -> Html {
     }
 }
 
-/// The clocks whose timestamps can stand at the events, whether one works them out first, and a cut.
+/// The toggles for logical clocks, for hiding their timestamps as an exercise, and for the cut.
 fn stamps(
     page: &Page,
     clocks: &UseStateHandle<Clocks>,

@@ -1,4 +1,5 @@
-//! What a traitor can be made to do: turn, forge what it signs, send old messages again.
+//! The menu sections for Byzantine faults: making a process Byzantine, forging its messages and
+//! replaying old ones.
 
 use super::{MenuProps, Numbered, group};
 use crate::components::{Mark, Ticked, icons, tick};
@@ -26,10 +27,10 @@ const EACH: Phrase = phrase!(
     "每个接收者各有一份消息：可以对每个说不同的话，也可以丢弃它以扣下不发。"
 );
 
-/// The most a part of a message can be made to say.
+/// The maximum value of a forged message field.
 const MOST: i64 = u32::MAX as i64;
 
-/// The interventions whose possibility the menu of a process asks for.
+/// Returns the interventions that must be checked for being possible.
 pub fn asked(view: &View, process: &ProcessView) -> Vec<RunAction> {
     view.conducts.iter().map(|(conduct, _)| turn(&[process.id], conduct)).collect()
 }
@@ -38,7 +39,7 @@ fn turn(group: &[u32], conduct: &str) -> RunAction {
     RunAction::Turn(group.iter().copied().map(ProcessId).collect(), conduct.to_owned())
 }
 
-/// Turning a process, and what it can do once it has turned.
+/// The sections of a process's menu that make it Byzantine and replay messages that it has seen.
 pub fn of_process(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     if props.view.conducts.is_empty() {
         return html! {};
@@ -62,14 +63,14 @@ struct OfProcess {
     id: u32,
 }
 
-/// The ways in which a process can misbehave, alone or with accomplices.
+/// Selects a Byzantine behaviour for a process and, optionally, for processes that collude with it.
 #[component]
 fn Turning(props: &OfProcess) -> Html {
     let page = &use_page();
     let (menu, id) = (&props.menu, props.id);
     let (language, view) = (page.language, &menu.view);
     let accomplices = use_state_eq(Ticked::default);
-    // A client has no accomplices among the replicas, nor a replica among the clients.
+    // Clients collude only with clients, and replicas only with replicas.
     let ids = view.processes.iter().map(|process| process.id);
     let others = ids.filter(|other| *other != id && is_holder(view, *other) == is_holder(view, id));
     let all: Vec<u32> = [id].into_iter().chain(accomplices.iter().copied()).collect();
@@ -78,14 +79,14 @@ fn Turning(props: &OfProcess) -> Html {
         let is_now = now.as_ref().is_some_and(|(now, _)| now == name);
         let onclick = menu.doing(page, vec![turn(&all, name)]).reform(|_: MouseEvent| ());
         html! {
-            // Which of them suit may be learnt late: the focus stays on the one that it is on.
+            // The list may be filtered later. The key keeps the focus on the same button.
             <button key={name.clone()} type="button" class="deed" aria-pressed={is_now.to_string()}
                 {onclick}>
                 <span>{ title }</span>
             </button>
         }
     };
-    // What does not suit this process is never possible, and need not be listed.
+    // A behaviour that does not apply to this process is never possible, so it is not listed.
     let suits = |(name, _): &&(String, String)| menu.hindrance(&turn(&[id], name)).is_none();
     html! {
         <>
@@ -101,7 +102,8 @@ fn Turning(props: &OfProcess) -> Html {
     }
 }
 
-/// Whether a process is one of those who may be counted on: of PBFT's a replica.
+/// Returns true if the process counts towards the fault bound: a replica, or any process if the
+/// protocol has no log.
 fn is_holder(view: &View, id: u32) -> bool {
     match &view.ledger {
         Some(ledger) => ledger.holders.iter().any(|holder| holder.process == id),
@@ -109,7 +111,8 @@ fn is_holder(view: &View, id: u32) -> bool {
     }
 }
 
-/// How many traitors there would be, against how many are tolerated.
+/// Returns a warning if making `group` Byzantine would exceed the number that the protocol
+/// tolerates.
 fn warning(view: &View, group: &[u32], language: Language) -> Option<String> {
     let most = view.tolerated?;
     let now = view.processes.iter().filter(|process| process.traitor).map(|process| process.id);
@@ -129,7 +132,7 @@ fn warning(view: &View, group: &[u32], language: Language) -> Option<String> {
     })
 }
 
-/// An old message, chosen among those that a traitor remembers, to a receiver of one's choice.
+/// A form that replays a message that the Byzantine process has seen to a chosen receiver.
 #[component]
 fn Replaying(props: &OfProcess) -> Html {
     let page = &use_page();
@@ -174,7 +177,8 @@ fn Replaying(props: &OfProcess) -> Html {
     }
 }
 
-/// What a traitor's message can be made to say, and what it cannot and why.
+/// The section of a Byzantine sender's message: the fields that can be forged, and those that a
+/// signature protects.
 pub fn of_message(page: &Page, props: &MenuProps, message: &MessageView) -> Html {
     if message.parts.is_empty() {
         return html! {};
@@ -201,7 +205,7 @@ pub fn of_message(page: &Page, props: &MenuProps, message: &MessageView) -> Html
             },
         }
     };
-    // What one signed is told in one breath.
+    // Group the protected fields by signer.
     let mut seals: BTreeMap<u32, Vec<&str>> = BTreeMap::new();
     for part in &sealed {
         seals.entry(part.sealed.unwrap_or_default()).or_default().push(&part.title);
@@ -236,13 +240,13 @@ pub fn of_message(page: &Page, props: &MenuProps, message: &MessageView) -> Html
 #[derive(PartialEq, Properties)]
 struct NamedProps {
     part: Part,
-    /// What is done with the choice, in a word.
+    /// The label of the submit button.
     word: AttrValue,
-    /// Told the number of the choice.
+    /// Called with the index of the chosen option.
     deed: Callback<i64>,
 }
 
-/// A part of a message that can be made to say one of a few things.
+/// A form that forges a message field with a fixed set of options.
 #[component]
 fn Named(props: &NamedProps) -> Html {
     let choice = use_node_ref();

@@ -1,4 +1,4 @@
-//! What can be done to a link, each way.
+//! The context menu of a link, for both directions.
 
 use super::{MenuProps, leave};
 use crate::components::use_entry;
@@ -23,17 +23,17 @@ const REORDER: Phrase = phrase!("reordered, %", "乱序 %");
 const SLOW: Phrase = phrase!("extra delay, ms", "额外延迟（毫秒）");
 const SET: Phrase = phrase!("Set", "设置");
 
-/// The longest that a link may be slower by, in milliseconds.
+/// The maximum extra delay of a link, in milliseconds.
 const SLOWEST: u32 = 3_600_000;
 
-/// The interventions whose possibility is asked for.
+/// Returns the interventions that must be checked for being possible.
 pub fn asked(a: u32, b: u32) -> Vec<RunAction> {
     let (a, b) = (ProcessId(a), ProcessId(b));
     let ways = [(a, b), (b, a)].into_iter();
     ways.flat_map(|(a, b)| [RunAction::Cut(a, b), RunAction::Heal(a, b)]).collect()
 }
 
-/// Both ways at once, then each way for itself.
+/// The menu's content: both directions together, then each direction separately.
 pub fn deeds(page: &Page, props: &MenuProps, a: u32, b: u32) -> Html {
     let both = |word: Phrase, action: fn(ProcessId, ProcessId) -> RunAction| {
         let acts = [(a, b), (b, a)].map(|(from, to)| action(ProcessId(from), ProcessId(to)));
@@ -50,7 +50,7 @@ pub fn deeds(page: &Page, props: &MenuProps, a: u32, b: u32) -> Html {
     }
 }
 
-/// A button for what is left to be done of several acts; none is possible for a reason.
+/// A button that applies `acts`. If there are none, it is disabled and shows `reason`.
 fn button(
     page: &Page,
     props: &MenuProps,
@@ -98,18 +98,18 @@ fn quality(view: &View, from: u32, to: u32) -> QualityView {
     own.map_or(view.quality, |link| link.quality)
 }
 
-/// What the [`QualityForm`] sets.
 #[derive(PartialEq, Properties)]
 pub struct QualityFormProps {
-    /// How well it works now.
+    /// The current settings.
     pub quality: QualityView,
-    /// One direction of a link; nothing for all.
+    /// The sender and receiver of the link, or `None` for all links.
     pub link: Option<(u32, u32)>,
-    /// What the menu is of.
+    /// The menu's target, which gets the focus afterwards.
     pub thing: Thing,
 }
 
-/// The chances of a link, or of all, and how slow it is.
+/// A form for the loss, duplication and reordering probabilities and the extra delay of one link or
+/// all links.
 #[component]
 pub fn QualityForm(props: &QualityFormProps) -> Html {
     let page = &use_page();
@@ -180,7 +180,7 @@ fn read([loss, duplicate, reorder, slow]: &[NodeRef; 4]) -> QualityView {
     }
 }
 
-/// The interventions that change a quality: only what is changed is said.
+/// Returns the interventions for the settings that differ between `before` and `after`.
 fn acts(link: Option<(u32, u32)>, before: QualityView, after: QualityView) -> Vec<RunAction> {
     let which = link.map(|(from, to)| (ProcessId(from), ProcessId(to)));
     let QualityView { loss, duplicate, reorder, slow } = after;

@@ -1,4 +1,4 @@
-//! What can be done to a message.
+//! The context menu of a message.
 
 use super::{Deed, MenuProps, Numbered, byzantine, deed};
 use crate::components::Mark;
@@ -18,10 +18,10 @@ const DELAY: Phrase = phrase!("Later", "推迟");
 const HURRY: Phrase = phrase!("Earlier", "提前");
 const BESIDE: Phrase = phrase!("On the same link", "同一链路上的消息");
 
-/// The longest delay, in milliseconds.
+/// The maximum delay, in milliseconds.
 const LONGEST: i64 = 3_600_000;
 
-/// What is done by a single press.
+/// Returns the menu items that take no argument.
 pub fn all(message: &MessageView) -> Vec<Deed> {
     let Some(id) = MessageId::parse(&message.id) else { return Vec::new() };
     let hold = Deed::new(texts::HOLD, RunAction::Hold(id), "H");
@@ -36,7 +36,8 @@ pub fn all(message: &MessageView) -> Vec<Deed> {
     ]
 }
 
-/// Its way, what can be done to it, and what else is on the same way.
+/// The menu's content: the message's route, its interventions and the other messages on the same
+/// link.
 pub fn deeds(page: &Page, props: &MenuProps, message: &MessageView) -> Html {
     let Some(id) = MessageId::parse(&message.id) else { return html! {} };
     let language = page.language;
@@ -62,7 +63,7 @@ pub fn deeds(page: &Page, props: &MenuProps, message: &MessageView) -> Html {
     }
 }
 
-/// The other messages on the same way, some of which may lie behind this one.
+/// Lists the other messages on the same link, which this one may hide on the stage.
 fn beside(page: &Page, props: &MenuProps, message: &MessageView) -> Html {
     let is_beside = |other: &&MessageView| {
         (other.from, other.to) == (message.from, message.to) && other.id != message.id

@@ -1,6 +1,6 @@
-//! What can be done to a process, a message, a link or the network, in words.
+//! The context menus of processes, messages, links and the network.
 //!
-//! What is not possible now is shown too, with the engine's own reason.
+//! Interventions that are currently impossible are shown too, with the engine's reason.
 
 mod byzantine;
 mod link;
@@ -25,27 +25,26 @@ use yew::prelude::*;
 
 const NETWORK: Phrase = phrase!("The network", "网络");
 
-/// How far the menu keeps from the edges.
+/// The minimum distance between the menu and the edges, in pixels.
 const MARGIN: f64 = 8.0;
 
-/// How far it keeps from the middle of the thing.
+/// The distance between the menu and the centre of its target, in pixels.
 const REACH: f64 = 48.0;
 
-/// What the [`Menu`] shows.
 #[derive(Clone, PartialEq, Properties)]
 pub struct MenuProps {
     pub view: Shared<View>,
-    /// Why interventions are not possible now.
+    /// The reasons why interventions are currently impossible.
     pub hindrances: Hindrances,
     pub thing: Thing,
-    /// Where it is on the stage.
+    /// The target's position on the stage, in pixels.
     pub at: (f64, f64),
-    /// How large the stage is.
+    /// The size of the stage, in pixels.
     pub room: (f64, f64),
 }
 
 impl MenuProps {
-    /// Why an intervention is not possible now, as far as it is known.
+    /// Returns the reason why an intervention is currently impossible, if one is known.
     fn hindrance(&self, act: &RunAction) -> Option<&str> {
         self.hindrances.get(&act.to_string())?.as_deref()
     }
@@ -54,7 +53,7 @@ impl MenuProps {
         self.view.name(id)
     }
 
-    /// Does something, and gives the focus back to the thing that it was done to.
+    /// Returns a callback that applies the interventions and closes the menu.
     fn doing(&self, page: &Page, acts: Vec<RunAction>) -> Callback<()> {
         let (session, thing) = (page.session.clone(), self.thing.clone());
         Callback::from(move |()| {
@@ -63,7 +62,8 @@ impl MenuProps {
         })
     }
 
-    /// Does something with a number that is put in at the last moment.
+    /// Returns a callback that applies the intervention built from an entered number and closes the
+    /// menu.
     fn doing_with(&self, page: &Page, act: impl Fn(i64) -> RunAction + 'static) -> Callback<i64> {
         let (session, thing) = (page.session.clone(), self.thing.clone());
         Callback::from(move |number| {
@@ -73,7 +73,7 @@ impl MenuProps {
     }
 }
 
-/// Closes the menu; the focus goes back to the thing.
+/// Closes the menu and returns the focus to its target.
 fn leave(session: &Handle, thing: &Thing) {
     session.dispatch(match thing {
         Thing::Network => SelectionAction::Unchoose,
@@ -82,7 +82,7 @@ fn leave(session: &Handle, thing: &Thing) {
     browser::focus(&thing.handle());
 }
 
-/// Something that can be done by a single press, or by a key.
+/// A menu entry: its label, its intervention and its shortcut key.
 struct Deed {
     word: Phrase,
     act: RunAction,
@@ -95,7 +95,7 @@ impl Deed {
     }
 }
 
-/// A small sheet next to the thing; where there is little room, at the lower edge of the page.
+/// A popup menu next to its target, or at the bottom of the page in the narrow layout.
 #[component]
 pub fn Menu(props: &MenuProps) -> Html {
     let page = &use_page();
@@ -115,7 +115,7 @@ pub fn Menu(props: &MenuProps) -> Html {
             putting();
         },
     );
-    // What is opened inside makes it higher.
+    // Expanding a group makes the menu taller.
     let onclick = Callback::from(move |_: MouseEvent| {
         let put = put.clone();
         browser::next_frame(move |_| put());
@@ -164,8 +164,8 @@ pub fn Menu(props: &MenuProps) -> Html {
     }
 }
 
-/// Carries out what a key does to the thing, unless it is typed into a field. Why something is not
-/// possible stands in the menu already.
+/// Applies a shortcut key to the menu's target, unless it is typed into a field. Impossible
+/// interventions are ignored, since the menu shows the reason.
 fn shortcut(page: &Page, props: &MenuProps, event: &KeyboardEvent) {
     let is_bare = !event.ctrl_key() && !event.alt_key() && !event.meta_key();
     if !is_bare || !page.session.state().shortcuts || keys::is_taken(event) {
@@ -181,10 +181,10 @@ fn shortcut(page: &Page, props: &MenuProps, event: &KeyboardEvent) {
     }
 }
 
-/// What has the focus when a menu opens.
+/// The selector of the element that gets the focus when a menu opens.
 const FIRST: &str = "button.deed, summary, input, select";
 
-/// The title of the menu, and what is in it; nothing for what is no longer there.
+/// Returns the menu's title and content, or `None` if its target no longer exists.
 fn content(page: &Page, props: &MenuProps) -> Option<(String, Html)> {
     Some(match &props.thing {
         Thing::Process(id) => {
@@ -211,7 +211,7 @@ fn content(page: &Page, props: &MenuProps) -> Option<(String, Html)> {
     })
 }
 
-/// The interventions whose possibility the menu of a thing asks for.
+/// Returns the interventions of a target's menu that must be checked for being possible.
 fn asked(view: &View, thing: &Thing) -> Vec<RunAction> {
     let acts = |deeds: Vec<Deed>| deeds.into_iter().map(|deed| deed.act).collect();
     match thing {
@@ -225,8 +225,8 @@ fn asked(view: &View, thing: &Thing) -> Vec<RunAction> {
     }
 }
 
-/// Puts the menu beside the thing: within the stage from side to side, within the page from top to
-/// bottom.
+/// Positions the menu beside its target, within the stage horizontally and within the viewport
+/// vertically.
 fn place(menu: &HtmlElement, at: (f64, f64), room: (f64, f64)) {
     let (width, height) = (f64::from(menu.offset_width()), f64::from(menu.offset_height()));
     let beside = at.0 + REACH;
@@ -239,7 +239,7 @@ fn place(menu: &HtmlElement, at: (f64, f64), room: (f64, f64)) {
     browser::style(menu, "top", &format!("{top:.0}px"));
 }
 
-/// A button that says what it does and by which key; or why it cannot be done now.
+/// The button of a menu item, with its shortcut key or the reason why it is disabled.
 fn deed(page: &Page, props: &MenuProps, deed: &Deed) -> Html {
     let word = deed.word.say(page.language);
     let hindrance = props.hindrance(&deed.act);
@@ -263,7 +263,7 @@ fn deed(page: &Page, props: &MenuProps, deed: &Deed) -> Html {
     }
 }
 
-/// A group of what is done less often, opened when it is wanted.
+/// A collapsible group of less common entries.
 fn group(title: String, content: Html) -> Html {
     let ontoggle = Callback::from(|event: Event| browser::reveal_opened(&event, ".menu"));
     html! {
@@ -276,18 +276,18 @@ fn group(title: String, content: Html) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct NumberedProps {
-    /// What the number is.
+    /// The label of the number field.
     label: AttrValue,
     #[prop_or_default]
     low: i64,
     high: i64,
-    /// What the number is before it is changed.
+    /// The initial value.
     value: i64,
-    /// What can be done with it: the words and the deed.
+    /// The buttons, each with a label and a callback that receives the number.
     deeds: Vec<(AttrValue, Callback<i64>)>,
 }
 
-/// A number and what can be done with it; Enter does the first.
+/// A number field with buttons that use it. Enter triggers the first button.
 #[component]
 fn Numbered(props: &NumberedProps) -> Html {
     let field = use_entry(props.value.to_string());

@@ -1,5 +1,5 @@
-//! The network as a whole: who is cut off, how well all links work, what happens next, what a crash
-//! means, and how many processes there are.
+//! The network menu: partitions, link quality, scheduling, crash semantics and the number of
+//! processes.
 
 use super::link::QualityForm;
 use crate::components::{Ticked, tick, use_entry};
@@ -50,7 +50,7 @@ const ANEW: Phrase = phrase!(
     "改变进程数会从头运行。可以撤销。"
 );
 
-/// What is unusual about the network, in a few words.
+/// Summarizes the network settings that differ from the default.
 pub fn summary(view: &View, language: Language) -> String {
     let mut words = Vec::new();
     if view.schedule != "timed" {
@@ -67,13 +67,12 @@ pub fn summary(view: &View, language: Language) -> String {
     words.join(" · ")
 }
 
-/// What the [`NetworkForm`] shows.
 #[derive(PartialEq, Properties)]
 pub struct NetworkFormProps {
     pub view: Shared<View>,
 }
 
-/// Does something, and leaves the menu.
+/// Returns a callback that applies an intervention and closes the menu.
 fn carry_out(page: &Page) -> Callback<RunAction> {
     let session = page.session.clone();
     Callback::from(move |act: RunAction| {
@@ -83,7 +82,7 @@ fn carry_out(page: &Page) -> Callback<RunAction> {
     })
 }
 
-/// Everything that acts on no single thing.
+/// The interventions that affect the whole system.
 #[component]
 pub fn NetworkForm(props: &NetworkFormProps) -> Html {
     let page = &use_page();
@@ -144,7 +143,7 @@ struct PartitionProps {
     doing: Callback<RunAction>,
 }
 
-/// The way to part processes without drawing a line.
+/// A form that partitions the network, as an alternative to drawing a line on the stage.
 #[component]
 fn Partition(props: &PartitionProps) -> Html {
     let page = &use_page();
@@ -176,7 +175,7 @@ struct ChoiceProps {
     doing: Callback<RunAction>,
 }
 
-/// How the next event is found.
+/// A form that selects the scheduler: timed, asynchronous or partially synchronous.
 #[component]
 fn Schedule(props: &ChoiceProps) -> Html {
     let page = &use_page();
@@ -233,7 +232,7 @@ fn Schedule(props: &ChoiceProps) -> Html {
     }
 }
 
-/// What a crash takes along.
+/// A form that sets what survives a crash.
 #[component]
 fn Crashes(props: &ChoiceProps) -> Html {
     let page = &use_page();
@@ -281,7 +280,7 @@ fn Crashes(props: &ChoiceProps) -> Html {
     }
 }
 
-/// Adds a process, or removes the last.
+/// Buttons that add a process or remove the last one.
 fn processes(page: &Page, props: &NetworkFormProps) -> Html {
     let is_number = |parameter: &&ParameterView| parameter.name == "n";
     let Some(number) = props.view.parameters.iter().find(is_number) else { return html! {} };

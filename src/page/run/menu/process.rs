@@ -1,4 +1,4 @@
-//! What can be done to a process.
+//! The context menu of a process.
 
 use super::{Deed, MenuProps, Numbered, byzantine, deed, group, leave};
 use crate::context::{Page, use_page};
@@ -35,16 +35,16 @@ const DEAFEN: Phrase = phrase!("Cut all links to it", "切断通往它的所有�
 const FAILS: Phrase = phrase!("How it may fail", "故障模型");
 const OPEN: Phrase = phrase!("Open", "打开");
 
-/// The greatest drift of a clock, in parts per million.
+/// The maximum clock drift, in parts per million.
 const DRIFTS: i64 = 500_000;
 
-/// Up to so many things that a protocol offers are shown at once.
+/// The maximum number of protocol inputs shown directly. More are collapsed into a group.
 const FEW: usize = 3;
 
-/// Up to so many links, or receivers, have a button each.
+/// The maximum number of links or receivers that get a button each.
 const BUTTONS: usize = 12;
 
-/// What people do to a process that stands as this one does, and what else there is.
+/// Returns the menu items that suit the process's status, and the remaining ones.
 fn common(process: &ProcessView) -> (Vec<Deed>, Vec<Deed>) {
     let id = ProcessId(process.id);
     let crash = Deed::new(CRASH, RunAction::Crash(id), "C");
@@ -65,7 +65,7 @@ fn asking(id: u32, input: &InputView) -> RunAction {
     RunAction::Input(ProcessId(id), format!("{}{number}", input.name))
 }
 
-/// The interventions whose possibility is asked for.
+/// Returns the interventions that must be checked for being possible.
 pub fn asked(view: &View, process: &ProcessView) -> Vec<RunAction> {
     let (first, rest) = common(process);
     let deeds = first.into_iter().chain(rest).map(|deed| deed.act);
@@ -74,8 +74,8 @@ pub fn asked(view: &View, process: &ProcessView) -> Vec<RunAction> {
     deeds.chain(inputs).chain([fails]).chain(byzantine::asked(view, process)).collect()
 }
 
-/// What the protocol offers, then what can be done to any process, then the rest in groups, and last what
-/// is not possible now.
+/// The menu's content: the protocol's inputs, the common interventions, the groups, and last the
+/// items that do not suit the status.
 pub fn deeds(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     let (first, rest) = common(process);
     html! {
@@ -94,7 +94,7 @@ pub fn deeds(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     }
 }
 
-/// How the random choice can fall that the process makes next.
+/// Buttons that fix the outcome of the process's next random choice.
 fn choices(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     if process.choices.is_empty() {
         return html! {};
@@ -108,7 +108,7 @@ fn choices(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     html! { <div class="deeds">{ for (0..).zip(&process.choices).map(choice) }</div> }
 }
 
-/// A reason in place of what it forbids.
+/// Renders `content`, or instead the reason if `act` is impossible.
 fn unless_hindered(props: &MenuProps, act: &RunAction, content: impl FnOnce() -> Html) -> Html {
     match props.hindrance(act) {
         Some(reason) => html! { <p class="reason">{ reason.to_owned() }</p> },
@@ -118,7 +118,7 @@ fn unless_hindered(props: &MenuProps, act: &RunAction, content: impl FnOnce() ->
 
 fn inputs(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     let (id, language) = (process.id, page.language);
-    // Where clients are processes of their own, they are asked, and not who keeps the log.
+    // If clients are separate processes, only they take inputs, not the replicas.
     let has_clients = |it: &&LedgerView| it.holders.len() < props.view.processes.len();
     let ledger = props.view.ledger.as_ref().filter(has_clients);
     let serves = ledger.is_some_and(|it| it.holders.iter().any(|holder| holder.process == id));
@@ -266,7 +266,8 @@ fn links(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     group(LINKS.say(page.language).to_owned(), content)
 }
 
-/// The failure models to choose from. What the one in force forbids stands at the menu's end, with this as the reason.
+/// Buttons that select the process's failure model. Interventions that it forbids are disabled with
+/// that reason.
 fn failures(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     let act = |model: FailureModel| RunAction::SetFailures(ProcessId(process.id), model);
     let model = |model: FailureModel| {
@@ -290,7 +291,7 @@ struct LinkToProps {
     others: Vec<u32>,
 }
 
-/// One link of many.
+/// A selector for one of a process's links, used if there are too many for buttons.
 #[component]
 fn LinkTo(props: &LinkToProps) -> Html {
     let page = use_page();

@@ -1,4 +1,5 @@
-//! The check of a user's program: an ordinary run, then the widening search, then the task of the link if there is one.
+//! Checks a user's program in stages: an ordinary run, the portfolio search, and then the link's
+//! task if there is one.
 
 use crate::components::icons;
 use crate::context::{Page, use_page};
@@ -26,7 +27,8 @@ const SEARCH: Phrase = phrase!("The search", "搜索");
 const OTHERS: Phrase = phrase!("Other properties", "其他性质");
 const TASK: Phrase = phrase!("The task", "这道题");
 
-/// The faults that the author of a task can choose from. Without any timer most programs do nothing.
+/// The fault budgets that a task's author can choose from. All allow timeouts, without which most
+/// programs do nothing.
 pub const FAULTS: [(Phrase, Faults); 3] = [
     (phrase!("Messages late or lost", "消息迟到或丢失"), Faults { timeouts: 2, ..NONE }),
     (
@@ -40,7 +42,7 @@ pub const FAULTS: [(Phrase, Faults); 3] = [
 ];
 const NONE: Faults = Faults { crashes: 0, timeouts: 0, duplicates: 0, lies: 0 };
 
-/// An ordinary run goes on for so many steps after what was last done in it.
+/// The length of the ordinary run, in steps after the last intervention.
 const STEPS: u32 = 300;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -48,7 +50,7 @@ struct Row {
     title: Phrase,
     status: Status,
     told: String,
-    /// A run to watch, and the step at which it begins.
+    /// The step at which a replayable trace starts, and that trace.
     run: Option<(u32, Watch)>,
 }
 
@@ -70,7 +72,7 @@ struct Report {
     rows: Vec<Row>,
     /// The title of the stage that is running.
     going: Option<Phrase>,
-    /// The search that is running, and the step at which it began.
+    /// The step at which the running search started, and its state.
     search: Option<(u32, Widening)>,
 }
 
@@ -89,7 +91,7 @@ impl Task {
     }
 }
 
-/// What is at work. It ends when it is dropped.
+/// The workers of the running stage. Dropping this stops them.
 enum Work {
     Engine { _engine: Connection },
     Search { _crew: Crew },
@@ -98,7 +100,7 @@ enum Work {
 #[derive(Clone)]
 struct Trial {
     page: Page,
-    /// The run, and the step of what was last done in it.
+    /// The link of the run. `from` is the step of its last intervention.
     link: String,
     from: u32,
     task: Option<Task>,
@@ -116,7 +118,7 @@ pub struct TrialsProps {
     pub source: String,
 }
 
-/// A button that tries the program out, and what came of it.
+/// A button that checks the program, and the results.
 #[component]
 pub fn Trials(props: &TrialsProps) -> Html {
     let page = &use_page();
@@ -210,7 +212,8 @@ fn told(page: &Page, row: &Row) -> Html {
     }
 }
 
-/// The step of the last intervention in a readable link: each takes one, from the step that stands before it.
+/// Returns the step of the last intervention in a readable link. An intervention without a step
+/// number takes the step after the previous one.
 fn last_act(link: &str) -> u32 {
     let Ok(fragment) = Fragment::read(link) else { return 0 };
     let acts = fragment.fields().filter(|(key, _)| *key == "do");
@@ -229,11 +232,11 @@ impl Trial {
         self.work.replace(work);
     }
 
-    /// Adds the results of a stage, and goes on unless one is a violation. It waits, since an engine must not be dropped
-    /// while its answer is handled.
+    /// Records a stage's results and continues unless one is a violation. This is deferred, because
+    /// a worker must not be dropped inside its own message handler.
     fn settle(mut self, rows: Vec<Row>, next: Option<Stage>) {
         browser::after(0, move || {
-            // Somebody may have stopped it since.
+            // The user may have stopped the check in the meantime.
             if self.work.borrow().is_some() {
                 let is_refuted = rows.iter().any(|row| row.status == Status::Violated);
                 self.rows.extend(rows);
@@ -281,7 +284,7 @@ impl Trial {
         Some(Work::Search { _crew: Crew::start(quest, hear) })
     }
 
-    /// Has the task judged as it is judged for marks.
+    /// Checks the task in the same way as grading does.
     fn hand_over(self) -> Option<Work> {
         let task = self.task.as_ref()?.link.clone();
         self.ask(TASK, Command::Attempt { task }, |mut trial, answer| {
@@ -302,7 +305,7 @@ impl Trial {
         })
     }
 
-    /// Asks an engine of its own, and passes on its answer.
+    /// Opens the run in a dedicated worker, sends `last` and passes the answer to `then`.
     fn ask(self, title: Phrase, last: Command, then: fn(Self, Answer)) -> Option<Work> {
         let commands = vec![Command::Open { link: self.link.clone() }, last];
         let language = self.page.language;
@@ -314,12 +317,13 @@ impl Trial {
     }
 }
 
-/// Only a search that has visited every run within its bounds gets a tick.
+/// Returns `Holds` only for a search that explored every run within its bounds.
 fn proven(is_complete: bool) -> Status {
     if is_complete { Status::Holds } else { Status::Unknown }
 }
 
-/// What an ordinary run came to: what it breaks, or what has not come.
+/// Returns the result of the ordinary run: its first violated, unsatisfiable or pending property,
+/// if any.
 fn ordinary(view: &View, language: Language) -> Row {
     let with = |status| view.lanes.iter().find(|lane| lane.verdict == status);
     let bad = with(Status::Violated).or(with(Status::Impossible)).or(with(Status::Pending));
@@ -337,7 +341,7 @@ fn ordinary(view: &View, language: Language) -> Row {
     Row::new(ORDINARY, bad.map_or(Status::Holds, |lane| lane.verdict), told)
 }
 
-/// The result of a search that has ended or was stopped.
+/// Returns the results of a search that has ended or was stopped.
 fn searched(search: &Widening, from: u32, language: Language) -> Vec<Row> {
     if let Some(finding) = search.finding() {
         let row = Row::new(SEARCH, Status::Violated, form::explained(finding, language));

@@ -1,4 +1,4 @@
-//! Keeps the text field, the running program and the stored draft in step.
+//! Keeps the text field, the running program and the stored draft in sync.
 
 use crate::platform::browser;
 use crate::session::Handle;
@@ -99,7 +99,7 @@ impl Editor {
         let draft = match &self.task {
             Some(_) if last.is_some() => None,
             Some(task) => progress::draft(&task.link).or_else(|| adopt_tab_draft(task)),
-            // A change that was undone is over.
+            // Do not bring back an edit that was undone.
             None => tab_draft(source).filter(|draft| last.as_ref() != Some(draft)),
         };
         self.show(draft.as_deref().unwrap_or(source));
@@ -141,7 +141,7 @@ impl Editor {
         if self.task.is_none() {
             browser::keep_here(&tab_key(&edits.running), if is_running { "" } else { &source });
         }
-        // An earlier edit may still be on its way to replace the running program.
+        // An earlier edit may still be about to replace the running program.
         let is_settled = last.as_ref() == Some(&source) || self.session.is_idle();
         if is_running && is_settled && !is_forced {
             edits.is_pending = false;
@@ -161,7 +161,8 @@ impl Editor {
     }
 }
 
-/// The key under which this tab keeps the edit of a program outside a task, until the address has it.
+/// Returns the `sessionStorage` key for an edit of a program outside a task. The edit is saved
+/// there until the URL contains it.
 fn tab_key(program: &str) -> String {
     format!("bivalent.program.{program}")
 }

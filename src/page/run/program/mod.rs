@@ -1,5 +1,4 @@
-//! The program of a visitor's own protocol, beside the run that it makes: changed by typing, explained where it is
-//! wrong.
+//! The editor panel for a user-written protocol, with its diagnostics.
 
 pub mod checks;
 mod editor;
@@ -33,17 +32,16 @@ const UNSAVED: Phrase = phrase!(
     "你的程序没有被保存：浏览器的存储空间已满或被禁用。离开或重新加载页面之前，请先复制程序。"
 );
 
-/// What the [`ProgramPanel`] shows.
 #[derive(PartialEq, Properties)]
 pub struct ProgramPanelProps {
     pub program: ProgramView,
     pub task: Option<ProgramTask>,
-    /// How often the worker was replaced.
+    /// The number of times the worker was restarted.
     pub restarts: u32,
 }
 
-/// The text and its mistakes. A small text field does; where the browser can, `www/editor.js` puts an editor with
-/// numbered lines in its place, and keeps the field's text up to date.
+/// The program's source and its diagnostics. A plain textarea suffices. Where supported,
+/// `www/editor.js` replaces it with an editor that has line numbers and keeps the textarea in sync.
 #[component]
 pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
     let page = &use_page();
@@ -163,7 +161,7 @@ fn warning(MistakeView { line, text, .. }: &MistakeView, language: Language) -> 
     html! { <p><b>{ label }</b>{ text }</p> }
 }
 
-/// What can be written, and what it is for.
+/// The language reference: code samples with their explanations.
 const MANUAL: [(&str, Phrase); 19] = [
     (
         "def on_start():",

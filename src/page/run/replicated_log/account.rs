@@ -7,13 +7,12 @@ use crate::texts;
 use bivalent_wire::{AccountView, ChapterView, LineView, View};
 use yew::prelude::*;
 
-/// What a [`LedgerPanel`] shows.
 #[derive(PartialEq, Properties)]
 pub struct LedgerProps {
     pub view: Shared<View>,
 }
 
-/// A process's name, which opens what it remembers; with the sign of a traitor where it is one.
+/// A button with a process's name that selects the process. Byzantine processes get an icon.
 pub fn who(page: &Page, props: &LedgerProps, id: u32) -> Html {
     let process = props.view.processes.get(id as usize);
     let is_traitor = process.is_some_and(|process| process.traitor);
@@ -29,7 +28,7 @@ pub fn who(page: &Page, props: &LedgerProps, id: u32) -> Html {
     }
 }
 
-/// What is going on, part by part.
+/// The protocol's summary of the current activity, in sections.
 pub fn story(page: &Page, props: &LedgerProps, account: &AccountView) -> Html {
     let line = |line: &LineView| {
         html! {

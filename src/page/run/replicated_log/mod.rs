@@ -1,5 +1,5 @@
-//! What the processes hold of one sequence of things: the place in focus with its votes, the log as
-//! a table, and the story of what is going on.
+//! The replicated log panel: the votes for the selected log slot, the replicas' logs as a table,
+//! and a summary of the current activity.
 
 mod account;
 pub mod table;
@@ -30,11 +30,11 @@ const ABOUT: Phrase = phrase!(
     "每行是一个序号，每列是一个副本；竖条表示阶段。带阴影的序号在该副本的水位之外。"
 );
 
-/// The place in focus, the log, and the story.
+/// Shows the selected log slot, the log table and the summary.
 #[component]
 pub fn LedgerPanel(props: &LedgerProps) -> Html {
     let page = &use_page();
-    // The place that somebody chose; without one, the place that is worked on.
+    // The slot that the user selected. Without one, the slot in progress is shown.
     let chosen = use_state_eq(|| None::<u32>);
     let (language, view) = (page.language, &props.view);
     let Some(ledger) = &view.ledger else { return html! {} };
@@ -67,7 +67,7 @@ fn titled(place: u32, language: Language) -> String {
     say!(language, "Sequence number {place}", "序号 {place}")
 }
 
-/// The place in focus and what has it, with the ways to its neighbours.
+/// The selected slot and its request, with buttons for the previous and next slot.
 fn head(
     page: &Page,
     ledger: &LedgerView,
@@ -112,7 +112,7 @@ fn head(
     }
 }
 
-/// For each replica, the stages that the place in focus has come through there, vote by vote.
+/// A table of the phases that each replica has reached for the selected slot, with their votes.
 fn phases(page: &Page, props: &LedgerProps, ledger: &LedgerView, row: &RowView) -> Html {
     let language = page.language;
     let line = |(holder, cell): (&HolderView, &HoldingView)| {
@@ -143,7 +143,7 @@ fn phases(page: &Page, props: &LedgerProps, ledger: &LedgerView, row: &RowView) 
     }
 }
 
-/// What else there is to know of a replica at the place in focus.
+/// A replica's note about the selected slot, if any.
 fn note(page: &Page, props: &LedgerProps, holder: &HolderView, cell: &HoldingView) -> Option<Html> {
     let text = cell.note.as_ref()?;
     Some(
@@ -151,7 +151,7 @@ fn note(page: &Page, props: &LedgerProps, holder: &HolderView, cell: &HoldingVie
     )
 }
 
-/// One stage at one replica: whether it is reached, and the votes for it.
+/// One phase at one replica: whether it is reached, and the votes for it.
 fn phase(
     page: &Page,
     props: &LedgerProps,
@@ -186,11 +186,12 @@ fn told(page: &Page, props: &LedgerProps, votes: &Gathering) -> String {
     if who.is_empty() { gathered } else { format!("{gathered} ({who})") }
 }
 
-/// The most replicas of whose votes each has a dot: a hundred would have twenty thousand.
+/// The maximum number of replicas for which votes are drawn as dots. A hundred replicas would need
+/// twenty thousand dots.
 const MOST_DOTS: usize = 16;
 
-/// A dot for each replica, filled for those whose vote is there, and how many are needed; of many
-/// replicas only the numbers.
+/// One dot per replica, filled if its vote has arrived, and the count towards the quorum. With many
+/// replicas only the count is shown.
 fn dots(holders: &[HolderView], votes: &Gathering) -> Html {
     let dot = |holder: &HolderView| {
         let have = votes.have.contains(&holder.process);
@@ -204,7 +205,7 @@ fn dots(holders: &[HolderView], votes: &Gathering) -> Html {
     }
 }
 
-/// The log: a row for each place, a column for each replica.
+/// The log table, with a row per slot and a column per replica.
 fn table(
     page: &Page,
     props: &LedgerProps,

@@ -1,4 +1,4 @@
-//! Logs that can part, side by side: a row for each server, a box for each entry.
+//! Shows replicated logs that can diverge, as in Raft: a row per server and a box per entry.
 
 use super::account::{LedgerProps, story, who};
 use crate::components::Mark;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 const BESIDE: Phrase = phrase!("The same story under other rules: ", "同样的故事，换一种规则：");
 const EMPTY: Phrase = phrase!("The logs are empty.", "日志都是空的。");
 
-/// How the logs are to be read.
+/// Returns the caption that explains the table.
 pub fn about(ledger: &LedgerView, language: Language) -> String {
     if ledger.rows.is_empty() {
         return EMPTY.say(language).to_owned();
@@ -26,7 +26,7 @@ pub fn about(ledger: &LedgerView, language: Language) -> String {
     )
 }
 
-/// The logs of all servers, and what follows from them.
+/// The logs of all servers, with the protocol's summary.
 pub fn logs(page: &Page, props: &LedgerProps, ledger: &LedgerView) -> Html {
     let language = page.language;
     html! {
@@ -43,7 +43,7 @@ pub fn logs(page: &Page, props: &LedgerProps, ledger: &LedgerView) -> Html {
     }
 }
 
-/// The logs alone. `name` shows a server.
+/// The table of logs. `name` renders a server's name.
 pub fn table(ledger: &LedgerView, name: &dyn Fn(u32) -> Html, language: Language) -> Html {
     let index = |row: &RowView| html! { <th scope="col" key={row.place}>{ row.place }</th> };
     let line = |(nth, holder): (usize, &HolderView)| {

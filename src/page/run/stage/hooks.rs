@@ -94,8 +94,8 @@ pub fn use_focus(
     (takes_focus, onfocusin)
 }
 
-/// If what had the focus is gone, the focus goes to what is next of its kind, or to the process that
-/// sent it, rather than to the top of the page.
+/// If the focused message has disappeared, focuses another message or else its sender, so that the
+/// focus does not jump to the top of the page.
 fn keep_focus(view: &View, focused: &RefCell<Option<Thing>>) {
     let Some(Thing::Message(id)) = focused.borrow().clone() else { return };
     if view.message(&id).is_some() || !browser::is_focus_lost() {

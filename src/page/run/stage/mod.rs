@@ -1,7 +1,7 @@
-//! The stage: processes in their places, messages on their way, and what can be done to them.
+//! The stage: an interactive drawing of the processes and the messages in flight.
 //!
-//! How it looks is said in `draw::stage`. `parts` draws anew what changed, `motion` moves it with the playhead,
-//! and `hand` turns gestures into interventions.
+//! `draw::stage` defines its appearance. This module re-renders the parts that changed, animates
+//! them with the playhead, and turns pointer and keyboard input into interventions.
 
 mod hooks;
 mod motion;
@@ -49,23 +49,22 @@ pub fn stage(state: &State, view: &Shared<View>, calm: &Shared<View>) -> Html {
     }
 }
 
-/// What the [`Stage`] shows.
 #[derive(PartialEq, Properties)]
 pub struct StageProps {
     pub view: Shared<View>,
-    /// The run as it can be read: while it goes on, no newer than can be followed.
+    /// The view for the caption, throttled during playback so that it can be read.
     pub calm: Shared<View>,
     pub log: Shared<Story>,
     pub chosen: Option<Thing>,
-    /// Whether the menu of what was chosen is open.
+    /// True if the menu of the selected item is open.
     pub menu: bool,
-    /// Why interventions are not possible now.
+    /// The reasons why interventions are currently impossible.
     pub hindrances: Hindrances,
-    /// The step under the pointer.
+    /// The step that is hovered or focused.
     pub pointed: Option<u32>,
-    /// The lane whose proof is lit.
+    /// The property whose witness is highlighted.
     pub lit: Option<Lit>,
-    /// The number of the last complaint.
+    /// The id of the current error toast. A new one resets a drag that the engine rejected.
     pub complaint: Option<u32>,
 }
 
@@ -155,7 +154,7 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// What acts on no single thing: the network, and drawing a cut.
+/// The buttons for the network menu and for drawing a partition.
 fn tools(page: &Page, props: &StageProps, armed: &UseStateHandle<bool>) -> Html {
     let session = page.session.clone();
     let open = Callback::from(move |_: MouseEvent| session.choose(Thing::Network));
@@ -179,7 +178,7 @@ fn tools(page: &Page, props: &StageProps, armed: &UseStateHandle<bool>) -> Html 
     }
 }
 
-/// What happened in this step, and what else there is to say about it.
+/// The caption: the current step's event, with notes, assumptions and warnings.
 fn caption(view: &View, language: Language) -> Html {
     html! {
         <div class="caption">
@@ -202,7 +201,7 @@ fn caption(view: &View, language: Language) -> Html {
     }
 }
 
-/// The assumptions in force, and whether they hold, where a run names them.
+/// The protocol's assumptions and whether they hold, if the run declares any.
 fn premises(view: &View) -> Html {
     let Some(lane) = view.lanes.iter().find(|lane| lane.name == ASSUMPTIONS) else {
         return html! {};
@@ -215,7 +214,7 @@ fn premises(view: &View) -> Html {
     }
 }
 
-/// The stage as it is being drawn.
+/// The context for one render of the stage.
 struct Here<'a> {
     page: &'a Page,
     props: &'a StageProps,
@@ -234,19 +233,19 @@ impl Here<'_> {
         }
     }
 
-    /// The processes whose steps prove the lit verdict: those that disagree, and who stands behind each.
+    /// Returns the processes at which the highlighted witness's events happened.
     fn proving(&self) -> BTreeSet<u32> {
         let steps = self.props.lit.iter().flat_map(|lit| &lit.witness);
         steps.filter_map(|step| self.props.log.get(step)?.process).collect()
     }
 
-    /// The process at which the event under the pointer happened.
+    /// Returns the process of the hovered event.
     fn pointed(&self) -> Option<u32> {
         let step = self.props.pointed?;
         self.props.log.get(&step)?.process
     }
 
-    /// The two sides of the line that is being drawn.
+    /// Returns the processes on each side of the partition line being drawn.
     fn sides(&self) -> Option<(Vec<u32>, Vec<u32>)> {
         match self.pull {
             Pull::Line(from, to) => Some(sides(self.picture, from, to)),
@@ -254,7 +253,7 @@ impl Here<'_> {
         }
     }
 
-    /// The line that is being drawn, and how far it reaches; or the message.
+    /// The preview of the partition line or message being drawn.
     fn line(&self) -> Html {
         if let Pull::Message(from, to) = self.pull {
             let Some(way) = self.picture.way(from, to) else { return html! {} };
@@ -275,7 +274,7 @@ impl Here<'_> {
         }
     }
 
-    /// Who is cut off from whom by the line that is being drawn.
+    /// A status line that describes the effect of the current drag.
     fn cut_words(&self, armed: bool) -> Html {
         let (language, view) = (self.page.language, &self.props.view);
         let words = match self.sides() {
@@ -306,7 +305,7 @@ impl Here<'_> {
         }
     }
 
-    /// Where the menu of something belongs; what is not drawn has it in a corner.
+    /// Returns the position of an item's menu. Items that are not drawn get the bottom left corner.
     fn place_of(&self, thing: &Thing, places: &[Point]) -> Option<Point> {
         let view = &self.props.view;
         let corner = (0.0, self.picture.frame.height);

@@ -1,5 +1,5 @@
-//! What moves with the playhead, without asking Yew to draw anything anew: messages on their ways, and the
-//! hands of timers.
+//! Animates messages and timer hands with the playhead by setting DOM attributes directly, without
+//! a Yew render.
 
 use crate::session::Mover;
 use bivalent_draw::stage::{Drawn, Picture, points, tenths};
@@ -9,10 +9,10 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
-/// How long each pending timer waits in all, as far as it was seen, in microseconds.
+/// The total duration of each pending timer as far as observed, in microseconds, by timer id.
 pub type Spans = BTreeMap<String, f64>;
 
-/// What puts everything where it is at a moment.
+/// Returns a callback that positions messages and timer hands for a playhead position.
 pub fn mover(
     drawing: &Element,
     crowd: Option<Element>,
@@ -28,7 +28,7 @@ pub fn mover(
         let now = picture.places(playhead);
         for (token, place) in &tokens {
             if let Some((x, y)) = now.get(*place) {
-                // An attribute of a drawing can always be set.
+                // Setting a valid attribute name cannot fail.
                 let _ = token.set_attribute(
                     "transform",
                     &format!("translate({} {})", tenths(*x), tenths(*y)),
@@ -47,7 +47,7 @@ pub fn mover(
     })
 }
 
-/// The elements of the messages, each with its place in the view's list.
+/// Returns the messages' elements, each with its index in the view's message list.
 fn tokens(drawing: &Element, picture: &Picture) -> Vec<(Element, usize)> {
     let group = drawing.query_selector(".messages").ok().flatten();
     let mut next = group.and_then(|group| group.first_element_child());
@@ -63,7 +63,7 @@ fn tokens(drawing: &Element, picture: &Picture) -> Vec<(Element, usize)> {
     tokens
 }
 
-/// The hand of a timer, which goes round once until it fires.
+/// The hand of a timer's clock face, which makes one turn until the timer fires.
 struct Hand {
     element: Element,
     due: f64,
@@ -95,7 +95,7 @@ fn hands(drawing: &Element, picture: &Picture, spans: &mut Spans) -> Vec<Hand> {
     hands
 }
 
-/// The hand of each timer that is drawn, by the timer's name.
+/// Returns the hand element of each drawn timer, by timer id.
 fn faces(drawing: &Element) -> BTreeMap<String, Element> {
     let named =
         |face: Element| Some((face.get_attribute("data-timer")?, face.last_element_child()?));

@@ -1,4 +1,4 @@
-//! The parts of the stage that change with every step.
+//! The components of the stage that change with every step.
 
 use crate::components::drawing;
 use crate::context::use_page;
@@ -9,7 +9,6 @@ use bivalent_wire::words::Language;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What a [`Node`] shows.
 #[derive(Properties)]
 pub struct NodeProps {
     pub id: u32,
@@ -24,14 +23,15 @@ impl NodeProps {
 }
 
 impl PartialEq for NodeProps {
-    /// Only what is drawn counts: a step in which nothing happened to a process draws nothing anew.
+    /// Compares only the appearance, so that a process that a step did not affect is not
+    /// re-rendered.
     fn eq(&self, other: &Self) -> bool {
         let [a, b] = [self, other].map(|props| props.scene(Language::default()));
         self.id == other.id && looks_alike(&a, &b, self.id)
     }
 }
 
-/// A process, with what is around it.
+/// A process with its decorations.
 #[component]
 pub fn Node(props: &NodeProps) -> Html {
     let scene = props.scene(use_page().language);
@@ -40,16 +40,15 @@ pub fn Node(props: &NodeProps) -> Html {
     element.as_ref().map_or_else(Html::default, drawing)
 }
 
-/// What the [`Tokens`] are.
 #[derive(PartialEq, Properties)]
 pub struct TokensProps {
     pub picture: Rc<Picture>,
     pub marks: Rc<Marks>,
-    /// The message that is in the order of the focus.
+    /// The id of the message that is in the tab order.
     pub roving: Option<String>,
 }
 
-/// All messages under way; of a crowd only the one that has or may get the focus.
+/// The messages in flight. On a crowded stage, only the one in the tab order.
 #[component]
 pub fn Tokens(props: &TokensProps) -> Html {
     let language = use_page().language;
@@ -58,11 +57,11 @@ pub fn Tokens(props: &TokensProps) -> Html {
     let scene = Scene { picture, language, marks };
     let messages = &picture.view.messages;
     let all = || picture.lanes.iter().flat_map(|lane| &lane.tokens);
-    // One message is in the order of the focus; the arrow keys lead to the others.
+    // One message is in the tab order, and the arrow keys reach the others.
     let is_next =
         |token: &&Token| roving.as_ref().is_some_and(|id| messages[token.place].id == *id);
     let entry = all().find(is_next).or_else(|| all().next());
-    // Where they are at first: a picture may be shown before playback moves them.
+    // The initial positions, since a frame may be shown before playback moves them.
     let places = picture.places(picture.start());
     let draw = |one: &Token, spot| {
         let is_entry = entry.is_some_and(|entry| entry.place == one.place);
@@ -74,7 +73,7 @@ pub fn Tokens(props: &TokensProps) -> Html {
     }
     let spots = spots(language, picture, &before.borrow());
     let mut shown: Vec<&Token> = all().filter(|token| token.count > 0).collect();
-    // What has words lies above what has none.
+    // Draw labelled messages above unlabelled ones.
     shown.sort_by_key(|token| picture.is_whole(&messages[token.place]));
     let html = html! {
         <g class="messages">

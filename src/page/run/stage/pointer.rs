@@ -1,4 +1,4 @@
-//! What the pointer and the keys do on the stage.
+//! Pointer and keyboard input on the stage.
 
 use crate::platform::browser;
 use crate::run::shortcuts::{acts_of_key, split};
@@ -14,30 +14,31 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// How far an arrow key moves a process.
+/// The distance that an arrow key moves a process, in layout units.
 const NUDGE: i32 = 25;
 
-/// How far the pointer moves before it drags.
+/// The distance at which a press becomes a drag.
 const SLACK: f64 = 5.0;
 
-/// How near to the middle of another process one is put on it, in its radii.
+/// The distance from a process's centre, in radii, within which another process counts as dropped
+/// on it.
 const ON: f64 = 1.3;
 
-/// What the pointer pulls.
+/// The preview of the drag in progress.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub enum Pull {
     #[default]
     Nothing,
-    /// A process, to a place.
+    /// A process moved to (x, y).
     Process(u32, i32, i32),
-    /// A line, from a point to another.
+    /// A partition line between two points.
     Line(Point, Point),
-    /// A message, from a process to another.
+    /// A message from one process to another.
     Message(u32, u32),
 }
 
 impl Pull {
-    /// The process that is pulled.
+    /// Returns the dragged process and its position, if any.
     pub fn moved(self) -> Moved {
         match self {
             Self::Process(id, x, y) => Some((id, x, y)),
@@ -46,14 +47,14 @@ impl Pull {
     }
 }
 
-/// What the pointer went down on.
+/// The item on which a drag started.
 #[derive(Clone, Copy, Debug)]
 enum Grip {
     Process(u32),
     Paper,
 }
 
-/// A pointer that is down.
+/// The state of a pressed pointer.
 #[derive(Debug)]
 pub struct Drag {
     grip: Grip,
@@ -62,13 +63,13 @@ pub struct Drag {
     phase: Phase,
 }
 
-/// How far a drag has come.
+/// The phase of a drag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
-    /// The pointer is down, and may go up where it is.
+    /// Pressed, but not yet moved far enough to drag.
     Pressed,
     Pulling,
-    /// It is up again, and its click is still to come.
+    /// Released. The `click` event that follows must be ignored.
     Over,
 }
 
@@ -78,50 +79,48 @@ impl Drag {
     }
 }
 
-/// The pointer that is down, if one is.
+/// The shared drag state, which is `None` while no pointer is down.
 pub type Dragging = Rc<RefCell<Option<Drag>>>;
 
-/// Whether something is being pulled.
+/// Returns true if a drag is in progress.
 pub fn is_pulling(drag: &Dragging) -> bool {
     drag.borrow().as_ref().is_some_and(Drag::is_pulling)
 }
 
-/// The message and the link that are in the order of the focus.
+/// The roving tabindex: setters for the one message and the one link that are in the tab order.
 #[derive(Clone)]
 pub struct Roving {
     pub message: UseStateSetter<Option<String>>,
-    /// Whether the message gets the focus once it is drawn.
+    /// True if the message should get the focus once it is rendered.
     pub takes_focus: Rc<Cell<bool>>,
     pub link: UseStateSetter<Option<(u32, u32)>>,
 }
 
-/// What the pointer and the keys act on.
+/// Turns pointer and keyboard events on the stage into interventions.
 #[derive(Clone)]
 pub struct Hand {
     pub session: Handle,
     pub picture: Rc<Picture>,
-    /// Where the messages are by now.
+    /// The current positions of the messages.
     pub drawn: Rc<RefCell<Drawn>>,
-    /// The groups that a partition leaves.
+    /// The groups of processes that partitions have separated.
     pub groups: Rc<Vec<Vec<u32>>>,
-    /// Whether a line begins wherever the pointer goes down.
+    /// True if every drag draws a partition line, wherever it starts.
     pub armed: bool,
     pub drawing: NodeRef,
-    /// The pointer that is down.
     pub drag: Dragging,
     pub pull: UseStateSetter<Pull>,
-    /// What the arrow keys choose.
     pub roving: Roving,
 }
 
-/// What an event is about.
+/// The target of a DOM event on the stage.
 enum Target {
     Thing(Thing),
     Timer(TimerId),
 }
 
 impl Hand {
-    /// The pointer goes down.
+    /// Returns the `pointerdown` handler.
     pub fn down(&self) -> Callback<PointerEvent> {
         let hand = self.clone();
         Callback::from(move |event: PointerEvent| {
@@ -145,7 +144,7 @@ impl Hand {
 
     pub fn travel(&self) -> Callback<PointerEvent> {
         let hand = self.clone();
-        // Pointers report more often than pictures are drawn.
+        // Pointer events fire more often than frames, so apply only the latest.
         let latest = Rc::new(RefCell::new(None));
         Callback::from(move |event: PointerEvent| {
             let at = hand.point_of(&event);
@@ -166,8 +165,8 @@ impl Hand {
         })
     }
 
-    /// What becomes of a process that is pulled to a point: on another one it sends a message there, where the
-    /// protocol can be asked for that, and else it is put beside it.
+    /// Returns the preview for dragging a process to `at`. Dropping it on another process sends a
+    /// message if the protocol allows that. Otherwise it moves to a free position.
     fn pulled(&self, id: u32, at: Point) -> Pull {
         let Picture { frame, points, view, .. } = &*self.picture;
         let others = (0..).zip(points).filter(|(other, _)| *other != id);
@@ -181,7 +180,7 @@ impl Hand {
         frame.free_place(&others, at).map_or(Pull::Nothing, |(x, y)| Pull::Process(id, x, y))
     }
 
-    /// What is dragged by now, the pointer being at a point.
+    /// Returns the drag's source and start point once the pointer has moved past the threshold.
     fn dragged(&self, at: Point) -> Option<(Grip, Point)> {
         let mut drag = self.drag.borrow_mut();
         let drag = drag.as_mut().filter(|drag| drag.phase != Phase::Over)?;
@@ -192,20 +191,20 @@ impl Hand {
         if is_new {
             drag.phase = Phase::Pulling;
             self.session.pause();
-            // Without capture the drag ends at the edge, which is bearable.
+            // If the capture fails, the drag merely ends at the edge.
             let _ = self.drawing.cast::<Element>()?.set_pointer_capture(drag.pointer);
         }
         Some((drag.grip, drag.start))
     }
 
-    /// Of a painted crowd, the message under the pointer becomes an element.
+    /// On a crowded stage, messages are not elements. This makes the hovered one an element.
     fn notice(&self, at: Point) {
         if let Some(id) = self.painted(at) {
             self.roving.message.set(Some(id));
         }
     }
 
-    /// The painted message nearest to a point.
+    /// Returns the message at a point if the stage is crowded, so that messages are not elements.
     fn painted(&self, at: Point) -> Option<String> {
         self.picture.is_crowded().then(|| self.message_at(at)).flatten()
     }
@@ -218,7 +217,7 @@ impl Hand {
         Some(picture.view.messages[index].id.clone())
     }
 
-    /// The pointer goes up: what was pulled is done.
+    /// Returns the `pointerup` handler, which applies the drag.
     pub fn up(&self) -> Callback<PointerEvent> {
         let hand = self.clone();
         Callback::from(move |event: PointerEvent| {
@@ -250,7 +249,7 @@ impl Hand {
                     }
                 }
             }
-            // The click that follows is the end of the drag, not a choice.
+            // The `click` that follows ends the drag and must not select anything.
             let ended = hand.drag.clone();
             browser::next_frame(move |_| {
                 ended.take();
@@ -258,7 +257,8 @@ impl Hand {
         })
     }
 
-    /// The pointer is needed for something else, such as scrolling.
+    /// Returns the `pointercancel` handler, which runs when the browser takes over, for example to
+    /// scroll.
     pub fn cancel(&self) -> Callback<PointerEvent> {
         let (drag, pull) = (self.drag.clone(), self.pull.clone());
         Callback::from(move |_| {
@@ -285,7 +285,7 @@ impl Hand {
         })
     }
 
-    /// A key is pressed while something on the stage has the focus.
+    /// Returns the `keydown` handler for the focused item.
     pub fn key(&self) -> Callback<KeyboardEvent> {
         let hand = self.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -317,7 +317,7 @@ impl Hand {
             Thing::Process(id) => self.nudge(id, (dx, dy)),
             Thing::Message(id) => {
                 let Some(next) = rove(&self.picture, &id, dx + dy) else { return };
-                // Of a crowd it becomes an element only now.
+                // On a crowded stage, the message becomes an element only with the next render.
                 self.roving.takes_focus.set(self.picture.is_crowded());
                 browser::focus(&Thing::Message(next.clone()).handle());
                 self.roving.message.set(Some(next));
@@ -331,7 +331,7 @@ impl Hand {
         }
     }
 
-    /// Moves a process a little, past others that are in its way.
+    /// Moves a process by one step, avoiding other processes.
     fn nudge(&self, id: u32, (dx, dy): (i32, i32)) {
         let Picture { frame, points, view, .. } = &*self.picture;
         let Some(process) = view.process(id) else { return };
@@ -375,13 +375,13 @@ impl Hand {
     }
 }
 
-/// Which of some places is nearest to a point, and how far it is.
+/// Returns the index of the point nearest to `at`, and its distance.
 fn nearest(places: &[Point], at: Point) -> Option<(usize, f64)> {
     let apart = |place: &Point| (place.0 - at.0).hypot(place.1 - at.1);
     places.iter().map(apart).enumerate().min_by(|a, b| a.1.total_cmp(&b.1))
 }
 
-/// The processes on either side of a line: the fewer, which it cuts off, and the rest.
+/// Returns the processes on each side of a line, the smaller group first.
 pub fn sides(picture: &Picture, from: Point, to: Point) -> (Vec<u32>, Vec<u32>) {
     let all = (0..).zip(&picture.points);
     let (right, left): (Vec<_>, Vec<_>) = all.partition(|(_, at)| side(from, to, **at) > 0.0);
@@ -399,7 +399,7 @@ fn direction(key: &str) -> Option<(i32, i32)> {
     }
 }
 
-/// The message before or after another in the order in which they are drawn.
+/// Returns the next or previous message in drawing order.
 fn rove(picture: &Picture, id: &str, by: i32) -> Option<String> {
     let tokens = picture.lanes.iter().flat_map(|lane| &lane.tokens);
     let drawn = tokens.filter(|token| token.count > 0 || picture.is_crowded());
@@ -407,14 +407,14 @@ fn rove(picture: &Picture, id: &str, by: i32) -> Option<String> {
     next(&all, |other| *other == id, by).map(|id| (*id).clone())
 }
 
-/// What comes before or after something in a list that is a ring.
+/// Returns the element after (`by > 0`) or before the one that matches, wrapping around.
 fn next<T>(all: &[T], is: impl Fn(&T) -> bool, by: i32) -> Option<&T> {
     let place = all.iter().position(is)?;
     let next = if by > 0 { place + 1 } else { place + all.len() - 1 } % all.len();
     all.get(next)
 }
 
-/// The process, message or link that an event is about.
+/// Returns the process, message or link that a DOM event targets.
 pub fn thing_of(event: &Event) -> Option<Thing> {
     match target_of(event)? {
         Target::Thing(thing) => Some(thing),

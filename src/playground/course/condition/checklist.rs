@@ -1,4 +1,4 @@
-//! The clauses of a condition in words, one checklist item each.
+//! Describes the clauses of a condition as the items of a checklist.
 
 use super::{Clause, Condition, Counted, Fact, Facts, Name, Quantity, Relation};
 use crate::Opened;
@@ -6,7 +6,7 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Check, Status, View};
 use bivalent_wire::{phrase, say};
 
-/// The displayed names of the properties, processes, values and message kinds of what is open.
+/// The display names of the properties, processes, values and message kinds of the open document.
 struct Vocabulary {
     language: Language,
     /// (name in conditions, title)

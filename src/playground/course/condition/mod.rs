@@ -1,54 +1,54 @@
-//! Conditions on a run or an overlay, as the author of a lesson writes them.
+//! The condition language, in which lessons and tasks state what must hold for a run or an overlay.
 //!
 //! # Grammar
 //!
 //! ```text
 //! condition = clause *( "and" clause )
 //! clause    = [ "not" ] fact
-//! fact      = lane "is" verdict            ; agreement is violated, termination is impossible
+//! fact      = property "is" verdict        ; agreement is violated, termination is impossible
 //!           / process "is" state           ; p2 is crashed, stopped, paused, up, decided
-//!           / "lookup is" ( "delivered" / "astray" )   ; of an overlay: the lookup made last by hand
+//!           / "lookup is" ( "delivered" / "astray" )   ; overlays: the latest manual lookup
 //!           / quantity relation quantity   ; decided >= 3, clock(p1) < clock(p0)
 //! relation  = "=" / "!=" / "<" / "<=" / ">" / ">="
 //! quantity  = number
-//!           / "step"                       ; the step that is shown
-//!           / "acts"                       ; how many interventions the run has had
-//!           / "processes" / "down" / "paused"    ; how many there are, are down, are paused
-//!           / "decided"                    ; how many processes have decided
-//!           / "values"                     ; how many different values were decided
-//!           / "messages" / "cuts"          ; how many are under way; how many links are cut
-//!           / "traitors"                   ; how many processes are or were traitors
-//!           / "rounds"                     ; how many fair rounds passed before anybody decided:
-//!                                          ; all that was under way arrived, and all took a step
-//!           / "losses"                     ; how many messages of any kind were lost
-//!           / "forged"                     ; how many messages traitors made up or sent out of turn
-//!           / "decision(" process ")"      ; what it decided
+//!           / "step"                       ; the current step
+//!           / "acts"                       ; interventions so far
+//!           / "processes" / "down" / "paused"    ; all, crashed and paused processes
+//!           / "decided"                    ; processes that have decided
+//!           / "values"                     ; distinct decided values
+//!           / "messages" / "cuts"          ; messages in transit; cut links
+//!           / "traitors"                   ; processes that are or were Byzantine
+//!           / "rounds"                     ; fair rounds before the first decision: in each, all
+//!                                          ; messages in transit arrived and all processes stepped
+//!           / "losses"                     ; lost messages of any kind
+//!           / "forged"                     ; messages forged or sent out of turn by a Byzantine process
+//!           / "decision(" process ")"      ; its decided value
 //!           / "clock(" process ")"         ; the timestamp of its latest event
-//!           / "inversions"                 ; pairs of events of which the later step has the
-//!                                          ; smaller timestamp: they are concurrent
+//!           / "inversions"                 ; pairs of events where the later step has the
+//!                                          ; smaller timestamp, so they are concurrent
 //!           / "ties"                       ; pairs of events with the same timestamp
-//!           / "past(" process "of" process ")"   ; how many events of the first are in the
+//!           / "past(" process "of" process ")"   ; events of the first process in the
 //!                                          ; causal past of the latest event of the second
 //!           / counted "(" kind [ "by" process ] [ "to" process ] ")"
-//! counted   = "times"                      ; the steps in which such a message was sent
-//!           / "sent" / "delivered" / "lost"      ; such messages
+//! counted   = "times"                      ; steps in which a matching message was sent
+//!           / "sent" / "delivered" / "lost"      ; matching messages
 //! ```
 //!
-//! Of an overlay there are the lanes, the lookup, and these quantities:
+//! Overlays support properties, `lookup`, and these quantities:
 //!
 //! ```text
-//!             "nodes" / "silent"           ; how many there are, do not answer
-//!           / "adjacent"                   ; the most that lie next to each other and do not answer
-//!           / "hops"                       ; of the lookup made last by hand, once it has ended
-//!           / "lookups" / "astray"         ; since the last change: all, those not delivered right
-//!           / "mean"                       ; their mean number of hops, in thousandths
+//!             "nodes" / "silent"           ; all nodes; unresponsive nodes
+//!           / "adjacent"                   ; the longest run of adjacent unresponsive nodes
+//!           / "hops"                       ; of the latest manual lookup, once it has ended
+//!           / "lookups" / "astray"         ; since the last change: all; misrouted or failed
+//!           / "mean"                       ; their mean hop count, in thousandths
 //!           / "known"                      ; entries in a node's tables, the mean of a sample
 //! ```
 //!
-//! So `times(prepare by p0) >= 5 and decided = 0` says that p0 has begun five ballots and nobody has
-//! decided, and `adjacent <= 4 and owner is violated` that four adjacent nodes were enough to break
-//! delivery. All of it is about what is shown now. A comparison with something that there is
-//! not (the decision of a process that has not decided) does not hold.
+//! For example, `times(prepare by p0) >= 5 and decided = 0` says that p0 has started five ballots
+//! and no process has decided, and `adjacent <= 4 and owner is violated` that four adjacent
+//! failures were enough to misroute a lookup. A condition is evaluated at the current step. A
+//! comparison with an undefined quantity (the decision of an undecided process) is false.
 
 mod checklist;
 
@@ -60,14 +60,14 @@ use bivalent_wire::{EventKind, EventView, Judgement, Passage, ProcessStatus, Sta
 use std::collections::BTreeSet;
 use std::str::FromStr;
 
-/// The longest condition that is read, in bytes.
+/// The maximum length of a condition, in bytes.
 const MAX_LENGTH: usize = 500;
 
-/// A condition on a run at one step, or on an overlay as it is now.
+/// A parsed condition on a run at one step, or on an overlay's current state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Condition(Vec<Clause>);
 
-/// Text that is not a condition.
+/// A syntax error in a condition.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("in the condition `{text}`: expected {expected}, not `{found}`")]
 pub struct BadCondition {
@@ -93,7 +93,7 @@ struct Clause {
 enum Fact {
     Lane(String, Status),
     Process(u32, String),
-    /// The lookup made last by hand has ended, where it belongs or elsewhere.
+    /// The latest manual lookup has ended, at the correct node (`true`) or elsewhere (`false`).
     Lookup(bool),
     Compare(Quantity, Relation, Quantity),
 }
@@ -194,7 +194,7 @@ fn among<T: Copy>(all: &[(&str, T)], name: &str) -> Option<T> {
     all.iter().find(|(known, _)| *known == name).map(|(_, it)| *it)
 }
 
-/// The words of a condition, read one by one.
+/// A recursive-descent parser for conditions.
 struct Reader<'a> {
     whole: &'a str,
     rest: &'a str,
@@ -206,7 +206,7 @@ impl<'a> Reader<'a> {
         BadCondition { text: clip(self.whole), expected, found: clip(self.rest) }
     }
 
-    /// Takes `symbol` if it is next.
+    /// Consumes `symbol` if it is next.
     fn takes(&mut self, symbol: &str) -> bool {
         let rest = self.rest.strip_prefix(symbol).map(str::trim_start);
         self.rest = rest.unwrap_or(self.rest);
@@ -217,13 +217,13 @@ impl<'a> Reader<'a> {
         if self.takes(symbol) { Ok(()) } else { Err(self.error(symbol)) }
     }
 
-    /// The next word, which is not taken.
+    /// Returns the next word without consuming it.
     fn word(&self) -> &'a str {
         let ends = |c: char| !(c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));
         &self.rest[..self.rest.find(ends).unwrap_or(self.rest.len())]
     }
 
-    /// Takes the next word if `reads` makes something of it.
+    /// Consumes the next word if `parse` accepts it.
     fn read<T>(&mut self, reads: impl FnOnce(&'a str) -> Option<T>) -> Option<T> {
         let word = self.word();
         let read = reads(word)?;
@@ -346,24 +346,24 @@ impl FromStr for Condition {
     }
 }
 
-/// What conditions are about.
+/// A snapshot of a run, an overlay or a history, against which conditions are evaluated.
 pub struct Facts(Subject);
 
 enum Subject {
     Run(Box<RunFacts>),
     Overlay(Box<OverlayView>),
-    /// How each lane stands.
+    /// Only the status of each property, as for a history.
     Lanes(Vec<(String, Status)>),
 }
 
-/// A run at the step that is shown, and how it came there.
+/// A run's view at the current step, and the events that led there.
 struct RunFacts {
     view: View,
     events: Vec<EventView>,
 }
 
 impl Facts {
-    /// The facts of an open run.
+    /// Collects the facts of an open run.
     pub fn of(session: &mut Session) -> Self {
         let language = Language::English;
         let view = session.view(language);
@@ -371,17 +371,18 @@ impl Facts {
         Self(Subject::Run(Box::new(RunFacts { view, events })))
     }
 
-    /// The facts of an overlay.
+    /// Collects the facts of an overlay.
     pub fn of_overlay(view: OverlayView) -> Self {
         Self(Subject::Overlay(Box::new(view)))
     }
 
-    /// The facts of what has lanes alone.
+    /// Creates facts that consist only of the status of each property.
     pub fn of_lanes(lanes: Vec<(String, Status)>) -> Self {
         Self(Subject::Lanes(lanes))
     }
 
-    /// A condition in which `CLOCK` stands for the timestamp that is there now.
+    /// Replaces the placeholder `CLOCK` in a condition `clock(pN)...` by that process's current
+    /// timestamp.
     pub(super) fn fill(&self, condition: String) -> String {
         let Subject::Run(run) = &self.0 else { return condition };
         let process =
@@ -390,7 +391,7 @@ impl Facts {
         clock.map_or(condition.clone(), |clock| condition.replace("CLOCK", &clock.to_string()))
     }
 
-    /// What is to be known of the run: that it is replayed otherwise than it was made, for one.
+    /// Returns the run's first warning, for example that its replay differs from the original.
     pub fn warning(&self) -> Option<&str> {
         match &self.0 {
             Subject::Run(run) => run.view.warnings.first().map(String::as_str),
@@ -432,7 +433,7 @@ impl Facts {
     }
 }
 
-/// A quantity of an overlay, if it has it.
+/// Returns a quantity of an overlay, or `None` if it is undefined.
 fn of_overlay(view: &OverlayView, name: Name) -> Option<u64> {
     let measured = &view.measured;
     Some(match name {
@@ -488,7 +489,7 @@ impl RunFacts {
         Some(count as u64)
     }
 
-    /// How many pairs of timestamps, in the order of steps, are as asked.
+    /// Counts the pairs of timestamps (earlier step, later step) that satisfy a predicate.
     fn pairs(&self, is_such: impl Fn(u64, u64) -> bool) -> usize {
         let stamps: Vec<u64> = self.events.iter().filter_map(|event| event.clock).collect();
         let after = |(i, earlier): (usize, &u64)| {
@@ -513,7 +514,7 @@ impl RunFacts {
         of.filter_map(|event| event.clock).next()
     }
 
-    /// How many events of `whose` happened before the latest event of `of`.
+    /// Counts the events of `whose` that happened before the latest event of `of`.
     fn past(&self, of: u32, whose: u32) -> usize {
         let Some(latest) = self.latest(of) else { return 0 };
         let mut past = BTreeSet::new();
@@ -565,7 +566,7 @@ impl RunFacts {
         }
     }
 
-    /// Whether a process is in a state.
+    /// True if process `p` is in the named state.
     fn is(&self, p: u32, state: &str) -> bool {
         let process = self.view.processes.get(p as usize);
         process.is_some_and(|process| match state {
@@ -593,7 +594,8 @@ impl Condition {
         self.0.iter().all(|clause| facts.holds(&clause.fact) != clause.denied)
     }
 
-    /// Whether it holds and, where it asks for at least so many of something, how far that is.
+    /// Evaluates the condition. For a single `>=` clause it also reports the progress towards the
+    /// bound.
     pub fn judge(&self, facts: &Facts) -> Judgement {
         let met = self.holds(facts);
         let progress = match &self.0[..] {

@@ -1,4 +1,4 @@
-//! First attempts at agreement, atomic commit, and FLP with the ways around it.
+//! Exercises on naive consensus protocols, atomic commit, FLP and the ways to circumvent it.
 
 use super::{Exercise, FREE, TIMING, quiz, right, task, wrong};
 use bivalent_wire::Means;

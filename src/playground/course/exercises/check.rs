@@ -1,4 +1,4 @@
-//! What is wrong with the exercises: an answer that the run does not bear out, a task that cannot be done.
+//! Validates the exercises: each quiz's run must show its answer, and each task must be solvable.
 
 use super::{Exercise, Kind, TOPICS, program_link, question};
 use crate::task::judge;
@@ -7,7 +7,7 @@ use bivalent_wire::words::Language;
 use bivalent_wire::{Asks, Attempt};
 use rayon::prelude::*;
 
-/// Plays every exercise; nothing, if all are as they should be.
+/// Runs every exercise and returns one message for each that is faulty.
 pub fn check() -> Vec<String> {
     let all: Vec<&Exercise> = TOPICS.iter().flat_map(|(_, all)| *all).collect();
     let wrong = all.par_iter().filter_map(|exercise| {
@@ -53,7 +53,7 @@ fn play(exercise: &Exercise) -> Result<(), String> {
     if solved { Ok(()) } else { Err(format!("the solution does not meet the task. {why}")) }
 }
 
-/// What a link opens, once everything in it is done.
+/// Opens a link and completes any pending work.
 fn open(link: &str) -> Result<Opened, String> {
     let mut opened = Opened::open(link).map_err(|error| format!("{link}: {error}"))?;
     finish(&mut opened);

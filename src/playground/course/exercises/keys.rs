@@ -1,4 +1,4 @@
-//! Finding a key among many nodes.
+//! Exercises on key lookup in distributed hash tables (Chord, Pastry).
 
 use super::{Exercise, FREE, overlay, right, task, wrong};
 use bivalent_wire::phrase;

@@ -1,4 +1,4 @@
-//! Traitors, and PBFT.
+//! Exercises on Byzantine faults and PBFT.
 
 use super::{Exercise, FREE, quiz, right, task, typed, wrong};
 use bivalent_wire::phrase;

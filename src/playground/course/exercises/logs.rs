@@ -1,4 +1,4 @@
-//! Logs: Raft, and one order for everybody.
+//! Exercises on Raft's replicated log.
 
 use super::{Exercise, quiz, right, wrong};
 use bivalent_wire::phrase;

@@ -1,6 +1,7 @@
-//! Exercises as courses set them: a question or a task about a run, with a sentence for each belief that misleads.
+//! Built-in exercises for courses: quizzes and tasks about a run, with feedback for each common
+//! misconception.
 //!
-//! The command lists them, and writes them into a file that the page fetches when somebody opens them.
+//! The CLI lists them and writes them to a file that the page fetches on demand.
 
 mod agreement;
 mod check;
@@ -28,25 +29,25 @@ use bivalent_wire::{
 /// An exercise in both languages.
 #[derive(Clone, Copy)]
 pub struct Exercise {
-    /// Its name in addresses.
+    /// The identifier used in URLs.
     pub name: &'static str,
     pub minutes: u32,
     pub title: Phrase,
     pub text: Phrase,
-    /// The link at which it begins; of a program to be written, the name of the built-in one that lacks an idea.
+    /// The starting link. For a programming exercise, the name of the built-in starter program.
     pub opens: &'static str,
     pub asks: Kind,
 }
 
 #[derive(Clone, Copy)]
 pub enum Kind {
-    /// Answers to choose or to type, and how the run bears them out.
+    /// A multiple-choice or free-text question whose answer the run demonstrates.
     Quiz {
         answers: &'static [Reply],
         is_typed: bool,
         until: Option<u32>,
         does: Option<&'static str>,
-        /// What holds once the run has gone on.
+        /// A condition that holds once the run has continued.
         shows: &'static str,
     },
     Task {
@@ -55,7 +56,7 @@ pub enum Kind {
         hint: Phrase,
         solution: &'static str,
     },
-    /// A program to be written; the solution is a built-in one.
+    /// A programming exercise. `solution` names a built-in program.
     Program {
         condition: &'static str,
         faults: Faults,
@@ -64,7 +65,7 @@ pub enum Kind {
     },
 }
 
-/// An answer, and what is said to those who choose it.
+/// A possible answer, with the feedback shown to those who choose it.
 #[derive(Clone, Copy)]
 pub struct Reply {
     text: Phrase,
@@ -73,7 +74,7 @@ pub struct Reply {
 }
 
 impl Exercise {
-    /// The link at which it begins.
+    /// Returns the link at which the exercise starts.
     pub fn begins(&self, language: Language) -> String {
         match self.asks {
             Kind::Program { .. } => program_link(self.opens, language),
@@ -82,7 +83,7 @@ impl Exercise {
     }
 }
 
-/// The link of a program that comes with the page, after what people do at its beginning.
+/// Returns the link of a built-in program, positioned after the interventions of its scenario.
 fn program_link(name: &str, language: Language) -> String {
     let built_in =
         AnyProtocol::named(own::ABOUT.name).map(|own| own.scenarios()).unwrap_or_default();
@@ -93,7 +94,7 @@ fn program_link(name: &str, language: Language) -> String {
     Link { scenario: Scenario { name: None, at, ..scenario }, checks: Vec::new() }.write()
 }
 
-/// Everything is allowed but to change the settings and to search.
+/// Allows everything except changing parameters and using the model checker.
 const FREE: Means = Means {
     only_timing: false,
     crashes: None,
@@ -112,22 +113,22 @@ const fn wrong(text: Phrase, remark: Phrase) -> Reply {
     Reply { text, is_right: false, remark }
 }
 
-/// Answers that the run bears out at the step `until`.
+/// Creates a multiple-choice quiz whose answer the run shows at step `until`.
 const fn quiz(until: u32, shows: &'static str, answers: &'static [Reply]) -> Kind {
     Kind::Quiz { answers, is_typed: false, until: Some(until), does: None, shows }
 }
 
-/// The same, with the answer typed.
+/// Like `quiz`, but the answer is typed.
 const fn typed(until: u32, shows: &'static str, answers: &'static [Reply]) -> Kind {
     Kind::Quiz { answers, is_typed: true, until: Some(until), does: None, shows }
 }
 
-/// Answers about a history, which is there at once.
+/// Creates a quiz about a history, which has no steps to run.
 const fn history(shows: &'static str, answers: &'static [Reply]) -> Kind {
     Kind::Quiz { answers, is_typed: false, until: None, does: None, shows }
 }
 
-/// Answers that show once something was done to an overlay.
+/// Creates a quiz whose answer shows after the interventions `does` are applied to an overlay.
 const fn overlay(does: &'static str, shows: &'static str, answers: &'static [Reply]) -> Kind {
     Kind::Quiz { answers, is_typed: false, until: None, does: Some(does), shows }
 }
@@ -136,7 +137,8 @@ const fn task(condition: &'static str, means: Means, hint: Phrase, solution: &'s
     Kind::Task { condition, means, hint, solution }
 }
 
-/// A program that has to meet a condition, and to bear so many timeouts, crashes and duplicates.
+/// Creates a programming exercise whose condition must hold within a fault budget of timeouts,
+/// crashes and duplicates.
 const fn program(
     condition: &'static str,
     [timeouts, crashes, duplicates]: [u8; 3],

@@ -1,4 +1,4 @@
-//! Paxos.
+//! Exercises on Paxos.
 
 use super::{Exercise, FREE, quiz, right, task, wrong};
 use bivalent_wire::phrase;

@@ -1,4 +1,4 @@
-//! Programs that lack one idea.
+//! Programming exercises, each starting from a program that lacks one key idea.
 
 use super::{Exercise, program};
 use bivalent_wire::phrase;

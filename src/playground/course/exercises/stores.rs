@@ -1,4 +1,4 @@
-//! What readers may see, copies and quorums.
+//! Exercises on consistency models, replication and quorums.
 
 use super::{Exercise, FREE, history, quiz, right, task, wrong};
 use bivalent_wire::phrase;

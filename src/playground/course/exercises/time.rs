@@ -1,4 +1,4 @@
-//! Time and order.
+//! Exercises on logical time and the ordering of events.
 
 use super::{Exercise, FREE, quiz, right, task, typed, wrong};
 use bivalent_wire::phrase;

@@ -1,4 +1,4 @@
-//! What is wrong with a lesson that can be read.
+//! Validates a parsed lesson against its runs and across its languages.
 
 use super::read::Draft;
 use crate::{Condition, Facts, Link, open};
@@ -8,7 +8,7 @@ use bivalent_wire::Beat;
 use bivalent_wire::fragment::Fragment;
 use bivalent_wire::words::Language;
 
-/// Everything that is wrong with a lesson in its languages; nothing, if it is as it should be.
+/// Returns one message for each problem in the two language versions of a lesson.
 pub fn check(english: &Draft, chinese: &Draft) -> Vec<String> {
     let mut wrong = shared(english, chinese);
     let mut run = None;
@@ -23,7 +23,7 @@ pub fn check(english: &Draft, chinese: &Draft) -> Vec<String> {
     wrong
 }
 
-/// What of a beat the reader is not shown in words: it has to be the same in both languages.
+/// The non-textual parts of a section, which must be equal in both languages.
 #[derive(Debug, PartialEq)]
 struct Bones<'a> {
     id: &'a str,
@@ -80,7 +80,7 @@ fn shared(english: &Draft, chinese: &Draft) -> Vec<String> {
     wrong
 }
 
-/// The steps that a beat's texts link to.
+/// Returns the steps that a section's texts link to.
 fn steps(beat: &Beat) -> Vec<u32> {
     let texts = [Some(&beat.text), beat.then.as_ref(), beat.yours.as_ref()];
     let links = texts.into_iter().flatten().flat_map(|text| text.split("data-to=\"").skip(1));
@@ -90,7 +90,8 @@ fn steps(beat: &Beat) -> Vec<u32> {
     steps
 }
 
-/// A link's run at a step of it, its overlay after some acts, its history, or what is wrong with it.
+/// Returns the facts about a link: its run at `step`, its overlay after the interventions `does`,
+/// or its history.
 fn facts(link: &str, step: Option<u32>, does: Option<&str>) -> Result<Facts, String> {
     if let Some(fragment) = Fragment::read(link).ok().filter(|it| it.name() == lab::NAME) {
         let lab = Lab::of_fragment(&fragment).map_err(|error| format!("{link}: {error}"))?;
@@ -129,21 +130,21 @@ fn overlay(link: &str, does: Option<&str>) -> Result<Facts, String> {
         session.act(act).map_err(|error| format!("{act}: {error}"))?;
         finish(&mut session);
     }
-    // The page knows by this that they are done.
+    // The page uses this suffix to detect that the interventions were applied.
     if !session.link().write().ends_with(does.unwrap_or_default()) {
         return Err(format!("{link}: a link would have {} otherwise", does.unwrap_or_default()));
     }
     Ok(Facts::of_overlay(session.view(Language::English)))
 }
 
-/// Lets everything that is under way come to its end.
+/// Runs the overlay until it is idle.
 fn finish(session: &mut OverlaySession) {
     while !session.is_idle() {
         session.advance(SLICE);
     }
 }
 
-/// So many steps at once.
+/// The number of overlay steps per call of `advance`.
 const SLICE: u64 = 100_000;
 
 fn holds(condition: &str, facts: &Facts) -> Result<bool, String> {
@@ -186,7 +187,7 @@ fn shown(shows: Option<&str>, facts: &Facts) -> Result<(), String> {
     }
 }
 
-/// A task is something to do.
+/// Checks that the task is not already solved at its start.
 fn begun(beat: &Beat, facts: &Facts) -> Result<(), String> {
     match beat.task.is_some() && all_hold(beat, facts)? {
         true => Err("the task is met before it is begun".to_owned()),
@@ -194,7 +195,7 @@ fn begun(beat: &Beat, facts: &Facts) -> Result<(), String> {
     }
 }
 
-/// Whether the beat's task is met.
+/// True if all goals of the section's task hold.
 fn all_hold(beat: &Beat, facts: &Facts) -> Result<bool, String> {
     let goals = beat.task.iter().flat_map(|task| &task.goals);
     for goal in goals {

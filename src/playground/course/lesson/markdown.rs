@@ -1,17 +1,17 @@
-//! Markdown to the little HTML that a lesson needs. Nothing in it is taken over as markup.
+//! Converts a lesson's Markdown to HTML. Raw HTML in the input is rejected.
 
 use super::read::LessonError;
 use pulldown_cmark::{CowStr, Event, LinkType, Options, Parser, Tag, TagEnd, html};
 use pulldown_latex::config::DisplayMode;
 use pulldown_latex::{Parser as Formula, RenderConfig, Storage, push_mathml};
 
-/// What Markdown takes as a mark, and a reader is never meant to see.
+/// Markdown syntax characters, which must never appear in rendered text.
 const MARKS: [char; 4] = ['*', '`', '$', '['];
 
-/// The HTML of a piece of Markdown that begins at line `line` of its file.
+/// Renders Markdown that starts at line `line` of its file.
 ///
 /// # Errors
-/// If there is HTML in it, a formula or a link that is not understood, or a mark that marks nothing.
+/// Returns an error for raw HTML, images, an invalid formula or link, or a stray syntax character.
 pub fn html(text: &str, line: usize) -> Result<String, LessonError> {
     let parser = Parser::new_ext(text, Options::ENABLE_MATH).into_offset_iter();
     let mut events: Vec<Event<'_>> = Vec::new();
@@ -41,10 +41,10 @@ pub fn html(text: &str, line: usize) -> Result<String, LessonError> {
     Ok(whole.trim_end().to_owned())
 }
 
-/// The HTML of a piece of Markdown that is one paragraph, without the paragraph.
+/// Renders a single paragraph of Markdown without the enclosing `<p>`.
 ///
 /// # Errors
-/// As for [`html`], and if it is something else, as `5.` is a list.
+/// As for [`html`], and if the text is not a paragraph (`5.` is a list, for example).
 pub fn phrase(text: &str, line: usize) -> Result<String, LessonError> {
     let whole = html(text, line)?;
     let inner = whole.strip_prefix("<p>").and_then(|rest| rest.strip_suffix("</p>"));
@@ -65,7 +65,7 @@ fn math<'a>(formula: &str, display: DisplayMode, line: usize) -> Result<Event<'a
     Ok(Event::InlineHtml(CowStr::from(mathml)))
 }
 
-/// A link to a step is a button of the page's, told apart by its `data-to`.
+/// Renders the start of a link. A link to a step becomes a button with a `data-to` attribute.
 fn link<'a>(to: &str, line: usize) -> Result<Event<'a>, LessonError> {
     if let Some(step) = to.strip_prefix('@') {
         let step: u32 = step
@@ -82,7 +82,7 @@ fn link<'a>(to: &str, line: usize) -> Result<Event<'a>, LessonError> {
     Ok(Event::Start(Tag::Link { link_type, dest_url, title, id }))
 }
 
-/// Closes what [`link`] opened by the element that it opened.
+/// Closes each step link that [`link`] opened with `</button>`.
 fn close_steps(events: Vec<Event<'_>>) -> Vec<Event<'_>> {
     let mut is_step = false;
     let close = |event| match event {
@@ -99,8 +99,8 @@ fn close_steps(events: Vec<Event<'_>>) -> Vec<Event<'_>> {
     events.into_iter().map(close).collect()
 }
 
-/// Keeps the mark of punctuation that follows a formula or a link to a step on its line: to a browser
-/// both are boxes, and it begins a line with what comes after a box, even with a full stop.
+/// Keeps punctuation on the same line as the formula or step link before it. Browsers lay both out
+/// as boxes and may break the line after a box, even before a full stop.
 fn with_their_marks(events: Vec<Event<'_>>) -> Vec<Event<'_>> {
     let is_mark = |c: char| ",.;:?!)'，。；：、？！）”’".contains(c);
     let mut kept: Vec<Event<'_>> = Vec::new();
@@ -128,8 +128,8 @@ fn with_their_marks(events: Vec<Event<'_>>) -> Vec<Event<'_>> {
     kept
 }
 
-/// Chinese has no spaces between words, so the end of a line between two of its characters is none,
-/// nor is one beside a mark of its punctuation.
+/// Removes soft line breaks between Chinese characters and next to Chinese punctuation, since
+/// Chinese has no spaces between words.
 fn without_breaks_in_chinese(events: Vec<Event<'_>>) -> Vec<Event<'_>> {
     let is_mark = |c: char| "，。：；、？（）".contains(c);
     let is_chinese = |c: char| c >= '\u{2e80}' || "“”‘’…—".contains(c);

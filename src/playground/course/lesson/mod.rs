@@ -1,7 +1,7 @@
-//! Lessons, read from the Markdown in which people write them.
+//! Lessons, read from Markdown.
 //!
-//! A lesson is a folder `www/lessons/NAME/` with a file for each language, `en.md` and `zh-Hans.md`.
-//! A file has a head and then beats, each a thought beside a live run:
+//! A lesson is a folder `www/lessons/NAME/` with one file per language, `en.md` and `zh-Hans.md`. A
+//! file has front matter and then sections ("beats"), each explaining one idea beside a live run:
 //!
 //! ```text
 //! ---
@@ -23,12 +23,12 @@
 //! What happens if p0 crashes first?
 //!
 //! - [ ] The others decide without it.
-//!   Nobody else may decide.
-//! - [x] Nobody decides.
-//!   So it is.
+//!   No other process may decide.
+//! - [x] No process decides.
+//!   Correct.
 //!
 //! ### then
-//! What is read once the run has played.
+//! The text shown once the run has played.
 //!
 //! ### do
 //! Get everyone to decide although p0 crashes.
@@ -43,21 +43,24 @@
 //! Change the rule and try the others.
 //! ```
 //!
-//! * `## Title {#name}` begins a beat. The lines right below it say what it shows: `run` is the link
-//!   that it opens, at the link's own step (without it the run of the beat before goes on); `until`
-//!   is the step to which the run plays when the reader goes on; `shows` is a condition that holds
-//!   there, so that what the text says of the run is checked.
-//! * A link may be of an overlay, which has no steps: in place of `until` stands `does`, the acts that
-//!   are done when the reader goes on (`does: kill.30.4;lookups.2000`), and `look` may name a node that
-//!   is chosen when the beat begins. A history of operations has neither: all of it is there at once.
+//! * `## Title {#name}` starts a section. The lines right below it configure its run. `run` is the
+//!   link to open, at the link's own step (default: continue the previous section's run). `until`
+//!   is the step to which the run plays when the reader continues. `shows` is a condition that must
+//!   hold there, so that the text's claims about the run are checked.
+//! * The link may open an overlay, which has no steps. Instead of `until` it takes `does`, the
+//!   interventions applied when the reader continues (`does: kill.30.4;lookups.2000`), and `look`
+//!   may name the node to select at the start. A history of operations takes neither, since it is
+//!   shown all at once.
 //! * `### predict`, `### then`, `### do` and `### yours` may follow the text, in this order. A
-//!   prediction has one right answer (`[x]`), and every answer has a text for those who chose it.
-//!   A task has conditions (their grammar is in [`wire`](crate::wire)'s `condition`), a hint, and a
-//!   run that meets them, by which the build knows that it can be done.
-//! * The rest is Markdown without HTML. A link is to a step (`@12`) or to a page (`https://...`).
+//!   prediction has one correct answer (`[x]`), and every answer has feedback. A task has
+//!   conditions (their grammar is in [`wire`](crate::wire)'s `condition`), a hint, and a solution
+//!   with which the build verifies that it is solvable.
+//! * The rest is Markdown without HTML. A link points to a step (`@12`) or to a page
+//!   (`https://...`).
 //!
-//! [`check`] finds what is wrong with a lesson: beats that the languages do not share, links that
-//! do not open or that ask for what is not possible, conditions that do not hold where they should.
+//! [`check`] validates a lesson. It reports sections that differ between the languages, links that
+//! do not open or contain impossible interventions, and conditions that do not hold where they
+//! should.
 
 mod check;
 mod markdown;

@@ -1,44 +1,45 @@
-//! Reading a lesson's file.
+//! Parses a lesson file.
 
 use super::markdown::{html, phrase};
 use bivalent_wire::{Beat, Choice, Goal, Lesson, Prediction, Task};
 
-/// The longest line of text, in columns (a Chinese character takes two); a link may be longer.
+/// The maximum line width in columns (a Chinese character takes two). Lines with a run's link are
+/// exempt.
 const MAX_COLUMNS: usize = 100;
 
-/// What is wrong with a lesson's file, and where.
+/// An error in a lesson file, with its line.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}: {what}")]
 pub struct LessonError {
-    /// The line, from 1.
+    /// The line number, from 1.
     pub line: usize,
     pub what: String,
 }
 
 impl LessonError {
-    /// An error at a line.
+    /// Creates an error at a line.
     pub fn at(line: usize, what: impl Into<String>) -> Self {
         Self { line, what: what.into() }
     }
 }
 
-/// A lesson as it was read, with what only the build needs.
+/// A parsed lesson, with the data that only the build needs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Draft {
     pub lesson: Lesson,
-    /// Its place among the lessons.
+    /// The position of the lesson in the list of lessons.
     pub order: u32,
-    /// For each beat the conditions that its run meets when it has played.
+    /// For each section, the condition that must hold after its run has played.
     pub shows: Vec<Option<String>>,
 }
 
 /// A line with its number.
 type Line<'a> = (usize, &'a str);
 
-/// Reads the file of the lesson `id`.
+/// Parses the file of the lesson `id`.
 ///
 /// # Errors
-/// The first thing that is wrong with it.
+/// Returns the first error in the file.
 pub fn read(id: &str, text: &str) -> Result<Draft, LessonError> {
     let lines: Vec<Line<'_>> = text.lines().enumerate().map(|(i, line)| (i + 1, line)).collect();
     if let Some((line, _)) = lines.iter().find(|(_, line)| is_too_long(line)) {
@@ -81,7 +82,7 @@ fn number(line: usize, text: &str) -> Result<u32, LessonError> {
     text.parse().map_err(|_| LessonError::at(line, format!("`{text}` is no number")))
 }
 
-/// A line of the form `name: value`.
+/// Parses a line of the form `name: value`.
 fn field<'a>((line, text): Line<'a>) -> Option<(usize, &'a str, &'a str)> {
     let (name, value) = text.split_once(": ")?;
     Some((line, name, value.trim()))
@@ -89,7 +90,7 @@ fn field<'a>((line, text): Line<'a>) -> Option<(usize, &'a str, &'a str)> {
 
 type Fields<'a> = Vec<(usize, &'a str, &'a str)>;
 
-/// The fields between the two lines `---`, and what follows.
+/// Splits the file into the fields of its front matter (between two `---` lines) and the rest.
 fn head<'a, 'b>(lines: &'b [Line<'a>]) -> Result<(Fields<'a>, &'b [Line<'a>]), LessonError> {
     let is_rule = |(_, text): &Line<'_>| *text == "---";
     let end = lines.iter().skip(1).position(is_rule).map(|place| place + 1);
@@ -102,7 +103,7 @@ fn head<'a, 'b>(lines: &'b [Line<'a>]) -> Result<(Fields<'a>, &'b [Line<'a>]), L
     Ok((fields?, &lines[end + 1..]))
 }
 
-/// The parts that begin with a heading of this level.
+/// Splits the lines into parts that each start with the prefix `heading`.
 fn split<'a, 'b>(lines: &'b [Line<'a>], heading: &str) -> Vec<&'b [Line<'a>]> {
     let begins = |(i, (_, text)): (usize, &Line<'_>)| text.starts_with(heading).then_some(i);
     let starts: Vec<usize> = lines.iter().enumerate().filter_map(begins).collect();
@@ -110,7 +111,7 @@ fn split<'a, 'b>(lines: &'b [Line<'a>], heading: &str) -> Vec<&'b [Line<'a>]> {
     starts.iter().zip(ends).map(|(&start, end)| &lines[start..end]).collect()
 }
 
-/// The text of some lines, and the number of the first.
+/// Joins lines, and returns the text with the number of its first line.
 fn text(lines: &[Line<'_>]) -> (String, usize) {
     let whole: Vec<&str> = lines.iter().map(|(_, text)| *text).collect();
     (whole.join("\n"), lines.first().map_or(0, |(line, _)| *line))
@@ -162,7 +163,7 @@ fn beat(lines: &[Line<'_>]) -> Result<(Beat, Option<String>), LessonError> {
     Ok((beat, shows))
 }
 
-/// The items of a list, each with the lines below it that are set in by two spaces.
+/// Splits off the items of a list, each with its continuation lines (indented by two spaces).
 fn items<'a, 'b>(lines: &'b [Line<'a>]) -> (&'b [Line<'a>], Vec<&'b [Line<'a>]>) {
     let all = split(lines, "- ");
     let before = lines.iter().position(|(_, text)| text.starts_with("- ")).unwrap_or(lines.len());

@@ -1,4 +1,5 @@
-//! The conditions that an author can ask for: what lessons ask for, with the numbers of what is open.
+//! The goals offered to a task's author: typical conditions, filled in with the numbers of the open
+//! document.
 
 use crate::Opened;
 use bivalent_wire::property::VALIDITY;
@@ -6,12 +7,12 @@ use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ProcessStatus, ProcessView, Status, View};
 
-/// The most processes whose timestamps are offered one by one.
+/// The maximum number of processes whose timestamps are offered as goals.
 const MOST_CLOCKS: usize = 5;
-/// The most processes that a condition can name.
+/// The maximum number of processes for which a goal lists every process's state.
 const MOST_NAMED: usize = 9;
 
-/// Conditions that hold in what is open: (condition, in words).
+/// Returns candidate goals for the open document as (condition, description).
 pub fn aims(opened: &mut Opened, language: Language) -> Vec<(String, String)> {
     match opened {
         Opened::Run(run) => of_run(&run.view(language), language),

@@ -19,12 +19,12 @@ const SAME_PROPERTIES: Phrase = phrase!(
     "never_、always_ 和 eventually_ 函数保持不变"
 );
 
-/// Lists the conditions of the task that a link sets, with their state in what is open.
+/// Lists the conditions of the task in a link, with their status in the open document.
 ///
-/// This runs no search, so it never reports a program task as solved; [`super::attempt`] does.
+/// This runs no search, so it never reports a programming task as solved; [`super::attempt`] does.
 ///
 /// # Errors
-/// If the link sets no task, or one that cannot be read.
+/// Returns an error if the link has no task or its task cannot be parsed.
 pub fn checklist(task: &str, opened: &mut Opened, language: Language) -> Result<Checklist, String> {
     let (set, start) = assignment(task, language)?;
     let condition: Condition =

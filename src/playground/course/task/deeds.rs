@@ -1,4 +1,4 @@
-//! What was done to a run, an overlay or a history, as its link says it.
+//! The interventions in the link of a run, an overlay or a history, as text.
 
 use crate::{Link, LinkError, OpenError};
 use bivalent_engine::run::Scenario;
@@ -8,14 +8,15 @@ use bivalent_wire::fragment::Fragment;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 
-/// The settings of what a link opens, and what was done up to where it looks.
+/// A link's settings, and its interventions up to the step at which it opens.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Deeds {
-    /// The name of what is opened and its parameters, written in one way.
+    /// The name and the parameters of the document, in a canonical form.
     pub settings: String,
-    /// Each act with its step; what has no steps counts its acts.
+    /// Each intervention with its step. For overlays and histories, which have no steps, with its
+    /// position from 1.
     pub acts: Vec<(u32, String)>,
-    /// How many of them cannot be undone in a task that begins here.
+    /// The number of leading interventions that a task starting here must keep.
     fixed: usize,
 }
 
@@ -24,7 +25,7 @@ const TIMING: [&str; 12] = [
     "clock", "move",
 ];
 
-/// Kinds of acts, by their verbs.
+/// The categories of interventions, by their verbs.
 const KINDS: [(&[&str], Phrase); 11] = [
     (&TIMING, phrase!("timing", "时间")),
     (&["crash", "crashduring", "kill", "fail"], phrase!("crashes", "崩溃")),
@@ -43,7 +44,7 @@ fn verb(act: &str) -> &str {
     act.split('.').next().unwrap_or_default()
 }
 
-/// True if an act of a run changes only when something happens.
+/// True if an intervention changes only the timing of events.
 pub fn is_timing(act: &str) -> bool {
     TIMING.contains(&verb(act))
 }
@@ -52,7 +53,7 @@ pub fn is_crash(act: &str) -> bool {
     matches!(verb(act), "crash" | "crashduring")
 }
 
-/// How many acts there are of each kind.
+/// Counts the interventions of each category.
 pub fn tally(acts: &[(u32, String)], language: Language) -> Vec<(String, u32)> {
     let count = |verbs: &[&str]| acts.iter().filter(|(_, act)| verbs.contains(&verb(act))).count();
     let mut all: Vec<(String, u32)> = KINDS
@@ -70,10 +71,10 @@ pub fn tally(acts: &[(u32, String)], language: Language) -> Vec<(String, u32)> {
 }
 
 impl Deeds {
-    /// What a link says.
+    /// Extracts the settings and interventions of a link.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns an error if the link cannot be parsed.
     pub fn of(link: &str) -> Result<Self, OpenError> {
         let fragment = Fragment::read(link).map_err(LinkError::from)?;
         if Kind::named(fragment.name()).is_some() {
@@ -101,7 +102,8 @@ impl Deeds {
         Ok(Self { settings, fixed: acts.len(), acts })
     }
 
-    /// What was done since `start`; `None` if something is missing that was done by then.
+    /// Returns the interventions added since `start`, or `None` if one that `start` requires is
+    /// missing.
     pub fn since(&self, start: &Self) -> Option<Vec<(u32, String)>> {
         let mut own = self.acts.clone();
         for (place, act) in start.acts.iter().enumerate() {
@@ -115,7 +117,7 @@ impl Deeds {
     }
 }
 
-/// The entries of a field of a link, with their numbers from 1.
+/// Returns the entries of a link's field, numbered from 1.
 fn numbered(link: &str, field: &str) -> Result<Vec<(u32, String)>, OpenError> {
     let fragment = Fragment::read(link).map_err(LinkError::from)?;
     let texts =

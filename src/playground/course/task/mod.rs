@@ -1,13 +1,4 @@
-//! Tasks that a link sets: whether what is open solves one, and which ones an author can set.
-//!
-//! | file | what it holds |
-//! |---|---|
-//! | `checklist` | the conditions of a task in words, each with its state |
-//! | `deeds` | what was done to a run, an overlay or a history, as text |
-//! | `pose` | the tasks of which what is open would be a solution |
-//! | `aims` | the conditions that can be asked for |
-//! | `program` | whether a program that was written solves its task |
-//! | `outcome` | what a run shows if it goes on by itself |
+//! Tasks embedded in links: grading a solution, and proposing tasks to an author.
 
 mod aims;
 mod checklist;
@@ -37,16 +28,16 @@ const BEFORE: Phrase = phrase!(
     "任务开始之前已经发生的事情是题目的一部分，却被改动了。"
 );
 
-/// How what is open stands to the task that a link sets.
+/// Grades the open document as a solution of the task in the link `task`.
 ///
 /// # Errors
-/// If the link sets none, or one that cannot be read.
+/// Returns an error if the link has no task or its task cannot be parsed.
 pub fn attempt(task: &str, opened: &mut Opened, language: Language) -> Result<Attempt, String> {
     let (set, start) = assignment(task, language)?;
     judge(&set, &start, opened, language)
 }
 
-/// Reads the task that a link sets or solves, and the link at which it begins.
+/// Parses the task that a link sets or solves, and returns it with its starting link.
 fn assignment(task: &str, language: Language) -> Result<(Assignment, String), String> {
     let question = Question::of_link(task).map_err(|error| error.explain(language))?;
     let Some(Question { asks: Asks::Task(set), solution, .. }) = question else {
@@ -55,10 +46,10 @@ fn assignment(task: &str, language: Language) -> Result<(Assignment, String), St
     Ok((set, solution.map_or_else(|| without_question(task).to_owned(), |it| it.start)))
 }
 
-/// How what is open stands to a task that begins at the link `start`.
+/// Grades the open document as a solution of a task that starts at the link `start`.
 ///
 /// # Errors
-/// If the condition of the task or its link cannot be read.
+/// Returns an error if the task's condition or link cannot be parsed.
 pub fn judge(
     set: &Assignment,
     start: &str,
@@ -76,7 +67,7 @@ pub fn judge(
     Ok(judge_run(set.means, judgement, &begin, now, opened, language))
 }
 
-/// Combines the judgement of a task's condition with its restrictions on the means.
+/// Combines the result of a task's condition with its restrictions on interventions.
 fn judge_run(
     means: Means,
     Judgement { met, progress }: Judgement,
@@ -102,7 +93,7 @@ fn judge_run(
     }
 }
 
-/// What was done beyond the means that a task allows, in words.
+/// Describes the first restriction of the task that the interventions violate, if any.
 fn excess(
     means: Means,
     own: &[(u32, String)],

@@ -1,4 +1,5 @@
-//! What a run shows if it goes on by itself: an author holds the answers to a question against it.
+//! The outcome of a run that continues without interventions, against which an author checks the
+//! answers of a quiz.
 
 use crate::{Opened, events_of};
 use bivalent_wire::fragment::Form;
@@ -7,13 +8,14 @@ use bivalent_wire::words::{Explain, Language, list};
 use bivalent_wire::{Lane, Outcome, View};
 use std::collections::BTreeSet;
 
-/// How many steps a run goes on at most.
+/// The maximum number of steps for which the run continues.
 const STEPS: u32 = 1000;
 
-/// What is open, at the step `until` or at its end; nothing for what has no steps.
+/// Returns the outcome of a copy of the open run at step `until`, or at its end. Empty for overlays
+/// and histories.
 ///
 /// # Errors
-/// If nothing can be opened by its link.
+/// Returns an error if the document's own link does not open.
 pub fn outcome(opened: &Opened, until: Option<u32>, language: Language) -> Result<Outcome, String> {
     let mut copy = Opened::open(&opened.link(Form::Readable)).map_err(|it| it.explain(language))?;
     let Opened::Run(run) = &mut copy else { return Ok(Outcome::default()) };

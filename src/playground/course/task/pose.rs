@@ -1,4 +1,5 @@
-//! The tasks of which what is open would be a solution: so whatever an author sets is known to be possible.
+//! Proposes tasks to an author. The open document solves each of them, so every task is known to be
+//! solvable.
 
 use super::aims::aims;
 use super::deeds::{self, Deeds};
@@ -11,17 +12,18 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Explain, Language};
 use bivalent_wire::{Aim, Posed};
 
-/// The most moments that are offered as a beginning.
+/// The maximum number of starting points offered for a task.
 const MOST_BEGINNINGS: usize = 20;
-/// How many steps a run is left to itself, to see what comes about without anybody.
+/// The number of steps run without interventions, to see which goals are met by themselves.
 const IDLE: u32 = 500;
-/// Overlays beyond this are not built a second time to see how they begin.
+/// Overlays with more nodes are not rebuilt to evaluate goals at the start.
 const MOST_NODES: u32 = 20_000;
 
-/// What can be asked for of somebody who begins after `from` steps or acts.
+/// Returns the goals that a task can set if it starts after `from` steps (for overlays and
+/// histories: interventions).
 ///
 /// # Errors
-/// If the link of what is open cannot be read.
+/// Returns an error if the document's own link cannot be parsed.
 pub fn pose(opened: &mut Opened, from: Option<u32>, language: Language) -> Result<Posed, String> {
     let link = opened.link(Form::Readable);
     let deeds = Deeds::of(&link).map_err(|error| error.explain(language))?;
@@ -71,7 +73,7 @@ pub fn pose(opened: &mut Opened, from: Option<u32>, language: Language) -> Resul
     })
 }
 
-/// The link of the same before most of it was done.
+/// Returns the link truncated to its first `from` steps or interventions.
 fn beginning(link: &str, from: u32) -> Result<String, crate::OpenError> {
     let fragment = Fragment::read(link).map_err(crate::LinkError::from)?;
     if fragment.name() == lab::NAME {
@@ -91,7 +93,8 @@ fn beginning(link: &str, from: u32) -> Result<String, crate::OpenError> {
     Ok(Link { scenario, checks: Vec::new() }.write())
 }
 
-/// What is so when the task begins, and for a run also at the step `at` and later if nobody does anything.
+/// Returns the facts at the task's start and, for a run without further interventions, at step `at`
+/// and `IDLE_STEPS` later.
 fn left_alone(start: &str, at: u32, language: Language) -> [Option<Facts>; 3] {
     let is_large = OverlayLink::read(start).is_ok_and(|link| link.nodes() > MOST_NODES);
     let opened = if is_large { None } else { Opened::open(start).ok() };

@@ -1,5 +1,6 @@
-//! Tasks to write a program: an ordinary run of it reaches the goal, and the widening search finds no counterexample
-//! within the stated faults. That has to be so with the settings of the task's link, and with those that stand in its program.
+//! Grades programming tasks. An ordinary run of the program must reach the goal, and the portfolio
+//! search must find no counterexample within the stated fault budget. Both are checked with the
+//! settings of the task's link and with the defaults of its starter program.
 
 use super::NO_TASK;
 use crate::{Condition, Link, Opened, Session};
@@ -10,7 +11,7 @@ use bivalent_wire::words::{Explain, Language, Phrase, list};
 use bivalent_wire::{Assumed, Attempt, Bounds, Faults, Sought};
 use bivalent_wire::{phrase, say};
 
-/// An ordinary run goes on for so many steps after what the task begins with.
+/// The number of steps of the ordinary run, after the task's given interventions.
 const STEPS: u32 = 300;
 
 /// The bounds of a search without a counterexample, or the reason to refuse the program.
@@ -30,7 +31,7 @@ const SETTINGS: Phrase = phrase!(
 const UNREACHED: Phrase =
     phrase!("An ordinary run does not reach the goal.", "普通的运行没有达到目标。");
 
-/// How the program of a link stands to a task that begins at the link `start`.
+/// Grades the program in the link `solution` against a task that starts at the link `start`.
 pub fn judge(
     condition: &Condition,
     faults: Faults,

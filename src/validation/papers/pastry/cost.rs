@@ -1,4 +1,4 @@
-//! What nodes cost, by size.
+//! Measures the state per node as the network grows.
 
 use super::course::{Found, Task, cell, course, mean_hops, outcome, start};
 use super::{PAPER, usual};
@@ -21,7 +21,7 @@ pub(super) const FIGURES: &[Figure] = &[Figure {
     start: cost,
 }];
 
-/// In ten-thousandths; the paper's estimate of the entries at the two largest.
+/// Measures memory, routing table size and hops for each network size, in ten-thousandths.
 fn cost(size: Size, seed: u64) -> Box<dyn Experiment> {
     let counts: &[u32] = match size {
         Size::Small => &[100, 1_000, 10_000],
@@ -56,7 +56,7 @@ fn cost(size: Size, seed: u64) -> Box<dyn Experiment> {
     })
 }
 
-/// The binary logarithm in thousandths, by squaring.
+/// Returns the binary logarithm in thousandths, computed by repeated squaring.
 fn log2(count: u32) -> u64 {
     let (mut log, mut rest) = (u64::from(count.max(1).ilog2()) * 1024, u128::from(count.max(1)));
     rest = (rest << 40) >> count.max(1).ilog2();

@@ -1,4 +1,4 @@
-//! Tasks that an overlay is put through, and what they find.
+//! Scripted Pastry experiments: their tasks and results.
 
 use crate::papers::{Cell, Experiment, Table};
 use bivalent_engine::sim::{Dice, Part};
@@ -9,32 +9,33 @@ use bivalent_overlay::pastry::{
 };
 use bivalent_overlay::{Node, Progress, Work};
 
-/// One thing that is done with an overlay.
+/// One step of an experiment's script.
 pub(super) enum Task {
-    /// From now on this one: so many nodes, all down.
+    /// Starts a new overlay with the given number of nodes, all down.
     Start(Box<Settings>, u32),
-    /// All up with ideal tables.
+    /// Brings all nodes up with ideal tables.
     Build,
-    /// All join by messages.
+    /// Joins all nodes by the join protocol.
     Join,
-    /// Routes like this from now on.
+    /// Changes the routing settings.
     Set(Box<Settings>),
-    /// So many lookups, several for each key.
+    /// Runs lookups: the keys, the total count, and the count per key.
     Look(Keys, u64, u64),
-    /// So many fall silent.
+    /// Fails the given number of nodes silently.
     Kill(u32),
-    /// Everybody looks after its leaves and neighbours.
+    /// Has every node check and repair its leaf set and neighbourhood set.
     Upkeep,
-    /// From now on it is noted which entries are used.
+    /// Starts recording which routing table entries are used.
     NoteUses,
-    /// Compares so many rows with the ideal; only entries used, or all.
+    /// Compares the given number of routing table rows with the ideal; only the used entries if the
+    /// flag is true.
     Judge(u32, bool),
-    /// Counts the requests that repaired.
+    /// Counts the repair requests.
     CountRepairs,
     Weigh,
 }
 
-/// What a task found.
+/// The result of a task.
 pub(super) enum Found {
     Outcome(Box<Outcome>),
     Quality(Vec<Quality>),
@@ -42,20 +43,20 @@ pub(super) enum Found {
     Weight { bytes: u64, entries: u64, rows: u64 },
 }
 
-/// What takes long of a task.
+/// A long-running task in progress.
 enum Running {
     Ideal(Ideal),
     Joins(Joins),
     Lookups(Box<Lookups>),
     Upkeep(Upkeep),
-    /// The ideal of what another overlay is, built beside it.
+    /// Builds ideal tables in a copy of the overlay, for comparison.
     Compare(Box<Pastry>, Ideal, u32, bool),
 }
 
-/// How what was found so far is put into a table.
+/// Builds a table from the results so far.
 type Tabulate = dyn Fn(&[Found]) -> Table;
 
-/// Tasks being done one after the other.
+/// An experiment that runs a script of tasks in order.
 struct Course {
     tasks: Vec<Task>,
     at: usize,
@@ -93,7 +94,7 @@ pub(super) fn course(
     })
 }
 
-/// How long a task takes, about, in the time of a lookup.
+/// Estimates a task's duration, in units of one lookup.
 fn weight(task: &Task, nodes: u32) -> u64 {
     match task {
         Task::Build | Task::Judge(..) => u64::from(nodes) * 4,
@@ -105,7 +106,7 @@ fn weight(task: &Task, nodes: u32) -> u64 {
 }
 
 impl Course {
-    /// Does the next task, or starts it if it takes long.
+    /// Runs the next task, or starts it if it is long-running.
     fn begin(&mut self) {
         let pastry = &mut self.pastry;
         let running = match &self.tasks[self.at] {
@@ -157,7 +158,7 @@ impl Course {
         }
     }
 
-    /// The task is done.
+    /// Finishes the current task and records its result.
     fn end(&mut self) {
         self.done += weight(&self.tasks[self.at], self.pastry.population().len());
         self.at += 1;
@@ -207,7 +208,7 @@ impl Experiment for Course {
     }
 }
 
-/// Who falls silent is keyed by this.
+/// The RNG key for choosing the nodes that fail.
 const FALLEN: u64 = 0x6661;
 
 fn kill(pastry: &mut Pastry, count: u32) {

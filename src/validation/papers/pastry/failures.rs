@@ -1,4 +1,4 @@
-//! Figures 9 and 10, and what repairs cost.
+//! Figures 9 and 10, and the cost of repair.
 
 use super::course::{Found, Task, cell, course, mean_hops, outcome, qualities, start};
 use super::{CONTACT, PAPER, usual};
@@ -55,8 +55,8 @@ pub(super) const FIGURES: &[Figure] = &[
     },
 ];
 
-/// Figures 9 and 10 and the cost of repairs are one experiment: 500 of 5,000 fall silent. With `all`,
-/// lookups go on until nearly every entry was used.
+/// Runs the experiment behind figures 9 and 10 and the repair cost: 500 of 5,000 nodes fail
+/// silently. With `all`, lookups continue until nearly every entry has been used.
 fn failures(size: Size, seed: u64, all: bool, table: fn(&[Found]) -> Table) -> Box<dyn Experiment> {
     let aim = Aim::Replica { k: 5, heuristic: Heuristic::Plain };
     let careless =
@@ -75,7 +75,7 @@ fn failures(size: Size, seed: u64, all: bool, table: fn(&[Found]) -> Table) -> B
         Task::Set(Box::new(careful)),
         Task::NoteUses,
         Task::Upkeep,
-        // As many as in the paper: what no message goes through is not repaired.
+        // Use the paper's number of lookups, because only entries that are used get repaired.
         look(200_000),
         Task::Judge(3, true),
         Task::CountRepairs,
@@ -89,8 +89,8 @@ fn failures(size: Size, seed: u64, all: bool, table: fn(&[Found]) -> Table) -> B
 
 const FAILED: u32 = 500;
 
-/// Figure 9: for each row the entries that are optimal and sub-optimal before, and optimal after the
-/// failures and after the repair, in hundredths.
+/// Figure 9: for each routing table row, the optimal and sub-optimal entries before the failures,
+/// and the optimal ones after the failures and after the repair, in hundredths.
 const MENDED: [[i64; 4]; 3] = [[1419, 81, 1297, 1327], [1421, 79, 1284, 1396], [1038, 4, 937, 979]];
 
 fn figure_9(found: &[Found]) -> Table {
@@ -99,7 +99,7 @@ fn figure_9(found: &[Found]) -> Table {
         let after = qualities(found, 3).and_then(|all| all.get(row));
         let mended = qualities(found, 5).and_then(|all| all.get(row));
         let each = |count: u64, nodes: u32| ratio(count.into(), nodes.into(), 10_000);
-        // Of the entries used, as many as would be of a whole row.
+        // Scale the counts of used entries up to a full row.
         let scaled = |it: &Quality| {
             let nodes = u128::from(5_000 - FAILED);
             let used = u128::from(it.all() - it.empty).max(1);
@@ -136,7 +136,7 @@ fn figure_9(found: &[Found]) -> Table {
     }
 }
 
-/// Figure 10, in ten-thousandths: as printed.
+/// Figure 10's printed values, in ten-thousandths.
 const PRINTED: [i64; 3] = [27_300, 29_600, 27_400];
 
 const STAGES: &[Phrase] = &[
@@ -163,7 +163,7 @@ fn figure_10(found: &[Found]) -> Table {
     }
 }
 
-/// What may have been counted; the last is the reading that comes near the paper's.
+/// Possible ways to count repair requests. The last comes closest to the paper's number.
 const COUNTED: &[Phrase] = &[
     phrase!("leaf sets", "叶集"),
     phrase!("routing tables", "路由表"),

@@ -1,4 +1,4 @@
-//! Figures 7 and 8: what joins by messages leave behind.
+//! Figures 7 and 8: the quality of routing tables built by the join protocol.
 
 use super::course::{Task, cell, course, outcome, qualities, start};
 use super::{CONTACT, PAPER, usual};
@@ -40,12 +40,13 @@ pub(super) const FIGURES: &[Figure] = &[
     },
 ];
 
-/// The three ways to join that figures 7 and 8 compare.
+/// The three join methods that figures 7 and 8 compare.
 const JOINS: [JoinMode; 3] =
     [JoinMode::SingleLevel, JoinMode::WholeTables, JoinMode::WholeTablesAndFetch];
 
-/// How newcomers join for a column of figures 7 and 8. Those whom a newcomer of SL or WT tells of
-/// itself take up it alone, or SL and WT would have by the announcements what they did not ask for.
+/// Returns the settings for one join method. Under SL and WT, the nodes to which a newcomer
+/// announces itself learn only the newcomer. Otherwise the announcements would supply the state
+/// that these methods do not fetch.
 fn joining(join: JoinMode, seed: u64) -> Settings {
     let uptake = match join {
         JoinMode::WholeTablesAndFetch => Uptake::All,
@@ -54,8 +55,8 @@ fn joining(join: JoinMode, seed: u64) -> Settings {
     Settings { join, uptake, contact: CONTACT, ..usual(seed) }
 }
 
-/// Figure 7: for each row and way to join the entries that are optimal, sub-optimal and empty, in
-/// hundredths.
+/// Figure 7: for each routing table row and join method, the optimal, sub-optimal and empty
+/// entries, in hundredths.
 const QUALITY: [[[i64; 3]; 3]; 4] = [
     [[457, 1042, 0], [553, 947, 0], [1442, 58, 0]],
     [[482, 1017, 0], [680, 820, 0], [1426, 74, 0]],
@@ -115,11 +116,11 @@ fn figure_7(_: Size, seed: u64) -> Box<dyn Experiment> {
     })
 }
 
-/// The three ways to look for the nearest copy that figure 8 compares.
+/// The three heuristics for finding the nearest replica that figure 8 compares.
 const HEURISTICS: [Heuristic; 3] = [Heuristic::Standard, Heuristic::Estimation, Heuristic::Perfect];
 
-/// Figure 8: for each way to join and heuristic the shares by number of nearer copies, in
-/// thousandths.
+/// Figure 8: for each join method and heuristic, the share of lookups by number of nearer replicas,
+/// in thousandths.
 const COPIES: [[[i64; 5]; 3]; 3] = [
     [[294, 252, 208, 148, 97], [334, 265, 206, 129, 66], [341, 267, 205, 125, 61]],
     [[370, 254, 181, 120, 74], [439, 265, 166, 91, 38], [454, 264, 161, 86, 34]],

@@ -1,8 +1,8 @@
 //! The figures of the Pastry paper.
 //!
-//! Each is a list of tasks that one overlay after another is put through, and a table made
-//! from what they found. The values in the tables here were read off the paper's figures (a hundredth
-//! of the axis' unit or so), or are printed in it.
+//! Each experiment is a script of tasks that is applied to a sequence of overlays, plus a function
+//! that tabulates the results. The published values are printed in the paper, or were read off its
+//! plots to about a hundredth of the axis unit.
 
 mod cost;
 mod course;
@@ -13,17 +13,18 @@ mod sizes;
 use super::Figure;
 use bivalent_overlay::pastry::{Contact, Settings};
 
-/// Where the figures are.
+/// The citation.
 const PAPER: &str = "Rowstron and Druschel, Pastry, Middleware 2001";
 
-/// All of them, in the order of the paper.
+/// All figures, in the order of the paper.
 pub(super) const FIGURES: [&[Figure]; 4] =
     [sizes::FIGURES, joins::FIGURES, failures::FIGURES, cost::FIGURES];
 
-/// A newcomer knows somebody near, not the nearest: with these figure 7's row for WTF comes out.
+/// A joining node's contact is nearby but not the nearest. This choice reproduces the WTF results
+/// of figure 7.
 const CONTACT: Contact = Contact::NearestOf(4);
 
-/// The settings of most of the paper's experiments.
+/// Returns the settings of most of the paper's experiments.
 fn usual(seed: u64) -> Settings {
     Settings { seed, ..Settings::default() }
 }

@@ -1,4 +1,4 @@
-//! Figures 4 to 6: hops and distances, by size.
+//! Figures 4 to 6: hop counts and route distances by network size.
 
 use super::course::{Task, cell, course, mean_hops, outcome, start};
 use super::{PAPER, usual};
@@ -91,7 +91,7 @@ fn stretch(outcome: &Outcome) -> u64 {
     ratio(outcome.travelled, outcome.direct, 10_000)
 }
 
-/// Figures 4 and 6: one value for each size.
+/// Runs figure 4 or 6: one value per network size.
 fn sizes(
     size: Size,
     seed: u64,
@@ -121,7 +121,7 @@ fn sizes(
     })
 }
 
-/// Figure 5, in ten-thousandths: as printed.
+/// Figure 5's printed values, in ten-thousandths.
 const SHARES: [i64; 7] = [0, 6, 156, 1643, 6449, 1745, 0];
 
 fn figure_5(size: Size, seed: u64) -> Box<dyn Experiment> {

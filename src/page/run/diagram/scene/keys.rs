@@ -1,18 +1,18 @@
-//! What the keys do to the diagram.
+//! Keyboard input for the diagram.
 
 use super::Scene;
 use crate::state::{SelectionAction, Thing};
 use bivalent_draw::{Way, neighbour};
 use yew::prelude::*;
 
-/// How much nearer or farther a key goes.
+/// The zoom factor of one key press.
 const ZOOM: f64 = 1.4;
 
-/// How far a key moves what is seen.
+/// The distance that one key press pans, in pixels.
 const SHIFT: f64 = 120.0;
 
 impl Scene {
-    /// The callback of the keys.
+    /// Returns the `keydown` handler.
     pub fn keys(&self) -> Callback<KeyboardEvent> {
         let scene = self.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -23,7 +23,7 @@ impl Scene {
         })
     }
 
-    /// Carries out what a key means, and tells whether it means anything.
+    /// Handles a key. Returns false if the diagram does not use it.
     pub(super) fn key(&self, key: &str, shift: bool) -> bool {
         if self.draw(key) {
             return true;
@@ -49,8 +49,8 @@ impl Scene {
         true
     }
 
-    /// Takes `D` and then the numbers of two processes for a message at the end of the run; false if the key is no
-    /// part of that.
+    /// Handles the sequence of `D` and two process numbers, which appends a message to the run.
+    /// Returns false if the key is not part of it.
     fn draw(&self, key: &str) -> bool {
         let mut stage = self.0.borrow_mut();
         let Some(view) = stage.shown.as_ref().map(|shown| shown.view.clone()) else { return false };
@@ -70,7 +70,7 @@ impl Scene {
         true
     }
 
-    /// Goes to the event beside the one that is selected, or to the present one.
+    /// Selects the neighbouring event in a direction, or the current event if none is selected.
     pub(super) fn rove(&self, way: Way) {
         let next = {
             let stage = self.0.borrow();
@@ -85,7 +85,7 @@ impl Scene {
         }
     }
 
-    /// Points at an event lastingly, and brings it into view.
+    /// Selects an event and scrolls it into view.
     pub(super) fn select(&self, step: u32) {
         let session = {
             let mut stage = self.0.borrow_mut();
@@ -112,7 +112,7 @@ impl Scene {
         chosen.map(|message| self.choose(message)).is_some()
     }
 
-    /// Has the cut pass behind the event that is selected.
+    /// Moves the cut to just after the selected event.
     fn bend_at_selected(&self) -> bool {
         let stage = self.0.borrow();
         let event = stage.selected.and_then(|step| stage.run()?.story.get(&step).cloned());
@@ -120,7 +120,7 @@ impl Scene {
         place.map(|(process, step)| stage.bend(process, step)).is_some()
     }
 
-    /// Lets go of what was selected; false if nothing was.
+    /// Clears the selection. Returns false if there was none.
     pub(super) fn let_go(&self) -> bool {
         let (session, choose, was) = {
             let mut stage = self.0.borrow_mut();

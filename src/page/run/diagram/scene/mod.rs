@@ -1,7 +1,7 @@
-//! What is painted on the diagram's canvas, and what the pointer, the wheel and the keys do to it.
+//! Paints the diagram's canvas and holds its interaction state.
 //!
-//! It lives outside of Yew, which would compare ten thousand events to move a line: a gesture
-//! changes the camera and asks for one frame.
+//! This is outside Yew, which would compare ten thousand events to move one line. A gesture changes
+//! the camera and requests one frame.
 
 mod keys;
 mod pointer;
@@ -22,10 +22,10 @@ use std::rc::Rc;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
 use yew::prelude::*;
 
-/// How long events slide to another order.
+/// The duration of the animation that reorders events.
 const SLIDE_MS: f64 = 500.0;
 
-/// What there is to be seen.
+/// The data that the diagram displays.
 pub struct Shown {
     pub language: Language,
     pub shade: Shade,
@@ -34,18 +34,18 @@ pub struct Shown {
     pub view: Shared<View>,
     pub known: Shared<Story>,
     pub index: Rc<Index>,
-    /// The event under the pointer, and what has to do with it.
+    /// The causal past and future of the hovered event.
     pub cone: Rc<Option<Cone>>,
-    /// The steps that prove something.
+    /// The highlighted steps of a property's witness.
     pub lit: Vec<u32>,
-    /// The message whose arrow was chosen.
+    /// The id of the selected message.
     pub chosen: Option<String>,
-    /// The timestamps at the events.
+    /// The logical timestamps of the events.
     pub clocks: Rc<Timestamps>,
     pub cut: Option<Cut>,
-    /// The order in which that is a moment, if the events are to slide there.
+    /// The event order in which the cut is a vertical line, if the user has straightened it.
     pub straight: Rc<Option<Straight>>,
-    /// How far they have slid, from 0 to 1.
+    /// The progress of the animation to that order, from 0 to 1.
     pub slid: f64,
 }
 
@@ -61,23 +61,23 @@ struct Stage {
     canvas: NodeRef,
     menu: NodeRef,
     choose: Callback<Option<String>>,
-    /// Is told where a cut goes now.
+    /// Called when the user moves the cut.
     bend: Callback<Cut>,
     shown: Option<Shown>,
     camera: Option<Camera>,
-    /// The event that the keys or a finger chose.
+    /// The step of the event that was selected by keyboard or touch.
     selected: Option<u32>,
-    /// What was typed of a message: that there is to be one, and its sender.
+    /// The state of the key sequence that draws a message: `Some(None)` after `D`, then the sender.
     typed: Option<Option<u32>>,
     fingers: Vec<(i32, Point)>,
     gesture: Gesture,
     ghost: Option<Ghost>,
     is_waiting: bool,
-    /// When the events began to slide, if they do.
+    /// The start time of the reordering animation, in milliseconds.
     slides_since: Option<f64>,
 }
 
-/// The diagram's canvas and what is on it.
+/// A shared handle to the diagram's canvas and its state.
 #[derive(Clone)]
 pub struct Scene(Rc<RefCell<Stage>>);
 
@@ -88,8 +88,8 @@ impl PartialEq for Scene {
 }
 
 impl Scene {
-    /// A scene with nothing on it; `choose` is told which arrow is chosen, `bend` where a cut goes, and `menu` is put
-    /// where the arrow ends.
+    /// Creates an empty canvas state. `choose` receives the selected message and `bend` the moved
+    /// cut. The element `menu` is positioned at the selected arrowhead.
     pub fn new(
         session: Handle,
         canvas: NodeRef,
@@ -115,13 +115,13 @@ impl Scene {
         })))
     }
 
-    /// Takes what there is to be seen now.
+    /// Replaces the displayed data and requests a frame.
     pub fn show(&self, shown: Shown) {
         self.0.borrow_mut().show(shown);
         self.request();
     }
 
-    /// Asks for a frame, once.
+    /// Requests a frame unless one is pending.
     fn request(&self) {
         if std::mem::replace(&mut self.0.borrow_mut().is_waiting, true) {
             return;
@@ -141,7 +141,7 @@ impl Scene {
         });
     }
 
-    /// Zooms around the middle.
+    /// Zooms around the centre.
     pub fn zoom(&self, factor: f64) {
         self.look(|camera, extent| {
             let middle = camera.margins.names + camera.room() * 0.5;
@@ -149,7 +149,7 @@ impl Scene {
         });
     }
 
-    /// Shows all of the run.
+    /// Zooms to fit the whole run.
     pub fn fit(&self) {
         let present = self.0.borrow().present();
         self.look(|camera, extent| camera.fit(present, extent));
@@ -160,7 +160,7 @@ impl Scene {
         self.request();
     }
 
-    /// Chooses the arrow of a message, which stands still then, so that it can be dealt with.
+    /// Selects a message's arrow, and pauses so that the user can act on it.
     fn choose(&self, message: String) {
         let (session, choose) = {
             let stage = self.0.borrow();
@@ -171,7 +171,7 @@ impl Scene {
         choose.emit(Some(message));
     }
 
-    /// Closes the menu of the arrow that was chosen.
+    /// Returns a callback that closes the arrow menu.
     pub fn closing(&self) -> Callback<()> {
         let scene = self.clone();
         Callback::from(move |()| {
@@ -186,13 +186,13 @@ impl Scene {
         })
     }
 
-    /// Goes to a step.
+    /// Returns a callback that seeks to a step.
     pub fn going(&self) -> Callback<u32> {
         let session = self.0.borrow().session.clone();
         Callback::from(move |step| session.seek(step))
     }
 
-    /// Chooses the arrow that ends in a step.
+    /// Returns a callback that selects the message delivered at a step.
     pub fn carrying(&self) -> Callback<u32> {
         let scene = self.clone();
         Callback::from(move |step| {
@@ -223,7 +223,7 @@ impl Stage {
         }
     }
 
-    /// Moves the events on their way to another order; true if they have not arrived.
+    /// Advances the reordering animation. Returns true until it is finished.
     fn slide(&mut self, now: f64) -> bool {
         let Some(shown) = self.shown.as_mut().filter(|shown| shown.slid < 1.0) else {
             return false;
@@ -269,7 +269,7 @@ impl Stage {
         let place = |shown: &Shown| (branch(&shown.view), shown.view.step, shown.view.steps);
         let moved = is_new || before.as_ref().map(place) != Some(place(shown));
         let is_held = matches!(self.gesture, Gesture::Pan(_) | Gesture::Pinch(..));
-        // What was just fitted in is all in view.
+        // After fitting, everything is already in view.
         if moved && !is_held && !(is_new && shown.view.by_hand) {
             camera.follow(run.present(axis), extent);
         }
@@ -282,7 +282,7 @@ impl Stage {
         let (Some(shown), Some(camera)) = (&self.shown, &self.camera) else { return };
         let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() else { return };
         let marks = Marks {
-            // Whoever carries an arrow looks at nothing else.
+            // Hide the causal cone while an arrow is dragged.
             cone: shown.cone.as_ref().as_ref().filter(|_| self.ghost.is_none()),
             lit: &shown.lit,
             chosen: shown.chosen.as_deref(),
@@ -299,16 +299,17 @@ impl Stage {
         self.session.want(Consumer::Diagram, vec![self.seen()]);
     }
 
-    /// The steps in view, a little more on both sides.
+    /// Returns the range of visible steps, with a margin on both sides.
     fn seen(&self) -> (u32, u32) {
         let (Some(run), Some(camera)) = (self.run(), &self.camera) else { return (0, 0) };
         let (extent, (from, to)) = (run.extent(camera.axis), camera.window());
-        // Along the other axes steps lie unevenly: this is only what is asked for first.
+        // Steps are unevenly spaced on the other axes, so this is an estimate. It only decides what
+        // is fetched first.
         let step = |unit: f64| (unit / extent.units * extent.steps).clamp(0.0, extent.steps);
         ((step(from) as u32).saturating_sub(20), step(to) as u32 + 20)
     }
 
-    /// Says in attributes what of the run is in view and where it lies, for tests and tools.
+    /// Exposes the visible range and the camera in `data-` attributes, for tests and tools.
     fn describe(&self, canvas: &HtmlCanvasElement) {
         let (Some(shown), Some(camera)) = (&self.shown, &self.camera) else { return };
         let (first, last) = self.seen();
@@ -322,12 +323,12 @@ impl Stage {
             ("data-row", format!("{:.2}", camera.row)),
         ];
         for (name, fact) in facts {
-            // An attribute of such a name is never refused.
+            // These attribute names are valid, so this cannot fail.
             let _ = canvas.set_attribute(name, &fact);
         }
     }
 
-    /// Puts the menu where the chosen arrow ends.
+    /// Positions the menu at the selected arrowhead.
     fn place_menu(&self) {
         let (Some(shown), Some(camera), Some(menu)) =
             (&self.shown, &self.camera, self.menu.cast::<HtmlElement>())
@@ -342,7 +343,7 @@ impl Stage {
         let y = run.row(delivery.to).map_or(0.0, |row| camera.y(row));
         let (width, height) = (f64::from(menu.offset_width()), f64::from(menu.offset_height()));
         let left = (x + 18.0).min(camera.size.0 - width - 8.0).max(camera.margins.names);
-        // Beside the line, not on it.
+        // Keep the menu off the process's line.
         let is_low = y + 16.0 + height > camera.size.1;
         let top = if is_low { y - 16.0 - height } else { y + 16.0 };
         browser::style(&menu, "left", &format!("{left:.0}px"));
@@ -362,7 +363,7 @@ impl Stage {
         }
     }
 
-    /// The message that arrives in a step, or fails to.
+    /// Returns the id of the message that is delivered or lost at `step`.
     fn arriving(&self, step: u32) -> Option<String> {
         let event = self.shown.as_ref()?.known.get(&step)?;
         event.received.as_ref().map(|passage| passage.id.clone())

@@ -1,4 +1,4 @@
-//! What a pointer, fingers and the wheel do to the diagram.
+//! Pointer, touch and wheel input for the diagram.
 
 use super::{Scene, Stage};
 use crate::platform::browser;
@@ -11,46 +11,46 @@ use bivalent_wire::{Axis, InputView, View};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// How far a pointer may stray while it is pressed before that is a drag: a mouse, a finger.
+/// The distance in pixels at which a press becomes a drag: (mouse, touch).
 const SLACK: (f64, f64) = (4.0, 9.0);
 
-/// How far beside a thing a pointer is still on it: a mouse, a finger.
+/// The hit-test tolerance in pixels: (mouse, touch).
 const REACH: (f64, f64) = (12.0, 22.0);
 
-/// How much nearer a turn of the wheel goes, for each of its pixels.
+/// The zoom change per pixel of wheel movement.
 const WHEEL: f64 = 0.002;
 
-/// The most pixels that a line of a wheel that counts in lines stands for.
+/// The pixels per line for wheels that report lines.
 const LINE: f64 = 16.0;
 
-/// What the pointer is doing.
+/// The pointer interaction in progress.
 pub(super) enum Gesture {
-    /// Nothing, or it hovers.
+    /// Idle or hovering.
     None,
-    /// It was pressed, and has not moved yet.
+    /// Pressed, but not yet dragged.
     Press { start: Point, hit: Option<Hit>, is_touch: bool },
-    /// It moves what is seen.
+    /// Panning, with the previous pointer position.
     Pan(Point),
-    /// Two fingers zoom: how far apart they were, and where their middle was.
+    /// Pinch zooming, with the previous distance and midpoint of the two fingers.
     Pinch(f64, Point),
-    /// It moves the present step.
+    /// Dragging along the axis to seek.
     Scrub,
-    /// It carries the head of an arrow.
+    /// Dragging an arrowhead to move a delivery.
     Carry(Delivery),
-    /// It draws a message from this process to another, beginning at this place from the left.
+    /// Drawing a message from this process, starting at this x coordinate.
     Send(u32, f64),
-    /// It moves a cut along the line of this process.
+    /// Dragging the cut along this process's line.
     Bend(u32),
 }
 
 impl Scene {
-    /// A callback of the pointer.
+    /// Wraps a method as a pointer event handler.
     pub fn pointer(&self, deed: fn(&Self, &PointerEvent)) -> Callback<PointerEvent> {
         let scene = self.clone();
         Callback::from(move |event: PointerEvent| deed(&scene, &event))
     }
 
-    /// The callback of the wheel.
+    /// Returns the `wheel` handler.
     pub fn wheel(&self) -> Callback<WheelEvent> {
         let scene = self.clone();
         Callback::from(move |event: WheelEvent| {
@@ -100,7 +100,7 @@ impl Scene {
         }
     }
 
-    /// It is lifted: a press that did not move is a click, what was carried is put down.
+    /// Handles `pointerup`: completes a click, drops a dragged arrow or sends a drawn message.
     pub fn lift(&self, event: &PointerEvent) {
         let gesture = self.0.borrow_mut().lift(event.pointer_id());
         match gesture {
@@ -112,7 +112,7 @@ impl Scene {
         self.request();
     }
 
-    /// It is taken away by the browser.
+    /// Handles `pointercancel`.
     pub fn cancel(&self, event: &PointerEvent) {
         let mut stage = self.0.borrow_mut();
         stage.lift(event.pointer_id());
@@ -121,7 +121,7 @@ impl Scene {
         self.request();
     }
 
-    /// It leaves the canvas.
+    /// Handles `pointerleave`.
     pub fn leave(&self, event: &PointerEvent) {
         let stage = self.0.borrow();
         if matches!(stage.gesture, Gesture::None) && event.pointer_type() == "mouse" {
@@ -186,7 +186,7 @@ impl Scene {
             let mut stage = self.0.borrow_mut();
             let Some(ghost) = stage.ghost.take() else { return };
             let place = stage.is_drawing().then(|| {
-                // The arrival comes after the sending, which is one more event.
+                // The send adds an event before the arrival, which shifts the arrival by one.
                 (stage.next_at(ghost.tail), stage.next_at(ghost.x).saturating_add(1))
             });
             (stage.session.clone(), ghost, place)
@@ -197,7 +197,8 @@ impl Scene {
         }
     }
 
-    /// Has a message arrive where its arrow was dropped; where it cannot, the reason stands there.
+    /// Moves a delivery to where its arrow was dropped. If that is impossible, the reason is shown
+    /// there.
     fn drop(&self, delivery: Delivery) {
         let (session, step) = {
             let stage = self.0.borrow();
@@ -229,7 +230,7 @@ impl Stage {
         hit(self.run()?, self.camera.as_ref()?, at, reach)
     }
 
-    /// The step at a place, as far as there are steps.
+    /// Returns the existing step closest to the x coordinate.
     fn step_at(&self, x: f64) -> Option<u32> {
         let (run, camera) = (self.run()?, self.camera.as_ref()?);
         let place = camera.unit(x);
@@ -241,7 +242,7 @@ impl Stage {
         steps.min_by(|(_, a), (_, b)| a.total_cmp(b)).map(|(step, _)| step)
     }
 
-    /// Tells by the pointer's shape what it can do.
+    /// Sets the cursor according to the hovered item.
     fn set_pointer(&self, hit: &Option<Hit>) {
         let shape = match hit {
             Some(Hit::Tip(_)) => "ew-resize",
@@ -257,7 +258,7 @@ impl Stage {
     fn press(&mut self, event: &PointerEvent) {
         let (at, is_touch) = (self.point(event), event.pointer_type() != "mouse");
         if let Some(canvas) = self.canvas.cast::<Element>() {
-            // Without capture a drag ends at the edge, which is bearable.
+            // If the capture fails, a drag merely ends at the canvas's edge.
             let _ = canvas.set_pointer_capture(event.pointer_id());
         }
         self.ghost = None;
@@ -316,7 +317,7 @@ impl Stage {
         }
     }
 
-    /// The process at whose line the cut is taken hold of.
+    /// Returns the process at whose line the pointer is on the cut.
     fn severed(&self, at: Point, is_touch: bool) -> Option<u32> {
         let (shown, camera) = (self.shown.as_ref()?, self.camera.as_ref()?);
         let layout = Layout::new(shown.run(), camera);
@@ -326,7 +327,7 @@ impl Stage {
         ((x - at.0).abs() <= reach).then_some(process)
     }
 
-    /// The last event of a process left of a place.
+    /// Returns the step of a process's last event left of `x`, or 0.
     fn last_before(&self, process: u32, x: f64) -> u32 {
         let Some((run, camera)) = self.run().zip(self.camera.as_ref()) else { return 0 };
         let layout = Layout::new(run, camera);
@@ -336,7 +337,7 @@ impl Stage {
             .map_or(0, |event| event.step)
     }
 
-    /// Has the cut pass behind this step of a process.
+    /// Moves the cut to just after `step` on the line of `process`.
     pub(super) fn bend(&self, process: u32, step: u32) {
         let Some(shown) = &self.shown else { return };
         let straight = || Cut::behind(shown.view.step, shown.view.processes.len());
@@ -346,14 +347,14 @@ impl Stage {
         }
     }
 
-    /// The process from whose line a message is drawn: where the protocol can be asked for one, and the pointer
-    /// leaves the line towards another.
+    /// Returns the sender if this drag draws a message: the protocol accepts a send request, and
+    /// the pointer starts on a process's line and moves away from it.
     fn sender(&self, start: Point, at: Point, is_touch: bool) -> Option<u32> {
         let (shown, camera) = (self.shown.as_ref()?, self.camera.as_ref()?);
         let row = camera.row_at(start.1);
         let reach = if is_touch { REACH.1 } else { REACH.0 };
         let is_on_line = (camera.y(row) - start.1).abs() <= reach;
-        // Where people draw, many arrows are flat. A finger also moves what is seen.
+        // Hand-drawn arrows are often flat, but a flat drag by touch means panning.
         let steep = match (self.is_drawing(), is_touch) {
             (true, true) => 0.25,
             (true, false) => 0.0,
@@ -364,14 +365,14 @@ impl Stage {
         shown.run().process_at(row).filter(|_| may)
     }
 
-    /// Whether messages can be drawn anywhere in the run.
+    /// Returns true if messages can be drawn at any point of the run.
     pub(super) fn is_drawing(&self) -> bool {
         let is_drawing = |view: &View| view.by_hand && view.inputs.iter().any(InputView::is_send);
         self.shown.as_ref().is_some_and(|shown| is_drawing(&shown.view))
     }
 
-    /// The step that an event drawn at a place becomes. Behind all others that is the highest number: more may have
-    /// been drawn than the page knows of yet.
+    /// Returns the step that an event drawn at `x` gets. After the last event this is `u32::MAX`,
+    /// because the engine may already have more events than the page knows.
     fn next_at(&self, x: f64) -> u32 {
         let Some((run, camera)) = self.run().zip(self.camera.as_ref()) else { return u32::MAX };
         let layout = Layout::new(run, camera);
@@ -379,7 +380,8 @@ impl Stage {
         next.map_or(u32::MAX, |(step, _)| step)
     }
 
-    /// The message that is drawn from a place of a process's line to the process whose line is nearest.
+    /// Returns the preview of a message from a point on the sender's line to the line nearest the
+    /// pointer.
     fn message_to(&self, (from, tail): (u32, f64), at: Point) -> Option<Ghost> {
         let (shown, camera) = (self.shown.as_ref()?, self.camera.as_ref()?);
         let (run, view) = (shown.run(), &shown.view);
@@ -408,8 +410,8 @@ impl Stage {
         });
     }
 
-    /// What is carried by what was taken hold of. A finger carries only an arrow that was chosen
-    /// before, since it mostly means to move everything.
+    /// Returns the delivery that dragging `hit` moves. Touch drags only an already selected arrow,
+    /// because it usually means panning.
     fn carried(&self, hit: &Hit, is_touch: bool) -> Option<Delivery> {
         let message = match hit {
             Hit::Tip(message) => message.clone(),
@@ -448,13 +450,13 @@ impl Stage {
         });
     }
 
-    /// The step that an arrow that is carried would end in.
+    /// Returns the step at which the dragged arrow would end.
     fn target(&self, delivery: &Delivery) -> Option<u32> {
         let (camera, ghost) = (self.camera.as_ref()?, self.ghost.as_ref()?);
         Some(delivery.step_at(self.run()?, camera.axis, camera.unit(ghost.x)))
     }
 
-    /// Ends what a pointer did, and gives what that was.
+    /// Ends a pointer's interaction and returns it.
     fn lift(&mut self, pointer: i32) -> Gesture {
         self.fingers.retain(|(finger, _)| *finger != pointer);
         let next = match self.fingers[..] {
