@@ -4,8 +4,10 @@
 //! because other load on the machine can only make a round slower.
 
 use bivalent::protocols::{AnyProcess, AnyProtocol};
-use bivalent::run::{Machine, Protocol, Scenario};
-use bivalent::sim::{Dice, Engine, Event, Nothing, Observer, Part, Performed, Process, Time};
+use bivalent::run::{Protocol, Scenario, TimeMachine};
+use bivalent::sim::{
+    Engine, Event, KeyedRng, NullObserver, ObservedEffect, Observer, Process, RngStream, Time,
+};
 use std::fmt::Display;
 #[allow(
     clippy::disallowed_types,
@@ -43,7 +45,7 @@ fn rate_line(figure: &str, rate: f64, least: f64) {
     clippy::disallowed_types,
     reason = "a measurement reads the machine's clock; a run never does"
 )]
-fn seconds<T>(work: impl FnOnce() -> T) -> (f64, T) {
+fn cpu_seconds<T>(work: impl FnOnce() -> T) -> (f64, T) {
     let start = Instant::now();
     let result = work();
     (start.elapsed().as_secs_f64(), result)
@@ -53,11 +55,11 @@ fn seconds<T>(work: impl FnOnce() -> T) -> (f64, T) {
 /// items it processed.
 fn best_rate(mut round: impl FnMut() -> u64) -> f64 {
     let rate = |(seconds, count): (f64, u64)| count as f64 / seconds / 1e6;
-    (0..5).map(|_| rate(seconds(&mut round))).fold(0.0, f64::max)
+    (0..5).map(|_| rate(cpu_seconds(&mut round))).fold(0.0, f64::max)
 }
 
 fn scenario(protocol: AnyProtocol, set: &[(&str, &str)]) -> Scenario {
-    let mut scenario = protocol.plain();
+    let mut scenario = protocol.default_scenario();
     for (name, value) in set {
         scenario.set(name, value).expect("the settings of a measurement are allowed");
     }
@@ -77,13 +79,13 @@ fn duel() -> Scenario {
 fn engine(protocol: AnyProtocol, scenario: &Scenario) -> Engine<AnyProcess> {
     let n = scenario.processes;
     let processes = scenario.ids().map(|p| protocol.process(p, n, &scenario.settings));
-    Engine::new(scenario.surroundings(), processes, &mut Nothing)
+    Engine::new(scenario.surroundings(), processes, &mut NullObserver)
 }
 
 fn run_engine(protocol: AnyProtocol, scenario: &Scenario, events: u64) -> f64 {
     best_rate(|| {
         let mut engine = engine(protocol, scenario);
-        (0..events).take_while(|_| engine.step(&mut Nothing)).count() as u64
+        (0..events).take_while(|_| engine.step(&mut NullObserver)).count() as u64
     })
 }
 
@@ -110,7 +112,7 @@ impl<P: Process> Observer<P> for Deliveries {
         self.0 += u64::from(matches!(event, Event::Deliver { .. }));
     }
 
-    fn performed(&mut self, _: Performed<'_, P>) -> u32 {
+    fn effect(&mut self, _: ObservedEffect<'_, P>) -> u32 {
         0
     }
 }
@@ -132,7 +134,7 @@ fn pbft_messages() {
 fn run_machine(protocol: AnyProtocol, name: &str, scenario: &Scenario) {
     let mut bytes = 0;
     let rate = best_rate(|| {
-        let mut machine = Machine::new(protocol, scenario).expect("the scenario asks nothing");
+        let mut machine = TimeMachine::new(protocol, scenario).expect("the scenario asks nothing");
         let reached = machine.seek(200_000);
         bytes = machine.log().bytes_per_event();
         reached.into()
@@ -147,13 +149,14 @@ fn run_with_log() {
 }
 
 fn seek() {
-    let mut machine = Machine::new(AnyProtocol::Paxos, &duel()).expect("the scenario asks nothing");
+    let mut machine =
+        TimeMachine::new(AnyProtocol::Paxos, &duel()).expect("the scenario asks nothing");
     machine.seek(100_000);
-    let mut dice = Dice::keyed(1, Part::Workload, 0, 0);
+    let mut rng = KeyedRng::keyed(1, RngStream::Workload, 0, 0);
     let mut times: Vec<f64> = (0..301)
         .map(|_| {
-            let step = dice.below(100_000);
-            seconds(|| machine.seek(step)).0 * 1e3
+            let step = rng.below(100_000);
+            cpu_seconds(|| machine.seek(step)).0 * 1e3
         })
         .collect();
     times.sort_by(f64::total_cmp);
@@ -179,7 +182,8 @@ fn many_processes() {
     let scenario = Scenario { processes: n, ..ring() };
     let before = memory();
     let mut engine = engine(AnyProtocol::LamportClocks, &scenario);
-    let rate = best_rate(|| (0..500_000).take_while(|_| engine.step(&mut Nothing)).count() as u64);
+    let rate =
+        best_rate(|| (0..500_000).take_while(|_| engine.step(&mut NullObserver)).count() as u64);
     line("events, log off: 100,000 processes in a ring", format!("{rate:.2} M/s"), "", None);
     if let (Some(before), Some(after)) = (before, memory()) {
         let each = after.saturating_sub(before) / u64::from(n);

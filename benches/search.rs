@@ -7,13 +7,13 @@ mod rival;
 #[path = "../tests/variants/mod.rs"]
 mod variants;
 
-use bivalent::explore::{Budget, Progress, Reductions, Search};
+use bivalent::explore::{FaultCounts, ModelChecker, Reductions, SearchStatus};
 use bivalent::protocols::paxos::Paxos;
-use bivalent::protocols::paxos::process::Priest;
-use bivalent::run::{Machine, Protocol, Scenario};
+use bivalent::protocols::paxos::process::PaxosProcess;
+use bivalent::run::{Protocol, Scenario, TimeMachine};
 use bivalent::session::Link;
-use bivalent::widening::Widening;
-use bivalent::wire::Sought;
+use bivalent::widening::SearchPortfolio;
+use bivalent::wire::SearchTarget;
 use bivalent::words::Language;
 use serde_json::Value;
 use std::fs;
@@ -27,10 +27,10 @@ use std::thread;
 use std::time::Instant;
 
 /// Target factor over stateright, for both speed and memory per configuration.
-const TARGET: f64 = 8.0;
+const TARGET_FACTOR: f64 = 8.0;
 
 /// Target speedup over stateright of an exhaustive search with bisimulation reduction.
-const SOONER: f64 = 100.0;
+const TARGET_REDUCED_SPEEDUP: f64 = 100.0;
 
 /// The time and memory that a search used.
 struct Cost {
@@ -59,13 +59,13 @@ impl Cost {
         self.configurations as f64 / self.seconds
     }
 
-    fn each(&self) -> f64 {
+    fn bytes_per_configuration(&self) -> f64 {
         self.bytes.unwrap_or(f64::NAN) / self.configurations as f64
     }
 
     fn print(&self, name: &str) {
         let Self { configurations, seconds, .. } = self;
-        let (rate, each) = (self.rate() / 1e6, self.each());
+        let (rate, each) = (self.rate() / 1e6, self.bytes_per_configuration());
         println!("{name:<12} {configurations:>12} {seconds:>8.2} s {rate:>8.2} M/s {each:>8.0} B");
     }
 }
@@ -78,7 +78,7 @@ fn memory(name: &str) -> Option<f64> {
 }
 
 fn scenario() -> Scenario {
-    let mut scenario = Paxos.plain();
+    let mut scenario = Paxos.default_scenario();
     for (name, value) in [("n", "3"), ("proposers", "3"), ("learn", "off")] {
         scenario.set(name, value).expect("these can be set");
     }
@@ -87,16 +87,16 @@ fn scenario() -> Scenario {
 
 /// Searches on two cores until a counterexample is found, as the page and the command do. Returns
 /// the number of configurations visited.
-fn convict_on_two(protocol: &str, bug: &str) -> usize {
-    let search = Mutex::new(Widening::new(Sought::Violation, None));
+fn find_bug_on_two_cores(protocol: &str, bug: &str) -> usize {
+    let search = Mutex::new(SearchPortfolio::new(SearchTarget::Violation, None));
     let search = || search.lock().expect("no worker fails");
     let work = || {
         let run = variants::open_with_bug(protocol, bug);
         loop {
-            let Some((nth, round)) = search().hand_out() else { return };
-            let searched = run.search(Sought::Violation, round, Language::English);
-            search().hear(nth, searched.expect("there is something to judge"));
-            if search().finding().is_some() {
+            let Some((nth, round)) = search().next_round() else { return };
+            let searched = run.search(SearchTarget::Violation, round, Language::English);
+            search().record_result(nth, searched.expect("there is something to judge"));
+            if search().counterexample().is_some() {
                 return;
             }
         }
@@ -109,7 +109,7 @@ fn convict_on_two(protocol: &str, bug: &str) -> usize {
 }
 
 /// Prints the time to find each seeded bug, and how many are found within one and five seconds.
-fn convict_all() {
+fn find_all_bugs() {
     println!(
         "Broken variants, convicted from a fresh start without being told how, on one core and on two"
     );
@@ -122,7 +122,7 @@ fn convict_all() {
             samples = portfolio.samples();
             portfolio.configurations() as usize
         });
-        let together = Cost::of(|| convict_on_two(protocol, bug));
+        let together = Cost::of(|| find_bug_on_two_cores(protocol, bug));
         let both = [alone.seconds, together.seconds];
         println!(
             "{protocol:<16}{bug:<30} {:>10} states {samples:>5} samples {:>8.2} s {:>8.2} s",
@@ -139,34 +139,34 @@ fn convict_all() {
 }
 
 /// Measures `bivalent explore` on two cores. Returns `None` without the `cluster` feature.
-fn on_two(scenario: &Scenario) -> Option<Cost> {
+fn explore_on_two_cores(scenario: &Scenario) -> Option<Cost> {
     let link = Link { scenario: scenario.clone(), checks: Vec::new() }.write();
     let command = || {
         let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
         command.args(["explore", &link, "--workers", "2", "--json"]).output().expect("it runs")
     };
     let count = || {
-        let told: Value = serde_json::from_slice(&command().stdout).expect("it prints JSON");
-        told["configurations"].as_u64().expect("a number") as usize
+        let output: Value = serde_json::from_slice(&command().stdout).expect("it prints JSON");
+        output["configurations"].as_u64().expect("a number") as usize
     };
     cfg!(feature = "cluster").then(|| Cost { bytes: None, ..Cost::of(count) })
 }
 
 fn main() {
-    convict_all();
+    find_all_bugs();
     println!("Paxos, three proposers, every order of messages");
     println!("{:<12} {:>12} {:>10} {:>12} {:>10}", "", "found", "time", "rate", "each");
     let scenario = scenario();
     let search = |is_merged: bool| {
-        let machine = Machine::new(Paxos, &scenario).expect("the scenario runs");
-        let mut search = Search::<Paxos>::new(machine.moment(), Budget::default(), false)
+        let machine = TimeMachine::new(Paxos, &scenario).expect("the scenario runs");
+        let mut search = ModelChecker::<Paxos>::new(machine.state(), FaultCounts::default(), false)
             .expect("agreement can be judged");
         if is_merged {
             search.reduce(Reductions::MERGING, usize::MAX);
         }
         assert_eq!(
-            (search.go_on(usize::MAX >> 1), search.reductions().merging),
-            (Progress::Exhausted, is_merged)
+            (search.advance(usize::MAX >> 1), search.reductions().merging),
+            (SearchStatus::Exhausted, is_merged)
         );
         search.visited()
     };
@@ -175,20 +175,28 @@ fn main() {
     let ours = Cost::of(|| search(false));
     ours.print("bivalent");
     let stateright = |threads| {
-        let outcome = |process: &Priest| process.disk.outcome;
+        let outcome = |process: &PaxosProcess| process.disk.outcome;
         rival::exhaust::<Paxos, _>(&scenario, threads, outcome).configurations
     };
     let theirs = Cost::of(|| stateright(1));
     theirs.print("stateright");
     assert_eq!(ours.configurations, theirs.configurations, "both count the same");
-    let (faster, smaller) = (ours.rate() / theirs.rate(), theirs.each() / ours.each());
-    let word = if faster >= TARGET && smaller >= TARGET { "ok" } else { "NOT REACHED" };
-    println!("{faster:.1} times as fast, {smaller:.1} times as small (target {TARGET}): {word}");
+    let (faster, smaller) = (
+        ours.rate() / theirs.rate(),
+        theirs.bytes_per_configuration() / ours.bytes_per_configuration(),
+    );
+    let word =
+        if faster >= TARGET_FACTOR && smaller >= TARGET_FACTOR { "ok" } else { "NOT REACHED" };
+    println!(
+        "{faster:.1} times as fast, {smaller:.1} times as small (target {TARGET_FACTOR}): {word}"
+    );
     let sooner = theirs.seconds / merged.seconds;
-    let word = if sooner >= SOONER { "ok" } else { "NOT REACHED" };
-    println!("merged, the same verdict {sooner:.0} times sooner (target {SOONER}): {word}");
+    let word = if sooner >= TARGET_REDUCED_SPEEDUP { "ok" } else { "NOT REACHED" };
+    println!(
+        "merged, the same verdict {sooner:.0} times sooner (target {TARGET_REDUCED_SPEEDUP}): {word}"
+    );
     println!("\nOn two cores");
-    let ours = on_two(&scenario);
+    let ours = explore_on_two_cores(&scenario);
     ours.iter().for_each(|cost| cost.print("merged"));
     let theirs = Cost::of(|| stateright(2));
     theirs.print("stateright");

@@ -4,14 +4,14 @@
 //!
 //! ```
 //! use bivalent::session;
-//! use bivalent::wire::Status;
+//! use bivalent::wire::VerdictStatus;
 //! use bivalent::words::Language;
 //!
 //! let mut run = session::open("#v1/paxos?n=3")?;
 //! run.act("crash.2")?;
 //! run.step(100);
 //! let verdicts = run.verdicts(Language::English);
-//! assert!(verdicts.iter().all(|(_, verdict)| verdict.status != Status::Violated));
+//! assert!(verdicts.iter().all(|(_, verdict)| verdict.status != VerdictStatus::Violated));
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
@@ -26,7 +26,7 @@
 //! | [`worker`] | serve the page's commands |
 //! | [`export`] | write a run as SVG, PNG, text, HTML or JSON |
 //!
-//! These paths are stable. The other re-exports exist for the tests and benchmarks, and may change.
+//! These paths are stable: a renamed item keeps its former name as a deprecated alias. The other re-exports exist for the tests and benchmarks, and may change.
 //!
 //! # Crates
 //!
@@ -53,22 +53,71 @@
 //! | `page/` | the user interface, in Yew; it uses only `wire` and `draw` |
 //! | `web/` | entry points of the WebAssembly programs: page, embed and worker |
 
-pub use bivalent_history as history;
-pub use bivalent_playground::{export, worker};
-pub use bivalent_wire as wire;
-pub use bivalent_wire::{phrase, say, words};
+mod deprecated;
+
+pub use bivalent_playground::worker;
+pub use bivalent_wire::{phrase, say};
 
 /// Opens runs, overlays and histories from links and files.
 pub mod session {
+    pub use crate::deprecated::session::*;
     pub use bivalent_playground::{
-        BadCondition, BadFile, BadKept, Condition, Facts, Link, LinkError, MAX_STEPS, OpenError,
-        Opened, Session, arrive, events_of, failures, first_link, gallery, import, json, link_of,
-        mend, open, restore, start, task,
+        Condition, ConditionError, ConditionFacts, Document, Link, LinkError, MAX_STEPS, OpenError,
+        RunFileError, SavedTreeError, Session, failure_table_row, first_link, gallery, import,
+        json, link_of, open, open_at_link_step, open_at_start, recent_events, restore, salvage,
     };
-    #[cfg(feature = "cli")]
-    pub use bivalent_playground::{Plan, Reductions};
     #[cfg(feature = "cluster")]
-    pub use bivalent_playground::{Seen, Shared, Visit};
+    pub use bivalent_playground::{DistributedSearch, VisitedSet, WorkItem};
+    #[cfg(feature = "cli")]
+    pub use bivalent_playground::{Reductions, SearchStrategy};
+
+    /// Grades a document against the task in a link.
+    pub mod task {
+        pub use crate::deprecated::session_task::*;
+        pub use bivalent_playground::task::*;
+    }
+}
+
+/// Reads histories of operations and checks their consistency.
+pub mod history {
+    pub use crate::deprecated::history::*;
+    pub use bivalent_history::*;
+
+    /// The history editor.
+    pub mod lab {
+        pub use crate::deprecated::history_lab::*;
+        pub use bivalent_history::lab::*;
+    }
+}
+
+/// The commands and views that the page and the engine exchange.
+pub mod wire {
+    pub use crate::deprecated::wire::*;
+    pub use bivalent_wire::*;
+
+    /// The syntax that all links share.
+    pub mod fragment {
+        pub use crate::deprecated::wire_fragment::*;
+        pub use bivalent_wire::fragment::*;
+    }
+
+    /// The commands and views of overlays.
+    pub mod overlay {
+        pub use crate::deprecated::wire_overlay::*;
+        pub use bivalent_wire::overlay::*;
+    }
+}
+
+/// Languages and localised text.
+pub mod words {
+    pub use crate::deprecated::words::*;
+    pub use bivalent_wire::words::*;
+}
+
+/// Writes a run, an overlay or a history as a file.
+pub mod export {
+    pub use crate::deprecated::export::*;
+    pub use bivalent_playground::export::*;
 }
 
 pub use bivalent_draw as draw;

@@ -2,7 +2,10 @@
 //! flawed protocols escape it.
 
 use bivalent::check::Value;
-use bivalent::flp::{Ending, Game, Outlook, Proof, advice, go_on, silence};
+use bivalent::flp::{
+    FlpAdversary, GameRecord, GameStatus, Valence, pause_only, run_to_critical_step,
+    suggest_silent_process,
+};
 use bivalent::protocols::attempts::Attempts;
 use bivalent::protocols::ben_or::BenOr;
 use bivalent::protocols::chandra_toueg::ChandraToueg;
@@ -12,33 +15,37 @@ use bivalent::protocols::paxos::Paxos;
 use bivalent::protocols::paxos::messages::Input;
 use bivalent::protocols::primary_backup::PrimaryBackup;
 use bivalent::protocols::register::Register;
-use bivalent::run::{Machine, Words};
-use bivalent::sim::{Action, Engine, Nothing, ProcessId};
+use bivalent::run::{ProtocolText, TimeMachine};
+use bivalent::sim::{Action, Engine, NullObserver, ProcessId};
 
-fn start<P: Words + Default>(set: &[(&str, &str)]) -> Engine<P::Process> {
-    let mut scenario = P::default().plain();
+fn start<P: ProtocolText + Default>(set: &[(&str, &str)]) -> Engine<P::Process> {
+    let mut scenario = P::default().default_scenario();
     set.iter().for_each(|(name, value)| scenario.set(name, value).expect("it can be set"));
-    let machine = Machine::new(P::default(), &scenario).expect("nothing is asked of it");
+    let machine = TimeMachine::new(P::default(), &scenario).expect("nothing is asked of it");
     machine.engine().clone()
 }
 
 #[test]
-fn paxos_is_kept_from_deciding_by_who_only_chooses_who_is_silent() {
+fn paxos_never_decides_if_the_adversary_picks_the_silent_process() {
     for seed in ["0", "1"] {
         let mut engine = start::<Paxos>(&[("n", "3"), ("jitter", "0"), ("seed", seed)]);
         for _ in 0..30 {
-            let silent = advice(&Paxos, &engine, 0).expect("there always is a way");
-            let acts = silence(&engine, silent);
-            acts.into_iter().for_each(|action| engine.act(action, &mut Nothing));
-            assert!(go_on(&Paxos, &mut engine), "seed {seed}, step {}", engine.steps());
+            let silent = suggest_silent_process(&Paxos, &engine, 0).expect("there always is a way");
+            let acts = pause_only(&engine, silent);
+            acts.into_iter().for_each(|action| engine.intervene(action, &mut NullObserver));
+            assert!(
+                run_to_critical_step(&Paxos, &mut engine),
+                "seed {seed}, step {}",
+                engine.steps()
+            );
         }
     }
 }
 
 #[test]
-fn the_one_who_decides_for_all_blocks_all_by_its_silence() {
+fn appointed_decider_blocks_all_when_silent() {
     let engine = start::<Attempts>(&[("n", "3"), ("rule", "appointed")]);
-    let values = Outlook::of(&Attempts, &engine).0;
+    let values = Valence::of(&Attempts, &engine).0;
     let is_blocked = |silent| {
         let mut futures = values.iter().filter(|future| future.silent == silent);
         futures.all(|future| future.value.is_none())
@@ -47,13 +54,18 @@ fn the_one_who_decides_for_all_blocks_all_by_its_silence() {
 }
 
 #[test]
-fn paxos_never_decides_though_nobody_waits_for_ever() {
+fn paxos_never_decides_under_a_fair_adversarial_schedule() {
     for n in ["3", "5"] {
-        let mut proof = Proof::new(&Paxos, &start::<Paxos>(&[("n", n)])).expect("it is open");
+        let mut proof =
+            FlpAdversary::new(&Paxos, &start::<Paxos>(&[("n", n)])).expect("it is open");
         for stage in 0..200 {
-            assert_eq!(proof.stage(), Ending::Open, "stage {stage} with {n} processes");
+            assert_eq!(
+                proof.play_stage(),
+                GameStatus::Bivalent,
+                "stage {stage} with {n} processes"
+            );
         }
-        let Game { steps, longest_wait, .. } = &proof.game;
+        let GameRecord { steps, longest_wait, .. } = &proof.game;
         assert!(steps.iter().all(|steps| *steps > 100), "{steps:?}");
         assert!(*longest_wait < 200, "{longest_wait}");
     }
@@ -62,10 +74,11 @@ fn paxos_never_decides_though_nobody_waits_for_ever() {
 /// Randomization does not help if the adversary picks the coin flips, and a failure detector helps
 /// only if delays are bounded.
 #[test]
-fn the_ways_around_the_theorem_need_what_the_adversary_takes_from_them() {
-    fn is_open<P: Words + Default>() -> bool {
-        let mut proof = Proof::new(&P::default(), &start::<P>(&[("n", "3")])).expect("it is open");
-        (0..100).all(|_| proof.stage() == Ending::Open)
+fn ben_or_chandra_toueg_and_dls_stay_undecided_under_the_adversary() {
+    fn is_open<P: ProtocolText + Default>() -> bool {
+        let mut proof =
+            FlpAdversary::new(&P::default(), &start::<P>(&[("n", "3")])).expect("it is open");
+        (0..100).all(|_| proof.play_stage() == GameStatus::Bivalent)
     }
     assert!(is_open::<BenOr>());
     assert!(is_open::<ChandraToueg>());
@@ -73,64 +86,74 @@ fn the_ways_around_the_theorem_need_what_the_adversary_takes_from_them() {
 }
 
 #[test]
-fn a_store_with_majorities_answers_whoever_is_late_and_one_with_a_primary_does_not() {
-    fn ending<P: Words + Default>(seed: u32) -> Ending {
+fn adversary_blocks_primary_backup_but_not_a_quorum_register() {
+    fn ending<P: ProtocolText + Default>(seed: u32) -> GameStatus {
         let start = start::<P>(&[("n", "3"), ("seed", &seed.to_string())]);
-        match Proof::new(&P::default(), &start) {
+        match FlpAdversary::new(&P::default(), &start) {
             Ok(mut proof) => (0..100)
-                .map(|_| proof.stage())
-                .find(|ending| *ending != Ending::Open)
-                .unwrap_or(Ending::Open),
+                .map(|_| proof.play_stage())
+                .find(|ending| *ending != GameStatus::Bivalent)
+                .unwrap_or(GameStatus::Bivalent),
             Err(ending) => ending,
         }
     }
     for seed in 0..20 {
         let answered = ending::<Register>(seed);
         assert!(
-            matches!(answered, Ending::Split | Ending::Settled(_)),
+            matches!(answered, GameStatus::Disagreement | GameStatus::Univalent(_)),
             "seed {seed}: {answered:?}"
         );
-        assert_eq!(ending::<PrimaryBackup>(seed), Ending::Blocked(ProcessId(0)), "seed {seed}");
+        assert_eq!(ending::<PrimaryBackup>(seed), GameStatus::Blocked(ProcessId(0)), "seed {seed}");
     }
 }
 
 #[test]
-fn each_attempt_meets_one_of_the_other_endings() {
-    let attempt =
-        |rule| match Proof::new(&Attempts, &start::<Attempts>(&[("n", "3"), ("rule", rule)])) {
-            Ok(mut proof) => (0..100)
-                .map(|_| Proof::<Attempts>::stage(&mut proof))
-                .find(|ending| *ending != Ending::Open)
-                .unwrap_or(Ending::Open),
-            Err(ending) => ending,
-        };
-    assert_eq!(attempt("appointed"), Ending::Blocked(ProcessId(0)));
-    assert_eq!(attempt("all-but-one"), Ending::Split);
-    assert_eq!(attempt("first"), Ending::Split);
-    assert!(matches!(attempt("all"), Ending::Settled(_)));
+fn flawed_consensus_attempts_block_split_or_settle() {
+    let attempt = |rule| match FlpAdversary::new(
+        &Attempts,
+        &start::<Attempts>(&[("n", "3"), ("rule", rule)]),
+    ) {
+        Ok(mut proof) => (0..100)
+            .map(|_| FlpAdversary::<Attempts>::play_stage(&mut proof))
+            .find(|ending| *ending != GameStatus::Bivalent)
+            .unwrap_or(GameStatus::Bivalent),
+        Err(ending) => ending,
+    };
+    assert_eq!(attempt("appointed"), GameStatus::Blocked(ProcessId(0)));
+    assert_eq!(attempt("all-but-one"), GameStatus::Disagreement);
+    assert_eq!(attempt("first"), GameStatus::Disagreement);
+    assert!(matches!(attempt("all"), GameStatus::Univalent(_)));
 }
 
 /// The algorithm of FLP's theorem 2 tolerates initially dead processes, but no crash during the
 /// run.
 #[test]
-fn theorem_2_does_not_escape_theorem_1() {
-    let mut proof = Proof::new(&InitiallyDead, &start::<InitiallyDead>(&[("n", "3")]));
+fn initially_dead_algorithm_is_blocked_by_a_later_crash() {
+    let mut proof = FlpAdversary::new(&InitiallyDead, &start::<InitiallyDead>(&[("n", "3")]));
     let ending = proof.as_mut().map_or_else(
         |ending| *ending,
-        |proof| (0..50).map(|_| proof.stage()).find(|it| *it != Ending::Open).expect("it ends"),
+        |proof| {
+            (0..50)
+                .map(|_| proof.play_stage())
+                .find(|it| *it != GameStatus::Bivalent)
+                .expect("it ends")
+        },
     );
-    assert!(matches!(ending, Ending::Blocked(_)), "{ending:?}");
+    assert!(matches!(ending, GameStatus::Blocked(_)), "{ending:?}");
 }
 
 /// FLP's lemma 2, which a lesson demonstrates.
 #[test]
-fn between_starts_with_one_outcome_each_is_one_with_two() {
+fn bivalent_initial_configuration_lies_between_univalent_ones() {
     let outcomes = |values: [u32; 3]| {
         let mut engine = start::<Paxos>(&[("n", "3"), ("jitter", "0"), ("proposers", "0")]);
         for (p, value) in (0..).zip(values) {
-            engine.act(Action::Input(ProcessId(p), Input::Propose(Value(value))), &mut Nothing);
+            engine.intervene(
+                Action::Input(ProcessId(p), Input::Propose(Value(value))),
+                &mut NullObserver,
+            );
         }
-        Outlook::of(&Paxos, &engine).0.iter().map(|it| it.value.map(|value| value.0)).collect()
+        Valence::of(&Paxos, &engine).0.iter().map(|it| it.value.map(|value| value.0)).collect()
     };
     let only = |value| vec![Some(value); 4];
     let either = vec![Some(2), Some(2), Some(2), Some(1)];
@@ -140,9 +163,9 @@ fn between_starts_with_one_outcome_each_is_one_with_two() {
 
 /// The run could therefore continue forever, with only ballots and rounds growing.
 #[test]
-fn the_adversary_goes_round_in_a_loop() {
-    let mut proof = Proof::new(&Paxos, &start::<Paxos>(&[("n", "3")])).expect("it is open");
-    (0..400).for_each(|_| _ = proof.stage());
-    let found = proof.game.ends_in().expect("there is a loop");
+fn adversary_schedule_is_periodic() {
+    let mut proof = FlpAdversary::new(&Paxos, &start::<Paxos>(&[("n", "3")])).expect("it is open");
+    (0..400).for_each(|_| _ = proof.play_stage());
+    let found = proof.game.final_cycle().expect("there is a loop");
     assert!(found.times > 50, "{found:?}");
 }

@@ -2,7 +2,7 @@
 #![cfg(feature = "cli")]
 
 use bivalent::wire;
-use bivalent::wire::fragment::Form;
+use bivalent::wire::fragment::LinkEncoding;
 use bivalent::words::Language;
 use bivalent::worker::Worker;
 use serde_json::Value;
@@ -30,9 +30,12 @@ fn json(arguments: &[&str], code: i32) -> Value {
 }
 
 /// Returns the property `name` of a view or sweep.
-fn lane<'a>(view: &'a Value, name: &str) -> &'a Value {
-    let lanes = view["lanes"].as_array().expect("there are lanes");
-    lanes.iter().find(|lane| lane["name"] == name).unwrap_or_else(|| panic!("no lane {name}"))
+fn property<'a>(view: &'a Value, name: &str) -> &'a Value {
+    let properties = view["lanes"].as_array().expect("there are lanes");
+    properties
+        .iter()
+        .find(|property| property["name"] == name)
+        .unwrap_or_else(|| panic!("no lane {name}"))
 }
 
 /// Returns a JSON value as a string.
@@ -42,19 +45,19 @@ fn text(value: &Value) -> &str {
 
 /// Asserts that the input is rejected: exit code 2, no standard output, and an error message that
 /// contains all of `expected`.
-fn refused(arguments: &[&str], said: &[&str]) {
+fn assert_rejected(arguments: &[&str], expected: &[&str]) {
     let output = bivalent(arguments);
     let message = err(&output);
     assert_eq!(output.status.code(), Some(2), "{arguments:?}: {message}");
     assert_eq!(out(&output), "", "{arguments:?}");
-    for part in said {
+    for part in expected {
         assert!(message.contains(part), "{arguments:?} should say {part:?}, but says: {message}");
     }
     assert!(!message.contains("panicked"), "{message}");
 }
 
 #[test]
-fn a_link_that_names_step_0_is_shown_at_step_0() {
+fn link_with_at_0_is_shown_at_step_0() {
     assert_eq!(json(&["run", "#v1/paxos?n=3&at=0", "--json"], 0)["step"], 0);
     assert_ne!(json(&["run", "#v1/paxos?n=3", "--json"], 0)["step"], 0);
     let text = out(&bivalent(&["run", "#v1/raft?at=0"]));
@@ -70,7 +73,7 @@ fn run_prints_who_could_be_elected_and_which_entries_can_be_lost() {
 }
 
 #[test]
-fn every_scenario_of_the_list_replays_and_shows_what_it_is_expected_to_show() {
+fn listed_scenarios_replay_to_their_expected_verdicts() {
     let gallery = json(&["list", "--json"], 0);
     let protocols = gallery["protocols"].as_array().expect("there are protocols");
     assert!(!protocols.is_empty());
@@ -78,19 +81,19 @@ fn every_scenario_of_the_list_replays_and_shows_what_it_is_expected_to_show() {
         let scenarios = protocol["scenarios"].as_array().expect("there are scenarios");
         assert!(!scenarios.is_empty(), "{} has no scenario", protocol["name"]);
         for scenario in scenarios {
-            shows_what_is_expected(scenario);
+            assert_expected_verdicts(scenario);
         }
     }
 }
 
-fn shows_what_is_expected(scenario: &Value) {
+fn assert_expected_verdicts(scenario: &Value) {
     let (link, until) = (text(&scenario["link"]), scenario["until"].to_string());
     let view = json(&["run", link, "--to", &until, "--json"], 0);
     let expected = scenario["expect"].as_array().expect("something is expected");
-    let lanes = view["lanes"].as_array().expect("the lanes are listed");
-    assert_eq!(expected.is_empty(), lanes.is_empty(), "{link} is expected to show nothing");
+    let properties = view["lanes"].as_array().expect("the lanes are listed");
+    assert_eq!(expected.is_empty(), properties.is_empty(), "{link} is expected to show nothing");
     for one in expected {
-        let found = lane(&view, text(&one["lane"]));
+        let found = property(&view, text(&one["lane"]));
         let (verdict, why) = (&found["verdict"], text(&found["why"]));
         assert_eq!(*verdict, one["verdict"], "{link} at step {until}: {}: {why}", one["lane"]);
         assert!(!why.is_empty(), "{link}: {} has no reason", one["lane"]);
@@ -100,7 +103,7 @@ fn shows_what_is_expected(scenario: &Value) {
 }
 
 #[test]
-fn the_list_shows_every_link_in_both_languages() {
+fn list_shows_every_link_in_both_languages() {
     let gallery = json(&["list", "--json"], 0);
     let english = out(&bivalent(&["list"]));
     let chinese = out(&bivalent(&["--lang", "zh-Hans", "list"]));
@@ -117,14 +120,14 @@ fn the_list_shows_every_link_in_both_languages() {
 }
 
 #[test]
-fn a_run_as_json_has_what_scripts_rely_on() {
+fn run_json_has_the_fields_that_scripts_rely_on() {
     let view = json(&["run", "#v1/paxos", "--to", "20", "--json"], 0);
     assert_eq!(text(&view["digest"]).len(), 16);
     assert_eq!(view["step"], 20);
     assert!(view["steps"].as_u64() >= Some(20));
-    for lane in view["lanes"].as_array().expect("there are lanes") {
-        assert!(!text(&lane["name"]).is_empty() && !text(&lane["verdict"]).is_empty());
-        assert!(!text(&lane["why"]).is_empty() && lane["witness"].is_array());
+    for property in view["lanes"].as_array().expect("there are lanes") {
+        assert!(!text(&property["name"]).is_empty() && !text(&property["verdict"]).is_empty());
+        assert!(!text(&property["why"]).is_empty() && property["witness"].is_array());
     }
     let processes = view["processes"].as_array().expect("there are processes");
     assert_eq!(processes.len(), 5);
@@ -134,7 +137,7 @@ fn a_run_as_json_has_what_scripts_rely_on() {
 }
 
 #[test]
-fn the_same_link_gives_the_same_digest_every_time_and_another_seed_another() {
+fn digest_is_deterministic_and_depends_on_the_seed() {
     let digest = |link: &str| {
         let view = json(&["run", link, "--to", "100", "--json"], 0);
         text(&view["digest"]).to_owned()
@@ -145,145 +148,151 @@ fn the_same_link_gives_the_same_digest_every_time_and_another_seed_another() {
 }
 
 #[test]
-fn a_whole_url_and_its_fragment_are_the_same_link() {
+fn full_url_and_its_fragment_give_the_same_run() {
     let url = bivalent(&["run", "https://example.org/play/?lang=en#v1/paxos?n=3&at=12"]);
     assert_eq!(url.status.code(), Some(0), "{}", err(&url));
     assert_eq!(out(&url), out(&bivalent(&["run", "v1/paxos?n=3&at=12"])));
 }
 
 #[test]
-fn a_run_in_words_shows_verdicts_with_reasons_and_every_process() {
-    let said = out(&bivalent(&["run", "#v1/paxos?n=3&do=4:crash.2&at=9"]));
+fn run_text_shows_verdicts_and_every_process() {
+    let stdout = out(&bivalent(&["run", "#v1/paxos?n=3&do=4:crash.2&at=9"]));
     for part in ["step 9", "digest ", "agreement", "termination", "p0 ", "p1 ", "p2  crashed"] {
-        assert!(said.contains(part), "{part:?} is missing in: {said}");
+        assert!(stdout.contains(part), "{part:?} is missing in: {stdout}");
     }
 }
 
 #[test]
-fn a_link_that_is_no_link_is_refused_and_the_form_is_named() {
-    refused(&["run", "paxos"], &["#v1/PROTOCOL"]);
-    refused(&["run", ""], &["#v1/PROTOCOL"]);
-    refused(&["explain", "https://example.org/"], &["#v1/PROTOCOL"]);
+fn malformed_link_is_rejected_with_the_expected_syntax() {
+    assert_rejected(&["run", "paxos"], &["#v1/PROTOCOL"]);
+    assert_rejected(&["run", ""], &["#v1/PROTOCOL"]);
+    assert_rejected(&["explain", "https://example.org/"], &["#v1/PROTOCOL"]);
 }
 
 #[test]
-fn an_unknown_protocol_is_refused_and_the_known_ones_are_named() {
-    refused(&["run", "#v1/praxos"], &["praxos", "paxos", "lamport"]);
-    refused(&["sweep", "#v1/praxos", "--seeds", "0..3"], &["praxos", "paxos"]);
-    refused(&["explain", "#v1/praxos"], &["praxos", "paxos"]);
-    refused(&["explain", "#v1/pastry"], &["overlay, not a run", "bivalent overlay pastry"]);
-    refused(&["run", "#v1/history", "--to", "5"], &["history", "no steps"]);
-    refused(&["list", "praxos"], &["praxos", "paxos", "history", "pastry"]);
-    refused(&["figures", "nosuch"], &["nosuch", "chord-figure-10a"]);
+fn unknown_protocol_is_rejected_with_the_known_names() {
+    assert_rejected(&["run", "#v1/praxos"], &["praxos", "paxos", "lamport"]);
+    assert_rejected(&["sweep", "#v1/praxos", "--seeds", "0..3"], &["praxos", "paxos"]);
+    assert_rejected(&["explain", "#v1/praxos"], &["praxos", "paxos"]);
+    assert_rejected(&["explain", "#v1/pastry"], &["overlay, not a run", "bivalent overlay pastry"]);
+    assert_rejected(&["run", "#v1/history", "--to", "5"], &["history", "no steps"]);
+    assert_rejected(&["list", "praxos"], &["praxos", "paxos", "history", "pastry"]);
+    assert_rejected(&["figures", "nosuch"], &["nosuch", "chord-figure-10a"]);
 }
 
 #[test]
-fn a_link_to_what_has_no_steps_prints_what_the_page_shows() {
+fn run_prints_history_and_overlay_links() {
     let history = "#v1/history?ops=0.w1.0-4;1.w2.6-10;2.r1.12-16";
-    let said = out(&bivalent(&["run", history]));
-    assert!(said.contains("client 2") && said.contains("linearizable"), "{said}");
+    let stdout = out(&bivalent(&["run", history]));
+    assert!(stdout.contains("client 2") && stdout.contains("linearizable"), "{stdout}");
     let view = json(&["run", history, "--json"], 0);
     assert_eq!(view["lanes"][0]["status"], "violated", "{view}");
     let overlay = "#v1/chord?nodes=200&do=lookups.3000;route.3.9f2c";
-    let said = out(&bivalent(&["run", overlay]));
+    let stdout = out(&bivalent(&["run", overlay]));
     assert!(
-        said.contains("200 nodes") && said.contains("3,00") && said.contains("#3 -> #"),
-        "{said}"
+        stdout.contains("200 nodes") && stdout.contains("3,00") && stdout.contains("#3 -> #"),
+        "{stdout}"
     );
 }
 
 #[test]
-fn the_list_can_be_of_one_protocol() {
+fn list_filters_by_protocol() {
     let one = json(&["list", "paxos", "--json"], 0);
     assert_eq!(one["name"], "paxos");
-    let said = out(&bivalent(&["list", "paxos"]));
-    assert!(said.contains("#v1/paxos") && !said.contains("#v1/pbft"), "{said}");
+    let stdout = out(&bivalent(&["list", "paxos"]));
+    assert!(stdout.contains("#v1/paxos") && !stdout.contains("#v1/pbft"), "{stdout}");
 }
 
 #[test]
-fn numbers_out_of_range_are_refused_with_their_field_and_range() {
-    refused(&["run", "#v1/paxos?n=0"], &["`n`", "between 1 and 100", "`0`"]);
-    refused(&["run", "#v1/paxos?n=1000000000"], &["`n`", "between 1 and 100"]);
-    refused(&["run", "#v1/paxos?n=-1"], &["`n`", "between 1 and 100"]);
-    refused(&["run", "#v1/paxos?seed=99999999999999999999"], &["`seed`", "18446744073709551615"]);
-    refused(&["run", "#v1/paxos?loss=1001"], &["`loss`", "between 0 and 1000"]);
-    refused(&["run", "#v1/paxos?at=1000000000"], &["`at`", "between 0 and"]);
+fn out_of_range_numbers_are_rejected_with_field_and_range() {
+    assert_rejected(&["run", "#v1/paxos?n=0"], &["`n`", "between 1 and 100", "`0`"]);
+    assert_rejected(&["run", "#v1/paxos?n=1000000000"], &["`n`", "between 1 and 100"]);
+    assert_rejected(&["run", "#v1/paxos?n=-1"], &["`n`", "between 1 and 100"]);
+    assert_rejected(
+        &["run", "#v1/paxos?seed=99999999999999999999"],
+        &["`seed`", "18446744073709551615"],
+    );
+    assert_rejected(&["run", "#v1/paxos?loss=1001"], &["`loss`", "between 0 and 1000"]);
+    assert_rejected(&["run", "#v1/paxos?at=1000000000"], &["`at`", "between 0 and"]);
 }
 
 #[test]
-fn text_where_a_number_belongs_is_refused_with_its_field_and_range() {
-    refused(&["run", "#v1/paxos?n=five"], &["`n`", "between 1 and 100", "`five`"]);
-    refused(&["run", "#v1/paxos?at=soon"], &["`at`", "between 0 and", "`soon`"]);
-    refused(&["run", "#v1/paxos", "--to", "soon"], &["--to", "between 0 and", "soon"]);
-    refused(&["sweep", "#v1/paxos", "--seeds", "many"], &["--seeds", "A..B", "many"]);
-    refused(&["sweep", "#v1/paxos", "--seeds", "5..5"], &["--seeds", "no seed"]);
+fn non_numeric_values_are_rejected_with_field_and_range() {
+    assert_rejected(&["run", "#v1/paxos?n=five"], &["`n`", "between 1 and 100", "`five`"]);
+    assert_rejected(&["run", "#v1/paxos?at=soon"], &["`at`", "between 0 and", "`soon`"]);
+    assert_rejected(&["run", "#v1/paxos", "--to", "soon"], &["--to", "between 0 and", "soon"]);
+    assert_rejected(&["sweep", "#v1/paxos", "--seeds", "many"], &["--seeds", "A..B", "many"]);
+    assert_rejected(&["sweep", "#v1/paxos", "--seeds", "5..5"], &["--seeds", "no seed"]);
 }
 
 #[test]
-fn unknown_fields_verbs_and_questions_are_refused_with_the_known_ones() {
-    refused(&["run", "#v1/paxos?bug=gremlins"], &["`bug`", "vote-amnesia"]);
-    refused(&["run", "#v1/paxos?colour=red"], &["`colour`", "bug"]);
-    refused(&["run", "#v1/paxos?do=3:explode.1"], &["explode", "crash"]);
-    refused(&["run", "#v1/paxos?do=3:crash.one"], &["crash.one", "crash.0"]);
-    refused(&["run", "#v1/paxos?do=0:crash.1"], &["0:crash.1", "from 1 on"]);
-    refused(&["run", "#v1/paxos?do=3:ask.1.dance"], &["dance", "propose"]);
-    refused(&["run", "#v1/paxos?do=3:ask.1.propose.1000"], &["propose", "0 and 999"]);
+fn unknown_fields_verbs_and_inputs_are_rejected_with_the_known_ones() {
+    assert_rejected(&["run", "#v1/paxos?bug=gremlins"], &["`bug`", "vote-amnesia"]);
+    assert_rejected(&["run", "#v1/paxos?colour=red"], &["`colour`", "bug"]);
+    assert_rejected(&["run", "#v1/paxos?do=3:explode.1"], &["explode", "crash"]);
+    assert_rejected(&["run", "#v1/paxos?do=3:crash.one"], &["crash.one", "crash.0"]);
+    assert_rejected(&["run", "#v1/paxos?do=0:crash.1"], &["0:crash.1", "from 1 on"]);
+    assert_rejected(&["run", "#v1/paxos?do=3:ask.1.dance"], &["dance", "propose"]);
+    assert_rejected(&["run", "#v1/paxos?do=3:ask.1.propose.1000"], &["propose", "0 and 999"]);
 }
 
 #[test]
-fn a_damaged_packed_link_is_refused_as_damaged() {
+fn damaged_packed_link_is_rejected() {
     let whole = packed("#v1/paxos?n=3&do=4:crash.2&at=9");
     let cut = &whole[..whole.len() - 4];
-    refused(&["run", cut], &["packed", "damaged"]);
-    refused(&["explain", "#v1z/%%%"], &["packed", "damaged"]);
-    refused(&["sweep", "#v1z/AAAA", "--seeds", "0..3"], &["packed", "damaged"]);
+    assert_rejected(&["run", cut], &["packed", "damaged"]);
+    assert_rejected(&["explain", "#v1z/%%%"], &["packed", "damaged"]);
+    assert_rejected(&["sweep", "#v1z/AAAA", "--seeds", "0..3"], &["packed", "damaged"]);
 }
 
 fn packed(link: &str) -> String {
-    bivalent::session::Link::read(link).expect("a good link").write_as(Form::Packed)
+    bivalent::session::Link::read(link).expect("a good link").write_as(LinkEncoding::Packed)
 }
 
 #[test]
-fn a_packed_link_is_the_same_run_as_the_readable_one() {
+fn packed_and_readable_links_give_the_same_run() {
     let readable = "#v1/paxos?n=3&do=4:crash.2&at=9";
     assert_eq!(out(&bivalent(&["run", &packed(readable)])), out(&bivalent(&["run", readable])));
 }
 
 #[test]
-fn another_version_is_refused_and_named() {
-    refused(&["run", "#v2/paxos"], &["version", "`v2`", "v1"]);
+fn unknown_link_version_is_rejected() {
+    assert_rejected(&["run", "#v2/paxos"], &["version", "`v2`", "v1"]);
 }
 
 #[test]
-fn a_step_beyond_the_end_is_said_and_is_no_error() {
+fn step_beyond_the_end_gives_a_notice_and_no_error() {
     let beyond = bivalent(&["run", "#v1/paxos", "--to", "100000"]);
     assert_eq!(beyond.status.code(), Some(0));
-    let said = out(&beyond);
-    assert!(said.contains("The run ends at step") && said.contains("100000"), "{said}");
+    let stdout = out(&beyond);
+    assert!(stdout.contains("The run ends at step") && stdout.contains("100000"), "{stdout}");
     let json = bivalent(&["run", "#v1/paxos?at=100000", "--json"]);
     assert_eq!(json.status.code(), Some(0));
     assert!(err(&json).contains("step 100000 was asked for"), "{}", err(&json));
 }
 
 #[test]
-fn the_limit_of_steps_is_not_taken_for_the_end_of_a_run() {
+fn step_limit_is_not_reported_as_the_end_of_the_run() {
     let ring = "#v1/lamport?n=3&pattern=ring";
-    let said = out(&bivalent(&["run", ring, "--to", "300000"]));
-    assert!(said.contains("last that a run can have") && !said.contains("run ends"), "{said}");
+    let stdout = out(&bivalent(&["run", ring, "--to", "300000"]));
+    assert!(
+        stdout.contains("last that a run can have") && !stdout.contains("run ends"),
+        "{stdout}"
+    );
     let sweep = json(&["sweep", ring, "--seeds", "0..1", "--steps", "300000", "--json"], 0);
     assert_eq!((&sweep["ended"], &sweep["steps"]), (&0.into(), &200_000.into()));
 }
 
 #[test]
-fn an_empty_file_is_called_empty() {
+fn import_reports_an_empty_file() {
     let file = std::env::temp_dir().join(format!("bivalent-{}-empty.json", std::process::id()));
     std::fs::write(&file, "\n").expect("it can be written");
-    refused(&["import", &file.to_string_lossy()], &["the file is empty"]);
+    assert_rejected(&["import", &file.to_string_lossy()], &["the file is empty"]);
     std::fs::remove_file(&file).expect("it can be removed");
 }
 
 #[test]
-fn a_link_without_a_step_is_run_to_its_end_or_to_step_1000_and_it_is_said_which() {
+fn link_without_a_step_runs_to_its_end_or_to_step_1000() {
     let ends = out(&bivalent(&["run", "#v1/paxos"]));
     assert!(ends.contains("The run ends at step"), "{ends}");
     let goes_on = bivalent(&["run", "#v1/lamport?pattern=ring"]);
@@ -291,19 +300,19 @@ fn a_link_without_a_step_is_run_to_its_end_or_to_step_1000_and_it_is_said_which(
 }
 
 #[test]
-fn an_intervention_on_what_is_not_there_is_a_warning_and_changes_nothing() {
+fn intervention_on_a_missing_target_gives_a_warning() {
     let view = json(&["run", "#v1/paxos?do=5:crash.99;6:drop.3-77&at=20", "--json"], 0);
     let warnings: Vec<&str> =
         view["warnings"].as_array().expect("warnings").iter().map(text).collect();
     assert_eq!(warnings.len(), 2, "{warnings:?}");
     assert!(warnings[0].contains("Step 5") && warnings[0].contains("p99"), "{warnings:?}");
     assert!(warnings[1].contains("Step 6") && warnings[1].contains("from p3"), "{warnings:?}");
-    let said = out(&bivalent(&["run", "#v1/paxos?do=5:crash.99&at=20"]));
-    assert!(said.contains("Warning: Step 5"), "{said}");
+    let stdout = out(&bivalent(&["run", "#v1/paxos?do=5:crash.99&at=20"]));
+    assert!(stdout.contains("Warning: Step 5"), "{stdout}");
 }
 
 #[test]
-fn a_check_digest_of_another_run_is_a_warning() {
+fn mismatched_check_digest_gives_a_warning() {
     let good = json(&["run", "#v1/paxos", "--to", "20", "--json"], 0);
     let link = text(&good["link"]);
     assert_eq!(json(&["run", link, "--json"], 0)["warnings"], Value::Array(Vec::new()));
@@ -314,74 +323,74 @@ fn a_check_digest_of_another_run_is_a_warning() {
 }
 
 /// Paxos with a seeded bug (votes do not survive a crash), under random faults.
-const BROKEN: &str = "#v1/paxos?bug=vote-amnesia&storm=40&loss=50";
+const BUGGY: &str = "#v1/paxos?bug=vote-amnesia&storm=40&loss=50";
 /// Correct Paxos under the same faults.
 const CORRECT: &str = "#v1/paxos?storm=40&loss=50";
 
 #[test]
-fn a_sweep_convicts_a_broken_paxos_and_its_link_replays_to_the_violation() {
-    let sweep = json(&["sweep", BROKEN, "--seeds", "0..200", "--json"], 1);
+fn sweep_finds_a_seeded_paxos_bug_and_its_link_replays() {
+    let sweep = json(&["sweep", BUGGY, "--seeds", "0..200", "--json"], 1);
     let violation = &sweep["violation"];
     assert_eq!(violation["lane"], "agreement");
     let link = text(&violation["link"]);
     let view = json(&["run", link, "--json"], 0);
     assert_eq!(view["step"], violation["step"]);
-    assert_eq!(lane(&view, "agreement")["verdict"], "violated");
-    assert_eq!(lane(&view, "agreement")["why"], violation["why"]);
+    assert_eq!(property(&view, "agreement")["verdict"], "violated");
+    assert_eq!(property(&view, "agreement")["why"], violation["why"]);
     assert_eq!(view["warnings"], Value::Array(Vec::new()), "the digests of the link match");
     let before = (violation["step"].as_u64().expect("a step") - 1).to_string();
     let view = json(&["run", link, "--to", &before, "--json"], 0);
-    assert_eq!(lane(&view, "agreement")["verdict"], "holds", "the link shows the first moment");
+    assert_eq!(property(&view, "agreement")["verdict"], "holds", "the link shows the first moment");
 }
 
 #[test]
-fn a_sweep_in_words_ends_with_the_link_of_the_smallest_seed_that_violates() {
-    let sweep = json(&["sweep", BROKEN, "--seeds", "0..200", "--json"], 1);
+fn sweep_text_ends_with_the_link_of_the_smallest_violating_seed() {
+    let sweep = json(&["sweep", BUGGY, "--seeds", "0..200", "--json"], 1);
     let seed = sweep["violation"]["seed"].as_u64().expect("a seed");
-    let said = bivalent(&["sweep", BROKEN, "--seeds", "0..200"]);
-    assert_eq!(said.status.code(), Some(1));
-    let said = out(&said);
-    let link = said.lines().last().expect("it says something");
+    let stdout = bivalent(&["sweep", BUGGY, "--seeds", "0..200"]);
+    assert_eq!(stdout.status.code(), Some(1));
+    let stdout = out(&stdout);
+    let link = stdout.lines().last().expect("it says something");
     assert_eq!(link, text(&sweep["violation"]["link"]));
     assert!(link.contains(&format!("seed={seed}&")), "{link}");
     let below = format!("0..{seed}");
-    let earlier = json(&["sweep", BROKEN, "--seeds", &below, "--json"], 0);
+    let earlier = json(&["sweep", BUGGY, "--seeds", &below, "--json"], 0);
     assert_eq!(earlier["violation"], Value::Null);
 }
 
 #[test]
-fn a_sweep_of_the_correct_paxos_finds_nothing_in_runs_that_were_not_empty() {
+fn sweep_of_correct_paxos_injects_faults_and_finds_no_violation() {
     let sweep = json(&["sweep", CORRECT, "--seeds", "0..=199", "--json"], 0);
     assert_eq!(sweep["runs"], 200);
     assert_eq!(sweep["violation"], Value::Null);
-    assert_eq!(lane(&sweep, "agreement")["verdicts"]["holds"], 200);
+    assert_eq!(property(&sweep, "agreement")["verdicts"]["holds"], 200);
     for what in ["decisions", "crashes", "recoveries", "lost", "duplicated", "partitions"] {
         let count = sweep["tally"][what].as_u64();
         assert!(count > Some(0), "no {what} in {}", sweep["tally"]);
     }
-    let said = out(&bivalent(&["sweep", CORRECT, "--seeds", "0..10"]));
-    assert!(said.contains("Nothing was violated in these 10 runs."), "{said}");
+    let stdout = out(&bivalent(&["sweep", CORRECT, "--seeds", "0..10"]));
+    assert!(stdout.contains("Nothing was violated in these 10 runs."), "{stdout}");
 }
 
 #[test]
-fn a_sweep_gives_the_same_answer_on_one_core_as_on_many() {
+fn sweep_result_is_independent_of_the_core_count() {
     let on = |cores: &str| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
-        command.env("RAYON_NUM_THREADS", cores).args(["sweep", BROKEN, "--seeds", "0..100"]);
+        command.env("RAYON_NUM_THREADS", cores).args(["sweep", BUGGY, "--seeds", "0..100"]);
         out(&command.output().expect("the command starts"))
     };
     assert_eq!(on("1"), on("4"));
 }
 
 /// Commands that run many seeds, without `--shard`.
-const OVER_SEEDS: [&[&str]; 2] = [
-    &["sweep", BROKEN, "--seeds", "0..100"],
+const SHARDABLE_COMMANDS: [&[&str]; 2] = [
+    &["sweep", BUGGY, "--seeds", "0..100"],
     &["explore", "#v1/attempts?n=4&rule=two-phase-majority&proposers=3", "--random", "30"],
 ];
 
 #[test]
-fn the_parts_of_many_machines_are_merged_to_what_one_would_have_found() {
-    for (nth, command) in OVER_SEEDS.into_iter().enumerate() {
+fn merged_shards_equal_an_unsharded_run() {
+    for (nth, command) in SHARDABLE_COMMANDS.into_iter().enumerate() {
         let file = |part: u32| {
             let name = format!("bivalent-{}-{nth}-{part}.json", std::process::id());
             std::env::temp_dir().join(name).to_string_lossy().into_owned()
@@ -400,23 +409,23 @@ fn the_parts_of_many_machines_are_merged_to_what_one_would_have_found() {
             assert_eq!(out(&merge(options)), out(&whole));
             assert_eq!(whole.status.code(), Some(1), "{}", err(&whole));
         }
-        refused(&["merge", &file(1), &file(3)], &["some seeds are missing"]);
+        assert_rejected(&["merge", &file(1), &file(3)], &["some seeds are missing"]);
         (1..=3).for_each(|part| _ = std::fs::remove_file(file(part)));
     }
 }
 
 #[test]
-fn random_searches_find_the_same_on_one_core_as_on_many() {
+fn random_search_result_is_independent_of_the_core_count() {
     let on = |cores: &str| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
-        command.env("RAYON_NUM_THREADS", cores).args(OVER_SEEDS[1]);
+        command.env("RAYON_NUM_THREADS", cores).args(SHARDABLE_COMMANDS[1]);
         out(&command.output().expect("the command starts"))
     };
     assert_eq!(on("1"), on("4"));
 }
 
 #[test]
-fn a_sweep_cuts_its_runs_at_the_steps_it_is_given() {
+fn sweep_respects_the_step_limit() {
     let ring = "#v1/lamport?pattern=ring&at=50";
     let by_link = json(&["sweep", ring, "--seeds", "0..4", "--json"], 0);
     assert_eq!(by_link["steps"], 200);
@@ -426,11 +435,11 @@ fn a_sweep_cuts_its_runs_at_the_steps_it_is_given() {
 }
 
 #[test]
-fn explain_says_every_field_and_whether_the_digests_match() {
+fn explain_describes_every_field_and_checks_the_digests() {
     let link = "#v1/paxos?n=3&seed=7&do=12:crash.0;13:crash.9&at=15&d=0000&notes=3:look%20here";
     let output = bivalent(&["explain", link]);
     assert_eq!(output.status.code(), Some(0), "{}", err(&output));
-    let said = out(&output);
+    let stdout = out(&output);
     for part in [
         "version: 1, readable",
         "Paxos (paxos). ",
@@ -445,7 +454,7 @@ fn explain_says_every_field_and_whether_the_digests_match() {
         "look here",
         "characters readable",
     ] {
-        assert!(said.contains(part), "{part:?} is missing in: {said}");
+        assert!(stdout.contains(part), "{part:?} is missing in: {stdout}");
     }
     assert!(out(&bivalent(&["explain", &packed(link)])).contains("version: 1, packed"));
     // Defaults are shown as their effective values, and the meaning of 0 is explained.
@@ -453,8 +462,8 @@ fn explain_says_every_field_and_whether_the_digests_match() {
     assert!(copies.contains("copies=5 "), "{copies}");
     assert!(out(&bivalent(&["explain", "#v1/pbft"])).contains("0: as many as fit"));
     let own = json(&["run", link, "--json"], 0);
-    let said = out(&bivalent(&["explain", text(&own["link"])]));
-    assert!(said.contains("as in the replay") && !said.contains("differs"), "{said}");
+    let stdout = out(&bivalent(&["explain", text(&own["link"])]));
+    assert!(stdout.contains("as in the replay") && !stdout.contains("differs"), "{stdout}");
 }
 
 #[test]
@@ -463,23 +472,26 @@ fn explain_covers_every_parameter_of_every_protocol() {
     for protocol in gallery["protocols"].as_array().expect("there are protocols") {
         let link = format!("#v1/{}", text(&protocol["name"]));
         let view = json(&["run", &link, "--to", "0", "--json"], 0);
-        let said = out(&bivalent(&["explain", &link]));
-        assert!(!said.contains("set; default"), "a plain link sets nothing: {said}");
+        let stdout = out(&bivalent(&["explain", &link]));
+        assert!(!stdout.contains("set; default"), "a plain link sets nothing: {stdout}");
         for parameter in view["parameters"].as_array().expect("there are parameters") {
             let (name, help) = (text(&parameter["name"]), text(&parameter["help"]));
-            assert!(said.contains(&format!("  {name}=")) && said.contains(help), "{link}: {name}");
+            assert!(
+                stdout.contains(&format!("  {name}=")) && stdout.contains(help),
+                "{link}: {name}"
+            );
         }
     }
 }
 
 #[test]
-fn the_notes_of_a_stranger_cannot_command_the_terminal() {
-    let said = out(&bivalent(&["explain", "#v1/paxos?notes=3:%1b%5b2Jhi"]));
-    assert!(said.contains("[2Jhi") && !said.contains('\u{1b}'), "{said:?}");
+fn link_notes_cannot_inject_terminal_escapes() {
+    let stdout = out(&bivalent(&["explain", "#v1/paxos?notes=3:%1b%5b2Jhi"]));
+    assert!(stdout.contains("[2Jhi") && !stdout.contains('\u{1b}'), "{stdout:?}");
 }
 
 #[test]
-fn a_reader_that_stops_reading_is_no_failure() {
+fn closed_output_pipe_is_not_an_error() {
     let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
     // Enough text to fill any pipe, so that the command is still writing when the pipe closes.
     let link = "#v1/paxos?n=100&proposers=100&storm=1000";
@@ -495,7 +507,7 @@ fn a_reader_that_stops_reading_is_no_failure() {
 }
 
 #[test]
-fn help_has_examples_that_work() {
+fn help_examples_work() {
     let help = out(&bivalent(&["--help"]));
     let examples: Vec<&str> = help
         .lines()
@@ -513,7 +525,7 @@ fn help_has_examples_that_work() {
 }
 
 #[test]
-fn a_search_prints_a_run_that_breaks_a_promise_or_what_it_covered() {
+fn explore_prints_a_counterexample_or_its_coverage() {
     let found =
         bivalent(&["explore", "#v1/paxos?n=3&bug=count-twice", "--duplicates", "1", "--json"]);
     assert_eq!(found.status.code(), Some(1), "{}", err(&found));
@@ -524,8 +536,9 @@ fn a_search_prints_a_run_that_breaks_a_promise_or_what_it_covered() {
 
     let stale = "#v1/paxos?n=3&learn=off&bug=stale-replies";
     let shortest = out(&bivalent(&["explore", stale, "--timeouts", "1", "--shortest"]));
-    let told = "Found: agreement breaks in 17 steps. Within these limits no run does it in fewer.";
-    assert!(shortest.starts_with(told), "{shortest}");
+    let description =
+        "Found: agreement breaks in 17 steps. Within these limits no run does it in fewer.";
+    assert!(shortest.starts_with(description), "{shortest}");
 
     let nothing = bivalent(&["explore", "#v1/paxos?n=3&learn=off", "--crashes", "0"]);
     assert_eq!(nothing.status.code(), Some(0), "{}", err(&nothing));
@@ -533,28 +546,29 @@ fn a_search_prints_a_run_that_breaks_a_promise_or_what_it_covered() {
 
     let by_itself = bivalent(&["explore", "#v1/paxos?bug=wrong-pick", "--seconds", "600"]);
     assert_eq!(by_itself.status.code(), Some(1), "{}", err(&by_itself));
-    let told = out(&by_itself);
-    assert!(told.starts_with("Found: agreement breaks in"), "{told}");
-    assert!(told.contains("adopts the oldest accepted value"), "{told}");
+    let description = out(&by_itself);
+    assert!(description.starts_with("Found: agreement breaks in"), "{description}");
+    assert!(description.contains("adopts the oldest accepted value"), "{description}");
     let safe = ["explore", "#v1/attempts?n=3&rule=two-phase", "--seconds", "600", "--json"];
     let safe: Value = serde_json::from_str(&out(&bivalent(&safe))).expect("it prints JSON");
-    let told = safe["told"].as_str().unwrap_or_default();
-    assert!(told.starts_with("No run with at most 2 crashes"), "{told}");
-    assert_eq!(safe["stuck"], true, "{told}");
-    refused(&["explore", "#v1/lamport"], &["no property"]);
+    let description = safe["told"].as_str().unwrap_or_default();
+    assert!(description.starts_with("No run with at most 2 crashes"), "{description}");
+    assert_eq!(safe["stuck"], true, "{description}");
+    assert_rejected(&["explore", "#v1/lamport"], &["no property"]);
 
     let commit = ["explore", "#v1/attempts?n=5&rule=two-phase&proposers=5", "--reduce"];
     let reduced = out(&bivalent(&[&commit[..], &["symmetry,order", "--depth-first"]].concat()));
-    for told in ["have only swapped places", "in one order only", "Nor does a run get stuck"] {
-        assert!(reduced.contains(told), "{reduced}");
+    for description in ["have only swapped places", "in one order only", "Nor does a run get stuck"]
+    {
+        assert!(reduced.contains(description), "{reduced}");
     }
     let own = bivalent(&["explore", "#v1/paxos?n=3&learn=off", "--reduce", "symmetry"]);
     assert!(err(&own).contains("Not every reduction can be used here"), "{}", err(&own));
-    refused(&[&commit[..], &["luck"]].concat(), &["luck", "merging, symmetry and order"]);
+    assert_rejected(&[&commit[..], &["luck"]].concat(), &["luck", "merging, symmetry and order"]);
 }
 
 #[test]
-fn a_history_is_judged_with_the_operations_that_contradict_each_other() {
+fn check_reports_the_conflicting_operations() {
     let file = std::env::temp_dir().join(format!("bivalent-{}.edn", std::process::id()));
     let name = file.to_string_lossy().into_owned();
     // The second client reads the old value after the new one was written.
@@ -570,28 +584,31 @@ fn a_history_is_judged_with_the_operations_that_contradict_each_other() {
     assert_eq!(judged["linearizable_evidence"]["conflict"], serde_json::json!([1, 3]));
     let judged = json(&["check", &name, "--sequential", "--json"], 1);
     assert_eq!((&judged["linearizable"], &judged["sequential"]), (&false.into(), &true.into()));
-    refused(&["check", &name, "--model", "queue"], &["line 1", "enqueue or dequeue", "write"]);
+    assert_rejected(
+        &["check", &name, "--model", "queue"],
+        &["line 1", "enqueue or dequeue", "write"],
+    );
     let link = "#v1/history?ops=0.w1.0-10;1.r0.15-25";
     assert_eq!(json(&["check", link, "--json"], 1)["linearizable"], false);
     assert_eq!(json(&["check", "#v1/register?n=3&at=60", "--json"], 0)["linearizable"], true);
-    refused(&["check", "#v1/history?ops="], &["no history of operations"]);
-    refused(&["check", "#v1/paxos?n=3&at=20"], &["no history of operations"]);
+    assert_rejected(&["check", "#v1/history?ops="], &["no history of operations"]);
+    assert_rejected(&["check", "#v1/paxos?n=3&at=20"], &["no history of operations"]);
     std::fs::write(&file, history + "hello").expect("it can be written");
-    refused(&["check", &name], &["line 5", "an operation in braces", "hello"]);
+    assert_rejected(&["check", &name], &["line 5", "an operation in braces", "hello"]);
     std::fs::remove_file(&file).expect("it can be removed");
 }
 
 #[test]
-fn words_come_in_the_language_asked_for() {
-    let said = out(&bivalent(&["run", "#v1/paxos", "--lang", "zh-Hans"]));
-    assert!(said.contains("一致性") && said.contains("运行在第"), "{said}");
-    let said = out(&bivalent(&["sweep", "#v1/paxos", "--seeds", "0..3", "--lang", "zh-Hans"]));
-    assert!(said.contains("次运行") && !said.contains("messages"), "{said}");
-    refused(&["list", "--lang", "tlh"], &["--lang", "en", "zh-Hans"]);
+fn output_is_in_the_requested_language() {
+    let stdout = out(&bivalent(&["run", "#v1/paxos", "--lang", "zh-Hans"]));
+    assert!(stdout.contains("一致性") && stdout.contains("运行在第"), "{stdout}");
+    let stdout = out(&bivalent(&["sweep", "#v1/paxos", "--seeds", "0..3", "--lang", "zh-Hans"]));
+    assert!(stdout.contains("次运行") && !stdout.contains("messages"), "{stdout}");
+    assert_rejected(&["list", "--lang", "tlh"], &["--lang", "en", "zh-Hans"]);
 }
 
 #[test]
-fn a_drawing_is_the_same_bytes_as_the_pages() {
+fn draw_output_is_identical_to_the_pages_drawing() {
     let link = "v1/paxos?n=3&do=12:crash.0;30:recover.0&at=40";
     let mut worker = Worker::default();
     let mut drawing = None;
@@ -601,7 +618,7 @@ fn a_drawing_is_the_same_bytes_as_the_pages() {
         wire::Command::Draw {
             link: None,
             step: None,
-            figure: wire::Figure { shade: wire::Shade::Dark, ..Default::default() },
+            figure: wire::FigureOptions { shade: wire::ColourTheme::Dark, ..Default::default() },
         },
     ] {
         let request = wire::Request { id: 0, command, lacks: None };
@@ -620,13 +637,13 @@ fn a_drawing_is_the_same_bytes_as_the_pages() {
     assert_eq!(std::fs::read_to_string(&file).expect("the file is there"), page);
     std::fs::remove_file(&file).expect("it can be removed");
 
-    refused(&["draw", link], &["--svg"]);
-    refused(&["draw", link, "--svg", "/no/such/folder/x.svg"], &["/no/such/folder/x.svg"]);
-    refused(&["draw", link, "--svg", "--axis", "up"], &["order", "lamport", "time"]);
+    assert_rejected(&["draw", link], &["--svg"]);
+    assert_rejected(&["draw", link, "--svg", "/no/such/folder/x.svg"], &["/no/such/folder/x.svg"]);
+    assert_rejected(&["draw", link, "--svg", "--axis", "up"], &["order", "lamport", "time"]);
 }
 
 #[test]
-fn a_program_becomes_a_link_that_a_search_takes_and_a_wrong_one_its_mistakes() {
+fn program_prints_a_searchable_link_or_diagnostics() {
     let file = std::env::temp_dir().join(format!("bivalent-{}.py", std::process::id()));
     let name = file.to_string_lossy().into_owned();
     let claim = "leader = None\n\ndef on_start():\n    set_timer(\"claim\", 50, 300)\n\n\

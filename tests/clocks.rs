@@ -1,11 +1,11 @@
 //! Checks logical clocks over whole runs, against a happened-before relation computed only from the
 //! events' causes.
 
-use bivalent::draw::{Cone, Relation, Story, Timestamps, hybrid_timestamps};
+use bivalent::draw::{CausalCone, CausalRelation, EventCache, Timestamps, hybrid_timestamps};
 use bivalent::session::{Session, open};
-use bivalent::sim::{Dice, LocalClock, Time};
-use bivalent::wire::Hybrid;
-use bivalent::wire::{Clocks, EventView, Lane, Status};
+use bivalent::sim::{KeyedRng, LocalClock, Time};
+use bivalent::wire::HybridTimestamp;
+use bivalent::wire::{EventView, PropertyStatus, ShownClocks, VerdictStatus};
 use bivalent::words::Language::English;
 use std::rc::Rc;
 
@@ -43,15 +43,15 @@ fn pairs(events: &[EventView]) -> impl Iterator<Item = (usize, usize)> {
 }
 
 #[test]
-fn what_happened_before_has_the_smaller_timestamp_and_the_smaller_place_in_the_total_order() {
+fn lamport_timestamps_and_total_order_respect_happened_before() {
     let mut compared = 0;
     for seed in 0..100 {
         let link = format!("#v1/lamport?n=4&seed={seed}&dup=100&reorder=200&storm=5");
         let (events, before) = run(&link, 150);
         for (a, b) in pairs(&events).filter(|&(a, b)| before[b][a]) {
-            let place = |i: usize| (events[i].clock, events[i].process);
+            let order = |i: usize| (events[i].clock, events[i].process);
             assert!(events[a].clock < events[b].clock, "{link}: steps {a} and {b}");
-            assert!(place(a) < place(b), "{link}: steps {a} and {b}");
+            assert!(order(a) < order(b), "{link}: steps {a} and {b}");
             compared += 1;
         }
     }
@@ -59,7 +59,7 @@ fn what_happened_before_has_the_smaller_timestamp_and_the_smaller_place_in_the_t
 }
 
 #[test]
-fn a_smaller_timestamp_does_not_mean_earlier() {
+fn smaller_lamport_timestamp_does_not_imply_happened_before() {
     let (events, before) = run("#v1/lamport?n=3", 100);
     let concurrent = |a: usize, b: usize| !before[a][b] && !before[b][a];
     let misleading =
@@ -70,16 +70,16 @@ fn a_smaller_timestamp_does_not_mean_earlier() {
 /// Checks theorems 1 to 3 and corollaries 1 to 4 of Kulkarni, Demirbas, Madeppa, Avva and Leone
 /// (2014) on hybrid logical clocks, with drift and offsets of up to 40 ms.
 #[test]
-fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
-    let mut dice = Dice::new(7, 0);
+fn hybrid_clocks_respect_causality_and_stay_close_to_physical_time() {
+    let mut rng = KeyedRng::new(7, 0);
     let (mut ahead, mut highest, mut third, mut fourth) = (0, 0, 0, 0);
     for seed in 0..50 {
         let protocol = ["lamport", "paxos", "raft", "multi-paxos", "pbft"][seed % 5];
-        let clock = |dice: &mut Dice| LocalClock {
-            offset: i64::from(dice.below(40)) * 1000,
-            drift: dice.below(2001) as i32 - 1000,
+        let clock = |rng: &mut KeyedRng| LocalClock {
+            offset: i64::from(rng.below(40)) * 1000,
+            drift: rng.below(2001) as i32 - 1000,
         };
-        let clocks: Vec<LocalClock> = (0..3).map(|_| clock(&mut dice)).collect();
+        let clocks: Vec<LocalClock> = (0..3).map(|_| clock(&mut rng)).collect();
         let set = clocks.iter().enumerate().map(|(p, LocalClock { offset, drift })| {
             format!("{}:clock.{p}.{}.{drift}", p + 1, offset / 1000)
         });
@@ -88,14 +88,15 @@ fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
         let mut session = open(&link).expect("the link opens");
         session.step(200);
         let n = session.view(English).processes.len() as u64;
-        let story: Story = session.events(0, 201, English).events.into_iter().collect();
+        let event_log: EventCache = session.events(0, 201, English).events.into_iter().collect();
         let reading = |event: &EventView| event.reading.unwrap_or(event.time);
-        let events = || story.values().filter(|event| event.process.is_some());
+        let events = || event_log.values().filter(|event| event.process.is_some());
 
         session.set("event-clocks", "hybrid").expect("there are such clocks");
-        let stamps = hybrid_timestamps(&story, Hybrid::TICK);
-        let first_highest = |of: &dyn Fn(Hybrid, u64) -> u64| {
-            let value = |it: &EventView| of(stamps[it.step as usize], reading(it) / Hybrid::TICK);
+        let stamps = hybrid_timestamps(&event_log, HybridTimestamp::TICK);
+        let first_highest = |of: &dyn Fn(HybridTimestamp, u64) -> u64| {
+            let value =
+                |it: &EventView| of(stamps[it.step as usize], reading(it) / HybridTimestamp::TICK);
             let highest = events().map(|it| value(it)).max().filter(|highest| *highest > 0);
             Vec::from_iter(events().find(|it| Some(value(it)) == highest).map(|it| it.step))
         };
@@ -103,9 +104,9 @@ fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
             ("hybrid-reading", first_highest(&|stamp, own| stamp.reading - own)),
             ("hybrid-counter", first_highest(&|stamp, _| stamp.count.into())),
         ] {
-            let Lane { verdict, witness, why, .. } =
-                lane(&mut session, name).expect("it is judged");
-            assert_eq!((verdict, witness), (Status::Holds, steps), "{link}: {why}");
+            let PropertyStatus { verdict, witness, why, .. } =
+                property(&mut session, name).expect("it is judged");
+            assert_eq!((verdict, witness), (VerdictStatus::Holds, steps), "{link}: {why}");
         }
 
         // Clock skew changes linearly, so it is greatest at the start or at the end.
@@ -118,7 +119,7 @@ fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
         let epsilon = apart(0).max(apart(end));
         // The minimum time between an event and a direct successor, within one process and overall.
         let gaps = |event: &&Rc<EventView>| {
-            let causes = event.causes.iter().filter_map(|cause| story.get(cause));
+            let causes = event.causes.iter().filter_map(|cause| event_log.get(cause));
             let causes = causes.filter(|cause| cause.process.is_some());
             causes.map(|cause| (cause.process == event.process, event.time - cause.time)).collect()
         };
@@ -129,11 +130,13 @@ fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
 
         let tick = own.unwrap_or_default() * 99 / 100;
         for tick in [1, 1000, tick].into_iter().filter(|tick| *tick > 0) {
-            let stamps = hybrid_timestamps(&story, tick);
+            let stamps = hybrid_timestamps(&event_log, tick);
             let stamp = |event: &EventView| stamps[event.step as usize];
             for f in events() {
-                let (cone, Hybrid { reading: l, count: c }) = (Cone::new(&story, f.step), stamp(f));
-                let before = || story.values().filter(|g| cone.of(g.step) == Relation::Past);
+                let (cone, HybridTimestamp { reading: l, count: c }) =
+                    (CausalCone::new(&event_log, f.step), stamp(f));
+                let before =
+                    || event_log.values().filter(|g| cone.relation(g.step) == CausalRelation::Past);
                 let pt = reading(f) / tick;
                 assert!(
                     before().all(|g| stamp(g) < stamp(f)),
@@ -164,41 +167,41 @@ fn hybrid_clocks_respect_causes_and_stay_as_near_as_the_physical_ones_are() {
     assert!(ahead > 100 && highest > 3, "{ahead} were ahead, and none counted beyond {highest}");
 }
 
-fn lane(session: &mut Session, name: &str) -> Option<Lane> {
-    session.view(English).lanes.into_iter().find(|lane| lane.name == name)
+fn property(session: &mut Session, name: &str) -> Option<PropertyStatus> {
+    session.view(English).lanes.into_iter().find(|property| property.name == name)
 }
 
 #[test]
-fn clocks_that_are_set_back_leave_the_hybrid_ones_ahead() {
-    let acts = "clock.0.500.0;clock.1.500.0;clock.0.1000.0;clock.1.500.0;clock.0.0.0";
+fn hybrid_clock_stays_ahead_of_a_physical_clock_that_is_set_back() {
+    let interventions = "clock.0.500.0;clock.1.500.0;clock.0.1000.0;clock.1.500.0;clock.0.0.0";
     let mut session =
-        open(&format!("#v1/lamport?n=2&event-clocks=hybrid&do={acts}")).expect("it opens");
+        open(&format!("#v1/lamport?n=2&event-clocks=hybrid&do={interventions}")).expect("it opens");
     session.step(20);
-    let Lane { verdict, witness, why, .. } =
-        lane(&mut session, "hybrid-reading").expect("it is judged");
-    assert_eq!((verdict, witness), (Status::Violated, vec![5]), "{why}");
+    let PropertyStatus { verdict, witness, why, .. } =
+        property(&mut session, "hybrid-reading").expect("it is judged");
+    assert_eq!((verdict, witness), (VerdictStatus::Violated, vec![5]), "{why}");
     assert!(why.contains("1000 ms ahead") && why.contains("set back"), "{why}");
     let digest = session.view(English).digest;
     session.set("event-clocks", "vector").expect("there are such clocks");
-    assert_eq!(lane(&mut session, "hybrid-reading"), None);
+    assert_eq!(property(&mut session, "hybrid-reading"), None);
     assert_eq!(session.view(English).digest, digest, "the run stays where it was");
 }
 
 /// Lamport models a discrete clock as a continuous one with a reading error of up to half a tick.
 #[test]
-fn a_clock_that_ticks_is_read_wrong_by_up_to_half_a_tick() {
-    let story: Story = run("#v1/lamport?n=3", 300).0.into_iter().collect();
+fn discrete_clock_error_is_at_most_half_a_tick() {
+    let event_log: EventCache = run("#v1/lamport?n=3", 300).0.into_iter().collect();
     for tick in [100, 1000, 10_000] {
-        let stamps = hybrid_timestamps(&story, tick);
+        let stamps = hybrid_timestamps(&event_log, tick);
         let shown = |event: &EventView| stamps[event.step as usize].reading * tick + tick / 2;
-        let events = story.values().filter(|event| event.process.is_some());
+        let events = event_log.values().filter(|event| event.process.is_some());
         let worst = events.map(|event| shown(event).abs_diff(event.time)).max().unwrap_or_default();
         assert!((tick * 45 / 100..=tick / 2).contains(&worst), "{worst} of {tick}");
     }
 }
 
 #[test]
-fn events_have_the_lamport_time_that_their_process_shows() {
+fn event_lamport_time_matches_the_process_clock() {
     for link in [
         "#v1/lamport?n=3&name=happened-before",
         "#v1/lamport?n=3&pattern=ring",
@@ -225,17 +228,17 @@ fn events_have_the_lamport_time_that_their_process_shows() {
 }
 
 #[test]
-fn the_diagram_numbers_only_the_events_that_the_processes_count() {
+fn diagram_timestamps_only_the_events_that_processes_count() {
     let mut session = open("#v1/lamport?n=3&name=happened-before").expect("the link opens");
     session.seek(20);
-    let mut story = Story::default();
+    let mut event_log = EventCache::default();
     for event in session.events(0, 21, English).events {
-        story.insert(event);
+        event_log.insert(event);
     }
-    let clocks = Clocks { lamport: true, vector: true, ..Clocks::default() };
-    let timestamps = Timestamps::new(&story, 3, clocks);
+    let clocks = ShownClocks { lamport: true, vector: true, ..ShownClocks::default() };
+    let timestamps = Timestamps::new(&event_log, 3, clocks);
     let of = |p| -> Vec<String> {
-        let events = story.values().filter(|event| event.process == Some(p));
+        let events = event_log.values().filter(|event| event.process == Some(p));
         events.filter_map(|event| timestamps.text(event)).collect()
     };
     assert_eq!(of(0), ["1 · (1,0,0)", "2 · (2,0,0)", "3 · (3,0,0)", "4 · (4,0,0)"]);

@@ -1,8 +1,8 @@
 //! Tests histories read from files: each gets its known verdict, and parse errors name their line.
 
-use bivalent::history::{Model, Record, USUAL_LIMIT, Verdict, read};
-use bivalent::session::{Opened, gallery, open};
-use bivalent::wire::{Answer, Status};
+use bivalent::history::{ConsistencyVerdict, DEFAULT_LIMIT, DataModelKind, RecordedHistory, read};
+use bivalent::session::{Document, gallery, open};
+use bivalent::wire::{Answer, VerdictStatus};
 use bivalent::words::Language;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -18,17 +18,17 @@ fn external_data() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/data/histories")
 }
 
-fn verdict(record: &Record) -> &'static str {
-    match record.linearizable(USUAL_LIMIT) {
-        Verdict::Yes { .. } => "yes",
-        Verdict::No(_) => "no",
-        Verdict::Unknown { .. } => "unknown",
+fn verdict(record: &RecordedHistory) -> &'static str {
+    match record.linearizable(DEFAULT_LIMIT) {
+        ConsistencyVerdict::Yes { .. } => "yes",
+        ConsistencyVerdict::No(_) => "no",
+        ConsistencyVerdict::Unknown { .. } => "unknown",
     }
 }
 
 #[test]
 #[ignore = "needs the external data set in ../shared/data/histories"]
-fn every_recorded_history_gets_its_verdict() {
+fn recorded_histories_get_their_known_verdicts() {
     let folder = external_data();
     let expected = fs::read_to_string(folder.join("expected.tsv")).expect("the verdicts are there");
     for line in expected.lines().skip(1) {
@@ -46,7 +46,7 @@ fn every_recorded_history_gets_its_verdict() {
 /// Small files in common formats, with the expected answers: `yes`, `yes, if it began with 0`,
 /// `no`, `error`.
 #[test]
-fn ordinary_files_get_their_answers_on_the_command_line_and_in_the_page() {
+fn common_files_get_the_same_verdict_in_the_command_and_the_page() {
     check_answers(&samples());
 }
 
@@ -70,7 +70,7 @@ fn check_answers(folder: &Path) {
             (Ok(record), Some(initial)) => record.beginning_with(initial),
             (record, _) => record,
         };
-        let imported = Opened::import(&text);
+        let imported = Document::import(&text);
         if answer == "error" {
             let error = record.expect_err(name).to_string();
             assert!(error.contains(why), "{name}: {error}");
@@ -79,26 +79,26 @@ fn check_answers(folder: &Path) {
         }
         let record = record.unwrap_or_else(|error| panic!("{name}: {error}"));
         assert!(!record.is_empty(), "{name}");
-        let judged = record.linearizable(USUAL_LIMIT);
+        let judged = record.linearizable(DEFAULT_LIMIT);
         let (found, assumed) = answer.split_once(", ").unwrap_or((answer, ""));
         assert_eq!(verdict(&record), found, "{name}");
-        let said = record.explain(&judged, Language::English);
-        assert!(said.contains(assumed), "{name}: {said}");
+        let message = record.explain(&judged, Language::English);
+        assert!(message.contains(assumed), "{name}: {message}");
         let reason = why.split(';').next().filter(|why| why.starts_with("client "));
-        assert!(reason.is_none_or(|reason| said.contains(reason)), "{name}: {said}");
+        assert!(reason.is_none_or(|reason| message.contains(reason)), "{name}: {message}");
         if options.is_empty() {
             let Answer::Lab(view) =
                 imported.unwrap_or_else(|error| panic!("{name}: {error}")).look(Language::English)
             else {
                 panic!("{name} is no history")
             };
-            assert_eq!(view.lanes[0].why, said, "{name}");
+            assert_eq!(view.lanes[0].why, message, "{name}");
         }
     }
 }
 
 #[test]
-fn evidence_names_what_contradicts_itself_and_nothing_else() {
+fn conflict_is_small_and_contains_the_contradicting_operations() {
     check_conflict(&samples().join("stale-cas.edn"), [5, 7]);
     check_conflict(&samples().join("two-lock-holders.edn"), [13, 15]);
 }
@@ -108,7 +108,9 @@ fn check_conflict(path: &Path, lines: [usize; 2]) {
     let name = path.display();
     let text = fs::read_to_string(path).expect("the history is there");
     let record = read(&text, None).expect("it can be read");
-    let Verdict::No(conflict) = record.linearizable(USUAL_LIMIT) else { panic!("{name}") };
+    let ConsistencyVerdict::No(conflict) = record.linearizable(DEFAULT_LIMIT) else {
+        panic!("{name}")
+    };
     let found: Vec<usize> = conflict.operations.iter().map(|it| record.line(*it)).collect();
     assert!(lines.iter().all(|line| found.contains(line)), "{name}: {found:?}");
     assert!(found.len() <= 4, "{name}: {found:?}");
@@ -116,7 +118,7 @@ fn check_conflict(path: &Path, lines: [usize; 2]) {
 
 /// A run's client history, exported and checked like any file, gets the same verdicts as the run.
 #[test]
-fn exported_answers_have_the_verdicts_of_their_run() {
+fn exported_history_has_the_verdicts_of_its_run() {
     let mut compared = 0;
     for scenario in gallery(Language::English).protocols.iter().flat_map(|one| &one.scenarios) {
         let mut run = open(&scenario.link).expect("a built-in scenario opens");
@@ -125,20 +127,20 @@ fn exported_answers_have_the_verdicts_of_their_run() {
         if history.is_empty() {
             continue;
         }
-        let text = bivalent::history::lab::record(history).edn();
+        let text = bivalent::history::lab::to_recorded_history(history).edn();
         let record = read(&text, None).unwrap_or_else(|error| panic!("{}: {error}", scenario.link));
-        for lane in run.view(Language::English).lanes {
-            let judged = match lane.name.as_str() {
-                "linearizable" => record.linearizable(USUAL_LIMIT),
-                "sequential" => record.sequential(USUAL_LIMIT),
+        for property in run.view(Language::English).lanes {
+            let judged = match property.name.as_str() {
+                "linearizable" => record.linearizable(DEFAULT_LIMIT),
+                "sequential" => record.sequential(DEFAULT_LIMIT),
                 _ => continue,
             };
             let status = match judged {
-                Verdict::Yes { .. } => Status::Holds,
-                Verdict::No(_) => Status::Violated,
-                Verdict::Unknown { .. } => Status::Unknown,
+                ConsistencyVerdict::Yes { .. } => VerdictStatus::Holds,
+                ConsistencyVerdict::No(_) => VerdictStatus::Violated,
+                ConsistencyVerdict::Unknown { .. } => VerdictStatus::Unknown,
             };
-            assert_eq!(status, lane.verdict, "{}: {}\n{text}", scenario.link, lane.name);
+            assert_eq!(status, property.verdict, "{}: {}\n{text}", scenario.link, property.name);
             compared += 1;
         }
     }
@@ -146,7 +148,7 @@ fn exported_answers_have_the_verdicts_of_their_run() {
 }
 
 #[test]
-fn files_of_every_form_say_the_same() {
+fn all_file_formats_parse_to_the_same_history() {
     let events = "0 invoke write 1\n0 ok write 1\n1 invoke read nil\n1 ok read 1";
     let written = |form: &dyn Fn([&str; 4]) -> String| -> Vec<String> {
         let parts = |line: &str| {
@@ -199,7 +201,7 @@ fn files_of_every_form_say_the_same() {
 }
 
 #[test]
-fn every_model_is_found_by_its_operations_and_survives_being_written() {
+fn data_models_are_inferred_and_survive_a_round_trip() {
     let event = |(client, name, asked, answered): (u32, &str, &str, &str)| {
         format!(
             "{{:process {client}, :type :invoke, :f :{name}, :value {asked}}}\n\
@@ -254,8 +256,8 @@ fn every_model_is_found_by_its_operations_and_survives_being_written() {
 }
 
 #[test]
-fn a_mistake_is_reported_with_its_line_and_what_was_expected() {
-    for (text, said) in [
+fn parse_errors_name_the_line_and_the_expected_input() {
+    for (text, message) in [
         (
             "0\t:invoke\t:read\tnil\n0\t:okay\t:read\t1",
             "line 2: expected :invoke, :ok, :fail or :info",
@@ -291,12 +293,12 @@ fn a_mistake_is_reported_with_its_line_and_what_was_expected() {
         ("", "the file has no operations"),
     ] {
         let error = read(text, None).expect_err(text).to_string();
-        assert!(error.contains(said), "{text}: {error}");
+        assert!(error.contains(message), "{text}: {error}");
     }
 }
 
 #[test]
-fn hostile_input_is_refused_or_judged_but_never_panics() {
+fn hostile_input_never_panics() {
     let deep = "[".repeat(100_000);
     assert!(read(&deep, None).is_err());
     assert!(read(&"#_".repeat(100_000), None).is_err());
@@ -304,7 +306,7 @@ fn hostile_input_is_refused_or_judged_but_never_panics() {
     let whole = "{:process 0, :type :invoke, :f :cas, :key \"a\\n\", :value [1 \"é\"]}\n\
         #jepsen.history.Op{:process 0, :type :ok, :f :cas, :value [1 2]} ; done";
     for end in (0..=whole.len()).filter(|end| whole.is_char_boundary(*end)) {
-        for model in Model::ALL {
+        for model in DataModelKind::ALL {
             if let Ok(record) = read(&whole[..end], Some(model)) {
                 verdict(&record);
             }
@@ -313,7 +315,7 @@ fn hostile_input_is_refused_or_judged_but_never_panics() {
 }
 
 #[test]
-fn a_search_that_would_take_too_long_says_unknown() {
+fn checker_returns_unknown_at_its_limit() {
     // Thirty clients concurrently add even numbers, and another reads an odd sum.
     let add = |client| {
         let value = 2 * client + 2;
@@ -323,12 +325,12 @@ fn a_search_that_would_take_too_long_says_unknown() {
     let operations: Vec<String> = (0..30).map(add).chain([read_odd.to_owned()]).collect();
     let text = format!("{{\"model\": \"counter\", \"operations\": [{}]}}", operations.join(","));
     let record = read(&text, None).expect("it is a history");
-    assert!(matches!(record.linearizable(100_000), Verdict::Unknown { visited: 1.. }));
+    assert!(matches!(record.linearizable(100_000), ConsistencyVerdict::Unknown { visited: 1.. }));
 }
 
 #[test]
-fn what_is_wrong_with_locks_and_queues_is_told_in_few_words() {
-    for (link, said) in [
+fn lock_and_queue_violations_get_short_explanations() {
+    for (link, message) in [
         (
             "name=lock&ops=0.l.0-6;1.l.8-16;0.u.20-26;1.u.24-32",
             "client 0 and client 1 held the lock",
@@ -340,16 +342,16 @@ fn what_is_wrong_with_locks_and_queues_is_told_in_few_words() {
         ("ops=0.d1.0-10;1.e1.12-16", "client 0 dequeued 1, which nobody had added"),
         ("ops=0.e1.0-9;1.d1.12-16;2.d1.12-16", "1 was taken more often than it was added"),
     ] {
-        let opened = Opened::open(&format!("#v1/history?{link}"));
+        let opened = Document::open(&format!("#v1/history?{link}"));
         let Answer::Lab(lab) = opened.expect("it opens").look(Language::English) else {
             panic!("{link}")
         };
-        assert!(lab.lanes[0].why.contains(said), "{link}: {}", lab.lanes[0].why);
+        assert!(lab.lanes[0].why.contains(message), "{link}: {}", lab.lanes[0].why);
     }
 }
 
 #[test]
-fn a_text_that_lacks_a_part_is_told_with_that_part() {
+fn lost_append_is_named_in_the_explanation() {
     let events = ["append \"a.\"", "append \"b.\"", "get \"b.\""].map(|event| {
         let (name, value) = event.split_once(' ').unwrap_or_default();
         let end =
@@ -357,7 +359,7 @@ fn a_text_that_lacks_a_part_is_told_with_that_part() {
         end("invoke", if name == "get" { "nil" } else { value }) + &end("ok", value)
     });
     let record = read(&events.concat(), None).expect("it is a history");
-    let why = record.explain(&record.linearizable(USUAL_LIMIT), Language::English);
+    let why = record.explain(&record.linearizable(DEFAULT_LIMIT), Language::English);
     assert_eq!(
         why,
         "client 0 read \"b.\", which lacks a part that was there before: client 0 appended \"a.\"."
@@ -365,8 +367,8 @@ fn a_text_that_lacks_a_part_is_told_with_that_part() {
 }
 
 #[test]
-fn a_read_that_comes_too_late_is_told_so() {
-    let why = |link: &str| match Opened::open(link).expect("it opens").look(Language::English) {
+fn stale_reads_are_explained() {
+    let why = |link: &str| match Document::open(link).expect("it opens").look(Language::English) {
         Answer::Lab(lab) => lab.lanes[0].why.clone(),
         other => panic!("{other:?}"),
     };
@@ -380,25 +382,26 @@ fn a_read_that_comes_too_late_is_told_so() {
 
 #[test]
 #[ignore = "needs the external data set in ../shared/data/histories"]
-fn a_recorded_history_opens_in_the_lab_with_its_verdict() {
+fn recorded_histories_open_in_the_editor_with_their_verdicts() {
     let folder = external_data();
     let expected = fs::read_to_string(folder.join("expected.tsv")).expect("the verdicts are there");
     for line in expected.lines().skip(1) {
         let columns: Vec<&str> = line.split('\t').collect();
         let text = fs::read_to_string(folder.join(columns[0])).expect("the history is there");
         let opened =
-            Opened::import(&text).unwrap_or_else(|error| panic!("{}: {error}", columns[0]));
+            Document::import(&text).unwrap_or_else(|error| panic!("{}: {error}", columns[0]));
         let Answer::Lab(view) = { opened }.look(Language::English) else {
             panic!("{} is no history", columns[0])
         };
-        let status = if columns[2] == "yes" { Status::Holds } else { Status::Violated };
+        let status =
+            if columns[2] == "yes" { VerdictStatus::Holds } else { VerdictStatus::Violated };
         assert_eq!(view.lanes[0].status, status, "{}: {}", columns[0], view.link);
     }
 }
 
 /// Generates random read and write histories, in which an event's index is its time.
 #[test]
-fn the_testers_of_another_model_checker_agree() {
+fn checkers_agree_with_stateright() {
     use bivalent_consistency::{History, Operation, Register, RegisterAction, Value};
     use stateright::semantics::register::{Register as Theirs, RegisterOp, RegisterRet};
     use stateright::semantics::{
@@ -407,12 +410,11 @@ fn the_testers_of_another_model_checker_agree() {
 
     let mut seen = [0, 0];
     for seed in 0..3000_u64 {
-        let mut dice = seed;
+        let mut rng = seed;
         let mut below = |end: u64| {
-            dice = dice
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695_040_888_963_407);
-            (dice >> 33) % end
+            rng =
+                rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            (rng >> 33) % end
         };
         let mut real_time = LinearizabilityTester::new(Theirs(0));
         let mut program = SequentialConsistencyTester::new(Theirs(0));
@@ -420,8 +422,8 @@ fn the_testers_of_another_model_checker_agree() {
         for time in 0..14 {
             let client = below(3) as usize;
             let value = below(3) as i64;
-            if let Some(place) = open[client].take() {
-                let operation: &mut Operation<RegisterAction> = &mut operations[place];
+            if let Some(index) = open[client].take() {
+                let operation: &mut Operation<RegisterAction> = &mut operations[index];
                 operation.end = Some(time);
                 let answer = match &mut operation.action {
                     RegisterAction::Read(answer) => {
@@ -447,10 +449,10 @@ fn the_testers_of_another_model_checker_agree() {
         let history = History { object: Register::new(Value::from(0)), operations };
         let theirs = [real_time.is_consistent(), program.is_consistent()];
         let ours = [
-            bivalent_consistency::linearizable(&history, USUAL_LIMIT),
-            bivalent_consistency::sequential(&history, USUAL_LIMIT),
+            bivalent_consistency::linearizable(&history, DEFAULT_LIMIT),
+            bivalent_consistency::sequential(&history, DEFAULT_LIMIT),
         ];
-        let ours = ours.map(|verdict| matches!(verdict, Verdict::Yes { .. }));
+        let ours = ours.map(|verdict| matches!(verdict, ConsistencyVerdict::Yes { .. }));
         assert_eq!(ours, theirs, "{history:?}");
         seen.iter_mut().zip(ours).for_each(|(count, is_so)| *count += u32::from(is_so));
     }
@@ -458,21 +460,21 @@ fn the_testers_of_another_model_checker_agree() {
 }
 
 #[test]
-fn the_answers_of_a_store_have_the_same_verdict_in_the_lab_as_in_their_run() {
+fn run_history_has_the_same_verdict_in_the_editor() {
     let mut compared = 0;
     for scenario in gallery(Language::English).protocols.iter().flat_map(|one| &one.scenarios) {
         let mut run = open(&scenario.link).expect("a built-in scenario opens");
         run.seek(scenario.until);
-        for lane in run.view(Language::English).lanes {
-            let Some(history) = lane.history else { continue };
+        for property in run.view(Language::English).lanes {
+            let Some(history) = property.history else { continue };
             let Answer::Lab(lab) =
-                Opened::open(&history).expect("it opens").look(Language::English)
+                Document::open(&history).expect("it opens").look(Language::English)
             else {
                 panic!("{history} is no history")
             };
-            let judged = &lab.lanes[usize::from(lane.name == "sequential")];
-            if lane.verdict != Status::Pending {
-                assert_eq!(judged.status, lane.verdict, "{}: {}", scenario.link, lane.name);
+            let judged = &lab.lanes[usize::from(property.name == "sequential")];
+            if property.verdict != VerdictStatus::Pending {
+                assert_eq!(judged.status, property.verdict, "{}: {}", scenario.link, property.name);
                 compared += 1;
             }
         }

@@ -9,7 +9,8 @@ use serde_json::Value;
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-const WAY: &str = "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out&do=1:delay.0-2.300&at=9";
+const SOLUTION_LINK: &str =
+    "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out&do=1:delay.0-2.300&at=9";
 
 fn results(handed_in: &str, task: &str) -> Vec<Value> {
     let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
@@ -30,7 +31,8 @@ fn mark_accepts_every_version_of_a_built_in_exercise() {
         let exercise = exercises(language).named("one-late-message").cloned().expect("it exists");
         versions.extend([exercise.link, exercise.previous_link.expect("it was revised")]);
     }
-    let solve = |task: &String| Question::solution(task, WAY, "", "").expect("a task") + "\n";
+    let solve =
+        |task: &String| Question::solution(task, SOLUTION_LINK, "", "").expect("a task") + "\n";
     let handed_in: String = versions.iter().map(solve).collect();
     let address = "https://example.org/?exercise=always-zero,one-late-message&title=Week%203";
     for task in [address, &versions[1], &versions[2]] {

@@ -4,14 +4,14 @@
 //! and compares against the same golden files. `BIVALENT_BLESS=1 cargo test determinism` rewrites
 //! those files, for the rare change that is meant to alter runs.
 
-use bivalent::export::of_link;
+use bivalent::export::link_svg;
 use bivalent::overlay::open::OverlaySession;
 use bivalent::protocols::{AnyProcess, AnyProtocol};
-use bivalent::run::{Protocol, Scenario, storm};
+use bivalent::run::{Protocol, Scenario, random_faults};
 use bivalent::session::{Link, gallery, open};
-use bivalent::sim::{Engine, Event, Observer, Performed, Process, Time, digest_of};
+use bivalent::sim::{Engine, Event, ObservedEffect, Observer, Process, Time, digest_of};
 use bivalent::wire::overlay::{OverlayCommand, OverlayView};
-use bivalent::wire::{Axis, Figure, Shade};
+use bivalent::wire::{ColourTheme, DiagramAxis, FigureOptions};
 use bivalent::words::Language;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
@@ -24,14 +24,14 @@ const STEPS: u32 = 500;
 
 /// Fault settings: none, random faults on unreliable links, and an asynchronous schedule with
 /// amnesia crashes.
-const WEATHER: [&str; 3] =
+const FAULT_SETTINGS: [&str; 3] =
     ["", "&loss=60&dup=60&reorder=120&storm=40", "&schedule=async&crashes=amnesia&storm=10"];
 
 fn links() -> impl Iterator<Item = String> {
-    let names = AnyProtocol::ALL.iter().map(|one| one.about().name);
+    let names = AnyProtocol::ALL.iter().map(|one| one.info().name);
     names.flat_map(|name| {
         (0..SEEDS).flat_map(move |seed| {
-            WEATHER.iter().map(move |weather| format!("#v1/{name}?seed={seed}{weather}"))
+            FAULT_SETTINGS.iter().map(move |faults| format!("#v1/{name}?seed={seed}{faults}"))
         })
     })
 }
@@ -44,7 +44,7 @@ fn line(link: &str) -> String {
 }
 
 /// Returns the first 128 bits of the SHA-256 of `text`, which a browser can also compute.
-fn sum(text: &str) -> String {
+fn checksum(text: &str) -> String {
     Sha256::digest(text).iter().take(16).map(|byte| format!("{byte:02x}")).collect()
 }
 
@@ -63,13 +63,13 @@ fn compare(lines: &[String], file: &str, golden: &str) {
 }
 
 #[test]
-fn every_target_comes_to_the_same_digests() {
+fn run_digests_match_the_golden_file() {
     let lines: Vec<String> = links().map(|link| line(&link)).collect();
     compare(&lines, "determinism.golden", GOLDEN);
 }
 
 /// Overlay links that cover building, joins, failures, repair and lookups.
-const LINKS_OF_OVERLAYS: [&str; 5] = [
+const OVERLAY_LINKS: [&str; 5] = [
     "#v1/pastry?nodes=200&seed=7&do=kill.12.3;route.3.9f2c;lookups.500;live.20;revive;move.7.5.5",
     "#v1/pastry?nodes=64&build=joins&b=2&l=8&m=8&join=wt&do=traitors.200;lookups.200",
     "#v1/one-hop?nodes=100&session=600&do=kill.12.3;live.40;route.3.9f2c;lookups.100",
@@ -91,12 +91,12 @@ fn overlay(link: &str) -> String {
     let seen = serde_json::to_string(&(view, nodes)).expect("a view is plain data");
     // Write `u64::MAX` as JavaScript prints it.
     let seen = seen.replace(&u64::MAX.to_string(), "18446744073709552000");
-    format!("{link} {} {}", seen.chars().count(), sum(&seen))
+    format!("{link} {} {}", seen.chars().count(), checksum(&seen))
 }
 
 #[test]
-fn every_target_comes_to_the_same_overlays() {
-    let lines = LINKS_OF_OVERLAYS.map(overlay);
+fn overlay_digests_match_the_golden_file() {
+    let lines = OVERLAY_LINKS.map(overlay);
     compare(&lines, "overlays.golden", OVERLAYS);
 }
 
@@ -105,25 +105,27 @@ fn pictures() -> impl Iterator<Item = String> {
     let protocols = gallery(Language::English).protocols.into_iter();
     let scenarios = protocols.flat_map(|protocol| protocol.scenarios);
     scenarios.flat_map(|scenario| {
-        [("order", Axis::Order), ("lamport", Axis::Lamport), ("time", Axis::Time)].map(
-            |(name, axis)| {
-                let figure = Figure {
-                    axis,
-                    shade: Shade::Light,
-                    small: axis == Axis::Order,
-                    ..Figure::default()
-                };
-                let drawn =
-                    of_link(&scenario.link, Some(scenario.until), figure, Language::Chinese);
-                let text = drawn.unwrap_or_else(|error| panic!("{}: {error}", scenario.link));
-                format!("{} {name} {}", scenario.link, sum(&text))
-            },
-        )
+        [
+            ("order", DiagramAxis::Order),
+            ("lamport", DiagramAxis::Lamport),
+            ("time", DiagramAxis::Time),
+        ]
+        .map(|(name, axis)| {
+            let figure = FigureOptions {
+                axis,
+                shade: ColourTheme::Light,
+                small: axis == DiagramAxis::Order,
+                ..FigureOptions::default()
+            };
+            let drawn = link_svg(&scenario.link, Some(scenario.until), figure, Language::Chinese);
+            let text = drawn.unwrap_or_else(|error| panic!("{}: {error}", scenario.link));
+            format!("{} {name} {}", scenario.link, checksum(&text))
+        })
     })
 }
 
 #[test]
-fn every_target_draws_the_same_pictures() {
+fn diagram_digests_match_the_golden_file() {
     let lines: Vec<String> = pictures().collect();
     compare(&lines, "pictures.golden", PICTURES);
 }
@@ -142,15 +144,15 @@ impl<P: Process> Observer<P> for Recorder {
         }
     }
 
-    fn performed(&mut self, what: Performed<'_, P>) -> u32 {
+    fn effect(&mut self, what: ObservedEffect<'_, P>) -> u32 {
         match what {
-            Performed::Sent { id, due, .. } => {
+            ObservedEffect::Sent { id, due, .. } => {
                 self.draws.push(format!("message {id} is due at {due}"));
             }
-            Performed::Lost { id, why, .. } => {
+            ObservedEffect::Lost { id, why, .. } => {
                 self.draws.push(format!("message {id} is lost: {why:?}"));
             }
-            Performed::TimerSet { id, due, .. } => {
+            ObservedEffect::TimerSet { id, due, .. } => {
                 self.draws.push(format!("timer {id} is due at {due}"));
             }
             _ => {}
@@ -167,14 +169,15 @@ fn record(scenario: &Scenario) -> (Vec<String>, Vec<(u64, u128)>) {
     let processes = scenario.ids().map(|p| protocol.process(p, n, &scenario.settings));
     let mut engine: Engine<AnyProcess> =
         Engine::new(scenario.surroundings(), processes, &mut recorder);
-    let faults = storm(scenario.seed, n, scenario.storm, scenario.crashes.recovery).into_iter();
+    let faults =
+        random_faults(scenario.seed, n, scenario.storm, scenario.crashes.recovery).into_iter();
     let mut faults: BTreeMap<u32, _> = faults.map(|one| (one.step, one.action)).collect();
     let mut steps = Vec::new();
     for step in 1..=STEPS {
         match faults.remove(&step) {
             Some(action) => {
                 let action = action.try_map(|text| protocol.parse_input(&text));
-                engine.act(action.expect("a storm asks nothing"), &mut recorder);
+                engine.intervene(action.expect("a storm asks nothing"), &mut recorder);
             }
             None if engine.step(&mut recorder) => {}
             None => engine.idle(&mut recorder),
@@ -185,7 +188,7 @@ fn record(scenario: &Scenario) -> (Vec<String>, Vec<(u64, u128)>) {
 }
 
 #[test]
-fn two_runs_of_a_link_make_the_same_draws_one_by_one() {
+fn two_runs_of_a_link_make_identical_random_draws() {
     for link in links() {
         let scenario = Link::read(&link).unwrap_or_else(|error| panic!("{link}: {error}")).scenario;
         let run = || record(&scenario);
@@ -202,7 +205,7 @@ fn two_runs_of_a_link_make_the_same_draws_one_by_one() {
 }
 
 #[test]
-fn another_seed_makes_another_run() {
+fn different_seeds_give_different_runs() {
     let mut digests: Vec<String> = links().map(|link| line(&link)).collect();
     digests.iter_mut().for_each(|line| line.replace_range(..line.len() - 16, ""));
     digests.sort();
@@ -211,7 +214,7 @@ fn another_seed_makes_another_run() {
 }
 
 #[test]
-fn numbers_are_as_wide_in_a_digest_on_every_target() {
+fn digest_is_independent_of_pointer_width() {
     // `usize` and enum discriminants are 64 bits wide here, and 32 in a browser.
     let value = (vec![Some(1usize), None], "p0", -3isize, [1u8, 2, 3].as_slice());
     assert_eq!(format!("{:032x}", digest_of(&value)), "47d3cc82c923ca3ab691bbff84649fb7");

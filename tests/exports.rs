@@ -1,11 +1,11 @@
 //! Tests that exported files describe their run correctly, and that JSON imports as the same run.
 
 #[cfg(feature = "cli")]
-use bivalent::export::{ExportError, export, raster};
+use bivalent::export::{ExportError, export, rasterize};
 use bivalent::session::{Session, gallery, import, open};
-use bivalent::wire::{Content, Figure, Format};
 #[cfg(feature = "cli")]
-use bivalent::wire::{File, Shade};
+use bivalent::wire::{ColourTheme, ExportedFile};
+use bivalent::wire::{ExportFormat, FigureOptions, FileContent};
 use bivalent::words::Language;
 use proptest::prelude::*;
 use serde_json::Value;
@@ -22,24 +22,24 @@ fn run(link: &str, step: u32) -> Box<Session> {
     session
 }
 
-fn file(session: &mut Session, format: Format, language: Language) -> String {
-    let file = export(session, format, Figure::default(), language, None);
+fn file(session: &mut Session, format: ExportFormat, language: Language) -> String {
+    let file = export(session, format, FigureOptions::default(), language, None);
     match file.expect("a run that is open can be exported").content {
-        Content::Text(text) => text,
-        Content::Bytes(_) => panic!("this one is no text"),
+        FileContent::Text(text) => text,
+        FileContent::Bytes(_) => panic!("this one is no text"),
     }
 }
 
-fn why_not(text: &str) -> String {
+fn import_error(text: &str) -> String {
     import(text).err().map_or_else(|| panic!("it was imported: {text}"), |error| error.to_string())
 }
 
 #[test]
-fn a_run_that_was_exported_and_imported_is_the_same_run_at_the_same_step() {
+fn export_and_import_preserve_the_run_and_its_step() {
     for protocol in gallery(Language::English).protocols {
         for scenario in protocol.scenarios {
             let mut before = run(&scenario.link, scenario.until);
-            let text = file(before.as_mut(), Format::Json, Language::Chinese);
+            let text = file(before.as_mut(), ExportFormat::Json, Language::Chinese);
             let mut after =
                 import(&text).unwrap_or_else(|error| panic!("{}: {error}", scenario.link));
             let (before, after) = (before.view(Language::English), after.view(Language::English));
@@ -51,8 +51,8 @@ fn a_run_that_was_exported_and_imported_is_the_same_run_at_the_same_step() {
 }
 
 #[test]
-fn the_json_of_a_run_has_its_scenario_its_events_and_its_verdicts() {
-    let text = file(run(CRASHED, 12).as_mut(), Format::Json, Language::English);
+fn json_export_has_scenario_events_and_verdicts() {
+    let text = file(run(CRASHED, 12).as_mut(), ExportFormat::Json, Language::English);
     let json: Value = serde_json::from_str(&text).expect("it is JSON");
     assert_eq!(json["format"], "bivalent-run");
     assert_eq!(json["scenario"]["do"][0], "3:crash.0");
@@ -66,10 +66,15 @@ fn the_json_of_a_run_has_its_scenario_its_events_and_its_verdicts() {
 }
 
 #[test]
-fn every_kind_of_file_names_the_rule_that_is_broken() {
-    for format in
-        [Format::Json, Format::Text, Format::Mermaid, Format::Plantuml, Format::Svg, Format::Html]
-    {
+fn every_export_format_names_the_seeded_bug() {
+    for format in [
+        ExportFormat::Json,
+        ExportFormat::Text,
+        ExportFormat::Mermaid,
+        ExportFormat::Plantuml,
+        ExportFormat::Svg,
+        ExportFormat::Html,
+    ] {
         let of = |link| file(run(link, 3).as_mut(), format, Language::English);
         let rule = "Rule broken: promises are not written to disk";
         assert!(of("#v1/paxos?n=3&bug=promise-amnesia").contains(rule), "{format:?}");
@@ -78,7 +83,7 @@ fn every_kind_of_file_names_the_rule_that_is_broken() {
 }
 
 #[test]
-fn a_scenario_written_by_hand_needs_no_more_than_its_protocol() {
+fn minimal_hand_written_scenario_imports() {
     let text = r#"{ "format": "bivalent-run", "version": 1, "scenario": {
         "protocol": "paxos", "do": ["2:crash.1"], "at": 5, "what comes later": [1] } }"#;
     let view = import(text).expect("it can be imported").view(Language::English);
@@ -88,8 +93,8 @@ fn a_scenario_written_by_hand_needs_no_more_than_its_protocol() {
 }
 
 #[test]
-fn a_file_that_is_none_says_what_is_wrong() {
-    let good = file(run(CRASHED, 12).as_mut(), Format::Json, Language::English);
+fn invalid_import_explains_the_error() {
+    let good = file(run(CRASHED, 12).as_mut(), ExportFormat::Json, Language::English);
     let with = |from: &str, to: &str| {
         assert!(good.contains(from), "{from}");
         good.replacen(from, to, 1)
@@ -110,15 +115,15 @@ fn a_file_that_is_none_says_what_is_wrong() {
         (format!("{{{}}}", " ".repeat(33 * 1024 * 1024)), "too large"),
     ];
     for (text, says) in cases {
-        let why = why_not(&text);
+        let why = import_error(&text);
         assert!(why.contains(says), "{why:?} does not say {says:?}");
     }
 }
 
 #[test]
-fn a_line_is_written_for_every_event_and_somebody_elses_note_stays_on_its_own() {
+fn exports_have_a_line_per_event_and_escape_notes() {
     let link = "#v1/paxos?n=3&notes=2:one%0Atwo%3Cscript%3E%23%3B";
-    let text = file(run(link, 6).as_mut(), Format::Text, Language::English);
+    let text = file(run(link, 6).as_mut(), ExportFormat::Text, Language::English);
     let steps: Vec<&str> = text
         .lines()
         .filter(|line| line.contains(" ms  "))
@@ -126,26 +131,26 @@ fn a_line_is_written_for_every_event_and_somebody_elses_note_stays_on_its_own() 
         .collect();
     assert_eq!(steps, ["0", "1", "2", "3", "4", "5", "6"]);
     assert!(text.contains("Note: one two<script>#;\n"), "{text}");
-    let mermaid = file(run(link, 6).as_mut(), Format::Mermaid, Language::English);
+    let mermaid = file(run(link, 6).as_mut(), ExportFormat::Mermaid, Language::English);
     assert!(mermaid.contains("  Note over p0,p2: 2: one two#60;script#62;#35;#59;\n"), "{mermaid}");
-    let plantuml = file(run(link, 6).as_mut(), Format::Plantuml, Language::English);
+    let plantuml = file(run(link, 6).as_mut(), ExportFormat::Plantuml, Language::English);
     assert!(
         plantuml.contains("note across : 2: one two<U+003C>script<U+003E><U+0023>;\n"),
         "{plantuml}"
     );
-    let html = file(run(link, 6).as_mut(), Format::Html, Language::English);
+    let html = file(run(link, 6).as_mut(), ExportFormat::Html, Language::English);
     assert!(!html.contains("two<script>"), "a note is never markup");
     assert!(html.contains("one two\\u003cscript>#;"), "and is there all the same");
 }
 
 #[test]
-fn words_that_other_tools_take_for_markup_stay_words() {
+fn notes_are_escaped_for_mermaid_and_plantuml() {
     let link = "#v1/paxos?n=3&notes=2:style%3Ax%23%20and%20%23y%3B%20rate--limit--end";
     let diagram = |format| file(run(link, 3).as_mut(), format, Language::English);
-    let (mermaid, plantuml) = (diagram(Format::Mermaid), diagram(Format::Plantuml));
+    let (mermaid, plantuml) = (diagram(ExportFormat::Mermaid), diagram(ExportFormat::Plantuml));
     // Skip the comment that contains the run's link.
-    let told = |line: &&str| line.contains("rate") && !line.contains("#v1/");
-    let line = |text: &str| text.lines().find(told).expect("the note is there").to_owned();
+    let is_note = |line: &&str| line.contains("rate") && !line.contains("#v1/");
+    let line = |text: &str| text.lines().find(is_note).expect("the note is there").to_owned();
     // Mermaid drops the last semicolon on a line with `style`, a colon and a `#`.
     let note = line(&mermaid);
     let after = note.split("style").nth(1).expect("it begins so");
@@ -154,7 +159,7 @@ fn words_that_other_tools_take_for_markup_stay_words() {
 }
 
 #[test]
-fn a_sequence_diagram_has_an_arrow_for_every_message_that_arrived_was_lost_or_is_under_way() {
+fn sequence_diagram_has_an_arrow_for_every_message() {
     let mut session = run("#v1/paxos?n=3&loss=300&do=4:crash.2", 25);
     let events = session.events(0, 26, Language::English).events;
     let view = session.view(Language::English);
@@ -163,8 +168,8 @@ fn a_sequence_diagram_has_an_arrow_for_every_message_that_arrived_was_lost_or_is
     let sends = events.iter().flat_map(|event| &event.sends);
     let lost = arrived.chain(sends).filter(|passage| passage.lost.is_some()).count();
     assert!(good > 0 && lost > 0 && !view.messages.is_empty(), "{good} {lost}");
-    let mermaid = file(session.as_mut(), Format::Mermaid, Language::English);
-    let plantuml = file(session.as_mut(), Format::Plantuml, Language::English);
+    let mermaid = file(session.as_mut(), ExportFormat::Mermaid, Language::English);
+    let plantuml = file(session.as_mut(), ExportFormat::Plantuml, Language::English);
     let count = |text: &str, arrow: &str| text.lines().filter(|line| line.contains(arrow)).count();
     assert_eq!(count(&mermaid, "->>"), good);
     assert_eq!(count(&mermaid, "-x"), lost);
@@ -175,9 +180,9 @@ fn a_sequence_diagram_has_an_arrow_for_every_message_that_arrived_was_lost_or_is
 }
 
 #[test]
-fn the_page_that_plays_asks_nobody_for_anything_and_runs_only_its_own_script() {
+fn html_export_is_self_contained_and_runs_only_its_own_script() {
     for language in [Language::English, Language::Chinese] {
-        let html = file(run(CRASHED, 20).as_mut(), Format::Html, language);
+        let html = file(run(CRASHED, 20).as_mut(), ExportFormat::Html, language);
         assert!(html.contains("default-src 'none'; script-src 'sha256-"), "its policy");
         for reach in ["http://", "https://", "src=", "href=", "url(", "@import", " style=\"", " on"]
         {
@@ -191,28 +196,34 @@ fn the_page_that_plays_asks_nobody_for_anything_and_runs_only_its_own_script() {
 }
 
 #[test]
-fn where_nothing_draws_in_pixels_a_png_is_refused_in_words() {
+fn png_export_fails_without_a_rasterizer() {
     let mut session = run(CRASHED, 12);
-    let refused = export(session.as_mut(), Format::Png, Figure::default(), Language::English, None);
+    let refused = export(
+        session.as_mut(),
+        ExportFormat::Png,
+        FigureOptions::default(),
+        Language::English,
+        None,
+    );
     assert_eq!(refused, Err(ExportError::NoRaster));
 }
 
 #[cfg(feature = "cli")]
-fn png(session: &mut Session, shade: Shade, language: Language) -> File {
-    let figure = Figure { shade, ..Figure::default() };
-    let file = export(session, Format::Png, figure, language, Some(&raster));
+fn png(session: &mut Session, theme: ColourTheme, language: Language) -> ExportedFile {
+    let figure = FigureOptions { shade: theme, ..FigureOptions::default() };
+    let file = export(session, ExportFormat::Png, figure, language, Some(&rasterize));
     file.expect("a run that is open can be drawn")
 }
 
 #[cfg(feature = "cli")]
 #[test]
-fn a_picture_in_pixels_is_the_same_bytes_on_every_machine() {
+fn png_export_matches_its_golden_digest() {
     let noted = format!("{CRASHED};9:它落后了，于是重来;12:π ≥ 3 🎉");
-    for (shade, language, golden) in [
-        (Shade::Light, Language::English, "d766da03ba84b435"),
-        (Shade::Dark, Language::Chinese, "cd6c63e048a0a8bb"),
+    for (theme, language, golden) in [
+        (ColourTheme::Light, Language::English, "d766da03ba84b435"),
+        (ColourTheme::Dark, Language::Chinese, "cd6c63e048a0a8bb"),
     ] {
-        let file = png(run(&noted, 12).as_mut(), shade, language);
+        let file = png(run(&noted, 12).as_mut(), theme, language);
         let digest = Sha256::digest(file.content.bytes());
         let digest: String = digest.iter().take(8).map(|byte| format!("{byte:02x}")).collect();
         assert_eq!(digest, golden, "{}", file.name);
@@ -225,19 +236,19 @@ fn a_picture_in_pixels_is_the_same_bytes_on_every_machine() {
 /// glyphs.
 #[cfg(feature = "cli")]
 #[test]
-fn the_font_has_every_character_of_every_scenarios_picture() {
+fn font_covers_every_character_in_the_scenario_diagrams() {
     let mut characters = BTreeSet::new();
     for language in [Language::English, Language::Chinese] {
         for scenario in gallery(language).protocols.into_iter().flat_map(|it| it.scenarios) {
             let mut session = run(&scenario.link, scenario.until.min(40));
-            characters.extend(file(session.as_mut(), Format::Svg, language).chars());
+            characters.extend(file(session.as_mut(), ExportFormat::Svg, language).chars());
         }
     }
     let missing = |characters: &str| {
         let svg = format!(
             r#"<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><text font-family="sans-serif">{characters}</text></svg>"#
         );
-        bivalent_raster::picture(&svg, 1.0).expect("a drawing").missing
+        bivalent_raster::rasterize(&svg, 1.0).expect("a drawing").missing
     };
     let characters =
         characters.into_iter().filter(|it| !"<>&\"'".contains(*it)).collect::<String>();
@@ -248,10 +259,10 @@ fn the_font_has_every_character_of_every_scenarios_picture() {
 
 proptest! {
     #[test]
-    fn no_file_breaks_the_import(text in ".{0,200}", cut in 0usize..6000, change in 0usize..6000) {
+    fn import_never_panics(text in ".{0,200}", cut in 0usize..6000, change in 0usize..6000) {
         let _ = import(&text);
         let _ = import(&format!("{{{text}"));
-        let good = file(run(CRASHED, 12).as_mut(), Format::Json, Language::English);
+        let good = file(run(CRASHED, 12).as_mut(), ExportFormat::Json, Language::English);
         let cut: String = good.chars().take(cut).collect();
         let _ = import(&cut);
         let changed: String =

@@ -1,21 +1,21 @@
 //! Tests that each process fails only as its failure model allows.
 
 use bivalent::session::{Session, open};
-use bivalent::wire::{Faults, Sought, Status};
-use bivalent::words::{Explain, Language};
+use bivalent::wire::{FaultBudget, SearchTarget, VerdictStatus};
+use bivalent::words::{Language, LocalizedError};
 
 /// Failures of a process, from the most severe to the mildest.
 const FAILURES: [&str; 4] =
     ["turn.0.silent", "crash.0;recover.0.nothing", "mute.0", "crash.0;recover.0"];
 
-fn after(acts: &str) -> Box<Session> {
+fn after(interventions: &str) -> Box<Session> {
     let mut run = open("#v1/pbft?n=5").expect("a plain run opens");
-    run.act(acts).unwrap_or_else(|error| panic!("{acts}: {error}"));
+    run.act(interventions).unwrap_or_else(|error| panic!("{interventions}: {error}"));
     run
 }
 
 #[test]
-fn each_model_allows_its_failures_and_says_why_it_forbids_others() {
+fn each_model_allows_its_failures_and_rejects_others_with_a_reason() {
     for (model, allowed) in [
         ("any", [true, true, true, true]),
         ("amnesia", [false, true, true, true]),
@@ -28,16 +28,17 @@ fn each_model_allows_its_failures_and_says_why_it_forbids_others() {
             let refused = after(&format!("fails.0.{model}")).act(failure).err();
             assert_eq!(refused.is_none(), is_allowed, "{model}, {failure}: {refused:?}");
             if let Some(why) = refused {
-                let told = (why.to_string(), why.chinese());
-                let says_why = told.0.contains("for good") || told.0.contains("does not fail");
-                assert!(says_why && !told.1.contains("fail"), "{told:?}");
+                let description = (why.to_string(), why.chinese());
+                let says_why =
+                    description.0.contains("for good") || description.0.contains("does not fail");
+                assert!(says_why && !description.1.contains("fail"), "{description:?}");
             }
         }
     }
 }
 
 #[test]
-fn who_has_failed_already_keeps_its_model() {
+fn failed_process_cannot_change_its_model() {
     for failure in ["crash.0", "turn.0.silent"] {
         let refused = after(failure).act("fails.0.correct").expect_err("it is too late");
         assert!(refused.to_string().contains("has failed already"), "{refused}");
@@ -45,32 +46,33 @@ fn who_has_failed_already_keeps_its_model() {
 }
 
 #[test]
-fn a_search_lets_each_process_fail_as_its_model_allows() {
-    let searched = |acts: &str| {
+fn search_respects_each_process_failure_model() {
+    let searched = |interventions: &str| {
         let mut run = open("#v1/paxos?n=3&learn=off&crashes=amnesia").expect("it opens");
-        run.act(acts).expect("models can be set at the beginning");
-        let faults = Faults { crashes: 1, ..Faults::default() };
+        run.act(interventions).expect("models can be set at the beginning");
+        let faults = FaultBudget { crashes: 1, ..FaultBudget::default() };
         loop {
-            let explored = run.explore(Sought::Violation, faults, 1_000_000, Language::English);
+            let explored =
+                run.explore(SearchTarget::Violation, faults, 1_000_000, Language::English);
             let explored = explored.expect("it is small enough");
             if explored.way.is_some() || explored.told.is_some() {
                 return explored;
             }
         }
     };
-    let way = searched("join").way.expect("who forgets its promise breaks agreement");
-    assert!(way.contains("crash"), "{way}");
+    let trace = searched("join").way.expect("who forgets its promise breaks agreement");
+    assert!(trace.contains("crash"), "{trace}");
     let kept = searched("fails.0.recovery;fails.1.recovery;fails.2.recovery");
     assert_eq!(kept.way, None);
-    let told = kept.told.expect("it is over");
-    assert!(told.contains("as its model allows"), "{told}");
+    let description = kept.told.expect("it is over");
+    assert!(description.contains("as its model allows"), "{description}");
 }
 
 #[test]
-fn who_crashes_for_good_owes_no_decision() {
+fn permanently_crashed_process_need_not_decide() {
     let mut run = open("#v1/paxos?n=3&do=fails.2.stop;crash.2").expect("it opens");
     run.step(200);
     let verdicts = run.verdicts(Language::English);
     let (_, termination) = verdicts.iter().find(|(name, _)| *name == "termination").expect("asked");
-    assert_eq!(termination.status, Status::Holds, "{}", termination.why);
+    assert_eq!(termination.status, VerdictStatus::Holds, "{}", termination.why);
 }

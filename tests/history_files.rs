@@ -1,10 +1,12 @@
 //! Tests histories written by Jepsen and other tools: complete logs, initial values, numbers,
 //! evidence, and unsupported formats.
 
-use bivalent::history::{Question, Record, USUAL_LIMIT, Verdict, read};
-use bivalent::session::{Opened, import, json, open};
-use bivalent::wire::{Answer, Status, decode_lossy};
-use bivalent::words::{Explain, Language};
+use bivalent::history::{
+    ConsistencyModel, ConsistencyVerdict, DEFAULT_LIMIT, RecordedHistory, read,
+};
+use bivalent::session::{Document, import, json, open};
+use bivalent::wire::{Answer, VerdictStatus, decode_lossy};
+use bivalent::words::{Language, LocalizedError};
 use std::fs;
 use std::path::Path;
 
@@ -15,14 +17,14 @@ fn case(name: &str) -> String {
     decode_lossy(fs::read(path).expect("the case exists"))
 }
 
-fn record(text: &str) -> Record {
+fn record(text: &str) -> RecordedHistory {
     read(text, None).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 /// Returns the explanation of the linearizability verdict, after checking that the page gives the same.
 fn why(text: &str) -> String {
-    let why = record(text).judge(Question::Linearizable, USUAL_LIMIT, ENGLISH).why;
-    let Answer::Lab(lab) = Opened::import(text).expect("the page opens it").look(ENGLISH) else {
+    let why = record(text).judge(ConsistencyModel::Linearizable, DEFAULT_LIMIT, ENGLISH).why;
+    let Answer::Lab(lab) = Document::import(text).expect("the page opens it").look(ENGLISH) else {
         panic!("not opened as a history: {text}")
     };
     assert_eq!(lab.lanes[0].why, why);
@@ -32,7 +34,9 @@ fn why(text: &str) -> String {
 /// Lists the evidence of a "no" as `line 1: client 0 wrote 1`.
 fn evidence(text: &str) -> Vec<String> {
     let record = record(text);
-    let Verdict::No(conflict) = record.linearizable(USUAL_LIMIT) else { panic!("{text}") };
+    let ConsistencyVerdict::No(conflict) = record.linearizable(DEFAULT_LIMIT) else {
+        panic!("{text}")
+    };
     let rows = record.evidence(&conflict.operations, ENGLISH).into_iter();
     rows.map(|it| {
         format!("{}: {} {}", it.position(ENGLISH).unwrap_or_default(), it.client, it.action)
@@ -105,7 +109,7 @@ fn truncated_log_is_judged_without_its_last_event() {
 }
 
 #[test]
-fn log_of_two_tests_is_refused_at_the_second() {
+fn log_of_two_tests_is_rejected_at_the_second() {
     let log = case("01-whole.log");
     let error = read(&log.repeat(2), None).expect_err("two tests").to_string();
     let line = log.lines().count() + 1;
@@ -127,8 +131,8 @@ fn initial_value_is_assumed_only_for_keys_that_need_one() {
         2 :invoke :write [:a 3]\n2 :ok :write [:a 3]\n1 :ok :read [:a 3]\n";
     assert_eq!(why(needless), YES);
     let both = record(&format!("{needless}{}", history(&["ok read [:b 5]"])));
-    for question in Question::STRONG {
-        let why = both.judge(question, USUAL_LIMIT, ENGLISH).why;
+    for question in ConsistencyModel::STRONG {
+        let why = both.judge(question, DEFAULT_LIMIT, ENGLISH).why;
         assert!(why.ends_with("if b began with 5."), "{why}");
     }
 }
@@ -158,9 +162,11 @@ fn value_of_a_failed_write_is_never_the_initial_value() {
 fn aborted_read_violates_every_model_unless_the_initial_value_is_given() {
     let aborted = record(&case("02-failed-write-read.edn"));
     let given = aborted.clone().beginning_with("7.0").expect("a register");
-    for question in [Question::Linearizable, Question::Sequential, Question::WEAK[0]] {
-        assert_eq!(aborted.judge(question, USUAL_LIMIT, ENGLISH).status, Status::Violated);
-        assert_eq!(given.judge(question, USUAL_LIMIT, ENGLISH).status, Status::Holds);
+    for question in
+        [ConsistencyModel::Linearizable, ConsistencyModel::Sequential, ConsistencyModel::WEAK[0]]
+    {
+        assert_eq!(aborted.judge(question, DEFAULT_LIMIT, ENGLISH).status, VerdictStatus::Violated);
+        assert_eq!(given.judge(question, DEFAULT_LIMIT, ENGLISH).status, VerdictStatus::Holds);
     }
 }
 
@@ -240,13 +246,13 @@ fn events_on_one_line_are_named_by_index() {
     assert_eq!(evidence(&indexed)[3], "index 15: client 3 read 2");
     assert!(why(&indexed).contains("these 4 operations"), "{}", why(&indexed));
     let known = record(&indexed).beginning_with("nil").expect("a register");
-    let why = known.judge(Question::Linearizable, USUAL_LIMIT, ENGLISH).why;
+    let why = known.judge(ConsistencyModel::Linearizable, DEFAULT_LIMIT, ENGLISH).why;
     assert!(why.ends_with("at index 13."), "{why}");
     assert_eq!(evidence(&text.replace('\n', ""))[3], "index 5: client 3 read 2");
 }
 
 #[test]
-fn files_of_other_tools_are_named_by_every_reader() {
+fn unsupported_formats_are_identified_by_every_reader() {
     let (clocks, trace) = (case("09-vector-clocks.log"), case("09-trace.itf.json"));
     for (bytes, name) in [
         (clocks.as_bytes(), "vector clocks"),
@@ -270,7 +276,7 @@ fn files_of_other_tools_are_named_by_every_reader() {
         let text = decode_lossy(bytes.to_vec());
         let error = read(&text, None).expect_err(&text);
         assert!(error.to_string().contains(name), "{text}: {error}");
-        for other in [import(&text).err(), Opened::import(&text).err()] {
+        for other in [import(&text).err(), Document::import(&text).err()] {
             assert_eq!(other.map(|it| it.chinese()), Some(error.chinese()), "{text}");
         }
     }
@@ -283,7 +289,7 @@ fn exported(link: &str) -> String {
 }
 
 #[test]
-fn own_file_in_the_wrong_command_names_the_right_one() {
+fn file_given_to_the_wrong_command_names_the_right_one() {
     let error = read(&exported("#v1/paxos?n=3"), None).expect_err("a run").to_string();
     assert!(error.contains("`bivalent import`"), "{error}");
     for name in ["02-failed-write-read.edn", "01-whole.log", "03-number-with-point.json"] {
@@ -300,7 +306,7 @@ fn run_in_a_markdown_fence_is_imported() {
         format!("My run:\n\n```sh\nls\n```\n\n~~~\n{run}~~~\nThanks!"),
         "```\n#v1/register?n=3&at=40\n```".to_owned(),
     ] {
-        let Ok(Opened::Run(session)) = Opened::import(&text) else { panic!("{text}") };
+        let Ok(Document::Run(session)) = Document::import(&text) else { panic!("{text}") };
         assert_eq!(session.at(), import(&run).expect("it was exported").at());
     }
 }

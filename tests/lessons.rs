@@ -1,9 +1,9 @@
 //! Tests that the lessons' claims hold in both languages, and that the lesson checker detects false
 //! claims.
 
-use bivalent::lesson::{Draft, check, read};
+use bivalent::lesson::{ParsedLesson, check, read};
 use bivalent::overlay::open::OverlaySession;
-use bivalent::session::{Condition, Facts, open};
+use bivalent::session::{Condition, ConditionFacts, open};
 use bivalent::wire::overlay::OverlayView;
 use bivalent::words::Language;
 use std::fs;
@@ -36,13 +36,13 @@ fn file(lesson: &str, language: &str) -> String {
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-fn draft(lesson: &str, language: &str) -> Draft {
+fn draft(lesson: &str, language: &str) -> ParsedLesson {
     read(lesson, &file(lesson, language))
         .unwrap_or_else(|error| panic!("{lesson}/{language}.md: {error}"))
 }
 
 #[test]
-fn every_lesson_holds_what_it_says_and_is_the_same_in_both_languages() {
+fn every_lesson_is_valid_and_matches_across_languages() {
     let mut lessons = 0;
     for entry in fs::read_dir(folder()).expect("there are lessons") {
         let name = entry.expect("they can be read").file_name();
@@ -55,11 +55,11 @@ fn every_lesson_holds_what_it_says_and_is_the_same_in_both_languages() {
 }
 
 #[test]
-fn every_lesson_asks_for_predictions_and_deeds_and_hands_over_in_the_end() {
+fn every_lesson_has_predictions_tasks_and_a_free_play_ending() {
     for name in LESSONS {
         let lesson = draft(name, "en").lesson;
         assert!((10..=16).contains(&lesson.beats.len()), "{name}: {} beats", lesson.beats.len());
-        let with = |has: fn(&bivalent::wire::Beat) -> bool| {
+        let with = |has: fn(&bivalent::wire::LessonSection) -> bool| {
             lesson.beats.iter().filter(|beat| has(beat)).count()
         };
         assert!(with(|beat| beat.prediction.is_some()) >= 5, "{name} asks too little");
@@ -72,7 +72,7 @@ fn every_lesson_asks_for_predictions_and_deeds_and_hands_over_in_the_end() {
 }
 
 #[test]
-fn no_sentence_shouts() {
+fn lessons_have_no_exclamation_marks() {
     for name in LESSONS {
         for language in ["en", "zh-Hans"] {
             let text = file(name, language).replace("!=", "");
@@ -82,7 +82,7 @@ fn no_sentence_shouts() {
 }
 
 #[test]
-fn the_texts_count_what_there_is() {
+fn counts_in_lessons_match_the_protocols() {
     for (lesson, link, parameter, count, english, chinese) in [
         ("paxos", "#v1/paxos", "bug", 1 + 9, "nine bugs", "九个缺\n陷"),
         ("liars", "#v1/pbft", "bug", 1 + 15, "fifteen bugs", "十五个缺陷"),
@@ -123,7 +123,7 @@ fn rate(view: &OverlayView, nth: usize) -> [String; 2] {
 }
 
 #[test]
-fn the_numbers_of_the_lesson_about_keys_are_measured() {
+fn numbers_in_the_keys_lesson_match_measurements() {
     let small = overlay("#v1/pastry?nodes=1000&l=8&do=route.100.d3f");
     let large = overlay("#v1/pastry?nodes=100000&keys=nodes&do=lookups.20000");
     let astray = overlay("#v1/pastry?nodes=1000&l=8&variant=table-first&do=lookups.5000");
@@ -163,12 +163,12 @@ fn the_numbers_of_the_lesson_about_keys_are_measured() {
 }
 
 #[test]
-fn the_lesson_in_the_docs_is_one() {
+fn example_lesson_in_the_docs_is_valid() {
     let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/lessons.md");
     let page = fs::read_to_string(page).expect("there is such a page");
     let (_, rest) = page.split_once("```markdown\n").expect("an example");
     let (example, _) = rest.split_once("\n```\n").expect("its end");
-    assert_eq!(wrong_with(example, example), "");
+    assert_eq!(problems(example, example), "");
     let beat = &read("example", example).expect("it reads").lesson.beats[0];
     assert!(beat.prediction.is_some() && beat.task.is_some(), "it shows all parts");
 }
@@ -211,14 +211,14 @@ solution: #v1/attempts?n=3&do=crash.0&at=1
 Go on.
 ";
 
-fn wrong_with(english: &str, chinese: &str) -> String {
+fn problems(english: &str, chinese: &str) -> String {
     let read = |text| read("good", text).unwrap_or_else(|error| panic!("{error}:\n{text}"));
     check(&read(english), &read(chinese)).join("\n")
 }
 
 #[test]
-fn a_good_lesson_becomes_html_and_mathml() {
-    assert_eq!(wrong_with(GOOD, GOOD), "");
+fn valid_lesson_renders_to_html_and_mathml() {
+    assert_eq!(problems(GOOD, GOOD), "");
     let beat = &read("good", GOOD).expect("it is good").lesson.beats[0];
     let formula = "<p>A <em>text</em> with <span class=\"whole\"><math";
     assert!(beat.text.starts_with(formula), "{}", beat.text);
@@ -229,7 +229,7 @@ fn a_good_lesson_becomes_html_and_mathml() {
 }
 
 #[test]
-fn a_list_is_a_list_and_chinese_lines_are_joined_without_a_gap() {
+fn lists_render_and_chinese_lines_join_without_a_space() {
     let lines = "两件事：\n\n* p0：先\n* p1：后\n\n先是 p0。\np1 随后，再是\np2，然后\n就完了。";
     let text = GOOD.replacen("A *text*", lines, 1);
     let html = &read("good", &text).expect("it is good").lesson.beats[0].text;
@@ -238,7 +238,7 @@ fn a_list_is_a_list_and_chinese_lines_are_joined_without_a_gap() {
 }
 
 #[test]
-fn what_the_runs_do_not_bear_out_is_found() {
+fn checker_detects_false_claims_about_runs() {
     let changed = |from: &str, to: &str| {
         assert!(GOOD.contains(from), "{from}");
         GOOD.replacen(from, to, 1)
@@ -254,14 +254,14 @@ fn what_the_runs_do_not_bear_out_is_found() {
         ("### then\nSo it is.\n", "", "### then"),
     ] {
         let text = changed(from, to);
-        let wrong = wrong_with(&text, &text);
+        let wrong = problems(&text, &text);
         assert!(wrong.contains(found), "{from} -> {to}: {wrong}");
     }
     for (from, to) in
         [("until: 2", "until: 1"), ("(@1)", "(@2)"), ("{#first}", "{#one}"), ("[x] That", "[x] It")]
     {
         let is_text = to.contains("It");
-        let wrong = wrong_with(GOOD, &changed(from, to));
+        let wrong = problems(GOOD, &changed(from, to));
         assert_eq!(wrong.is_empty(), is_text, "{from} -> {to}: {wrong}");
     }
 }
@@ -293,8 +293,8 @@ solution: #v1/pastry?l=8&do=kill.30.4;lookups.2000
 ";
 
 #[test]
-fn what_an_overlay_does_not_bear_out_is_found_too() {
-    assert_eq!(wrong_with(OVERLAY, OVERLAY), "");
+fn checker_detects_false_claims_about_overlays() {
+    assert_eq!(problems(OVERLAY, OVERLAY), "");
     for (from, to, found) in [
         ("adjacent = 3", "adjacent = 2", "does not hold"),
         ("does: kill.30.3", "does: kill.30.03", "otherwise"),
@@ -305,17 +305,17 @@ fn what_an_overlay_does_not_bear_out_is_found_too() {
         ("`silent <= 4`", "`silent <= four`", "expected"),
     ] {
         let text = OVERLAY.replacen(from, to, 1);
-        let wrong = wrong_with(&text, &text);
+        let wrong = problems(&text, &text);
         assert!(wrong.contains(found), "{from} -> {to}: {wrong}");
     }
     for (from, to) in [("look: 3", "look: 4"), ("lookups.200\n", "lookups.300\n")] {
-        let wrong = wrong_with(OVERLAY, &OVERLAY.replacen(from, to, 1));
+        let wrong = problems(OVERLAY, &OVERLAY.replacen(from, to, 1));
         assert!(wrong.contains("differ"), "{from} -> {to}: {wrong}");
     }
 }
 
 #[test]
-fn conditions_on_an_overlay_say_what_they_mean() {
+fn overlay_conditions_evaluate_correctly() {
     let route =
         "#v1/pastry?nodes=1000&l=8&do=kill.1.2;kill.4;kill.999;hand.100.d3f;pass.846;pass.823";
     for (link, text, holds) in [
@@ -335,17 +335,21 @@ fn conditions_on_an_overlay_say_what_they_mean() {
         ),
     ] {
         let condition: Condition = text.parse().unwrap_or_else(|error| panic!("{error}"));
-        assert_eq!(condition.holds(&Facts::of_overlay(overlay(link))), holds, "{link}: {text}");
+        assert_eq!(
+            condition.holds(&ConditionFacts::of_overlay(overlay(link))),
+            holds,
+            "{link}: {text}"
+        );
     }
     let over = format!("{route};pass.824");
-    let facts = Facts::of_overlay(overlay(&over));
+    let facts = ConditionFacts::of_overlay(overlay(&over));
     let delivered = "lookup is delivered and hops = 3".parse::<Condition>().expect("it reads");
     assert!(delivered.holds(&facts));
     assert!("lookup is found".parse::<Condition>().is_err());
 }
 
 #[test]
-fn what_cannot_be_read_names_its_line() {
+fn lesson_parse_errors_name_their_line() {
     for (from, to, line, what) in [
         ("A *text*", "A <b>text</b>", 13, "HTML"),
         ("A *text*", "![picture](https://example.org/a.png)", 13, "picture"),
@@ -368,11 +372,11 @@ fn what_cannot_be_read_names_its_line() {
 }
 
 #[test]
-fn conditions_say_what_they_mean() {
+fn run_conditions_evaluate_correctly() {
     let link = "#v1/paxos?n=3&proposers=1&learn=off&do=11:crash.0;12:ask.1.propose.2";
     let mut session = open(link).expect("it opens");
     session.seek(25);
-    let facts = Facts::of(session.as_mut());
+    let facts = ConditionFacts::of(session.as_mut());
     for (text, holds) in [
         ("agreement is holds and validity is holds", true),
         ("not agreement is violated", true),
@@ -393,7 +397,7 @@ fn conditions_say_what_they_mean() {
     let mut session = open(link).expect("it opens");
     session.seek(5);
     let lied = "traitors = 1 and forged = 1 and assumptions is holds".parse::<Condition>();
-    assert!(lied.expect("it reads").holds(&Facts::of(session.as_mut())));
+    assert!(lied.expect("it reads").holds(&ConditionFacts::of(session.as_mut())));
     let judgement = "sent(prepare) >= 9".parse::<Condition>().expect("it reads").judge(&facts);
     assert_eq!((judgement.met, judgement.progress), (false, Some((6, 9))));
     for bad in ["", "decided", "decided >=", "p0 is dead", "x(p0) = 1", "decided = 1 or down = 2"] {

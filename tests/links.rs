@@ -4,14 +4,14 @@
 //! runs from every version, and the property tests cover random links.
 
 use bivalent::protocols::AnyProtocol;
-use bivalent::run::{Intervention, Kind, MAX_STEPS, Protocol};
-use bivalent::session::{Link, Opened, Session, gallery, import, json, open, start};
+use bivalent::run::{Intervention, MAX_STEPS, ParameterKind, Protocol};
+use bivalent::session::{Document, Link, Session, gallery, import, json, open, open_at_start};
 use bivalent::sim::{
-    Action, CrashSemantics, Dice, Keep, LinkQuality, LocalClock, Memory, MessageId, Part, Place,
-    ProcessId, Recovery, Schedule, Time, TimerId,
+    Action, CanvasPosition, CrashRetention, CrashSemantics, KeyedRng, LinkQuality, LocalClock,
+    MessageId, ProcessId, RecoveredState, Recovery, RngStream, Schedule, Time, TimerId,
 };
-use bivalent::wire::fragment::Form;
-use bivalent::wire::{Question, View};
+use bivalent::wire::fragment::LinkEncoding;
+use bivalent::wire::{Question, RunView};
 use bivalent::words::Language;
 use proptest::collection::{btree_map, vec};
 use proptest::prelude::*;
@@ -34,8 +34,8 @@ fn schedule() -> impl Strategy<Value = Schedule> {
     prop_oneof![Just(Schedule::Timed), Just(Schedule::Asynchronous), any::<u32>().prop_map(gst),]
 }
 
-fn keep() -> impl Strategy<Value = Keep> {
-    prop_oneof![Just(Keep::Lost), Just(Keep::Kept)]
+fn keep() -> impl Strategy<Value = CrashRetention> {
+    prop_oneof![Just(CrashRetention::Lost), Just(CrashRetention::Kept)]
 }
 
 fn crashes() -> impl Strategy<Value = CrashSemantics> {
@@ -56,7 +56,11 @@ fn quality() -> impl Strategy<Value = LinkQuality> {
 
 /// Generates interventions of many kinds.
 fn action() -> impl Strategy<Value = Action<String>> {
-    let memory = prop_oneof![Just(None), Just(Some(Memory::Stable)), Just(Some(Memory::Nothing))];
+    let memory = prop_oneof![
+        Just(None),
+        Just(Some(RecoveredState::Stable)),
+        Just(Some(RecoveredState::Nothing))
+    ];
     let faults = prop_oneof![
         process().prop_map(Action::Crash),
         (process(), any::<u32>()).prop_map(|(p, after)| Action::CrashDuring(p, after)),
@@ -75,9 +79,9 @@ fn action() -> impl Strategy<Value = Action<String>> {
         (process(), any::<u32>()).prop_map(|(process, nth)| Action::Fire(TimerId { process, nth })),
         (process(), "[a-zA-Z0-9.-]{1,64}").prop_map(|(p, text)| Action::Input(p, text)),
     ];
-    let places = prop_oneof![
+    let positions = prop_oneof![
         (process(), any::<i32>(), any::<i32>())
-            .prop_map(|(p, x, y)| Action::Move(p, Place { x, y })),
+            .prop_map(|(p, x, y)| Action::Move(p, CanvasPosition { x, y })),
         (process(), any::<i32>(), any::<i32>()).prop_map(|(p, ms, drift)| {
             Action::SetClock(p, LocalClock { offset: i64::from(ms) * 1000, drift })
         }),
@@ -85,7 +89,7 @@ fn action() -> impl Strategy<Value = Action<String>> {
     let network = prop_oneof![
         link_of_two().prop_map(|(a, b)| Action::Cut(a, b)),
         link_of_two().prop_map(|(a, b)| Action::Heal(a, b)),
-        vec(process(), 1..20).prop_map(Action::Split),
+        vec(process(), 1..20).prop_map(Action::Partition),
         Just(Action::HealAll),
         (proptest::option::of(link_of_two()), quality())
             .prop_map(|(link, quality)| Action::SetLink(link, quality)),
@@ -94,7 +98,7 @@ fn action() -> impl Strategy<Value = Action<String>> {
         schedule().prop_map(Action::SetSchedule),
         crashes().prop_map(Action::SetCrashSemantics),
     ];
-    prop_oneof![faults, messages, places, network]
+    prop_oneof![faults, messages, positions, network]
 }
 
 /// Generates valid parameters. They are derived from numbers, so that shrinking stays simple.
@@ -104,7 +108,7 @@ fn settings() -> impl Strategy<Value = Vec<(String, String)>> {
     (0..AnyProtocol::ALL.len(), common, own).prop_map(
         |(protocol, (n, seed, parts, jitter, fifo), own)| {
             let protocol = AnyProtocol::ALL[protocol];
-            let name = protocol.about().name;
+            let name = protocol.info().name;
             let mut all = vec![("protocol".to_owned(), name.to_owned())];
             let common = [("n", n.into()), ("seed", seed), ("loss", parts.into())];
             let more = [("dup", 1000 - parts), ("reorder", parts / 2), ("jitter", jitter)];
@@ -113,20 +117,22 @@ fn settings() -> impl Strategy<Value = Vec<(String, String)>> {
             all.extend(
                 [("fifo", fifo), ("storm", parts)].map(|(n, v)| (n.to_owned(), v.to_string())),
             );
-            let parameters = protocol.about().parameters;
+            let parameters = protocol.info().parameters;
             for (parameter, drawn) in parameters.iter().zip(own) {
                 let Some(drawn) = drawn else { continue };
                 let value = match parameter.kind {
-                    Kind::Text(_) => continue,
-                    kind @ (Kind::Number { .. } | Kind::Processes | Kind::Share) => {
+                    ParameterKind::Text(_) => continue,
+                    kind @ (ParameterKind::Number { .. }
+                    | ParameterKind::Processes
+                    | ParameterKind::Fraction) => {
                         let (low, high) = kind.range();
                         low + drawn % (high - low + 1)
                     }
-                    kind @ (Kind::Choice(_) | Kind::Variant(_) | Kind::Flag) => {
-                        drawn % kind.options().len() as u32
-                    }
+                    kind @ (ParameterKind::Choice(_)
+                    | ParameterKind::Variant(_)
+                    | ParameterKind::Flag) => drawn % kind.options().len() as u32,
                 };
-                all.push((parameter.name.to_owned(), parameter.show(value)));
+                all.push((parameter.name.to_owned(), parameter.format(value)));
             }
             all
         },
@@ -135,26 +141,28 @@ fn settings() -> impl Strategy<Value = Vec<(String, String)>> {
 
 /// Generates valid links, with random interventions and notes of arbitrary characters.
 fn link() -> impl Strategy<Value = Link> {
-    let acts = btree_map(1..=MAX_STEPS, action(), 0..60);
+    let interventions = btree_map(1..=MAX_STEPS, action(), 0..60);
     let notes = btree_map(0..=MAX_STEPS, vec(any::<char>(), 0..40), 0..20);
     let name = proptest::option::of("[a-zA-Z0-9-]{1,40}");
     let rest = (schedule(), crashes(), 0..=MAX_STEPS, vec(any::<u16>(), 0..=64));
-    (settings(), name, acts, notes, rest).prop_map(|(settings, name, acts, notes, rest)| {
-        let (schedule, crashes, at, checks) = rest;
-        let mut link = Link::read(&format!("#v1/{}", settings[0].1)).expect("a protocol alone");
-        for (parameter, value) in &settings[1..] {
-            link.scenario.set(parameter, value).expect("the value was drawn from its range");
-        }
-        (link.scenario.schedule, link.scenario.crashes) = (schedule, crashes);
-        link.scenario.name = name;
-        let one = |(step, action)| Intervention { step, action };
-        link.scenario.interventions = acts.into_iter().map(one).collect();
-        let text = |(step, chars): (u32, Vec<char>)| (step, chars.into_iter().collect());
-        link.scenario.notes = notes.into_iter().map(text).collect();
-        link.scenario.at = at;
-        link.checks = checks;
-        link
-    })
+    (settings(), name, interventions, notes, rest).prop_map(
+        |(settings, name, interventions, notes, rest)| {
+            let (schedule, crashes, at, checks) = rest;
+            let mut link = Link::read(&format!("#v1/{}", settings[0].1)).expect("a protocol alone");
+            for (parameter, value) in &settings[1..] {
+                link.scenario.set(parameter, value).expect("the value was drawn from its range");
+            }
+            (link.scenario.schedule, link.scenario.crashes) = (schedule, crashes);
+            link.scenario.name = name;
+            let one = |(step, action)| Intervention { step, action };
+            link.scenario.interventions = interventions.into_iter().map(one).collect();
+            let text = |(step, chars): (u32, Vec<char>)| (step, chars.into_iter().collect());
+            link.scenario.notes = notes.into_iter().map(text).collect();
+            link.scenario.at = at;
+            link.checks = checks;
+            link
+        },
+    )
 }
 
 /// A text edit that replaces one span.
@@ -191,14 +199,14 @@ fn changed(text: &str, changes: &[Change]) -> String {
 }
 
 /// Opens `text` if it is a link, asserts its bounds, runs a few steps and builds the view.
-fn try_it(text: &str) {
+fn assert_bounded(text: &str) {
     let Ok(link) = Link::read(text) else { return };
     let scenario = &link.scenario;
     assert!(scenario.processes <= 100, "{text}");
     assert!(scenario.interventions.len() <= 5000 && scenario.notes.len() <= 100, "{text}");
     assert!(scenario.notes.values().all(|note| note.chars().count() <= 500), "{text}");
     assert!(scenario.at <= MAX_STEPS && link.checks.len() <= 64, "{text}");
-    let Ok(mut session) = start(link) else { return };
+    let Ok(mut session) = open_at_start(link) else { return };
     session.seek(60);
     let view = session.view(Language::Chinese);
     assert!(view.warnings.len() <= 5, "{text}");
@@ -209,40 +217,40 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn what_is_written_is_read_again(link in link()) {
+    fn links_round_trip(link in link()) {
         prop_assert_eq!(Link::read(&link.write()), Ok(link.clone()));
-        prop_assert_eq!(Link::read(&link.write_as(Form::Packed)), Ok(link));
+        prop_assert_eq!(Link::read(&link.write_as(LinkEncoding::Packed)), Ok(link));
     }
 
     #[test]
-    fn a_link_is_plain_text_that_survives_any_channel(link in link()) {
+    fn links_contain_only_url_safe_characters(link in link()) {
         let plain = |c: char| c.is_ascii_graphic() && !"<>\"'`\\{}|^ ".contains(c);
         prop_assert!(link.write().chars().all(plain));
-        prop_assert!(link.write_as(Form::Packed).chars().all(plain));
+        prop_assert!(link.write_as(LinkEncoding::Packed).chars().all(plain));
     }
 
     #[test]
-    fn a_whole_address_and_the_spaces_around_it_do_no_harm(link in link()) {
+    fn link_parses_inside_a_full_url_with_whitespace(link in link()) {
         let address = format!("  https://example.org/some/where/?q=1{}\n", link.write());
         prop_assert_eq!(Link::read(&address), Ok(link));
     }
 
     #[test]
-    fn any_text_is_a_link_or_an_error(text in any::<String>()) {
-        try_it(&text);
-        try_it(&format!("#v1/{text}"));
-        try_it(&format!("#v1/paxos?{text}"));
-        try_it(&format!("#v1/paxos?do={text}"));
-        try_it(&format!("#v1/lamport?notes={text}"));
-        try_it(&format!("#v1z/{text}"));
+    fn arbitrary_text_is_a_bounded_link_or_an_error(text in any::<String>()) {
+        assert_bounded(&text);
+        assert_bounded(&format!("#v1/{text}"));
+        assert_bounded(&format!("#v1/paxos?{text}"));
+        assert_bounded(&format!("#v1/paxos?do={text}"));
+        assert_bounded(&format!("#v1/lamport?notes={text}"));
+        assert_bounded(&format!("#v1z/{text}"));
     }
 
     #[test]
-    fn a_link_changed_on_its_way_is_another_link_or_an_error(
+    fn corrupted_link_is_a_bounded_link_or_an_error(
         link in link(), changes in vec(change(), 1..5)
     ) {
-        try_it(&changed(&link.write(), &changes));
-        try_it(&changed(&link.write_as(Form::Packed), &changes));
+        assert_bounded(&changed(&link.write(), &changes));
+        assert_bounded(&changed(&link.write_as(LinkEncoding::Packed), &changes));
     }
 }
 
@@ -264,7 +272,7 @@ fn golden() -> impl Iterator<Item = (&'static str, u32, &'static str)> {
 }
 
 #[test]
-fn old_links_open_and_replay_as_when_they_were_made() {
+fn golden_links_replay_to_their_recorded_digests() {
     for (link, step, digest) in golden() {
         let session = run(link, step);
         assert_eq!(session.at(), step, "{link} ends before step {step}");
@@ -273,7 +281,7 @@ fn old_links_open_and_replay_as_when_they_were_made() {
 }
 
 #[test]
-fn a_question_changes_nothing_of_what_a_link_opens() {
+fn attached_question_does_not_change_the_run() {
     let question = Question::task("Break it", "agreement is violated");
     for (link, ..) in golden() {
         let asking = question.clone().in_link(link).expect("the question is complete");
@@ -282,7 +290,7 @@ fn a_question_changes_nothing_of_what_a_link_opens() {
 }
 
 #[test]
-fn old_links_cover_every_protocol_every_verb_packed_links_and_notes() {
+fn golden_links_cover_the_original_protocols_verbs_packing_and_notes() {
     const VERBS: &str = "crash crashduring recover pause resume drop dup delay next hold release \
         fire ask move clock cut heal split join link schedule crashes hurry slow";
     let mut verbs: Vec<&str> = VERBS.split_whitespace().collect();
@@ -293,10 +301,12 @@ fn old_links_cover_every_protocol_every_verb_packed_links_and_notes() {
         names.retain(|name| *name != link.scenario.protocol);
         packed += u32::from(text.starts_with("#v1z/"));
         notes += link.scenario.notes.len();
-        let acts: Vec<String> =
+        let interventions: Vec<String> =
             link.scenario.interventions.iter().map(ToString::to_string).collect();
         let done = |verb: &str| {
-            acts.iter().any(|act| act.split([':', '.']).nth(1).is_some_and(|done| done == verb))
+            interventions
+                .iter()
+                .any(|act| act.split([':', '.']).nth(1).is_some_and(|done| done == verb))
         };
         verbs.retain(|verb| !done(verb));
         let mut session = run(text, step);
@@ -309,7 +319,7 @@ fn old_links_cover_every_protocol_every_verb_packed_links_and_notes() {
 }
 
 #[test]
-fn every_built_in_scenario_is_a_short_link() {
+fn built_in_scenarios_have_short_links() {
     for scenario in gallery(Language::English).protocols.iter().flat_map(|p| &p.scenarios) {
         let text = &scenario.link;
         let read = Link::read(text).unwrap_or_else(|error| panic!("{text}: {error}"));
@@ -326,7 +336,7 @@ fn every_built_in_scenario_is_a_short_link() {
 }
 
 #[test]
-fn a_link_of_another_engine_shows_where_it_parts_from_this_one() {
+fn digest_mismatch_warning_locates_the_divergence() {
     let original = run("#v1/paxos?n=5&seed=7&storm=10", 100);
     let link = original.link();
     let steps: Vec<(u32, u16)> = link.checked_steps().collect();
@@ -348,8 +358,8 @@ fn a_link_of_another_engine_shows_where_it_parts_from_this_one() {
 }
 
 #[test]
-fn a_link_of_this_engine_has_no_warning() {
-    for name in AnyProtocol::ALL.iter().map(|one| one.about().name) {
+fn freshly_made_link_has_no_warning() {
+    for name in AnyProtocol::ALL.iter().map(|one| one.info().name) {
         for seed in 0..20 {
             let made = run(&format!("#v1/{name}?seed={seed}&dup=50"), 150).link();
             let mut session = run(&made.write(), 150);
@@ -360,13 +370,13 @@ fn a_link_of_this_engine_has_no_warning() {
 }
 
 #[test]
-fn the_link_of_a_session_opens_the_same_run_at_the_same_step() {
-    for name in AnyProtocol::ALL.iter().map(|one| one.about().name) {
+fn session_link_reopens_the_same_run_at_the_same_step() {
+    for name in AnyProtocol::ALL.iter().map(|one| one.info().name) {
         for seed in 0..10 {
-            let mut session = played(&format!("#v1/{name}?seed={seed}"), seed, 12);
+            let mut session = run_with_interventions(&format!("#v1/{name}?seed={seed}"), seed, 12);
             session.note("why 为什么 <b>&;:%?</b> \u{202e}\u{0}").expect("there is room");
             let link = session.link();
-            for text in [link.write(), link.write_as(Form::Packed)] {
+            for text in [link.write(), link.write_as(LinkEncoding::Packed)] {
                 let mut again = run(&text, link.scenario.at);
                 let (ours, theirs) =
                     (session.view(Language::English), again.view(Language::English));
@@ -379,7 +389,7 @@ fn the_link_of_a_session_opens_the_same_run_at_the_same_step() {
 }
 
 #[test]
-fn notes_stay_as_long_and_as_many_as_a_link_may_carry() {
+fn notes_stay_within_the_link_limits() {
     let mut session = run("#v1/lamport?n=3", 0);
     for nth in 0..120 {
         assert_eq!(session.note(&"长".repeat(600)).is_ok(), nth < 100);
@@ -387,37 +397,40 @@ fn notes_stay_as_long_and_as_many_as_a_link_may_carry() {
     }
     let link = session.link();
     assert_eq!(link.scenario.notes.len(), 100);
-    assert_eq!(Link::read(&link.write_as(Form::Packed)), Ok(link));
+    assert_eq!(Link::read(&link.write_as(LinkEncoding::Packed)), Ok(link));
 }
 
 /// Returns random Chinese text, which compresses worst.
-fn chinese(dice: &mut Dice, length: u32) -> String {
-    (0..length).filter_map(|_| char::from_u32(0x4e00 + dice.below(20_000))).collect()
+fn chinese(rng: &mut KeyedRng, length: u32) -> String {
+    (0..length).filter_map(|_| char::from_u32(0x4e00 + rng.below(20_000))).collect()
 }
 
 #[test]
-fn the_largest_run_that_the_limits_allow_is_a_link_that_opens() {
-    let mut dice = Dice::keyed(1, Part::Workload, 0, 0);
+fn largest_allowed_run_survives_link_save_and_export() {
+    let mut rng = KeyedRng::keyed(1, RngStream::Workload, 0, 0);
     let mut link = Link::read("#v1/lamport?n=100").expect("it is a link");
     let act = |step| {
-        let (x, y) = (dice.below(1001) as i32, dice.below(1001) as i32);
-        Intervention { step, action: Action::Move(ProcessId(dice.below(100)), Place { x, y }) }
+        let (x, y) = (rng.below(1001) as i32, rng.below(1001) as i32);
+        Intervention {
+            step,
+            action: Action::Move(ProcessId(rng.below(100)), CanvasPosition { x, y }),
+        }
     };
     link.scenario.interventions = (1..=5000).map(act).collect();
-    link.scenario.notes = (0..100).map(|step| (step, chinese(&mut dice, 500))).collect();
-    for text in [link.write(), link.write_as(Form::Packed), link.text()] {
+    link.scenario.notes = (0..100).map(|step| (step, chinese(&mut rng, 500))).collect();
+    for text in [link.write(), link.write_as(LinkEncoding::Packed), link.text()] {
         assert!(Link::read(&text) == Ok(link.clone()), "{} characters are not read", text.len());
     }
-    let mut session = start(link.clone()).expect("it is possible");
+    let mut session = open_at_start(link.clone()).expect("it is possible");
     // After a reload, the page restores the run from its saved state.
-    let kept = Opened::restore(&session.keep()).map(|it| it.link(Form::Packed));
-    assert!(kept == Ok(link.write_as(Form::Packed)), "what was kept is lost");
+    let saved = Document::restore(&session.keep()).map(|it| it.link(LinkEncoding::Packed));
+    assert!(saved == Ok(link.write_as(LinkEncoding::Packed)), "what was kept is lost");
     let file = json(session.as_mut(), Language::English);
     assert!(import(&file).is_ok_and(|it| it.link().scenario == link.scenario), "the file is lost");
 }
 
 #[test]
-fn a_note_that_is_too_long_shows_that_it_was_cut() {
+fn overlong_note_is_truncated_with_an_ellipsis() {
     for (length, shown) in [(499, 499), (500, 500), (501, 499)] {
         let text = "长".repeat(length);
         let link = Link::read(&format!("#v1/paxos?notes=3:{text}")).expect("it is a link");
@@ -427,7 +440,7 @@ fn a_note_that_is_too_long_shows_that_it_was_cut() {
 }
 
 #[test]
-fn a_link_whose_marks_were_encoded_once_more_opens_with_its_question() {
+fn doubly_percent_encoded_link_opens_with_its_question() {
     let question = Question::task("Break it", "agreement is violated");
     let link = "#v1/paxos?n=3&do=4:crash.0&at=9&notes=9:look%20here";
     let asking = question.clone().in_link(link).expect("the question is complete");
@@ -442,18 +455,18 @@ fn a_link_whose_marks_were_encoded_once_more_opens_with_its_question() {
 }
 
 /// Picks a random intervention that a user might make, on a message in flight or a process.
-fn gesture(view: &View, dice: &mut Dice) -> String {
-    let any = |dice: &mut Dice, count: usize| dice.below(count as u32) as usize;
-    let process = &view.processes[any(dice, view.processes.len())];
+fn random_intervention(view: &RunView, rng: &mut KeyedRng) -> String {
+    let any = |rng: &mut KeyedRng, count: usize| rng.below(count as u32) as usize;
+    let process = &view.processes[any(rng, view.processes.len())];
     if process.status.name() == "crashed" {
         return format!("recover.{}", process.id);
     }
     if view.messages.is_empty() {
         return format!("crash.{}", process.id);
     }
-    let message = &view.messages[any(dice, view.messages.len())];
+    let message = &view.messages[any(rng, view.messages.len())];
     let id = &message.id;
-    match dice.below(10) {
+    match rng.below(10) {
         0..=3 if !message.held => format!("next.{id}"),
         4..=6 => format!("drop.{id}"),
         7 => format!("dup.{id}"),
@@ -463,37 +476,37 @@ fn gesture(view: &View, dice: &mut Dice) -> String {
 }
 
 /// Returns a run with `interventions` random interventions, a few steps apart.
-fn played(link: &str, seed: u64, interventions: usize) -> Box<Session> {
+fn run_with_interventions(link: &str, seed: u64, interventions: usize) -> Box<Session> {
     let mut session = run(link, 0);
-    let mut dice = Dice::keyed(seed, Part::Workload, 1, 0);
+    let mut rng = KeyedRng::keyed(seed, RngStream::Workload, 1, 0);
     while session.link().scenario.interventions.len() < interventions {
-        let steps = 1 + dice.below(4);
+        let steps = 1 + rng.below(4);
         session.step(steps);
-        let gesture = gesture(&session.view(Language::English), &mut dice);
+        let intervention = random_intervention(&session.view(Language::English), &mut rng);
         // The intervention may be rejected, for example if the receiver is down. Then try another.
-        let _ = session.act(&gesture);
+        let _ = session.act(&intervention);
     }
     session
 }
 
 #[test]
-fn a_built_in_scenario_with_twenty_interventions_is_a_link_of_under_300_characters() {
+fn link_with_20_interventions_is_under_300_characters() {
     for name in ["paxos?name=two-proposers", "lamport?n=3&name=happened-before"] {
         for seed in 0..20 {
-            let link = played(&format!("#v1/{name}"), seed, 20).link();
+            let link = run_with_interventions(&format!("#v1/{name}"), seed, 20).link();
             let text = link.write();
-            let shorter = text.len().min(link.write_as(Form::Packed).len());
+            let shorter = text.len().min(link.write_as(LinkEncoding::Packed).len());
             assert!(shorter < 300, "seed {seed}: {shorter} characters: {text}");
         }
     }
 }
 
 #[test]
-fn a_run_of_two_hundred_interventions_is_a_packed_link_of_under_1000_characters() {
+fn packed_link_with_200_interventions_is_under_1000_characters() {
     for name in ["paxos?proposers=5&retry=20&spread=0", "lamport"] {
         for seed in 0..5 {
-            let link = played(&format!("#v1/{name}"), seed, 200).link();
-            let packed = link.write_as(Form::Packed);
+            let link = run_with_interventions(&format!("#v1/{name}"), seed, 200).link();
+            let packed = link.write_as(LinkEncoding::Packed);
             let length = packed.len();
             assert!(length < 1000, "seed {seed}: {length} characters: {}", link.write());
         }

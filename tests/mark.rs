@@ -2,7 +2,7 @@
 #![cfg(feature = "cli")]
 
 use bivalent::wire::fragment::pack;
-use bivalent::wire::{Asks, Faults, Question};
+use bivalent::wire::{FaultBudget, Question, QuestionKind};
 use serde_json::{Value, json};
 use std::io::{Cursor, Write};
 use std::process::{Command, Stdio};
@@ -38,8 +38,8 @@ fn pick(list: &Value, keys: &[&str]) -> Value {
 fn solution(p: u32, clock: usize, by: &str) -> String {
     let task = Question::task(&format!("Count at p{p}"), &format!("clock(p{p}) = 2"));
     let task = task.in_link(START).expect("it is complete");
-    let acts = vec![format!("ask.{p}.event"); clock].join(";");
-    Question::solution(&task, &format!("{START}&do={acts}&at={clock}"), by, "")
+    let interventions = vec![format!("ask.{p}.event"); clock].join(";");
+    Question::solution(&task, &format!("{START}&do={interventions}&at={clock}"), by, "")
         .expect("it is a task")
 }
 
@@ -110,7 +110,7 @@ fn row(line: u32, cells: &[(&str, &str)]) -> String {
 }
 
 #[test]
-fn a_sparse_workbook_is_read_with_its_hyperlinks_and_formulas() {
+fn sparse_workbook_is_read_with_hyperlinks_and_formulas() {
     let formula = format!("=HYPERLINK(\"https://example.org/{}\",\"link\")", solution(1, 2, "Cem"));
     let cells = [
         row(2, &[("B", "Student ID"), ("C", "Name"), ("D", "Solution")]),
@@ -132,7 +132,7 @@ fn a_sparse_workbook_is_read_with_its_hyperlinks_and_formulas() {
 }
 
 #[test]
-fn files_that_are_not_read_are_named() {
+fn unsupported_files_are_rejected_with_a_reason() {
     let compound = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1".to_vec();
     let stream = "EncryptedPackage".encode_utf16().flat_map(u16::to_le_bytes);
     let wide: String = (1..300).map(|line| row(line, &[("XFD", "x")])).collect();
@@ -173,7 +173,7 @@ fn totals_count_each_task_once_per_student() {
 }
 
 #[test]
-fn the_output_grows_linearly_with_equal_solutions() {
+fn output_grows_linearly_with_identical_solutions() {
     let row = format!("Ann,{}\n", solution(1, 2, ""));
     let [few, many] = [300, 900].map(|rows| mark(row.repeat(rows), &["--json"]).1);
     assert!(many.len() < few.len() * 31 / 10, "{} and {} bytes", few.len(), many.len());
@@ -184,19 +184,20 @@ fn the_output_grows_linearly_with_equal_solutions() {
 }
 
 #[test]
-fn a_message_flood_fails_only_its_own_row() {
+fn message_flood_fails_only_its_own_row() {
     let link = |body: &str| {
         let start = "def on_start():\n    propose(1)\n    send(me, \"tell\", [])\n";
         format!("#v1/own?n=3&code={}", pack(&format!("{start}def on_tell(sender, load):\n{body}")))
     };
     let mut task = Question::task("Decide", "termination is holds");
-    if let Asks::Task(assignment) = &mut task.asks {
-        assignment.means.program = Some(Faults::default());
+    if let QuestionKind::Task(assignment) = &mut task.asks {
+        assignment.means.program = Some(FaultBudget::default());
     }
     let task = task.in_link(&link("    pass\n")).expect("it is complete");
     let flood = link("    decide(1)\n    send(everyone, \"tell\", [None] * 40000)\n");
-    let ways = [format!("{flood}&at=1"), format!("{flood}&at=5000"), link("    decide(1)\n")];
-    let links = ways.map(|way| Question::solution(&task, &way, "", "").expect("it is a task"));
+    let attempts = [format!("{flood}&at=1"), format!("{flood}&at=5000"), link("    decide(1)\n")];
+    let links =
+        attempts.map(|attempt| Question::solution(&task, &attempt, "", "").expect("it is a task"));
     let marks = marked(links.join("\n"), &[]);
     assert_eq!(
         pick(&marks["solutions"], &["result"]),

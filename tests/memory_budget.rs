@@ -2,12 +2,13 @@
 //! unaffected.
 
 use bivalent::run::RunError;
-use bivalent::session::{Link, MAX_STEPS, Session, start};
+use bivalent::session::{Link, MAX_STEPS, Session, open_at_start};
 use bivalent::wire::fragment::pack;
 use bivalent::words::Language;
 
 fn run_to_end(link: &str) -> Box<Session> {
-    let mut session = start(Link::read(link).expect("the link is valid")).expect("it starts");
+    let mut session =
+        open_at_start(Link::read(link).expect("the link is valid")).expect("it starts");
     session.seek(MAX_STEPS);
     session
 }
@@ -32,7 +33,7 @@ fn unbounded_growth_names_the_limit_and_the_line() {
 }
 
 #[test]
-fn the_limit_ends_the_run_at_a_fixed_step_and_earlier_steps_stay_usable() {
+fn limit_ends_the_run_at_a_fixed_step_and_earlier_steps_stay_usable() {
     let mut session = run_to_end(&program(2, "send(everyone, \"m\", big)"));
     let (end, digest) = (session.at(), session.digest());
     assert_eq!(end, 78, "the step does not depend on the platform");

@@ -2,18 +2,18 @@
 //! message-based protocol. `bivalent figures` runs the full versions.
 
 use bivalent::overlay::chord::{Live, Settings};
-use bivalent::papers::{Size, Table, all};
-use bivalent::sim::{Dice, Time};
+use bivalent::papers::{ExperimentSize, ResultTable, all};
+use bivalent::sim::{KeyedRng, Time};
 
 /// Runs the small version of a figure and asserts that it is within its tolerances.
-fn figure(name: &str) -> Table {
+fn figure(name: &str) -> ResultTable {
     let figure = all().find(|figure| figure.name == name).expect("the figure is in the list");
-    let mut experiment = (figure.start)(Size::Small, 1);
+    let mut experiment = (figure.start)(ExperimentSize::Small, 1);
     experiment.finish();
     let table = experiment.table();
     assert!(!table.rows.is_empty(), "{name} measures nothing");
     assert_eq!(table.disagreements(), [], "{name} is too far from the paper's");
-    assert!(table.rows.iter().any(|row| row.cells.iter().any(|cell| cell.within.is_some())));
+    assert!(table.rows.iter().any(|row| row.cells.iter().any(|cell| cell.tolerance.is_some())));
     table
 }
 
@@ -47,15 +47,15 @@ fn chord_figure_12_lookups_while_nodes_join_and_fail() {
 }
 
 /// True if every member's successor and predecessor are its neighbours on the ring.
-fn is_mended(ring: &Live) -> bool {
+fn is_stabilized(ring: &Live) -> bool {
     let members: Vec<u32> = (0..ring.pool()).filter(|&node| ring.is_member(node)).collect();
-    (0..members.len()).all(|place| {
-        let (node, next) = (members[place], members[(place + 1) % members.len()]);
+    (0..members.len()).all(|index| {
+        let (node, next) = (members[index], members[(index + 1) % members.len()]);
         ring.successor(node) == Some(next) && ring.predecessor(next) == Some(node)
     })
 }
 
-fn resting(nodes: u32, seed: u64) -> Settings {
+fn without_churn(nodes: u32, seed: u64) -> Settings {
     Settings {
         nodes,
         session: Time::NEVER,
@@ -65,30 +65,30 @@ fn resting(nodes: u32, seed: u64) -> Settings {
 }
 
 #[test]
-fn stabilizing_mends_the_ring_after_a_third_has_died() {
+fn stabilization_repairs_the_ring_after_a_third_fails() {
     for seed in 0..3 {
-        let mut ring = Live::new(resting(60, seed));
-        let mut dice = Dice::new(seed, 7);
+        let mut ring = Live::new(without_churn(60, seed));
+        let mut rng = KeyedRng::new(seed, 7);
         for node in 0..ring.pool() {
-            if dice.chance(330) {
+            if rng.chance(330) {
                 ring.kill(node);
             }
         }
-        assert!(!is_mended(&ring));
+        assert!(!is_stabilized(&ring));
         ring.run_until(Time::millis(600_000), u64::MAX);
-        assert!(is_mended(&ring), "seed {seed}");
+        assert!(is_stabilized(&ring), "seed {seed}");
     }
 }
 
 #[test]
-fn who_comes_is_found_once_the_ring_is_stable_and_never_without_notify() {
+fn joined_nodes_are_found_after_stabilization_only_with_notify() {
     for without_notify in [false, true] {
-        let mut ring = Live::new(Settings { without_notify, ..resting(40, 5) });
+        let mut ring = Live::new(Settings { without_notify, ..without_churn(40, 5) });
         for node in (0..ring.pool()).filter(|node| node % 3 == 0) {
             ring.come(node);
         }
         ring.run_until(Time::millis(300_000), u64::MAX);
-        assert_eq!(is_mended(&ring), !without_notify);
+        assert_eq!(is_stabilized(&ring), !without_notify);
         let members: Vec<u32> = (0..ring.pool()).filter(|&node| ring.is_member(node)).collect();
         assert!(members.len() > 45);
         for &member in &members {
@@ -102,7 +102,7 @@ fn who_comes_is_found_once_the_ring_is_stable_and_never_without_notify() {
 }
 
 #[test]
-fn slices_of_any_size_give_the_same_run() {
+fn run_is_independent_of_the_step_budget() {
     let run = |budget| {
         let mut ring = Live::new(Settings { nodes: 60, ..Settings::figure_12(100, 3) });
         while !ring.run_until(Time::millis(120_000), budget).is_done() {}

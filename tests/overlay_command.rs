@@ -26,7 +26,7 @@ fn number(value: &Value) -> f64 {
 }
 
 #[test]
-fn each_overlay_runs_headless_and_the_same_seed_says_the_same() {
+fn overlay_output_is_deterministic() {
     for (overlay, key) in
         [("one-hop", "seconds_to_hear"), ("chord", "mean_path"), ("kademlia", "mean_depth")]
     {
@@ -41,7 +41,7 @@ fn each_overlay_runs_headless_and_the_same_seed_says_the_same() {
 }
 
 #[test]
-fn one_page_compares_the_four_on_the_same_nodes_keys_and_failures() {
+fn compare_reports_all_four_overlays() {
     let arguments =
         ["overlay", "compare", "--nodes", "500", "--lookups", "500", "--dead", "100", "--json"];
     let compared = json(&arguments);
@@ -54,8 +54,8 @@ fn one_page_compares_the_four_on_the_same_nodes_keys_and_failures() {
 }
 
 #[test]
-fn the_way_of_an_event_is_printed_message_by_message() {
-    let way = [
+fn one_hop_event_path_is_printed_message_by_message() {
+    let arguments = [
         "overlay",
         "one-hop",
         "--nodes",
@@ -69,17 +69,17 @@ fn the_way_of_an_event_is_printed_message_by_message() {
         "--event",
         "0",
     ];
-    let said = text(&bivalent(&way).stdout);
+    let stdout = text(&bivalent(&arguments).stdout);
     for part in ["report", "across", "to unit", "keep-alive", "->"] {
-        assert!(said.contains(part), "{part} is missing in {said}");
+        assert!(stdout.contains(part), "{part} is missing in {stdout}");
     }
 }
 
 #[test]
-fn figures_are_printed_beside_the_papers_and_drawn() {
+fn figures_prints_published_values_and_writes_plots() {
     let folder = std::env::temp_dir().join(format!("bivalent-figures-{}", std::process::id()));
-    let place = folder.to_string_lossy().into_owned();
-    let output = bivalent(&["figures", "chord-figure-10b", "--small", "--out", &place]);
+    let path = folder.to_string_lossy().into_owned();
+    let output = bivalent(&["figures", "chord-figure-10b", "--small", "--out", &path]);
     assert_eq!(output.status.code(), Some(0), "{}", text(&output.stdout));
     assert!(text(&output.stdout).contains("(0.2254)"));
     let drawn = std::fs::read_to_string(folder.join("chord-figure-10b.svg"));

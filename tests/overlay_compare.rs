@@ -1,22 +1,22 @@
 //! Tests small versions of the comparison of four overlays on the same nodes, keys, churn and
 //! failures. `bivalent figures compare` runs the full versions.
 
-use bivalent::papers::{Size, Table, all};
+use bivalent::papers::{ExperimentSize, ResultTable, all};
 
-fn figure(name: &str) -> Table {
+fn figure(name: &str) -> ResultTable {
     let figure = all().find(|figure| figure.name == name).expect("the figure is in the list");
-    let mut experiment = (figure.start)(Size::Small, 1);
+    let mut experiment = (figure.start)(ExperimentSize::Small, 1);
     experiment.finish();
     experiment.table()
 }
 
 /// Returns the measured values of one column.
-fn column(table: &Table, column: usize) -> Vec<i64> {
+fn column(table: &ResultTable, column: usize) -> Vec<i64> {
     table.rows.iter().filter_map(|row| row.cells[column].measured).collect()
 }
 
 #[test]
-fn who_knows_more_needs_fewer_hops_and_has_more_to_tell() {
+fn more_routing_state_gives_fewer_hops() {
     let table = figure("compare-life");
     let [hops, stretch, state] = [0, 1, 2].map(|nth| column(&table, nth));
     let [pastry, one_hop, chord, kademlia] = hops[..] else { panic!("four: {hops:?}") };
@@ -40,7 +40,7 @@ fn shorter_sessions_cost_every_overlay_more() {
 }
 
 #[test]
-fn at_rest_with_a_tenth_dead_nearly_all_is_found() {
+fn nearly_all_lookups_succeed_with_a_tenth_of_nodes_failed() {
     let table = figure("compare-rest");
     let [delayed, failed] = [4, 5].map(|nth| column(&table, nth));
     assert!(delayed.iter().all(|met| *met > 500), "somebody met nobody dead: {delayed:?}");

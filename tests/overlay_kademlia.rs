@@ -2,12 +2,12 @@
 
 use bivalent::overlay::id::Id;
 use bivalent::overlay::kademlia::{Live, Settings, bucket};
-use bivalent::papers::{Size, Table, all};
+use bivalent::papers::{ExperimentSize, ResultTable, all};
 use bivalent::sim::Time;
 
-fn figure(name: &str) -> Table {
+fn figure(name: &str) -> ResultTable {
     let figure = all().find(|figure| figure.name == name).expect("the figure is in the list");
-    let mut experiment = (figure.start)(Size::Small, 1);
+    let mut experiment = (figure.start)(ExperimentSize::Small, 1);
     experiment.finish();
     let table = experiment.table();
     assert_eq!(table.disagreements(), [], "{name} is too far from what is known");
@@ -16,7 +16,7 @@ fn figure(name: &str) -> Table {
 }
 
 #[test]
-fn kademlia_lookups_are_no_deeper_than_the_logarithm_of_the_nodes() {
+fn kademlia_lookup_depth_is_at_most_log_n() {
     for row in figure("kademlia-hops").rows {
         let value = |column: usize| row.cells[column].measured.expect("it was measured");
         let (mean, p99, bound, questions) = (value(0), value(1), value(2), value(3));
@@ -26,26 +26,26 @@ fn kademlia_lookups_are_no_deeper_than_the_logarithm_of_the_nodes() {
 }
 
 #[test]
-fn kademlia_finds_nearly_every_key_while_nodes_come_and_go() {
+fn kademlia_finds_nearly_every_key_under_churn() {
     let table = figure("kademlia-churn");
     let failed = table.rows[0].cells[0].measured.expect("it was measured");
     assert!(failed < 200, "{failed} of ten thousand lookups failed");
 }
 
 #[test]
-fn kademlia_values_last_where_they_are_published_again() {
+fn kademlia_values_figure_shows_the_benefit_of_republishing() {
     let table = figure("kademlia-values");
     let [kept, lost] = [0, 1].map(|nth| table.rows[0].cells[nth].measured.unwrap_or(0));
     assert!(kept > 8_000 && lost * 2 < kept, "{kept} and {lost} in ten thousand after four hours");
 }
 
 #[test]
-fn geometries_hops_at_65536_nodes() {
+fn geometry_hop_counts_match_the_published_values() {
     figure("geometries-hops");
 }
 
 #[test]
-fn geometries_paths_that_fail_with_three_in_ten_dead() {
+fn geometry_resilience_at_30_percent_failures_has_the_published_order() {
     let table = figure("geometries-failures");
     let cells = table.rows[0].cells.iter().map(|cell| cell.measured.expect("it was measured"));
     let [xor, ring, tree, hypercube, hybrid] = cells.collect::<Vec<_>>()[..] else {
@@ -64,7 +64,7 @@ fn busy(evicts_live: bool) -> Settings {
 }
 
 #[test]
-fn a_full_bucket_keeps_its_live_contacts_and_the_mistake_does_not() {
+fn full_bucket_keeps_live_contacts_unless_the_bug_is_seeded() {
     for evicts_live in [false, true] {
         let mut live = Live::new(busy(evicts_live));
         let before: Vec<Vec<u32>> = (0..live.pool()).map(|node| full(&live, node)).collect();
@@ -84,7 +84,7 @@ fn full(live: &Live, node: u32) -> Vec<u32> {
 }
 
 #[test]
-fn buckets_hold_only_what_belongs_there_and_nobody_twice() {
+fn buckets_hold_distinct_contacts_at_the_right_distance() {
     let session = Time::millis(600_000);
     let mut live = Live::new(Settings { session, k: 8, ..Settings::for_nodes(120) });
     live.run_until(Time::millis(600_000), u64::MAX);
@@ -104,7 +104,7 @@ fn buckets_hold_only_what_belongs_there_and_nobody_twice() {
 }
 
 #[test]
-fn the_silent_lose_their_place_to_those_who_wait() {
+fn unresponsive_contacts_are_evicted() {
     let mut live = Live::new(Settings { k: 4, ..busy(false) });
     for node in (0..live.pool()).step_by(3) {
         live.kill(node);
@@ -115,7 +115,7 @@ fn the_silent_lose_their_place_to_those_who_wait() {
 }
 
 #[test]
-fn slices_of_any_size_give_the_same_run() {
+fn run_is_independent_of_the_step_budget() {
     let run = |budget| {
         let session = Time::millis(300_000);
         let mut live = Live::new(Settings { session, ..Settings::for_nodes(60) });
@@ -151,7 +151,7 @@ fn found_after(minutes: u64, republish: Time) -> u64 {
 }
 
 #[test]
-fn values_outlive_those_who_store_them_only_if_they_are_published_again() {
+fn values_survive_churn_only_with_republishing() {
     assert_eq!(found_after(1, Time::NEVER), 100);
     let (kept, lost) = (found_after(120, Time::millis(300_000)), found_after(120, Time::NEVER));
     assert!(kept >= 98, "{kept} of a hundred are found");

@@ -2,12 +2,12 @@
 //! events.
 
 use bivalent::overlay::one_hop::{Kind, NONE, OneHop, Role, Settings, Variant, formula, told};
-use bivalent::papers::{Row, Size, Table, all};
+use bivalent::papers::{ExperimentSize, ResultRow, ResultTable, all};
 use bivalent::sim::Time;
 
-fn figure(name: &str) -> Table {
+fn figure(name: &str) -> ResultTable {
     let figure = all().find(|figure| figure.name == name).expect("the figure is in the list");
-    let mut experiment = (figure.start)(Size::Small, 1);
+    let mut experiment = (figure.start)(ExperimentSize::Small, 1);
     experiment.finish();
     assert_eq!(experiment.table().disagreements(), []);
     experiment.table()
@@ -52,7 +52,7 @@ fn one_event(variant: Variant, up: bool) -> (OneHop, Vec<(u32, u32)>) {
 }
 
 #[test]
-fn one_hop_tells_everybody_of_each_event_exactly_once() {
+fn every_node_is_notified_of_each_event_exactly_once() {
     for up in [true, false] {
         let (system, told) = one_event(Variant::AsDescribed, up);
         let event = system.history().event(0);
@@ -69,13 +69,13 @@ fn one_hop_tells_everybody_of_each_event_exactly_once() {
 }
 
 #[test]
-fn a_wave_that_crosses_the_border_of_a_unit_is_convicted() {
+fn crossing_unit_boundaries_causes_duplicate_notifications() {
     let (_, told) = one_event(Variant::CrossesUnits, true);
     assert!(told.iter().any(|(_, times)| *times > 1));
 }
 
 #[test]
-fn an_event_goes_up_across_and_down_in_that_order() {
+fn event_reaches_its_slice_leader_before_other_slices_and_units() {
     let (system, _) = one_event(Variant::AsDescribed, false);
     let path = system.path(0);
     let times = |kind| path.iter().filter(move |step| step.kind == kind).map(|step| step.arrived);
@@ -96,8 +96,8 @@ fn an_event_goes_up_across_and_down_in_that_order() {
 }
 
 #[test]
-fn nodes_with_equal_tables_agree_on_every_leader_and_it_lies_in_its_slice() {
-    let convicted = |variant| {
+fn nodes_with_equal_tables_agree_on_a_leader_within_each_slice() {
+    let has_foreign_leader = |variant| {
         (1..9).any(|seed| {
             let settings = Settings {
                 slices: 7,
@@ -117,12 +117,12 @@ fn nodes_with_equal_tables_agree_on_every_leader_and_it_lies_in_its_slice() {
             })
         })
     };
-    assert!(!convicted(Variant::AsDescribed));
-    assert!(convicted(Variant::LeaderAnywhere));
+    assert!(!has_foreign_leader(Variant::AsDescribed));
+    assert!(has_foreign_leader(Variant::LeaderAnywhere));
 }
 
 #[test]
-fn a_dead_slice_leader_is_followed_by_its_neighbour_and_what_it_had_alone_is_lost_or_caught_up() {
+fn failed_slice_leader_is_replaced_and_its_events_survive_only_with_catch_up() {
     for catch_up in [true, false] {
         let settings = Settings {
             slices: 3,
@@ -158,7 +158,7 @@ fn a_dead_slice_leader_is_followed_by_its_neighbour_and_what_it_had_alone_is_los
 }
 
 #[test]
-fn what_was_lost_is_learnt_again_from_a_lookup_that_fails() {
+fn lost_event_is_rediscovered_by_a_failed_lookup() {
     let settings = Settings {
         slices: 3,
         units: 1,
@@ -197,7 +197,7 @@ fn busy(seed: u64) -> Settings {
 }
 
 #[test]
-fn a_table_is_what_its_owner_was_told_and_nothing_else() {
+fn membership_table_reflects_the_received_notifications() {
     // Compares the shared event history with what each node would know from its messages alone.
     for seed in 1..4 {
         let mut system = OneHop::new(Settings { log: true, lookups: 0, ..busy(seed) });
@@ -207,15 +207,15 @@ fn a_table_is_what_its_owner_was_told_and_nothing_else() {
         assert!(events > 50);
         let mut checked = 0;
         for event in 0..events {
-            let said = system.history().event(event);
+            let record = system.history().event(event);
             let path = system.path(event);
             for node in (0..system.pool()).filter(|&node| system.is_up(node)) {
                 let told = path.iter().any(|step| step.to == node && step.arrived <= until);
                 if told {
                     assert!(system.knows(node, event), "{node} was told of {event}");
                     checked += 1;
-                } else if said.noticed > until {
-                    assert!(!system.knows(node, event) || said.node == node);
+                } else if record.noticed > until {
+                    assert!(!system.knows(node, event) || record.node == node);
                 }
             }
         }
@@ -224,22 +224,22 @@ fn a_table_is_what_its_owner_was_told_and_nothing_else() {
 }
 
 #[test]
-fn everybody_hears_of_everything_in_the_end() {
+fn every_event_eventually_reaches_every_node() {
     let mut system = OneHop::new(busy(9));
     system.run_until(Time::millis(1_200_000), u64::MAX);
     assert!(system.spread().leaders_lost > 5, "leaders died in between");
     let long_ago = system.now().since(Time::millis(180_000));
     for node in (0..system.pool()).filter(|&node| system.is_up(node)) {
         let late = system.unheard(node, Time(0)).into_iter().find(|&event| {
-            let said = system.history().event(event);
-            said.at < long_ago && system.history().last(said.node) == event
+            let record = system.history().event(event);
+            record.at < long_ago && system.history().last(record.node) == event
         });
         assert_eq!(late, None, "{node} has not heard of {late:?}");
     }
 }
 
 #[test]
-fn one_hop_19_events_a_second_at_100000_nodes_is_two_a_session() {
+fn event_rate_is_19_per_second_at_100000_nodes() {
     assert_eq!(Settings::for_nodes(100_000).event_rate() / 10, 1915);
     let table = figure("one-hop-events");
     let rate = table.rows[0].cells[0].measured.expect("it was measured");
@@ -248,20 +248,20 @@ fn one_hop_19_events_a_second_at_100000_nodes_is_two_a_session() {
 }
 
 #[test]
-fn one_hop_at_nine_times_the_size_costs_a_node_no_more_than_by_the_logarithm() {
+fn simulation_cost_per_node_grows_at_most_logarithmically() {
     let table = figure("one-hop-events");
     let [small, large] = &table.rows[..] else { panic!("two sizes") };
     assert_eq!((small.at, large.at), (2_000, 18_000));
     // The columns are bytes and simulator steps per hour. log2 18,000 / log2 2,000 is 1.29.
     for column in [2, 3] {
-        let of = |row: &Row| row.cells[column].measured.expect("it was measured");
+        let of = |row: &ResultRow| row.cells[column].measured.expect("it was measured");
         let (before, after) = (of(small), of(large));
         assert!(after * 100 <= before * 129, "column {column} grew from {before} to {after}");
     }
 }
 
 #[test]
-fn one_hop_failures_are_linear_in_the_time_to_hear_and_below_1_percent_within_52_seconds() {
+fn first_attempt_failures_are_linear_in_the_dissemination_delay() {
     let table = figure("one-hop-failures");
     for row in &table.rows {
         let value = |column: usize| row.cells[column].measured.expect("it was measured");
@@ -273,7 +273,7 @@ fn one_hop_failures_are_linear_in_the_time_to_hear_and_below_1_percent_within_52
 }
 
 #[test]
-fn one_hop_bandwidth_by_role_is_that_of_the_formula() {
+fn bandwidth_by_role_matches_the_formula() {
     let table = figure("one-hop-bandwidth");
     let [ordinary, unit, slice] = &table.rows[..] else { panic!("three roles") };
     for row in [ordinary, unit] {
@@ -289,7 +289,7 @@ fn one_hop_bandwidth_by_role_is_that_of_the_formula() {
 }
 
 #[test]
-fn with_two_hops_a_node_knows_a_fraction_and_still_finds_every_key() {
+fn two_hop_scheme_finds_every_key_with_smaller_tables() {
     let session = Time::NEVER;
     let settings =
         Settings { representatives: Some(3), session, lookups: 100, ..Settings::for_nodes(1_000) };
@@ -306,7 +306,7 @@ fn with_two_hops_a_node_knows_a_fraction_and_still_finds_every_key() {
 }
 
 #[test]
-fn telling_all_leaders_at_one_moment_comes_in_bursts() {
+fn notifying_all_leaders_at_once_causes_bursts() {
     let bursts = |variant| {
         let mut system = small(variant);
         let away: Vec<u32> = (0..system.pool()).filter(|&node| !system.is_up(node)).collect();
@@ -330,7 +330,7 @@ fn telling_all_leaders_at_one_moment_comes_in_bursts() {
 }
 
 #[test]
-fn slices_of_any_size_give_the_same_run() {
+fn run_is_independent_of_the_step_budget() {
     let run = |budget| {
         let mut system = OneHop::new(busy(4));
         while !system.run_until(Time::millis(200_000), budget).is_done() {}

@@ -8,14 +8,14 @@ use bivalent::overlay::pastry::{
     LifeSettings, Lookups, Pastry, Rule, Settings, Side, Step, Upkeep, Variant,
 };
 use bivalent::overlay::plane::Spot;
-use bivalent::papers::{Size, Table, all};
-use bivalent::sim::{Dice, Time};
+use bivalent::papers::{ExperimentSize, ResultTable, all};
+use bivalent::sim::{KeyedRng, Time};
 use proptest::prelude::*;
 
 /// Runs the small version of a figure and asserts that it is within its tolerances.
-fn figure(name: &str) -> Table {
+fn figure(name: &str) -> ResultTable {
     let figure = all().find(|figure| figure.name == name).expect("the figure is in the list");
-    let mut experiment = (figure.start)(Size::Small, 1);
+    let mut experiment = (figure.start)(ExperimentSize::Small, 1);
     experiment.finish();
     let table = experiment.table();
     assert!(!table.rows.is_empty(), "{name} measures nothing");
@@ -25,7 +25,7 @@ fn figure(name: &str) -> Table {
     table
 }
 
-fn measured(table: &Table, row: usize, column: usize) -> i64 {
+fn measured(table: &ResultTable, row: usize, column: usize) -> i64 {
     table.rows[row].cells[column].measured.expect("it was measured")
 }
 
@@ -55,7 +55,7 @@ fn pastry_figure_7_quality_of_tables_after_joins() {
 }
 
 #[test]
-fn pastry_figure_8_the_order_of_joins_and_heuristics() {
+fn pastry_figure_8_ranking_of_join_methods_and_heuristics() {
     let table = figure("pastry-figure-8");
     let nearest: Vec<i64> = (0..9).map(|column| measured(&table, 0, column)).collect();
     for three in 0..3 {
@@ -83,7 +83,7 @@ fn pastry_figure_10_hops_after_failures_and_repair() {
 }
 
 #[test]
-fn pastry_requests_for_each_failed_node_are_counted_by_table() {
+fn pastry_repair_requests_add_up_by_table() {
     let table = figure("pastry-repair");
     let [leaves, entries, neighbours, all, asked] =
         [0, 1, 2, 3, 4].map(|kind| measured(&table, kind, 0));
@@ -119,16 +119,16 @@ fn leaf_sets(pastry: &Pastry) -> Vec<[Vec<Node>; 2]> {
 
 /// Returns the correct leaf sets of the live nodes.
 fn ideal_leaf_sets(pastry: &Pastry) -> Vec<[Vec<Node>; 2]> {
-    let mut beside = pastry.same_nodes();
-    Ideal::new(&beside).finish(&mut beside);
-    leaf_sets(&beside)
+    let mut copy = pastry.same_nodes();
+    Ideal::new(&copy).finish(&mut copy);
+    leaf_sets(&copy)
 }
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(24))]
 
     #[test]
-    fn every_lookup_is_delivered_at_the_closest_node_whatever_the_sizes(
+    fn lookups_reach_the_closest_node_for_any_parameters(
         seed: u64, count in 1u32..300, bits in 1u32..=8, half in 1u32..=8, neighbours in 0u32..12, joins: bool
     ) {
         let settings = Settings { bits, leaves: half * 2, neighbours, seed, ..Settings::default() };
@@ -140,9 +140,9 @@ proptest! {
             Ideal::new(&pastry).finish(&mut pastry);
         }
         prop_assert_eq!(pastry.joined().len(), count);
-        let mut dice = Dice::new(seed, 9);
+        let mut rng = KeyedRng::new(seed, 9);
         for number in 0..40 {
-            let (source, key) = (dice.below(count), Id::draw(&mut dice));
+            let (source, key) = (rng.below(count), Id::draw(&mut rng));
             let closest = (0..count)
                 .min_by_key(|node| key.closeness(pastry.population().id(*node)))
                 .expect("there is somebody");
@@ -158,7 +158,7 @@ proptest! {
     }
 
     #[test]
-    fn ideal_tables_are_those_that_comparing_everybody_finds(seed: u64, count in 2u32..150, bits in 1u32..=5) {
+    fn ideal_tables_match_brute_force(seed: u64, count in 2u32..150, bits in 1u32..=5) {
         let settings = Settings { bits, leaves: 8, neighbours: 5, seed, ..Settings::default() };
         let pastry = at_rest(count, settings.clone());
         let mut brute = Pastry::new(settings, count);
@@ -178,7 +178,7 @@ proptest! {
 }
 
 #[test]
-fn a_slice_of_any_size_builds_the_same() {
+fn ideal_tables_are_independent_of_the_step_budget() {
     let whole = at_rest(500, Settings::default());
     for budget in [1, 7, 1 << 20] {
         let mut pastry = Pastry::new(Settings::default(), 500);
@@ -191,7 +191,7 @@ fn a_slice_of_any_size_builds_the_same() {
 }
 
 #[test]
-fn joins_by_messages_leave_everybody_with_the_right_leaves_even_many_at_once() {
+fn concurrent_joins_produce_correct_leaf_sets() {
     for (at_once, contact) in [(1, Contact::Nearest), (50, Contact::NearestOf(4))] {
         for seed in 1..=2 {
             let settings = Settings { seed, contact, ..Settings::default() };
@@ -205,7 +205,7 @@ fn joins_by_messages_leave_everybody_with_the_right_leaves_even_many_at_once() {
 }
 
 #[test]
-fn joins_come_to_an_end_with_every_variant_also_where_messages_go_round_and_round() {
+fn joins_terminate_in_every_variant() {
     for (name, variant) in Variant::ALL {
         let settings = Settings { variant, ..Settings::default() };
         let mut pastry = Pastry::new(settings, 30);
@@ -216,7 +216,7 @@ fn joins_come_to_an_end_with_every_variant_also_where_messages_go_round_and_roun
 }
 
 #[test]
-fn leaf_sets_are_mended_by_messages_after_a_tenth_fell_silent() {
+fn leaf_sets_are_repaired_after_a_tenth_of_nodes_fail() {
     let mut pastry = at_rest(1_000, Settings::default());
     (0..1_000).step_by(10).for_each(|node| pastry.kill(node));
     assert_ne!(leaf_sets(&pastry), ideal_leaf_sets(&pastry));
@@ -227,7 +227,7 @@ fn leaf_sets_are_mended_by_messages_after_a_tenth_fell_silent() {
 }
 
 /// True if a lookup for a key near an arc of failed nodes is misdelivered.
-fn breaks(base: &Pastry, first: Node, arc: u32) -> bool {
+fn misdelivers(base: &Pastry, first: Node, arc: u32) -> bool {
     let mut pastry = base.clone();
     pastry.kill_arc(first, arc);
     Upkeep::new().finish(&mut pastry);
@@ -244,13 +244,13 @@ fn breaks(base: &Pastry, first: Node, arc: u32) -> bool {
 #[test]
 fn delivery_breaks_at_half_a_leaf_set_of_adjacent_failures_and_not_before() {
     let base = at_rest(600, Settings { leaves: 8, ..Settings::default() });
-    let broken = |arc| (0..600).step_by(60).filter(|first| breaks(&base, *first, arc)).count();
+    let broken = |arc| (0..600).step_by(60).filter(|first| misdelivers(&base, *first, arc)).count();
     assert_eq!([1, 2, 3].map(broken), [0, 0, 0]);
     assert!(broken(4) > 0, "four adjacent of |L| = 8 leave somebody without a side");
 }
 
 #[test]
-fn every_broken_variant_is_convicted_with_a_witness_and_the_sound_one_is_not() {
+fn only_buggy_variants_have_a_misdelivery_witness() {
     for (name, variant) in Variant::ALL {
         let mut pastry = at_rest(1_000, Settings { variant, ..Settings::default() });
         let witness = pastry.convicts(20_000);
@@ -263,7 +263,7 @@ fn every_broken_variant_is_convicted_with_a_witness_and_the_sound_one_is_not() {
 }
 
 #[test]
-fn chance_and_retries_get_past_nodes_that_drop_what_they_should_send_on() {
+fn randomized_routing_with_retries_avoids_malicious_nodes() {
     let share = |best, attempts| {
         let mut pastry = at_rest(1_000, Settings { best, ..Settings::default() });
         (0..1_000).step_by(10).for_each(|node| pastry.set_dropper(node, true));
@@ -278,7 +278,7 @@ fn chance_and_retries_get_past_nodes_that_drop_what_they_should_send_on() {
 }
 
 #[test]
-fn a_lookup_for_a_copy_ends_at_one_of_the_k_closest_under_every_heuristic() {
+fn replica_lookup_ends_at_one_of_the_k_closest_under_every_heuristic() {
     for heuristic in
         [Heuristic::Plain, Heuristic::Standard, Heuristic::Estimation, Heuristic::Perfect]
     {
@@ -293,7 +293,7 @@ fn a_lookup_for_a_copy_ends_at_one_of_the_k_closest_under_every_heuristic() {
 }
 
 #[test]
-fn a_node_that_moves_is_where_it_is_for_everybody_who_counts_it_among_its_neighbours() {
+fn neighbourhood_sets_stay_sorted_after_a_node_moves() {
     let mut pastry = at_rest(300, Settings::default());
     let corner = Spot { x: 0, y: 0 };
     pastry.move_to(7, corner);
@@ -310,7 +310,7 @@ fn a_node_that_moves_is_where_it_is_for_everybody_who_counts_it_among_its_neighb
     assert_eq!(pastry.convicts(500), None);
 }
 
-fn a_busy_hour() -> (u64, u64, u64) {
+fn run_with_churn() -> (u64, u64, u64) {
     let mut pastry = Pastry::new(Settings::default(), 300);
     let half = (0..300).filter(|node| node % 2 == 0).collect();
     Joins::at_once(half, 10).finish(&mut pastry);
@@ -331,12 +331,12 @@ fn a_busy_hour() -> (u64, u64, u64) {
 }
 
 #[test]
-fn under_churn_nearly_every_lookup_arrives_and_a_second_run_is_the_same() {
-    assert_eq!(a_busy_hour(), a_busy_hour());
+fn lookups_under_churn_nearly_all_succeed_and_are_deterministic() {
+    assert_eq!(run_with_churn(), run_with_churn());
 }
 
 #[test]
-fn who_comes_back_joins_anew_and_answers_for_its_keys() {
+fn recovered_node_rejoins_and_serves_its_keys() {
     let mut pastry = at_rest(200, Settings::default());
     pastry.kill(50);
     Upkeep::new().finish(&mut pastry);
@@ -350,41 +350,44 @@ fn who_comes_back_joins_anew_and_answers_for_its_keys() {
 
 /// Records its callbacks. If `stops` is set, it stops every message at its first hop.
 #[derive(Default)]
-struct Nosy {
+struct RecordingApplication {
     delivered: Vec<Node>,
-    seen: Vec<Node>,
-    news: Vec<Node>,
+    forwarded: Vec<Node>,
+    leaf_set_changes: Vec<Node>,
     stops: bool,
 }
 
-impl Application for Nosy {
+impl Application for RecordingApplication {
     fn deliver(&mut self, at: Node, _: Id) {
         self.delivered.push(at);
     }
     fn forward(&mut self, at: Node, _: Id, next: &mut Option<Node>) {
-        self.seen.push(at);
+        self.forwarded.push(at);
         next.take_if(|_| self.stops);
     }
     fn new_leafs(&mut self, node: Node, leaves: &[Node]) {
         assert!(!leaves.is_empty());
-        self.news.push(node);
+        self.leaf_set_changes.push(node);
     }
 }
 
 #[test]
-fn the_application_hears_of_every_hop_of_deliveries_and_of_new_leaves_and_may_stop_a_message() {
+fn application_gets_all_callbacks_and_can_stop_a_message() {
     let mut pastry = Pastry::new(Settings::default(), 100);
     Joins::of_everybody(&pastry, 1).finish(&mut pastry);
-    let mut nosy = Nosy::default();
-    pastry.tell_news(&mut nosy);
-    assert_eq!(nosy.news.len(), 100);
+    let mut application = RecordingApplication::default();
+    pastry.tell_news(&mut application);
+    assert_eq!(application.leaf_set_changes.len(), 100);
     let mut walk = pastry.walk(3, pastry.population().id(60), 1);
-    while let Step::Forward(hop) = pastry.step(&mut walk, &mut nosy) {
-        assert_eq!(nosy.seen.last(), Some(&hop.from));
+    while let Step::Forward(hop) = pastry.step(&mut walk, &mut application) {
+        assert_eq!(application.forwarded.last(), Some(&hop.from));
     }
-    assert_eq!((nosy.delivered.as_slice(), nosy.seen.len()), ([60].as_slice(), walk.hops as usize));
-    nosy.stops = true;
+    assert_eq!(
+        (application.delivered.as_slice(), application.forwarded.len()),
+        ([60].as_slice(), walk.hops as usize)
+    );
+    application.stops = true;
     let mut walk = pastry.walk(3, pastry.population().id(60), 2);
-    assert_eq!(pastry.step(&mut walk, &mut nosy), Step::Ended(End::Stopped));
-    assert_eq!(nosy.delivered.len(), 1);
+    assert_eq!(pastry.step(&mut walk, &mut application), Step::Ended(End::Stopped));
+    assert_eq!(application.delivered.len(), 1);
 }

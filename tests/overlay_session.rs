@@ -3,12 +3,12 @@
 
 use bivalent::overlay::open::{Kind, OverlayError, OverlayLink, OverlaySession};
 use bivalent::session::gallery;
-use bivalent::wire::fragment::Form;
+use bivalent::wire::fragment::LinkEncoding;
 use bivalent::wire::overlay::{
     EntryView, NodeView, OverlayAnswer, OverlayCommand, OverlayView, TableRowView,
 };
-use bivalent::wire::{Answer, Command, Figure, Request, ScenarioView};
-use bivalent::words::{Explain, Language};
+use bivalent::wire::{Answer, Command, FigureOptions, Request, ScenarioView};
+use bivalent::words::{Language, LocalizedError};
 use bivalent::worker::Worker;
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -50,11 +50,11 @@ fn look(session: &mut OverlaySession, node: u32) -> NodeView {
 }
 
 #[test]
-fn undo_gives_back_exactly_the_view_before() {
+fn undo_restores_exactly_the_previous_view() {
     let mut session = open("#v1/pastry?nodes=100&seed=3&do=kill.5;route.3.9f2c");
     finish(&mut session);
     let before = view(&session);
-    for gesture in [
+    for intervention in [
         "kill.12.4",
         "route.7.00ff",
         "lookups.50;fail.200",
@@ -64,23 +64,23 @@ fn undo_gives_back_exactly_the_view_before() {
         "repair",
         "hand.7.00ff",
     ] {
-        let after = act(&mut session, gesture);
-        assert_ne!(after.link, before.link, "{gesture}");
+        let after = act(&mut session, intervention);
+        assert_ne!(after.link, before.link, "{intervention}");
         session.undo();
         finish(&mut session);
         let undone = view(&session);
         assert!(undone.can_redo);
-        assert_eq!(OverlayView { can_redo: false, ..undone }, before, "{gesture}");
+        assert_eq!(OverlayView { can_redo: false, ..undone }, before, "{intervention}");
         session.redo();
         finish(&mut session);
-        assert_eq!(view(&session), after, "{gesture}");
+        assert_eq!(view(&session), after, "{intervention}");
         session.undo();
         finish(&mut session);
     }
 }
 
 #[test]
-fn it_does_not_matter_how_the_work_is_cut_into_slices() {
+fn view_is_independent_of_the_step_budget() {
     let link =
         "#v1/pastry?nodes=60&build=joins&do=kill.12.4;lookups.100;live.20;revive;route.3.9f2c";
     let views: Vec<OverlayView> = [1, 7, 1000, 1 << 20]
@@ -95,7 +95,7 @@ fn it_does_not_matter_how_the_work_is_cut_into_slices() {
 }
 
 #[test]
-fn looking_shows_the_tables_of_figure_1() {
+fn node_view_shows_the_tables_of_figure_1() {
     let mut session = open("#v1/pastry?nodes=64&b=2&l=8&m=5&do=kill.10");
     finish(&mut session);
     let node = look(&mut session, 9);
@@ -123,7 +123,7 @@ fn looking_shows_the_tables_of_figure_1() {
 }
 
 #[test]
-fn a_hop_says_by_which_place_in_which_table_it_went() {
+fn hop_names_the_table_entry_that_it_used() {
     let mut session = open("#v1/pastry?nodes=200&b=2&l=8&do=route.15.a42c");
     finish(&mut session);
     let route = view(&session).route.expect("a lookup was made");
@@ -141,7 +141,7 @@ fn a_hop_says_by_which_place_in_which_table_it_went() {
 }
 
 #[test]
-fn a_lookup_that_is_sent_on_by_hand_is_told_what_pastry_would_do() {
+fn manually_routed_lookup_is_compared_with_pastry() {
     let mut session = open("#v1/pastry?nodes=1000&l=8&do=hand.100.d3f");
     finish(&mut session);
     let hand = |view: &OverlayView| view.hand.clone().expect("it is in hand");
@@ -168,7 +168,7 @@ fn a_lookup_that_is_sent_on_by_hand_is_told_what_pastry_would_do() {
 }
 
 #[test]
-fn a_lookup_in_hand_goes_only_to_those_its_holder_knows_and_who_answer() {
+fn manually_routed_lookup_goes_only_to_known_live_nodes() {
     let mut session = open("#v1/pastry?nodes=1000&l=8&do=kill.846");
     finish(&mut session);
     let refused =
@@ -198,7 +198,7 @@ fn scenarios() -> Vec<ScenarioView> {
 }
 
 #[test]
-fn every_scenario_of_the_gallery_shows_what_it_says() {
+fn gallery_scenarios_have_their_expected_verdicts() {
     let mut wrong = Vec::new();
     for scenario in scenarios() {
         let mut session = open(&scenario.link);
@@ -206,11 +206,11 @@ fn every_scenario_of_the_gallery_shows_what_it_says() {
         let view = view(&session);
         assert_eq!((&view.title, &view.link), (&scenario.title, &scenario.link));
         for expected in &scenario.expect {
-            let lane = view.lanes.iter().find(|lane| lane.name == expected.lane);
-            let lane = lane.unwrap_or_else(|| panic!("no lane {}", expected.lane));
-            assert_eq!(lane.title, expected.title);
-            if lane.status != expected.verdict {
-                wrong.push(format!("{}: {} {}", scenario.link, lane.status, lane.why));
+            let property = view.lanes.iter().find(|property| property.name == expected.lane);
+            let property = property.unwrap_or_else(|| panic!("no lane {}", expected.lane));
+            assert_eq!(property.title, expected.title);
+            if property.status != expected.verdict {
+                wrong.push(format!("{}: {} {}", scenario.link, property.status, property.why));
             }
         }
         println!(
@@ -223,29 +223,31 @@ fn every_scenario_of_the_gallery_shows_what_it_says() {
 }
 
 #[test]
-fn whatever_is_convicted_has_a_witness_that_shows_it_again() {
-    let mut convicted = 0;
+fn every_violation_has_a_witness_that_replays() {
+    let mut violations = 0;
     for scenario in scenarios() {
         let mut session = open(&scenario.link);
         finish(&mut session);
-        let lane = view(&session).lanes.remove(0);
-        if lane.status.name() != "violated" {
+        let property = view(&session).lanes.remove(0);
+        if property.status.name() != "violated" {
             continue;
         }
-        let witness = lane.witness.unwrap_or_else(|| panic!("{}: {}", scenario.link, lane.why));
+        let witness =
+            property.witness.unwrap_or_else(|| panic!("{}: {}", scenario.link, property.why));
         let shown = act(&mut session, &witness);
         let route = shown.route.expect("the witness is a lookup");
         assert!(!route.right, "{}: {witness} ended at {}", scenario.link, route.end);
         assert!(
-            lane.why.contains(&route.key[..8.min(route.key.len())]) || !lane.why.contains("for ")
+            property.why.contains(&route.key[..8.min(route.key.len())])
+                || !property.why.contains("for ")
         );
         // The witness also replays from the link.
         let mut again = open(&shown.link);
         finish(&mut again);
         assert_eq!(view(&again).route, Some(route));
-        convicted += 1;
+        violations += 1;
     }
-    assert!(convicted >= 6, "{convicted} scenarios convict somebody of something");
+    assert!(violations >= 6, "{violations} scenarios convict somebody of something");
 }
 
 #[test]
@@ -265,8 +267,8 @@ fn half_a_leaf_set_of_adjacent_nodes_breaks_delivery_and_one_fewer_does_not() {
 }
 
 #[test]
-fn giving_up_leaves_what_the_link_says() {
-    for (link, gesture) in [
+fn cancelled_work_leaves_a_state_that_matches_the_link() {
+    for (link, intervention) in [
         ("#v1/pastry?nodes=100", "lookups.100000"),
         ("#v1/pastry?nodes=100&session=60&absence=60", "live.5000"),
         ("#v1/pastry?nodes=400&do=fail.500", "revive"),
@@ -278,9 +280,9 @@ fn giving_up_leaves_what_the_link_says() {
     ] {
         let mut session = open(link);
         finish(&mut session);
-        session.act(&format!("{gesture};kill.3")).expect("good acts");
+        session.act(&format!("{intervention};kill.3")).expect("good acts");
         command(&mut session, OverlayCommand::Advance { budget: 3333 });
-        let work = view(&session).work.unwrap_or_else(|| panic!("{link}: {gesture} is short"));
+        let work = view(&session).work.unwrap_or_else(|| panic!("{link}: {intervention} is short"));
         assert!(work.can_cancel && work.done < work.total, "{link}: {work:?}");
         command(&mut session, OverlayCommand::Cancel);
         finish(&mut session);
@@ -290,7 +292,7 @@ fn giving_up_leaves_what_the_link_says() {
         let mut again = open(&left.link);
         finish(&mut again);
         let again = view(&again);
-        assert_eq!(OverlayView { work: None, ..left }, again, "{gesture}");
+        assert_eq!(OverlayView { work: None, ..left }, again, "{intervention}");
         session.undo();
         finish(&mut session);
         assert!(view(&session).link.starts_with(&view(&open(link)).link));
@@ -298,7 +300,7 @@ fn giving_up_leaves_what_the_link_says() {
 }
 
 #[test]
-fn a_hundred_thousand_nodes_are_built_in_slices_each_of_which_is_short() {
+fn large_overlay_is_built_in_short_increments() {
     let mut session = open("#v1/pastry?nodes=100000");
     let mut slices = 0;
     let mut before = 0;
@@ -322,7 +324,7 @@ fn a_hundred_thousand_nodes_are_built_in_slices_each_of_which_is_short() {
 }
 
 #[test]
-fn a_parameter_changes_and_what_was_done_is_done_again() {
+fn changing_a_parameter_replays_the_interventions() {
     let mut session = open("#v1/pastry?nodes=100&do=kill.5;kill.80;lookups.100");
     finish(&mut session);
     let set =
@@ -346,7 +348,7 @@ fn a_parameter_changes_and_what_was_done_is_done_again() {
 }
 
 #[test]
-fn four_overlays_are_compared_beside_the_open_one() {
+fn comparison_leaves_the_open_overlay_unchanged() {
     let mut session = open("#v1/pastry?nodes=200&do=route.3.9f2c");
     finish(&mut session);
     let before = view(&session);
@@ -374,7 +376,7 @@ fn four_overlays_are_compared_beside_the_open_one() {
 }
 
 #[test]
-fn four_overlays_are_compared_while_nodes_come_and_go_and_it_can_be_stopped() {
+fn comparison_under_churn_completes_and_can_be_cancelled() {
     let mut session = open("#v1/chord?nodes=60");
     finish(&mut session);
     let compare = OverlayCommand::Compare { dead: 100, lookups: 60, session: 600, time: 120 };
@@ -408,7 +410,7 @@ fn four_overlays_are_compared_while_nodes_come_and_go_and_it_can_be_stopped() {
 }
 
 #[test]
-fn a_comparison_that_is_stopped_while_tables_are_built_goes_on_when_it_is_asked_for_again() {
+fn comparison_cancelled_while_building_tables_can_be_resumed() {
     let mut session = open("#v1/pastry?nodes=20000&do=route.3.9f2c");
     finish(&mut session);
     let compare = OverlayCommand::Compare { dead: 100, lookups: 100, session: 0, time: 0 };
@@ -443,10 +445,11 @@ fn hostile() -> impl Strategy<Value = String> {
         vec(prop_oneof![number.prop_map(|n| n.to_string()), "[0-9a-f]{0,40}", "\\PC{0,4}"], 0..5),
     )
         .prop_map(|(verb, arguments)| [vec![verb], arguments].concat().join("."));
-    let acts = vec(act, 0..4).prop_map(|acts| format!("do={}", acts.join(";")));
-    let fields = (vec(field, 0..4), acts);
-    let link = (name, fields).prop_map(|(name, (mut fields, acts))| {
-        fields.push(acts);
+    let interventions =
+        vec(act, 0..4).prop_map(|interventions| format!("do={}", interventions.join(";")));
+    let fields = (vec(field, 0..4), interventions);
+    let link = (name, fields).prop_map(|(name, (mut fields, interventions))| {
+        fields.push(interventions);
         format!("#v1/{name}?{}", fields.join("&"))
     });
     prop_oneof![4 => link, 1 => "#v1z?/(pastry)?\\PC{0,40}"]
@@ -454,7 +457,7 @@ fn hostile() -> impl Strategy<Value = String> {
 
 proptest! {
     #[test]
-    fn a_hostile_link_is_refused_or_opened_and_never_panics(link in hostile(), more in "\\PC{0,12}") {
+    fn hostile_link_never_panics(link in hostile(), more in "\\PC{0,12}") {
         prop_assume!(!link.contains("nodes=") || OverlayLink::read(&link).is_err() || OverlayLink::read(&link).is_ok_and(|it| it.nodes() < 300));
         let speak = |error: &OverlayError| [Language::English, Language::Chinese].map(|it| error.explain(it));
         match OverlaySession::open(&link) {
@@ -463,8 +466,8 @@ proptest! {
                 session.advance(2000);
                 let view = view(&session);
                 prop_assert_eq!(OverlayLink::read(&view.link).map(|link| link.write()), Ok(view.link.clone()));
-                let acts = ["kill.1.4294967295", "route.0.", "revive.5.4294967295", more.as_str()];
-                for act in acts {
+                let interventions = ["kill.1.4294967295", "route.0.", "revive.5.4294967295", more.as_str()];
+                for act in interventions {
                     let _ = session.act(act);
                     let _ = session.answer(OverlayCommand::Cancel, Language::Chinese);
                 }
@@ -480,8 +483,8 @@ proptest! {
     }
 
     #[test]
-    fn what_is_written_is_read_again_packed_or_not(acts in vec((0u32..64, any::<u128>(), 0u32..1000), 0..30)) {
-        let acts: Vec<String> = acts.iter().map(|(node, key, number)| match number % 7 {
+    fn overlay_links_round_trip_in_both_forms(interventions in vec((0u32..64, any::<u128>(), 0u32..1000), 0..30)) {
+        let interventions: Vec<String> = interventions.iter().map(|(node, key, number)| match number % 7 {
             0 => format!("kill.{node}"),
             1 => format!("route.{node}.{key:032x}"),
             2 => format!("move.{node}.{number}.7"),
@@ -490,15 +493,15 @@ proptest! {
             5 => format!("pass.{node}"),
             _ => format!("turn.{node}.drop"),
         }).collect();
-        let link = OverlayLink::read(&format!("#v1/pastry?seed=9&do={}", acts.join(";"))).expect("a good link");
+        let link = OverlayLink::read(&format!("#v1/pastry?seed=9&do={}", interventions.join(";"))).expect("a good link");
         prop_assert_eq!(OverlayLink::read(&link.write()), Ok(link.clone()));
-        prop_assert_eq!(OverlayLink::read(&link.write_as(Form::Packed)), Ok(link.clone()));
-        prop_assert_eq!(Kind::of_link(&link.write_as(Form::Packed)), Some(Kind::Pastry));
+        prop_assert_eq!(OverlayLink::read(&link.write_as(LinkEncoding::Packed)), Ok(link.clone()));
+        prop_assert_eq!(Kind::of_link(&link.write_as(LinkEncoding::Packed)), Some(Kind::Pastry));
     }
 }
 
 #[test]
-fn an_error_says_what_is_wrong_and_what_is_expected() {
+fn link_errors_say_what_is_expected() {
     for (link, english, chinese) in [
         ("#v1/pastry?l=300", "between 2 and 128", "2 到 128"),
         ("#v1/pastry?variant=odd", "table-first", "table-first"),
@@ -538,7 +541,7 @@ fn overlay(answer: Answer) -> OverlayView {
 }
 
 #[test]
-fn a_worker_opens_an_overlay_by_its_link_and_a_run_by_another() {
+fn worker_switches_between_overlays_and_runs() {
     let mut worker = Worker::default();
     let link = "https://example.org/?lang=en#v1/pastry?nodes=50&do=kill.3".to_owned();
     let opened = overlay(ask(&mut worker, Command::Open { link }));
@@ -555,14 +558,14 @@ fn a_worker_opens_an_overlay_by_its_link_and_a_run_by_another() {
     assert_eq!(spoken.verbs, killed.verbs);
     assert_ne!(spoken.about, killed.about);
     // Saving, sharing and importing all go through the link.
-    let Answer::Kept(kept) = ask(&mut worker, Command::Keep) else { panic!("it can be kept") };
+    let Answer::Kept(saved) = ask(&mut worker, Command::Keep) else { panic!("it can be kept") };
     let Answer::Link(packed) = ask(&mut worker, Command::Link { packed: true }) else {
         panic!("it can be shared")
     };
     assert!(packed.starts_with("#v1z/"));
     let mut other = Worker::default();
     ask(&mut other, Command::Speak { language: Language::Chinese });
-    assert_eq!(overlay(ask(&mut other, Command::Restore { kept })), spoken);
+    assert_eq!(overlay(ask(&mut other, Command::Restore { kept: saved })), spoken);
     assert_eq!(overlay(ask(&mut other, Command::Open { link: packed.clone() })), spoken);
     assert_eq!(overlay(ask(&mut other, Command::Import { text: packed })), spoken);
     // A run replaces the overlay, and another overlay replaces the run.
@@ -578,24 +581,24 @@ fn a_worker_opens_an_overlay_by_its_link_and_a_run_by_another() {
 }
 
 #[test]
-fn a_damaged_link_shows_what_can_be_read_of_it_and_says_what_cannot() {
+fn damaged_link_is_salvaged_with_a_warning() {
     let mut worker = Worker::default();
     let link = "#v1/pastry?nodes=50&l=999&do=kill.3;kill.4;ki".to_owned();
     assert!(matches!(ask(&mut worker, Command::Open { link: link.clone() }), Answer::Error { .. }));
-    let mended = overlay(ask(&mut worker, Command::Mend { link }));
-    assert_eq!(mended.link, "#v1/pastry?nodes=50&do=kill.3;kill.4");
-    let warning = &mended.warnings[0];
+    let salvaged = overlay(ask(&mut worker, Command::Mend { link }));
+    assert_eq!(salvaged.link, "#v1/pastry?nodes=50&do=kill.3;kill.4");
+    let warning = &salvaged.warnings[0];
     assert!(warning.starts_with("Part of this link could not be read"), "{warning}");
 }
 
 #[test]
-fn every_scenario_of_an_overlay_has_a_picture() {
+fn every_overlay_scenario_has_a_distinct_picture() {
     let mut worker = Worker::default();
     let mut seen = Vec::new();
     for overlay in gallery(Language::English).overlays {
         for scenario in overlay.scenarios {
             for small in [true, false] {
-                let figure = Figure { small, ..Figure::default() };
+                let figure = FigureOptions { small, ..FigureOptions::default() };
                 let link = Some(scenario.link.clone());
                 let Answer::Drawing(svg) =
                     ask(&mut worker, Command::Draw { link, step: None, figure })

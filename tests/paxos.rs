@@ -1,15 +1,15 @@
 //! Runs Paxos under thousands of random fault schedules.
 
-use crate::sweep::{Sums, attempt, sweep};
-use bivalent::check::{Status, Verdict};
+use crate::sweep::{EventCounts, catch_panic, sweep};
+use bivalent::check::{PropertyVerdict, VerdictStatus};
 use bivalent::protocols::paxos::Paxos;
 use bivalent::run::{Protocol, Scenario};
-use bivalent::session::{Link, start};
+use bivalent::session::{Link, open_at_start};
 use bivalent::words::Language;
 
 /// Returns a scenario with all kinds of faults, which depends on the seed.
-fn stormy(seed: u64) -> Scenario {
-    let mut scenario = Paxos.plain();
+fn faulty_scenario(seed: u64) -> Scenario {
+    let mut scenario = Paxos.default_scenario();
     let elect = if seed.is_multiple_of(4) { "on" } else { "off" };
     for (name, value) in [
         ("n", (3 + seed % 5).to_string()),
@@ -27,31 +27,31 @@ fn stormy(seed: u64) -> Scenario {
 }
 
 /// Runs one seed until long after its faults end. Returns the violation as an error, if any.
-fn weather(seed: u64, sums: &mut Sums<&'static str>) -> Result<(), String> {
-    let link = Link { scenario: stormy(seed), checks: Vec::new() };
+fn check_seed(seed: u64, sums: &mut EventCounts<&'static str>) -> Result<(), String> {
+    let link = Link { scenario: faulty_scenario(seed), checks: Vec::new() };
     let text = link.write();
-    let endures = || {
-        let mut run = start(link).expect("a stormy scenario opens");
+    let check = || {
+        let mut run = open_at_start(link).expect("a stormy scenario opens");
         run.step(3000);
         for (name, count) in run.tally() {
             *sums.entry(name).or_default() += count;
         }
-        let is_bad = |(lane, verdict): &(&str, Verdict)| match *lane {
-            "termination" => verdict.status != Status::Holds,
-            _ => verdict.status == Status::Violated,
+        let is_bad = |(property, verdict): &(&str, PropertyVerdict)| match *property {
+            "termination" => verdict.status != VerdictStatus::Holds,
+            _ => verdict.status == VerdictStatus::Violated,
         };
         match run.verdicts(Language::English).into_iter().find(is_bad) {
-            Some((lane, verdict)) => Err(format!("{lane}: {}", verdict.why)),
+            Some((property, verdict)) => Err(format!("{property}: {}", verdict.why)),
             None => Ok(()),
         }
     };
-    let played = attempt(endures).and_then(|played| played);
-    played.map_err(|error| format!("{error}\n{text}"))
+    let result = catch_panic(check).and_then(|result| result);
+    result.map_err(|error| format!("{error}\n{text}"))
 }
 
 #[test]
-fn thousands_of_stormy_runs_violate_nothing_all_decide_and_they_are_not_empty() {
-    let (total, sums) = sweep(5000, weather);
+fn paxos_is_safe_and_terminates_under_random_faults() {
+    let (total, sums) = sweep(5000, check_seed);
     println!("{total} runs: {sums:?}");
     assert!(sums.values().all(|sum| *sum > total), "something never happened: {sums:?}");
 }

@@ -1,16 +1,16 @@
 //! Tests a session's explanations, warnings and progress verdicts for Raft and Multi-Paxos.
 
-use bivalent::check::Status;
-use bivalent::session::{Link, arrive, import};
-use bivalent::wire::View;
+use bivalent::check::VerdictStatus;
+use bivalent::session::{Link, import, open_at_link_step};
+use bivalent::wire::RunView;
 use bivalent::words::Language;
 
-fn view_in(link: &str, language: Language) -> View {
+fn view_in(link: &str, language: Language) -> RunView {
     let read = Link::read(&format!("#v1/{link}")).unwrap_or_else(|error| panic!("{link}: {error}"));
-    arrive(read).expect("it opens").view(language)
+    open_at_link_step(read).expect("it opens").view(language)
 }
 
-fn view(link: &str) -> View {
+fn view(link: &str) -> RunView {
     view_in(link, Language::English)
 }
 
@@ -60,7 +60,7 @@ fn old_links_with_delayed_refusals_replay_unchanged() {
 }
 
 #[test]
-fn refusals_are_told_with_their_reasons() {
+fn vote_and_append_rejections_are_explained() {
     for (run, english, chinese) in [
         ("logs=1/11/1&do=fire.0-1;next.0-1&at=2", "its log is more up to date", "它的日志更新"),
         (
@@ -90,17 +90,20 @@ fn refusals_are_told_with_their_reasons() {
         ),
     ] {
         let link = format!("raft?n=3&schedule=async&{run}");
-        let told = view(&link).happened;
-        assert!(told.contains(&format!("refuses, because {english}")), "{link}: {told}");
-        let told = view_in(&link, Language::Chinese).happened;
-        assert!(told.contains(&format!("拒绝，因为{chinese}")), "{link}: {told}");
+        let description = view(&link).happened;
+        assert!(
+            description.contains(&format!("refuses, because {english}")),
+            "{link}: {description}"
+        );
+        let description = view_in(&link, Language::Chinese).happened;
+        assert!(description.contains(&format!("拒绝，因为{chinese}")), "{link}: {description}");
     }
     let granted = view("raft?n=3&schedule=async&do=fire.0-1;next.0-1&at=2").happened;
     assert!(!granted.contains("refuses"), "{granted}");
 }
 
 #[test]
-fn a_leader_shows_next_index_and_match_index() {
+fn leader_shows_next_index_and_match_index() {
     let view = view("raft?n=3&schedule=async&do=fire.0-1;next.0-1;next.1-1;next.0-3;next.1-2&at=5");
     let field = |p: usize, name: &str| {
         view.processes[p].state.iter().find(|it| it.name == name).map(|it| &*it.value)
@@ -111,7 +114,7 @@ fn a_leader_shows_next_index_and_match_index() {
 }
 
 #[test]
-fn a_committed_entry_stays_although_a_later_one_is_being_replaced() {
+fn committed_entry_is_safe_while_a_later_one_is_overwritten() {
     let view = view(
         "raft?n=3&schedule=async&commands=0&no-op=off&do=fire.1-1;next.1-2;next.2-1;ask.1.command.1;next.1-6;next.2-2;\
          ask.1.command.2;fire.2-3;next.2-3;next.0-1;ask.2.command.3&at=11",
@@ -121,7 +124,7 @@ fn a_committed_entry_stays_although_a_later_one_is_being_replaced() {
 }
 
 #[test]
-fn odd_given_logs_are_played_with_a_warning() {
+fn implausible_initial_logs_run_with_a_warning() {
     for (link, expected) in [
         ("raft?logs=12/12/1/1/1/12/12", "7 logs are given, but the number of servers is 5"),
         ("multi-paxos?n=3&logs=1/1/1/2", "4 logs are given, but the number of servers is 3"),
@@ -139,7 +142,7 @@ fn odd_given_logs_are_played_with_a_warning() {
 
 #[test]
 fn progress_counts_members_and_what_others_have_committed() {
-    use Status::{Holds, Impossible, Pending};
+    use VerdictStatus::{Holds, Impossible, Pending};
     for (link, status, why) in [
         (
             "raft?n=3&crashes=stop&do=60:crash.1;crash.2;ask.0.command.7&at=300",
@@ -170,8 +173,8 @@ fn progress_counts_members_and_what_others_have_committed() {
         ("multi-paxos?n=3&do=60:split.0;ask.2.command.7&at=600", Pending, "Not yet at p0."),
         ("multi-paxos?n=3&crashes=stop&do=6:crash.0;crash.1&at=100", Impossible, "Never at p2:"),
     ] {
-        let lanes = view(link).lanes;
-        let lane = lanes.iter().find(|it| it.name == "progress").expect("it is judged");
-        assert!(lane.verdict == status && lane.why.contains(why), "{link}: {lane:?}");
+        let properties = view(link).lanes;
+        let property = properties.iter().find(|it| it.name == "progress").expect("it is judged");
+        assert!(property.verdict == status && property.why.contains(why), "{link}: {property:?}");
     }
 }

@@ -5,14 +5,14 @@
 //! that views stay small, and that undo with redo, and reopening the link, both reproduce the same
 //! view.
 
-use crate::sweep::{Sums, attempt, sweep};
+use crate::sweep::{EventCounts, catch_panic, sweep};
 use bivalent::run::verbs;
 use bivalent::session::gallery;
-use bivalent::sim::{Dice, Part};
+use bivalent::sim::{KeyedRng, RngStream};
 use bivalent::wire::overlay::{OverlayAnswer, OverlayCommand, OverlayView};
 use bivalent::wire::{
-    Answer, Axis, Clocks, Command, Content, FailureModel, Figure, Format, ParameterView, Request,
-    Shade, Until, View, pack,
+    Answer, ColourTheme, Command, DiagramAxis, ExportFormat, FailureModel, FigureOptions,
+    FileContent, ParameterView, Request, RunView, ShownClocks, StopCondition, pack,
 };
 use bivalent::words::Language;
 use bivalent::worker::Worker;
@@ -20,17 +20,17 @@ use serde::Serialize;
 use serde_json::Value;
 
 /// The number of simulated users, and the number of actions by each.
-const PEOPLE: u64 = 220;
-const TRIES: u32 = 60;
+const USERS: u64 = 220;
+const ACTIONS_PER_USER: u32 = 60;
 
 /// The maximum size of a view, in bytes.
-const MOST_BYTES: usize = 256 * 1024;
+const MAX_VIEW_BYTES: usize = 256 * 1024;
 
 /// The number of recent requests printed on failure.
-const TOLD: usize = 12;
+const REPORTED_REQUESTS: usize = 12;
 
 /// Invalid input, whether accidental or malicious.
-const NONSENSE: [&str; 10] = [
+const INVALID_INPUTS: [&str; 10] = [
     "",
     ";",
     "crash",
@@ -44,20 +44,20 @@ const NONSENSE: [&str; 10] = [
 ];
 
 /// The latest view of the open run or overlay.
-enum Open {
-    Run(Box<View>),
+enum OpenView {
+    Run(Box<RunView>),
     Overlay(Box<OverlayView>),
 }
 
-struct Person {
-    dice: Dice,
+struct RandomUser {
+    rng: KeyedRng,
     worker: Worker,
     language: Language,
-    open: Open,
+    open: OpenView,
     /// All requests so far, as JSON.
-    asked: Vec<String>,
+    requests: Vec<String>,
     /// The number of successful commands of each kind.
-    done: Sums<String>,
+    counts: EventCounts<String>,
 }
 
 /// Sends a command to the worker and returns its answer.
@@ -70,22 +70,22 @@ fn ask(worker: &mut Worker, command: Command) -> Answer {
     answers.remove(0)
 }
 
-fn run(answer: Answer) -> View {
+fn run(answer: Answer) -> RunView {
     match answer {
-        Answer::View(view) => bare(*view),
+        Answer::View(view) => normalized(*view),
         other => panic!("no run but {other:?}"),
     }
 }
 
 /// Clears the fields of a view that depend on how its state was reached.
-fn bare(mut view: View) -> View {
-    view.lanes.iter_mut().for_each(|lane| lane.strip.clear());
+fn normalized(mut view: RunView) -> RunView {
+    view.lanes.iter_mut().for_each(|property| property.strip.clear());
     let (can_undo, can_redo, branches, warnings) = (false, false, Vec::new(), Vec::new());
-    View { can_undo, can_redo, branches, warnings, steps: 0, target: 0, ..view }
+    RunView { can_undo, can_redo, branches, warnings, steps: 0, target: 0, ..view }
 }
 
 /// Asserts that two views are equal, and otherwise reports the fields that differ.
-fn same<View: Serialize>(one: &View, other: &View, when: &str) {
+fn assert_same<View: Serialize>(one: &View, other: &View, when: &str) {
     let fields = |view| match serde_json::to_value(view) {
         Ok(Value::Object(fields)) => fields,
         other => panic!("no view but {other:?}"),
@@ -101,7 +101,7 @@ fn same<View: Serialize>(one: &View, other: &View, when: &str) {
 
 /// Completes an overlay's pending work, and returns its view without the fields that depend on how
 /// its state was reached.
-fn rest(mut ask: impl FnMut(Command) -> Answer) -> OverlayView {
+fn settle(mut ask: impl FnMut(Command) -> Answer) -> OverlayView {
     for _ in 0..100 {
         let command = Command::Overlay(OverlayCommand::Advance { budget: 100_000 });
         if let Answer::Overlay(OverlayAnswer::View(view)) = ask(command)
@@ -114,16 +114,16 @@ fn rest(mut ask: impl FnMut(Command) -> Answer) -> OverlayView {
     panic!("it never comes to rest")
 }
 
-impl Person {
+impl RandomUser {
     fn new(seed: u64) -> Self {
-        let open = Open::Run(Box::default());
-        let (dice, worker) = (Dice::keyed(seed, Part::Workload, 9, 0), Worker::default());
-        let (language, asked) = (Language::English, Vec::new());
-        Self { dice, worker, language, open, asked, done: Sums::new() }
+        let open = OpenView::Run(Box::default());
+        let (rng, worker) = (KeyedRng::keyed(seed, RngStream::Workload, 9, 0), Worker::default());
+        let (language, requests) = (Language::English, Vec::new());
+        Self { rng, worker, language, open, requests, counts: EventCounts::new() }
     }
 
     fn below(&mut self, bound: u32) -> u32 {
-        self.dice.below(bound)
+        self.rng.below(bound)
     }
 
     fn pick<'a, T>(&mut self, all: &'a [T]) -> Option<&'a T> {
@@ -132,7 +132,7 @@ impl Person {
 
     /// Sends a command, records it, and updates the open view.
     fn ask(&mut self, command: Command) -> Answer {
-        self.asked.push(serde_json::to_string(&command).expect("a command is plain data"));
+        self.requests.push(serde_json::to_string(&command).expect("a command is plain data"));
         if let Command::Speak { language } = command {
             self.language = language;
         }
@@ -142,12 +142,14 @@ impl Person {
             let words = name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
             let told = if name.starts_with("Overlay") { 2 } else { 1 };
             let name: Vec<&str> = words.take(told).collect();
-            *self.done.entry(name.join(" ")).or_default() += 1;
+            *self.counts.entry(name.join(" ")).or_default() += 1;
         }
         match &answer {
-            Answer::View(view) | Answer::Ran { view, .. } => self.open = Open::Run(view.clone()),
+            Answer::View(view) | Answer::Ran { view, .. } => {
+                self.open = OpenView::Run(view.clone())
+            }
             Answer::Overlay(OverlayAnswer::View(view)) => {
-                self.open = Open::Overlay(view.clone());
+                self.open = OpenView::Overlay(view.clone());
             }
             _ => {}
         }
@@ -158,26 +160,26 @@ impl Person {
     fn play(&mut self, seed: u64) {
         let gallery = gallery(Language::English);
         let (runs, overlays) = (gallery.protocols, gallery.overlays);
-        let place = seed as usize % (runs.len() + overlays.len());
-        let link = match runs.get(place) {
+        let index = seed as usize % (runs.len() + overlays.len());
+        let link = match runs.get(index) {
             Some(protocol) => {
                 let plain = format!("#v1/{}", protocol.name);
                 let scenario = self.pick(&protocol.scenarios).map(|scenario| scenario.link.clone());
-                scenario.filter(|_| self.dice.chance(700)).unwrap_or(plain)
+                scenario.filter(|_| self.rng.chance(700)).unwrap_or(plain)
             }
             None => {
                 let nodes = [8, 60, 200, 1500][self.below(4) as usize];
-                format!("#v1/{}?nodes={nodes}", overlays[place - runs.len()].name)
+                format!("#v1/{}?nodes={nodes}", overlays[index - runs.len()].name)
             }
         };
         self.ask(Command::Open { link });
-        for _ in 0..TRIES {
+        for _ in 0..ACTIONS_PER_USER {
             match &self.open {
-                Open::Run(view) => {
+                OpenView::Run(view) => {
                     let view = view.clone();
                     self.try_run(&view);
                 }
-                Open::Overlay(view) => {
+                OpenView::Overlay(view) => {
                     let view = view.clone();
                     self.try_overlay(&view);
                 }
@@ -187,13 +189,13 @@ impl Person {
 }
 
 /// Actions on a run.
-impl Person {
-    fn try_run(&mut self, view: &View) {
+impl RandomUser {
+    fn try_run(&mut self, view: &RunView) {
         let size = pack(view).len();
-        assert!(size < MOST_BYTES, "a view of {size} bytes");
+        assert!(size < MAX_VIEW_BYTES, "a view of {size} bytes");
         match self.below(10) {
-            0 => self.leads_back(view),
-            1 => self.is_the_same_elsewhere(view),
+            0 => self.check_undo_redo(view),
+            1 => self.check_reopening(view),
             _ => {
                 let command = self.command(view);
                 self.ask(command);
@@ -201,7 +203,7 @@ impl Person {
         }
     }
 
-    fn command(&mut self, view: &View) -> Command {
+    fn command(&mut self, view: &RunView) -> Command {
         let step = self.below(view.steps + 20);
         match self.below(40) {
             0..=5 => Command::Step { steps: 1 + self.below(50) },
@@ -236,20 +238,22 @@ impl Person {
                 sent: step,
                 arrival: step + self.below(5),
             },
-            _ => self.rarer(view),
+            _ => self.rare_command(view),
         }
     }
 
-    fn rarer(&mut self, view: &View) -> Command {
-        let figure = Figure {
-            axis: *self.pick(&[Axis::Order, Axis::Lamport, Axis::Time]).expect("there are three"),
-            shade: *self.pick(&[Shade::Light, Shade::Dark]).expect("there are two"),
-            small: self.dice.chance(500),
-            clocks: Clocks {
-                lamport: self.dice.chance(300),
-                vector: self.dice.chance(300),
-                hybrid: self.dice.chance(300),
-                hidden: self.dice.chance(300),
+    fn rare_command(&mut self, view: &RunView) -> Command {
+        let figure = FigureOptions {
+            axis: *self
+                .pick(&[DiagramAxis::Order, DiagramAxis::Lamport, DiagramAxis::Time])
+                .expect("there are three"),
+            shade: *self.pick(&[ColourTheme::Light, ColourTheme::Dark]).expect("there are two"),
+            small: self.rng.chance(500),
+            clocks: ShownClocks {
+                lamport: self.rng.chance(300),
+                vector: self.rng.chance(300),
+                hybrid: self.rng.chance(300),
+                hidden: self.rng.chance(300),
             },
         };
         let cut = self.below(view.link.len() as u32) as usize;
@@ -261,17 +265,17 @@ impl Person {
             4 => Command::Overlay(OverlayCommand::Outline),
             5 => Command::List,
             _ => {
-                let format = *self.pick(&Format::ALL).expect("there are formats");
+                let format = *self.pick(&ExportFormat::ALL).expect("there are formats");
                 Command::Export { format, figure }
             }
         }
     }
 
     fn nonsense(&mut self) -> String {
-        (*self.pick(&NONSENSE).expect("there is some")).to_owned()
+        (*self.pick(&INVALID_INPUTS).expect("there is some")).to_owned()
     }
 
-    fn branch(&mut self, view: &View) -> u32 {
+    fn branch(&mut self, view: &RunView) -> u32 {
         self.pick(&view.branches).map_or(u32::MAX, |branch| branch.id)
     }
 
@@ -284,144 +288,154 @@ impl Person {
                 // Keep values small: large ones are slow and have their own tests.
                 let now: u64 = parameter.value.parse().unwrap_or_default();
                 let most = now.saturating_mul(2).saturating_add(2).min(parameter.high);
-                self.dice.between(parameter.low, most).to_string()
+                self.rng.between(parameter.low, most).to_string()
             }
         };
-        let value = if self.dice.chance(50) { self.nonsense() } else { value };
+        let value = if self.rng.chance(50) { self.nonsense() } else { value };
         (parameter.name.clone(), value)
     }
 
-    fn until(&mut self, view: &View) -> Until {
+    fn until(&mut self, view: &RunView) -> StopCondition {
         let process = self.below(view.processes.len() as u32);
         let fields = view.processes.get(process as usize).map_or(&[][..], |one| &one.state);
         match (self.below(4), self.pick(&view.kinds), self.pick(fields)) {
-            (0, Some((kind, _)), _) => Until::Message { kind: kind.clone() },
+            (0, Some((kind, _)), _) => StopCondition::Message { kind: kind.clone() },
             (1, _, Some(field)) => {
-                let value = Some(field.value.clone()).filter(|_| self.dice.chance(500));
-                Until::Field { process, field: field.name.clone(), value }
+                let value = Some(field.value.clone()).filter(|_| self.rng.chance(500));
+                StopCondition::Field { process, field: field.name.clone(), value }
             }
-            (2, ..) => Until::Violation,
-            _ => Until::Decision,
+            (2, ..) => StopCondition::Violation,
+            _ => StopCondition::Decision,
         }
     }
 
-    fn conditions(&mut self, view: &View) -> Vec<String> {
-        let lane = self.pick(&view.lanes).map(|lane| format!("{} is {}", lane.name, lane.verdict));
+    fn conditions(&mut self, view: &RunView) -> Vec<String> {
+        let property = self
+            .pick(&view.lanes)
+            .map(|property| format!("{} is {}", property.name, property.verdict));
         let number = self.below(5);
         let counts = ["decided", "messages", "acts", "inversions", "clock(p0)"];
         let count = self.pick(&counts).map(|count| format!("{count} >= {number}"));
-        lane.into_iter().chain(count).collect()
+        property.into_iter().chain(count).collect()
     }
 
     /// Picks an applicable intervention among those that the page offers, preferring the least used
     /// kind.
-    fn possible(&mut self, view: &View) -> String {
-        let acts = self.offered(view);
-        let Answer::Possible(reasons) = self.ask(Command::Possible { acts: acts.clone() }) else {
+    fn possible(&mut self, view: &RunView) -> String {
+        let interventions = self.offered(view);
+        let Answer::Possible(reasons) = self.ask(Command::Possible { acts: interventions.clone() })
+        else {
             panic!("it is a question of what is possible")
         };
-        assert_eq!(reasons.len(), acts.len());
-        let possible = acts.into_iter().zip(reasons).filter(|(_, reason)| reason.is_none());
+        assert_eq!(reasons.len(), interventions.len());
+        let possible =
+            interventions.into_iter().zip(reasons).filter(|(_, reason)| reason.is_none());
         let verb = |act: &str| format!("Act {}", act.split('.').next().unwrap_or_default());
-        let often = |act: &str| self.done.get(&verb(act)).copied().unwrap_or(0);
+        let often = |act: &str| self.counts.get(&verb(act)).copied().unwrap_or(0);
         let mut possible: Vec<(u64, String)> =
             possible.map(|(act, _)| (often(&act), act)).collect();
-        if self.dice.chance(800) {
+        if self.rng.chance(800) {
             let least = possible.iter().map(|(often, _)| *often).min();
             possible.retain(|(often, _)| Some(*often) == least);
         }
         let Some((_, act)) = self.pick(&possible).cloned() else { return String::new() };
-        *self.done.entry(verb(&act)).or_default() += 1;
+        *self.counts.entry(verb(&act)).or_default() += 1;
         act
     }
 
     /// Returns a random intervention of every kind.
-    fn offered(&mut self, view: &View) -> Vec<String> {
+    fn offered(&mut self, view: &RunView) -> Vec<String> {
         let n = view.processes.len() as u32;
         let (p, q, number) = (self.below(n), self.below(n), self.below(1000));
         let crashes = self.pick(&["stable.lost.kept.lost", "stop", "amnesia.kept.lost.kept"]);
         let schedule = self.pick(&["timed", "async", "gst.300"]);
-        let mut acts: Vec<String> = vec!["join".to_owned(), "link.all.50.50.50".to_owned()];
-        acts.extend(crashes.map(|crashes| format!("crashes.{crashes}")));
-        acts.extend(schedule.map(|schedule| format!("schedule.{schedule}")));
-        acts.extend(
+        let mut interventions: Vec<String> =
+            vec!["join".to_owned(), "link.all.50.50.50".to_owned()];
+        interventions.extend(crashes.map(|crashes| format!("crashes.{crashes}")));
+        interventions.extend(schedule.map(|schedule| format!("schedule.{schedule}")));
+        interventions.extend(
             ["crash", "recover", "pause", "resume", "mute", "deafen"]
                 .map(|verb| format!("{verb}.{p}")),
         );
-        acts.push(format!("crashduring.{p}.{}", number % 4));
-        acts.push(format!("recover.{p}.nothing"));
+        interventions.push(format!("crashduring.{p}.{}", number % 4));
+        interventions.push(format!("recover.{p}.nothing"));
         // A pending random choice is rare, so give it more weight.
-        acts.extend(std::iter::repeat_n(format!("choose.{p}.{}", number % 2), 4));
-        acts.extend(
+        interventions.extend(std::iter::repeat_n(format!("choose.{p}.{}", number % 2), 4));
+        interventions.extend(
             self.pick(&FailureModel::ALL).map(|model| format!("fails.{p}.{}", model.name())),
         );
-        acts.push(format!("move.{p}.{number}.{}", 1000 - number));
-        acts.push(format!("clock.{p}.{number}.{number}"));
-        acts.push(format!("cut.{p}-{q}"));
-        acts.push(format!("heal.{p}-{q}"));
-        acts.push(format!("split.{p}-{q}"));
-        acts.push(format!("link.{p}-{q}.{number}.{number}.{number}"));
-        acts.push(format!("slow.{p}-{q}.{number}"));
+        interventions.push(format!("move.{p}.{number}.{}", 1000 - number));
+        interventions.push(format!("clock.{p}.{number}.{number}"));
+        interventions.push(format!("cut.{p}-{q}"));
+        interventions.push(format!("heal.{p}-{q}"));
+        interventions.push(format!("split.{p}-{q}"));
+        interventions.push(format!("link.{p}-{q}.{number}.{number}.{number}"));
+        interventions.push(format!("slow.{p}-{q}.{number}"));
         if let Some(timer) = view.processes.get(p as usize).and_then(|one| self.pick(&one.timers)) {
-            acts.push(format!("fire.{}", timer.id));
+            interventions.push(format!("fire.{}", timer.id));
         }
         if let Some(input) = self.pick(&view.inputs) {
             let number = input.number.as_ref().map(|_| format!(".{}", number.min(input.high)));
-            acts.push(format!("ask.{p}.{}{}", input.name, number.unwrap_or_default()));
+            interventions.push(format!("ask.{p}.{}{}", input.name, number.unwrap_or_default()));
         }
-        if let Some((conduct, _)) = self.pick(&view.conducts) {
-            acts.push(format!("turn.{p}.{conduct}"));
+        if let Some((behaviour, _)) = self.pick(&view.conducts) {
+            interventions.push(format!("turn.{p}.{behaviour}"));
         }
         let seen: Vec<&str> =
             view.processes.iter().flat_map(|one| &one.seen).map(|one| one.id.as_str()).collect();
         // Few runs have a Byzantine process, so give its interventions more weight.
         for _ in 0..6 {
-            acts.extend(self.pick(&seen).map(|id| format!("replay.{id}.{q}")));
+            interventions.extend(self.pick(&seen).map(|id| format!("replay.{id}.{q}")));
         }
-        self.offered_of_messages(view, number, &mut acts);
-        acts
+        self.offered_of_messages(view, number, &mut interventions);
+        interventions
     }
 
-    fn offered_of_messages(&mut self, view: &View, number: u32, acts: &mut Vec<String>) {
+    fn offered_of_messages(
+        &mut self,
+        view: &RunView,
+        number: u32,
+        interventions: &mut Vec<String>,
+    ) {
         let Some(message) = self.pick(&view.messages) else { return };
         let id = &message.id;
-        acts.extend(["drop", "dup", "next", "hold"].map(|verb| format!("{verb}.{id}")));
-        acts.extend(["delay", "hurry"].map(|verb| format!("{verb}.{id}.{number}")));
+        interventions.extend(["drop", "dup", "next", "hold"].map(|verb| format!("{verb}.{id}")));
+        interventions.extend(["delay", "hurry"].map(|verb| format!("{verb}.{id}.{number}")));
         let held: Vec<_> = view.messages.iter().filter(|message| message.held).collect();
-        acts.extend(self.pick(&held).map(|held| format!("release.{}", held.id)));
+        interventions.extend(self.pick(&held).map(|held| format!("release.{}", held.id)));
         let forgeable: Vec<_> = view.messages.iter().filter(|one| !one.parts.is_empty()).collect();
         for _ in 0..6 {
             if let Some(message) = self.pick(&forgeable)
                 && let Some(part) = self.pick(&message.parts)
             {
-                acts.push(format!("forge.{}.{}.{}", message.id, part.name, number % 5));
+                interventions.push(format!("forge.{}.{}.{}", message.id, part.name, number % 5));
             }
         }
     }
 
     /// Asserts that undo followed by redo restores the view.
-    fn leads_back(&mut self, view: &View) {
+    fn check_undo_redo(&mut self, view: &RunView) {
         if !view.can_undo {
             return;
         }
         self.ask(Command::Undo);
         self.ask(Command::Redo);
         let again = run(self.ask(Command::Seek { step: view.step }));
-        same(&again, &bare(view.clone()), "after undo and redo");
+        assert_same(&again, &normalized(view.clone()), "after undo and redo");
     }
 
     /// Asserts that the link, the saved state or the exported file opens to the same view.
-    fn is_the_same_elsewhere(&mut self, view: &View) {
-        let figure = Figure::default();
+    fn check_reopening(&mut self, view: &RunView) {
+        let figure = FigureOptions::default();
         let command = match self.below(4) {
             0 => match self.ask(Command::Keep) {
                 Answer::Kept(kept) => Command::Restore { kept },
                 other => panic!("{other:?}"),
             },
-            1 => match self.ask(Command::Export { format: Format::Json, figure }) {
+            1 => match self.ask(Command::Export { format: ExportFormat::Json, figure }) {
                 Answer::File(file) => match file.content {
-                    Content::Text(text) => Command::Import { text },
-                    Content::Bytes(_) => panic!("JSON is text"),
+                    FileContent::Text(text) => Command::Import { text },
+                    FileContent::Bytes(_) => panic!("JSON is text"),
                 },
                 other => panic!("{other:?}"),
             },
@@ -431,12 +445,12 @@ impl Person {
             },
             _ => Command::Open { link: view.link.clone() },
         };
-        let again = run(ask(&mut self.somebody_else(), command));
-        same(&again, &bare(view.clone()), "opened by somebody else");
+        let again = run(ask(&mut self.fresh_worker(), command));
+        assert_same(&again, &normalized(view.clone()), "opened by somebody else");
     }
 
     /// Returns a new worker with the same language and nothing open.
-    fn somebody_else(&self) -> Worker {
+    fn fresh_worker(&self) -> Worker {
         let mut worker = Worker::default();
         ask(&mut worker, Command::Speak { language: self.language });
         worker
@@ -444,12 +458,12 @@ impl Person {
 }
 
 /// Actions on an overlay.
-impl Person {
+impl RandomUser {
     fn try_overlay(&mut self, view: &OverlayView) {
         let size = pack(view).len();
-        assert!(size < MOST_BYTES, "a view of {size} bytes");
-        if self.dice.chance(100) {
-            return self.comes_to_the_same();
+        assert!(size < MAX_VIEW_BYTES, "a view of {size} bytes");
+        if self.rng.chance(100) {
+            return self.check_overlay_reproducible();
         }
         let command = match self.below(16) {
             0..=2 => Command::Overlay(OverlayCommand::Advance { budget: 1 + self.below(2000) }),
@@ -466,7 +480,7 @@ impl Person {
             _ => Command::Overlay(OverlayCommand::Compare {
                 dead: self.below(1000) as u16,
                 lookups: self.below(300),
-                session: if self.dice.chance(200) { 600 } else { 0 },
+                session: if self.rng.chance(200) { 600 } else { 0 },
                 time: 10,
             }),
         };
@@ -474,16 +488,16 @@ impl Person {
     }
 
     /// Asserts that reopening the link, and undo followed by redo, both restore the view.
-    fn comes_to_the_same(&mut self) {
-        let view = rest(|command| self.ask(command));
-        let mut other = self.somebody_else();
+    fn check_overlay_reproducible(&mut self) {
+        let view = settle(|command| self.ask(command));
+        let mut other = self.fresh_worker();
         let opened = ask(&mut other, Command::Open { link: view.link.clone() });
         assert!(matches!(opened, Answer::Overlay(_)), "{opened:?}");
-        same(&rest(|command| ask(&mut other, command)), &view, "opened by somebody else");
+        assert_same(&settle(|command| ask(&mut other, command)), &view, "opened by somebody else");
         if view.can_undo {
             self.ask(Command::Undo);
             self.ask(Command::Redo);
-            same(&rest(|command| self.ask(command)), &view, "after undo and redo");
+            assert_same(&settle(|command| self.ask(command)), &view, "after undo and redo");
         }
     }
 
@@ -502,27 +516,27 @@ impl Person {
 }
 
 /// Formats an error with the link and the last requests, for reproduction.
-fn report(person: &Person, error: &str) -> String {
-    let link = match &person.open {
-        Open::Run(view) => &view.link,
-        Open::Overlay(view) => &view.link,
+fn report(user: &RandomUser, error: &str) -> String {
+    let link = match &user.open {
+        OpenView::Run(view) => &view.link,
+        OpenView::Overlay(view) => &view.link,
     };
-    let last = person.asked.len().saturating_sub(TOLD);
-    format!("{error}\n{link}\nafter the requests\n  {}", person.asked[last..].join("\n  "))
+    let last = user.requests.len().saturating_sub(REPORTED_REQUESTS);
+    format!("{error}\n{link}\nafter the requests\n  {}", user.requests[last..].join("\n  "))
 }
 
 #[test]
-fn whatever_somebody_tries_nothing_breaks() {
-    let (people, done) = sweep(PEOPLE, |seed, done| {
-        let mut person = Person::new(seed);
-        let played = attempt(|| person.play(seed));
-        played.map_err(|error| report(&person, &error))?;
-        person.done.into_iter().for_each(|(name, count)| *done.entry(name).or_default() += count);
+fn random_commands_preserve_all_invariants() {
+    let (users, done) = sweep(USERS, |seed, done| {
+        let mut user = RandomUser::new(seed);
+        let result = catch_panic(|| user.play(seed));
+        result.map_err(|error| report(&user, &error))?;
+        user.counts.into_iter().for_each(|(name, count)| *done.entry(name).or_default() += count);
         Ok(())
     });
-    println!("{people} people: {done:#?}");
+    println!("{users} people: {done:#?}");
     let verbs = verbs();
     let never = verbs.split(", ").filter(|verb| !done.contains_key(&format!("Act {verb}")));
     let never: Vec<&str> = never.collect();
-    assert!(never.is_empty() || people < PEOPLE, "nobody ever tried {never:?}");
+    assert!(never.is_empty() || users < USERS, "nobody ever tried {never:?}");
 }

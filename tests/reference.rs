@@ -5,7 +5,10 @@
 
 use bivalent::overlay::open::{self, Act, BadAct, OverlayLink};
 use bivalent::protocols::AnyProtocol;
-use bivalent::run::{self, InputForm, Intervention, Kind, Parameter, Protocol, Settings, Words};
+use bivalent::run::{
+    self, InputSpec, Intervention, Parameter, ParameterKind, Protocol, ProtocolSettings,
+    ProtocolText,
+};
 use bivalent::sim::{Process, ProcessId};
 use std::fs;
 use std::path::Path;
@@ -146,13 +149,13 @@ fn assert_describes_all(verbs: &[Verb], known: &str) {
 fn parameter_row(parameter: &Parameter) -> [String; 4] {
     let mut meaning = parameter.help.en.to_owned();
     let values = match parameter.kind {
-        Kind::Number { low, high } => format!("{low} to {high}"),
-        Kind::Processes => "0 to `n`".to_owned(),
-        Kind::Share => "0 to 1000 (thousandths)".to_owned(),
-        Kind::Flag => "`off`, `on`".to_owned(),
-        Kind::Text(form) => form.expected.en.to_owned(),
-        Kind::Variant(_) => "see below".to_owned(),
-        Kind::Choice(options) => {
+        ParameterKind::Number { low, high } => format!("{low} to {high}"),
+        ParameterKind::Processes => "0 to `n`".to_owned(),
+        ParameterKind::Fraction => "0 to 1000 (thousandths)".to_owned(),
+        ParameterKind::Flag => "`off`, `on`".to_owned(),
+        ParameterKind::Text(form) => form.expected.en.to_owned(),
+        ParameterKind::Variant(_) => "see below".to_owned(),
+        ParameterKind::Choice(options) => {
             for (name, text) in options.iter().filter(|(name, text)| *name != text.en) {
                 meaning += &format!("<br>`{name}`: {}", text.en);
             }
@@ -160,23 +163,23 @@ fn parameter_row(parameter: &Parameter) -> [String; 4] {
         }
     };
     let default = match parameter.kind {
-        Kind::Text(_) => "empty".to_owned(),
-        Kind::Processes if parameter.default >= run::MAX_PROCESSES => "all".to_owned(),
-        _ => code(&parameter.show(parameter.default)),
+        ParameterKind::Text(_) => "empty".to_owned(),
+        ParameterKind::Processes if parameter.default >= run::MAX_PROCESSES => "all".to_owned(),
+        _ => code(&parameter.format(parameter.default)),
     };
     [code(parameter.name), values, default, format!("*{}*. {meaning}", parameter.title.en)]
 }
 
 /// Formats the tables of parameters and of seeded bugs. `needs` returns the settings that a bug depends on.
 fn settings_tables(
-    settings: &Settings,
+    settings: &ProtocolSettings,
     needs: impl Fn(&str, &str) -> &'static [(&'static str, &'static str)],
 ) -> String {
     let parameters: Vec<&Parameter> = settings.all().map(|(parameter, _)| parameter).collect();
     let mut bugs = Vec::new();
     for parameter in &parameters {
-        let Kind::Variant(options) = parameter.kind else { continue };
-        let default = parameter.show(parameter.default);
+        let ParameterKind::Variant(options) = parameter.kind else { continue };
+        let default = parameter.format(parameter.default);
         for (name, text) in options.iter().filter(|(name, _)| *name != default) {
             let mut fields = format!("{}={name}", parameter.name);
             for (other, value) in needs(parameter.name, name) {
@@ -190,7 +193,7 @@ fn settings_tables(
         + &table(["Seeded bug", "Description"], bugs)
 }
 
-fn request_row(input: &InputForm) -> [String; 2] {
+fn request_row(input: &InputSpec) -> [String; 2] {
     let (name, title) = (input.name, input.title.en);
     match input.number {
         None => [format!("`ask.P.{name}`"), title.to_owned()],
@@ -204,17 +207,17 @@ fn request_row(input: &InputForm) -> [String; 2] {
 }
 
 fn protocol_section(protocol: AnyProtocol, title: &str) -> String {
-    let about = protocol.about();
-    let scenario = protocol.plain();
+    let about = protocol.info();
+    let scenario = protocol.default_scenario();
     let process = protocol.process(ProcessId(0), scenario.processes, &scenario.settings);
-    let behaviours = process.conducts().iter().map(|name| {
-        let text = protocol.conduct(name).expect("every behaviour has a description");
+    let behaviours = process.behaviours().iter().map(|name| {
+        let text = protocol.behaviour_title(name).expect("every behaviour has a description");
         [format!("`turn.GROUP.{name}`"), text.en.to_owned()]
     });
     let separator = if about.paper.is_empty() { "" } else { ". " };
     [
         format!("\n## {title}\n\n`#v1/{}`{separator}{}\n", about.name, about.paper),
-        settings_tables(&scenario.settings, |name, value| protocol.companions(name, value)),
+        settings_tables(&scenario.settings, |name, value| protocol.implied_settings(name, value)),
         table(["Request", "Meaning"], about.inputs.iter().map(request_row)),
         table(["Byzantine behaviour", "Description"], behaviours),
     ]

@@ -1,12 +1,12 @@
 //! Tests that the refuter finds no wrong verdict.
 
-use crate::sweep::{Sums, attempt, sweep};
-use bivalent::refute::{examine, refute, refute_until};
+use crate::sweep::{EventCounts, catch_panic, sweep};
+use bivalent::refute::{refute, refute_scenario, refute_until};
 use bivalent::session::Link;
 use std::sync::atomic::{AtomicU32, Ordering};
 
 /// Regression cases: runs that once had a wrong verdict or explanation.
-const MENDED: &[&str] = &[
+const REGRESSIONS: &[&str] = &[
     "#v1/dls?crashes=stop.lost.kept.lost&do=7:pause.0;12:crash.2;16:crash.3;21:crash.1&at=21",
     "#v1/primary-backup?n=2&crashes=stop.lost.kept.lost&bug=own-copy&do=5:crash.0&at=5",
     "#v1/primary-backup?n=4&seed=470366924&reorder=300&waits=yes&pause=40&do=10:dup.0-1;12:delay.0-2.132;28:dup.2-3;hurry.0-9.160;crash.0;38:crashes.stop.lost.kept.lost;recover.0;crash.2&at=40",
@@ -58,27 +58,27 @@ const MENDED: &[&str] = &[
 ];
 
 #[test]
-fn nothing_that_is_said_of_a_run_is_refuted() {
-    let (total, _) = sweep(400, |seed, _: &mut Sums<&str>| {
-        attempt(|| refute(seed))?.map_err(|found| {
+fn no_verdict_of_a_random_run_is_refuted() {
+    let (total, _) = sweep(400, |seed, _: &mut EventCounts<&str>| {
+        catch_panic(|| refute(seed))?.map_err(|found| {
             let link = Link { scenario: found.scenario, checks: Vec::new() }.write();
-            format!("{}: {}\n{link}", found.claim, found.told)
+            format!("{}: {}\n{link}", found.claim, found.description)
         })
     });
     println!("{total} runs");
 }
 
 #[test]
-fn what_was_refuted_once_is_so_now() {
-    for link in MENDED {
+fn regression_cases_are_not_refuted() {
+    for link in REGRESSIONS {
         let scenario = Link::read(link).expect("a good link").scenario;
-        let found = examine(&scenario).err().map(|found| (found.claim, found.told));
+        let found = refute_scenario(&scenario).err().map(|found| (found.claim, found.description));
         assert_eq!(found, None, "{link}");
     }
 }
 
 #[test]
-fn the_refuter_stops_in_the_middle_of_a_run_when_the_time_is_over() {
+fn refuter_stops_mid_run_at_the_deadline() {
     let mut stopped = 0;
     for seed in 0..20 {
         let asked = AtomicU32::new(0);

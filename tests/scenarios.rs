@@ -1,16 +1,16 @@
 //! Tests that every built-in scenario has its expected verdicts, and that violations are due to the
 //! seeded bug.
 
-use bivalent::check::Status;
+use bivalent::check::VerdictStatus;
 use bivalent::overlay::open::OverlaySession;
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::{Protocol, Scenario};
-use bivalent::session::{Link, first_link, gallery, open, start};
-use bivalent::wire::{BrokenRule, Expectation, ParameterView, ScenarioView};
+use bivalent::session::{Link, first_link, gallery, open, open_at_start};
+use bivalent::wire::{ExpectedVerdict, ParameterView, ScenarioView, SeededBug};
 use bivalent::words::Language::{Chinese, English};
 
 #[test]
-fn every_scenario_shows_what_it_is_expected_to_show() {
+fn every_scenario_has_its_expected_verdicts() {
     let gallery = gallery(English);
     assert!(gallery.protocols.len() >= 2, "the gallery lists the protocols");
     let mut wrong = Vec::new();
@@ -20,13 +20,14 @@ fn every_scenario_shows_what_it_is_expected_to_show() {
         let verdicts = session.verdicts(English);
         let expects_nothing = scenario.expect.is_empty();
         assert_eq!(expects_nothing, verdicts.is_empty(), "{} expects nothing", scenario.name);
-        for Expectation { lane, verdict: expected, .. } in &scenario.expect {
-            let found = verdicts.iter().find(|(name, _)| name == lane);
-            let (_, verdict) = found.unwrap_or_else(|| panic!("{}: no lane {lane}", scenario.name));
+        for ExpectedVerdict { lane: property, verdict: expected, .. } in &scenario.expect {
+            let found = verdicts.iter().find(|(name, _)| name == property);
+            let (_, verdict) =
+                found.unwrap_or_else(|| panic!("{}: no lane {property}", scenario.name));
             if verdict.status != *expected {
                 let (name, link) = (&scenario.name, session.link().write());
                 let (status, why) = (verdict.status.name(), &verdict.why);
-                wrong.push(format!("{name}: {lane} {status}, not {expected}: {why}\n  {link}"));
+                wrong.push(format!("{name}: {property} {status}, not {expected}: {why}\n  {link}"));
             }
         }
     }
@@ -34,27 +35,32 @@ fn every_scenario_shows_what_it_is_expected_to_show() {
 }
 
 #[test]
-fn the_correct_protocol_survives_every_scenario_that_convicts_a_bug() {
+fn correct_protocol_survives_every_bug_scenario() {
     let gallery = gallery(English);
     let scenarios = gallery.protocols.iter().flat_map(|protocol| &protocol.scenarios);
     // A scenario that violates the protocol's assumptions shows the limit of a guarantee, not a
     // bug.
     let expects = |s: &ScenarioView, verdict| s.expect.iter().any(|e| e.verdict.name() == verdict);
-    let convicting = scenarios.filter(|s| expects(s, "violated") && !expects(s, "impossible"));
+    let violating = scenarios.filter(|s| expects(s, "violated") && !expects(s, "impossible"));
     let mut tried = 0;
-    for scenario in convicting {
+    for scenario in violating {
         let mut link = Link::read(&scenario.link).expect("a built-in link reads");
         if ["attempts", "memory", "own"].contains(&link.scenario.protocol) {
             continue; // These have no correct variant, are about the faults, or are meant to be edited.
         }
         link.scenario.set("bug", "none").expect("every variant can be switched off");
-        let mut session = start(link).expect("it opens without the bug");
+        let mut session = open_at_start(link).expect("it opens without the bug");
         session.seek(scenario.until + 400);
         // No algorithm can observe causality outside the system, such as a telephone call.
-        let judged = session.verdicts(English).into_iter().filter(|(lane, _)| *lane != "telephone");
-        for (lane, verdict) in judged {
+        let judged =
+            session.verdicts(English).into_iter().filter(|(property, _)| *property != "telephone");
+        for (property, verdict) in judged {
             let (name, why) = (&scenario.name, &verdict.why);
-            assert_ne!(verdict.status.name(), "violated", "{name} without its bug: {lane}: {why}");
+            assert_ne!(
+                verdict.status.name(),
+                "violated",
+                "{name} without its bug: {property}: {why}"
+            );
         }
         tried += 1;
     }
@@ -68,25 +74,25 @@ fn controls(protocol: &AnyProtocol) -> Vec<(&'static str, Scenario)> {
 }
 
 #[test]
-fn without_what_a_title_blames_all_is_well() {
+fn control_runs_satisfy_their_properties() {
     let controls: Vec<_> = AnyProtocol::ALL.iter().flat_map(controls).collect();
     assert!(controls.len() >= 2, "the duel, and the price of fast reads");
     for (name, scenario) in controls {
         let at = scenario.at;
-        let mut session = start(Link { scenario, checks: Vec::new() }).expect("it opens");
+        let mut session = open_at_start(Link { scenario, checks: Vec::new() }).expect("it opens");
         session.seek(at);
-        for (lane, verdict) in session.verdicts(English) {
-            if (name, lane) == ("too-loyal", "progress") {
+        for (property, verdict) in session.verdicts(English) {
+            if (name, property) == ("too-loyal", "progress") {
                 assert_eq!(verdict.why, "Not yet at p4.", "only p4 waits, whose links are all cut");
                 continue;
             }
-            assert_eq!(verdict.status, Status::Holds, "{name}: {lane}: {}", verdict.why);
+            assert_eq!(verdict.status, VerdictStatus::Holds, "{name}: {property}: {}", verdict.why);
         }
     }
 }
 
 /// Returns the seeded bugs of a protocol or overlay: (parameter, value, description).
-fn faults(parameters: &[ParameterView]) -> Vec<(String, String, String)> {
+fn seeded_bugs(parameters: &[ParameterView]) -> Vec<(String, String, String)> {
     let variants = parameters.iter().filter(|one| ["bug", "variant"].contains(&one.name.as_str()));
     let faults = variants.flat_map(|one| {
         let options = one.options.iter().skip(1);
@@ -96,14 +102,14 @@ fn faults(parameters: &[ParameterView]) -> Vec<(String, String, String)> {
 }
 
 /// Asserts that there is exactly one seeded bug and that its title ends with `words`.
-fn only(rules: Vec<BrokenRule>, words: &str) -> BrokenRule {
+fn only(rules: Vec<SeededBug>, words: &str) -> SeededBug {
     let [rule] = rules.try_into().expect("one rule is broken");
     assert!(!words.is_empty() && rule.title.ends_with(words), "{}: {words}", rule.title);
     rule
 }
 
 #[test]
-fn every_run_of_a_broken_variant_names_the_rule_and_how_it_is_restored() {
+fn view_names_each_seeded_bug_and_how_to_remove_it() {
     let mut tried = 0;
     let both = [English, Chinese].into_iter();
     let all = both.flat_map(|it| gallery(it).protocols.into_iter().map(move |one| (it, one)));
@@ -111,7 +117,7 @@ fn every_run_of_a_broken_variant_names_the_rule_and_how_it_is_restored() {
         let plain = format!("#v1/{}", protocol.name);
         let view = open(&plain).expect("it opens").view(language);
         assert_eq!(view.broken_rules, [], "{plain}");
-        for (parameter, value, words) in faults(&view.parameters) {
+        for (parameter, value, words) in seeded_bugs(&view.parameters) {
             let mut session = open(&format!("{plain}?{parameter}={value}")).expect("it opens");
             let rule = only(session.view(language).broken_rules, &words);
             session.set(&rule.parameter, &rule.restored).expect("it can be restored");
@@ -131,16 +137,16 @@ fn every_run_of_a_broken_variant_names_the_rule_and_how_it_is_restored() {
 }
 
 #[test]
-fn an_overlay_names_its_broken_rule_too() {
+fn overlay_view_names_each_seeded_bug() {
     let mut tried = 0;
     for overlay in gallery(English).overlays {
         let plain = format!("#v1/{}?nodes=64", overlay.name);
         let open = |link: &str| OverlaySession::open(link).expect("it opens");
         let view = open(&plain).view(English);
         assert_eq!(view.broken_rules, [], "{plain}");
-        for (parameter, value, words) in faults(&view.parameters) {
+        for (parameter, value, words) in seeded_bugs(&view.parameters) {
             let mut session = open(&format!("{plain}&{parameter}={value}"));
-            let BrokenRule { parameter, restored: value, .. } =
+            let SeededBug { parameter, restored: value, .. } =
                 only(session.view(English).broken_rules, &words);
             let restored = session.set(&parameter, &value);
             assert!(restored.is_ok() && session.view(English).broken_rules.is_empty());
@@ -151,7 +157,7 @@ fn an_overlay_names_its_broken_rule_too() {
 }
 
 #[test]
-fn what_is_called_impossible_never_comes_about() {
+fn no_process_decides_after_termination_is_reported_impossible() {
     let mut impossible = 0;
     let rules =
         "appointed first all all-but-one vote-once vote-again two-phase give-way".split(' ');
@@ -183,21 +189,24 @@ fn what_is_called_impossible_never_comes_about() {
 }
 
 #[test]
-fn every_broken_rule_has_a_scenario_that_shows_what_it_was_for() {
+fn every_seeded_bug_has_a_scenario_that_exposes_it() {
     for protocol in gallery(English).protocols {
         let view = open(&format!("#v1/{}", protocol.name)).expect("it opens").view(English);
-        for (parameter, value, words) in faults(&view.parameters) {
-            let convicts = |scenario: &ScenarioView| {
+        for (parameter, value, words) in seeded_bugs(&view.parameters) {
+            let exposes_bug = |scenario: &ScenarioView| {
                 scenario.broken == [(parameter.clone(), value.clone())]
-                    && scenario.expect.iter().any(|expected| expected.verdict != Status::Holds)
+                    && scenario
+                        .expect
+                        .iter()
+                        .any(|expected| expected.verdict != VerdictStatus::Holds)
             };
-            assert!(protocol.scenarios.iter().any(convicts), "{}: {words}", protocol.name);
+            assert!(protocol.scenarios.iter().any(exposes_bug), "{}: {words}", protocol.name);
         }
     }
 }
 
 #[test]
-fn a_newcomer_is_led_to_scenarios_that_there_are() {
+fn starter_scenarios_exist() {
     let gallery = gallery(English);
     assert!((3..=5).contains(&gallery.start.len()));
     for (protocol, name) in &gallery.start {
@@ -207,7 +216,7 @@ fn a_newcomer_is_led_to_scenarios_that_there_are() {
 }
 
 #[test]
-fn a_scenario_that_was_changed_says_how_and_no_longer_what_it_was() {
+fn modified_scenario_describes_its_changes() {
     let mut session = open("#v1/pbft?name=one-request&loss=25&do=13:crash.0").expect("it opens");
     let view = session.view(English);
     assert_eq!(view.title, "One request, changed");
@@ -239,23 +248,23 @@ fn a_scenario_that_was_changed_says_how_and_no_longer_what_it_was() {
 }
 
 #[test]
-fn what_a_prepared_run_did_is_left_out_where_it_no_longer_fits_and_that_is_said_once() {
+fn inapplicable_scenario_interventions_are_dropped_with_one_warning() {
     let gallery = gallery(English);
     let scenarios = gallery.protocols.iter().flat_map(|protocol| &protocol.scenarios);
     let mut changed = 0;
     for scenario in scenarios.filter(|scenario| scenario.link.contains("do=")) {
         let mut session = open(&scenario.link).expect("a built-in link opens");
         for n in ["5", "4"] {
-            let acts = session.link().scenario.interventions;
+            let interventions = session.link().scenario.interventions;
             if session.set("n", n).is_err() {
                 continue;
             }
-            session.seek(acts.last().map_or(0, |act| act.step));
+            session.seek(interventions.last().map_or(0, |act| act.step));
             let left = session.link().scenario.interventions;
-            assert!(left.iter().all(|act| acts.contains(act)), "{}", scenario.link);
+            assert!(left.iter().all(|act| interventions.contains(act)), "{}", scenario.link);
             let view = session.view(English);
             let said = view.warnings.iter().filter(|said| said.ends_with("left out.")).count();
-            assert_eq!(said, usize::from(left.len() < acts.len()), "{}", scenario.link);
+            assert_eq!(said, usize::from(left.len() < interventions.len()), "{}", scenario.link);
             let refused = view.warnings.iter().any(|said| said.contains("was not possible"));
             assert!(!refused, "{}: {:?}", scenario.link, view.warnings);
             changed += said;

@@ -1,12 +1,14 @@
 //! Tests that searches of user programs claim only what they have visited, and state their bounds.
 
-use bivalent::check::Status;
+use bivalent::check::VerdictStatus;
 use bivalent::protocols::own;
-use bivalent::session::task::judge;
-use bivalent::session::{Opened, Session, open};
-use bivalent::widening::{PROGRAM_ROUNDS, Widening};
+use bivalent::session::task::grade;
+use bivalent::session::{Document, Session, open};
+use bivalent::widening::{PROGRAM_ROUNDS, SearchPortfolio};
 use bivalent::wire::fragment::{pack, unpack};
-use bivalent::wire::{Assignment, Attempt, Explored, Faults, Means, Sought};
+use bivalent::wire::{
+    ExplorationStatus, FaultBudget, SearchTarget, TaskAttempt, TaskRestrictions, TaskSpec,
+};
 use bivalent::words::Language::English;
 use serde_json::Value;
 use std::process::Command;
@@ -31,25 +33,31 @@ fn session(source: &str, parameters: &str) -> Box<Session> {
 }
 
 /// Runs `rounds` rounds of the portfolio search, as the page does.
-fn widen(run: &Session, rounds: u32) -> Widening {
-    let mut search = Widening::new(Sought::Violation, None).with_rounds(rounds);
-    while let Some((nth, round)) = search.hand_out() {
-        search.hear(nth, run.search(Sought::Violation, round, English).expect("it is searched"));
+fn run_portfolio(run: &Session, rounds: u32) -> SearchPortfolio {
+    let mut search = SearchPortfolio::new(SearchTarget::Violation, None).with_rounds(rounds);
+    while let Some((nth, round)) = search.next_round() {
+        search.record_result(
+            nth,
+            run.search(SearchTarget::Violation, round, English).expect("it is searched"),
+        );
     }
     assert!(search.is_over());
     search
 }
 
 /// Runs the exhaustive search without faults.
-fn exhaust(run: &mut Session) -> Explored {
-    let go_on = || run.explore(Sought::Violation, Faults::default(), 100_000, English);
+fn exhaust(run: &mut Session) -> ExplorationStatus {
+    let go_on = || run.explore(SearchTarget::Violation, FaultBudget::default(), 100_000, English);
     let mut pieces = std::iter::repeat_with(go_on).map(|it| it.expect("it is searched"));
     pieces.find(|it| it.told.is_some()).expect("it ends")
 }
 
-fn assert_violates(mut run: Box<Session>, way: &str) {
-    run.act(way).expect("the simulator takes the steps");
-    assert!(run.verdicts(English).iter().any(|(_, it)| it.status == Status::Violated), "{way}");
+fn assert_violates(mut run: Box<Session>, trace: &str) {
+    run.act(trace).expect("the simulator takes the steps");
+    assert!(
+        run.verdicts(English).iter().any(|(_, it)| it.status == VerdictStatus::Violated),
+        "{trace}"
+    );
 }
 
 /// Returns the exit code, standard output and standard error of `bivalent explore`.
@@ -60,11 +68,11 @@ fn explore(link: &str, options: &[&str]) -> (Option<i32>, String, String) {
     (output.status.code(), out, err)
 }
 
-fn attempt(start: &str, solution: &str, condition: &str, faults: Faults) -> Attempt {
-    let means = Means { program: Some(faults), ..Means::default() };
-    let task = Assignment { condition: condition.to_owned(), means, ..Assignment::default() };
-    let mut opened = Opened::open(solution).expect("the link opens");
-    judge(&task, start, &mut opened, English).expect("it is a task")
+fn attempt(start: &str, solution: &str, condition: &str, faults: FaultBudget) -> TaskAttempt {
+    let means = TaskRestrictions { program: Some(faults), ..TaskRestrictions::default() };
+    let task = TaskSpec { condition: condition.to_owned(), means, ..TaskSpec::default() };
+    let mut opened = Document::open(solution).expect("the link opens");
+    grade(&task, start, &mut opened, English).expect("it is a task")
 }
 
 #[test]
@@ -75,33 +83,36 @@ fn wrong_programs_are_refuted_within_the_rounds_of_the_page() {
         (include_str!("programs/ricart_button-tie.py"), "&crashes=stop", "ask"),
     ] {
         let run = session(source, parameters);
-        let search = widen(&run, PROGRAM_ROUNDS);
-        let way = &search.finding().unwrap_or_else(|| panic!("{needs}: not found")).way;
-        assert!(way.contains(needs), "{way}");
-        assert_violates(run, way);
+        let search = run_portfolio(&run, PROGRAM_ROUNDS);
+        let trace = &search.counterexample().unwrap_or_else(|| panic!("{needs}: not found")).way;
+        assert!(trace.contains(needs), "{trace}");
+        assert_violates(run, trace);
     }
 }
 
 #[test]
-fn a_search_that_is_cut_off_is_not_a_proof() {
+fn truncated_search_is_not_reported_as_a_proof() {
     let run = session(include_str!("programs/alternating_bit.py"), "&fifo=1&crashes=stop");
-    let search = widen(&run, 3);
-    assert!(search.finding().is_none() && !search.is_exhausted());
+    let search = run_portfolio(&run, 3);
+    assert!(search.counterexample().is_none() && !search.is_exhausted());
     let bounds = search.bounds(English);
     assert!(!bounds.is_complete);
-    for told in [search.safety(English), bounds.told] {
-        assert!(told.starts_with("No counterexample within "), "{told}");
-        assert!(told.contains("30 timeouts") && told.contains("not a proof"), "{told}");
-        assert!(!told.contains("lies"), "{told}");
+    for description in [search.safety(English), bounds.told] {
+        assert!(description.starts_with("No counterexample within "), "{description}");
+        assert!(
+            description.contains("30 timeouts") && description.contains("not a proof"),
+            "{description}"
+        );
+        assert!(!description.contains("lies"), "{description}");
     }
 }
 
 #[test]
 fn fifo_links_drop_messages_only_where_the_counterexample_needs_it() {
     let mut run = session(GAP, "&fifo=1&crashes=stop");
-    let way = exhaust(&mut run).way.expect("the first message can be lost");
-    assert_eq!(way, "drop.0-1;next.0-2");
-    assert_violates(run, &way);
+    let trace = exhaust(&mut run).way.expect("the first message can be lost");
+    assert_eq!(trace, "drop.0-1;next.0-2");
+    assert_violates(run, &trace);
     let mut run = session(&GAP.replace("got == [2]", "got[-1:] == [2]"), "&fifo=1");
     assert_eq!(exhaust(&mut run).way.as_deref(), Some("next.0-1;next.0-2"));
     let mut run = session(&GAP.replace("[2]", "[2, 1]"), "&fifo=1");
@@ -113,46 +124,54 @@ fn buttons_are_pressed_with_and_without_limits() {
     // No message or timer results from the button, so an exhaustive search without it visits one configuration.
     let source = "x = 0\ndef on_add(k):\n    x += k\n\
         def never_too_much(processes):\n    return processes[0].x > 1\n";
-    let way = exhaust(&mut session(source, "")).way.expect("one press is enough");
-    assert_eq!(way, "ask.0.add.2");
+    let trace = exhaust(&mut session(source, "")).way.expect("one press is enough");
+    assert_eq!(trace, "ask.0.add.2");
     let twice = source.replace("> 1", "> 3");
-    let told = exhaust(&mut session(&twice, "")).told.unwrap_or_default();
-    assert!(told.contains("at most one button press at each process"), "{told}");
-    assert!(widen(&session(&twice, ""), PROGRAM_ROUNDS).finding().is_some());
-    let search = widen(&session(&source.replace("> 1", "> 6"), ""), 2);
-    let told = search.told(English);
-    assert!(!search.is_exhausted() && told.contains("as long as no button is pressed"), "{told}");
+    let description = exhaust(&mut session(&twice, "")).told.unwrap_or_default();
+    assert!(description.contains("at most one button press at each process"), "{description}");
+    assert!(run_portfolio(&session(&twice, ""), PROGRAM_ROUNDS).counterexample().is_some());
+    let search = run_portfolio(&session(&source.replace("> 1", "> 6"), ""), 2);
+    let description = search.describe(English);
+    assert!(
+        !search.is_exhausted() && description.contains("as long as no button is pressed"),
+        "{description}"
+    );
 }
 
 #[test]
 fn liveness_properties_are_reported_apart_from_safety() {
     let source = GAP.replace("never_a_gap", "eventually_both").replace("[2]", "[1, 2]");
     let mut run = session(&source, "&fifo=1&crashes=stop");
-    for told in [widen(&run, 1).told(English), exhaust(&mut run).told.unwrap_or_default()] {
-        let (safety, rest) = told.split_once(". ").expect("there are several sentences");
-        assert!(safety.contains("breaks “no errors”") && !safety.contains("eventually"), "{told}");
-        assert!(rest.contains("does not check “eventually both”"), "{told}");
-        assert!(rest.contains("every run reaches “eventually both”"), "{told}");
+    for description in
+        [run_portfolio(&run, 1).describe(English), exhaust(&mut run).told.unwrap_or_default()]
+    {
+        let (safety, rest) = description.split_once(". ").expect("there are several sentences");
+        assert!(
+            safety.contains("breaks “no errors”") && !safety.contains("eventually"),
+            "{description}"
+        );
+        assert!(rest.contains("does not check “eventually both”"), "{description}");
+        assert!(rest.contains("every run reaches “eventually both”"), "{description}");
     }
 }
 
 #[test]
-fn a_run_is_stuck_if_any_liveness_property_stays_false() {
+fn run_is_stuck_if_any_liveness_property_stays_false() {
     let source = GAP.replace("never_a_gap", "eventually_both").replace("[2]", "[1, 2]")
         + "def eventually_three(processes):\n    return len(processes[1].got) == 3\n";
     assert!(exhaust(&mut session(&source, "&fifo=1")).is_stuck);
 }
 
 #[test]
-fn explore_warns_about_what_checks_nothing() {
+fn explore_warns_about_vacuous_properties_and_options() {
     let source = GAP.replace("return processes[1].got == [2]", "any(p.got for p in processes)")
         + "def on_lost(sender):\n    pass\n";
     let (code, out, err) = explore(&link(&source, ""), &["--lies", "1"]);
     assert_eq!(code, Some(0), "{err}");
     assert!(err.contains("line 8: `never_a_gap` returns nothing"), "{err}");
     assert!(err.contains("no process can be Byzantine"), "{err}");
-    for told in [out, widen(&session(&source, ""), 2).told(English)] {
-        assert!(told.contains("the search never reached `on_lost`."), "{told}");
+    for description in [out, run_portfolio(&session(&source, ""), 2).describe(English)] {
+        assert!(description.contains("the search never reached `on_lost`."), "{description}");
     }
     assert!(open("#v1/pbft").expect("the link opens").can_lie());
 }
@@ -192,7 +211,7 @@ fn wrong_paxos_acceptors_do_not_solve_the_task() {
     ] {
         assert!(right.contains(old), "{old}");
         let solution = link(&right.replace(old, new), "");
-        let faults = Faults { timeouts: 1, ..Faults::default() };
+        let faults = FaultBudget { timeouts: 1, ..FaultBudget::default() };
         let judged = attempt(&start, &solution, "validity is holds", faults);
         let why = judged.refused.unwrap_or_default();
         assert!(!judged.solved && why.starts_with("Found: agreement"), "{new}: {why}");
@@ -200,10 +219,15 @@ fn wrong_paxos_acceptors_do_not_solve_the_task() {
 }
 
 #[test]
-fn a_task_loses_messages_on_fifo_links_only_if_it_says_so() {
+fn task_search_drops_fifo_messages_only_if_the_task_allows_it() {
     let judged = |parameters, timeouts| {
         let link = link(GAP, parameters);
-        attempt(&link, &link, "no-errors is holds", Faults { timeouts, ..Faults::default() })
+        attempt(
+            &link,
+            &link,
+            "no-errors is holds",
+            FaultBudget { timeouts, ..FaultBudget::default() },
+        )
     };
     let bounds = judged("&fifo=1", 0).bounds.expect("it is solved");
     assert!(
@@ -215,8 +239,8 @@ fn a_task_loses_messages_on_fifo_links_only_if_it_says_so() {
 }
 
 #[test]
-fn a_task_is_not_solved_by_a_program_that_begins_with_a_violation() {
+fn task_is_not_solved_by_an_initially_violating_program() {
     let link = link(&GAP.replace("[2]", "[]"), "");
-    let why = attempt(&link, &link, "no-errors is holds", Faults::default()).refused;
+    let why = attempt(&link, &link, "no-errors is holds", FaultBudget::default()).refused;
     assert!(why.is_some_and(|why| why.contains("already violated")));
 }

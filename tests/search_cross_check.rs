@@ -1,13 +1,13 @@
 //! Cross-check of the exhaustive search against the simulator: no random run within a fault budget violates a property
 //! that the search has proven for that budget, under any link type and crash model.
 
-use bivalent::check::Status;
+use bivalent::check::VerdictStatus;
 use bivalent::protocols::own::Own;
-use bivalent::run::{Machine, Moment};
+use bivalent::run::{RunState, TimeMachine};
 use bivalent::session::{Link, open};
-use bivalent::sim::{Action, Dice, ProcessId, Status as Life, TimerId};
+use bivalent::sim::{Action, KeyedRng, ProcessId, ProcessStatus, TimerId};
 use bivalent::wire::fragment::pack;
-use bivalent::wire::{Faults, Round, Sought};
+use bivalent::wire::{FaultBudget, SearchRound, SearchTarget};
 use bivalent::words::Language;
 
 /// p0 sends 1 and 2 to p1, and 3 when its timer fires. p1 acknowledges each.
@@ -50,56 +50,60 @@ const VIOLATIONS: [&str; 9] = [
 
 const LINKS: [&str; 4] = ["", "&fifo=1", "&loss=300&reorder=500", "&fifo=1&loss=300"];
 
-const BUDGETS: [Faults; 3] = [
-    Faults { crashes: 0, timeouts: 0, duplicates: 0, lies: 0 },
-    Faults { crashes: 0, timeouts: 1, duplicates: 1, lies: 0 },
-    Faults { crashes: 1, timeouts: 1, duplicates: 0, lies: 0 },
+const BUDGETS: [FaultBudget; 3] = [
+    FaultBudget { crashes: 0, timeouts: 0, duplicates: 0, lies: 0 },
+    FaultBudget { crashes: 0, timeouts: 1, duplicates: 1, lies: 0 },
+    FaultBudget { crashes: 1, timeouts: 1, duplicates: 0, lies: 0 },
 ];
 
 const RUNS: u64 = 40;
 const STEPS: usize = 30;
 
 /// Plays a run of random interventions within a budget. Returns true if it violates a property.
-fn violates(mut run: Moment<Own>, mut left: Faults, seed: u64) -> bool {
-    let dice = &mut Dice::new(seed, 0);
+fn violates(mut run: RunState<Own>, mut left: FaultBudget, seed: u64) -> bool {
+    let rng = &mut KeyedRng::new(seed, 0);
     let spend = |count: &mut u8| count.checked_sub(1).map(|rest| *count = rest).is_some();
     for _ in 0..STEPS {
-        let (configuration, p) = (run.engine().configuration(), ProcessId(dice.below(2)));
+        let (configuration, p) = (run.engine().configuration(), ProcessId(rng.below(2)));
         let ids: Vec<_> = configuration.buffer.iter().map(|(_, it)| it.id).collect();
-        let (id, slot) = ((!ids.is_empty()).then(|| *dice.pick(&ids)), configuration.slot(p));
-        let action = match (dice.below(12), id, slot.timers.first()) {
+        let (id, slot) = ((!ids.is_empty()).then(|| *rng.pick(&ids)), configuration.state_of(p));
+        let action = match (rng.below(12), id, slot.timers.first()) {
             (0, Some(id), _) => Action::Drop(id),
             (1, Some(id), _) if spend(&mut left.duplicates) => Action::Duplicate(id),
-            (2 | 3, _, Some(timer)) if slot.status == Life::Up && spend(&mut left.timeouts) => {
+            (2 | 3, _, Some(timer))
+                if slot.status == ProcessStatus::Up && spend(&mut left.timeouts) =>
+            {
                 Action::Fire(TimerId { process: p, nth: timer.nth })
             }
-            (4, ..) if slot.status == Life::Up && spend(&mut left.crashes) => Action::Crash(p),
-            (5..=7, ..) if slot.status == Life::Crashed => Action::Recover(p, None),
+            (4, ..) if slot.status == ProcessStatus::Up && spend(&mut left.crashes) => {
+                Action::Crash(p)
+            }
+            (5..=7, ..) if slot.status == ProcessStatus::Crashed => Action::Recover(p, None),
             (_, Some(id), _) => Action::Deliver(id),
             _ => continue,
         };
-        run.act(action);
+        run.intervene(action);
     }
-    run.statuses().any(|(_, status)| status == Status::Violated)
+    run.statuses().any(|(_, status)| status == VerdictStatus::Violated)
 }
 
 /// Compares the search with the simulator. Returns whether the search gave a proof, and whether a
 /// random run violated a property.
-fn compare(link: &str, faults: Faults) -> (bool, bool) {
-    let round = Round::Exhaustive { faults, most: 20_000 };
+fn compare(link: &str, faults: FaultBudget) -> (bool, bool) {
+    let round = SearchRound::Exhaustive { faults, most: 20_000 };
     let mut session = open(link).expect("the link opens");
-    let searched = session.search(Sought::Violation, round, Language::English);
+    let searched = session.search(SearchTarget::Violation, round, Language::English);
     let searched = searched.unwrap_or_else(|why| panic!("{link} {faults:?}: {}", why.en));
     if let Some(finding) = &searched.finding {
         session.act(&finding.way).expect("the simulator takes the steps");
-        assert!(session.first(Status::Violated).is_some(), "{link}: {}", finding.way);
+        assert!(session.first(VerdictStatus::Violated).is_some(), "{link}: {}", finding.way);
     }
     let covered = searched.excluded.unwrap_or(faults);
     assert!(searched.excluded.is_some() || searched.finding.is_some(), "{link} is too large");
     let scenario = Link::read(link).expect("it is a link").scenario;
-    let machine = Machine::new(Own, &scenario).expect("the scenario runs");
-    let start = machine.moment();
-    let seed = (0..RUNS).find(|seed| violates(start.in_another_order(*seed), covered, *seed));
+    let machine = TimeMachine::new(Own, &scenario).expect("the scenario runs");
+    let start = machine.state();
+    let seed = (0..RUNS).find(|seed| violates(start.with_random_schedule(*seed), covered, *seed));
     assert!(searched.excluded.is_none() || seed.is_none(), "{link} {covered:?}, seed {seed:?}");
     (searched.excluded.is_some(), seed.is_some())
 }

@@ -3,7 +3,7 @@
 
 use bivalent::session::{Session, open};
 use bivalent::wire::fragment::pack;
-use bivalent::wire::{EventView, View};
+use bivalent::wire::{EventView, RunView};
 use bivalent::words::Language::English;
 
 const COINS: &str = include_str!("../src/language/programs/snapshot.py");
@@ -45,7 +45,7 @@ fn run(source: &str, rest: &str, steps: u32) -> Box<Session> {
 }
 
 /// Returns the value of variable `name` in each process.
-fn values(view: &View, name: &str) -> Vec<i64> {
+fn values(view: &RunView, name: &str) -> Vec<i64> {
     let value = |process: &bivalent::wire::ProcessView| {
         let field = process.state.iter().find(|field| field.name == name);
         field.and_then(|field| field.value.parse().ok()).unwrap_or_default()
@@ -54,7 +54,7 @@ fn values(view: &View, name: &str) -> Vec<i64> {
 }
 
 #[test]
-fn every_coin_is_counted_if_links_keep_the_order_and_else_some_twice_or_never() {
+fn snapshot_is_consistent_only_with_fifo_channels() {
     let counted = |seed: u32, order: &str| -> i64 {
         let mut session = run(COINS, &format!("n=3&seed={seed}&{order}"), 150);
         values(&session.view(English), "counted").iter().sum()
@@ -70,7 +70,7 @@ fn every_coin_is_counted_if_links_keep_the_order_and_else_some_twice_or_never() 
 }
 
 #[test]
-fn a_snapshot_takes_a_marker_on_every_channel_however_many_begin_one() {
+fn snapshot_sends_one_marker_per_channel_for_any_number_of_initiators() {
     for (n, begin) in [(2, 1), (3, 1), (4, 2), (5, 5)] {
         let source = COINS.replace("if me == 0:", &format!("if me < {begin}:"));
         let session = run(&source, &format!("n={n}&fifo=1"), 400);
@@ -82,9 +82,10 @@ fn a_snapshot_takes_a_marker_on_every_channel_however_many_begin_one() {
 }
 
 #[test]
-fn the_recorded_state_need_never_have_been() {
-    let acts = "ask.0.snapshot;ask.0.leave;ask.1.leave;next.1-1;next.0-1;next.1-2;next.0-2";
-    let mut session = run(TOKENS, &format!("n=2&fifo=1&do={acts}"), 7);
+fn recorded_state_need_not_have_occurred() {
+    let interventions =
+        "ask.0.snapshot;ask.0.leave;ask.1.leave;next.1-1;next.0-1;next.1-2;next.0-2";
+    let mut session = run(TOKENS, &format!("n=2&fifo=1&do={interventions}"), 7);
     let view = session.view(English);
     assert!(view.warnings.is_empty(), "{:?}", view.warnings);
     // p is in A, q is in D, and q's token is in flight to p.

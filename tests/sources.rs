@@ -1,17 +1,18 @@
 //! Checks conventions of the source tree that the compiler cannot enforce. Dependencies between the
 //! crates under `src/` are already limited by their `Cargo.toml`.
 
-use bivalent::check::Status;
+use bivalent::check::VerdictStatus;
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The files that every protocol's folder must have.
-const FOLDER: &[&str] = &["mod.rs", "process.rs", "messages.rs", "scenarios.rs", "tests.rs"];
+const REQUIRED_FILES: &[&str] =
+    &["mod.rs", "process.rs", "messages.rs", "scenarios.rs", "tests.rs"];
 
 /// The minimum length of a protocol's module documentation, in lines.
-const ESSAY: usize = 12;
+const MIN_MODULE_DOC_LINES: usize = 12;
 
 /// Returns the Rust files under a folder of `src/`, with their contents.
 fn sources(root: &str) -> Vec<(PathBuf, String)> {
@@ -45,7 +46,7 @@ fn name(folder: &Path) -> String {
 }
 
 #[test]
-fn protocols_do_not_know_each_other() {
+fn protocols_do_not_import_each_other() {
     let names: Vec<String> = protocols().iter().map(|folder| name(folder)).collect();
     for own in &names {
         for (path, text) in sources(&format!("protocols/{own}")) {
@@ -59,18 +60,18 @@ fn protocols_do_not_know_each_other() {
 }
 
 #[test]
-fn every_protocol_is_a_folder_with_its_essay_and_is_registered() {
+fn every_protocol_has_its_files_and_docs_and_is_registered() {
     let folders = protocols();
     for folder in &folders {
         let name = name(folder);
-        for file in FOLDER {
+        for file in REQUIRED_FILES {
             assert!(folder.join(file).is_file(), "src/protocols/{name}/{file} is missing");
         }
         let essay = fs::read_to_string(folder.join("mod.rs")).expect("it was found above");
         let lines = essay.lines().take_while(|line| line.starts_with("//!")).count();
         assert!(
-            lines >= ESSAY,
-            "src/protocols/{name}/mod.rs:1: an essay of {lines} lines; at least {ESSAY} are due"
+            lines >= MIN_MODULE_DOC_LINES,
+            "src/protocols/{name}/mod.rs:1: an essay of {lines} lines; at least {MIN_MODULE_DOC_LINES} are due"
         );
         let tests = fs::read_to_string(folder.join("tests.rs")).expect("it was found above");
         assert!(tests.contains("#[test]"), "src/protocols/{name}/tests.rs:1: there is no test");
@@ -79,24 +80,28 @@ fn every_protocol_is_a_folder_with_its_essay_and_is_registered() {
 }
 
 /// Returns the names of a protocol's scenarios that expect a violated property.
-fn broken(protocol: AnyProtocol) -> Vec<&'static str> {
+fn violating_scenarios(protocol: AnyProtocol) -> Vec<&'static str> {
     let scenarios = protocol.scenarios().into_iter();
-    let broken = scenarios.filter(|s| s.expect.iter().any(|(_, e)| *e == Status::Violated));
+    let broken = scenarios.filter(|s| s.expect.iter().any(|(_, e)| *e == VerdictStatus::Violated));
     broken.map(|scenario| scenario.name).collect()
 }
 
 #[test]
-fn every_protocol_has_a_broken_variant_that_a_monitor_convicts() {
+fn every_protocol_has_a_scenario_with_a_violation() {
     // A hand-drawn diagram has no properties.
-    let promises = |it: &&AnyProtocol| !it.monitors(&it.plain().settings).is_empty();
-    for protocol in AnyProtocol::ALL.iter().filter(promises) {
-        let name = protocol.about().name;
-        assert!(!broken(*protocol).is_empty(), "{name}: no scenario expects a violation");
+    let has_properties =
+        |it: &&AnyProtocol| !it.monitors(&it.default_scenario().settings).is_empty();
+    for protocol in AnyProtocol::ALL.iter().filter(has_properties) {
+        let name = protocol.info().name;
+        assert!(
+            !violating_scenarios(*protocol).is_empty(),
+            "{name}: no scenario expects a violation"
+        );
     }
 }
 
 #[test]
-fn every_source_is_a_module_documented_at_its_head() {
+fn every_source_file_starts_with_module_docs() {
     for (path, text) in sources("") {
         assert!(text.starts_with("//! "), "{}:1: no `//!` says what it is", path.display());
     }

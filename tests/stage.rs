@@ -1,9 +1,11 @@
 //! Tests the layout of the stage (the network view) in real runs: every message in flight can be
 //! clicked.
 
-use bivalent::draw::stage::{Drawn, Frame, HIT_RADIUS, Motion, Picture, Rect};
+use bivalent::draw::stage::{
+    HIT_RADIUS, PreviousFrame, Rect, StageLayout, StageMotion, StageViewport,
+};
 use bivalent::session::open;
-use bivalent::wire::Shared;
+use bivalent::wire::IdentityRc;
 use bivalent::words::Language;
 use std::rc::Rc;
 
@@ -13,25 +15,28 @@ const PANELS: [(f64, f64); 5] =
 
 /// The two buttons in the upper corners of a phone's stage.
 fn buttons(width: f64) -> Vec<Rect> {
-    [6.0, width - 106.0].map(|x| Rect { least: (x, 4.0), most: (x + 100.0, 40.0) }).to_vec()
+    [6.0, width - 106.0].map(|x| Rect { min: (x, 4.0), max: (x + 100.0, 40.0) }).to_vec()
 }
 
-fn assert_clickable(picture: &Picture, playhead: f64, context: &str) {
-    let places = picture.places(playhead);
-    let tokens = picture.lanes.iter().flat_map(|lane| &lane.tokens);
-    let drawn: Vec<usize> = tokens.filter(|it| it.count > 0).map(|it| it.place).collect();
-    let panel = Rect { least: (0.0, 0.0), most: (picture.frame.width, picture.frame.height) };
+fn assert_clickable(picture: &StageLayout, playhead: f64, context: &str) {
+    let positions = picture.message_positions(playhead);
+    let tokens = picture.channels.iter().flat_map(|lane| &lane.tokens);
+    let drawn: Vec<usize> = tokens.filter(|it| it.count > 0).map(|it| it.message_index).collect();
+    let panel = Rect { min: (0.0, 0.0), max: (picture.viewport.width, picture.viewport.height) };
     for &index in &drawn {
-        let (at, id) = (places[index], &picture.view.messages[index].id);
+        let (at, id) = (positions[index], &picture.view.messages[index].id);
         let centre = Rect::around(at, 1.0, 1.0);
-        assert!(panel.holds(&centre), "{context}: {id} is outside the panel");
-        assert!(!picture.buttons.iter().any(|it| it.meets(&centre)), "{context}: {id} is hidden");
+        assert!(panel.contains(&centre), "{context}: {id} is outside the panel");
+        assert!(
+            !picture.buttons.iter().any(|it| it.intersects(&centre)),
+            "{context}: {id} is hidden"
+        );
         if picture.is_crowded() {
             continue;
         }
-        assert_eq!(picture.message_at(&places, at), Some(index), "{context}: {id}");
+        assert_eq!(picture.message_at(&positions, at), Some(index), "{context}: {id}");
         for &other in drawn.iter().filter(|other| **other != index) {
-            let distance = (at.0 - places[other].0).hypot(at.1 - places[other].1);
+            let distance = (at.0 - positions[other].0).hypot(at.1 - positions[other].1);
             assert!(distance > HIT_RADIUS, "{context}: {id} is {distance} from another message");
         }
     }
@@ -49,23 +54,28 @@ fn every_message_in_flight_is_clickable() {
         let mut run = open(link).expect("a valid link");
         let view = |step| {
             run.seek(step);
-            Shared::new(run.view(Language::English))
+            IdentityRc::new(run.view(Language::English))
         };
         let views: Vec<_> = (0..12).map(view).collect();
         for (first, playing) in (0..PANELS.len()).flat_map(|it| [(it, false), (it, true)]) {
-            let mut drawn = Drawn::default();
+            let mut drawn = PreviousFrame::default();
             for view in &views {
                 // Messages keep their position along a link when the panel is resized.
                 for panel in [PANELS[first], PANELS[(first + 1) % PANELS.len()]] {
-                    let (frame, playhead) = (Frame::new(panel, &view.processes), view.step.into());
-                    let motion = Motion { playhead, playing, flows: false };
-                    let mut picture = Picture::new(view, frame, None, Some(motion), &drawn);
+                    let (frame, playhead) =
+                        (StageViewport::new(panel, &view.processes), view.step.into());
+                    let motion = StageMotion { playhead, playing, flows: false };
+                    let mut picture = StageLayout::new(view, frame, None, Some(motion), &drawn);
                     picture.buttons = buttons(frame.width);
                     for part in [0.0, 0.3, 0.7, 1.0] {
                         let context = format!("{link} in {panel:?} at {}", playhead + part);
                         assert_clickable(&picture, playhead + part, &context);
                     }
-                    drawn = Drawn { picture: Some(Rc::new(picture)), playhead, places: Vec::new() };
+                    drawn = PreviousFrame {
+                        layout: Some(Rc::new(picture)),
+                        playhead,
+                        positions: Vec::new(),
+                    };
                 }
                 drawn.playhead += 1.0;
             }

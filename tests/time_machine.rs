@@ -4,14 +4,14 @@
 //! Neither may be observable: the digest, verdicts, view and events must equal those of a run that
 //! went straight to the step. A failure prints the open link and the user's moves.
 
-use bivalent::check::Status;
+use bivalent::check::VerdictStatus;
 use bivalent::protocols::AnyProtocol;
 use bivalent::protocols::lamport_clocks::LamportClocks;
 use bivalent::protocols::paxos::Paxos;
 use bivalent::protocols::pbft::Pbft;
-use bivalent::run::{Happening, Machine, Protocol};
+use bivalent::run::{LoggedEffect, Protocol, TimeMachine};
 use bivalent::session::{Link, Session, gallery, open, restore};
-use bivalent::wire::{EventView, View};
+use bivalent::wire::{EventView, RunView};
 use bivalent::words::Language::{Chinese, English};
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -30,16 +30,16 @@ fn straight(link: &str, step: u32) -> Box<Session> {
 }
 
 /// Returns the view without the fields that depend on how its step was reached.
-fn picture(session: &mut Session) -> View {
+fn normalized_view(session: &mut Session) -> RunView {
     let view = session.view(English);
-    let lanes = view.lanes.into_iter();
+    let properties = view.lanes.into_iter();
     // A property's future statuses are known only as far as the run has been played.
-    let lanes = lanes.map(|mut lane| {
-        lane.strip.retain(|(at, _)| *at <= view.step);
-        lane
+    let properties = properties.map(|mut property| {
+        property.strip.retain(|(at, _)| *at <= view.step);
+        property
     });
-    View {
-        lanes: lanes.collect(),
+    RunView {
+        lanes: properties.collect(),
         steps: 0,
         target: 0,
         branches: Vec::new(),
@@ -56,13 +56,13 @@ fn events(session: &Session, to: u32) -> Vec<EventView> {
 
 /// Generates links with a random protocol, size, seed and fault setting.
 fn link() -> impl Strategy<Value = String> {
-    let weather = ["", "&storm=30&loss=50&dup=50&reorder=100", "&schedule=async&storm=8"];
-    (0..AnyProtocol::ALL.len(), any::<u16>(), 0..weather.len(), 1..8u32).prop_map(
-        move |(protocol, seed, sky, n)| {
+    let faults = ["", "&storm=30&loss=50&dup=50&reorder=100", "&schedule=async&storm=8"];
+    (0..AnyProtocol::ALL.len(), any::<u16>(), 0..faults.len(), 1..8u32).prop_map(
+        move |(protocol, seed, fault_index, n)| {
             format!(
                 "#v1/{}?n={n}&seed={seed}{}",
-                AnyProtocol::ALL[protocol].about().name,
-                weather[sky]
+                AnyProtocol::ALL[protocol].info().name,
+                faults[fault_index]
             )
         },
     )
@@ -70,12 +70,12 @@ fn link() -> impl Strategy<Value = String> {
 
 /// A user's action on a run.
 #[derive(Clone, Debug)]
-enum Move {
+enum UserAction {
     Seek(u32),
     Step(u32),
     Back(u32),
     /// Applies the nth available intervention.
-    Act(u32),
+    Intervene(u32),
     Undo,
     Redo,
     Branch(u32),
@@ -87,29 +87,29 @@ enum Move {
     /// Sets or clears a note.
     Note(bool),
     /// Saves and restores the session, as a page reload does.
-    Return,
+    Reload,
 }
 
-fn moves() -> impl Strategy<Value = Vec<Move>> {
+fn moves() -> impl Strategy<Value = Vec<UserAction>> {
     let one = prop_oneof![
-        3 => (0..400u32).prop_map(Move::Seek),
-        2 => (1..40u32).prop_map(Move::Step),
-        2 => (1..40u32).prop_map(Move::Back),
-        4 => any::<u32>().prop_map(Move::Act),
-        2 => Just(Move::Undo),
-        2 => Just(Move::Redo),
-        1 => any::<u32>().prop_map(Move::Branch),
-        1 => Just(Move::Look),
-        2 => (any::<u32>(), 0..400u32).prop_map(|(nth, step)| Move::Redeliver(nth, step)),
-        1 => (0..100u32).prop_map(Move::Seed),
-        1 => any::<bool>().prop_map(Move::Note),
-        1 => Just(Move::Return),
+        3 => (0..400u32).prop_map(UserAction::Seek),
+        2 => (1..40u32).prop_map(UserAction::Step),
+        2 => (1..40u32).prop_map(UserAction::Back),
+        4 => any::<u32>().prop_map(UserAction::Intervene),
+        2 => Just(UserAction::Undo),
+        2 => Just(UserAction::Redo),
+        1 => any::<u32>().prop_map(UserAction::Branch),
+        1 => Just(UserAction::Look),
+        2 => (any::<u32>(), 0..400u32).prop_map(|(nth, step)| UserAction::Redeliver(nth, step)),
+        1 => (0..100u32).prop_map(UserAction::Seed),
+        1 => any::<bool>().prop_map(UserAction::Note),
+        1 => Just(UserAction::Reload),
     ];
     vec(one, 1..25)
 }
 
 /// Returns a sample of every kind of intervention for this view, in link syntax.
-fn gestures(view: &View) -> Vec<String> {
+fn interventions(view: &RunView) -> Vec<String> {
     let mut all: Vec<String> = Vec::new();
     for process in &view.processes {
         let p = process.id;
@@ -136,34 +136,36 @@ fn gestures(view: &View) -> Vec<String> {
     all
 }
 
-fn make(session: &mut Box<Session>, one: &Move) {
+fn apply(session: &mut Box<Session>, one: &UserAction) {
     match *one {
-        Move::Seek(step) => session.seek(step),
-        Move::Step(steps) => drop(session.step(steps)),
-        Move::Back(steps) => session.seek(session.at().saturating_sub(steps)),
-        Move::Act(nth) => {
-            let gestures = gestures(&session.view(English));
+        UserAction::Seek(step) => session.seek(step),
+        UserAction::Step(steps) => drop(session.step(steps)),
+        UserAction::Back(steps) => session.seek(session.at().saturating_sub(steps)),
+        UserAction::Intervene(nth) => {
+            let gestures = interventions(&session.view(English));
             let _ = session.act(&gestures[nth as usize % gestures.len()]);
         }
-        Move::Undo => session.undo(),
-        Move::Redo => session.redo(),
-        Move::Branch(nth) => {
+        UserAction::Undo => session.undo(),
+        UserAction::Redo => session.redo(),
+        UserAction::Branch(nth) => {
             let branches = session.view(English).branches;
             let branch = &branches[nth as usize % branches.len()];
             session.branch(branch.id).expect("it was offered");
         }
-        Move::Look => drop(session.view(Chinese)),
-        Move::Redeliver(nth, step) => {
+        UserAction::Look => drop(session.view(Chinese)),
+        UserAction::Redeliver(nth, step) => {
             let messages = session.view(English).messages;
             if let Some(message) = messages.get(nth as usize % messages.len().max(1)) {
                 let _ = session.redeliver(&message.id, step);
             }
         }
-        Move::Seed(seed) => session.set("seed", &seed.to_string()).expect("any seed will do"),
-        Move::Note(some) => {
+        UserAction::Seed(seed) => session.set("seed", &seed.to_string()).expect("any seed will do"),
+        UserAction::Note(some) => {
             let _ = session.note(if some { "look here" } else { "" });
         }
-        Move::Return => *session = restore(&session.keep()).expect("what was kept can be read"),
+        UserAction::Reload => {
+            *session = restore(&session.keep()).expect("what was kept can be read")
+        }
     }
 }
 
@@ -175,14 +177,14 @@ proptest! {
     })]
 
     #[test]
-    fn wherever_one_comes_from_a_step_is_the_same(link in link(), moves in moves()) {
+    fn state_at_a_step_is_independent_of_navigation(link in link(), moves in moves()) {
         let mut session = opened(&link);
         for (made, one) in moves.iter().enumerate() {
-            make(&mut session, one);
+            apply(&mut session, one);
             let text = session.link().write();
             let mut other = straight(&text, session.at());
             prop_assert_eq!(session.digest(), other.digest(), "after move {} at {}", made, text);
-            prop_assert_eq!(picture(&mut session), picture(&mut other), "{}", text);
+            prop_assert_eq!(normalized_view(&mut session), normalized_view(&mut other), "{}", text);
             prop_assert_eq!(session.verdicts(Chinese), other.verdicts(Chinese), "{}", text);
             let at = session.at();
             prop_assert_eq!(events(&session, at), events(&other, at), "{}", text);
@@ -190,7 +192,7 @@ proptest! {
     }
 
     #[test]
-    fn a_message_arrives_as_the_step_it_was_dragged_to_or_the_page_says_why_not(
+    fn redelivery_moves_the_message_or_changes_nothing(
         link in link(), known in 1..200u32, nth in any::<u32>(), to in 1..220u32
     ) {
         let mut session = opened(&link);
@@ -227,7 +229,7 @@ proptest! {
     }
 
     #[test]
-    fn lamport_time_respects_what_led_to_what(link in link(), known in 1..400u32) {
+    fn lamport_time_respects_causality(link in link(), known in 1..400u32) {
         let mut session = opened(&link);
         session.seek(known);
         let all = events(&session, session.at());
@@ -250,67 +252,70 @@ proptest! {
     }
 
     #[test]
-    fn before_an_intervention_everything_stays_as_it_was(
+    fn intervention_leaves_earlier_steps_unchanged(
         link in link(), known in 0..300u32, back in 0..300u32, nth in any::<u32>()
     ) {
         let mut session = opened(&link);
         session.seek(known);
         session.seek(session.at().saturating_sub(back));
         let (at, before) = (session.at(), events(&session, session.at()));
-        let gestures = gestures(&session.view(English));
-        let gesture = &gestures[nth as usize % gestures.len()];
-        if session.act(gesture).is_ok() {
+        let gestures = interventions(&session.view(English));
+        let intervention = &gestures[nth as usize % gestures.len()];
+        if session.act(intervention).is_ok() {
             prop_assert_eq!(session.at(), at + 1);
             session.step(50);
-            prop_assert_eq!(events(&session, at), before, "{} at {} of {}", gesture, at, link);
+            prop_assert_eq!(events(&session, at), before, "{} at {} of {}", intervention, at, link);
         }
     }
 
     #[test]
-    fn undo_restores_link_and_view_and_redo_what_was_undone(
-        link in link(), start in 0..200u32, acts in vec(any::<u32>(), 1..6)
+    fn undo_and_redo_restore_link_and_view(
+        link in link(), start in 0..200u32, choices in vec(any::<u32>(), 1..6)
     ) {
         let mut session = opened(&link);
         session.seek(start);
-        let mut seen = vec![(session.link().write(), picture(&mut session))];
-        for nth in acts {
-            let gestures = gestures(&session.view(English));
+        let mut seen = vec![(session.link().write(), normalized_view(&mut session))];
+        for nth in choices {
+            let gestures = interventions(&session.view(English));
             if session.act(&gestures[nth as usize % gestures.len()]).is_ok() {
-                seen.push((session.link().write(), picture(&mut session)));
+                seen.push((session.link().write(), normalized_view(&mut session)));
             }
         }
         for (text, view) in seen.iter().rev().skip(1) {
             session.undo();
             prop_assert_eq!(&session.link().write(), text);
-            prop_assert_eq!(&picture(&mut session), view);
+            prop_assert_eq!(&normalized_view(&mut session), view);
         }
         prop_assert!(!session.view(English).can_undo);
         for (text, view) in seen.iter().skip(1) {
             session.redo();
             prop_assert_eq!(&session.link().write(), text);
-            prop_assert_eq!(&picture(&mut session), view);
+            prop_assert_eq!(&normalized_view(&mut session), view);
         }
         prop_assert!(!session.view(English).can_redo);
     }
 }
 
 #[test]
-fn several_interventions_at_once_are_one_gesture_or_none() {
+fn intervention_list_is_atomic_and_one_undo_group() {
     let mut session = opened("#v1/paxos?n=3&seed=1");
     session.seek(4);
-    let (before, view) = (session.link().write(), picture(&mut session));
+    let (before, view) = (session.link().write(), normalized_view(&mut session));
     session.act("cut.0-1;cut.1-0").expect("both ways are whole");
     assert_eq!((session.at(), session.view(English).cuts), (6, vec![(0, 1), (1, 0)]));
     session.undo();
-    assert_eq!((session.link().write(), picture(&mut session)), (before.clone(), view.clone()));
+    assert_eq!(
+        (session.link().write(), normalized_view(&mut session)),
+        (before.clone(), view.clone())
+    );
     session.act("crash.0;crash.0").expect_err("what has crashed cannot crash");
-    assert_eq!((session.link().write(), picture(&mut session)), (before, view));
+    assert_eq!((session.link().write(), normalized_view(&mut session)), (before, view));
     assert!(!session.view(English).can_undo);
 }
 
 #[test]
-fn a_branch_that_was_left_is_found_again_as_it_was() {
-    for name in AnyProtocol::ALL.iter().map(|one| one.about().name) {
+fn branch_is_unchanged_when_revisited() {
+    for name in AnyProtocol::ALL.iter().map(|one| one.info().name) {
         for seed in 0..10 {
             let mut session = opened(&format!("#v1/{name}?seed={seed}"));
             session.seek(80);
@@ -338,10 +343,10 @@ fn a_branch_that_was_left_is_found_again_as_it_was() {
 }
 
 /// Returns the time machine of a link, advanced by `steps` steps.
-fn long_run<P: Protocol + Default>(link: &str, steps: u32) -> Machine<P> {
+fn long_run<P: Protocol + Default>(link: &str, steps: u32) -> TimeMachine<P> {
     let scenario = Link::read(link).unwrap_or_else(|error| panic!("{link}: {error}")).scenario;
     let mut machine =
-        Machine::new(P::default(), &scenario).unwrap_or_else(|e| panic!("{link}: {e}"));
+        TimeMachine::new(P::default(), &scenario).unwrap_or_else(|e| panic!("{link}: {e}"));
     assert_eq!(machine.seek(steps), steps, "{link} ends too early");
     machine
 }
@@ -362,7 +367,7 @@ fn stays_bounded<P: Protocol + Default>(link: &str) {
 }
 
 #[test]
-fn snapshots_stay_few_and_small_in_a_run_of_a_hundred_thousand_steps() {
+fn snapshots_stay_few_and_small_over_100000_steps() {
     stays_bounded::<LamportClocks>("#v1/lamport?pattern=ring");
     stays_bounded::<LamportClocks>("#v1/lamport?schedule=async&n=3&dup=300");
     stays_bounded::<LamportClocks>("#v1/lamport?schedule=gst.4000000000&n=3&dup=300");
@@ -370,53 +375,55 @@ fn snapshots_stay_few_and_small_in_a_run_of_a_hundred_thousand_steps() {
 }
 
 #[test]
-fn the_log_of_a_crowd_is_small_and_finds_the_step_of_all_that_was_done() {
+fn log_of_many_processes_is_compact_and_indexes_every_effect() {
     let machine = long_run::<LamportClocks>("#v1/lamport?n=50&pattern=random&pace=14", 5_000);
     let log = machine.log();
     let bytes = log.bytes_per_event();
     assert!(bytes <= 160, "{bytes} bytes an event");
     let mut number = 0;
     for step in 0..=log.last() {
-        for done in log.done(step) {
+        for done in log.effects(step) {
             assert_eq!(log.step_of(number), step);
-            let passage = log.passage(number).map(|passage| passage.step);
-            assert_eq!(passage, matches!(done, Happening::Sent { .. }).then_some(step));
-            if let Happening::Sent { id, to, .. } = *done {
+            let passage = log.sent_message(number).map(|passage| passage.step);
+            assert_eq!(passage, matches!(done, LoggedEffect::Sent { .. }).then_some(step));
+            if let LoggedEffect::Sent { id, to, .. } = *done {
                 assert_eq!((log.sent(id), log.receiver(id)), (Some(step), Some(to)), "{id}");
             }
             number += 1;
         }
     }
-    assert!(log.done(log.last() + 1).is_empty());
+    assert!(log.effects(log.last() + 1).is_empty());
 }
 
-fn is_told_the_same_again<P: Protocol + Default>(link: &str) {
+fn assert_evicted_log_is_rebuilt<P: Protocol + Default>(link: &str) {
     let steps = 40_000;
     let mut machine = long_run::<P>(link, 0);
-    let mut told = vec![(machine.log().record(0).cloned(), machine.log().done(0).to_vec())];
+    let mut records = vec![(machine.log().record(0).cloned(), machine.log().effects(0).to_vec())];
     while machine.step() < steps && machine.advance() {
         let (log, step) = (machine.log(), machine.step());
-        told.push((log.record(step).cloned(), log.done(step).to_vec()));
+        records.push((log.record(step).cloned(), log.effects(step).to_vec()));
     }
     assert!(machine.step() > 20_000, "{link} ends after {} steps", machine.step());
     let bytes = machine.log().bytes_per_event();
-    for (step, (record, done)) in (0..).zip(&told) {
+    for (step, (record, done)) in (0..).zip(&records) {
         let log = machine.log();
         assert_eq!(log.record(step), record.as_ref(), "{link}, step {step}");
-        assert_eq!(log.done(step), done, "{link}, step {step}");
+        assert_eq!(log.effects(step), done, "{link}, step {step}");
     }
     assert!(bytes < machine.log().bytes_per_event(), "{link}: nothing was let go");
     machine.seek(machine.step() / 2);
     machine.seek(machine.step() / 3);
     assert!(machine.log().bytes_per_event() <= bytes, "{link}: what was read is let go again");
     // Read backwards, so that no log page can continue from the one read before it.
-    for (step, (record, _)) in (0..).zip(&told).step_by(997).collect::<Vec<_>>().into_iter().rev() {
+    for (step, (record, _)) in
+        (0..).zip(&records).step_by(997).collect::<Vec<_>>().into_iter().rev()
+    {
         assert_eq!(machine.log().record(step), record.as_ref(), "{link}, step {step}");
     }
 }
 
 #[test]
-fn what_led_to_a_step_does_not_depend_on_what_was_done_after_it() {
+fn causes_of_a_step_do_not_depend_on_later_steps() {
     let link = "#v1/pbft?n=6&clients=2&jitter=0&do=turn.0.hand;4:hold.0-3;9:forge.0-3.request.4";
     let (early, late) = (straight(link, 4), straight(link, 20));
     let held = &events(&early, 4)[4];
@@ -427,21 +434,25 @@ fn what_led_to_a_step_does_not_depend_on_what_was_done_after_it() {
 }
 
 #[test]
-fn what_a_long_run_has_let_go_is_told_the_same_again() {
-    is_told_the_same_again::<LamportClocks>("#v1/lamport?n=9&pattern=random&storm=400&dup=50");
-    is_told_the_same_again::<Paxos>("#v1/paxos?proposers=5&retry=20&spread=0&dup=100&loss=200");
-    is_told_the_same_again::<Pbft>("#v1/pbft?n=5&requests=10000&loss=20&jitter=90");
+fn evicted_log_pages_are_rebuilt_identically() {
+    assert_evicted_log_is_rebuilt::<LamportClocks>(
+        "#v1/lamport?n=9&pattern=random&storm=400&dup=50",
+    );
+    assert_evicted_log_is_rebuilt::<Paxos>(
+        "#v1/paxos?proposers=5&retry=20&spread=0&dup=100&loss=200",
+    );
+    assert_evicted_log_is_rebuilt::<Pbft>("#v1/pbft?n=5&requests=10000&loss=20&jitter=90");
 }
 
 #[test]
-fn a_run_of_a_hundred_thousand_steps_takes_a_third_of_what_happened_in_it() {
+fn log_of_a_long_run_takes_at_most_53_bytes_per_event() {
     let machine = long_run::<LamportClocks>("#v1/lamport?n=50&pattern=random&pace=14", 100_000);
     let bytes = machine.log().bytes_per_event();
     assert!(bytes <= 53, "{bytes} bytes an event");
 }
 
 #[test]
-fn a_long_run_left_anywhere_goes_on_as_one_that_came_straight_there() {
+fn branch_from_a_long_run_matches_a_straight_run() {
     let mut session = opened("#v1/lamport?n=5&pattern=random");
     for at in [1022, 1023, 1024, 1025, 2048] {
         session.seek(25_000);
@@ -456,7 +467,7 @@ fn a_long_run_left_anywhere_goes_on_as_one_that_came_straight_there() {
 }
 
 #[test]
-fn a_vote_that_is_sent_before_it_is_on_disk_is_caught_by_a_crash_in_between() {
+fn crash_between_send_and_persist_exposes_the_late_persist_bug() {
     // An acceptor crashes between two effects of the step in which it votes. If it sends before it
     // persists, it forgets a vote that others count. In the paper's order, the vote is either
     // persisted or never sent, so the same script is harmless.
@@ -467,7 +478,7 @@ fn a_vote_that_is_sent_before_it_is_on_disk_is_caught_by_a_crash_in_between() {
     let first = |link: &str| {
         let mut session = opened(link);
         session.seek(400);
-        session.first(Status::Violated).map(|(lane, _)| lane)
+        session.first(VerdictStatus::Violated).map(|(property, _)| property)
     };
     assert_eq!(first(&broken), Some("agreement"), "{broken}");
     let correct = broken.replace("bug=late-persist", "bug=none");
@@ -475,7 +486,7 @@ fn a_vote_that_is_sent_before_it_is_on_disk_is_caught_by_a_crash_in_between() {
 }
 
 #[test]
-fn what_was_done_in_a_link_can_be_taken_back_one_by_one() {
+fn interventions_from_a_link_can_be_undone_one_by_one() {
     let mut session = opened("#v1/paxos?n=3&do=4:crash.1;8:recover.1;20:crash.2&at=12");
     session.seek(12);
     let mut seen = Vec::new();

@@ -1,61 +1,71 @@
 //! Regression tests for verdicts: one run for each kind of error that the monitors once made.
 
-use bivalent::check::{Status, Verdict};
+use bivalent::check::{PropertyVerdict, VerdictStatus};
 use bivalent::session::{Link, open};
 use bivalent::words::Language::{Chinese, English};
 
 /// Returns a property's verdict at the link's current step, in English and in Chinese.
-fn verdicts(link: &str, lane: &str) -> [Verdict; 2] {
+fn verdicts(link: &str, property: &str) -> [PropertyVerdict; 2] {
     let mut session = open(link).unwrap_or_else(|error| panic!("{link}: {error}"));
     let at = session.view(English).target;
     session.seek(at);
     [English, Chinese].map(|language| {
         let mut all = session.verdicts(language).into_iter();
-        let found = all.find(|(name, _)| *name == lane).expect("there is this lane");
+        let found = all.find(|(name, _)| *name == property).expect("there is this lane");
         found.1
     })
 }
 
 /// Asserts a property's status, and that its explanation contains all of `words`.
 #[track_caller]
-fn is(link: &str, lane: &str, status: Status, words: &[&str]) {
-    for verdict in verdicts(link, lane) {
-        assert_eq!(verdict.status, status, "{link}: {lane}: {}", verdict.why);
+fn assert_verdict(link: &str, property: &str, status: VerdictStatus, words: &[&str]) {
+    for verdict in verdicts(link, property) {
+        assert_eq!(verdict.status, status, "{link}: {property}: {}", verdict.why);
     }
-    let [english, _] = verdicts(link, lane);
+    let [english, _] = verdicts(link, property);
     for word in words {
-        assert!(english.why.contains(word), "{link}: {lane}: no `{word}` in: {}", english.why);
+        assert!(english.why.contains(word), "{link}: {property}: no `{word}` in: {}", english.why);
     }
 }
 
 #[test]
-fn what_is_on_a_disk_was_decided_and_proposed_though_nobody_was_told() {
+fn persisted_decisions_and_proposals_count_even_if_unannounced() {
     let own = "#v1/attempts?n=2&rule=own&proposers=0&do=crashduring.0.3;ask.0.propose.1;recover.0;\
                ask.1.propose.2&at=4";
-    is(own, "agreement", Status::Violated, &["p0 decided 1", "p1 decided 2"]);
+    assert_verdict(own, "agreement", VerdictStatus::Violated, &["p0 decided 1", "p1 decided 2"]);
     let paxos = "#v1/paxos?n=3&learn=off&proposers=1&do=11:crashduring.0.1;13:recover.0&at=14";
-    is(paxos, "agreement", Status::Holds, &["p0 decided 1"]);
+    assert_verdict(paxos, "agreement", VerdictStatus::Holds, &["p0 decided 1"]);
     let asked = "#v1/attempts?n=3&proposers=0&do=crashduring.1.1;ask.1.propose.7;recover.1&at=6";
-    is(asked, "validity", Status::Holds, &["Only 7 was proposed"]);
+    assert_verdict(asked, "validity", VerdictStatus::Holds, &["Only 7 was proposed"]);
 }
 
 #[test]
-fn agreement_lasts_where_a_majority_accepted_the_value_and_no_disk_was_lost() {
+fn agreement_is_final_if_a_majority_accepted_and_no_disk_was_lost() {
     let run = "#v1/paxos?n=3&proposers=1&learn=off";
     let lasts = "a majority (p0 and p1) accepted it in ballot 1.0";
-    is(&format!("{run}&at=14"), "agreement", Status::Holds, &["all decided 1", lasts]);
+    assert_verdict(
+        &format!("{run}&at=14"),
+        "agreement",
+        VerdictStatus::Holds,
+        &["all decided 1", lasts],
+    );
     let bug = format!("{run}&bug=vote-amnesia&at=14");
     let forgot = format!("{run}&do=15:crash.2;recover.2.nothing&at=16");
     let own = "#v1/attempts?n=3&rule=vote-once&proposers=2&at=15".to_owned();
     for link in [bug, forgot, own] {
-        is(&link, "agreement", Status::Holds, &["nobody decided anything else"]);
+        assert_verdict(&link, "agreement", VerdictStatus::Holds, &["nobody decided anything else"]);
     }
 }
 
 #[test]
-fn a_value_is_locked_in_before_anybody_knows_and_is_decided_then() {
-    is("#v1/paxos?n=3&at=17", "agreement", Status::Holds, &["2 is locked in", "p1 and p2"]);
-    let mut told = 0;
+fn value_reported_as_chosen_is_later_decided() {
+    assert_verdict(
+        "#v1/paxos?n=3&at=17",
+        "agreement",
+        VerdictStatus::Holds,
+        &["2 is locked in", "p1 and p2"],
+    );
+    let mut checked = 0;
     for seed in 0..40 {
         let mut run =
             open(&format!("#v1/paxos?n=3&seed={seed}&storm=6&loss=50")).expect("it opens");
@@ -72,117 +82,167 @@ fn a_value_is_locked_in_before_anybody_knows_and_is_decided_then() {
             agreement.contains(&format!("decided {value}")),
             "seed {seed}: {value}, {agreement}"
         );
-        told += 1;
+        checked += 1;
     }
-    assert!(told > 20, "{told}");
+    assert!(checked > 20, "{checked}");
 }
 
 #[test]
-fn impossible_is_said_only_of_what_cannot_come() {
-    let under_way = "#v1/pbft?crashes=stop&do=18:crash.0;crash.1";
-    is(&format!("{under_way}&at=19"), "termination", Status::Pending, &["from p2 and p3"]);
-    is(&format!("{under_way}&at=29"), "termination", Status::Holds, &[]);
+fn termination_is_impossible_only_if_it_cannot_happen() {
+    let in_flight = "#v1/pbft?crashes=stop&do=18:crash.0;crash.1";
+    assert_verdict(
+        &format!("{in_flight}&at=19"),
+        "termination",
+        VerdictStatus::Pending,
+        &["from p2 and p3"],
+    );
+    assert_verdict(&format!("{in_flight}&at=29"), "termination", VerdictStatus::Holds, &[]);
     let split = "#v1/attempts?n=4&rule=vote-once&proposers=2";
-    is(&format!("{split}&at=24"), "termination", Status::Pending, &["with an empty disk"]);
+    assert_verdict(
+        &format!("{split}&at=24"),
+        "termination",
+        VerdictStatus::Pending,
+        &["with an empty disk"],
+    );
     let stop = format!("{split}&crashes=stop&at=24");
-    is(&stop, "termination", Status::Impossible, &["p0 for 1, p1 for 2", "nobody votes twice"]);
+    assert_verdict(
+        &stop,
+        "termination",
+        VerdictStatus::Impossible,
+        &["p0 for 1, p1 for 2", "nobody votes twice"],
+    );
     // One of five can never learn the decision, and all must decide.
     let one = "#v1/attempts?rule=appointed&crashes=stop&do=2:drop.0-3;crash.0&at=3";
-    is(one, "termination", Status::Impossible, &["p2 can never decide"]);
+    assert_verdict(one, "termination", VerdictStatus::Impossible, &["p2 can never decide"]);
     let half = "#v1/paxos?n=4&crashes=stop&do=crash.2;crash.3&at=2";
-    is(half, "termination", Status::Impossible, &["3 of 4", "only 2 are left"]);
+    assert_verdict(half, "termination", VerdictStatus::Impossible, &["3 of 4", "only 2 are left"]);
 }
 
 #[test]
-fn what_the_dead_have_sent_decides_whether_a_decision_can_still_come() {
+fn messages_of_crashed_processes_determine_whether_termination_is_possible() {
     let stop = "crashes=stop.lost.kept.lost";
-    let is = |run: &str, status| is(run, "termination", status, &[]);
+    let is = |run: &str, status| assert_verdict(run, "termination", status, &[]);
     // The message can be duplicated, and its second delivery carries the value that the receiver
     // then holds.
     let twice = format!(
         "#v1/attempts?n=2&seed=1483109120&schedule=async&{stop}&rule=give-way&do=ask.0.propose.2;3:crash.0&at=4"
     );
-    is(&twice, Status::Pending);
+    is(&twice, VerdictStatus::Pending);
     // The coordinator has chosen a value, and this variant needs no confirmation from others.
     let alone = format!("#v1/dls?{stop}&bug=hasty&do=9:crash.2;11:crash.3;14:crash.1&at=14");
-    is(&alone, Status::Pending);
+    is(&alone, VerdictStatus::Pending);
     // The surviving processes have left the round of the crashed processes' messages.
     let round = format!("#v1/ben-or?n=6&{stop}&do=11:crash.5;30:pause.1;44:crash.4;47:crash.0");
-    is(&format!("{round}&at=46"), Status::Pending);
-    is(&format!("{round}&at=53"), Status::Impossible);
+    is(&format!("{round}&at=46"), VerdictStatus::Pending);
+    is(&format!("{round}&at=53"), VerdictStatus::Impossible);
 }
 
 #[test]
-fn who_may_lose_its_disk_has_to_be_of_help() {
+fn recoverable_process_keeps_termination_possible_only_if_it_can_help() {
     // Only p7 can recover, but the others wait for information that only p5 had.
     let run = "#v1/initially-dead?n=8&do=7:crash.7;11:crashes.stop.lost.kept.lost;24:crashduring.5.3&at=80";
-    is(run, "termination", Status::Impossible, &["what p5 heard"]);
+    assert_verdict(run, "termination", VerdictStatus::Impossible, &["what p5 heard"]);
 }
 
 #[test]
-fn a_primary_that_crashed_while_it_wrote_writes_again() {
+fn primary_that_crashed_during_a_write_stays_linearizable() {
     let run = "#v1/primary-backup?n=1&do=crashduring.0.2;3:recover.0;ask.0.write-b&at=7";
-    is(run, "linearizable", Status::Holds, &[]);
+    assert_verdict(run, "linearizable", VerdictStatus::Holds, &[]);
 }
 
 #[test]
-fn pending_names_who_can_still_answer() {
+fn pending_verdict_names_the_awaited_processes() {
     let vote = "#v1/paxos?n=3&learn=off&proposers=1&crashes=stop&do=10:crash.1;crash.2&at=11";
-    is(vote, "termination", Status::Pending, &["p0 waits for a vote from p1."]);
+    assert_verdict(vote, "termination", VerdictStatus::Pending, &["p0 waits for a vote from p1."]);
     let word = "#v1/attempts?rule=appointed&crashes=stop&do=2:crash.0&at=2";
-    is(word, "termination", Status::Pending, &["p1 waits for decision 1 from p0;"]);
+    assert_verdict(
+        word,
+        "termination",
+        VerdictStatus::Pending,
+        &["p1 waits for decision 1 from p0;"],
+    );
 }
 
 #[test]
-fn who_may_come_back_has_to_decide_and_who_crashed_for_good_does_not() {
+fn termination_excuses_only_permanently_crashed_processes() {
     let crash = "#v1/attempts?rule=appointed&do=1:crash.4&at=12";
-    is(crash, "termination", Status::Pending, &["p4 is down, and still has to decide"]);
+    assert_verdict(
+        crash,
+        "termination",
+        VerdictStatus::Pending,
+        &["p4 is down, and still has to decide"],
+    );
     let stop = "#v1/attempts?rule=appointed&crashes=stop&do=1:crash.4&at=12";
-    is(stop, "termination", Status::Holds, &["excused: p4"]);
+    assert_verdict(stop, "termination", VerdictStatus::Holds, &["excused: p4"]);
     let later = "#v1/paxos?n=3&do=60:crash.0;crash.1;crash.2&at=62";
-    is(later, "termination", Status::Holds, &["Every process has decided"]);
+    assert_verdict(later, "termination", VerdictStatus::Holds, &["Every process has decided"]);
     let client = "#v1/pbft?do=5:crash.4&at=60";
-    is(client, "termination", Status::Pending, &["p4 is down, and will ask again"]);
+    assert_verdict(
+        client,
+        "termination",
+        VerdictStatus::Pending,
+        &["p4 is down, and will ask again"],
+    );
 }
 
 #[test]
-fn assumptions_are_compared_with_the_network_as_it_is() {
+fn assumptions_verdict_reflects_the_current_network() {
     for trouble in ["loss=1000", "do=1:split.0-1", "do=1:slow.all.3600000", "do=1:pause.1;pause.2"]
     {
         let link = format!("#v1/pbft?{trouble}&at=60");
-        is(&link, "assumptions", Status::Pending, &["safety is promised, progress is not"]);
+        assert_verdict(
+            &link,
+            "assumptions",
+            VerdictStatus::Pending,
+            &["safety is promised, progress is not"],
+        );
     }
     let held = "#v1/pbft?do=1:hold.4-1&at=2";
-    is(held, "assumptions", Status::Holds, &["messages arrive in time"]);
+    assert_verdict(held, "assumptions", VerdictStatus::Holds, &["messages arrive in time"]);
     let three = "#v1/pbft?do=1:crash.1;crash.2;crash.3&at=60";
-    is(three, "assumptions", Status::Pending, &["until 2 more replicas take part"]);
+    assert_verdict(
+        three,
+        "assumptions",
+        VerdictStatus::Pending,
+        &["until 2 more replicas take part"],
+    );
     let stop = "#v1/pbft?crashes=stop&do=1:crash.1;crash.2&at=60";
-    is(stop, "assumptions", Status::Impossible, &["too few replicas are left"]);
+    assert_verdict(stop, "assumptions", VerdictStatus::Impossible, &["too few replicas are left"]);
     let blank = "#v1/pbft?do=5:crash.1;recover.1.nothing&at=60";
-    is(blank, "assumptions", Status::Holds, &["traitors so far 0", "without their disks 1 (p1)"]);
+    assert_verdict(
+        blank,
+        "assumptions",
+        VerdictStatus::Holds,
+        &["traitors so far 0", "without their disks 1 (p1)"],
+    );
 }
 
 #[test]
-fn a_copy_of_a_message_was_sent_when_the_message_was() {
+fn duplicate_has_the_send_time_of_its_original() {
     let copy = "#v1/lamport?n=2&pattern=quiet&do=ask.0.send.1;dup.0-1;next.0-1;ask.0.event;\
                 ask.0.event;dup.0-1.1;next.0-1.1&at=7";
-    is(copy, "clock-condition", Status::Holds, &[]);
+    assert_verdict(copy, "clock-condition", VerdictStatus::Holds, &[]);
 }
 
 #[test]
-fn a_read_is_ordered_after_what_clients_were_told_before_reads_too() {
+fn read_is_ordered_after_all_earlier_replies_including_reads() {
     let twice = "#v1/pbft?n=6&clients=2&requests=0&reads=on&jitter=0&bug=first-reply&do=ask.4.put-a.7;\
                  slow.0-4.2000;slow.1-4.2000;slow.2-4.2000;slow.3-4.2000;10:cut.0-3;cut.1-3;cut.2-3;\
                  28:ask.5.get-a;34:slow.0-5.200;slow.1-5.200;slow.2-5.200;ask.5.get-a&at=46";
-    is(twice, "replies", Status::Violated, &["p5 accepted 0 for p5#2"]);
+    assert_verdict(twice, "replies", VerdictStatus::Violated, &["p5 accepted 0 for p5#2"]);
     let stale = "#v1/pbft?n=6&clients=2&requests=0&reads=on&jitter=0&do=turn.1.hand;ask.4.put-a.7;\
                  12:cut.1-2;cut.1-3;slow.0-2.400;slow.0-3.400;32:ask.5.get-a;36:forge.1-8.result.0&at=41";
-    is(stale, "replies", Status::Holds, &[]);
-    is(&stale.replace("&do=", "&bug=cheap-reads&do="), "replies", Status::Violated, &[]);
+    assert_verdict(stale, "replies", VerdictStatus::Holds, &[]);
+    assert_verdict(
+        &stale.replace("&do=", "&bug=cheap-reads&do="),
+        "replies",
+        VerdictStatus::Violated,
+        &[],
+    );
 }
 
 #[test]
-fn in_a_duel_every_vote_is_refused_for_the_sake_of_the_other_ballot() {
+fn duelling_proposers_have_every_accept_rejected() {
     let duel = "#v1/paxos?n=3&crashes=stop&jitter=0&proposers=1&learn=off&retry=180&spread=0&name=duel\
                 &do=1:crash.2;7:ask.1.propose.2";
     let mut session = open(duel).expect("it opens");
@@ -190,7 +250,7 @@ fn in_a_duel_every_vote_is_refused_for_the_sake_of_the_other_ballot() {
     let events = session.events(0, 2001, English).events;
     let asked = events.iter().filter(|event| {
         let is_of_another =
-            |one: &&bivalent::wire::Passage| one.kind == "accept" && one.from != one.to;
+            |one: &&bivalent::wire::EventMessage| one.kind == "accept" && one.from != one.to;
         event.process.is_some_and(|p| p != 2)
             && event.received.as_ref().filter(is_of_another).is_some()
     });
@@ -201,7 +261,7 @@ fn in_a_duel_every_vote_is_refused_for_the_sake_of_the_other_ballot() {
 }
 
 #[test]
-fn a_dropped_message_is_called_what_it_is_called_on_the_screen() {
+fn dropped_message_is_described_by_its_displayed_name() {
     let mut session = open("#v1/paxos?n=3&do=2:drop.0-3").expect("a good link");
     session.seek(2);
     assert_eq!(session.view(English).happened, "p0's prepare 1.0 to p2 is dropped.");
@@ -210,62 +270,69 @@ fn a_dropped_message_is_called_what_it_is_called_on_the_screen() {
 
 /// Found by `bivalent refute`: the process had persisted the value when it crashed mid-step.
 #[test]
-fn what_a_process_wrote_before_it_crashed_in_the_middle_of_a_step_counts() {
+fn write_before_a_mid_step_crash_counts() {
     let link = "#v1/attempts?n=7&rule=all&do=13:hurry.4-1.135;15:cut.1-2;18:crashes.stop.lost.kept.lost;24:next.5-2;crash.4;crashes.stable.lost.kept.lost;crash.5;32:hurry.1-5.196;34:crashduring.6.3&at=35";
-    is(link, "termination", Status::Pending, &["p5 is down"]);
+    assert_verdict(link, "termination", VerdictStatus::Pending, &["p5 is down"]);
 }
 
 #[test]
-fn what_a_process_ignores_it_has_not_proposed() {
+fn ignored_input_is_not_a_proposal() {
     // p4 has already proposed 5 when it is asked to propose 0.
     let link = "#v1/attempts?loss=100&rule=all-but-one&pick=unanimous&do=9:ask.4.propose.0&at=14";
     let scenario = Link::read(link).expect("it reads").scenario;
-    assert_eq!(bivalent::refute::examine(&scenario), Ok(()));
+    assert_eq!(bivalent::refute::refute_scenario(&scenario), Ok(()));
 }
 
 #[test]
-fn an_answer_to_a_question_from_before_a_crash_counts_for_no_other() {
+fn reply_to_a_request_from_before_a_crash_is_not_reused() {
     // p0 crashes while sending a read request, and reads again after p1 has written 2.
     let link = "#v1/register?n=3&operations=0&do=1:crashduring.0.3;ask.0.read;next.0-1;hold.1-1;ask.1.write;16:recover.0;\
                 ask.0.read;next.1-1&at=30";
-    is(link, "linearizable", Status::Holds, &[]);
-    is(link, "termination", Status::Holds, &[]);
+    assert_verdict(link, "linearizable", VerdictStatus::Holds, &[]);
+    assert_verdict(link, "termination", VerdictStatus::Holds, &[]);
 }
 
 #[test]
-fn a_traitor_has_no_answer_that_it_never_had() {
+fn byzantine_replica_cannot_supply_a_reply_that_it_never_had() {
     let link = "#v1/pbft?n=3&do=dup.2-1;3:fire.2-1;8:crashduring.0.4;16:recover.0.nothing;23:crashduring.1.2;\
                 35:fails.0.omission;37:crashduring.0.0;41:turn.1.slow&at=72";
-    is(link, "termination", Status::Impossible, &["p0 crashed for good"]);
+    assert_verdict(link, "termination", VerdictStatus::Impossible, &["p0 crashed for good"]);
 }
 
 #[test]
-fn who_begins_anew_needs_words_for_each_stage_up_to_a_decision() {
+fn restarted_process_needs_messages_for_every_stage_to_decide() {
     let link = "#v1/ben-or?n=4&seed=3005791487&crashes=stop.lost.kept.lost&storm=12&do=27:pause.3;39:crashduring.2.1;\
                 64:crashes.stable.lost.kept.lost&at=73";
-    is(link, "termination", Status::Impossible, &["only 2 are left"]);
+    assert_verdict(link, "termination", VerdictStatus::Impossible, &["only 2 are left"]);
 }
 
 #[test]
-fn who_is_behind_catches_up() {
+fn lagging_process_catches_up() {
     for link in [
         // p0 lost its disk, and with it the round in which p1 is waiting for it.
         "#v1/chandra-toueg?n=2&seed=517622155&reorder=300&patience=173&do=7:crash.0;33:recover.0.nothing&at=100",
         // One of the two replicas requests a view change.
         "#v1/pbft?n=3&f=1&do=3:fire.1-1&at=200",
     ] {
-        is(link, "termination", Status::Holds, &[]);
+        assert_verdict(link, "termination", VerdictStatus::Holds, &[]);
     }
 }
 
 #[test]
-fn clients_are_never_answered_once_a_majority_has_crashed_for_good() {
+fn clients_get_no_reply_after_a_majority_crashes_permanently() {
     for protocol in
         ["raft?n=3&clients=log", "raft?n=3&clients=lease", "multi-paxos?n=3&clients=log"]
     {
-        let link = |acts| format!("#v1/{protocol}&crashes=stop.lost.lost.lost&do={acts}&at=400");
-        is(&link("60:crash.1;crash.2"), "validity", Status::Impossible, &["p0", "too few"]);
+        let link = |interventions| {
+            format!("#v1/{protocol}&crashes=stop.lost.lost.lost&do={interventions}&at=400")
+        };
+        assert_verdict(
+            &link("60:crash.1;crash.2"),
+            "validity",
+            VerdictStatus::Impossible,
+            &["p0", "too few"],
+        );
         let [with_majority, _] = verdicts(&link("60:crash.1"), "validity");
-        assert_ne!(with_majority.status, Status::Impossible, "{protocol}");
+        assert_ne!(with_majority.status, VerdictStatus::Impossible, "{protocol}");
     }
 }

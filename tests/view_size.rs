@@ -5,10 +5,10 @@ use bivalent::wire::pack;
 use bivalent::words::Language;
 
 /// The maximum size of a view, in bytes.
-const MOST_BYTES: usize = 256 * 1024;
+const MAX_VIEW_BYTES: usize = 256 * 1024;
 
 /// The maximum number of messages that a view lists.
-const MOST_MESSAGES: usize = 500;
+const MAX_LISTED_MESSAGES: usize = 500;
 
 /// Returns links with the maximum number of processes, and the protocol's own numeric parameters at
 /// their maximum, minimum and default.
@@ -36,7 +36,7 @@ const BUSY: [&str; 3] = [
 ];
 
 #[test]
-fn a_view_stays_small_however_much_is_going_on() {
+fn view_stays_small_in_the_busiest_runs() {
     let protocols = gallery(Language::English).protocols;
     let links = protocols.iter().flat_map(|protocol| largest(&protocol.name));
     let mut most = 0;
@@ -46,8 +46,12 @@ fn a_view_stays_small_however_much_is_going_on() {
             session.seek(step);
             let view = session.view(Language::English);
             let (size, listed) = (pack(&view).len(), view.messages.len());
-            assert!(size < MOST_BYTES, "{link}&at={step}: {size} bytes");
-            assert_eq!(listed, MOST_MESSAGES.min(view.under_way as usize), "{link}&at={step}");
+            assert!(size < MAX_VIEW_BYTES, "{link}&at={step}: {size} bytes");
+            assert_eq!(
+                listed,
+                MAX_LISTED_MESSAGES.min(view.under_way as usize),
+                "{link}&at={step}"
+            );
             most = most.max(view.under_way);
         }
     }
@@ -55,7 +59,7 @@ fn a_view_stays_small_however_much_is_going_on() {
 }
 
 #[test]
-fn of_many_messages_those_are_listed_that_are_held_or_arrive_first() {
+fn view_lists_held_messages_and_those_due_first() {
     let mut session = open("#v1/paxos?n=50&proposers=50").expect("a good link");
     session.step(20);
     let view = session.view(Language::English);

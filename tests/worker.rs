@@ -1,7 +1,9 @@
 //! Tests the worker through the commands that the page sends.
 
 use bivalent::session::gallery;
-use bivalent::wire::{Answer, Command, Content, Figure, Format, Request, Until, View};
+use bivalent::wire::{
+    Answer, Command, ExportFormat, FigureOptions, FileContent, Request, RunView, StopCondition,
+};
 use bivalent::words::Language;
 use bivalent::worker::Worker;
 use std::collections::BTreeSet;
@@ -14,7 +16,7 @@ fn ask(worker: &mut Worker, command: Command) -> Answer {
     answers.remove(0).answer
 }
 
-fn view(worker: &mut Worker, command: Command) -> View {
+fn view(worker: &mut Worker, command: Command) -> RunView {
     match ask(worker, command) {
         Answer::View(view) => *view,
         other => panic!("expected a view, not {other:?}"),
@@ -33,37 +35,37 @@ fn act(text: &str) -> Command {
 }
 
 #[test]
-fn what_is_not_possible_is_told_in_the_readers_language_and_changes_nothing() {
+fn rejected_intervention_is_explained_in_the_current_language() {
     let mut worker = Worker::default();
     view(&mut worker, Command::Open { link: "#v1/paxos?at=5".to_owned() });
     for (language, words) in [(Language::English, "is not down"), (Language::Chinese, "没有崩溃")]
     {
         let before = view(&mut worker, Command::Speak { language });
-        let told = error(&mut worker, act("recover.0"));
-        assert!(told.contains(words), "{told}");
+        let message = error(&mut worker, act("recover.0"));
+        assert!(message.contains(words), "{message}");
         assert_eq!(view(&mut worker, Command::Look), before);
     }
 }
 
 #[test]
-fn a_bad_link_leaves_the_open_run_as_it_is() {
+fn invalid_link_leaves_the_open_run_unchanged() {
     let mut worker = Worker::default();
     let before = view(&mut worker, Command::Open { link: "#v1/paxos?at=5".to_owned() });
     for link in ["#", "#v1/zab", "#v9/paxos", "#v1/paxos?n=0", "#v1z/AAAA"] {
-        let told = error(&mut worker, Command::Open { link: link.to_owned() });
-        assert!(!told.is_empty(), "{link}");
+        let message = error(&mut worker, Command::Open { link: link.to_owned() });
+        assert!(!message.is_empty(), "{link}");
         assert_eq!(view(&mut worker, Command::Look), before, "{link}");
     }
 }
 
 #[test]
-fn nothing_can_be_asked_of_a_run_before_one_is_open() {
-    let told = error(&mut Worker::default(), act("crash.0"));
-    assert!(told.contains("open a link first"), "{told}");
+fn intervention_fails_before_a_run_is_open() {
+    let message = error(&mut Worker::default(), act("crash.0"));
+    assert!(message.contains("open a link first"), "{message}");
 }
 
 #[test]
-fn a_crash_is_undone_and_made_again_and_both_futures_are_kept() {
+fn crash_can_be_undone_and_redone_and_keeps_both_branches() {
     let mut worker = Worker::default();
     view(&mut worker, Command::Open { link: "#v1/paxos?at=20".to_owned() });
     view(&mut worker, Command::Step { steps: 10 });
@@ -77,11 +79,11 @@ fn a_crash_is_undone_and_made_again_and_both_futures_are_kept() {
     assert_eq!(redone.digest, crashed.digest);
 }
 
-fn open_at(worker: &mut Worker, link: &str) -> View {
+fn open_at(worker: &mut Worker, link: &str) -> RunView {
     view(worker, Command::Open { link: link.to_owned() })
 }
 
-fn until(worker: &mut Worker, until: Until, steps: u32) -> (View, bool) {
+fn until(worker: &mut Worker, until: StopCondition, steps: u32) -> (RunView, bool) {
     match ask(worker, Command::Until { until, steps }) {
         Answer::Ran { view, met } => (*view, met),
         other => panic!("expected a run, not {other:?}"),
@@ -89,22 +91,22 @@ fn until(worker: &mut Worker, until: Until, steps: u32) -> (View, bool) {
 }
 
 #[test]
-fn a_run_is_taken_to_a_decision_a_violation_a_message_or_a_value() {
+fn until_stops_at_a_decision_violation_message_or_field_change() {
     let mut worker = Worker::default();
     let start = open_at(&mut worker, "#v1/paxos");
-    let (decided, met) = until(&mut worker, Until::Decision, 1000);
+    let (decided, met) = until(&mut worker, StopCondition::Decision, 1000);
     assert!(met && decided.processes.iter().any(|process| process.decided.is_some()));
     let before = view(&mut worker, Command::Back { steps: 1 });
     assert!(before.processes.iter().all(|process| process.decided.is_none()));
 
     view(&mut worker, Command::Seek { step: 0 });
     let kind = "accept".to_owned();
-    let (accepted, met) = until(&mut worker, Until::Message { kind }, 1000);
+    let (accepted, met) = until(&mut worker, StopCondition::Message { kind }, 1000);
     assert!(met && accepted.happened.contains("accept"), "{}", accepted.happened);
 
     let field = start.processes[1].stable[1].name.clone();
     view(&mut worker, Command::Seek { step: 0 });
-    let wanted = Until::Field { process: 1, field: field.clone(), value: None };
+    let wanted = StopCondition::Field { process: 1, field: field.clone(), value: None };
     let (changed, met) = until(&mut worker, wanted, 1000);
     let changed = changed.processes[1].stable.iter().find(|one| one.name == field);
     assert!(met && changed.is_some_and(|one| one.changed));
@@ -114,26 +116,27 @@ fn a_run_is_taken_to_a_decision_a_violation_a_message_or_a_value() {
         scenario.expect.iter().any(|expected| expected.verdict.name() == "violated")
     });
     open_at(&mut worker, &broken.expect("there are broken variants").link);
-    let (violated, met) = until(&mut worker, Until::Violation, 1000);
-    assert!(met && violated.lanes.iter().any(|lane| lane.verdict.name() == "violated"));
+    let (violated, met) = until(&mut worker, StopCondition::Violation, 1000);
+    assert!(met && violated.lanes.iter().any(|property| property.verdict.name() == "violated"));
 }
 
 #[test]
-fn a_search_that_finds_nothing_says_so_and_stops_at_its_bound_or_at_the_end() {
+fn unmet_until_stops_at_its_bound_or_at_the_end() {
     let mut worker = Worker::default();
     open_at(&mut worker, "#v1/paxos");
-    let (view, met) = until(&mut worker, Until::Violation, 10);
+    let (view, met) = until(&mut worker, StopCondition::Violation, 10);
     assert_eq!((view.step, met, view.quiescent), (10, false, false));
-    let (view, met) = until(&mut worker, Until::Violation, 100_000);
+    let (view, met) = until(&mut worker, StopCondition::Violation, 100_000);
     assert!(!met && view.quiescent);
 }
 
 #[test]
-fn what_is_possible_is_asked_for_many_interventions_at_once() {
+fn possible_checks_many_interventions_at_once() {
     let mut worker = Worker::default();
     open_at(&mut worker, "#v1/paxos?at=5");
-    let acts = ["crash.0", "recover.0", "crash.9", "nonsense"].map(str::to_owned).to_vec();
-    let Answer::Possible(answers) = ask(&mut worker, Command::Possible { acts }) else {
+    let interventions = ["crash.0", "recover.0", "crash.9", "nonsense"].map(str::to_owned).to_vec();
+    let Answer::Possible(answers) = ask(&mut worker, Command::Possible { acts: interventions })
+    else {
         panic!("expected what is possible");
     };
     assert_eq!(answers[0], None);
@@ -142,7 +145,7 @@ fn what_is_possible_is_asked_for_many_interventions_at_once() {
 }
 
 #[test]
-fn two_branches_are_compared_where_they_part() {
+fn branch_comparison_finds_the_divergence() {
     let mut worker = Worker::default();
     open_at(&mut worker, "#v1/paxos?n=3&at=12");
     view(&mut worker, Command::Seek { step: 200 });
@@ -158,8 +161,11 @@ fn two_branches_are_compared_where_they_part() {
     assert!(compared.right.parts_with.is_some_and(|text| text.contains("crashes")));
     assert!(compared.left.parts_with.is_some_and(|text| !text.contains("crashes")));
     assert!(!compared.left.decided.is_empty() && compared.right.decided.is_empty());
-    let termination = |lanes: &[bivalent::wire::Lane]| {
-        lanes.iter().find(|lane| lane.name == "termination").map(|lane| lane.verdict.name())
+    let termination = |properties: &[bivalent::wire::PropertyStatus]| {
+        properties
+            .iter()
+            .find(|property| property.name == "termination")
+            .map(|property| property.verdict.name())
     };
     assert_eq!(termination(&compared.left.lanes), Some("holds"));
     assert_ne!(termination(&compared.right.lanes), Some("holds"));
@@ -170,7 +176,7 @@ fn two_branches_are_compared_where_they_part() {
 }
 
 #[test]
-fn the_matrix_counts_every_message_once() {
+fn message_matrix_counts_every_message_once() {
     let mut worker = Worker::default();
     open_at(&mut worker, "#v1/paxos?storm=30&loss=100&dup=100&at=300");
     let Answer::Matrix(matrix) = ask(&mut worker, Command::Matrix) else {
@@ -188,7 +194,7 @@ fn the_matrix_counts_every_message_once() {
     let delivered = received.clone().filter(|passage| passage.lost.is_none()).count();
     let lost = sends.iter().filter(|passage| passage.lost.is_some()).count()
         + received.filter(|passage| passage.lost.is_some()).count();
-    let sum = |count: fn(&bivalent::wire::Cell) -> u32| -> usize {
+    let sum = |count: fn(&bivalent::wire::MessageMatrixCell) -> u32| -> usize {
         matrix.cells.iter().map(|cell| count(cell) as usize).sum()
     };
     assert_eq!(sum(|cell| cell.sent), sent.len());
@@ -198,7 +204,7 @@ fn the_matrix_counts_every_message_once() {
 }
 
 #[test]
-fn a_parameter_is_set_on_a_branch_and_can_be_taken_back() {
+fn setting_a_parameter_creates_a_branch_and_can_be_undone() {
     let mut worker = Worker::default();
     let before = open_at(&mut worker, "#v1/paxos?n=5&at=20");
     let set = |parameter: &str, value: &str| Command::Set {
@@ -217,7 +223,7 @@ fn a_parameter_is_set_on_a_branch_and_can_be_taken_back() {
 }
 
 #[test]
-fn a_note_is_taken_back_like_any_gesture() {
+fn note_can_be_undone_and_redone() {
     let mut worker = Worker::default();
     open_at(&mut worker, "#v1/paxos?at=5");
     let note = |text: &str| Command::Note { text: text.to_owned() };
@@ -232,7 +238,7 @@ fn a_note_is_taken_back_like_any_gesture() {
 }
 
 #[test]
-fn a_tree_that_was_kept_is_opened_as_it_was_left() {
+fn saved_branch_tree_is_restored_unchanged() {
     let mut worker = Worker::default();
     open_at(&mut worker, "#v1/paxos?n=5&at=12&d=0000");
     let warned = view(&mut worker, Command::Look).warnings;
@@ -243,18 +249,18 @@ fn a_tree_that_was_kept_is_opened_as_it_was_left() {
     view(&mut worker, Command::Set { parameter: "n".to_owned(), value: "3".to_owned() });
     view(&mut worker, Command::Step { steps: 2 });
     let before = view(&mut worker, act("crash.2"));
-    let Answer::Kept(kept) = ask(&mut worker, Command::Keep) else { panic!("expected text") };
+    let Answer::Kept(saved) = ask(&mut worker, Command::Keep) else { panic!("expected text") };
 
     let mut other = Worker::default();
-    let after = view(&mut other, Command::Restore { kept: kept.clone() });
-    let less = |view: View| View { can_undo: false, target: 0, ..view };
+    let after = view(&mut other, Command::Restore { kept: saved.clone() });
+    let less = |view: RunView| RunView { can_undo: false, target: 0, ..view };
     assert_eq!(less(after), less(before));
     let first = view(&mut other, Command::Branch { branch: 0 });
     assert_eq!(first.warnings, warned, "what the link was checked by is kept too");
 
     // Saved state is untrusted input, like a link.
-    for cut in (0..kept.len()).step_by(7).filter(|cut| kept.is_char_boundary(*cut)) {
-        let text = kept[..cut].to_owned();
+    for cut in (0..saved.len()).step_by(7).filter(|cut| saved.is_char_boundary(*cut)) {
+        let text = saved[..cut].to_owned();
         ask(&mut other, Command::Restore { kept: text });
     }
     for bad in [
@@ -269,7 +275,7 @@ fn a_tree_that_was_kept_is_opened_as_it_was_left() {
 }
 
 #[test]
-fn a_slow_link_delays_what_is_sent_over_it_and_nothing_else() {
+fn slow_link_delays_only_its_own_messages() {
     let mut worker = Worker::default();
     open_at(&mut worker, "#v1/lamport?n=3&jitter=0");
     view(&mut worker, act("slow.0-1.500"));
@@ -292,19 +298,19 @@ fn a_slow_link_delays_what_is_sent_over_it_and_nothing_else() {
 }
 
 #[test]
-fn a_hurried_message_arrives_earlier_and_never_before_now() {
+fn hurried_message_arrives_earlier_but_not_in_the_past() {
     let mut worker = Worker::default();
     let before = open_at(&mut worker, "#v1/paxos?at=3");
     let message = before.messages.iter().max_by_key(|message| message.due).expect("some are");
     let hurried = view(&mut worker, act(&format!("hurry.{}.1", message.id)));
-    let due = |view: &View| view.messages.iter().find(|m| m.id == message.id).map(|m| m.due);
+    let due = |view: &RunView| view.messages.iter().find(|m| m.id == message.id).map(|m| m.due);
     assert_eq!(due(&hurried), Some(message.due - 1000));
     let hurried = view(&mut worker, act(&format!("hurry.{}.3600000", message.id)));
     assert_eq!(due(&hurried), Some(hurried.now));
 }
 
 #[test]
-fn a_step_shows_what_it_changed_and_what_was_there_before() {
+fn view_marks_changed_fields_with_their_previous_values() {
     let mut worker = Worker::default();
     view(&mut worker, Command::Open { link: "#v1/paxos".to_owned() });
     let mut changes = 0;
@@ -323,7 +329,7 @@ fn a_step_shows_what_it_changed_and_what_was_there_before() {
 }
 
 #[test]
-fn gestures_made_one_after_the_other_are_one_branch_of_what_they_left() {
+fn consecutive_interventions_form_one_branch() {
     let mut worker = Worker::default();
     view(&mut worker, Command::Open { link: "#v1/paxos".to_owned() });
     view(&mut worker, Command::Step { steps: 30 });
@@ -337,7 +343,7 @@ fn gestures_made_one_after_the_other_are_one_branch_of_what_they_left() {
 }
 
 #[test]
-fn a_run_is_compared_with_the_same_one_without_the_crash_though_that_was_never_run() {
+fn comparison_extends_a_branch_that_was_never_played() {
     let mut worker = Worker::default();
     view(&mut worker, Command::Open { link: "#v1/paxos".to_owned() });
     let before = view(&mut worker, Command::Step { steps: 10 });
@@ -356,26 +362,26 @@ fn a_run_is_compared_with_the_same_one_without_the_crash_though_that_was_never_r
 }
 
 #[test]
-fn a_file_that_cannot_be_imported_leaves_the_open_run_as_it_is_and_a_good_one_replaces_it() {
+fn import_replaces_the_open_run_only_if_the_file_is_valid() {
     let mut worker = Worker::default();
     let before = view(&mut worker, Command::Open { link: "#v1/paxos?n=3&at=9".to_owned() });
     for text in ["", "{", "{\"format\":\"bivalent-run\"}"] {
         error(&mut worker, Command::Import { text: text.to_owned() });
         assert_eq!(view(&mut worker, Command::Look), before, "{text}");
     }
-    let format = Format::Json;
-    let file = ask(&mut worker, Command::Export { format, figure: Figure::default() });
+    let format = ExportFormat::Json;
+    let file = ask(&mut worker, Command::Export { format, figure: FigureOptions::default() });
     let Answer::File(file) = file else { panic!("expected a file, not {file:?}") };
     assert_eq!(file.name, "paxos-step9.bivalent.json");
     view(&mut worker, Command::Open { link: "#v1/pbft".to_owned() });
-    let Content::Text(text) = file.content else { panic!("JSON is text") };
+    let FileContent::Text(text) = file.content else { panic!("JSON is text") };
     let after = view(&mut worker, Command::Import { text });
     assert_eq!((after.digest, after.link), (before.digest, before.link));
 }
 
 /// Returns a response's log update (first changed step, steps sent) for a page that has the events
 /// before step `lacks`.
-fn news(worker: &mut Worker, command: Command, lacks: u32) -> (Option<u32>, Vec<u32>) {
+fn log_update(worker: &mut Worker, command: Command, lacks: u32) -> (Option<u32>, Vec<u32>) {
     let mut news = None;
     let request = Request { id: 1, command, lacks: Some(lacks) };
     worker.handle(request, &mut |response| news = response.news);
@@ -384,43 +390,43 @@ fn news(worker: &mut Worker, command: Command, lacks: u32) -> (Option<u32>, Vec<
 }
 
 #[test]
-fn a_response_brings_exactly_the_events_that_the_page_lacks() {
+fn response_has_exactly_the_events_that_the_page_lacks() {
     let mut worker = Worker::default();
     let open = || Command::Open { link: "#v1/paxos?n=3&at=9".to_owned() };
     let steps = |from: u32, to: u32| (from..=to).collect::<Vec<_>>();
-    assert_eq!(news(&mut worker, open(), 0), (Some(0), steps(0, 9)));
-    assert_eq!(news(&mut worker, Command::Step { steps: 3 }, 10), (None, steps(10, 12)));
-    assert_eq!(news(&mut worker, Command::Seek { step: 5 }, 13), (None, vec![]));
-    assert_eq!(news(&mut worker, act("crash.0"), 13), (Some(6), vec![6]));
-    assert_eq!(news(&mut worker, Command::Undo, 7), (Some(6), steps(6, 12)));
-    assert_eq!(news(&mut worker, Command::Redo, 13), (Some(6), vec![6]));
+    assert_eq!(log_update(&mut worker, open(), 0), (Some(0), steps(0, 9)));
+    assert_eq!(log_update(&mut worker, Command::Step { steps: 3 }, 10), (None, steps(10, 12)));
+    assert_eq!(log_update(&mut worker, Command::Seek { step: 5 }, 13), (None, vec![]));
+    assert_eq!(log_update(&mut worker, act("crash.0"), 13), (Some(6), vec![6]));
+    assert_eq!(log_update(&mut worker, Command::Undo, 7), (Some(6), steps(6, 12)));
+    assert_eq!(log_update(&mut worker, Command::Redo, 13), (Some(6), vec![6]));
     let speak = Command::Speak { language: Language::Chinese };
-    assert_eq!(news(&mut worker, speak, 7), (Some(0), steps(0, 6)));
+    assert_eq!(log_update(&mut worker, speak, 7), (Some(0), steps(0, 6)));
     let set = Command::Set { parameter: "n".to_owned(), value: "5".to_owned() };
-    assert_eq!(news(&mut worker, set, 7), (Some(0), vec![0]));
+    assert_eq!(log_update(&mut worker, set, 7), (Some(0), vec![0]));
 }
 
 #[test]
-fn a_drawn_history_comes_back_from_the_form_of_jepsen_with_the_same_verdicts() {
+fn history_round_trips_through_jepsen_edn_with_the_same_verdicts() {
     for scenario in gallery(Language::English).histories.scenarios {
         let mut worker = Worker::default();
         ask(&mut worker, Command::Open { link: scenario.link.clone() });
-        let (format, figure) = (Format::Edn, Figure::default());
+        let (format, figure) = (ExportFormat::Edn, FigureOptions::default());
         let Answer::File(file) = ask(&mut worker, Command::Export { format, figure }) else {
             panic!("{} is exported", scenario.link)
         };
-        let Content::Text(text) = file.content else { panic!("it is a text") };
+        let FileContent::Text(text) = file.content else { panic!("it is a text") };
         let Answer::Lab(lab) = ask(&mut worker, Command::Import { text: text.clone() }) else {
             panic!("it can be opened again: {text}")
         };
         for expected in &scenario.expect {
-            let lane = lab.lanes.iter().find(|lane| lane.name == expected.lane);
-            assert_eq!(lane.map(|it| it.status), Some(expected.verdict), "{text}");
+            let property = lab.lanes.iter().find(|property| property.name == expected.lane);
+            assert_eq!(property.map(|it| it.status), Some(expected.verdict), "{text}");
         }
     }
     let mut worker = Worker::default();
     ask(&mut worker, Command::Open { link: "#v1/register?n=3&at=60".to_owned() });
-    let (format, figure) = (Format::Edn, Figure::default());
+    let (format, figure) = (ExportFormat::Edn, FigureOptions::default());
     let Answer::File(file) = ask(&mut worker, Command::Export { format, figure }) else {
         panic!("a run of a register has a history")
     };

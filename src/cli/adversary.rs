@@ -1,8 +1,8 @@
 //! `adversary`: schedules messages against a protocol as in the FLP impossibility proof.
 
-use super::{Format, Outcome, Report, text};
-use bivalent_playground::{Link, arrive};
-use bivalent_wire::Resisted;
+use super::{CommandResult, OutputFormat, Report, text};
+use bivalent_playground::{Link, open_at_link_step};
+use bivalent_wire::AdversaryResult;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 use serde_json::json;
@@ -16,15 +16,15 @@ pub struct Arguments {
     #[arg(long, value_name = "N", default_value_t = 1000)]
     stages: u32,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
-pub fn adversary(arguments: &Arguments, language: Language) -> Outcome {
-    let mut run = arrive(Link::read(&arguments.link)?)?;
+pub fn adversary(arguments: &Arguments, language: Language) -> CommandResult {
+    let mut run = open_at_link_step(Link::read(&arguments.link)?)?;
     let resisted = run.resist(arguments.stages, language).map_err(|why| why.say(language))?;
-    let Resisted { stages, steps, longest_wait, told, way } = resisted;
-    if !way.is_empty() {
-        run.act(&way)?;
+    let AdversaryResult { stages, steps, longest_wait, told: description, way: trace } = resisted;
+    if !trace.is_empty() {
+        run.act(&trace)?;
     }
     let link = run.link().text();
     let text = if arguments.format.json {
@@ -32,7 +32,7 @@ pub fn adversary(arguments: &Arguments, language: Language) -> Outcome {
             "stages": stages,
             "steps": steps,
             "longestWait": longest_wait,
-            "told": told,
+            "told": description,
             "link": link,
         }))?
     } else {
@@ -42,7 +42,7 @@ pub fn adversary(arguments: &Arguments, language: Language) -> Outcome {
             "Steps taken by each process: {each}. The longest that anything was under way: {longest_wait} actions. How it begins:",
             "各进程走的步数：{each}。在途最久的一条等了 {longest_wait} 个动作。开头部分：",
         );
-        format!("{told}\n{played}\n{link}\n")
+        format!("{description}\n{played}\n{link}\n")
     };
     Ok(Report { text, ..Report::default() })
 }

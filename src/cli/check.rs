@@ -1,19 +1,21 @@
 //! `check`: checks the consistency of a history of operations.
 
-use super::{Format, Outcome, Report, UNKNOWN, VIOLATED, import, text};
-use bivalent_history::{Evidence, Model, Question, Record, USUAL_LIMIT, read};
-use bivalent_playground::Opened;
-use bivalent_wire::fragment::Fragment;
-use bivalent_wire::words::{Explain, Language, grouped};
-use bivalent_wire::{OrderView, Status};
+use super::{CommandResult, OutputFormat, Report, UNKNOWN, VIOLATED, import, text};
+use bivalent_history::{
+    ConsistencyModel, DEFAULT_LIMIT, DataModelKind, Evidence, RecordedHistory, read,
+};
+use bivalent_playground::Document;
+use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::words::{Language, LocalizedError, group_digits};
+use bivalent_wire::{ConsistencyVerdictView, VerdictStatus};
 use bivalent_wire::{phrase, say};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use serde_json::{Map, Value, json};
 use std::path::{Path, PathBuf};
 
 /// The number of values that the checker can store per megabyte of its memory limit.
-const PER_MEGABYTE: usize = 250_000;
-const USUAL_MEGABYTES: usize = USUAL_LIMIT / PER_MEGABYTE;
+const VALUES_PER_MEGABYTE: usize = 250_000;
+const DEFAULT_MEGABYTES: usize = DEFAULT_LIMIT / VALUES_PER_MEGABYTE;
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -22,8 +24,8 @@ pub struct Arguments {
     #[arg(value_name = "FILE|LINK")]
     file: PathBuf,
     /// The data model of the operations [default: inferred from the file]
-    #[arg(long, value_name = "MODEL", value_parser = model())]
-    model: Option<Model>,
+    #[arg(long, value_name = "MODEL", value_parser = model_parser())]
+    model: Option<DataModelKind>,
     /// Initial value of each register [default: the file's, or nil; another is assumed only if the history needs one]
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Option<String>,
@@ -35,41 +37,42 @@ pub struct Arguments {
     #[arg(long)]
     weaker: bool,
     /// Memory limit, at which the check ends as inconclusive; a higher limit allows a longer search
-    #[arg(long, value_name = "MEGABYTES", default_value_t = USUAL_MEGABYTES)]
+    #[arg(long, value_name = "MEGABYTES", default_value_t = DEFAULT_MEGABYTES)]
     memory: usize,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
-fn model() -> impl TypedValueParser<Value = Model> {
-    let names = PossibleValuesParser::new(Model::ALL.map(Model::name));
-    names.try_map(|name| Model::named(&name).ok_or("no such model"))
+fn model_parser() -> impl TypedValueParser<Value = DataModelKind> {
+    let names = PossibleValuesParser::new(DataModelKind::ALL.map(DataModelKind::name));
+    names.try_map(|name| DataModelKind::named(&name).ok_or("no such model"))
 }
 
 /// Checks the history in a file or link.
-pub fn check(arguments: &Arguments, language: Language) -> Outcome {
-    let record = record(&arguments.file, arguments.model, language)?;
+pub fn check(arguments: &Arguments, language: Language) -> CommandResult {
+    let record = read_history(&arguments.file, arguments.model, language)?;
     let record = match &arguments.initial {
         None => record,
         Some(initial) => record.beginning_with(initial).map_err(|error| error.explain(language))?,
     };
-    let mut questions = vec![Question::Linearizable];
-    questions.extend((arguments.sequential || arguments.weaker).then_some(Question::Sequential));
-    questions.extend(Question::WEAK.into_iter().filter(|_| arguments.weaker));
-    let limit = arguments.memory.saturating_mul(PER_MEGABYTE);
+    let mut questions = vec![ConsistencyModel::Linearizable];
+    questions
+        .extend((arguments.sequential || arguments.weaker).then_some(ConsistencyModel::Sequential));
+    questions.extend(ConsistencyModel::WEAK.into_iter().filter(|_| arguments.weaker));
+    let limit = arguments.memory.saturating_mul(VALUES_PER_MEGABYTE);
     let answers = questions.into_iter().map(|it| record.judge(it, limit, language));
-    let answers: Vec<OrderView> = answers.collect();
+    let answers: Vec<ConsistencyVerdictView> = answers.collect();
     let is_any = |status| answers.iter().any(|it| it.status == status);
-    let code = match (is_any(Status::Violated), is_any(Status::Unknown)) {
+    let code = match (is_any(VerdictStatus::Violated), is_any(VerdictStatus::Unknown)) {
         (true, _) => VIOLATED,
         (false, true) => UNKNOWN,
         (false, false) => 0,
     };
     let text = match arguments.format.json {
         true => text::json(&as_json(&record, &answers, language))?,
-        false => answers.iter().map(|answer| in_words(&record, answer, language)).collect(),
+        false => answers.iter().map(|answer| format_verdict(&record, answer, language)).collect(),
     };
-    let mut remarks = Vec::from_iter((code == UNKNOWN).then(|| {
+    let mut notices = Vec::from_iter((code == UNKNOWN).then(|| {
         say!(
             language,
             "What is unknown may be found out with a larger --memory, or in a history with fewer clients or with values that differ.",
@@ -77,7 +80,7 @@ pub fn check(arguments: &Arguments, language: Language) -> Outcome {
         )
     }));
     let refused = record.refused_assumption(&conflict(&answers[0]), language);
-    remarks.extend(refused.map(|why| {
+    notices.extend(refused.map(|why| {
         let why = text::printable(&why);
         say!(
             language,
@@ -85,31 +88,34 @@ pub fn check(arguments: &Arguments, language: Language) -> Outcome {
             "{why}如果知道初始值，请用 --initial 指定。"
         )
     }));
-    Ok(Report { text, remarks, code })
+    Ok(Report { text, notices, code })
 }
 
-fn record(
+fn read_history(
     file: &Path,
-    model: Option<Model>,
+    model: Option<DataModelKind>,
     language: Language,
-) -> Result<Record, Box<dyn std::error::Error>> {
+) -> Result<RecordedHistory, Box<dyn std::error::Error>> {
     let name = file.to_string_lossy();
-    if !file.exists() && Fragment::read(&name).is_ok() {
-        return linked(&name, language);
+    if !file.exists() && LinkFragment::read(&name).is_ok() {
+        return history_from_link(&name, language);
     }
-    let text = import::text(file).map_err(|error| format!("cannot read {name}: {error}"))?;
+    let text = import::read_text(file).map_err(|error| format!("cannot read {name}: {error}"))?;
     // The file or standard input may itself contain a link.
     let is_line = text.len() < 100_000 && text.trim().lines().count() == 1;
-    if is_line && !text.trim_start().starts_with(['{', '[']) && Fragment::read(&text).is_ok() {
-        return linked(&text, language);
+    if is_line && !text.trim_start().starts_with(['{', '[']) && LinkFragment::read(&text).is_ok() {
+        return history_from_link(&text, language);
     }
     Ok(read(&text, model).map_err(|error| error.explain(language))?)
 }
 
 /// Returns the history of a link: either the link is a history, or it is a run whose clients'
 /// operations form one.
-fn linked(link: &str, language: Language) -> Result<Record, Box<dyn std::error::Error>> {
-    let opened = Opened::open(link).map_err(|error| error.explain(language))?;
+fn history_from_link(
+    link: &str,
+    language: Language,
+) -> Result<RecordedHistory, Box<dyn std::error::Error>> {
+    let opened = Document::open(link).map_err(|error| error.explain(language))?;
     opened.history().ok_or_else(|| {
         say!(
             language,
@@ -120,14 +126,18 @@ fn linked(link: &str, language: Language) -> Result<Record, Box<dyn std::error::
     })
 }
 
-fn in_words(record: &Record, answer: &OrderView, language: Language) -> String {
+fn format_verdict(
+    record: &RecordedHistory,
+    answer: &ConsistencyVerdictView,
+    language: Language,
+) -> String {
     let word = match answer.status {
-        Status::Holds => phrase!("yes", "是"),
-        Status::Violated => phrase!("no", "否"),
+        VerdictStatus::Holds => phrase!("yes", "是"),
+        VerdictStatus::Violated => phrase!("no", "否"),
         _ => phrase!("unknown", "未知"),
     };
     let (question, word, why) = (&answer.title, word.say(language), text::printable(&answer.why));
-    let count = grouped(record.len() as u64);
+    let count = group_digits(record.len() as u64);
     let row = |row: &Evidence| {
         let Evidence { client, action, key, .. } = row;
         let key = (!key.is_empty()).then(|| say!(language, "key {key}", "键 {key}"));
@@ -143,11 +153,15 @@ fn in_words(record: &Record, answer: &OrderView, language: Language) -> String {
     ) + &text::columns(2, &rows)
 }
 
-fn conflict(answer: &OrderView) -> Vec<usize> {
+fn conflict(answer: &ConsistencyVerdictView) -> Vec<usize> {
     answer.conflict.iter().map(|operation| *operation as usize).collect()
 }
 
-fn as_json(record: &Record, answers: &[OrderView], language: Language) -> Value {
+fn as_json(
+    record: &RecordedHistory,
+    answers: &[ConsistencyVerdictView],
+    language: Language,
+) -> Value {
     let mut all = Map::new();
     all.insert("model".to_owned(), json!(record.model.name()));
     all.insert("operations".to_owned(), json!(record.len()));
@@ -160,16 +174,16 @@ fn as_json(record: &Record, answers: &[OrderView], language: Language) -> Value 
     for answer in answers {
         let listed: Vec<Value> =
             record.evidence(&conflict(answer), language).into_iter().map(row).collect();
-        let OrderView { name, status, why, order, conflict, .. } = answer;
-        let is_so = match status {
-            Status::Holds => json!(true),
-            Status::Violated => json!(false),
+        let ConsistencyVerdictView { name, status, why, order, conflict, .. } = answer;
+        let holds = match status {
+            VerdictStatus::Holds => json!(true),
+            VerdictStatus::Violated => json!(false),
             _ => json!("unknown"),
         };
         let line = |place: &u32| record.line(*place as usize);
         let (order, conflict): (Vec<usize>, Vec<usize>) =
             (order.iter().map(line).collect(), conflict.iter().map(line).collect());
-        all.insert(name.clone(), is_so);
+        all.insert(name.clone(), holds);
         let evidence =
             json!({ "why": why, "order": order, "conflict": conflict, "listed": listed });
         all.insert(format!("{name}_evidence"), evidence);

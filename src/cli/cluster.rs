@@ -3,10 +3,12 @@
 //! Configurations are partitioned among the workers by fingerprint. The workers advance one
 //! breadth-first level at a time, so the first counterexample is a shortest one.
 
-use bivalent_playground::{Link, Seen, Session, Shared, Visit, arrive};
+use bivalent_playground::{
+    DistributedSearch, Link, Session, VisitedSet, WorkItem, open_at_link_step,
+};
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, grouped};
-use bivalent_wire::{Explored, Faults};
+use bivalent_wire::words::{Language, group_digits};
+use bivalent_wire::{ExplorationStatus, FaultBudget};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -21,11 +23,11 @@ use timely::dataflow::operators::{Capability, Concat, ConnectLoop, Feedback, ToS
 use timely::execute::execute_from;
 use timely::worker::Worker;
 
-const DISAGREES: &str =
+const REPLAY_MISMATCH: &str =
     "the search found something that an ordinary run does not repeat: please report it";
 
 #[derive(clap::Args)]
-pub struct Cluster {
+pub struct ClusterArguments {
     /// Number of search threads
     #[arg(long, value_name = "N", default_value_t = 1, conflicts_with_all = ["other_than", "reduce", "depth_first"])]
     workers: usize,
@@ -39,9 +41,9 @@ pub struct Cluster {
     process: Option<usize>,
 }
 
-impl Cluster {
+impl ClusterArguments {
     /// True if the options request more than one worker.
-    pub fn is_asked(&self) -> bool {
+    pub fn is_enabled(&self) -> bool {
         self.workers > 1 || self.hosts.is_some()
     }
 
@@ -50,23 +52,25 @@ impl Cluster {
     pub fn search(
         &self,
         link: &Link,
-        faults: Faults,
+        faults: FaultBudget,
         language: Language,
-    ) -> Result<Option<Explored>, Box<dyn Error>> {
-        if !self.is_asked() {
+    ) -> Result<Option<ExplorationStatus>, Box<dyn Error>> {
+        if !self.is_enabled() {
             return Ok(None);
         }
-        let mut shared = share(&*arrive(link.clone())?, faults, language)?;
-        let Searched { configurations, steps, broken } = work(self.config()?, link, faults)?;
-        let found = broken.map(|moves| shared.follow(&moves).ok_or(DISAGREES)).transpose()?;
-        let told = match &found {
-            Some(found) => found.told(language),
+        let mut shared = worker_search(&*open_at_link_step(link.clone())?, faults, language)?;
+        let WorkerResult { configurations, steps, counterexample } =
+            run_workers(self.config()?, link, faults)?;
+        let found =
+            counterexample.map(|moves| shared.follow(&moves).ok_or(REPLAY_MISMATCH)).transpose()?;
+        let description = match &found {
+            Some(found) => found.describe(language),
             None if self.process.is_some_and(|process| process > 0) => {
                 say!(language, "The first process tells the result.", "结果由第一个进程给出。")
             }
             None => {
-                let configurations = grouped(configurations);
-                let limits = arrive(link.clone())?.search_limits(faults, language);
+                let configurations = group_digits(configurations);
+                let limits = open_at_link_step(link.clone())?.search_limits(faults, language);
                 let limits = limits.map_err(|why| why.say(language))?;
                 say!(
                     language,
@@ -75,8 +79,14 @@ impl Cluster {
                 )
             }
         };
-        let way = found.map(|found| found.acts());
-        Ok(Some(Explored { configurations, steps, told: Some(told), way, ..Explored::default() }))
+        let trace = found.map(|found| found.interventions_text());
+        Ok(Some(ExplorationStatus {
+            configurations,
+            steps,
+            told: Some(description),
+            way: trace,
+            ..ExplorationStatus::default()
+        }))
     }
 
     fn config(&self) -> Result<Config, Box<dyn Error>> {
@@ -101,8 +111,8 @@ impl Cluster {
 
 /// A message between workers.
 #[derive(Clone, Serialize, Deserialize)]
-enum News {
-    Visit(Visit),
+enum WorkerMessage {
+    Visit(WorkItem),
     /// A trace of moves that leads to a violation.
     Broken(Vec<u32>),
     /// The number of configurations that a worker has newly visited.
@@ -111,53 +121,62 @@ enum News {
 
 /// The search result as known to one worker.
 #[derive(Clone, Default)]
-struct Searched {
+struct WorkerResult {
     /// The total number of configurations visited. Only worker 0 of process 0 has this count.
     configurations: u64,
     /// The depth of the last level, in steps.
     steps: u32,
     /// The moves that lead to a violation, if one was found.
-    broken: Option<Vec<u32>>,
+    counterexample: Option<Vec<u32>>,
 }
 
 /// Creates a worker's search, starting from the run's current step.
-fn share(
+fn worker_search(
     run: &Session,
-    faults: Faults,
+    faults: FaultBudget,
     language: Language,
-) -> Result<Box<dyn Shared>, Box<dyn Error>> {
+) -> Result<Box<dyn DistributedSearch>, Box<dyn Error>> {
     Ok(run.share(faults).map_err(|why| why.say(language))?)
 }
 
 /// Runs all workers of this process and returns the result of the first.
-fn work(config: Config, link: &Link, faults: Faults) -> Result<Searched, Box<dyn Error>> {
+fn run_workers(
+    config: Config,
+    link: &Link,
+    faults: FaultBudget,
+) -> Result<WorkerResult, Box<dyn Error>> {
     let (builders, others) = config.try_build()?;
     let link = link.clone();
     let work = move |worker: &mut Worker| {
-        let searched = Rc::new(RefCell::new(Searched::default()));
-        join(worker, &link, faults, &searched);
+        let searched = Rc::new(RefCell::new(WorkerResult::default()));
+        build_dataflow(worker, &link, faults, &searched);
         while worker.step_or_park(None) {}
         searched.take()
     };
     let workers = execute_from(builders, others, WorkerConfig::default(), work)?;
-    let all: Result<Vec<Searched>, String> = workers.join().into_iter().collect();
+    let all: Result<Vec<WorkerResult>, String> = workers.join().into_iter().collect();
     Ok(all?.swap_remove(0))
 }
 
 /// Builds the dataflow for one worker's part of the search.
-fn join(worker: &mut Worker, link: &Link, faults: Faults, searched: &Rc<RefCell<Searched>>) {
+fn build_dataflow(
+    worker: &mut Worker,
+    link: &Link,
+    faults: FaultBudget,
+    searched: &Rc<RefCell<WorkerResult>>,
+) {
     // The caller has already checked that this search can be created.
-    let run = arrive(link.clone()).ok();
+    let run = open_at_link_step(link.clone()).ok();
     let Some(mut shared) = run.and_then(|run| run.share(faults).ok()) else { return };
     let (index, peers, searched) = (worker.index(), worker.peers() as u64, searched.clone());
-    let first = (index == 0).then(|| (0, News::Visit(shared.first())));
+    let first = (index == 0).then(|| (0, WorkerMessage::Visit(shared.first())));
     worker.dataflow::<u32, _, _>(move |scope| {
         let (handle, again) = scope.feedback(1);
         let source = first.into_iter().to_stream(scope).container::<Vec<_>>();
-        let to_worker = Exchange::new(|(worker, _): &(u64, News)| *worker);
-        let mut seen = Seen::default();
+        let to_worker = Exchange::new(|(worker, _): &(u64, WorkerMessage)| *worker);
+        let mut seen = VisitedSet::default();
         let level = source.concat(again).unary_frontier(to_worker, "level", move |_, _| {
-            let mut levels: BTreeMap<u32, (Capability<u32>, Vec<News>)> = BTreeMap::new();
+            let mut levels: BTreeMap<u32, (Capability<u32>, Vec<WorkerMessage>)> = BTreeMap::new();
             move |(input, frontier), output| {
                 input.for_each_stamp(|capability, data| {
                     if let Some(capability) = capability.retain_least(output.output_index()) {
@@ -169,24 +188,24 @@ fn join(worker: &mut Worker, link: &Link, faults: Faults, searched: &Rc<RefCell<
                 while let Some(entry) = levels.first_entry()
                     && !frontier.frontier().less_equal(entry.key())
                 {
-                    let (step, (capability, news)) = entry.remove_entry();
+                    let (step, (capability, messages)) = entry.remove_entry();
                     let mut output = output.session(&capability);
                     let (mut visits, mut searched) = (Vec::new(), searched.borrow_mut());
-                    for one in news {
+                    for one in messages {
                         match one {
-                            News::Visit(visit) => visits.push(visit),
-                            News::Visited(more) => {
+                            WorkerMessage::Visit(visit) => visits.push(visit),
+                            WorkerMessage::Visited(more) => {
                                 searched.configurations += more;
                                 searched.steps = step - 1;
                             }
-                            News::Broken(moves) => {
+                            WorkerMessage::Broken(moves) => {
                                 searched.steps = step - 1;
-                                let known = searched.broken.take();
-                                searched.broken = known.into_iter().chain([moves]).min();
+                                let known = searched.counterexample.take();
+                                searched.counterexample = known.into_iter().chain([moves]).min();
                             }
                         }
                     }
-                    if searched.broken.is_some() {
+                    if searched.counterexample.is_some() {
                         continue;
                     }
                     let before = seen.len();
@@ -197,17 +216,17 @@ fn join(worker: &mut Worker, link: &Link, faults: Faults, searched: &Rc<RefCell<
                         if shared.is_broken(&visit) {
                             // Every worker is notified before it starts the next level.
                             for worker in 0..peers {
-                                output.give((worker, News::Broken(visit.1.clone())));
+                                output.give((worker, WorkerMessage::Broken(visit.1.clone())));
                             }
                         } else {
                             shared.expand(&visit, &mut |next| {
-                                output.give(((next.0 >> 7) % peers, News::Visit(next)));
+                                output.give(((next.0 >> 7) % peers, WorkerMessage::Visit(next)));
                             });
                         }
                     }
                     let more = (seen.len() - before) as u64;
                     if more > 0 {
-                        output.give((0, News::Visited(more)));
+                        output.give((0, WorkerMessage::Visited(more)));
                     }
                 }
             }

@@ -1,12 +1,12 @@
 //! `draw`: draws the space-time diagram of a link's run.
 
-use super::run::{STEPS, named_step};
-use super::{Outcome, Report, text};
-use bivalent_playground::export::figure;
-use bivalent_playground::{Link, start};
+use super::run::{DEFAULT_STEPS, explicit_step};
+use super::{CommandResult, Report, text};
+use bivalent_playground::export::session_svg;
+use bivalent_playground::{Link, open_at_start};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Axis, Clocks, Figure, Shade};
+use bivalent_wire::{ColourTheme, DiagramAxis, FigureOptions, ShownClocks};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use std::fs;
 use std::path::PathBuf;
@@ -20,14 +20,14 @@ pub struct Arguments {
     svg: Option<Option<PathBuf>>,
     /// The last step to draw [default: the link's `at`, or else the end of the run, up to step
     /// 1000]
-    #[arg(long, value_name = "STEP", value_parser = text::steps)]
+    #[arg(long, value_name = "STEP", value_parser = text::parse_steps)]
     to: Option<u32>,
     /// Colour theme
-    #[arg(long, value_name = "THEME", default_value = "light", value_parser = shade())]
-    theme: Shade,
+    #[arg(long, value_name = "THEME", default_value = "light", value_parser = theme_parser())]
+    theme: ColourTheme,
     /// The horizontal axis: step order, Lamport time or virtual time
-    #[arg(long, value_name = "AXIS", default_value = "order", value_parser = axis())]
-    axis: Axis,
+    #[arg(long, value_name = "AXIS", default_value = "order", value_parser = axis_parser())]
+    axis: DiagramAxis,
     /// The clocks whose timestamps label the events; `hidden` shows question marks instead
     /// [default: the link's]
     #[arg(long, value_name = "CLOCKS", value_delimiter = ',', value_parser = ["lamport", "vector", "hybrid", "hidden"])]
@@ -38,37 +38,38 @@ pub struct Arguments {
 }
 
 /// Draws the diagram.
-pub fn draw(arguments: &Arguments, language: Language) -> Outcome {
+pub fn draw(arguments: &Arguments, language: Language) -> CommandResult {
     let link = Link::read(&arguments.link)?;
-    let at = named_step(&arguments.link, &link).unwrap_or(STEPS);
-    let mut session = start(link)?;
+    let at = explicit_step(&arguments.link, &link).unwrap_or(DEFAULT_STEPS);
+    let mut session = open_at_start(link)?;
     session.seek(arguments.to.unwrap_or(at));
     let Arguments { axis, theme: shade, small, .. } = *arguments;
-    let clocks = Clocks::read(&arguments.clocks.join(".")).unwrap_or_default();
-    let picture = figure(session.as_mut(), Figure { axis, shade, small, clocks }, language);
-    let mut remarks = Vec::from_iter(session.memory_limit(language));
+    let clocks = ShownClocks::read(&arguments.clocks.join(".")).unwrap_or_default();
+    let picture =
+        session_svg(session.as_mut(), FigureOptions { axis, shade, small, clocks }, language);
+    let mut notices = Vec::from_iter(session.memory_limit(language));
     let Some(file) = arguments.svg.iter().flatten().next() else {
-        return Ok(Report { text: picture, remarks, ..Report::default() });
+        return Ok(Report { text: picture, notices, ..Report::default() });
     };
     let name = file.display();
     fs::write(file, picture).map_err(|error| format!("cannot write {name}: {error}"))?;
-    remarks.push(say!(language, "{name} is written", "已写入 {name}"));
-    Ok(Report { remarks, ..Report::default() })
+    notices.push(say!(language, "{name} is written", "已写入 {name}"));
+    Ok(Report { notices, ..Report::default() })
 }
 
 /// Parses `--theme`.
-pub fn shade() -> impl TypedValueParser<Value = Shade> {
+pub fn theme_parser() -> impl TypedValueParser<Value = ColourTheme> {
     PossibleValuesParser::new(["light", "dark"]).map(|name| match name.as_str() {
-        "dark" => Shade::Dark,
-        _ => Shade::Light,
+        "dark" => ColourTheme::Dark,
+        _ => ColourTheme::Light,
     })
 }
 
 /// Parses `--axis`.
-pub fn axis() -> impl TypedValueParser<Value = Axis> {
+pub fn axis_parser() -> impl TypedValueParser<Value = DiagramAxis> {
     PossibleValuesParser::new(["order", "lamport", "time"]).map(|name| match name.as_str() {
-        "lamport" => Axis::Lamport,
-        "time" => Axis::Time,
-        _ => Axis::Order,
+        "lamport" => DiagramAxis::Lamport,
+        "time" => DiagramAxis::Time,
+        _ => DiagramAxis::Order,
     })
 }

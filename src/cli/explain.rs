@@ -1,11 +1,11 @@
 //! `explain`: describes a link field by field.
 
-use super::{Outcome, Report, text};
-use bivalent_playground::{Link, LinkError, Session, start};
-use bivalent_wire::fragment::{Form, Fragment};
+use super::{CommandResult, Report, text};
+use bivalent_playground::{Link, LinkError, Session, open_at_start};
+use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ParameterView, View};
+use bivalent_wire::{ParameterView, RunView};
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -15,18 +15,18 @@ pub struct Arguments {
 
 /// Explains each field of a link, and reports whether the replay still matches the link's check
 /// digests.
-pub fn explain(arguments: &Arguments, language: Language) -> Outcome {
+pub fn explain(arguments: &Arguments, language: Language) -> CommandResult {
     let link = Link::read(&arguments.link)?;
-    let plain = plain(&link)?;
-    let defaults = start(plain.clone())?.view(language);
-    let mut session = start(link.clone())?;
+    let plain = default_link(&link)?;
+    let defaults = open_at_start(plain.clone())?.view(language);
+    let mut session = open_at_start(link.clone())?;
     let checks = checks(&link, session.as_mut(), language);
     session.seek(link.scenario.at);
     let view = session.view(language);
     let parts = [
         identity(&arguments.link, &link, &view, &defaults, language),
         parameters(&link, &plain, &view, language),
-        acts(&link, session.as_mut(), language),
+        interventions(&link, session.as_mut(), language),
         at(&link, &view, language),
         checks,
         notes(&view, language),
@@ -36,17 +36,23 @@ pub fn explain(arguments: &Arguments, language: Language) -> Outcome {
 }
 
 /// Returns the link of the same protocol with default settings.
-fn plain(link: &Link) -> Result<Link, LinkError> {
+fn default_link(link: &Link) -> Result<Link, LinkError> {
     Link::read(&format!("#v1/{}", link.scenario.protocol))
 }
 
-fn identity(given: &str, link: &Link, view: &View, defaults: &View, language: Language) -> String {
-    let is_packed = Fragment::read(given).is_ok_and(|it| it.form == Form::Packed);
+fn identity(
+    given: &str,
+    link: &Link,
+    view: &RunView,
+    defaults: &RunView,
+    language: Language,
+) -> String {
+    let is_packed = LinkFragment::read(given).is_ok_and(|it| it.form == LinkEncoding::Packed);
     let version = match is_packed {
         true => say!(language, "version: 1, packed", "版本：1，压缩形式"),
         false => say!(language, "version: 1, readable", "版本：1，可读形式"),
     };
-    let View { protocol, title, about, .. } = defaults;
+    let RunView { protocol, title, about, .. } = defaults;
     let mut text = say!(
         language,
         "{version}\nprotocol: {title} ({protocol}). {about}\n",
@@ -63,17 +69,17 @@ fn identity(given: &str, link: &Link, view: &View, defaults: &View, language: La
     text
 }
 
-fn parameters(link: &Link, plain: &Link, view: &View, language: Language) -> String {
+fn parameters(link: &Link, plain: &Link, view: &RunView, language: Language) -> String {
     let row = |parameter: &ParameterView| {
         // The view abbreviates a choice to its first word. The link has the full value.
-        let whole = |link: &Link| link.scenario.common(&parameter.name);
-        let (now, usual) = match whole(link).is_empty() {
+        let full_value = |link: &Link| link.scenario.common(&parameter.name);
+        let (now, default_value) = match full_value(link).is_empty() {
             true => (parameter.value.clone(), parameter.usual.clone()),
-            false => (whole(link), whole(plain)),
+            false => (full_value(link), full_value(plain)),
         };
-        let state = match now == usual {
+        let state = match now == default_value {
             true => say!(language, "default", "默认"),
-            false => say!(language, "set; default {usual}", "已设置；默认 {usual}"),
+            false => say!(language, "set; default {default_value}", "已设置；默认 {default_value}"),
         };
         let is_plain = parameter.options.is_empty() && !parameter.per_mille;
         let words = parameter.words(&parameter.value);
@@ -99,24 +105,26 @@ fn parameters(link: &Link, plain: &Link, view: &View, language: Language) -> Str
 
 /// Lists the interventions. Those after the current step are replayed too, because their effect is
 /// only known from the replay.
-fn acts(link: &Link, session: &mut Session, language: Language) -> String {
-    let acts = &link.scenario.interventions;
-    let Some(last) = acts.last() else {
+fn interventions(link: &Link, session: &mut Session, language: Language) -> String {
+    let interventions = &link.scenario.interventions;
+    let Some(last) = interventions.last() else {
         return say!(language, "interventions: none\n", "干预：无\n");
     };
     session.seek(last.step.max(link.scenario.at));
-    let told = |step: u32| {
+    let describe = |step: u32| {
         let event = session.events(step, step + 1, language).events.into_iter().next();
         event
             .map_or_else(|| say!(language, "the run ends before", "运行在此之前结束"), |it| it.text)
     };
-    let rows: Vec<Vec<String>> =
-        acts.iter().map(|act| vec![act.to_string(), told(act.step)]).collect();
+    let rows: Vec<Vec<String>> = interventions
+        .iter()
+        .map(|intervention| vec![intervention.to_string(), describe(intervention.step)])
+        .collect();
     let text = say!(language, "interventions, by step:\n", "干预（按步）：\n");
     text + &text::columns(2, &rows)
 }
 
-fn at(link: &Link, view: &View, language: Language) -> String {
+fn at(link: &Link, view: &RunView, language: Language) -> String {
     let (at, step, now) = (link.scenario.at, view.step, text::milliseconds(view.now));
     if step < at {
         return say!(
@@ -152,11 +160,11 @@ fn checks(link: &Link, session: &mut Session, language: Language) -> String {
     say!(language, "check digests:\n", "校验摘要：\n") + &text::columns(2, &rows)
 }
 
-fn notes(view: &View, language: Language) -> String {
+fn notes(view: &RunView, language: Language) -> String {
     if view.notes.is_empty() {
         return say!(language, "notes: none\n", "注释：无\n");
     }
-    let row = |note: &bivalent_wire::Note| {
+    let row = |note: &bivalent_wire::StepNote| {
         let step = note.step;
         vec![say!(language, "step {step}", "第 {step} 步"), text::printable(&note.text)]
     };
@@ -165,7 +173,7 @@ fn notes(view: &View, language: Language) -> String {
 }
 
 fn lengths(link: &Link, language: Language) -> String {
-    let (readable, packed) = (link.write().len(), link.write_as(Form::Packed).len());
+    let (readable, packed) = (link.write().len(), link.write_as(LinkEncoding::Packed).len());
     say!(
         language,
         "length: {readable} characters readable, {packed} packed\n",

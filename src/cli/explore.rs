@@ -1,23 +1,23 @@
 //! `explore`: model-checks a run, searching for a counterexample to a property.
 
-use super::merge::Part;
-use super::seeds::{Seeds, Shard};
-use super::widen::{SECONDS, widen};
-use super::{Format, Outcome, Report, VIOLATED, remark, text};
-use bivalent_playground::{Link, Plan, Reductions, Session, arrive};
+use super::merge::ShardResult;
+use super::portfolio::{DEFAULT_SECONDS, run_portfolio};
+use super::seeds::{SeedRange, Shard};
+use super::{CommandResult, OutputFormat, Report, VIOLATED, print_notice, text};
+use bivalent_playground::{Link, Reductions, SearchStrategy, Session, open_at_link_step};
 use bivalent_wire::say;
 use bivalent_wire::widening::NO_BYZANTINE;
-use bivalent_wire::words::{Language, Phrase, grouped};
-use bivalent_wire::{Explored, Faults, MistakeView, Sought};
+use bivalent_wire::words::{Language, Phrase, group_digits};
+use bivalent_wire::{DiagnosticView, ExplorationStatus, FaultBudget, SearchTarget};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::error::Error;
 
 /// Configurations visited per call of the search.
-const PIECE: u32 = 100_000;
+const BATCH_SIZE: u32 = 100_000;
 
 /// Configurations visited between two progress reports.
-const TOLD: u64 = 1_000_000;
+const PROGRESS_INTERVAL: u64 = 1_000_000;
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -25,7 +25,7 @@ pub struct Arguments {
     /// Without other options, it raises the fault budget automatically
     link: String,
     /// Time limit of the automatic search, in seconds
-    #[arg(long, value_name = "N", default_value_t = SECONDS)]
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_SECONDS)]
     seconds: u32,
     /// Maximum number of crashes, each followed by recovery
     #[arg(long, value_name = "N")]
@@ -51,7 +51,7 @@ pub struct Arguments {
     depth_first: bool,
     /// State-space reductions, which preserve verdicts: merging (bisimulation), symmetry, order
     /// (partial-order); or none
-    #[arg(long, value_name = "LIST", value_parser = reductions, conflicts_with = "random")]
+    #[arg(long, value_name = "LIST", value_parser = parse_reductions, conflicts_with = "random")]
     reduce: Option<Reductions>,
     /// Runs N short random searches instead of an exhaustive one
     #[arg(long, value_name = "N")]
@@ -64,13 +64,13 @@ pub struct Arguments {
     shard: Option<Shard>,
     #[cfg(feature = "cluster")]
     #[command(flatten)]
-    cluster: super::cluster::Cluster,
+    cluster: super::cluster::ClusterArguments,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
 /// Parses a comma-separated list of reductions.
-fn reductions(text: &str) -> Result<Reductions, String> {
+fn parse_reductions(text: &str) -> Result<Reductions, String> {
     let mut all = Reductions::NONE;
     for name in text.split(',').filter(|name| *name != "none") {
         let known = match name {
@@ -91,10 +91,10 @@ fn reductions(text: &str) -> Result<Reductions, String> {
 impl Arguments {
     /// True if an option sets the fault budget, strategy or goal, which disables the automatic
     /// search.
-    fn is_limited(&self) -> bool {
+    fn is_manual(&self) -> bool {
         let faults = [self.crashes, self.timeouts, self.duplicates, self.lies];
         #[cfg(feature = "cluster")]
-        let is_shared = self.cluster.is_asked();
+        let is_shared = self.cluster.is_enabled();
         #[cfg(not(feature = "cluster"))]
         let is_shared = false;
         faults.iter().any(Option::is_some)
@@ -109,35 +109,39 @@ impl Arguments {
 
 /// Runs the automatic search, or the one given by the options, until a counterexample is found, the
 /// state space is exhausted or memory runs out.
-pub fn explore(arguments: &Arguments, language: Language) -> Outcome {
+pub fn explore(arguments: &Arguments, language: Language) -> CommandResult {
     let Arguments { crashes, timeouts, duplicates, lies, .. } = *arguments;
     let [crashes, timeouts, duplicates, lies] =
         [crashes, timeouts, duplicates, lies].map(Option::unwrap_or_default);
-    let faults = Faults { crashes, timeouts, duplicates, lies };
+    let faults = FaultBudget { crashes, timeouts, duplicates, lies };
     let link = Link::read(&arguments.link)?;
-    let mut run = arrive(link.clone())?;
+    let mut run = open_at_link_step(link.clone())?;
     warn(&run, faults, language);
     let violated = run.already_violated(language).filter(|_| arguments.other_than.is_none());
-    if let Some(told) = violated.clone().filter(|_| run.search_limits(faults, language).is_err()) {
-        let explored = Explored { told: Some(told), ..Explored::default() };
-        return report(&mut run, explored, Sought::Violation, &arguments.format, language);
+    if let Some(description) =
+        violated.clone().filter(|_| run.search_limits(faults, language).is_err())
+    {
+        let explored =
+            ExplorationStatus { told: Some(description), ..ExplorationStatus::default() };
+        return report(&mut run, explored, SearchTarget::Violation, &arguments.format, language);
     }
-    if !arguments.is_limited() {
-        return by_itself(&link, arguments, language);
+    if !arguments.is_manual() {
+        return explore_automatically(&link, arguments, language);
     }
     if let Some(count) = arguments.random {
-        let seeds = Seeds::from(arguments.from, count)?.part(arguments.shard)?;
-        let searched = at_random(&link, faults, seeds, language)?;
+        let seeds = SeedRange::starting_at(arguments.from, count)?.shard(arguments.shard)?;
+        let searched = explore_randomly(&link, faults, seeds, language)?;
         let is_part = searched.seeds != seeds;
         return Ok(searched.report(&arguments.format, language)?.interrupted(is_part));
     }
-    let sought = arguments.other_than.map_or(Sought::Violation, Sought::DecisionOtherThan);
+    let sought =
+        arguments.other_than.map_or(SearchTarget::Violation, SearchTarget::DecisionOtherThan);
     if arguments.depth_first || arguments.reduce.is_some() {
         let reductions = arguments.reduce.unwrap_or(Reductions::MERGING);
-        let plan = Plan { reductions, is_deep: arguments.depth_first };
+        let plan = SearchStrategy { reductions, is_deep: arguments.depth_first };
         let used = run.plan(sought, faults, plan).map_err(|why| why.say(language))?;
         if arguments.reduce.is_some_and(|asked| asked != used) {
-            remark(&say!(
+            print_notice(&say!(
                 language,
                 "Not every reduction can be used here; the result says which are.",
                 "这里并非每种化简都能用；结果会说明用了哪些。"
@@ -147,110 +151,120 @@ pub fn explore(arguments: &Arguments, language: Language) -> Outcome {
     #[cfg(feature = "cluster")]
     let together = arguments.cluster.search(&link, faults, language)?;
     #[cfg(not(feature = "cluster"))]
-    let together: Option<Explored> = None;
+    let together: Option<ExplorationStatus> = None;
     let explored = match together {
         Some(explored) => {
-            let told =
-                Some(after(violated, explored.told.as_deref().unwrap_or_default(), language));
-            Explored { told, ..explored }
+            let description = Some(with_prior_violations(
+                violated,
+                explored.told.as_deref().unwrap_or_default(),
+                language,
+            ));
+            ExplorationStatus { told: description, ..explored }
         }
-        None => alone(&mut run, sought, faults, arguments.shortest, language)?,
+        None => explore_single_threaded(&mut run, sought, faults, arguments.shortest, language)?,
     };
     report(&mut run, explored, sought, &arguments.format, language)
 }
 
 /// Prints the warnings that apply before a search.
-fn warn(run: &Session, faults: Faults, language: Language) {
-    for MistakeView { line, text, .. } in run.program_warnings(language) {
+fn warn(run: &Session, faults: FaultBudget, language: Language) {
+    for DiagnosticView { line, text, .. } in run.program_warnings(language) {
         let text = text::printable(&text);
-        remark(&say!(language, "Warning: line {line}: {text}", "警告：第 {line} 行：{text}"));
+        print_notice(&say!(language, "Warning: line {line}: {text}", "警告：第 {line} 行：{text}"));
     }
     if faults.lies > 0 && !run.can_lie() {
-        remark(NO_BYZANTINE.say(language));
+        print_notice(NO_BYZANTINE.say(language));
     }
 }
 
 /// Prefixes the search result with the violations that existed before the search.
-fn after(violated: Option<String>, told: &str, language: Language) -> String {
-    violated.map(|it| it + language.gap()).unwrap_or_default() + told
+fn with_prior_violations(
+    violated: Option<String>,
+    description: &str,
+    language: Language,
+) -> String {
+    violated.map(|it| it + language.gap()).unwrap_or_default() + description
 }
 
 /// Formats the result of a search that started at the current step of `run`.
 fn report(
     run: &mut Session,
-    explored: Explored,
-    sought: Sought,
-    format: &Format,
+    explored: ExplorationStatus,
+    sought: SearchTarget,
+    format: &OutputFormat,
     language: Language,
-) -> Outcome {
-    let Explored { configurations, steps, told, way, is_stuck, .. } = explored;
-    let told = told.unwrap_or_default();
-    let was_violated = sought == Sought::Violation && run.already_violated(language).is_some();
-    let link = match way {
-        Some(way) => Some(broken(run, &way)?),
+) -> CommandResult {
+    let ExplorationStatus {
+        configurations, steps, told: description, way: trace, is_stuck, ..
+    } = explored;
+    let description = description.unwrap_or_default();
+    let was_violated =
+        sought == SearchTarget::Violation && run.already_violated(language).is_some();
+    let link = match trace {
+        Some(trace) => Some(counterexample_link(run, &trace)?),
         None => was_violated.then(|| run.link().text()),
     };
     let text = match (&link, format.json) {
         (_, true) => text::json(&json!({
             "configurations": configurations,
             "steps": steps,
-            "told": told,
+            "told": description,
             "link": link,
             "stuck": is_stuck,
             "already_violated": was_violated,
         }))?,
-        (Some(link), _) => format!("{}\n{link}\n", text::printable(&told)),
-        (None, _) => format!("{}\n", text::printable(&told)),
+        (Some(link), _) => format!("{}\n{link}\n", text::printable(&description)),
+        (None, _) => format!("{}\n", text::printable(&description)),
     };
-    let is_violated = link.is_some() && sought == Sought::Violation && !is_stuck;
+    let is_violated = link.is_some() && sought == SearchTarget::Violation && !is_stuck;
     let code = if is_violated || was_violated { VIOLATED } else { 0 };
-    Ok(Report { text, remarks: Vec::new(), code })
+    Ok(Report { text, notices: Vec::new(), code })
 }
 
 /// Runs the portfolio search, which raises the fault budget automatically, and reports its result.
-fn by_itself(link: &Link, arguments: &Arguments, language: Language) -> Outcome {
-    let search = widen(link, arguments.seconds, language)?;
-    let (finding, mut run) = (search.finding(), arrive(link.clone())?);
-    let way = finding.map(|finding| &*finding.way).or(search.stuck()).map(str::to_owned);
-    let told = match finding {
+fn explore_automatically(link: &Link, arguments: &Arguments, language: Language) -> CommandResult {
+    let search = run_portfolio(link, arguments.seconds, language)?;
+    let (finding, mut run) = (search.counterexample(), open_at_link_step(link.clone())?);
+    let trace = finding.map(|finding| &*finding.way).or(search.stuck()).map(str::to_owned);
+    let description = match finding {
         Some(finding) => finding.explained(language),
-        None => Some(search.told(language))
-            .filter(|told| !told.is_empty())
+        None => Some(search.describe(language))
+            .filter(|description| !description.is_empty())
             .unwrap_or_else(|| search.cut_off(language)),
     };
-    let explored = Explored {
+    let explored = ExplorationStatus {
         configurations: search.configurations(),
         steps: finding.map_or(0, |finding| finding.steps),
-        told: Some(after(run.already_violated(language), &told, language)),
-        is_stuck: finding.is_none() && way.is_some(),
-        way,
+        told: Some(with_prior_violations(run.already_violated(language), &description, language)),
+        is_stuck: finding.is_none() && trace.is_some(),
+        way: trace,
         goes_on: false,
     };
-    report(&mut run, explored, Sought::Violation, &arguments.format, language)
+    report(&mut run, explored, SearchTarget::Violation, &arguments.format, language)
 }
 
 /// Searches in a single thread and prints progress.
-fn alone(
+fn explore_single_threaded(
     run: &mut Session,
-    sought: Sought,
-    faults: Faults,
+    sought: SearchTarget,
+    faults: FaultBudget,
     shortest: bool,
     language: Language,
-) -> Result<Explored, Box<dyn Error>> {
-    let mut told = 0;
+) -> Result<ExplorationStatus, Box<dyn Error>> {
+    let mut reported = 0;
     loop {
         let explored =
-            run.explore(sought, faults, PIECE, language).map_err(|why| why.say(language))?;
+            run.explore(sought, faults, BATCH_SIZE, language).map_err(|why| why.say(language))?;
         if explored.told.is_some() && !(shortest && explored.goes_on) {
             return Ok(explored);
         }
-        let Explored { configurations, steps, .. } = explored;
-        if configurations / TOLD == told {
+        let ExplorationStatus { configurations, steps, .. } = explored;
+        if configurations / PROGRESS_INTERVAL == reported {
             continue;
         }
-        told = configurations / TOLD;
-        let configurations = grouped(configurations);
-        remark(&say!(
+        reported = configurations / PROGRESS_INTERVAL;
+        let configurations = group_digits(configurations);
+        print_notice(&say!(
             language,
             "{configurations} configurations, up to {steps} steps from here",
             "{configurations} 个配置，最远 {steps} 步"
@@ -259,39 +273,39 @@ fn alone(
 }
 
 /// Applies `trace` to the run and returns the resulting link.
-fn broken(run: &mut Session, way: &str) -> Result<String, Box<dyn Error>> {
-    run.act(way)?;
+fn counterexample_link(run: &mut Session, trace: &str) -> Result<String, Box<dyn Error>> {
+    run.act(trace)?;
     Ok(run.link().text())
 }
 
 /// The result of the random searches over a range of seeds.
 #[derive(Serialize, Deserialize)]
-pub struct Searched {
+pub struct RandomSearchResult {
     link: String,
-    faults: Faults,
-    seeds: Seeds,
+    faults: FaultBudget,
+    seeds: SeedRange,
     #[serde(flatten)]
-    totals: Totals,
+    totals: RandomSearchTotals,
 }
 
 /// Statistics of one or more random searches.
 #[derive(Default, Serialize, Deserialize)]
-struct Totals {
+struct RandomSearchTotals {
     searches: u64,
     steps: u64,
     /// The number of searches that found a counterexample.
     found: u64,
     /// The smallest seed that found a counterexample.
-    violation: Option<Find>,
+    violation: Option<ViolatingSeed>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Find {
+struct ViolatingSeed {
     seed: u64,
 }
 
-impl Totals {
-    fn and(self, other: Self) -> Self {
+impl RandomSearchTotals {
+    fn merge(self, other: Self) -> Self {
         let finds = self.violation.into_iter().chain(other.violation);
         Self {
             searches: self.searches + other.searches,
@@ -303,58 +317,64 @@ impl Totals {
 }
 
 /// Runs one random search per seed.
-fn at_random(
+fn explore_randomly(
     link: &Link,
-    faults: Faults,
-    seeds: Seeds,
+    faults: FaultBudget,
+    seeds: SeedRange,
     language: Language,
-) -> Result<Searched, Box<dyn Error>> {
+) -> Result<RandomSearchResult, Box<dyn Error>> {
     // An invalid link fails with every seed, so report it before the progress bar appears.
-    arrive(link.clone())?;
+    open_at_link_step(link.clone())?;
     let one = |run: &mut Option<Box<Session>>, seed| {
-        let Some(run) = run else { return Ok(Totals::default()) };
+        let Some(run) = run else { return Ok(RandomSearchTotals::default()) };
         let explored = run.wander(faults, seed, language)?;
-        let violation = explored.way.map(|_| Find { seed });
+        let violation = explored.way.map(|_| ViolatingSeed { seed });
         let (steps, found) = (explored.configurations, violation.is_some().into());
-        Ok(Totals { searches: 1, steps, found, violation })
+        Ok(RandomSearchTotals { searches: 1, steps, found, violation })
     };
-    let totals = seeds.run(language, || arrive(link.clone()).ok(), one, Totals::and);
+    let totals = seeds.run(
+        language,
+        || open_at_link_step(link.clone()).ok(),
+        one,
+        RandomSearchTotals::merge,
+    );
     let (seeds, totals) = totals.map_err(|why: Phrase| why.say(language))?;
-    Ok(Searched { link: link.write(), faults, seeds, totals })
+    Ok(RandomSearchResult { link: link.write(), faults, seeds, totals })
 }
 
-impl Part for Searched {
-    fn seeds(&self) -> Seeds {
+impl ShardResult for RandomSearchResult {
+    fn seeds(&self) -> SeedRange {
         self.seeds
     }
 
-    fn and(self, next: Self) -> Option<Self> {
+    fn merge(self, next: Self) -> Option<Self> {
         let is_same = (&self.link, self.faults) == (&next.link, next.faults);
-        let seeds = self.seeds.and(next.seeds).filter(|_| is_same)?;
-        Some(Self { seeds, totals: self.totals.and(next.totals), ..self })
+        let seeds = self.seeds.concat(next.seeds).filter(|_| is_same)?;
+        Some(Self { seeds, totals: self.totals.merge(next.totals), ..self })
     }
 
-    fn report(&self, format: &Format, language: Language) -> Outcome {
-        let Totals { violation, .. } = &self.totals;
+    fn report(&self, format: &OutputFormat, language: Language) -> CommandResult {
+        let RandomSearchTotals { violation, .. } = &self.totals;
         let counts = [self.totals.searches, self.totals.steps, self.totals.found];
-        let [searches, steps, found] = counts.map(grouped);
-        let mut run = arrive(Link::read(&self.link)?)?;
+        let [searches, steps, found] = counts.map(group_digits);
+        let mut run = open_at_link_step(Link::read(&self.link)?)?;
         let violated = run.already_violated(language);
         let limits = run.search_limits(self.faults, language).map_err(|why| why.say(language))?;
         let first = match violation {
-            Some(Find { seed }) => {
+            Some(ViolatingSeed { seed }) => {
                 let explored = run.wander(self.faults, *seed, language);
-                let Explored { told, way, .. } = explored.map_err(|why| why.say(language))?;
-                let link = way.map(|way| broken(&mut run, &way)).transpose()?;
-                told.zip(link).map(|(told, link)| (seed, told, link))
+                let ExplorationStatus { told: description, way: trace, .. } =
+                    explored.map_err(|why| why.say(language))?;
+                let link = trace.map(|trace| counterexample_link(&mut run, &trace)).transpose()?;
+                description.zip(link).map(|(description, link)| (seed, description, link))
             }
             None => None,
         };
         let text = match (first, format.json) {
             (first, true) => {
                 let mut whole = serde_json::to_value(self)?;
-                if let Some((_, told, link)) = first {
-                    whole["violation"]["told"] = json!(told);
+                if let Some((_, description, link)) = first {
+                    whole["violation"]["told"] = json!(description);
                     whole["violation"]["link"] = json!(link);
                 }
                 if violated.is_some() {
@@ -362,10 +382,10 @@ impl Part for Searched {
                 }
                 text::json(&whole)?
             }
-            (Some((seed, told, link)), _) => say!(
+            (Some((seed, description, link)), _) => say!(
                 language,
-                "{found} of {searches} random searches found a violation. The first, by smallest seed ({seed}):\n{told}\n{link}\n",
-                "{searches} 次随机搜索中有 {found} 次发现了违反。种子最小（{seed}）的一次：\n{told}\n{link}\n",
+                "{found} of {searches} random searches found a violation. The first, by smallest seed ({seed}):\n{description}\n{link}\n",
+                "{searches} 次随机搜索中有 {found} 次发现了违反。种子最小（{seed}）的一次：\n{description}\n{link}\n",
             ),
             (None, _) => say!(
                 language,
@@ -375,7 +395,7 @@ impl Part for Searched {
         };
         let code = if violation.is_some() || violated.is_some() { VIOLATED } else { 0 };
         let violated = violated.filter(|_| !format.json).map(|it| text::printable(&it).to_string());
-        let text = after(violated, &text, language);
-        Ok(Report { text, remarks: Vec::new(), code })
+        let text = with_prior_violations(violated, &text, language);
+        Ok(Report { text, notices: Vec::new(), code })
     }
 }

@@ -1,13 +1,13 @@
 //! `export`: exports a link's run to a file.
 
-use super::draw::{axis, shade};
-use super::run::{STEPS, named_step};
-use super::{Outcome, Report, text};
-use bivalent_playground::export::{export as file_of, raster};
-use bivalent_playground::{Link, start};
+use super::draw::{axis_parser, theme_parser};
+use super::run::{DEFAULT_STEPS, explicit_step};
+use super::{CommandResult, Report, text};
+use bivalent_playground::export::{export as file_of, rasterize};
+use bivalent_playground::{Link, open_at_start};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Axis, Content, Figure, Format, Shade};
+use bivalent_wire::{ColourTheme, DiagramAxis, ExportFormat, FigureOptions, FileContent};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use std::fs;
 use std::path::PathBuf;
@@ -17,51 +17,51 @@ pub struct Arguments {
     /// The run: a URL or the part after its #
     link: String,
     /// File format
-    #[arg(long, value_name = "FORMAT", value_parser = format())]
-    format: Format,
+    #[arg(long, value_name = "FORMAT", value_parser = format_parser())]
+    format: ExportFormat,
     /// Output file, or a folder to write it to under its default name [default: standard output,
     /// for text formats]
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// The last step to export [default: the link's `at`, or else the end of the run, up to step
     /// 1000]
-    #[arg(long, value_name = "STEP", value_parser = text::steps)]
+    #[arg(long, value_name = "STEP", value_parser = text::parse_steps)]
     to: Option<u32>,
     /// Colour theme of images and HTML pages
-    #[arg(long, value_name = "THEME", default_value = "light", value_parser = shade())]
-    theme: Shade,
+    #[arg(long, value_name = "THEME", default_value = "light", value_parser = theme_parser())]
+    theme: ColourTheme,
     /// The diagram's horizontal axis in images and HTML pages
-    #[arg(long, value_name = "AXIS", default_value = "order", value_parser = axis())]
-    axis: Axis,
+    #[arg(long, value_name = "AXIS", default_value = "order", value_parser = axis_parser())]
+    axis: DiagramAxis,
 }
 
-fn format() -> impl TypedValueParser<Value = Format> {
-    let of = |name: String| Format::ALL.into_iter().find(|format| format.name() == name);
-    PossibleValuesParser::new(Format::ALL.map(Format::name))
+fn format_parser() -> impl TypedValueParser<Value = ExportFormat> {
+    let of = |name: String| ExportFormat::ALL.into_iter().find(|format| format.name() == name);
+    PossibleValuesParser::new(ExportFormat::ALL.map(ExportFormat::name))
         .try_map(move |name| of(name).ok_or("it is none of these"))
 }
 
 /// Exports the run.
-pub fn export(arguments: &Arguments, language: Language) -> Outcome {
+pub fn export(arguments: &Arguments, language: Language) -> CommandResult {
     let link = Link::read(&arguments.link)?;
-    let at = named_step(&arguments.link, &link).unwrap_or(STEPS);
-    let mut session = start(link)?;
+    let at = explicit_step(&arguments.link, &link).unwrap_or(DEFAULT_STEPS);
+    let mut session = open_at_start(link)?;
     session.seek(arguments.to.unwrap_or(at));
     let Arguments { axis, theme: shade, format, .. } = *arguments;
-    let figure = Figure { axis, shade, ..Figure::default() };
-    let file = file_of(session.as_mut(), format, figure, language, Some(&raster))?;
-    let mut remarks: Vec<String> =
+    let figure = FigureOptions { axis, shade, ..FigureOptions::default() };
+    let file = file_of(session.as_mut(), format, figure, language, Some(&rasterize))?;
+    let mut notices: Vec<String> =
         session.memory_limit(language).into_iter().chain(file.remark).collect();
     let Some(out) = &arguments.out else {
         return match file.content {
-            Content::Text(text) => Ok(Report { text, remarks, ..Report::default() }),
-            Content::Bytes(_) => Err("a file that is no text needs --out FILE".into()),
+            FileContent::Text(text) => Ok(Report { text, notices, ..Report::default() }),
+            FileContent::Bytes(_) => Err("a file that is no text needs --out FILE".into()),
         };
     };
     let out = if out.is_dir() { out.join(file.name) } else { out.clone() };
     let name = out.display();
     let written = fs::write(&out, file.content.bytes());
     written.map_err(|error| format!("cannot write {name}: {error}"))?;
-    remarks.push(say!(language, "{name} is written", "已写入 {name}"));
-    Ok(Report { remarks, ..Report::default() })
+    notices.push(say!(language, "{name} is written", "已写入 {name}"));
+    Ok(Report { notices, ..Report::default() })
 }

@@ -1,10 +1,10 @@
 //! `lessons`: validates a folder of lessons and compiles them for the page.
 
-use super::{Outcome, Report};
+use super::{CommandResult, Report};
 use bivalent_playground::exercises::{self, exercises};
-use bivalent_playground::lesson::{Draft, check, read};
+use bivalent_playground::lesson::{ParsedLesson, check, read};
 use bivalent_wire::words::Language;
-use bivalent_wire::{Lesson, LessonEntry, Lessons, pack};
+use bivalent_wire::{Lesson, LessonEntry, LessonList, pack};
 use serde::Serialize;
 use std::error::Error;
 use std::fs;
@@ -24,58 +24,58 @@ pub struct Arguments {
 }
 
 /// Validates the lessons and exercises and writes them. The error lists all problems found.
-pub fn lessons(arguments: &Arguments) -> Outcome {
-    let mut lessons = all(&arguments.folder)?;
+pub fn lessons(arguments: &Arguments) -> CommandResult {
+    let mut lessons = read_lessons(&arguments.folder)?;
     lessons.sort_by_key(|[english, _]| english.order);
-    let of = |[english, chinese]: &[Draft; 2]| {
+    let of = |[english, chinese]: &[ParsedLesson; 2]| {
         let id = &english.lesson.id;
-        let wrong = check(english, chinese).into_iter();
-        wrong.map(|what| format!("{id}: {what}")).collect::<Vec<String>>()
+        let problems = check(english, chinese).into_iter();
+        problems.map(|what| format!("{id}: {what}")).collect::<Vec<String>>()
     };
-    let wrong: Vec<String> = lessons.iter().flat_map(of).chain(exercises::check()).collect();
-    if !wrong.is_empty() {
-        return Err(wrong.join("\n").into());
+    let problems: Vec<String> = lessons.iter().flat_map(of).chain(exercises::check()).collect();
+    if !problems.is_empty() {
+        return Err(problems.join("\n").into());
     }
     if let Some(out) = &arguments.out {
-        fs::create_dir_all(out).map_err(|error| trouble(out, &error))?;
-        for (place, language) in LANGUAGES.iter().enumerate() {
-            write_all(out, language, lessons.iter().map(|drafts| &drafts[place].lesson))?;
-            let spoken = [Language::English, Language::Chinese][place];
+        fs::create_dir_all(out).map_err(|error| path_error(out, &error))?;
+        for (index, language) in LANGUAGES.iter().enumerate() {
+            write_all(out, language, lessons.iter().map(|drafts| &drafts[index].lesson))?;
+            let spoken = [Language::English, Language::Chinese][index];
             write(&out.join(format!("exercises.{language}.bin")), &exercises(spoken))?;
         }
     }
-    let entry = |[english, _]: &[Draft; 2]| {
+    let entry = |[english, _]: &[ParsedLesson; 2]| {
         let Lesson { id, title, beats, minutes, .. } = &english.lesson;
         format!("{id}: {title}, {} beats, {minutes} minutes\n", beats.len())
     };
     Ok(Report { text: lessons.iter().map(entry).collect(), ..Report::default() })
 }
 
-fn trouble(path: &Path, error: &dyn Error) -> Box<dyn Error> {
+fn path_error(path: &Path, error: &dyn Error) -> Box<dyn Error> {
     format!("{}: {error}", path.display()).into()
 }
 
 /// Reads all lessons of a folder, each in both languages.
-pub fn all(folder: &Path) -> Result<Vec<[Draft; 2]>, Box<dyn Error>> {
-    let entries = fs::read_dir(folder).map_err(|error| trouble(folder, &error))?;
+pub fn read_lessons(folder: &Path) -> Result<Vec<[ParsedLesson; 2]>, Box<dyn Error>> {
+    let entries = fs::read_dir(folder).map_err(|error| path_error(folder, &error))?;
     let mut folders = Vec::new();
     for entry in entries {
-        let path = entry.map_err(|error| trouble(folder, &error))?.path();
+        let path = entry.map_err(|error| path_error(folder, &error))?.path();
         if path.is_dir() {
             folders.push(path);
         }
     }
     folders
         .iter()
-        .map(|folder| Ok([one(folder, LANGUAGES[0])?, one(folder, LANGUAGES[1])?]))
+        .map(|folder| Ok([read_lesson(folder, LANGUAGES[0])?, read_lesson(folder, LANGUAGES[1])?]))
         .collect()
 }
 
-fn one(folder: &Path, language: &str) -> Result<Draft, Box<dyn Error>> {
+fn read_lesson(folder: &Path, language: &str) -> Result<ParsedLesson, Box<dyn Error>> {
     let path = folder.join(language).with_extension("md");
-    let text = fs::read_to_string(&path).map_err(|error| trouble(&path, &error))?;
+    let text = fs::read_to_string(&path).map_err(|error| path_error(&path, &error))?;
     let id = folder.file_name().unwrap_or_default().to_string_lossy();
-    read(&id, &text).map_err(|error| trouble(&path, &error))
+    read(&id, &text).map_err(|error| path_error(&path, &error))
 }
 
 fn write_all<'a>(
@@ -93,10 +93,10 @@ fn write_all<'a>(
         minutes: lesson.minutes,
         beats: lesson.beats.len() as u32,
     };
-    let index = Lessons { lessons: lessons.map(entry).collect() };
+    let index = LessonList { lessons: lessons.map(entry).collect() };
     write(&out.join(format!("index.{language}.bin")), &index)
 }
 
 fn write(path: &Path, what: &impl Serialize) -> Result<(), Box<dyn Error>> {
-    fs::write(path, pack(what)).map_err(|error| trouble(path, &error))
+    fs::write(path, pack(what)).map_err(|error| path_error(path, &error))
 }

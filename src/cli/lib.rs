@@ -1,7 +1,7 @@
 //! The `bivalent` command-line tool.
 //!
 //! It works on the same links that the page creates and opens, and accesses runs only through
-//! [`wire`](crate::wire), so it prints what the page would show. A run made by hand can be replayed
+//! [`wire`](bivalent_wire), so it prints what the page would show. A run made by hand can be replayed
 //! in a script, checked in a build or swept over a million seeds, and any counterexample is again a
 //! link that opens in the page.
 //!
@@ -24,18 +24,18 @@ mod figures;
 mod import;
 mod lessons;
 mod list;
-mod look;
 mod mark;
 mod merge;
 mod overlay;
+mod portfolio;
 mod previews;
 mod program;
 mod refute;
 mod run;
 mod seeds;
+mod stepless;
 mod sweep;
 mod text;
-mod widen;
 
 use bivalent_wire::words::Language;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -84,7 +84,7 @@ Exit codes:
 struct Arguments {
     /// Output language
     #[arg(long, global = true, value_name = "LANGUAGE", default_value = "en",
-          value_parser = language())]
+          value_parser = language_parser())]
     lang: Language,
     #[command(subcommand)]
     command: Command,
@@ -138,7 +138,7 @@ enum Command {
 
 /// The output format.
 #[derive(Args)]
-struct Format {
+struct OutputFormat {
     /// Prints JSON, for scripts
     #[arg(long)]
     json: bool,
@@ -150,7 +150,7 @@ struct Report {
     /// The result, for standard output.
     text: String,
     /// Notices for standard error, one per line.
-    remarks: Vec<String>,
+    notices: Vec<String>,
     /// The exit code.
     code: u8,
 }
@@ -163,7 +163,7 @@ impl Report {
     }
 }
 
-type Outcome = Result<Report, Box<dyn Error>>;
+type CommandResult = Result<Report, Box<dyn Error>>;
 
 /// Runs the command and returns its exit code.
 pub fn main() -> ExitCode {
@@ -191,7 +191,7 @@ pub fn main() -> ExitCode {
     let code = match outcome {
         Ok(report) => print(&report),
         Err(error) => {
-            remark(&format!("error: {}", text::printable(&error.to_string())));
+            print_notice(&format!("error: {}", text::printable(&error.to_string())));
             BAD_INPUT
         }
     };
@@ -200,11 +200,11 @@ pub fn main() -> ExitCode {
 
 /// Prints a report and returns the exit code. A closed pipe (`| head`) is not an error.
 fn print(report: &Report) -> u8 {
-    report.remarks.iter().for_each(|line| remark(line));
+    report.notices.iter().for_each(|line| print_notice(line));
     let mut out = io::stdout().lock();
     match out.write_all(text::escape_controls(&report.text).as_bytes()).and_then(|()| out.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {
-            remark(&format!("error: cannot write: {error}"));
+            print_notice(&format!("error: cannot write: {error}"));
             NOT_WRITTEN
         }
         _ => report.code,
@@ -212,11 +212,11 @@ fn print(report: &Report) -> u8 {
 }
 
 /// Prints a line to standard error. Write errors are ignored, since they cannot be reported.
-fn remark(line: &str) {
+fn print_notice(line: &str) {
     let _ = writeln!(io::stderr(), "{}", text::escape_controls(line));
 }
 
-fn language() -> impl TypedValueParser<Value = Language> {
+fn language_parser() -> impl TypedValueParser<Value = Language> {
     PossibleValuesParser::new(["en", "zh-Hans"]).map(|name| match name.as_str() {
         "zh-Hans" => Language::Chinese,
         _ => Language::English,

@@ -1,11 +1,11 @@
 //! `list`: prints the gallery of protocols, scenarios and exercises.
 
-use super::{Format, Outcome, Report, text};
+use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::exercises::exercises;
 use bivalent_playground::gallery;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, clip};
-use bivalent_wire::{ExerciseView, Exercises, ProtocolView, ScenarioView, Topic};
+use bivalent_wire::{ExerciseList, ExerciseTopic, ExerciseView, ProtocolView, ScenarioView};
 
 /// The name under which exercises are listed.
 const EXERCISES: &str = "exercises";
@@ -16,16 +16,16 @@ pub struct Arguments {
     #[arg(value_name = "NAME")]
     name: Option<String>,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
 /// Lists the protocols with their scenarios and links.
-pub fn list(arguments: &Arguments, language: Language) -> Outcome {
+pub fn list(arguments: &Arguments, language: Language) -> CommandResult {
     let gallery = gallery(language);
     let text = match (&arguments.name, arguments.format.json) {
         (Some(name), is_json) if name == EXERCISES => {
             let exercises = exercises(language);
-            if is_json { text::json(&exercises)? } else { in_words(&exercises, language) }
+            if is_json { text::json(&exercises)? } else { format_exercises(&exercises, language) }
         }
         (None, true) => {
             let mut all = serde_json::to_value(&gallery)?;
@@ -33,8 +33,9 @@ pub fn list(arguments: &Arguments, language: Language) -> Outcome {
             text::json(&all)?
         }
         (None, false) => {
-            let protocols: Vec<String> = gallery.all().map(|it| protocol(it, language)).collect();
-            protocols.join("\n") + "\n" + &in_words(&exercises(language), language)
+            let protocols: Vec<String> =
+                gallery.all().map(|it| format_protocol(it, language)).collect();
+            protocols.join("\n") + "\n" + &format_exercises(&exercises(language), language)
         }
         (Some(name), is_json) => {
             let names = || gallery.all().map(|it| it.name.as_str()).chain([EXERCISES]);
@@ -47,20 +48,20 @@ pub fn list(arguments: &Arguments, language: Language) -> Outcome {
                     "没有 `{name}`；现有：{known}"
                 )
             })?;
-            if is_json { text::json(one)? } else { protocol(one, language) }
+            if is_json { text::json(one)? } else { format_protocol(one, language) }
         }
     };
     Ok(Report { text, ..Report::default() })
 }
 
 /// Formats the exercises, each with the link that opens it.
-fn in_words(exercises: &Exercises, language: Language) -> String {
+fn format_exercises(exercises: &ExerciseList, language: Language) -> String {
     let mut text = say!(
         language,
         "Exercises: questions and tasks for courses\n  #v1/...&ask=...\n",
         "练习：供课程使用的问题和任务\n  #v1/...&ask=...\n"
     );
-    for Topic { title, exercises } in &exercises.topics {
+    for ExerciseTopic { title, exercises } in &exercises.topics {
         text += &format!("\n  {title}\n");
         let row = |one: &ExerciseView| {
             let minutes = one.minutes;
@@ -72,7 +73,7 @@ fn in_words(exercises: &Exercises, language: Language) -> String {
     text
 }
 
-fn protocol(protocol: &ProtocolView, language: Language) -> String {
+fn format_protocol(protocol: &ProtocolView, language: Language) -> String {
     let ProtocolView { name, title, about, paper, scenarios, .. } = protocol;
     let mut text = say!(
         language,

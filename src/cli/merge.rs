@@ -1,9 +1,9 @@
 //! `merge`: combines results that were computed on several machines.
 
-use super::explore::Searched;
-use super::seeds::Seeds;
-use super::sweep::Swept;
-use super::{Format, Outcome};
+use super::explore::RandomSearchResult;
+use super::seeds::SeedRange;
+use super::sweep::SweepResult;
+use super::{CommandResult, OutputFormat};
 use bivalent_wire::words::Language;
 use serde::Deserialize;
 use std::fs;
@@ -15,31 +15,31 @@ pub struct Arguments {
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
 /// The result for a range of seeds. Merging all shards gives the same result as one run over all
 /// seeds.
-pub trait Part: Sized {
-    fn seeds(&self) -> Seeds;
+pub trait ShardResult: Sized {
+    fn seeds(&self) -> SeedRange;
 
     /// Merges with the result for the next range. Returns `None` if the ranges are not adjacent, or
     /// the links or options differ.
-    fn and(self, next: Self) -> Option<Self>;
+    fn merge(self, next: Self) -> Option<Self>;
 
-    fn report(&self, format: &Format, language: Language) -> Outcome;
+    fn report(&self, format: &OutputFormat, language: Language) -> CommandResult;
 }
 
 /// The contents of an input file: the JSON output of one of these commands.
 #[derive(Deserialize)]
 #[serde(untagged)]
-enum Printed {
-    Swept(Swept),
-    Searched(Searched),
+enum ResultFile {
+    Swept(SweepResult),
+    Searched(RandomSearchResult),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-enum BadParts {
+enum MergeError {
     #[error("{0}: {1}")]
     Unreadable(String, String),
     #[error("{0} is no result of `sweep --json` or `explore --random --json`")]
@@ -47,33 +47,33 @@ enum BadParts {
     #[error(
         "these are results of different commands, links or options, or some seeds are missing or twice there"
     )]
-    Apart,
+    Mismatch,
 }
 
 /// Merges the results and reports what a single command over all seeds would print.
-pub fn merge(arguments: &Arguments, language: Language) -> Outcome {
+pub fn merge(arguments: &Arguments, language: Language) -> CommandResult {
     let (mut swept, mut searched) = (Vec::new(), Vec::new());
     for file in &arguments.files {
         let name = file.display().to_string();
         let text = fs::read_to_string(file)
-            .map_err(|error| BadParts::Unreadable(name.clone(), error.to_string()))?;
-        match serde_json::from_str(&text).map_err(|_| BadParts::NoResult(name))? {
-            Printed::Swept(one) => swept.push(one),
-            Printed::Searched(one) => searched.push(one),
+            .map_err(|error| MergeError::Unreadable(name.clone(), error.to_string()))?;
+        match serde_json::from_str(&text).map_err(|_| MergeError::NoResult(name))? {
+            ResultFile::Swept(one) => swept.push(one),
+            ResultFile::Searched(one) => searched.push(one),
         }
     }
-    match (together(swept), together(searched)) {
+    match (merge_all(swept), merge_all(searched)) {
         (Some(Some(whole)), None) => whole.report(&arguments.format, language),
         (None, Some(Some(whole))) => whole.report(&arguments.format, language),
-        _ => Err(BadParts::Apart.into()),
+        _ => Err(MergeError::Mismatch.into()),
     }
 }
 
 /// Merges all shards. Returns `None` if there are none, and `Some(None)` if they do not fit
 /// together.
-fn together<P: Part>(mut parts: Vec<P>) -> Option<Option<P>> {
+fn merge_all<P: ShardResult>(mut parts: Vec<P>) -> Option<Option<P>> {
     parts.sort_by_key(|part| part.seeds().first);
     let mut parts = parts.into_iter();
     let first = parts.next()?;
-    Some(parts.try_fold(first, Part::and))
+    Some(parts.try_fold(first, ShardResult::merge))
 }

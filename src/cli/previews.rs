@@ -3,13 +3,13 @@
 //! Link-preview crawlers ignore URL fragments and run no scripts, so a direct link to the
 //! playground shows them only its name. In a browser, a preview page redirects to the playground.
 
-use super::{Outcome, Report, lessons};
-use bivalent_draw::outline;
-use bivalent_playground::export::{of_link, raster};
+use super::{CommandResult, Report, lessons};
+use bivalent_draw::placeholder_svg;
+use bivalent_playground::export::{link_svg, rasterize};
 use bivalent_playground::{first_link, gallery, open};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Figure, Shade};
+use bivalent_wire::{ColourTheme, FigureOptions};
 use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -17,13 +17,13 @@ use std::path::{Path, PathBuf};
 /// The drawing's size, in the aspect ratio that link previews use, and the scale (a fraction) at
 /// which it is rasterized. The scale keeps all images together to a few megabytes.
 const SIZE: (u32, u32) = (1200, 630);
-const PART: (u32, u32) = (3, 5);
+const SCALE: (u32, u32) = (3, 5);
 /// The horizontal and vertical margins around the diagram.
-const FRAME: (u32, u32) = (40, 60);
+const MARGIN: (u32, u32) = (40, 60);
 
 /// Redirects to the playground. It is a script because crawlers follow other redirects and would
 /// look for the image on the target page.
-const OPENER: &str = "location.replace(document.querySelector(\"a\").href);\n";
+const REDIRECT_SCRIPT: &str = "location.replace(document.querySelector(\"a\").href);\n";
 
 const OPEN: Phrase = phrase!("Open it in the playground", "打开 Bivalent 自由操作");
 const LANGUAGES: [(Language, &str, &str); 2] =
@@ -48,32 +48,32 @@ struct Preview {
     /// The link and step of the run that the image shows.
     run: (String, u32),
     /// Per language: the title, the description, and the query and fragment that open it.
-    words: [(String, String, String); 2],
+    texts: [(String, String, String); 2],
 }
 
 /// Writes the pages and their images.
-pub fn previews(arguments: &Arguments) -> Outcome {
+pub fn previews(arguments: &Arguments) -> CommandResult {
     let out = &arguments.out;
-    fs::create_dir_all(out).map_err(|error| trouble(out, &error))?;
+    fs::create_dir_all(out).map_err(|error| path_error(out, &error))?;
     let mut previews = scenarios();
-    previews.extend(of_lessons(&arguments.lessons)?);
+    previews.extend(lesson_previews(&arguments.lessons)?);
     let mut bytes = 0;
     for preview in &previews {
         bytes += write(out, &format!("{}.png", preview.name), &picture(preview)?)?;
-        for (place, (_, code, _)) in LANGUAGES.into_iter().enumerate() {
-            let page = page(preview, place, &arguments.host);
+        for (index, (_, code, _)) in LANGUAGES.into_iter().enumerate() {
+            let page = page(preview, index, &arguments.host);
             bytes += write(out, &format!("{}.{code}.html", preview.name), page.as_bytes())?;
         }
     }
-    bytes += write(out, "open.js", OPENER.as_bytes())?;
+    bytes += write(out, "open.js", REDIRECT_SCRIPT.as_bytes())?;
     // The build inlines these into the playground's own page.
     let first = open(&first_link())?.view(Language::English);
-    bytes += write(out, "first.svg", outline(&first).as_bytes())?;
+    bytes += write(out, "first.svg", placeholder_svg(&first).as_bytes())?;
     let name = format!("{}-{}", first.protocol, first.scenario.as_deref().unwrap_or_default());
     if let Some(preview) = previews.iter().find(|preview| preview.name == name) {
-        let home = home(&arguments.host);
-        let told = told(preview, 0, &format!("{home}previews/"), &home);
-        bytes += write(out, "first.html", told.as_bytes())?;
+        let home = base_url(&arguments.host);
+        let tags = meta_tags(preview, 0, &format!("{home}previews/"), &home);
+        bytes += write(out, "first.html", tags.as_bytes())?;
     }
     let (count, kilobytes) = (previews.len(), bytes / 1000);
     let text = format!("{count} previews in {} languages, {kilobytes} kB\n", LANGUAGES.len());
@@ -91,19 +91,19 @@ fn scenarios() -> Vec<Preview> {
         for (one, other) in english.scenarios.into_iter().zip(chinese.scenarios) {
             let (name, run) =
                 (format!("{}-{}", english.name, one.name), (one.link.clone(), one.until));
-            let to = |place: usize, link: &str| format!("?lang={}{link}", LANGUAGES[place].1);
-            let words = [
+            let to = |index: usize, link: &str| format!("?lang={}{link}", LANGUAGES[index].1);
+            let texts = [
                 (one.title, one.about, to(0, &one.link)),
                 (other.title, other.about, to(1, &other.link)),
             ];
-            previews.push(Preview { name, run, words });
+            previews.push(Preview { name, run, texts });
         }
     }
     previews
 }
 
-fn of_lessons(folder: &Path) -> Result<Vec<Preview>, Box<dyn Error>> {
-    let preview = |drafts: [bivalent_playground::lesson::Draft; 2]| {
+fn lesson_previews(folder: &Path) -> Result<Vec<Preview>, Box<dyn Error>> {
+    let preview = |drafts: [bivalent_playground::lesson::ParsedLesson; 2]| {
         let [english, chinese] = drafts.map(|draft| draft.lesson);
         let beats = english.beats.iter();
         let run = beats
@@ -114,22 +114,23 @@ fn of_lessons(folder: &Path) -> Result<Vec<Preview>, Box<dyn Error>> {
         Preview {
             name: format!("lesson-{id}"),
             run: run.unwrap_or_default(),
-            words: [
+            texts: [
                 (english.title.clone(), english.about.clone(), to(LANGUAGES[0].1)),
                 (chinese.title.clone(), chinese.about.clone(), to(LANGUAGES[1].1)),
             ],
         }
     };
-    Ok(lessons::all(folder)?.into_iter().map(preview).collect())
+    Ok(lessons::read_lessons(folder)?.into_iter().map(preview).collect())
 }
 
 /// Renders the diagram with a margin and no text, so that one image serves all languages.
 fn picture(preview: &Preview) -> Result<Vec<u8>, Box<dyn Error>> {
     let (link, step) = &preview.run;
-    let figure = Figure { shade: Shade::Light, small: true, ..Figure::default() };
-    let diagram = of_link(link, Some(*step), figure, Language::English)?;
+    let figure =
+        FigureOptions { shade: ColourTheme::Light, small: true, ..FigureOptions::default() };
+    let diagram = link_svg(link, Some(*step), figure, Language::English)?;
     let (width, height) = SIZE;
-    let (x, y) = FRAME;
+    let (x, y) = MARGIN;
     let inner = format!("<svg x=\"{x}\" y=\"{y}\" preserveAspectRatio=\"xMidYMid meet\" ");
     let (inner_width, inner_height) = (width - 2 * x, height - 2 * y);
     let diagram = diagram.replacen("<svg ", &inner, 1).replacen(
@@ -143,22 +144,22 @@ fn picture(preview: &Preview) -> Result<Vec<u8>, Box<dyn Error>> {
          <path fill=\"#fbfaf7\" d=\"M0 0H{width}V{height}H0z\"/>{diagram}\
          <text x=\"40\" y=\"590\" font-size=\"30\" font-weight=\"600\" fill=\"#1b1b1a\">Bivalent</text></svg>"
     );
-    Ok(raster(&svg, PART.0 as f32 / PART.1 as f32)?.png)
+    Ok(rasterize(&svg, SCALE.0 as f32 / SCALE.1 as f32)?.png)
 }
 
 /// Returns the playground's URL with a trailing slash, or an empty string if it is unknown.
-fn home(host: &str) -> String {
+fn base_url(host: &str) -> String {
     let host = host.trim_end_matches('/');
     if host.is_empty() { String::new() } else { format!("{}/", escape(host)) }
 }
 
 /// Returns the Open Graph tags of a preview whose image is in `folder`. `og:url` is included only
 /// if `url` is absolute.
-fn told(preview: &Preview, place: usize, folder: &str, url: &str) -> String {
-    let (title, about, _) = &preview.words[place];
+fn meta_tags(preview: &Preview, index: usize, folder: &str, url: &str) -> String {
+    let (title, about, _) = &preview.texts[index];
     let (name, title, about) = (&preview.name, escape(title), escape(about));
-    let (.., locale) = LANGUAGES[place];
-    let (width, height) = (SIZE.0 * PART.0 / PART.1, SIZE.1 * PART.0 / PART.1);
+    let (.., locale) = LANGUAGES[index];
+    let (width, height) = (SIZE.0 * SCALE.0 / SCALE.1, SIZE.1 * SCALE.0 / SCALE.1);
     let url = match url.contains("://") {
         true => format!("<meta property=\"og:url\" content=\"{url}\">\n"),
         false => String::new(),
@@ -176,16 +177,16 @@ fn told(preview: &Preview, place: usize, folder: &str, url: &str) -> String {
     )
 }
 
-fn page(preview: &Preview, place: usize, host: &str) -> String {
-    let Preview { name, words, .. } = preview;
-    let (language, code, _) = LANGUAGES[place];
-    let (title, about, to) = &words[place];
+fn page(preview: &Preview, index: usize, host: &str) -> String {
+    let Preview { name, texts, .. } = preview;
+    let (language, code, _) = LANGUAGES[index];
+    let (title, about, to) = &texts[index];
     let (title, about, to) = (escape(title), escape(about), escape(to));
-    let host = match &*home(host) {
+    let host = match &*base_url(host) {
         "" => String::new(),
         home => format!("{home}previews/"),
     };
-    let told = told(preview, place, &host, &format!("{host}{name}.{code}.html"));
+    let tags = meta_tags(preview, index, &host, &format!("{host}{name}.{code}.html"));
     let open = OPEN.say(language);
     let others: String = LANGUAGES
         .iter()
@@ -202,7 +203,7 @@ fn page(preview: &Preview, place: usize, host: &str) -> String {
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <meta name=\"color-scheme\" content=\"light dark\">\n\
          <title>{title} · Bivalent</title>\n<meta name=\"description\" content=\"{about}\">\n\
-         {told}{others}</head>\n<body>\n\
+         {tags}{others}</head>\n<body>\n\
          <h1>{title}</h1>\n<p>{about}</p>\n<p><a href=\"../{to}\">{open}</a></p>\n\
          <img src=\"{name}.png\" alt=\"\" width=\"600\" height=\"315\">\n\
          <script src=\"open.js\"></script>\n</body>\n</html>\n"
@@ -215,10 +216,10 @@ fn escape(text: &str) -> String {
 
 fn write(folder: &Path, name: &str, bytes: &[u8]) -> Result<usize, Box<dyn Error>> {
     let path = folder.join(name);
-    fs::write(&path, bytes).map_err(|error| trouble(&path, &error))?;
+    fs::write(&path, bytes).map_err(|error| path_error(&path, &error))?;
     Ok(bytes.len())
 }
 
-fn trouble(path: &Path, error: &dyn Error) -> Box<dyn Error> {
+fn path_error(path: &Path, error: &dyn Error) -> Box<dyn Error> {
     format!("{}: {error}", path.display()).into()
 }

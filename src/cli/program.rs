@@ -1,14 +1,14 @@
 //! `program`: checks the source file of a user-defined protocol and prints its link.
 
-use super::{BAD_INPUT, Format, Outcome, Report, import, text};
+use super::{BAD_INPUT, CommandResult, OutputFormat, Report, import, text};
 use bivalent_engine::run::Scenario;
 use bivalent_history::FileKind;
 use bivalent_playground::link_of;
-use bivalent_protocols::own::{ABOUT, CODE, mistakes, warnings};
-use bivalent_wire::MistakeView;
+use bivalent_protocols::own::{ABOUT, CODE, diagnostics, warnings};
+use bivalent_wire::DiagnosticView;
 use bivalent_wire::fragment::pack;
 use bivalent_wire::say;
-use bivalent_wire::words::{Explain, Language};
+use bivalent_wire::words::{Language, LocalizedError};
 use serde_json::json;
 use std::path::PathBuf;
 
@@ -20,26 +20,26 @@ pub struct Arguments {
     #[arg(short, long, value_name = "N", default_value = "3")]
     n: String,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
 /// Checks a program and prints its link or its diagnostics.
-pub fn program(arguments: &Arguments, language: Language) -> Outcome {
+pub fn program(arguments: &Arguments, language: Language) -> CommandResult {
     let name = arguments.file.display();
-    let source =
-        import::text(&arguments.file).map_err(|error| format!("cannot read {name}: {error}"))?;
-    let found = mistakes(&source, language);
+    let source = import::read_text(&arguments.file)
+        .map_err(|error| format!("cannot read {name}: {error}"))?;
+    let found = diagnostics(&source, language);
     if !found.is_empty() {
         // An invalid program may look like another file format, but those formats contain no `def`.
         if let Some(kind) = FileKind::of(&source).filter(|_| !source.contains("def ")) {
             return Err(kind.explain(language).into());
         }
-        let told = found.iter().map(|mistake| told(mistake, language));
-        let (text, remarks) = match arguments.format.json {
+        let messages = found.iter().map(|diagnostic| format_diagnostic(diagnostic, language));
+        let (text, notices) = match arguments.format.json {
             true => (text::json(&json!({ "mistakes": found }))?, Vec::new()),
-            false => (String::new(), told.collect()),
+            false => (String::new(), messages.collect()),
         };
-        return Ok(Report { text, remarks, code: BAD_INPUT });
+        return Ok(Report { text, notices, code: BAD_INPUT });
     }
     let mut scenario = Scenario::new(ABOUT.name, ABOUT.parameters);
     let set =
@@ -51,12 +51,12 @@ pub fn program(arguments: &Arguments, language: Language) -> Outcome {
         true => text::json(&json!({ "link": link, "mistakes": [], "warnings": warnings }))?,
         false => format!("{link}\n"),
     };
-    let warn = |it| say!(language, "Warning: ", "警告：") + &told(it, language);
-    Ok(Report { text, remarks: warnings.iter().map(warn).collect(), ..Report::default() })
+    let warn = |it| say!(language, "Warning: ", "警告：") + &format_diagnostic(it, language);
+    Ok(Report { text, notices: warnings.iter().map(warn).collect(), ..Report::default() })
 }
 
-fn told(mistake: &MistakeView, language: Language) -> String {
-    let MistakeView { line, column, text } = mistake;
+fn format_diagnostic(diagnostic: &DiagnosticView, language: Language) -> String {
+    let DiagnosticView { line, column, text } = diagnostic;
     let text = text::printable(text);
     say!(language, "line {line}, column {column}: {text}", "第 {line} 行第 {column} 列：{text}")
 }

@@ -4,10 +4,10 @@
     reason = "it stops after so many minutes; the runs know nothing of that"
 )]
 
-use super::seeds::{interruption, name_the_seed_in_panics, under};
-use super::{Format, Outcome, Report, VIOLATED, remark, text};
+use super::seeds::{install_seed_panic_hook, interrupt_flag, with_seed};
+use super::{CommandResult, OutputFormat, Report, VIOLATED, print_notice, text};
 use bivalent_playground::Link;
-use bivalent_validation::refute::{Refutation, examine, refute_until};
+use bivalent_validation::refute::{Refutation, refute_scenario, refute_until};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -18,10 +18,10 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 /// The interval between progress lines when there is no terminal for a progress bar.
-const BETWEEN_LINES: Duration = Duration::from_secs(10);
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The maximum number of refutations printed per kind of claim.
-const TOLD: usize = 3;
+const MAX_PRINTED: usize = 3;
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -38,16 +38,16 @@ pub struct Arguments {
     #[arg(long, value_name = "N", conflicts_with = "minutes")]
     runs: Option<u64>,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
 /// A refutation and the seed that produced it.
-type Found = (u64, Box<Refutation>);
+type SeededRefutation = (u64, Box<Refutation>);
 
 /// Tracks the deadline and reports progress.
-struct Watch {
+struct ProgressTracker {
     language: Language,
-    until: Option<Instant>,
+    deadline: Option<Instant>,
     /// Set by SIGINT.
     is_interrupted: Arc<AtomicBool>,
     runs: AtomicU64,
@@ -57,20 +57,20 @@ struct Watch {
     next_line: Mutex<Instant>,
 }
 
-impl Watch {
-    fn new(until: Option<Instant>, language: Language) -> Self {
+impl ProgressTracker {
+    fn new(deadline: Option<Instant>, language: Language) -> Self {
         let bar = ProgressBar::new_spinner();
         let style = ProgressStyle::with_template("{spinner} {elapsed} {msg}");
         bar.set_style(style.unwrap_or_else(|_| ProgressStyle::default_spinner()));
         bar.enable_steady_tick(Duration::from_millis(200));
         let (runs, refuted) = (AtomicU64::new(0), AtomicU64::new(0));
-        let (is_interrupted, next_line) = (interruption(), Mutex::new(Instant::now()));
-        let watch = Self { language, until, is_interrupted, runs, refuted, bar, next_line };
-        watch.tell();
-        watch
+        let (is_interrupted, next_line) = (interrupt_flag(), Mutex::new(Instant::now()));
+        let tracker = Self { language, deadline, is_interrupted, runs, refuted, bar, next_line };
+        tracker.print_progress();
+        tracker
     }
 
-    fn tell(&self) {
+    fn print_progress(&self) {
         let is_hidden = self.bar.is_hidden();
         if is_hidden && !self.is_line_due() {
             return;
@@ -82,7 +82,7 @@ impl Watch {
             "{runs} runs, {refuted} refuted",
             "{runs} 次运行，{refuted} 次被驳倒"
         );
-        if is_hidden { remark(&line) } else { self.bar.set_message(line) }
+        if is_hidden { print_notice(&line) } else { self.bar.set_message(line) }
     }
 
     /// Returns true if a progress line is due, and then schedules the next one.
@@ -90,15 +90,15 @@ impl Watch {
         let (Ok(mut due), now) = (self.next_line.try_lock(), Instant::now()) else { return false };
         let is_due = *due <= now;
         if is_due {
-            *due = now + BETWEEN_LINES;
+            *due = now + PROGRESS_INTERVAL;
         }
         is_due
     }
 
     fn is_over(&self) -> bool {
-        self.tell();
+        self.print_progress();
         self.is_interrupted.load(Ordering::Relaxed)
-            || self.until.is_some_and(|until| until <= Instant::now())
+            || self.deadline.is_some_and(|until| until <= Instant::now())
     }
 
     fn count(&self, is_refuted: bool) {
@@ -109,65 +109,71 @@ impl Watch {
 
 /// Checks random runs until the time is up or the command is interrupted, and reports the
 /// refutations.
-pub fn refute(arguments: &Arguments, language: Language) -> Outcome {
+pub fn refute(arguments: &Arguments, language: Language) -> CommandResult {
     if let Some(link) = &arguments.link {
         let scenario = Link::read(link)?.scenario;
-        let found = examine(&scenario).err().map(|refutation| (scenario.seed, refutation));
+        let found = refute_scenario(&scenario).err().map(|refutation| (scenario.seed, refutation));
         return report(1, &Vec::from_iter(found), arguments, language);
     }
-    name_the_seed_in_panics();
+    install_seed_panic_hook();
     let time = Duration::from_secs(arguments.minutes.saturating_mul(60));
     let until = Instant::now().checked_add(time).filter(|_| arguments.runs.is_none());
-    let (watch, next) = (Watch::new(until, language), AtomicU64::new(0));
+    let (tracker, next) = (ProgressTracker::new(until, language), AtomicU64::new(0));
     let seeds = || {
         let nth = next.fetch_add(1, Ordering::Relaxed);
-        let is_left = arguments.runs.is_none_or(|most| nth < most) && !watch.is_over();
+        let is_left = arguments.runs.is_none_or(|most| nth < most) && !tracker.is_over();
         arguments.from.checked_add(nth).filter(|_| is_left)
     };
     let work = |_: rayon::BroadcastContext<'_>| {
         let mut found = Vec::new();
         while let Some(seed) = seeds() {
-            let result = under(seed, || refute_until(seed, &|| watch.is_over()));
+            let result = with_seed(seed, || refute_until(seed, &|| tracker.is_over()));
             let Some(result) = result else { break };
-            watch.count(result.is_err());
+            tracker.count(result.is_err());
             found.extend(result.err().map(|refutation| (seed, refutation)));
         }
         found
     };
-    let mut found: Vec<Found> = rayon::broadcast(work).into_iter().flatten().collect();
+    let mut found: Vec<SeededRefutation> = rayon::broadcast(work).into_iter().flatten().collect();
     found.sort_by_key(|(seed, _)| *seed);
-    watch.bar.finish_and_clear();
-    let is_interrupted = watch.is_interrupted.load(Ordering::Relaxed);
-    let report = report(watch.runs.into_inner(), &found, arguments, language)?;
+    tracker.bar.finish_and_clear();
+    let is_interrupted = tracker.is_interrupted.load(Ordering::Relaxed);
+    let report = report(tracker.runs.into_inner(), &found, arguments, language)?;
     Ok(report.interrupted(is_interrupted))
 }
 
-fn report(runs: u64, found: &[Found], arguments: &Arguments, language: Language) -> Outcome {
+fn report(
+    runs: u64,
+    found: &[SeededRefutation],
+    arguments: &Arguments,
+    language: Language,
+) -> CommandResult {
     let code = if found.is_empty() { 0 } else { VIOLATED };
     let text = match arguments.format.json {
         true => text::json(&as_json(runs, found))?,
-        false => told(runs, found, language),
+        false => format_refutations(runs, found, language),
     };
-    Ok(Report { text, remarks: Vec::new(), code })
+    Ok(Report { text, notices: Vec::new(), code })
 }
 
 fn link(refutation: &Refutation) -> String {
     Link { scenario: refutation.scenario.clone(), checks: Vec::new() }.write()
 }
 
-fn told(runs: u64, found: &[Found], language: Language) -> String {
-    let mut kinds: BTreeMap<&str, Vec<&Found>> = BTreeMap::new();
+fn format_refutations(runs: u64, found: &[SeededRefutation], language: Language) -> String {
+    let mut kinds: BTreeMap<&str, Vec<&SeededRefutation>> = BTreeMap::new();
     for one in found {
         kinds.entry(one.1.claim).or_default().push(one);
     }
-    let mut told = String::new();
+    let mut output = String::new();
     for (claim, mut all) in kinds {
         all.sort_by_key(|(seed, it)| (it.scenario.interventions.len(), it.scenario.at, *seed));
         let count = all.len();
-        told += &say!(language, "{claim}: refuted {count} times\n", "{claim}：被驳倒 {count} 次\n");
-        for (seed, one) in all.into_iter().take(TOLD) {
-            let (what, link) = (&one.told, link(one));
-            told += &say!(
+        output +=
+            &say!(language, "{claim}: refuted {count} times\n", "{claim}：被驳倒 {count} 次\n");
+        for (seed, one) in all.into_iter().take(MAX_PRINTED) {
+            let (what, link) = (&one.description, link(one));
+            output += &say!(
                 language,
                 "  seed {seed}: {what}\n  {link}\n",
                 "  种子 {seed}：{what}\n  {link}\n"
@@ -183,11 +189,11 @@ fn told(runs: u64, found: &[Found], language: Language) -> String {
             "Nothing was refuted in {runs} runs.\n",
             "在 {runs} 次运行中没有任何说法被驳倒。\n",
         ),
-        false => told,
+        false => output,
     }
 }
 
-fn as_json(runs: u64, found: &[Found]) -> serde_json::Value {
-    let one = |(seed, it): &Found| json!({ "seed": seed, "claim": it.claim, "told": it.told, "link": link(it) });
+fn as_json(runs: u64, found: &[SeededRefutation]) -> serde_json::Value {
+    let one = |(seed, it): &SeededRefutation| json!({ "seed": seed, "claim": it.claim, "told": it.description, "link": link(it) });
     json!({ "runs": runs, "refuted": found.iter().map(one).collect::<Vec<_>>() })
 }

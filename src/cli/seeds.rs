@@ -1,7 +1,7 @@
 //! Seed ranges: parsing, sharding across machines, and parallel execution on all cores.
 
-use super::remark;
-use bivalent_wire::words::{Language, grouped};
+use super::print_notice;
+use bivalent_wire::words::{Language, group_digits};
 use bivalent_wire::{phrase, say};
 use indicatif::{ProgressBar, ProgressStyle};
 use serde::{Deserialize, Serialize};
@@ -15,7 +15,7 @@ use std::sync::{Arc, LazyLock, Mutex};
 
 /// An inclusive range of seeds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Seeds {
+pub struct SeedRange {
     pub first: u64,
     pub last: u64,
 }
@@ -29,57 +29,57 @@ pub struct Shard {
 
 /// An invalid seed range or shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum BadSeeds {
+pub enum SeedRangeError {
     #[error("expected A..B or A..=B, as in 0..1000, with whole numbers between 0 and {max}", max = u64::MAX)]
-    Form,
+    Syntax,
     #[error("there is no seed in this range: its end must come after its beginning")]
     Empty,
     #[error("expected I/N, as in 1/4, with I from 1 to N")]
     Shard,
     #[error("{0} seeds cannot be divided into {1} parts")]
-    Few(u64, u64),
+    TooFewSeeds(u64, u64),
 }
 
-impl FromStr for Seeds {
-    type Err = BadSeeds;
+impl FromStr for SeedRange {
+    type Err = SeedRangeError;
 
-    fn from_str(text: &str) -> Result<Self, BadSeeds> {
-        let (first, end) = text.split_once("..").ok_or(BadSeeds::Form)?;
-        let number = |text: &str| text.parse::<u64>().map_err(|_| BadSeeds::Form);
+    fn from_str(text: &str) -> Result<Self, SeedRangeError> {
+        let (first, end) = text.split_once("..").ok_or(SeedRangeError::Syntax)?;
+        let number = |text: &str| text.parse::<u64>().map_err(|_| SeedRangeError::Syntax);
         let first = number(first)?;
         let last = match end.strip_prefix('=') {
             Some(last) => number(last)?,
-            None => number(end)?.checked_sub(1).ok_or(BadSeeds::Empty)?,
+            None => number(end)?.checked_sub(1).ok_or(SeedRangeError::Empty)?,
         };
-        if last < first { Err(BadSeeds::Empty) } else { Ok(Self { first, last }) }
+        if last < first { Err(SeedRangeError::Empty) } else { Ok(Self { first, last }) }
     }
 }
 
 impl FromStr for Shard {
-    type Err = BadSeeds;
+    type Err = SeedRangeError;
 
-    fn from_str(text: &str) -> Result<Self, BadSeeds> {
+    fn from_str(text: &str) -> Result<Self, SeedRangeError> {
         let numbers =
             text.split_once('/').and_then(|(i, n)| Some((i.parse().ok()?, n.parse().ok()?)));
-        let (nth, of) = numbers.ok_or(BadSeeds::Shard)?;
-        if (1..=of).contains(&nth) { Ok(Self { nth, of }) } else { Err(BadSeeds::Shard) }
+        let (nth, of) = numbers.ok_or(SeedRangeError::Shard)?;
+        if (1..=of).contains(&nth) { Ok(Self { nth, of }) } else { Err(SeedRangeError::Shard) }
     }
 }
 
-impl fmt::Display for Seeds {
+impl fmt::Display for SeedRange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}..={}", self.first, self.last)
     }
 }
 
-impl Seeds {
+impl SeedRange {
     /// Returns the range of `count` seeds that starts at `first`.
     ///
     /// # Errors
     /// Returns an error if `count` is 0 or the range overflows.
-    pub fn from(first: u64, count: u64) -> Result<Self, BadSeeds> {
-        let last = count.checked_sub(1).ok_or(BadSeeds::Empty)?;
-        Ok(Self { first, last: first.checked_add(last).ok_or(BadSeeds::Form)? })
+    pub fn starting_at(first: u64, count: u64) -> Result<Self, SeedRangeError> {
+        let last = count.checked_sub(1).ok_or(SeedRangeError::Empty)?;
+        Ok(Self { first, last: first.checked_add(last).ok_or(SeedRangeError::Syntax)? })
     }
 
     fn count(self) -> u128 {
@@ -90,11 +90,11 @@ impl Seeds {
     ///
     /// # Errors
     /// Returns an error if there are more shards than seeds.
-    pub fn part(self, shard: Option<Shard>) -> Result<Self, BadSeeds> {
+    pub fn shard(self, shard: Option<Shard>) -> Result<Self, SeedRangeError> {
         let Some(Shard { nth, of }) = shard else { return Ok(self) };
         let count = self.count();
         if u128::from(of) > count {
-            return Err(BadSeeds::Few(count as u64, of));
+            return Err(SeedRangeError::TooFewSeeds(count as u64, of));
         }
         let before = |part: u64| (count * u128::from(part) / u128::from(of)) as u64;
         let last = count * u128::from(nth) / u128::from(of) - 1;
@@ -102,7 +102,7 @@ impl Seeds {
     }
 
     /// Joins this range with `next`. Returns `None` unless `next` directly follows it.
-    pub fn and(self, next: Self) -> Option<Self> {
+    pub fn concat(self, next: Self) -> Option<Self> {
         (self.last.checked_add(1) == Some(next.first)).then_some(Self { last: next.last, ..self })
     }
 
@@ -115,13 +115,13 @@ impl Seeds {
     pub fn run<S, T: Default + Send, E: Send>(
         self,
         language: Language,
-        begin: impl Fn() -> S + Sync + Send,
-        one: impl Fn(&mut S, u64) -> Result<T, E> + Sync + Send,
-        and: impl Fn(T, T) -> T + Sync + Send,
+        init: impl Fn() -> S + Sync + Send,
+        run_seed: impl Fn(&mut S, u64) -> Result<T, E> + Sync + Send,
+        merge: impl Fn(T, T) -> T + Sync + Send,
     ) -> Result<(Self, T), E> {
-        name_the_seed_in_panics();
-        let stop = interruption();
-        let bar = bar(self, language);
+        install_seed_panic_hook();
+        let stop = interrupt_flag();
+        let bar = progress_bar(self, language);
         // Seeds are taken in order, so the started seeds always form a prefix of the range.
         let next = Mutex::new(Some(self.first));
         let take = || {
@@ -133,10 +133,10 @@ impl Seeds {
         let parts: Vec<Result<(u64, T), E>> = rayon::broadcast(|_| {
             let (mut state, mut sum, mut last) = (None, T::default(), self.first);
             while let Some(seed) = take() {
-                let result = under(seed, || one(state.get_or_insert_with(&begin), seed));
+                let result = with_seed(seed, || run_seed(state.get_or_insert_with(&init), seed));
                 bar.inc(1);
                 let result = result.inspect_err(|_| stop.store(true, Ordering::Relaxed))?;
-                (sum, last) = (and(sum, result), seed);
+                (sum, last) = (merge(sum, result), seed);
             }
             Ok((last, sum))
         });
@@ -144,11 +144,12 @@ impl Seeds {
         let (mut done, mut all) = (self.first, T::default());
         for part in parts {
             let (last, sum) = part?;
-            (done, all) = (done.max(last), and(all, sum));
+            (done, all) = (done.max(last), merge(all, sum));
         }
         if done < self.last {
-            let (count, rest) = (grouped(done - self.first + 1), Self { first: done + 1, ..self });
-            remark(&say!(
+            let (count, rest) =
+                (group_digits(done - self.first + 1), Self { first: done + 1, ..self });
+            print_notice(&say!(
                 language,
                 "Interrupted after {count} runs. The rest: --seeds {rest}",
                 "运行 {count} 次后中断。其余部分：--seeds {rest}",
@@ -159,7 +160,7 @@ impl Seeds {
 }
 
 /// Returns a flag that the first SIGINT sets. A second SIGINT ends the process at once.
-pub fn interruption() -> Arc<AtomicBool> {
+pub fn interrupt_flag() -> Arc<AtomicBool> {
     static INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| {
         let flag = Arc::new(AtomicBool::new(false));
         // If the handlers cannot be registered, the first signal ends the process.
@@ -176,7 +177,7 @@ thread_local! {
 }
 
 /// Calls `run` with `seed` recorded as this thread's current seed.
-pub fn under<T>(seed: u64, run: impl FnOnce() -> T) -> T {
+pub fn with_seed<T>(seed: u64, run: impl FnOnce() -> T) -> T {
     SEED.set(Some(seed));
     let result = run();
     SEED.set(None);
@@ -185,18 +186,18 @@ pub fn under<T>(seed: u64, run: impl FnOnce() -> T) -> T {
 
 /// Installs a panic hook that prints the current seed, which is needed to reproduce a failed
 /// assertion.
-pub fn name_the_seed_in_panics() {
+pub fn install_seed_panic_hook() {
     let hook = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
         hook(info);
         if let Some(seed) = SEED.get() {
-            remark(&format!("this happened under seed {seed}"));
+            print_notice(&format!("this happened under seed {seed}"));
         }
     }));
 }
 
 /// Creates a progress bar on standard error. It is hidden if there is no terminal.
-fn bar(seeds: Seeds, language: Language) -> ProgressBar {
+fn progress_bar(seeds: SeedRange, language: Language) -> ProgressBar {
     let template = phrase!(
         "{wide_bar} {human_pos}/{human_len} runs, {eta} left",
         "{wide_bar} {human_pos}/{human_len} 次运行，剩余 {eta}",
@@ -211,23 +212,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn seeds_are_read_half_open_or_closed_and_never_empty() {
-        let seeds = |first, last| Ok(Seeds { first, last });
+    fn seed_ranges_parse_half_open_or_closed_and_reject_empty() {
+        let seeds = |first, last| Ok(SeedRange { first, last });
         assert_eq!("0..10".parse(), seeds(0, 9));
         assert_eq!("3..=3".parse(), seeds(3, 3));
         assert_eq!("0..=18446744073709551615".parse(), seeds(0, u64::MAX));
         for empty in ["5..5", "0..0", "7..=6", "9..2"] {
-            assert_eq!(empty.parse::<Seeds>(), Err(BadSeeds::Empty), "{empty}");
+            assert_eq!(empty.parse::<SeedRange>(), Err(SeedRangeError::Empty), "{empty}");
         }
         for bad in ["", "5", "..", "1..", "..4", "a..b", "-1..4", "0..=", "0..18446744073709551616"]
         {
-            assert_eq!(bad.parse::<Seeds>(), Err(BadSeeds::Form), "{bad}");
+            assert_eq!(bad.parse::<SeedRange>(), Err(SeedRangeError::Syntax), "{bad}");
         }
     }
 
     #[test]
-    fn who_interrupts_it_gets_what_came_of_the_first_seeds() {
-        let asked = Seeds { first: 3, last: u64::MAX };
+    fn interrupted_run_returns_results_for_a_prefix_of_the_seeds() {
+        let asked = SeedRange { first: 3, last: u64::MAX };
         let one = |(): &mut (), seed| {
             if seed == 500 {
                 signal_hook::low_level::raise(SIGINT)?;
@@ -243,18 +244,21 @@ mod tests {
     }
 
     #[test]
-    fn the_parts_of_a_range_follow_each_other_and_leave_nothing_out() {
+    fn shards_partition_the_seed_range() {
         for (text, parts) in [("0..10", 3), ("7..=7", 1), ("0..=18446744073709551615", 7)] {
-            let all: Seeds = text.parse().expect("a range");
-            let part = |nth| all.part(Some(Shard { nth, of: parts })).expect("there are enough");
+            let all: SeedRange = text.parse().expect("a range");
+            let part = |nth| all.shard(Some(Shard { nth, of: parts })).expect("there are enough");
             let whole =
-                (2..=parts).fold(part(1), |sum, nth| sum.and(part(nth)).expect("it follows"));
+                (2..=parts).fold(part(1), |sum, nth| sum.concat(part(nth)).expect("it follows"));
             assert_eq!(whole, all);
         }
-        let one: Seeds = "3..=3".parse().expect("a range");
-        assert_eq!(one.part(Some(Shard { nth: 1, of: 2 })), Err(BadSeeds::Few(1, 2)));
+        let one: SeedRange = "3..=3".parse().expect("a range");
+        assert_eq!(
+            one.shard(Some(Shard { nth: 1, of: 2 })),
+            Err(SeedRangeError::TooFewSeeds(1, 2))
+        );
         for bad in ["", "1", "0/2", "3/2", "1/0", "a/b"] {
-            assert_eq!(bad.parse::<Shard>(), Err(BadSeeds::Shard), "{bad}");
+            assert_eq!(bad.parse::<Shard>(), Err(SeedRangeError::Shard), "{bad}");
         }
     }
 }

@@ -4,20 +4,20 @@
 //! smallest seed are kept, so memory does not grow with the number of seeds and the result does not
 //! depend on thread timing. The violation is then replayed from its seed.
 
-use super::merge::Part;
-use super::seeds::{Seeds, Shard};
-use super::{Format, Outcome, Report, VIOLATED, text};
-use bivalent_engine::check::Status;
-use bivalent_playground::{Link, MAX_STEPS, OpenError, start};
-use bivalent_wire::words::{Language, Phrase, grouped};
-use bivalent_wire::{Lane, View};
+use super::merge::ShardResult;
+use super::seeds::{SeedRange, Shard};
+use super::{CommandResult, OutputFormat, Report, VIOLATED, text};
+use bivalent_engine::check::VerdictStatus;
+use bivalent_playground::{Link, MAX_STEPS, OpenError, open_at_start};
+use bivalent_wire::words::{Language, Phrase, group_digits};
+use bivalent_wire::{PropertyStatus, RunView};
 use bivalent_wire::{phrase, say};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
 
 /// The number of steps per run if neither the link nor an option gives one.
-const STEPS: u32 = 2000;
+const DEFAULT_STEPS: u32 = 2000;
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -25,15 +25,15 @@ pub struct Arguments {
     link: String,
     /// The seed range: A..B excludes B, A..=B includes it
     #[arg(long, value_name = "A..B")]
-    seeds: Seeds,
+    seeds: SeedRange,
     /// Runs only shard I of N of the seeds; `merge` combines the results of all N
     #[arg(long, value_name = "I/N")]
     shard: Option<Shard>,
     /// Maximum number of steps per run [default: the link's `at`, or else 2000]
-    #[arg(long, value_name = "N", value_parser = text::steps)]
+    #[arg(long, value_name = "N", value_parser = text::parse_steps)]
     steps: Option<u32>,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
 /// The first step of a run at which a property is violated.
@@ -46,46 +46,46 @@ struct Violation {
 
 /// The number of runs that ended with each verdict on one property.
 #[derive(Serialize, Deserialize)]
-struct Verdicts {
+struct VerdictCounts {
     name: String,
-    verdicts: BTreeMap<Status, u64>,
+    verdicts: BTreeMap<VerdictStatus, u64>,
 }
 
 /// The result of a sweep.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Swept {
+pub struct SweepResult {
     link: String,
-    seeds: Seeds,
+    seeds: SeedRange,
     /// The step limit of each run.
     steps_each: u32,
     #[serde(flatten)]
-    totals: Totals,
+    totals: SweepTotals,
 }
 
 /// Statistics of one or more runs.
 #[derive(Default, Serialize, Deserialize)]
-struct Totals {
+struct SweepTotals {
     runs: u64,
     steps: u64,
     /// Runs that became quiescent before they reached a limit.
     ended: u64,
     tally: BTreeMap<String, u64>,
-    lanes: Vec<Verdicts>,
+    lanes: Vec<VerdictCounts>,
     /// The violation with the smallest seed.
     violation: Option<Violation>,
 }
 
-impl Totals {
-    fn and(mut self, other: Self) -> Self {
+impl SweepTotals {
+    fn merge(mut self, other: Self) -> Self {
         self.runs += other.runs;
         self.steps += other.steps;
         self.ended += other.ended;
         add(&mut self.tally, other.tally);
-        for lane in other.lanes {
-            match self.lanes.iter_mut().find(|known| known.name == lane.name) {
-                Some(known) => add(&mut known.verdicts, lane.verdicts),
-                None => self.lanes.push(lane),
+        for property in other.lanes {
+            match self.lanes.iter_mut().find(|known| known.name == property.name) {
+                Some(known) => add(&mut known.verdicts, property.verdicts),
+                None => self.lanes.push(property),
             }
         }
         let violations = self.violation.into_iter().chain(other.violation);
@@ -99,37 +99,37 @@ fn add<K: Ord>(counts: &mut BTreeMap<K, u64>, more: BTreeMap<K, u64>) {
 }
 
 /// Runs the scenario with every seed, and reports statistics and the first violation.
-pub fn sweep(arguments: &Arguments, language: Language) -> Outcome {
-    let link = plain(Link::read(&arguments.link)?);
+pub fn sweep(arguments: &Arguments, language: Language) -> CommandResult {
+    let link = without_seed_specifics(Link::read(&arguments.link)?);
     let steps_each = arguments.steps.unwrap_or(match link.scenario.at {
-        0 => STEPS,
+        0 => DEFAULT_STEPS,
         at => at,
     });
     // No run exceeds `MAX_STEPS`, so a run that reaches it must not count as ended.
     let steps_each = steps_each.min(MAX_STEPS);
-    let asked = arguments.seeds.part(arguments.shard)?;
+    let asked = arguments.seeds.shard(arguments.shard)?;
     // An invalid link fails with every seed, so report it before the progress bar appears.
-    start(seeded(&link, asked.first))?;
-    let one = |(): &mut (), seed| run_one(seeded(&link, seed), steps_each, language);
-    let (seeds, totals) = asked.run(language, || (), one, Totals::and)?;
-    let swept = Swept { link: link.write(), seeds, steps_each, totals };
+    open_at_start(link_with_seed(&link, asked.first))?;
+    let one = |(): &mut (), seed| run_one(link_with_seed(&link, seed), steps_each, language);
+    let (seeds, totals) = asked.run(language, || (), one, SweepTotals::merge)?;
+    let swept = SweepResult { link: link.write(), seeds, steps_each, totals };
     Ok(swept.report(&arguments.format, language)?.interrupted(seeds != asked))
 }
 
-impl Part for Swept {
-    fn seeds(&self) -> Seeds {
+impl ShardResult for SweepResult {
+    fn seeds(&self) -> SeedRange {
         self.seeds
     }
 
-    fn and(self, next: Self) -> Option<Self> {
+    fn merge(self, next: Self) -> Option<Self> {
         let is_same = (&self.link, self.steps_each) == (&next.link, next.steps_each);
-        let seeds = self.seeds.and(next.seeds).filter(|_| is_same)?;
-        Some(Self { seeds, totals: self.totals.and(next.totals), ..self })
+        let seeds = self.seeds.concat(next.seeds).filter(|_| is_same)?;
+        Some(Self { seeds, totals: self.totals.merge(next.totals), ..self })
     }
 
-    fn report(&self, format: &Format, language: Language) -> Outcome {
+    fn report(&self, format: &OutputFormat, language: Language) -> CommandResult {
         let link = Link::read(&self.link)?;
-        let sample = start(seeded(&link, self.seeds.first))?.view(language);
+        let sample = open_at_start(link_with_seed(&link, self.seeds.first))?.view(language);
         let found = match &self.totals.violation {
             Some(violation) => Some((violation, replay(&link, violation, language)?)),
             None => None,
@@ -142,66 +142,70 @@ impl Part for Swept {
                 self.heading(language) + &counts + &conclusion(&self.totals, found, language)
             }
         };
-        Ok(Report { text, remarks: Vec::new(), code })
+        Ok(Report { text, notices: Vec::new(), code })
     }
 }
 
 /// Removes the check digests and notes, which apply only to the link's own seed.
-fn plain(mut link: Link) -> Link {
+fn without_seed_specifics(mut link: Link) -> Link {
     link.checks.clear();
     link.scenario.notes.clear();
     link
 }
 
-fn seeded(link: &Link, seed: u64) -> Link {
+fn link_with_seed(link: &Link, seed: u64) -> Link {
     let mut link = link.clone();
     link.scenario.seed = seed;
     link
 }
 
-fn run_one(link: Link, steps: u32, language: Language) -> Result<Totals, OpenError> {
+fn run_one(link: Link, steps: u32, language: Language) -> Result<SweepTotals, OpenError> {
     let seed = link.scenario.seed;
-    let mut session = start(link)?;
+    let mut session = open_at_start(link)?;
     let taken = session.step(steps);
-    let lanes = session.verdicts(language).into_iter().map(|(name, verdict)| {
+    let properties = session.verdicts(language).into_iter().map(|(name, verdict)| {
         let count = |status| (status, u64::from(status == verdict.status));
-        Verdicts { name: name.to_owned(), verdicts: Status::ALL.map(count).into() }
+        VerdictCounts { name: name.to_owned(), verdicts: VerdictStatus::ALL.map(count).into() }
     });
-    let violation = session.first(Status::Violated);
-    Ok(Totals {
+    let violation = session.first(VerdictStatus::Violated);
+    Ok(SweepTotals {
         runs: 1,
         steps: taken.into(),
         ended: (taken < steps && session.memory_limit(language).is_none()).into(),
         tally: session.tally().into_iter().map(|(name, n)| (name.to_owned(), n)).collect(),
-        lanes: lanes.collect(),
-        violation: violation.map(|(lane, step)| Violation { seed, step, lane: lane.to_owned() }),
+        lanes: properties.collect(),
+        violation: violation.map(|(property, step)| Violation {
+            seed,
+            step,
+            lane: property.to_owned(),
+        }),
     })
 }
 
 /// Replays a violating run up to the step of the violation.
-fn replay(link: &Link, violation: &Violation, language: Language) -> Result<View, OpenError> {
-    let mut session = start(seeded(link, violation.seed))?;
+fn replay(link: &Link, violation: &Violation, language: Language) -> Result<RunView, OpenError> {
+    let mut session = open_at_start(link_with_seed(link, violation.seed))?;
     session.seek(violation.step);
     Ok(session.view(language))
 }
 
-fn lane<'a>(view: &'a View, name: &str) -> Option<&'a Lane> {
-    view.lanes.iter().find(|lane| lane.name == name)
+fn property<'a>(view: &'a RunView, name: &str) -> Option<&'a PropertyStatus> {
+    view.lanes.iter().find(|property| property.name == name)
 }
 
-fn title<'a>(view: &'a View, name: &'a str) -> &'a str {
-    lane(view, name).map_or(name, |lane| &lane.title)
+fn title<'a>(view: &'a RunView, name: &'a str) -> &'a str {
+    property(view, name).map_or(name, |lane| &lane.title)
 }
 
-fn why<'a>(view: &'a View, name: &str) -> &'a str {
-    lane(view, name).map_or("", |lane| &lane.why)
+fn why<'a>(view: &'a RunView, name: &str) -> &'a str {
+    property(view, name).map_or("", |lane| &lane.why)
 }
 
-impl Swept {
+impl SweepResult {
     fn heading(&self, language: Language) -> String {
         let Self { link, seeds, steps_each, totals } = self;
-        let [runs, steps, ended] = [totals.runs, totals.steps, totals.ended].map(grouped);
-        let steps_each = grouped((*steps_each).into());
+        let [runs, steps, ended] = [totals.runs, totals.steps, totals.ended].map(group_digits);
+        let steps_each = group_digits((*steps_each).into());
         say!(
             language,
             "{link}\n{runs} runs, seeds {seeds}, up to {steps_each} steps each: {steps} steps in all; \
@@ -211,10 +215,13 @@ impl Swept {
         )
     }
 
-    fn as_json(&self, found: Option<&(&Violation, View)>) -> serde_json::Result<serde_json::Value> {
+    fn as_json(
+        &self,
+        found: Option<&(&Violation, RunView)>,
+    ) -> serde_json::Result<serde_json::Value> {
         let mut whole = serde_json::to_value(self)?;
-        if let Some((Violation { lane, .. }, view)) = found {
-            whole["violation"]["why"] = json!(why(view, lane));
+        if let Some((Violation { lane: property, .. }, view)) = found {
+            whole["violation"]["why"] = json!(why(view, property));
             whole["violation"]["link"] = json!(view.link);
         }
         Ok(whole)
@@ -222,7 +229,7 @@ impl Swept {
 }
 
 /// The counters and their labels, in printing order.
-const COUNTED: [(&str, Phrase); 9] = [
+const COUNTERS: [(&str, Phrase); 9] = [
     ("delivered", phrase!("messages delivered", "送达的消息")),
     ("lost", phrase!("messages lost", "丢失的消息")),
     ("duplicated", phrase!("messages duplicated", "重复的消息")),
@@ -234,35 +241,39 @@ const COUNTED: [(&str, Phrase); 9] = [
     ("ignored", phrase!("events ignored", "被忽略的事件")),
 ];
 
-fn counts(totals: &Totals, sample: &View, language: Language) -> String {
+fn counts(totals: &SweepTotals, sample: &RunView, language: Language) -> String {
     let row = |(name, title): &(&str, Phrase)| {
         let count = totals.tally.get(*name)?;
-        Some(vec![title.say(language).to_owned(), grouped(*count)])
+        Some(vec![title.say(language).to_owned(), group_digits(*count)])
     };
-    let tally: Vec<Vec<String>> = COUNTED.iter().filter_map(row).collect();
-    let lane = |Verdicts { name, verdicts }: &Verdicts| {
+    let tally: Vec<Vec<String>> = COUNTERS.iter().filter_map(row).collect();
+    let property = |VerdictCounts { name, verdicts }: &VerdictCounts| {
         let counts = verdicts.iter().filter(|(_, count)| **count > 0);
-        let counts =
-            counts.map(|(status, n)| format!("{} {}", status.title().say(language), grouped(*n)));
+        let counts = counts
+            .map(|(status, n)| format!("{} {}", status.title().say(language), group_digits(*n)));
         [title(sample, name).to_owned()].into_iter().chain(counts).collect()
     };
-    let lanes: Vec<Vec<String>> = totals.lanes.iter().map(lane).collect();
-    format!("{}\n{}\n", text::columns(0, &tally), text::columns(0, &lanes))
+    let properties: Vec<Vec<String>> = totals.lanes.iter().map(property).collect();
+    format!("{}\n{}\n", text::columns(0, &tally), text::columns(0, &properties))
 }
 
-fn conclusion(totals: &Totals, found: Option<(&Violation, View)>, language: Language) -> String {
-    let runs = grouped(totals.runs);
-    let Some((Violation { seed, step, lane }, view)) = found else {
+fn conclusion(
+    totals: &SweepTotals,
+    found: Option<(&Violation, RunView)>,
+    language: Language,
+) -> String {
+    let runs = group_digits(totals.runs);
+    let Some((Violation { seed, step, lane: property }, view)) = found else {
         return say!(
             language,
             "Nothing was violated in these {runs} runs.\n",
             "这 {runs} 次运行中没有出现违反。\n",
         );
     };
-    let (lane, why, link) = (title(&view, lane), why(&view, lane), &view.link);
+    let (property, why, link) = (title(&view, property), why(&view, property), &view.link);
     say!(
         language,
-        "First violation, by smallest seed: {lane}, seed {seed}, step {step}\n{why}\n{link}\n",
-        "种子最小的违反：{lane}，种子 {seed}，第 {step} 步\n{why}\n{link}\n",
+        "First violation, by smallest seed: {property}, seed {seed}, step {step}\n{why}\n{link}\n",
+        "种子最小的违反：{property}，种子 {seed}，第 {step} 步\n{why}\n{link}\n",
     )
 }

@@ -63,7 +63,7 @@ pub fn escape_controls(text: &str) -> Cow<'_, str> {
 ///
 /// # Errors
 /// Returns a message with the allowed range.
-pub fn steps(text: &str) -> Result<u32, String> {
+pub fn parse_steps(text: &str) -> Result<u32, String> {
     let most = u32::MAX;
     text.parse().map_err(|_| format!("expected a whole number between 0 and {most}"))
 }
@@ -85,18 +85,18 @@ mod tests {
     }
 
     #[test]
-    fn columns_line_up_in_both_languages_and_rows_may_be_short() {
+    fn columns_align_wide_characters_and_short_rows() {
         let rows = [row(&["p0", "up", "a"]), row(&["协议", "b", "c"]), row(&["a long one"])];
         assert_eq!(columns(1, &rows), " p0    up  a\n 协议  b   c\n a long one\n");
     }
 
     #[test]
-    fn somebody_elses_text_cannot_move_the_cursor() {
+    fn printable_removes_control_characters() {
         assert_eq!(printable("a\u{1b}[2J\n你好"), "a [2J 你好");
     }
 
     #[test]
-    fn time_keeps_its_zeros() {
+    fn milliseconds_are_zero_padded() {
         assert_eq!(milliseconds(12_005), "12.005 ms");
     }
 }

@@ -1,7 +1,7 @@
 //! Linearizability of unordered queues (bags) without search: each value is enqueued as late and
 //! dequeued as early as possible.
 
-use crate::conflict::Clash;
+use crate::conflict::ConflictHint;
 use crate::history::{History, Operation};
 use crate::object::{Bag, QueueAction, Value};
 use std::cmp::Reverse;
@@ -12,25 +12,25 @@ type Waiting = BinaryHeap<Reverse<(u64, u32)>>;
 
 /// The sweep's state for one value.
 #[derive(Default)]
-struct Item {
+struct ValueState {
     copies: usize,
-    adding: Waiting,
-    taking: Waiting,
+    enqueues: Waiting,
+    dequeues: Waiting,
     /// The linearized dequeues of this value, latest end first.
-    takers: BinaryHeap<Taker>,
+    linearized_dequeues: BinaryHeap<LinearizedDequeue>,
 }
 
 /// A linearized dequeue: (end time, number of earlier empty observations, position in the order,
 /// operation index).
-type Taker = (u64, usize, usize, u32);
+type LinearizedDequeue = (u64, usize, usize, u32);
 
 struct Sweep<'a> {
     operations: &'a [Operation<QueueAction>],
-    items: Vec<Item>,
+    items: Vec<ValueState>,
     /// The total number of elements in the queue.
     count: usize,
     /// The values in the queue. It may also list values that have been removed.
-    there: Vec<usize>,
+    present: Vec<usize>,
     /// The dequeues that returned "empty" and are not linearized yet.
     found_empty: Vec<u32>,
     times_empty: usize,
@@ -42,35 +42,35 @@ struct Sweep<'a> {
 
 /// Returns a linearization, or the first operation that cannot be linearized. Returns `None` if a
 /// completed dequeue has an unknown result.
-pub(crate) fn judge(history: &History<Bag>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
+pub(crate) fn check(history: &History<Bag>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
     let operations = &history.operations;
-    let operation = |place: u32| &operations[place as usize];
-    let value = |place: u32| match &operation(place).action {
+    let operation = |index: u32| &operations[index as usize];
+    let value = |index: u32| match &operation(index).action {
         QueueAction::Enqueue(value) | QueueAction::Dequeue(Some(Some(value))) => Some(value),
         QueueAction::Dequeue(_) => None,
     };
-    let mut values: Vec<&Value> = all.iter().filter_map(|place| value(*place)).collect();
+    let mut values: Vec<&Value> = all.iter().filter_map(|index| value(*index)).collect();
     values.sort_unstable();
     values.dedup();
-    let item = |place: u32| value(place).and_then(|it| values.binary_search(&it).ok());
-    let is_unknown = |place: &u32| {
-        operation(*place).end.is_some() && operation(*place).action == QueueAction::Dequeue(None)
+    let item = |index: u32| value(index).and_then(|it| values.binary_search(&it).ok());
+    let is_unknown = |index: &u32| {
+        operation(*index).end.is_some() && operation(*index).action == QueueAction::Dequeue(None)
     };
     if all.iter().any(is_unknown) {
         return None;
     }
 
     let mut starts = all.to_vec();
-    starts.sort_by_key(|place| operation(*place).start);
+    starts.sort_by_key(|index| operation(*index).start);
     let mut called = starts.into_iter().peekable();
     let mut ends: Vec<(u64, u32)> =
-        all.iter().filter_map(|place| Some((operation(*place).end?, *place))).collect();
+        all.iter().filter_map(|index| Some((operation(*index).end?, *index))).collect();
     ends.sort_unstable();
     let mut sweep = Sweep {
         operations,
-        items: values.iter().map(|_| Item::default()).collect(),
+        items: values.iter().map(|_| ValueState::default()).collect(),
         count: 0,
-        there: Vec::new(),
+        present: Vec::new(),
         found_empty: Vec::new(),
         times_empty: 0,
         unknown: Vec::new(),
@@ -78,23 +78,24 @@ pub(crate) fn judge(history: &History<Bag>, all: &[u32]) -> Option<Result<Vec<u3
         order: Vec::with_capacity(all.len()),
     };
     for (deadline, last) in ends {
-        while let Some(place) = called.next_if(|place| operation(*place).start <= deadline) {
-            sweep.call(place, item(place));
+        while let Some(index) = called.next_if(|index| operation(*index).start <= deadline) {
+            sweep.call(index, item(index));
         }
         while !sweep.is_done[last as usize] {
             let is_possible = match item(last) {
-                Some(at) => sweep.add(at) || sweep.replace(at, deadline),
-                None => sweep.empty(),
+                Some(at) => sweep.add(at) || sweep.postpone_dequeue(at, deadline),
+                None => sweep.drain(),
             };
             if !is_possible {
                 // A dequeue of unknown outcome could have taken effect at a better time, so this is
                 // not conclusive.
-                let has_choice = all.iter().any(|place| {
-                    operation(*place).end.is_none()
-                        && matches!(operation(*place).action, QueueAction::Dequeue(_))
+                let has_choice = all.iter().any(|index| {
+                    operation(*index).end.is_none()
+                        && matches!(operation(*index).action, QueueAction::Dequeue(_))
                 });
-                let clash = if has_choice { Clash::suspect(last) } else { Clash::at(last) };
-                return Some(Err(clash));
+                let conflict_hint =
+                    if has_choice { ConflictHint::suspect(last) } else { ConflictHint::at(last) };
+                return Some(Err(conflict_hint));
             }
         }
     }
@@ -102,32 +103,32 @@ pub(crate) fn judge(history: &History<Bag>, all: &[u32]) -> Option<Result<Vec<u3
 }
 
 impl Sweep<'_> {
-    fn call(&mut self, place: u32, item: Option<usize>) {
-        let Operation { end, action, .. } = &self.operations[place as usize];
-        let waiting = Reverse((end.unwrap_or(u64::MAX), place));
+    fn call(&mut self, index: u32, item: Option<usize>) {
+        let Operation { end, action, .. } = &self.operations[index as usize];
+        let waiting = Reverse((end.unwrap_or(u64::MAX), index));
         match (action, item) {
-            (QueueAction::Enqueue(_), Some(at)) => self.items[at].adding.push(waiting),
-            (QueueAction::Dequeue(_), _) if end.is_none() => self.unknown.push(place),
+            (QueueAction::Enqueue(_), Some(at)) => self.items[at].enqueues.push(waiting),
+            (QueueAction::Dequeue(_), _) if end.is_none() => self.unknown.push(index),
             (QueueAction::Dequeue(_), Some(at)) => {
-                self.items[at].taking.push(waiting);
+                self.items[at].dequeues.push(waiting);
                 self.take(at);
             }
-            _ => self.found_empty.push(place),
+            _ => self.found_empty.push(index),
         }
-        self.look();
+        self.linearize_empty_dequeues();
     }
 
-    fn put(&mut self, place: u32) {
-        self.is_done[place as usize] = true;
-        self.order.push(Some(place));
+    fn linearize(&mut self, index: u32) {
+        self.is_done[index as usize] = true;
+        self.order.push(Some(index));
     }
 
     /// Linearizes the dequeues that returned "empty", if the queue is empty now.
-    fn look(&mut self) {
+    fn linearize_empty_dequeues(&mut self) {
         if self.count == 0 && !self.found_empty.is_empty() {
             self.times_empty += 1;
-            for place in std::mem::take(&mut self.found_empty) {
-                self.put(place);
+            for index in std::mem::take(&mut self.found_empty) {
+                self.linearize(index);
             }
         }
     }
@@ -135,37 +136,42 @@ impl Sweep<'_> {
     /// Linearizes waiting dequeues of a value while copies of it remain.
     fn take(&mut self, at: usize) {
         while self.items[at].copies > 0
-            && let Some(Reverse((end, place))) = self.items[at].taking.pop()
+            && let Some(Reverse((end, index))) = self.items[at].dequeues.pop()
         {
             self.items[at].copies -= 1;
             self.count -= 1;
-            self.items[at].takers.push((end, self.times_empty, self.order.len(), place));
-            self.put(place);
+            self.items[at].linearized_dequeues.push((
+                end,
+                self.times_empty,
+                self.order.len(),
+                index,
+            ));
+            self.linearize(index);
         }
     }
 
     /// Linearizes a waiting enqueue of a value. Returns false if there is none.
     fn add(&mut self, at: usize) -> bool {
-        let Some(Reverse((_, place))) = self.items[at].adding.pop() else { return false };
-        self.put(place);
+        let Some(Reverse((_, index))) = self.items[at].enqueues.pop() else { return false };
+        self.linearize(index);
         self.items[at].copies += 1;
         self.count += 1;
-        self.there.push(at);
+        self.present.push(at);
         self.take(at);
         true
     }
 
     /// Postpones a dequeue that was linearized too early, to free its value. Only a dequeue since
     /// the last empty observation that ends after `deadline` can move.
-    fn replace(&mut self, at: usize, deadline: u64) -> bool {
-        while let Some((end, times_empty, nth, place)) = self.items[at].takers.pop() {
+    fn postpone_dequeue(&mut self, at: usize, deadline: u64) -> bool {
+        while let Some((end, times_empty, nth, index)) = self.items[at].linearized_dequeues.pop() {
             if times_empty == self.times_empty {
                 if end <= deadline {
                     return false;
                 }
                 self.order[nth] = None;
-                self.is_done[place as usize] = false;
-                self.items[at].taking.push(Reverse((end, place)));
+                self.is_done[index as usize] = false;
+                self.items[at].dequeues.push(Reverse((end, index)));
                 self.items[at].copies += 1;
                 self.count += 1;
                 self.take(at);
@@ -176,16 +182,16 @@ impl Sweep<'_> {
     }
 
     /// Empties the queue using dequeues of unknown outcome. Returns false if there are too few.
-    fn empty(&mut self) -> bool {
+    fn drain(&mut self) -> bool {
         let Some(left) = self.unknown.len().checked_sub(self.count) else { return false };
-        for place in self.unknown.split_off(left) {
-            self.put(place);
+        for index in self.unknown.split_off(left) {
+            self.linearize(index);
         }
-        for at in std::mem::take(&mut self.there) {
+        for at in std::mem::take(&mut self.present) {
             self.items[at].copies = 0;
         }
         self.count = 0;
-        self.look();
+        self.linearize_empty_dequeues();
         true
     }
 }

@@ -6,18 +6,18 @@
 //! latest such operation is added. Finally, operations that are not needed are removed.
 
 use crate::history::{History, Operation};
-use crate::object::Object;
-use crate::relaxed::{self, Effect, Outcome};
-use crate::verdict::Reason;
+use crate::object::DataModel;
+use crate::relaxed::{self, LinearizationStep, RelaxedOutcome};
+use crate::verdict::ConflictReason;
 use std::collections::BTreeMap;
 
 /// A conflict reported by a checker that does not search. It may be inconclusive or not minimal.
 #[derive(Debug)]
-pub struct Clash {
+pub struct ConflictHint {
     /// The indexes of operations that cannot all be linearized, in increasing order.
     pub(crate) operations: Vec<u32>,
     /// The reason, if it is known.
-    pub(crate) reason: Option<Reason>,
+    pub(crate) reason: Option<ConflictReason>,
     /// True if there is certainly no linearization.
     pub(crate) is_certain: bool,
     /// True if the operations are known to be a minimal conflict, or the reason is more informative
@@ -25,8 +25,8 @@ pub struct Clash {
     pub(crate) is_proven: bool,
 }
 
-impl Clash {
-    pub(crate) fn new(mut operations: Vec<u32>, reason: Reason) -> Self {
+impl ConflictHint {
+    pub(crate) fn new(mut operations: Vec<u32>, reason: ConflictReason) -> Self {
         operations.sort_unstable();
         operations.dedup();
         let reason = Some(reason);
@@ -34,22 +34,22 @@ impl Clash {
     }
 
     /// Creates a hint that this operation certainly cannot be linearized.
-    pub(crate) fn at(place: u32) -> Self {
-        let operations = vec![place];
+    pub(crate) fn at(index: u32) -> Self {
+        let operations = vec![index];
         Self { operations, reason: None, is_certain: true, is_proven: false }
     }
 
     /// Creates an inconclusive hint: no linearization with this operation was found.
-    pub(crate) fn suspect(place: u32) -> Self {
-        Self { is_certain: false, ..Self::at(place) }
+    pub(crate) fn suspect(index: u32) -> Self {
+        Self { is_certain: false, ..Self::at(index) }
     }
 
-    pub(crate) fn proven(operations: Vec<u32>, reason: Option<Reason>) -> Self {
+    pub(crate) fn proven(operations: Vec<u32>, reason: Option<ConflictReason>) -> Self {
         Self { operations, reason, is_certain: true, is_proven: true }
     }
 
     /// Merges the operations of two hints and drops the reason.
-    pub(crate) fn and(mut self, other: Self) -> Self {
+    pub(crate) fn merge(mut self, other: Self) -> Self {
         self.operations.extend(other.operations);
         self.operations.sort_unstable();
         self.operations.dedup();
@@ -62,20 +62,20 @@ impl Clash {
 }
 
 /// The maximum size of a reported conflict. A larger one would not help the reader.
-pub(crate) const MOST: usize = 12;
+pub(crate) const MAX_CONFLICT_SIZE: usize = 12;
 
 /// The maximum size of the set before it is minimized.
-const WIDEST: usize = 3 * MOST;
+const MAX_WORKING_SIZE: usize = 3 * MAX_CONFLICT_SIZE;
 
 /// Finds a minimal conflict among the operations on one object, starting from the operations
 /// `first` at which a check failed. Returns `None` if it is too large or the budget runs out.
-pub(crate) fn smallest<O: Object>(
+pub(crate) fn minimal_conflict<O: DataModel>(
     history: &History<O>,
     all: &[u32],
     first: &[u32],
     budget: &mut usize,
 ) -> Option<Vec<u32>> {
-    let operation = |place: u32| &history.operations[place as usize];
+    let operation = |index: u32| &history.operations[index as usize];
     let last = first.iter().filter_map(|it| operation(*it).end).max()?;
     // Try updates before reads, and later operations first.
     let mut candidates: Vec<u32> =
@@ -86,82 +86,85 @@ pub(crate) fn smallest<O: Object>(
     let actions: Vec<&O::Action> = candidates.iter().map(|it| &operation(*it).action).collect();
     object.prepare(&actions, &[]);
 
-    let mut kept = first.to_vec();
-    kept.sort_unstable();
-    kept.dedup();
+    let mut core = first.to_vec();
+    core.sort_unstable();
+    core.dedup();
     loop {
-        let effects = match relaxed::order(history, all, &kept, budget) {
-            Outcome::Nothing => break,
-            Outcome::Order(effects) if kept.len() < WIDEST => effects,
+        let effects = match relaxed::order(history, all, &core, budget) {
+            RelaxedOutcome::NoOrder => break,
+            RelaxedOutcome::Order(effects) if core.len() < MAX_WORKING_SIZE => effects,
             _ => return None,
         };
-        let story = Story::new(history, &object, &effects);
-        let ignored = candidates.iter().copied().find(|place| {
+        let replay = OrderReplay::new(history, &object, &effects);
+        let ignored = candidates.iter().copied().find(|index| {
             *budget = budget.saturating_sub(1);
-            kept.binary_search(place).is_err() && story.ignores(*place)
+            core.binary_search(index).is_err() && replay.ignores(*index)
         })?;
-        let at = kept.partition_point(|place| *place < ignored);
-        kept.insert(at, ignored);
+        let at = core.partition_point(|index| *index < ignored);
+        core.insert(at, ignored);
     }
 
     // Try to remove reads first, because updates make a better explanation.
-    let mut leaving = kept.clone();
+    let mut leaving = core.clone();
     leaving.sort_by_key(|it| (!O::is_read(&operation(*it).action), operation(*it).start));
-    for place in leaving {
-        let fewer: Vec<u32> = kept.iter().copied().filter(|it| *it != place).collect();
+    for index in leaving {
+        let fewer: Vec<u32> = core.iter().copied().filter(|it| *it != index).collect();
         match relaxed::order(history, all, &fewer, budget) {
-            Outcome::Nothing => kept = fewer,
-            Outcome::Order(_) => {}
-            Outcome::Unknown => return None,
+            RelaxedOutcome::NoOrder => core = fewer,
+            RelaxedOutcome::Order(_) => {}
+            RelaxedOutcome::Unknown => return None,
         }
     }
-    (kept.len() <= MOST).then_some(kept)
+    (core.len() <= MAX_CONFLICT_SIZE).then_some(core)
 }
 
 /// A linearization of a few operations, replayed to get the object's state after each.
-struct Story<'a, O: Object> {
+struct OrderReplay<'a, O: DataModel> {
     history: &'a History<O>,
     object: O,
-    effects: &'a [Effect],
+    effects: &'a [LinearizationStep],
     /// The initial state, then the state after each effect.
     states: Vec<O::State>,
     /// For each operation: how often it took effect, and its first position.
     uses: BTreeMap<u32, (usize, usize)>,
 }
 
-impl<'a, O: Object> Story<'a, O> {
-    fn new(history: &'a History<O>, object: &O, effects: &'a [Effect]) -> Self {
+impl<'a, O: DataModel> OrderReplay<'a, O> {
+    fn new(history: &'a History<O>, object: &O, effects: &'a [LinearizationStep]) -> Self {
         let actions: Vec<O::Action> = effects.iter().map(|it| action(history, it)).collect();
-        let object = object.begun(&actions);
+        let object = object.with_inferred_initial(&actions);
         let mut uses: BTreeMap<u32, (usize, usize)> = BTreeMap::new();
         for (at, effect) in effects.iter().enumerate() {
-            uses.entry(effect.place).or_insert((0, at)).0 += 1;
+            uses.entry(effect.operation).or_insert((0, at)).0 += 1;
         }
-        let mut story = Self { history, states: vec![object.start()], object, effects, uses };
+        let mut replay =
+            Self { history, states: vec![object.initial_state()], object, effects, uses };
         for effect in effects {
-            let before = &story.states[story.states.len() - 1];
-            let after = story.after(effect, before).unwrap_or_else(|| before.clone());
-            story.states.push(after);
+            let before = &replay.states[replay.states.len() - 1];
+            let after = replay.after(effect, before).unwrap_or_else(|| before.clone());
+            replay.states.push(after);
         }
-        story
+        replay
     }
 
-    fn after(&self, effect: &Effect, state: &O::State) -> Option<O::State> {
-        let client = self.history.operations[effect.place as usize].client;
+    fn after(&self, effect: &LinearizationStep, state: &O::State) -> Option<O::State> {
+        let client = self.history.operations[effect.operation as usize].client;
         let action = action(self.history, effect);
-        match effect.other {
-            Some(nth) => self.object.others(state, client, &action).into_iter().nth(nth as usize),
-            None if effect.is_relaxed => self.object.repeat(state, client, &action),
+        match effect.alternative {
+            Some(nth) => {
+                self.object.alternative_states(state, client, &action).into_iter().nth(nth as usize)
+            }
+            None if effect.is_relaxed => self.object.apply_relaxed(state, client, &action),
             None => self.object.apply(state, client, &action),
         }
     }
 
     /// True if the order ignores an operation: it cannot be inserted with its recorded result at a
     /// point where it changes nothing.
-    fn ignores(&self, place: u32) -> bool {
-        let Operation { client, start, end, action, .. } = &self.history.operations[place as usize];
-        let action = if end.is_some() { action.clone() } else { O::unanswered(action) };
-        if let Some(&(uses, at)) = self.uses.get(&place) {
+    fn ignores(&self, index: u32) -> bool {
+        let Operation { client, start, end, action, .. } = &self.history.operations[index as usize];
+        let action = if end.is_some() { action.clone() } else { O::without_result(action) };
+        if let Some(&(uses, at)) = self.uses.get(&index) {
             let after = self.object.apply(&self.states[at], *client, &action);
             return uses > 1 || after.as_ref() != Some(&self.states[at + 1]);
         }
@@ -174,13 +177,14 @@ impl<'a, O: Object> Story<'a, O> {
             self.object.apply(before, *client, &action).is_some_and(|after| {
                 // An update also fits just before an effect that hides it, by reaching the same
                 // state with its own result.
-                let is_hidden = |next: &Effect| {
+                let is_hidden = |next: &LinearizationStep| {
                     if next.time > end || O::is_read(&action) {
                         return false;
                     }
                     let Operation { client, end, action, .. } =
-                        &self.history.operations[next.place as usize];
-                    let action = if end.is_some() { action.clone() } else { O::unanswered(action) };
+                        &self.history.operations[next.operation as usize];
+                    let action =
+                        if end.is_some() { action.clone() } else { O::without_result(action) };
                     let then = self.object.apply(&after, *client, &action);
                     then.as_ref() == Some(&self.states[at + 1])
                 };
@@ -191,8 +195,8 @@ impl<'a, O: Object> Story<'a, O> {
     }
 }
 
-fn action<O: Object>(history: &History<O>, effect: &Effect) -> O::Action {
-    let Operation { end, action, .. } = &history.operations[effect.place as usize];
+fn action<O: DataModel>(history: &History<O>, effect: &LinearizationStep) -> O::Action {
+    let Operation { end, action, .. } = &history.operations[effect.operation as usize];
     let is_answered = end.is_some() && !effect.is_relaxed;
-    if is_answered { action.clone() } else { O::unanswered(action) }
+    if is_answered { action.clone() } else { O::without_result(action) }
 }

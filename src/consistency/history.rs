@@ -1,6 +1,6 @@
 //! Histories of client operations on shared objects.
 
-use crate::Object;
+use crate::DataModel;
 
 /// An operation of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,24 +21,24 @@ pub struct Operation<A> {
 
 /// A history of operations on objects of one data type.
 #[derive(Clone, Debug)]
-pub struct History<O: Object> {
+pub struct History<O: DataModel> {
     /// The data model, including the initial state of each object.
     pub object: O,
     /// The operations, in any order.
     pub operations: Vec<Operation<O::Action>>,
 }
 
-impl<O: Object> History<O> {
+impl<O: DataModel> History<O> {
     /// Returns the operation indexes, grouped by object.
     pub(crate) fn by_object(&self) -> Vec<Vec<u32>> {
-        let object = |place: &u32| self.operations[*place as usize].object;
-        let mut places: Vec<u32> = (0..self.operations.len() as u32).collect();
-        places.sort_by_key(object);
-        places.chunk_by(|a, b| object(a) == object(b)).map(<[u32]>::to_vec).collect()
+        let object = |index: &u32| self.operations[*index as usize].object;
+        let mut indexes: Vec<u32> = (0..self.operations.len() as u32).collect();
+        indexes.sort_by_key(object);
+        indexes.chunk_by(|a, b| object(a) == object(b)).map(<[u32]>::to_vec).collect()
     }
 }
 
-impl<O: Object> History<O> {
+impl<O: DataModel> History<O> {
     /// Returns the history as known at `time`: operations that return later have an unknown
     /// outcome.
     pub(crate) fn until(&self, time: u64) -> Self {
@@ -50,8 +50,8 @@ impl<O: Object> History<O> {
         Self { object: self.object.clone(), operations }
     }
 
-    pub(crate) fn is_called(&self, place: u32, time: u64) -> bool {
-        self.operations[place as usize].start <= time
+    pub(crate) fn is_called(&self, index: u32, time: u64) -> bool {
+        self.operations[index as usize].start <= time
     }
 }
 
@@ -60,7 +60,7 @@ impl<O: Object> History<O> {
 ///
 /// Keeping fewer operations only makes ordering easier, so a violation has a minimal set that
 /// cannot be ordered.
-pub(crate) struct Part<'a, O: Object> {
+pub(crate) struct Subproblem<'a, O: DataModel> {
     pub history: &'a History<O>,
     /// Indexes into the history, in increasing order.
     pub all: &'a [u32],
@@ -68,16 +68,16 @@ pub(crate) struct Part<'a, O: Object> {
     pub kept: &'a [u32],
 }
 
-impl<'a, O: Object> Part<'a, O> {
+impl<'a, O: DataModel> Subproblem<'a, O> {
     pub fn kept(&self) -> impl Iterator<Item = (u32, &'a Operation<O::Action>)> {
         let operations = &self.history.operations;
-        self.kept.iter().map(|place| (*place, &operations[*place as usize]))
+        self.kept.iter().map(|index| (*index, &operations[*index as usize]))
     }
 
     pub fn others(&self) -> impl Iterator<Item = &'a Operation<O::Action>> {
         let (operations, kept) = (&self.history.operations, self.kept);
         let all = if kept.len() == self.all.len() { &[] } else { self.all };
-        let others = all.iter().filter(|place| kept.binary_search(place).is_err());
-        others.map(|place| &operations[*place as usize])
+        let others = all.iter().filter(|index| kept.binary_search(index).is_err());
+        others.map(|index| &operations[*index as usize])
     }
 }

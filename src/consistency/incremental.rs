@@ -6,17 +6,17 @@
 //! early.
 
 use crate::{
-    History, Object, Operation, Order, Register, RegisterAction, Value, Verdict, linearizable,
-    sequential,
+    ConsistencyVerdict, DataModel, History, Operation, OrderConstraint, Register, RegisterAction,
+    Value, linearizable, sequential,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The length of the first suffix that is reordered, and the factor by which it grows after each
 /// failure.
-const SHORTEST: usize = 8;
+const INITIAL_SUFFIX: usize = 8;
 const GROWTH: usize = 4;
 /// The search budget per operation of the suffix.
-const LIMIT_EACH: usize = 1000;
+const LIMIT_PER_OPERATION: usize = 1000;
 
 /// The value of a register; `None` after adding to a text or appending to a number, whose result no
 /// response reveals.
@@ -34,30 +34,30 @@ struct Placed {
 /// Operations are identified by their index in the history. Invocations and responses must be
 /// reported in time order.
 #[derive(Clone, Debug)]
-pub struct Incremental {
-    respects: Order,
+pub struct IncrementalChecker {
+    constraint: OrderConstraint,
     initial: Value,
     order: Vec<Placed>,
     /// The value of each register at the end of the order.
     contents: BTreeMap<u32, Content>,
     /// The pending operations, each with a flag that is true if it is already in the order.
-    open: BTreeMap<usize, bool>,
+    pending: BTreeMap<usize, bool>,
     /// The last operation of each client. Any other pending operation will never return.
     last: BTreeMap<u32, usize>,
     /// The total number of operations passed to searches.
     pub(crate) searched: usize,
 }
 
-impl Incremental {
+impl IncrementalChecker {
     /// Creates a checker for an empty history of registers that start with `initial`.
-    pub fn new(respects: Order, initial: Value) -> Self {
-        let (order, contents, open) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
-        Self { respects, initial, order, contents, open, last: BTreeMap::new(), searched: 0 }
+    pub fn new(constraint: OrderConstraint, initial: Value) -> Self {
+        let (order, contents, pending) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
+        Self { constraint, initial, order, contents, pending, last: BTreeMap::new(), searched: 0 }
     }
 
     /// Records the invocation of an operation.
     pub fn call(&mut self, client: u32, operation: usize) {
-        self.open.insert(operation, false);
+        self.pending.insert(operation, false);
         self.last.insert(client, operation);
     }
 
@@ -66,20 +66,20 @@ impl Incremental {
     /// # Errors
     /// Returns the verdict on the whole history if no legal order was found. None will be found
     /// later either.
-    pub fn answer(
+    pub fn respond(
         &mut self,
         operation: usize,
         all: &[Operation<RegisterAction>],
         limit: usize,
-    ) -> Result<(), Verdict> {
-        let is_placed = self.open.remove(&operation) == Some(true);
+    ) -> Result<(), ConsistencyVerdict> {
+        let is_placed = self.pending.remove(&operation) == Some(true);
         if is_placed && self.is_right(operation, all) || !is_placed && self.push(operation, all) {
             return Ok(());
         }
         let mut end = if is_placed { Vec::new() } else { vec![operation] };
-        let mut length = SHORTEST;
+        let mut length = INITIAL_SUFFIX;
         loop {
-            while end.len() < length || !end.contains(&operation) || self.is_lost() {
+            while end.len() < length || !end.contains(&operation) || self.has_unknown_content() {
                 let Some(last) = self.pop(all) else { return self.start_again(all, limit) };
                 end.push(last);
             }
@@ -95,7 +95,7 @@ impl Incremental {
     }
 
     /// True if the value of some register cannot be represented.
-    fn is_lost(&self) -> bool {
+    fn has_unknown_content(&self) -> bool {
         self.contents.values().any(Option::is_none)
     }
 
@@ -107,7 +107,7 @@ impl Incremental {
         self.contents.insert(object, after);
         self.order.push(Placed { operation, before });
         if end.is_none() {
-            self.open.insert(operation, true);
+            self.pending.insert(operation, true);
         }
         true
     }
@@ -123,7 +123,7 @@ impl Incremental {
     fn pop(&mut self, all: &[Operation<RegisterAction>]) -> Option<usize> {
         let Placed { operation, before } = self.order.pop()?;
         self.contents.insert(all[operation].object, before);
-        if let Some(is_placed) = self.open.get_mut(&operation) {
+        if let Some(is_placed) = self.pending.get_mut(&operation) {
             *is_placed = false;
         }
         Some(operation)
@@ -134,7 +134,7 @@ impl Incremental {
         let Operation { action, .. } = &all[operation];
         let placed = self.order.iter().rev().find(|placed| placed.operation == operation);
         placed.is_some_and(|Placed { before, .. }| {
-            let expected = after(before, &Register::unanswered(action));
+            let expected = after(before, &Register::without_result(action));
             expected.is_some() && after(before, action) == expected
         })
     }
@@ -149,33 +149,37 @@ impl Incremental {
         with_lost: bool,
     ) -> Option<Vec<usize>> {
         let changes = |operation: &usize| !Register::is_read(&all[*operation].action);
-        let open = self.open.iter().filter(|(_, is_placed)| !**is_placed).map(|(place, _)| *place);
-        let open = open.filter(|place| changes(place) && !end.contains(place));
-        let is_lost = |place: &usize| self.last.get(&all[*place].client) != Some(place);
+        let open =
+            self.pending.iter().filter(|(_, is_placed)| !**is_placed).map(|(index, _)| *index);
+        let open = open.filter(|index| changes(index) && !end.contains(index));
+        let is_lost = |index: &usize| self.last.get(&all[*index].client) != Some(index);
         let (lost, open): (Vec<usize>, Vec<usize>) = open.partition(is_lost);
         if with_lost && lost.is_empty() {
             return None;
         }
         let lost = lost.into_iter().filter(|_| with_lost);
-        let places: Vec<usize> = end.iter().copied().chain(open).chain(lost).collect();
-        self.searched += places.len();
+        let indexes: Vec<usize> = end.iter().copied().chain(open).chain(lost).collect();
+        self.searched += indexes.len();
 
-        let mut operations = self.beginning(places.iter().map(|place| all[*place].client));
+        let mut operations = self.setup_operations(indexes.iter().map(|index| all[*index].client));
         let first = operations.len();
-        operations.extend(places.iter().map(|place| {
-            let operation = all[*place].clone();
-            let later = |time| time + BEGINNING;
+        operations.extend(indexes.iter().map(|index| {
+            let operation = all[*index].clone();
+            let later = |time| time + SETUP_DURATION;
             Operation { start: later(operation.start), end: operation.end.map(later), ..operation }
         }));
         let history = History { object: Register::new(self.initial.clone()), operations };
-        let limit = LIMIT_EACH * places.len();
-        let Verdict::Yes { order } = self.judge(&history, limit) else { return None };
-        Some(order.into_iter().filter_map(|at| Some(places[at.checked_sub(first)?])).collect())
+        let limit = LIMIT_PER_OPERATION * indexes.len();
+        let ConsistencyVerdict::Yes { order } = self.judge(&history, limit) else { return None };
+        Some(order.into_iter().filter_map(|at| Some(indexes[at.checked_sub(first)?])).collect())
     }
 
     /// Returns synthetic operations that set the registers' current values and precede all other
     /// operations of these clients.
-    fn beginning(&self, clients: impl Iterator<Item = u32>) -> Vec<Operation<RegisterAction>> {
+    fn setup_operations(
+        &self,
+        clients: impl Iterator<Item = u32>,
+    ) -> Vec<Operation<RegisterAction>> {
         let operation = |client, object, time, action| Operation {
             client,
             object,
@@ -187,7 +191,7 @@ impl Incremental {
             Some(operation(u32::MAX, *object, 0, RegisterAction::Write(content.clone()?)))
         };
         let mut all: Vec<_> = self.contents.iter().filter_map(write).collect();
-        if self.respects == Order::Program {
+        if self.constraint == OrderConstraint::Program {
             // Real time does not constrain the order, so make every client first read a flag that
             // is written last.
             let (sign, flag) = (Value::from("written"), u32::MAX);
@@ -199,10 +203,10 @@ impl Incremental {
         all
     }
 
-    fn judge(&self, history: &History<Register>, limit: usize) -> Verdict {
-        match self.respects {
-            Order::RealTime => linearizable(history, limit),
-            Order::Program => sequential(history, limit),
+    fn judge(&self, history: &History<Register>, limit: usize) -> ConsistencyVerdict {
+        match self.constraint {
+            OrderConstraint::RealTime => linearizable(history, limit),
+            OrderConstraint::Program => sequential(history, limit),
         }
     }
 
@@ -211,11 +215,11 @@ impl Incremental {
         &mut self,
         all: &[Operation<RegisterAction>],
         limit: usize,
-    ) -> Result<(), Verdict> {
+    ) -> Result<(), ConsistencyVerdict> {
         self.searched += all.len();
         let object = Register::new(self.initial.clone());
         match self.judge(&History { object, operations: all.to_vec() }, limit) {
-            Verdict::Yes { order } => {
+            ConsistencyVerdict::Yes { order } => {
                 self.extend(order, all);
                 Ok(())
             }
@@ -225,13 +229,13 @@ impl Incremental {
 }
 
 /// The number of time units that the setup operations take.
-const BEGINNING: u64 = 3;
+const SETUP_DURATION: u64 = 3;
 
 /// Returns an operation's action, without its result if it has not returned.
 fn known(operation: &Operation<RegisterAction>) -> RegisterAction {
     match operation.end {
         Some(_) => operation.action.clone(),
-        None => Register::unanswered(&operation.action),
+        None => Register::without_result(&operation.action),
     }
 }
 

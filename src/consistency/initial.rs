@@ -3,12 +3,12 @@
 //! A register is taken to start empty whenever that explains its answers. Another initial value is assumed only
 //! otherwise, and never one that the recording rules out.
 
-use crate::history::{History, Part};
-use crate::judge::{each_object, judge, sequential};
-use crate::object::{Object, Register, Value, allowed_first_values};
-use crate::verdict::Verdict;
-use crate::walk::{Found, Order, Walk};
-use crate::weaker::{Kept, Promise, kept_allowing};
+use crate::check::{check_object, each_object, sequential};
+use crate::history::{History, Subproblem};
+use crate::object::{DataModel, Register, Value, allowed_initial_values};
+use crate::search::{OrderConstraint, OrderSearch, SearchOutcome};
+use crate::verdict::ConsistencyVerdict;
+use crate::weaker::{WeakModel, WeakVerdict, check_weak_model_allowing};
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -19,7 +19,7 @@ const MAX_RETRIES: usize = 8;
 
 /// The initial values that are ruled out, for each register. The empty value never is.
 #[derive(Clone, Debug, Default)]
-pub struct Exclusions(BTreeMap<u32, Excluded>);
+pub struct InitialValueExclusions(BTreeMap<u32, Excluded>);
 
 /// The initial values that are ruled out for one register.
 #[derive(Clone, Debug, Default)]
@@ -30,7 +30,7 @@ pub(crate) struct Excluded {
     pub parts: BTreeSet<Arc<str>>,
 }
 
-impl Exclusions {
+impl InitialValueExclusions {
     /// Rules out every initial value of a register but the empty one.
     pub fn exclude_all(&mut self, object: u32) {
         self.0.entry(object).or_default().all = true;
@@ -64,13 +64,13 @@ impl Exclusions {
 
     /// Returns the registers that are not empty at the start of `order`, with their initial values.
     pub fn assumed(&self, history: &History<Register>, order: &[usize]) -> Vec<(u32, Value)> {
-        let mut values = allowed_first_values(history, order, |it, value| self.allows(it, value));
+        let mut values = allowed_initial_values(history, order, |it, value| self.allows(it, value));
         values.retain(|(_, value)| *value != Value::default());
         values
     }
 
     /// Checks [linearizability](crate::linearizable), assuming an initial value only for the registers that need one.
-    pub fn linearizable(&self, history: &History<Register>, limit: usize) -> Verdict {
+    pub fn linearizable(&self, history: &History<Register>, limit: usize) -> ConsistencyVerdict {
         if history.object.initial().is_some() {
             return crate::linearizable(history, limit);
         }
@@ -79,43 +79,45 @@ impl Exclusions {
         each_object(history, limit, |all, budget| {
             let object = history.operations[all[0] as usize].object;
             if self.of(object).is_some_and(|excluded| excluded.all) {
-                return judge(&empty, all, budget);
+                return check_object(&empty, all, budget);
             }
             // A conflict found here holds for every initial value, so most histories take a single search.
-            let order = judge(history, all, budget)?;
+            let order = check_object(history, all, budget)?;
             if explains(Register::default(), history, &order) {
                 return Ok(order);
             }
-            let conflict = match judge(&empty, all, budget) {
+            let conflict = match check_object(&empty, all, budget) {
                 Ok(order) => return Ok(order),
                 Err(conflict) => conflict,
             };
             if self.of(object).is_none() || explains(restricted.clone(), history, &order) {
                 return Ok(order);
             }
-            let part = Part { history, all, kept: all };
-            match Walk::of(restricted.clone(), &part, Order::RealTime).run(budget) {
-                Found::Order(order) => Ok(order),
-                Found::Nothing(_) => Err(conflict),
-                Found::Unknown(_) => Err(None),
+            let part = Subproblem { history, all, kept: all };
+            match OrderSearch::with_model(restricted.clone(), &part, OrderConstraint::RealTime)
+                .run(budget)
+            {
+                SearchOutcome::Order(order) => Ok(order),
+                SearchOutcome::NoOrder(_) => Err(conflict),
+                SearchOutcome::Unknown(_) => Err(None),
             }
         })
     }
 
     /// Checks [sequential consistency](sequential), and then tries to do without each assumed initial value.
-    pub fn sequential(&self, history: &History<Register>, limit: usize) -> Verdict {
+    pub fn sequential(&self, history: &History<Register>, limit: usize) -> ConsistencyVerdict {
         if history.object.initial().is_some() {
             return sequential(history, limit);
         }
         let mut history = starting_as(Register::excluding(self.clone()), history);
         let mut verdict = sequential(&history, limit);
-        let Verdict::Yes { order } = &verdict else { return verdict };
+        let ConsistencyVerdict::Yes { order } = &verdict else { return verdict };
         let assumed = self.assumed(&history, order);
         if assumed.is_empty() {
             return verdict;
         }
         history.object = Register::default();
-        if let found @ Verdict::Yes { .. } = sequential(&history, limit) {
+        if let found @ ConsistencyVerdict::Yes { .. } = sequential(&history, limit) {
             return found;
         }
         let mut exclusions = self.clone();
@@ -123,7 +125,9 @@ impl Exclusions {
             let mut stricter = exclusions.clone();
             stricter.exclude_all(object);
             history.object = Register::excluding(stricter.clone());
-            if let found @ Verdict::Yes { .. } = sequential(&history, limit / MAX_RETRIES) {
+            if let found @ ConsistencyVerdict::Yes { .. } =
+                sequential(&history, limit / MAX_RETRIES)
+            {
                 (verdict, exclusions) = (found, stricter);
             }
         }
@@ -131,9 +135,11 @@ impl Exclusions {
     }
 
     /// Checks a [weaker model](crate::kept) without assuming an excluded initial value.
-    pub fn kept(&self, history: &History<Register>, promise: Promise) -> Kept {
+    pub fn check_weak_model(&self, history: &History<Register>, promise: WeakModel) -> WeakVerdict {
         let is_known = history.object.initial().is_some();
-        kept_allowing(history, promise, &|object, value| is_known || self.allows(object, value))
+        check_weak_model_allowing(history, promise, &|object, value| {
+            is_known || self.allows(object, value)
+        })
     }
 }
 
@@ -148,13 +154,13 @@ fn explains(mut register: Register, history: &History<Register>, order: &[u32]) 
         let operation = &history.operations[*index as usize];
         match operation.end {
             Some(_) => operation.action.clone(),
-            None => Register::unanswered(&operation.action),
+            None => Register::without_result(&operation.action),
         }
     };
     // No operation after the first write depends on the initial value.
     let is_write = |action: &_| matches!(action, crate::RegisterAction::Write(_));
     let actions: Vec<_> = order.iter().map(action).take_while(|it| !is_write(it)).collect();
     register.prepare(&actions.iter().collect::<Vec<_>>(), &[]);
-    let start = register.start_of(history.operations[*first as usize].object);
+    let start = register.initial_state_of(history.operations[*first as usize].object);
     actions.iter().try_fold(start, |state, action| register.apply(&state, 0, action)).is_some()
 }

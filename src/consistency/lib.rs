@@ -3,8 +3,8 @@
 //!
 //! A [`History`] records each operation's client, interval and result. [`linearizable`] looks for
 //! an order of the operations that respects real time, [`sequential`] for one that respects each
-//! client's program order. [`kept`] checks a weaker model ([`Promise`]): causal consistency or a
-//! session guarantee. A new data type implements [`Object`].
+//! client's program order. [`check_weak_model`] checks a weaker model ([`WeakModel`]): causal consistency or a
+//! session guarantee. A new data type implements [`DataModel`].
 //!
 //! Registers with distinct writes, locks, queues and sets have specialized O(n log n) checkers.
 //! Everything else falls back to a general search.
@@ -14,36 +14,37 @@
 #![warn(missing_docs)]
 
 mod bags;
+mod check;
 mod conflict;
-mod eager;
+mod greedy;
 mod history;
 mod incremental;
 mod initial;
-mod judge;
 mod locks;
 mod object;
 mod queues;
 mod relaxed;
-mod rows;
+mod search;
 mod sets;
 mod stale;
 mod verdict;
-mod walk;
+mod visited;
 mod weaker;
 mod zones;
 
 #[cfg(test)]
 mod tests;
 
+pub use check::{OrderFlaw, find_order_flaw, linearizable, sequential};
 pub use history::{History, Operation};
-pub use incremental::Incremental;
-pub use initial::Exclusions;
-pub use judge::{Flaw, flaw, linearizable, sequential};
+pub use incremental::IncrementalChecker;
+pub use initial::InitialValueExclusions;
 pub use object::{
-    Bag, Lock, LockAction, Object, OwnedLock, PutAnswer, Queue, QueueAction, Register,
-    RegisterAction, Set, SetAction, Value, Versioned, VersionedAction, first_values,
+    Bag, DataModel, GrowOnlySet, Lock, LockAction, OwnedLock, PutResult, Queue, QueueAction,
+    Register, RegisterAction, SetAction, Value, VersionedAction, VersionedEntry,
+    required_initial_values,
 };
-pub use verdict::{Conflict, Reason, USUAL_LIMIT, Verdict};
-pub use walk::Order;
-pub use weaker::{Kept, Promise, kept};
+pub use search::OrderConstraint;
+pub use verdict::{Conflict, ConflictReason, ConsistencyVerdict, DEFAULT_LIMIT};
+pub use weaker::{WeakModel, WeakVerdict, check_weak_model};
 pub use zones::{Zone, zones};

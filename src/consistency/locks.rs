@@ -1,6 +1,6 @@
 //! Linearizability of locks without search.
 
-use crate::conflict::Clash;
+use crate::conflict::ConflictHint;
 use crate::history::History;
 use crate::object::{Lock, LockAction, OwnedLock};
 use crate::zones::{Block, in_order};
@@ -10,12 +10,15 @@ use std::collections::BinaryHeap;
 /// Linearizes the operations on a lock that any client may release. Acquires and releases must
 /// alternate. Among the candidates, it picks the one that ends first, and one of unknown outcome
 /// only if there is no other.
-pub(crate) fn judge(history: &History<Lock>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
-    let operation = |place: u32| &history.operations[place as usize];
+pub(crate) fn check(
+    history: &History<Lock>,
+    all: &[u32],
+) -> Option<Result<Vec<u32>, ConflictHint>> {
+    let operation = |index: u32| &history.operations[index as usize];
     let mut starts = all.to_vec();
-    starts.sort_by_key(|place| operation(*place).start);
+    starts.sort_by_key(|index| operation(*index).start);
     let mut ends: Vec<(u64, u32)> =
-        all.iter().filter_map(|place| Some((operation(*place).end?, *place))).collect();
+        all.iter().filter_map(|index| Some((operation(*index).end?, *index))).collect();
     ends.sort_unstable();
 
     let mut called = starts.into_iter().peekable();
@@ -26,17 +29,17 @@ pub(crate) fn judge(history: &History<Lock>, all: &[u32]) -> Option<Result<Vec<u
     let mut is_held = false;
     for (deadline, last) in ends {
         while !is_taken[last as usize] {
-            while let Some(place) = called.next_if(|place| operation(*place).start <= deadline) {
-                let kind = usize::from(operation(place).action == LockAction::Release);
-                match operation(place).end {
-                    Some(end) => returned[kind].push(Reverse((end, place))),
-                    None => unknown[kind].push(place),
+            while let Some(index) = called.next_if(|index| operation(*index).start <= deadline) {
+                let kind = usize::from(operation(index).action == LockAction::Release);
+                match operation(index).end {
+                    Some(end) => returned[kind].push(Reverse((end, index))),
+                    None => unknown[kind].push(index),
                 }
             }
             let kind = usize::from(is_held);
-            let next = returned[kind].pop().map(|Reverse((_, place))| place);
+            let next = returned[kind].pop().map(|Reverse((_, index))| index);
             let Some(next) = next.or_else(|| unknown[kind].pop()) else {
-                return Some(Err(Clash::at(last)));
+                return Some(Err(ConflictHint::at(last)));
             };
             is_taken[next as usize] = true;
             order.push(next);
@@ -49,16 +52,16 @@ pub(crate) fn judge(history: &History<Lock>, all: &[u32]) -> Option<Result<Vec<u
 /// Linearizes the operations on a lock that only its holder may release. No other client can hold
 /// it between the end of an acquire and the start of its release. Returns `None` if a client's
 /// operations overlap or one before its last has an unknown outcome.
-pub(crate) fn judge_owned(
+pub(crate) fn check_owned(
     history: &History<OwnedLock>,
     all: &[u32],
-) -> Option<Result<Vec<u32>, Clash>> {
-    let operation = |place: u32| &history.operations[place as usize];
-    let mut places = all.to_vec();
-    places.sort_by_key(|place| (operation(*place).client, operation(*place).start));
+) -> Option<Result<Vec<u32>, ConflictHint>> {
+    let operation = |index: u32| &history.operations[index as usize];
+    let mut indexes = all.to_vec();
+    indexes.sort_by_key(|index| (operation(*index).client, operation(*index).start));
     let mut blocks = Vec::new();
     let mut at = 0;
-    for own in places.chunk_by(|a, b| operation(*a).client == operation(*b).client) {
+    for own in indexes.chunk_by(|a, b| operation(*a).client == operation(*b).client) {
         let begin = at;
         at += own.len();
         let (last, others) = own.split_last()?;
@@ -76,11 +79,11 @@ pub(crate) fn judge_owned(
         for (nth, hold) in own.chunks(2).enumerate() {
             let (first, release) = (hold[0], hold.get(1).copied());
             if operation(first).action != LockAction::Acquire {
-                return Some(Err(Clash::at(first)));
+                return Some(Err(ConflictHint::at(first)));
             }
             if let Some(second) = release.filter(|it| operation(*it).action == LockAction::Acquire)
             {
-                return Some(Err(Clash::at(second)));
+                return Some(Err(ConflictHint::at(second)));
             }
             let range = begin + 2 * nth..begin + 2 * nth + hold.len();
             let to = release.map_or(u64::MAX, |release| operation(release).start);
@@ -90,9 +93,9 @@ pub(crate) fn judge_owned(
     Some(match in_order(&blocks) {
         Ok(order) => Ok(order
             .into_iter()
-            .flat_map(|block| &places[block.accesses.clone()])
+            .flat_map(|block| &indexes[block.accesses.clone()])
             .copied()
             .collect()),
-        Err(clash) => Err(clash.without_reason()),
+        Err(conflict_hint) => Err(conflict_hint.without_reason()),
     })
 }

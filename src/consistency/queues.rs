@@ -5,75 +5,80 @@
 //! they are enqueued as late and dequeued as early as possible. Equal values are matched by the
 //! order of their operations. That finds most linearizations; otherwise the general search decides.
 
-use crate::conflict::Clash;
+use crate::conflict::ConflictHint;
 use crate::history::History;
 use crate::object::{Queue, QueueAction, Value};
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, BinaryHeap};
 
 /// A queue element: the indexes of its enqueue and its dequeue.
-struct Item {
-    added: u32,
-    taken: Option<u32>,
+struct QueueElement {
+    enqueue: u32,
+    dequeue: Option<u32>,
 }
 
 /// Returns a linearization, or an operation that could not be placed. A failure is inconclusive.
-pub(crate) fn judge(history: &History<Queue>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
-    let operation = |place: u32| &history.operations[place as usize];
-    let span = |place: u32| (operation(place).start, operation(place).end.unwrap_or(u64::MAX));
-    let (mut added, mut taken): (Vec<(&Value, u64, u32)>, Vec<_>) = (Vec::new(), Vec::new());
+pub(crate) fn check(
+    history: &History<Queue>,
+    all: &[u32],
+) -> Option<Result<Vec<u32>, ConflictHint>> {
+    let operation = |index: u32| &history.operations[index as usize];
+    let span = |index: u32| (operation(index).start, operation(index).end.unwrap_or(u64::MAX));
+    let (mut added, mut dequeue): (Vec<(&Value, u64, u32)>, Vec<_>) = (Vec::new(), Vec::new());
     let (mut found_empty, mut unknown) = (Vec::new(), Vec::new());
-    for place in all.iter().copied() {
-        let (start, end) = span(place);
+    for index in all.iter().copied() {
+        let (start, end) = span(index);
         let middle = start / 2 + end / 2;
-        match &operation(place).action {
-            QueueAction::Enqueue(value) => added.push((value, middle, place)),
-            QueueAction::Dequeue(_) if end == u64::MAX => unknown.push(place),
+        match &operation(index).action {
+            QueueAction::Enqueue(value) => added.push((value, middle, index)),
+            QueueAction::Dequeue(_) if end == u64::MAX => unknown.push(index),
             QueueAction::Dequeue(None) => return None,
-            QueueAction::Dequeue(Some(None)) => found_empty.push(place),
-            QueueAction::Dequeue(Some(Some(value))) => taken.push((value, middle, place)),
+            QueueAction::Dequeue(Some(None)) => found_empty.push(index),
+            QueueAction::Dequeue(Some(Some(value))) => dequeue.push((value, middle, index)),
         }
     }
     added.sort_unstable();
-    taken.sort_unstable();
+    dequeue.sort_unstable();
 
     let mut items = Vec::with_capacity(added.len());
-    let mut takes = taken.into_iter().peekable();
+    let mut takes = dequeue.into_iter().peekable();
     for same in added.chunk_by(|a, b| a.0 == b.0) {
-        if let Some((_, _, place)) = takes.next_if(|(value, ..)| *value < same[0].0) {
-            return Some(Err(Clash::suspect(place)));
+        if let Some((_, _, index)) = takes.next_if(|(value, ..)| *value < same[0].0) {
+            return Some(Err(ConflictHint::suspect(index)));
         }
         for (value, _, added) in same {
-            let taken = takes.next_if(|(taken, ..)| taken == value).map(|(.., place)| place);
+            let dequeue = takes.next_if(|(dequeue, ..)| dequeue == value).map(|(.., index)| index);
             // An enqueue of unknown outcome whose value was never dequeued can be treated as not
             // having happened.
-            if taken.is_some() || operation(*added).end.is_some() {
-                items.push(Item { added: *added, taken });
+            if dequeue.is_some() || operation(*added).end.is_some() {
+                items.push(QueueElement { enqueue: *added, dequeue });
             }
         }
     }
-    if let Some((.., place)) = takes.next() {
-        return Some(Err(Clash::suspect(place)));
+    if let Some((.., index)) = takes.next() {
+        return Some(Err(ConflictHint::suspect(index)));
     }
     let items = match sorted(&items, span) {
         Ok(order) => order.into_iter().map(|at| &items[at]).collect::<Vec<_>>(),
-        Err(at) => return Some(Err(Clash::suspect(items[at].taken.unwrap_or(items[at].added)))),
+        Err(at) => {
+            return Some(Err(ConflictHint::suspect(items[at].dequeue.unwrap_or(items[at].enqueue))));
+        }
     };
-    Some(merged(&items, found_empty, unknown, span).map_err(Clash::suspect))
+    Some(merged(&items, found_empty, unknown, span).map_err(ConflictHint::suspect))
 }
 
 /// Sorts the elements consistently with the real-time order of their operations, or returns one
 /// that cannot be placed.
-fn sorted(items: &[Item], span: impl Fn(u32) -> (u64, u64)) -> Result<Vec<usize>, usize> {
-    let bounds = |place: Option<u32>| place.map_or((0, u64::MAX), &span);
+fn sorted(items: &[QueueElement], span: impl Fn(u32) -> (u64, u64)) -> Result<Vec<usize>, usize> {
+    let bounds = |index: Option<u32>| index.map_or((0, u64::MAX), &span);
     let spans = [
-        items.iter().map(|item| span(item.added)).collect::<Vec<_>>(),
-        items.iter().map(|item| bounds(item.taken)).collect::<Vec<_>>(),
+        items.iter().map(|item| span(item.enqueue)).collect::<Vec<_>>(),
+        items.iter().map(|item| bounds(item.dequeue)).collect::<Vec<_>>(),
     ];
     let sorted_by = |key: &dyn Fn(usize) -> u64| {
-        let mut places: Vec<usize> = (0..items.len()).collect();
-        places.sort_by_key(|at| key(*at));
-        places
+        let mut indexes: Vec<usize> = (0..items.len()).collect();
+        indexes.sort_by_key(|at| key(*at));
+        indexes
     };
     let starts = [0, 1].map(|kind: usize| sorted_by(&|at| spans[kind][at].0));
     let ends = [0, 1].map(|kind: usize| sorted_by(&|at| spans[kind][at].1));
@@ -95,7 +100,7 @@ fn sorted(items: &[Item], span: impl Fn(u32) -> (u64, u64)) -> Result<Vec<usize>
                 waits[*at] -= 1;
                 if waits[*at] == 0 {
                     let key = spans[0][*at].1.min(spans[1][*at].1);
-                    ready.push(Reverse((items[*at].taken.is_none(), key, *at)));
+                    ready.push(Reverse((items[*at].dequeue.is_none(), key, *at)));
                 }
             }
         }
@@ -109,46 +114,46 @@ fn sorted(items: &[Item], span: impl Fn(u32) -> (u64, u64)) -> Result<Vec<usize>
 /// Enqueues the elements as late and dequeues them as early as possible, or returns an operation
 /// that cannot be placed.
 fn merged(
-    items: &[&Item],
+    items: &[&QueueElement],
     found_empty: Vec<u32>,
     unknown: Vec<u32>,
     span: impl Fn(u32) -> (u64, u64),
 ) -> Result<Vec<u32>, u32> {
-    let start = |place: u32| span(place).0;
-    let answered = items.iter().flat_map(|item| [Some(item.added), item.taken]).flatten();
+    let start = |index: u32| span(index).0;
+    let answered = items.iter().flat_map(|item| [Some(item.enqueue), item.dequeue]).flatten();
     let mut ends: Vec<(u64, u32)> =
-        answered.chain(found_empty.iter().copied()).map(|place| (span(place).1, place)).collect();
+        answered.chain(found_empty.iter().copied()).map(|index| (span(index).1, index)).collect();
     ends.sort_unstable();
-    let by_start = |mut places: Vec<u32>| {
-        places.sort_by_key(|place| start(*place));
-        places.into_iter().peekable()
+    let by_start = |mut indexes: Vec<u32>| {
+        indexes.sort_by_key(|index| start(*index));
+        indexes.into_iter().peekable()
     };
     let (mut found_empty, mut unknown) = (by_start(found_empty), by_start(unknown));
     let mut waiting = BTreeSet::new();
-    let taken = items.iter().rposition(|item| item.taken.is_some()).map_or(0, |last| last + 1);
+    let taken = items.iter().rposition(|item| item.dequeue.is_some()).map_or(0, |last| last + 1);
     let (mut first, mut end) = (0, 0);
     let mut is_done = BTreeSet::new();
     let mut order = Vec::with_capacity(ends.len());
     for (deadline, last) in ends {
         while !is_done.remove(&last) {
-            while let Some(place) = found_empty.next_if(|place| start(*place) <= deadline) {
-                waiting.insert((span(place).1, place));
+            while let Some(index) = found_empty.next_if(|index| start(*index) <= deadline) {
+                waiting.insert((span(index).1, index));
             }
             let next = if first < end {
-                let taker = match items[first].taken {
-                    Some(place) => Some(place).filter(|place| start(*place) <= deadline),
-                    None if first < taken => unknown.next_if(|place| start(*place) <= deadline),
+                let taker = match items[first].dequeue {
+                    Some(index) => Some(index).filter(|index| start(*index) <= deadline),
+                    None if first < taken => unknown.next_if(|index| start(*index) <= deadline),
                     None => None,
                 };
                 first += usize::from(taker.is_some());
                 taker
             } else {
-                waiting.pop_first().map(|(_, place)| place)
+                waiting.pop_first().map(|(_, index)| index)
             };
             let next = next.or_else(|| {
-                let item = items.get(end).filter(|item| start(item.added) <= deadline)?;
+                let item = items.get(end).filter(|item| start(item.enqueue) <= deadline)?;
                 end += 1;
-                Some(item.added)
+                Some(item.enqueue)
             });
             let next = next.ok_or(last)?;
             order.push(next);

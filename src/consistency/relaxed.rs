@@ -5,26 +5,26 @@
 //! pending operations have taken effect.
 
 use crate::history::{History, Operation};
-use crate::object::Object;
+use crate::object::DataModel;
 use std::collections::{BTreeMap, VecDeque};
 
 /// A step that leads to a configuration: one operation taking effect.
-pub(crate) struct Effect {
+pub(crate) struct LinearizationStep {
     /// The number of the preceding configuration.
     before: u32,
-    pub place: u32,
+    pub operation: u32,
     /// True if the operation was relaxed.
     pub is_relaxed: bool,
     /// The index of the alternative state that the action led to, if it has several.
-    pub other: Option<u32>,
+    pub alternative: Option<u32>,
     /// The time at which it took effect.
     pub time: u64,
 }
 
-pub(crate) enum Outcome {
+pub(crate) enum RelaxedOutcome {
     /// A linearization, including the relaxed operations that it needs.
-    Order(Vec<Effect>),
-    Nothing,
+    Order(Vec<LinearizationStep>),
+    NoOrder,
     /// The budget ran out.
     Unknown,
 }
@@ -32,7 +32,7 @@ pub(crate) enum Outcome {
 /// The pending operations that have taken effect, in increasing order, and the object's state.
 type Configuration<S> = (Vec<u32>, S);
 
-struct Sweep<'a, O: Object> {
+struct Sweep<'a, O: DataModel> {
     object: O,
     history: &'a History<O>,
     now: u64,
@@ -41,112 +41,112 @@ struct Sweep<'a, O: Object> {
     /// The pending relaxed operations. Of equal ones, only the one that ends last is kept.
     relaxed: Vec<(u64, u32, O::Action)>,
     possible: BTreeMap<Configuration<O::State>, u32>,
-    effects: Vec<Effect>,
+    effects: Vec<LinearizationStep>,
 }
 
-const BEGINNING: u32 = u32::MAX;
+const ROOT: u32 = u32::MAX;
 
 /// Looks for a linearization of `kept` (sorted indexes), with the rest of `all` relaxed. All
 /// operations are on one object.
-pub(crate) fn order<O: Object>(
+pub(crate) fn order<O: DataModel>(
     history: &History<O>,
     all: &[u32],
     kept: &[u32],
     budget: &mut usize,
-) -> Outcome {
-    let operation = |place: u32| &history.operations[place as usize];
+) -> RelaxedOutcome {
+    let operation = |index: u32| &history.operations[index as usize];
     let Some(last) = kept.iter().filter_map(|it| operation(*it).end).max() else {
-        return Outcome::Order(Vec::new());
+        return RelaxedOutcome::Order(Vec::new());
     };
     let mut object = history.object.clone();
-    let action = |place: u32| match operation(place).end {
-        Some(_) => operation(place).action.clone(),
-        None => O::unanswered(&operation(place).action),
+    let action = |index: u32| match operation(index).end {
+        Some(_) => operation(index).action.clone(),
+        None => O::without_result(&operation(index).action),
     };
-    let actions: Vec<O::Action> = kept.iter().map(|place| action(*place)).collect();
+    let actions: Vec<O::Action> = kept.iter().map(|index| action(*index)).collect();
     object.prepare(&actions.iter().collect::<Vec<_>>(), &[]);
 
     // At equal times, invocations sort before responses, so that the operations are concurrent.
     let mut events: Vec<(u64, bool, u32)> = Vec::new();
-    for place in all {
-        let Operation { start, end, action, .. } = operation(*place);
-        let is_kept = kept.binary_search(place).is_ok();
+    for index in all {
+        let Operation { start, end, action, .. } = operation(*index);
+        let is_kept = kept.binary_search(index).is_ok();
         let mut can_help = || {
-            let action = O::unanswered(action);
-            *budget = budget.saturating_sub(object.effort(None, &action));
+            let action = O::without_result(action);
+            *budget = budget.saturating_sub(object.cost(None, &action));
             !O::is_read(&action) && object.matters(&action)
         };
         if *start <= last && (is_kept || can_help()) {
-            events.push((*start, false, *place));
-            events.extend(end.filter(|_| is_kept).map(|end| (end, true, *place)));
+            events.push((*start, false, *index));
+            events.extend(end.filter(|_| is_kept).map(|end| (end, true, *index)));
         }
         if *budget == 0 {
-            return Outcome::Unknown;
+            return RelaxedOutcome::Unknown;
         }
     }
     events.sort_unstable();
     *budget = budget.saturating_sub(all.len() / 4 + events.len());
 
-    let possible = BTreeMap::from([((Vec::new(), object.start()), BEGINNING)]);
+    let possible = BTreeMap::from([((Vec::new(), object.initial_state()), ROOT)]);
     let (open, relaxed, effects) = (Vec::new(), Vec::new(), Vec::new());
     let mut sweep = Sweep { object, history, now: 0, open, relaxed, possible, effects };
-    for (time, is_end, place) in events {
+    for (time, is_end, index) in events {
         sweep.now = time;
         if is_end {
-            sweep.finish(place);
-        } else if let Ok(nth) = kept.binary_search(&place) {
-            sweep.open.push((place, actions[nth].clone()));
-            sweep.go_on(None, budget);
+            sweep.finish(index);
+        } else if let Ok(nth) = kept.binary_search(&index) {
+            sweep.open.push((index, actions[nth].clone()));
+            sweep.expand(None, budget);
         } else {
-            sweep.relax(place, budget);
+            sweep.relax(index, budget);
         }
         if sweep.possible.is_empty() {
-            return Outcome::Nothing;
+            return RelaxedOutcome::NoOrder;
         }
         if *budget == 0 {
-            return Outcome::Unknown;
+            return RelaxedOutcome::Unknown;
         }
     }
     let first = sweep.possible.values().next().copied();
-    Outcome::Order(sweep.way_to(first.unwrap_or(BEGINNING)))
+    RelaxedOutcome::Order(sweep.path_to(first.unwrap_or(ROOT)))
 }
 
-impl<O: Object> Sweep<'_, O> {
+impl<O: DataModel> Sweep<'_, O> {
     /// Handles a response: keeps only the configurations in which the operation has taken effect.
-    fn finish(&mut self, place: u32) {
-        self.open.retain(|(open, _)| *open != place);
+    fn finish(&mut self, index: u32) {
+        self.open.retain(|(open, _)| *open != index);
         for ((mut done, state), number) in std::mem::take(&mut self.possible) {
-            if let Ok(at) = done.binary_search(&place) {
+            if let Ok(at) = done.binary_search(&index) {
                 done.remove(at);
                 self.possible.entry((done, state)).or_insert(number);
             }
         }
     }
 
-    fn relax(&mut self, place: u32, budget: &mut usize) {
-        let Operation { client, end, action, .. } = &self.history.operations[place as usize];
-        let (end, action) = (end.unwrap_or(u64::MAX), O::unanswered(action));
+    fn relax(&mut self, index: u32, budget: &mut usize) {
+        let Operation { client, end, action, .. } = &self.history.operations[index as usize];
+        let (end, action) = (end.unwrap_or(u64::MAX), O::without_result(action));
         let now = self.now;
         self.relaxed.retain(|(end, ..)| *end >= now);
-        let owner = |place: u32| match O::HAS_OWNER {
-            true => self.history.operations[place as usize].client,
+        let owner = |index: u32| match O::HAS_OWNER {
+            true => self.history.operations[index as usize].client,
             false => *client,
         };
         let is_like =
             |(_, it, other): &&mut (u64, u32, O::Action)| *other == action && owner(*it) == *client;
         match self.relaxed.iter_mut().find(is_like) {
             Some(like) if like.0 >= end => {}
-            Some(like) => *like = (end, place, action),
+            Some(like) => *like = (end, index, action),
             None => {
-                self.relaxed.push((end, place, action));
-                self.go_on(Some(self.relaxed.len() - 1), budget);
+                self.relaxed.push((end, index, action));
+                self.expand(Some(self.relaxed.len() - 1), budget);
             }
         }
     }
 
     /// Adds the configurations that the latest invocation makes reachable: the given relaxed
     /// operation, or else the last one in `open`.
-    fn go_on(&mut self, relaxed: Option<usize>, budget: &mut usize) {
+    fn expand(&mut self, relaxed: Option<usize>, budget: &mut usize) {
         let mut new = VecDeque::new();
         let known: Vec<(Configuration<O::State>, u32)> =
             self.possible.iter().map(|(it, number)| (it.clone(), *number)).collect();
@@ -160,7 +160,7 @@ impl<O: Object> Sweep<'_, O> {
                 Some(nth) => &self.relaxed[nth].2,
                 None => &self.open[self.open.len() - 1].1,
             };
-            *budget = budget.saturating_sub(self.object.effort(Some(&configuration.1), began));
+            *budget = budget.saturating_sub(self.object.cost(Some(&configuration.1), began));
             match relaxed {
                 Some(nth) => self.repeat(nth, configuration, *number, &mut new),
                 None => self.take(self.open.len() - 1, configuration, *number, &mut new),
@@ -173,7 +173,7 @@ impl<O: Object> Sweep<'_, O> {
                 return;
             }
             for nth in 0..self.relaxed.len() {
-                let effort = self.object.effort(Some(&configuration.1), &self.relaxed[nth].2);
+                let effort = self.object.cost(Some(&configuration.1), &self.relaxed[nth].2);
                 *budget = budget.saturating_sub(effort);
                 self.repeat(nth, &configuration, number, &mut new);
             }
@@ -190,19 +190,19 @@ impl<O: Object> Sweep<'_, O> {
         before: u32,
         new: &mut VecDeque<(Configuration<O::State>, u32)>,
     ) {
-        let (end, place, action) = &self.relaxed[nth];
-        let client = self.history.operations[*place as usize].client;
+        let (end, index, action) = &self.relaxed[nth];
+        let client = self.history.operations[*index as usize].client;
         if *end < self.now {
             return;
         }
-        let first = self.object.repeat(state, client, action);
-        let others = self.object.others(state, client, action);
+        let first = self.object.apply_relaxed(state, client, action);
+        let others = self.object.alternative_states(state, client, action);
         let numbers = std::iter::once(None).chain((0..).map(Some));
         let all: Vec<_> = first.into_iter().chain(others).zip(numbers).collect();
-        let (place, action) = (*place, action.clone());
+        let (index, action) = (*index, action.clone());
         for (after, other) in all {
             if self.object.can_help(&action, &after) {
-                self.add((done.clone(), after), (before, place, true, other), new);
+                self.add((done.clone(), after), (before, index, true, other), new);
             }
         }
     }
@@ -214,41 +214,49 @@ impl<O: Object> Sweep<'_, O> {
         before: u32,
         new: &mut VecDeque<(Configuration<O::State>, u32)>,
     ) {
-        let (place, action) = &self.open[nth];
-        let (place, client) = (*place, self.history.operations[*place as usize].client);
-        let Err(at) = done.binary_search(&place) else { return };
+        let (index, action) = &self.open[nth];
+        let (index, client) = (*index, self.history.operations[*index as usize].client);
+        let Err(at) = done.binary_search(&index) else { return };
         let first = self.object.apply(state, client, action).map(|after| (after, None));
-        let others = self.object.others(state, client, action).into_iter().zip((0..).map(Some));
+        let others =
+            self.object.alternative_states(state, client, action).into_iter().zip((0..).map(Some));
         let all: Vec<_> = first.into_iter().chain(others).collect();
         for (after, other) in all {
             let mut done = done.clone();
-            done.insert(at, place);
-            self.add((done, after), (before, place, false, other), new);
+            done.insert(at, index);
+            self.add((done, after), (before, index, false, other), new);
         }
     }
 
     fn add(
         &mut self,
         configuration: Configuration<O::State>,
-        (before, place, is_relaxed, other): (u32, u32, bool, Option<u32>),
+        (before, index, is_relaxed, alternative): (u32, u32, bool, Option<u32>),
         new: &mut VecDeque<(Configuration<O::State>, u32)>,
     ) {
         if !self.possible.contains_key(&configuration) {
             let number = self.effects.len() as u32;
-            self.effects.push(Effect { before, place, is_relaxed, other, time: self.now });
+            self.effects.push(LinearizationStep {
+                before,
+                operation: index,
+                is_relaxed,
+                alternative,
+                time: self.now,
+            });
             self.possible.insert(configuration.clone(), number);
             new.push_back((configuration, number));
         }
     }
 
-    fn way_to(self, last: u32) -> Vec<Effect> {
-        let (mut way, mut at) = (Vec::new(), last);
-        let mut effects: Vec<Option<Effect>> = self.effects.into_iter().map(Some).collect();
+    fn path_to(self, last: u32) -> Vec<LinearizationStep> {
+        let (mut path, mut at) = (Vec::new(), last);
+        let mut effects: Vec<Option<LinearizationStep>> =
+            self.effects.into_iter().map(Some).collect();
         while let Some(effect) = effects.get_mut(at as usize).and_then(Option::take) {
             at = effect.before;
-            way.push(effect);
+            path.push(effect);
         }
-        way.reverse();
-        way
+        path.reverse();
+        path
     }
 }

@@ -1,45 +1,45 @@
 //! Linearizability of grow-only sets without search: reads are ordered by inclusion, and each value
 //! is added between two reads.
 
-use crate::conflict::Clash;
+use crate::conflict::ConflictHint;
 use crate::history::History;
-use crate::object::{Set, SetAction, Value};
+use crate::object::{GrowOnlySet, SetAction, Value};
 use std::collections::BTreeSet;
 
 /// Returns a linearization, or a conflict of one or two operations.
-pub(crate) fn judge(history: &History<Set>, all: &[u32]) -> Result<Vec<u32>, Clash> {
-    let operation = |place: u32| &history.operations[place as usize];
-    let start = |place: u32| operation(place).start;
-    let end = |place: u32| operation(place).end.unwrap_or(u64::MAX);
+pub(crate) fn check(history: &History<GrowOnlySet>, all: &[u32]) -> Result<Vec<u32>, ConflictHint> {
+    let operation = |index: u32| &history.operations[index as usize];
+    let start = |index: u32| operation(index).start;
+    let end = |index: u32| operation(index).end.unwrap_or(u64::MAX);
     let (mut reads, mut adds, mut unknown) = (Vec::new(), Vec::new(), Vec::new());
-    for place in all.iter().copied() {
-        match &operation(place).action {
-            SetAction::Read(Some(values)) if operation(place).end.is_some() => {
-                reads.push((values.len(), start(place), place, &**values));
+    for index in all.iter().copied() {
+        match &operation(index).action {
+            SetAction::Read(Some(values)) if operation(index).end.is_some() => {
+                reads.push((values.len(), start(index), index, &**values));
             }
-            SetAction::Read(_) if operation(place).end.is_some() => unknown.push(place),
+            SetAction::Read(_) if operation(index).end.is_some() => unknown.push(index),
             SetAction::Read(_) => {}
-            SetAction::Add(value) => adds.push((value, start(place), place)),
+            SetAction::Add(value) => adds.push((value, start(index), index)),
         }
     }
-    reads.sort_unstable_by_key(|(count, start, place, _)| (*count, *start, *place));
+    reads.sort_unstable_by_key(|(count, start, index, _)| (*count, *start, *index));
     // Among additions of the same value, the earliest invocation comes first.
     adds.sort_unstable();
     let first = |value: &Value| {
         let at = adds.partition_point(|(other, ..)| *other < value);
-        adds.get(at).filter(|(other, ..)| *other == value).map(|(.., place)| *place)
+        adds.get(at).filter(|(other, ..)| *other == value).map(|(.., index)| *index)
     };
 
     // A read of a value that was not added yet is a conflict on its own.
-    let is_alone = |place: &u32| match &operation(*place).action {
+    let is_alone = |index: &u32| match &operation(*index).action {
         SetAction::Read(Some(values)) => {
-            values.iter().any(|value| first(value).is_none_or(|add| start(add) > end(*place)))
+            values.iter().any(|value| first(value).is_none_or(|add| start(add) > end(*index)))
         }
         _ => false,
     };
     let between = |one: u32, other: u32| match [one, other].into_iter().find(is_alone) {
-        Some(alone) => Clash::proven(vec![alone], None),
-        None => Clash::proven(vec![one.min(other), one.max(other)], None),
+        Some(alone) => ConflictHint::proven(vec![alone], None),
+        None => ConflictHint::proven(vec![one.min(other), one.max(other)], None),
     };
 
     // Reads of the same values form a stage. The reads of stage n have position 2n + 1, and the
@@ -51,23 +51,23 @@ pub(crate) fn judge(history: &History<Set>, all: &[u32]) -> Result<Vec<u32>, Cla
     // The operation that added each value that was read, and its stage.
     let mut needed: Vec<(u32, usize)> = Vec::new();
     let mut last_added = 0;
-    for (_, at, place, values) in reads {
+    for (_, at, index, values) in reads {
         if stages.is_empty() || values != known {
             if !known.is_subset(values) {
-                return Err(between(stages[stages.len() - 1], place));
+                return Err(between(stages[stages.len() - 1], index));
             }
             for value in values.difference(known) {
-                let add = first(value).ok_or_else(|| Clash::proven(vec![place], None))?;
+                let add = first(value).ok_or_else(|| ConflictHint::proven(vec![index], None))?;
                 last_added = last_added.max(start(add));
                 needed.push((add, stages.len()));
             }
-            stages.push(place);
+            stages.push(index);
             known = values;
         }
-        if end(place) < last_added {
-            return Err(Clash::proven(vec![place], None));
+        if end(index) < last_added {
+            return Err(ConflictHint::proven(vec![index], None));
         }
-        order.push((2 * stages.len() - 1, at, place));
+        order.push((2 * stages.len() - 1, at, index));
     }
     needed.sort_unstable();
     order.extend(needed.iter().map(|(add, stage)| (2 * stage, start(*add), *add)));
@@ -79,37 +79,37 @@ pub(crate) fn judge(history: &History<Set>, all: &[u32]) -> Result<Vec<u32>, Cla
     for at in 1..begun.len() {
         begun[at] = begun[at].max(begun[at - 1]);
     }
-    let earliest = |place: u32| begun.partition_point(|begun| *begun < start(place));
+    let earliest = |index: u32| begun.partition_point(|begun| *begun < start(index));
     for same in adds.chunk_by(|a, b| a.0 == b.0) {
         let needed = needed.binary_search_by_key(&same[0].2, |(add, _)| *add).map(|at| needed[at]);
         let stage = needed.map_or(stages.len(), |(_, stage)| stage);
-        for (_, at, place) in &same[usize::from(needed.is_ok())..] {
+        for (_, at, index) in &same[usize::from(needed.is_ok())..] {
             // Once a value is in the set, it can be added again at any time.
-            if operation(*place).end.is_some() {
-                order.push(((2 * stage).max(earliest(*place)), *at, *place));
+            if operation(*index).end.is_some() {
+                order.push(((2 * stage).max(earliest(*index)), *at, *index));
             }
         }
     }
-    order.extend(unknown.into_iter().map(|place| (earliest(place), start(place), place)));
+    order.extend(unknown.into_iter().map(|index| (earliest(index), start(index), index)));
     order.sort_unstable();
 
     // An operation that returned before another one was called cannot come after it.
     let mut latest: Option<(u64, u32)> = None;
-    for (stage, at, place) in &order {
+    for (stage, at, index) in &order {
         match latest {
             // Skip reads with an unknown result: an earlier operation in the order was invoked at
             // least as late.
-            _ if operation(*place).action == SetAction::Read(None) => {}
-            Some((begun, before)) if end(*place) < begun => {
+            _ if operation(*index).action == SetAction::Read(None) => {}
+            Some((begun, before)) if end(*index) < begun => {
                 let is_read = matches!(operation(before).action, SetAction::Read(_));
                 // The conflict is with the last read before the addition, which lacks the value
                 // although it is late enough to see it.
                 let read = if is_read { before } else { stages[stage / 2 - 1] };
-                return Err(between(read, *place));
+                return Err(between(read, *index));
             }
             Some((begun, _)) if *at <= begun => {}
-            _ => latest = Some((*at, *place)),
+            _ => latest = Some((*at, *index)),
         }
     }
-    Ok(order.into_iter().map(|(.., place)| place).collect())
+    Ok(order.into_iter().map(|(.., index)| index).collect())
 }

@@ -1,13 +1,13 @@
 //! Quick checks for registers: results that are impossible on their own, and simple explanations of
 //! conflicts.
 
-use crate::conflict::Clash;
+use crate::conflict::ConflictHint;
 use crate::history::{History, Operation};
 use crate::object::{Register, RegisterAction, Value};
-use crate::verdict::Reason;
+use crate::verdict::ConflictReason;
 
 /// Returns the value that a completed operation certainly observed.
-fn seen(operation: &Operation<RegisterAction>) -> Option<Value> {
+fn observed_value(operation: &Operation<RegisterAction>) -> Option<Value> {
     operation.end?;
     match &operation.action {
         RegisterAction::Read(value) => value.clone(),
@@ -20,7 +20,7 @@ fn seen(operation: &Operation<RegisterAction>) -> Option<Value> {
 }
 
 /// Returns the value that an operation may have written, regardless of its result.
-fn set(action: &RegisterAction) -> Option<&Value> {
+fn written_value(action: &RegisterAction) -> Option<&Value> {
     match action {
         RegisterAction::Write(value) => Some(value),
         RegisterAction::CompareAndSet { new, .. } => Some(new),
@@ -29,7 +29,7 @@ fn set(action: &RegisterAction) -> Option<&Value> {
 }
 
 /// True if the history has appends or additions, so that values do not come from writes alone.
-fn has_parts(history: &History<Register>, all: &[u32]) -> bool {
+fn has_increments(history: &History<Register>, all: &[u32]) -> bool {
     use RegisterAction::{Add, Append};
     let is_part =
         |it: &u32| matches!(history.operations[*it as usize].action, Append { .. } | Add(_));
@@ -38,42 +38,50 @@ fn has_parts(history: &History<Register>, all: &[u32]) -> bool {
 
 /// Finds an impossible result: a value that was never written or only written later, a sum out of
 /// range, or a text that lacks an append.
-pub(crate) fn impossible(history: &History<Register>, all: &[u32]) -> Option<Clash> {
-    let operation = |place: u32| &history.operations[place as usize];
-    if has_parts(history, all) {
-        return out_of_reach(history, all).or_else(|| lacking(history, all));
+pub(crate) fn find_impossible_result(
+    history: &History<Register>,
+    all: &[u32],
+) -> Option<ConflictHint> {
+    let operation = |index: u32| &history.operations[index as usize];
+    if has_increments(history, all) {
+        return find_sum_out_of_range(history, all).or_else(|| find_missing_append(history, all));
     }
     let mut writes: Vec<(&Value, u64, u32)> = Vec::new();
-    for place in all {
-        let one = operation(*place);
-        writes.extend(set(&one.action).map(|value| (value, one.start, *place)));
+    for index in all {
+        let one = operation(*index);
+        writes.extend(written_value(&one.action).map(|value| (value, one.start, *index)));
     }
     writes.sort_unstable();
     let mut first: Option<(Value, u32)> = history.object.initial().map(|it| (it.clone(), u32::MAX));
-    for place in all.iter().copied() {
-        let one = operation(place);
-        let Some(value) = seen(one) else { continue };
+    for index in all.iter().copied() {
+        let one = operation(index);
+        let Some(value) = observed_value(one) else { continue };
         let at = writes.partition_point(|(other, ..)| **other < value);
         let write = writes.get(at).filter(|(other, ..)| **other == value);
         if write.is_some_and(|(_, start, _)| Some(*start) <= one.end) {
             continue;
         }
         match &first {
-            None => first = Some((value, place)),
+            None => first = Some((value, index)),
             Some((known, _)) if *known == value => {}
             Some((_, u32::MAX)) => {
-                let read = place as usize;
+                let read = index as usize;
                 let reason = match write {
-                    Some((.., write)) => Reason::ReadTooEarly { read, write: *write as usize },
-                    None => Reason::NeverWritten { read },
+                    Some((.., write)) => {
+                        ConflictReason::ReadTooEarly { read, write: *write as usize }
+                    }
+                    None => ConflictReason::NeverWritten { read },
                 };
-                return Some(Clash::proven(vec![place], Some(reason)));
+                return Some(ConflictHint::proven(vec![index], Some(reason)));
             }
             // One such value can be the initial value, but not two.
             Some((_, other)) => {
-                let read = place.max(*other) as usize;
-                let reason = write.is_none().then_some(Reason::NeverWritten { read });
-                return Some(Clash::proven(vec![place.min(*other), place.max(*other)], reason));
+                let read = index.max(*other) as usize;
+                let reason = write.is_none().then_some(ConflictReason::NeverWritten { read });
+                return Some(ConflictHint::proven(
+                    vec![index.min(*other), index.max(*other)],
+                    reason,
+                ));
             }
         }
     }
@@ -81,18 +89,18 @@ pub(crate) fn impossible(history: &History<Register>, all: &[u32]) -> Option<Cla
 }
 
 /// Finds a read of a counter that the additions so far cannot explain.
-fn out_of_reach(history: &History<Register>, all: &[u32]) -> Option<Clash> {
+fn find_sum_out_of_range(history: &History<Register>, all: &[u32]) -> Option<ConflictHint> {
     let Some(Value::Number(initial)) = history.object.initial() else { return None };
     let (mut begun, mut ended, mut reads) = (Vec::new(), Vec::new(), Vec::new());
-    for place in all {
-        let Operation { start, end, action, .. } = &history.operations[*place as usize];
+    for index in all {
+        let Operation { start, end, action, .. } = &history.operations[*index as usize];
         match (action, end) {
             (RegisterAction::Add(more), _) if *more >= 0 => {
                 begun.push((*start, *more));
                 ended.extend(end.map(|end| (end, *more)));
             }
             (RegisterAction::Read(Some(Value::Number(sum))), Some(end)) => {
-                reads.push((*place, *start, *end, *sum));
+                reads.push((*index, *start, *end, *sum));
             }
             (RegisterAction::Read(_), _) => {}
             _ => return None,
@@ -111,29 +119,29 @@ fn out_of_reach(history: &History<Register>, all: &[u32]) -> Option<Clash> {
     let until = |sums: &[(u64, i64)], count: usize| {
         count.checked_sub(1).map_or(*initial, |last| sums[last].1)
     };
-    reads.into_iter().find_map(|(place, start, end, sum)| {
+    reads.into_iter().find_map(|(index, start, end, sum)| {
         let most = until(&begun, begun.partition_point(|(at, _)| *at <= end));
         let least = until(&ended, ended.partition_point(|(at, _)| *at < start));
         let is_most = sum > most;
         let bound = if is_most { most } else { least };
-        let reason = Reason::OutOfReach { read: place as usize, bound, is_most };
-        (is_most || sum < least).then(|| Clash::proven(vec![place], Some(reason)))
+        let reason = ConflictReason::SumOutOfRange { read: index as usize, bound, is_most };
+        (is_most || sum < least).then(|| ConflictHint::proven(vec![index], Some(reason)))
     })
 }
 
 /// Finds a read of a text that is too short to contain all earlier appends, together with an append
 /// that it lacks.
-fn lacking(history: &History<Register>, all: &[u32]) -> Option<Clash> {
-    let operation = |place: u32| &history.operations[place as usize];
+fn find_missing_append(history: &History<Register>, all: &[u32]) -> Option<ConflictHint> {
+    let operation = |index: u32| &history.operations[index as usize];
     let (mut begun, mut ended) = (Vec::new(), Vec::new());
     // The intervals of the operations that may overwrite the text.
     let mut replacing: Vec<(u64, u64)> = Vec::new();
-    for place in all.iter().copied() {
-        let Operation { start, end, action, .. } = operation(place);
+    for index in all.iter().copied() {
+        let Operation { start, end, action, .. } = operation(index);
         match action {
             RegisterAction::Append { end: part, .. } => {
-                begun.push((*start, part.len(), place));
-                ended.extend(end.map(|end| (end, part.len(), place)));
+                begun.push((*start, part.len(), index));
+                ended.extend(end.map(|end| (end, part.len(), index)));
             }
             RegisterAction::Read(_) => {}
             RegisterAction::Add(_) => return None,
@@ -157,7 +165,7 @@ fn lacking(history: &History<Register>, all: &[u32]) -> Option<Clash> {
     let (until_begin, until_end) = (lengths(&mut begun), lengths(&mut ended));
     for read in all.iter().copied() {
         let Operation { start, end: Some(end), .. } = operation(read) else { continue };
-        let Some(Value::Text(text)) = seen(operation(read)) else { continue };
+        let Some(Value::Text(text)) = observed_value(operation(read)) else { continue };
         let replaced = replacing.partition_point(|(start, _)| start <= end);
         let since = replaced.checked_sub(1).map(|last| replacing[last].1);
         let old = begun.partition_point(|(begin, ..)| Some(*begin) <= since);
@@ -166,27 +174,32 @@ fn lacking(history: &History<Register>, all: &[u32]) -> Option<Clash> {
             continue;
         }
         let mut near = 0;
-        let lost = begun[old..].iter().map(|(.., place)| *place).find(|place| {
-            let RegisterAction::Append { end: part, .. } = &operation(*place).action else {
+        let lost = begun[old..].iter().map(|(.., index)| *index).find(|index| {
+            let RegisterAction::Append { end: part, .. } = &operation(*index).action else {
                 return false;
             };
-            if operation(*place).end.is_none_or(|end| end >= *start) {
+            if operation(*index).end.is_none_or(|end| end >= *start) {
                 return false;
             }
             // Most appended parts directly follow the previous one.
             match text[near..].find(&**part) {
                 Some(after) => {
-                    near += if after <= NEAR { after } else { 0 };
+                    near += if after <= MAX_APPEND_GAP { after } else { 0 };
                     false
                 }
                 None => !text.contains(&**part),
             }
         });
         if let Some(append) = lost {
-            let reason = Reason::Lacks { read: read as usize, append: append as usize };
-            let clash = Clash::proven(vec![append.min(read), append.max(read)], Some(reason));
+            let reason =
+                ConflictReason::MissingAppend { read: read as usize, append: append as usize };
+            let conflict_hint =
+                ConflictHint::proven(vec![append.min(read), append.max(read)], Some(reason));
             // An unknown initial value can explain a single read.
-            return Some(Clash { is_proven: history.object.initial().is_none(), ..clash });
+            return Some(ConflictHint {
+                is_proven: history.object.initial().is_none(),
+                ..conflict_hint
+            });
         }
     }
     None
@@ -194,33 +207,39 @@ fn lacking(history: &History<Register>, all: &[u32]) -> Option<Clash> {
 
 /// The maximum gap between consecutively appended parts for the search position to advance, in
 /// bytes.
-const NEAR: usize = 1000;
+const MAX_APPEND_GAP: usize = 1000;
 
 /// Returns the reason for a minimal conflict of one or two operations.
-pub(crate) fn reason(history: &History<Register>, all: &[u32], conflict: &[u32]) -> Option<Reason> {
-    let operation = |place: u32| &history.operations[place as usize];
+pub(crate) fn reason(
+    history: &History<Register>,
+    all: &[u32],
+    conflict: &[u32],
+) -> Option<ConflictReason> {
+    let operation = |index: u32| &history.operations[index as usize];
     let (read, known) = match *conflict {
         [read] => (read, None),
         [one, other] if operation(one).start > operation(other).start => (one, Some(other)),
         [other, one] => (one, Some(other)),
         _ => return None,
     };
-    let value = seen(operation(read))?;
+    let value = observed_value(operation(read))?;
     let is_first = history.object.initial().is_none_or(|initial| *initial == value);
-    if known.is_none() && (is_first || has_parts(history, all)) {
+    if known.is_none() && (is_first || has_increments(history, all)) {
         return None;
     }
     let Some(known) = known else {
-        let writes = all.iter().filter(|it| set(&operation(**it).action) == Some(&value));
+        let writes = all.iter().filter(|it| written_value(&operation(**it).action) == Some(&value));
         let write = writes.min_by_key(|it| operation(**it).start);
         let read = read as usize;
         return Some(match write {
-            Some(write) => Reason::ReadTooEarly { read, write: *write as usize },
-            None => Reason::NeverWritten { read },
+            Some(write) => ConflictReason::ReadTooEarly { read, write: *write as usize },
+            None => ConflictReason::NeverWritten { read },
         });
     };
     let is_over = operation(known).end.is_some_and(|end| end < operation(read).start);
-    let other = set(&operation(known).action).cloned().or_else(|| seen(operation(known)))?;
+    let other = written_value(&operation(known).action)
+        .cloned()
+        .or_else(|| observed_value(operation(known)))?;
     (is_over && other != value)
-        .then_some(Reason::Stale { read: read as usize, known: known as usize })
+        .then_some(ConflictReason::Stale { read: read as usize, known: known as usize })
 }

@@ -1,12 +1,12 @@
 //! The results of the consistency checkers.
 
 /// The default search limit: about 200 MB and a few seconds.
-pub const USUAL_LIMIT: usize = 50_000_000;
+pub const DEFAULT_LIMIT: usize = 50_000_000;
 
 /// The result of checking whether a history has a legal order. Operations are identified by their
 /// index in the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum ConsistencyVerdict {
     /// A legal order exists. Operations of unknown outcome that it omits had no effect.
     Yes {
         /// The operations in the order in which they took effect.
@@ -31,12 +31,12 @@ pub struct Conflict {
     /// that was established.
     pub is_minimal: bool,
     /// The explanation of the conflict.
-    pub reason: Reason,
+    pub reason: ConflictReason,
 }
 
 /// The reason why operations have no legal order.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Reason {
+pub enum ConflictReason {
     /// The value that was read was never written.
     NeverWritten {
         /// The operation that read it.
@@ -57,7 +57,7 @@ pub enum Reason {
         known: usize,
     },
     /// A counter read returned a sum that the additions so far cannot produce.
-    OutOfReach {
+    SumOutOfRange {
         /// The operation that read the sum.
         read: usize,
         /// The maximum or minimum possible sum.
@@ -66,7 +66,7 @@ pub enum Reason {
         is_most: bool,
     },
     /// A text lacks an earlier append, although it was not overwritten since.
-    Lacks {
+    MissingAppend {
         /// The operation that found the text.
         read: usize,
         /// The append that is missing.
@@ -74,7 +74,7 @@ pub enum Reason {
     },
     /// The history can be explained until one operation returns, but not with its response. The
     /// conflict is too large to list.
-    Last,
+    LastResponse,
     /// Two values had to be current at the same time.
     BothCurrent {
         /// For each value, an operation that wrote or read it.
@@ -85,7 +85,7 @@ pub enum Reason {
         to: u64,
     },
     /// A value was never current, because another one had to be current during its whole interval.
-    NoMoment {
+    NeverCurrent {
         /// An operation that wrote or read the value that was never current.
         missing: usize,
         /// An operation that wrote or read the other value.

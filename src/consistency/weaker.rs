@@ -10,14 +10,14 @@ use crate::object::{Register, RegisterAction, Value};
 use std::collections::BTreeMap;
 
 /// The maximum number of operations. Longer histories take too long.
-const MOST: usize = 2000;
+const MAX_OPERATIONS: usize = 2000;
 
 /// The maximum number of attempts to reinterpret a read as a read of the initial value.
-const MOST_TRIES: u32 = 200;
+const MAX_TRIES: u32 = 200;
 
 /// A consistency model that is weaker than sequential consistency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Promise {
+pub enum WeakModel {
     /// No client sees an effect without its cause. It implies all of the following (Ahamad et al.
     /// 1995).
     Causal,
@@ -34,7 +34,7 @@ pub enum Promise {
     WritesFollowReads,
 }
 
-impl Promise {
+impl WeakModel {
     /// All models, the strongest first.
     pub const ALL: [Self; 5] = [
         Self::Causal,
@@ -47,7 +47,7 @@ impl Promise {
 
 /// The result of checking a weak consistency model.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Kept {
+pub enum WeakVerdict {
     /// The history satisfies the model.
     Yes,
     /// These operations (sorted indexes) violate the model. If a value could be either the initial
@@ -63,7 +63,7 @@ pub enum Kept {
 
 /// The write that an operation reads from.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Source {
+enum ReadsFrom {
     /// The operation is itself a write.
     Itself,
     Initial,
@@ -71,45 +71,52 @@ enum Source {
 }
 
 /// Checks whether a history satisfies a weak model for every client.
-pub fn kept(history: &History<Register>, promise: Promise) -> Kept {
-    kept_allowing(history, promise, &|_, _| true)
+pub fn check_weak_model(history: &History<Register>, model: WeakModel) -> WeakVerdict {
+    check_weak_model_allowing(history, model, &|_, _| true)
 }
 
 /// A predicate that is true if an object may have started with a value.
-type Allows<'a> = &'a dyn Fn(u32, &Value) -> bool;
+type InitialValueFilter<'a> = &'a dyn Fn(u32, &Value) -> bool;
 
-/// Like [`kept`], but assumes only the initial values that `allows` accepts.
-pub(crate) fn kept_allowing(history: &History<Register>, promise: Promise, allows: Allows) -> Kept {
-    let Some((mut question, unwritten)) = Question::new(history, allows) else {
-        return Kept::Unknown;
+/// Like [`check_weak_model`], but assumes only the initial values that `allows` accepts.
+pub(crate) fn check_weak_model_allowing(
+    history: &History<Register>,
+    model: WeakModel,
+    allows: InitialValueFilter,
+) -> WeakVerdict {
+    let Some((mut checker, unwritten)) = WeakChecker::new(history, allows) else {
+        return WeakVerdict::Unknown;
     };
-    if let Some(read) = unwritten.filter(|_| promise == Promise::Causal) {
-        return Kept::NeverWritten(read);
+    if let Some(read) = unwritten.filter(|_| model == WeakModel::Causal) {
+        return WeakVerdict::NeverWritten(read);
     }
-    question.judge(promise, &[], &mut MOST_TRIES.clone())
+    checker.check(model, &[], &mut MAX_TRIES.clone())
 }
 
-struct Question<'a> {
+struct WeakChecker<'a> {
     operations: &'a [Operation<RegisterAction>],
-    sources: BTreeMap<usize, Source>,
+    sources: BTreeMap<usize, ReadsFrom>,
     /// The initial values of the objects, as far as they are known.
-    firsts: BTreeMap<u32, &'a Value>,
-    allows: Allows<'a>,
+    initial_values: BTreeMap<u32, &'a Value>,
+    allows: InitialValueFilter<'a>,
 }
 
-impl<'a> Question<'a> {
+impl<'a> WeakChecker<'a> {
     /// Computes the reads-from relation. Also returns a read of a value that was never written, if
     /// any.
-    fn new(history: &'a History<Register>, allows: Allows<'a>) -> Option<(Self, Option<usize>)> {
+    fn new(
+        history: &'a History<Register>,
+        allows: InitialValueFilter<'a>,
+    ) -> Option<(Self, Option<usize>)> {
         let operations = &history.operations;
-        if operations.len() > MOST {
+        if operations.len() > MAX_OPERATIONS {
             return None;
         }
         let mut writes: BTreeMap<(u32, &Value), usize> = BTreeMap::new();
-        for (place, one) in operations.iter().enumerate() {
+        for (index, one) in operations.iter().enumerate() {
             match &one.action {
                 RegisterAction::Write(value) => {
-                    if writes.insert((one.object, value), place).is_some() {
+                    if writes.insert((one.object, value), index).is_some() {
                         return None;
                     }
                 }
@@ -121,82 +128,82 @@ impl<'a> Question<'a> {
         // If the initial value is unknown, it can be one value that was never written.
         let initial = history.object.initial();
         let known = operations.iter().filter_map(|one| Some((one.object, initial?)));
-        let mut firsts: BTreeMap<u32, &Value> = known.collect();
-        for (place, one) in operations.iter().enumerate() {
+        let mut initial_values: BTreeMap<u32, &Value> = known.collect();
+        for (index, one) in operations.iter().enumerate() {
             let source = match &one.action {
                 RegisterAction::Read(Some(value)) if one.end.is_some() => {
                     match writes.get(&(one.object, value)) {
-                        Some(write) => Source::Write(*write),
+                        Some(write) => ReadsFrom::Write(*write),
                         None => {
                             if !allows(one.object, value)
-                                || *firsts.entry(one.object).or_insert(value) != value
+                                || *initial_values.entry(one.object).or_insert(value) != value
                             {
-                                unwritten = unwritten.or(Some(place));
+                                unwritten = unwritten.or(Some(index));
                                 continue;
                             }
-                            Source::Initial
+                            ReadsFrom::Initial
                         }
                     }
                 }
                 RegisterAction::Read(_) => continue,
-                _ => Source::Itself,
+                _ => ReadsFrom::Itself,
             };
-            sources.insert(place, source);
+            sources.insert(index, source);
         }
-        Some((Self { operations, sources, firsts, allows }, unwritten))
+        Some((Self { operations, sources, initial_values, allows }, unwritten))
     }
 
     /// Checks the model, letting reads read from the initial value where that helps. `near` is the
     /// conflict before the last such choice, and is checked first.
-    fn judge(&mut self, promise: Promise, near: &[usize], tries: &mut u32) -> Kept {
+    fn check(&mut self, model: WeakModel, near: &[usize], tries: &mut u32) -> WeakVerdict {
         let all: Vec<usize> = self.sources.keys().copied().collect();
-        let conflict = self.conflict(promise, near).or_else(|| self.conflict(promise, &all));
-        let Some(conflict) = conflict else { return Kept::Yes };
+        let conflict = self.conflict(model, near).or_else(|| self.conflict(model, &all));
+        let Some(conflict) = conflict else { return WeakVerdict::Yes };
         let mut known = conflict.clone();
         // Only another source for one of these reads can resolve the conflict.
         for read in conflict.iter().copied() {
             let Operation { object, action, .. } = &self.operations[read];
-            let (RegisterAction::Read(Some(value)), source @ Source::Write(_)) =
+            let (RegisterAction::Read(Some(value)), source @ ReadsFrom::Write(_)) =
                 (action, self.sources[&read])
             else {
                 continue;
             };
-            let first = self.firsts.get(object).copied();
+            let first = self.initial_values.get(object).copied();
             if first.is_some_and(|first| first != value) || !(self.allows)(*object, value) {
                 continue;
             }
             if *tries == 0 {
-                return Kept::Unknown;
+                return WeakVerdict::Unknown;
             }
             *tries -= 1;
-            self.sources.insert(read, Source::Initial);
-            self.firsts.insert(*object, value);
-            let kept = self.judge(promise, &conflict, tries);
+            self.sources.insert(read, ReadsFrom::Initial);
+            self.initial_values.insert(*object, value);
+            let kept = self.check(model, &conflict, tries);
             self.sources.insert(read, source);
             if first.is_none() {
-                self.firsts.remove(object);
+                self.initial_values.remove(object);
             }
             match kept {
-                Kept::No(more) => known.extend(more),
+                WeakVerdict::No(more) => known.extend(more),
                 other => return other,
             }
         }
         known.sort_unstable();
         known.dedup();
-        Kept::No(known)
+        WeakVerdict::No(known)
     }
 
     /// Returns a small subset of these operations that violates the model, if they do.
-    fn conflict(&self, promise: Promise, all: &[usize]) -> Option<Vec<usize>> {
+    fn conflict(&self, model: WeakModel, all: &[usize]) -> Option<Vec<usize>> {
         let mut clients: Vec<u32> = all.iter().map(|it| self.operations[*it].client).collect();
         clients.sort_unstable();
         clients.dedup();
-        let broken = clients.into_iter().find(|it| self.is_broken(promise, *it, all))?;
-        Some(self.smallest(promise, broken, all.to_vec()))
+        let broken = clients.into_iter().find(|it| self.is_violated(model, *it, all))?;
+        Some(self.minimize(model, broken, all.to_vec()))
     }
 
-    fn is_write(&self, place: usize) -> bool {
-        self.sources[&place] == Source::Itself
+    fn is_write(&self, index: usize) -> bool {
+        self.sources[&index] == ReadsFrom::Itself
     }
 
     /// True if `one` precedes `other` in program order. An operation that never returned may take
@@ -208,35 +215,35 @@ impl<'a> Question<'a> {
 
     /// True if the model directly requires `one` to precede `other` in the order that `client`
     /// sees.
-    fn is_promised(&self, promise: Promise, client: u32, one: usize, other: usize) -> bool {
-        let is_own = |place: usize| self.operations[place].client == client;
+    fn must_precede(&self, model: WeakModel, client: u32, one: usize, other: usize) -> bool {
+        let is_own = |index: usize| self.operations[index].client == client;
         let (writes, reads) = (self.is_write(one), !self.is_write(other));
         let is_earlier = self.is_earlier(one, other);
         let are_own_reads = is_earlier && is_own(one) && !writes && reads;
-        match promise {
-            Promise::Causal => is_earlier,
-            Promise::ReadYourWrites => is_earlier && is_own(one) && writes && reads,
-            Promise::MonotonicReads | Promise::WritesFollowReads => are_own_reads,
-            Promise::MonotonicWrites => are_own_reads || is_earlier && writes && !reads,
+        match model {
+            WeakModel::Causal => is_earlier,
+            WeakModel::ReadYourWrites => is_earlier && is_own(one) && writes && reads,
+            WeakModel::MonotonicReads | WeakModel::WritesFollowReads => are_own_reads,
+            WeakModel::MonotonicWrites => are_own_reads || is_earlier && writes && !reads,
         }
     }
 
-    fn is_broken(&self, promise: Promise, client: u32, all: &[usize]) -> bool {
-        let needs_more = matches!(promise, Promise::MonotonicWrites | Promise::WritesFollowReads);
-        let is_asked = !needs_more || !self.has_no_order(Promise::MonotonicReads, client, all);
-        is_asked && self.has_no_order(promise, client, all)
+    fn is_violated(&self, model: WeakModel, client: u32, all: &[usize]) -> bool {
+        let needs_more = matches!(model, WeakModel::MonotonicWrites | WeakModel::WritesFollowReads);
+        let is_asked = !needs_more || !self.has_no_order(WeakModel::MonotonicReads, client, all);
+        is_asked && self.has_no_order(model, client, all)
     }
 
     /// True if there is no order of these operations that `client` could have seen.
-    fn has_no_order(&self, promise: Promise, client: u32, all: &[usize]) -> bool {
-        let mut before = Before::new(all.len());
-        let nth = |place: usize| all.binary_search(&place).ok();
-        for (at, &place) in all.iter().enumerate() {
-            if let Source::Write(write) = self.sources[&place] {
+    fn has_no_order(&self, model: WeakModel, client: u32, all: &[usize]) -> bool {
+        let mut before = Precedence::new(all.len());
+        let nth = |index: usize| all.binary_search(&index).ok();
+        for (at, &index) in all.iter().enumerate() {
+            if let ReadsFrom::Write(write) = self.sources[&index] {
                 nth(write).into_iter().for_each(|write| before.add(write, at));
-                if promise == Promise::WritesFollowReads {
+                if model == WeakModel::WritesFollowReads {
                     let later =
-                        |it: &usize| self.is_write(all[*it]) && self.is_earlier(place, all[*it]);
+                        |it: &usize| self.is_write(all[*it]) && self.is_earlier(index, all[*it]);
                     for after in (0..all.len()).filter(later) {
                         nth(write).into_iter().for_each(|write| before.add(write, after));
                     }
@@ -245,7 +252,7 @@ impl<'a> Question<'a> {
             for (other, _) in all
                 .iter()
                 .enumerate()
-                .filter(|(_, other)| self.is_promised(promise, client, place, **other))
+                .filter(|(_, other)| self.must_precede(model, client, index, **other))
             {
                 before.add(at, other);
             }
@@ -256,20 +263,20 @@ impl<'a> Question<'a> {
                 return true;
             }
             let mut is_news = false;
-            for (read, &place) in all.iter().enumerate() {
-                let source = self.sources[&place];
-                if self.operations[place].client != client || source == Source::Itself {
+            for (read, &index) in all.iter().enumerate() {
+                let source = self.sources[&index];
+                if self.operations[index].client != client || source == ReadsFrom::Itself {
                     continue;
                 }
-                let object = self.operations[place].object;
+                let object = self.operations[index].object;
                 for (write, &other) in all.iter().enumerate() {
                     let is_rival = self.is_write(other)
                         && self.operations[other].object == object
-                        && source != Source::Write(other);
+                        && source != ReadsFrom::Write(other);
                     if !is_rival || !before.has(write, read) {
                         continue;
                     }
-                    let Source::Write(source) = source else { return true };
+                    let ReadsFrom::Write(source) = source else { return true };
                     let Some(source) = nth(source) else { continue };
                     if !before.has(write, source) {
                         before.add(write, source);
@@ -284,13 +291,13 @@ impl<'a> Question<'a> {
     }
 
     /// Removes the operations that the violation does not need.
-    fn smallest(&self, promise: Promise, client: u32, mut all: Vec<usize>) -> Vec<usize> {
+    fn minimize(&self, model: WeakModel, client: u32, mut all: Vec<usize>) -> Vec<usize> {
         let mut at = all.len();
         while at > 0 {
             at -= 1;
             let one = all.remove(at);
-            let is_read = all.iter().any(|it| self.sources[it] == Source::Write(one));
-            if is_read || !self.is_broken(promise, client, &all) {
+            let is_read = all.iter().any(|it| self.sources[it] == ReadsFrom::Write(one));
+            if is_read || !self.is_violated(model, client, &all) {
                 all.insert(at, one);
             }
         }
@@ -299,11 +306,11 @@ impl<'a> Question<'a> {
 }
 
 /// A precedence relation between operations, as a bit matrix.
-struct Before {
+struct Precedence {
     rows: Vec<Vec<u64>>,
 }
 
-impl Before {
+impl Precedence {
     fn new(count: usize) -> Self {
         Self { rows: vec![vec![0; count.div_ceil(64)]; count] }
     }

@@ -5,10 +5,10 @@
 //! zone. Otherwise it needs to be current for only an instant. A linearization exists if no two
 //! zones overlap and no value must have its instant inside another's zone.
 
-use crate::conflict::Clash;
+use crate::conflict::ConflictHint;
 use crate::history::History;
 use crate::object::{Register, RegisterAction, Value};
-use crate::verdict::Reason;
+use crate::verdict::ConflictReason;
 use std::ops::Range;
 
 /// A write or a read of a value.
@@ -66,11 +66,11 @@ impl Block {
         self.from < Some(self.to)
     }
 
-    fn clash(&self, other: &Self, reason: Reason) -> Clash {
+    fn conflict_with(&self, other: &Self, reason: ConflictReason) -> ConflictHint {
         let operations = [self, other]
             .into_iter()
             .flat_map(|it| it.write.into_iter().chain([it.first, it.last]));
-        Clash::new(operations.collect(), reason)
+        ConflictHint::new(operations.collect(), reason)
     }
 }
 
@@ -100,40 +100,46 @@ pub fn zones(history: &History<Register>) -> Vec<Zone> {
 
 /// Returns a linearization of a register's operations, or a conflict. Returns `None` if zones do
 /// not apply.
-pub(crate) fn judge(history: &History<Register>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
+pub(crate) fn check(
+    history: &History<Register>,
+    all: &[u32],
+) -> Option<Result<Vec<u32>, ConflictHint>> {
     let mut accesses = accesses(history, all)?;
     if let Some(initial) = history.object.initial() {
-        return judge_from(&mut accesses, Some(initial));
+        return check_with_initial(&mut accesses, Some(initial));
     }
     // A value that was read but never written must be the initial one. Otherwise try without an
     // initial value first. If one resolves a conflict, it is among the values of that conflict.
     let orphan = accesses.chunk_by(|a, b| a.value == b.value).find(|group| group[0].is_read);
     if let Some(first) = orphan.map(|group| group[0].value.clone()) {
-        return judge_from(&mut accesses, Some(&first));
+        return check_with_initial(&mut accesses, Some(&first));
     }
-    let mut clash = match judge_from(&mut accesses, None)? {
+    let mut conflict_hint = match check_with_initial(&mut accesses, None)? {
         Ok(order) => return Some(Ok(order)),
-        Err(clash) => clash,
+        Err(conflict_hint) => conflict_hint,
     };
-    let is_in_clash = |it: &&Access| clash.operations.contains(&it.place);
+    let is_in_clash = |it: &&Access| conflict_hint.operations.contains(&it.place);
     let mut values: Vec<Value> =
         accesses.iter().filter(is_in_clash).map(|it| it.value.clone()).collect();
     values.dedup();
     for first in values {
         accesses.sort_unstable();
-        match judge_from(&mut accesses, Some(&first))? {
+        match check_with_initial(&mut accesses, Some(&first))? {
             Ok(order) => return Some(Ok(order)),
             // Each conflict rules out one more initial value.
-            Err(other) => clash = clash.and(other),
+            Err(other) => conflict_hint = conflict_hint.merge(other),
         }
     }
-    Some(Err(clash))
+    Some(Err(conflict_hint))
 }
 
-fn judge_from(accesses: &mut [Access], first: Option<&Value>) -> Option<Result<Vec<u32>, Clash>> {
+fn check_with_initial(
+    accesses: &mut [Access],
+    first: Option<&Value>,
+) -> Option<Result<Vec<u32>, ConflictHint>> {
     let blocks = match blocks(accesses, first)? {
         Ok(blocks) => blocks,
-        Err(clash) => return Some(Err(clash)),
+        Err(conflict_hint) => return Some(Err(conflict_hint)),
     };
     Some(in_order(&blocks).map(|order| {
         let accesses = order.into_iter().flat_map(|block| &accesses[block.accesses.clone()]);
@@ -144,8 +150,8 @@ fn judge_from(accesses: &mut [Access], first: Option<&Value>) -> Option<Result<V
 /// Returns the writes and reads, sorted, or `None` if there are other operations.
 fn accesses(history: &History<Register>, all: &[u32]) -> Option<Vec<Access>> {
     let mut accesses = Vec::with_capacity(all.len());
-    for place in all.iter().copied() {
-        let operation = &history.operations[place as usize];
+    for index in all.iter().copied() {
+        let operation = &history.operations[index as usize];
         let (value, is_read) = match &operation.action {
             RegisterAction::Read(_) if operation.end.is_none() => continue,
             RegisterAction::Read(Some(value)) => (value.clone(), true),
@@ -153,14 +159,17 @@ fn accesses(history: &History<Register>, all: &[u32]) -> Option<Vec<Access>> {
             _ => return None,
         };
         let (start, end) = (operation.start, operation.end.unwrap_or(u64::MAX));
-        accesses.push(Access { value, is_read, start, end, place });
+        accesses.push(Access { value, is_read, start, end, place: index });
     }
     accesses.sort_unstable();
     Some(accesses)
 }
 
 /// Groups the accesses by value. Returns `None` if a value is written twice.
-fn blocks(accesses: &mut [Access], first: Option<&Value>) -> Option<Result<Vec<Block>, Clash>> {
+fn blocks(
+    accesses: &mut [Access],
+    first: Option<&Value>,
+) -> Option<Result<Vec<Block>, ConflictHint>> {
     // The earliest end of a write, or of a read of another value than the initial one.
     let others = accesses.iter().filter(|it| !it.is_read || Some(&it.value) != first);
     let changed = others.map(|it| it.end).min().unwrap_or(u64::MAX);
@@ -190,8 +199,8 @@ fn blocks(accesses: &mut [Access], first: Option<&Value>) -> Option<Result<Vec<B
                 if let Some(read) = reads.iter().find(|read| read.end < write.start) {
                     let (read, write) = (read.place, write.place);
                     let reason =
-                        Reason::ReadTooEarly { read: read as usize, write: write as usize };
-                    return Some(Err(Clash::new(vec![read], reason)));
+                        ConflictReason::ReadTooEarly { read: read as usize, write: write as usize };
+                    return Some(Err(ConflictHint::new(vec![read], reason)));
                 }
                 // A write of unknown outcome that was never read can be treated as not having
                 // happened.
@@ -200,8 +209,8 @@ fn blocks(accesses: &mut [Access], first: Option<&Value>) -> Option<Result<Vec<B
                 }
             }
             [read, ..] => {
-                let reason = Reason::NeverWritten { read: read.place as usize };
-                return Some(Err(Clash::new(vec![read.place], reason)));
+                let reason = ConflictReason::NeverWritten { read: read.place as usize };
+                return Some(Err(ConflictHint::new(vec![read.place], reason)));
             }
         }
     }
@@ -209,15 +218,15 @@ fn blocks(accesses: &mut [Access], first: Option<&Value>) -> Option<Result<Vec<B
 }
 
 /// Sorts the blocks in an order that respects real time.
-pub(crate) fn in_order(blocks: &[Block]) -> Result<Vec<&Block>, Clash> {
+pub(crate) fn in_order(blocks: &[Block]) -> Result<Vec<&Block>, ConflictHint> {
     let mut zones: Vec<&Block> = blocks.iter().filter(|block| block.is_zone()).collect();
     zones.sort_unstable_by_key(|zone| zone.from);
     for pair in zones.windows(2) {
         let (one, other) = (pair[0], pair[1]);
         if let Some(from) = other.from.filter(|from| *from < one.to) {
             let values = [one.last as usize, other.last as usize];
-            let reason = Reason::BothCurrent { values, from, to: one.to.min(other.to) };
-            return Err(one.clash(other, reason));
+            let reason = ConflictReason::BothCurrent { values, from, to: one.to.min(other.to) };
+            return Err(one.conflict_with(other, reason));
         }
     }
     let mut order: Vec<(Option<u64>, bool, &Block)> = Vec::with_capacity(blocks.len());
@@ -235,8 +244,9 @@ pub(crate) fn in_order(blocks: &[Block]) -> Result<Vec<&Block>, Clash> {
             }
             Some(zone) => {
                 let (missing, current) = (block.last as usize, zone.last as usize);
-                let reason = Reason::NoMoment { missing, current, from: zone.from, to: zone.to };
-                return Err(zone.clash(block, reason));
+                let reason =
+                    ConflictReason::NeverCurrent { missing, current, from: zone.from, to: zone.to };
+                return Err(zone.conflict_with(block, reason));
             }
         }
     }

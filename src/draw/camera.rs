@@ -1,10 +1,10 @@
 //! The viewport of a space-time diagram: scrolling and zoom.
 
 use super::shape::Point;
-use bivalent_wire::Axis;
+use bivalent_wire::DiagramAxis;
 
 /// The padding before the first step, in pixels.
-pub const LEAD: f64 = 18.0;
+pub const LEFT_PADDING: f64 = 18.0;
 
 /// The margins around the process lines, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -16,29 +16,31 @@ pub struct Margins {
     /// The bottom margin, for the axis.
     pub below: f64,
     /// The minimum and maximum distance between two process lines.
-    pub rows: (f64, f64),
+    pub row_height_range: (f64, f64),
 }
 
 impl Margins {
     /// The margins of the page's diagram and of full-size pictures.
-    pub const USUAL: Self = Self { names: 40.0, above: 20.0, below: 22.0, rows: (14.0, 50.0) };
+    pub const DEFAULT: Self =
+        Self { names: 40.0, above: 20.0, below: 22.0, row_height_range: (14.0, 50.0) };
 
     /// The margins of a thumbnail.
-    pub const SMALL: Self = Self { names: 26.0, above: 10.0, below: 4.0, rows: (3.0, 34.0) };
+    pub const SMALL: Self =
+        Self { names: 26.0, above: 10.0, below: 4.0, row_height_range: (3.0, 34.0) };
 }
 
 /// The initial distance between two steps, in pixels.
-pub const USUAL: f64 = 26.0;
+pub const DEFAULT_SPACING: f64 = 26.0;
 
 /// The maximum distance between two steps, in pixels.
-const NEAREST: f64 = 140.0;
+const MAX_SPACING: f64 = 140.0;
 
 /// The maximum number of steps in view. More would be illegible and slow to draw.
-pub const MOST_STEPS: u32 = 12_000;
+pub const MAX_VISIBLE_STEPS: u32 = 12_000;
 
 /// The length of a run, in steps and in axis units.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Extent {
+pub struct RunExtent {
     pub steps: f64,
     /// The length in axis units: steps, Lamport time or microseconds.
     pub units: f64,
@@ -48,27 +50,28 @@ pub struct Extent {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Camera {
     /// The horizontal axis.
-    pub axis: Axis,
+    pub axis: DiagramAxis,
     /// The drawing's width and height.
     pub size: Point,
     pub margins: Margins,
     /// The scale, in pixels per axis unit.
-    pub per: f64,
+    pub scale: f64,
     /// The horizontal scroll offset, in pixels.
     pub left: f64,
     /// The vertical scroll offset, in pixels.
     pub top: f64,
     /// The distance between two process lines, in pixels.
-    pub row: f64,
+    pub row_height: f64,
     /// The number of process lines.
     pub rows: usize,
 }
 
 impl Camera {
     /// Creates a camera that shows the start of the run.
-    pub fn new(axis: Axis, size: Point, rows: usize, extent: Extent) -> Self {
-        let (margins, per) = (Margins::USUAL, USUAL / units_a_step(extent));
-        let mut camera = Self { axis, size, margins, per, left: 0.0, top: 0.0, row: 0.0, rows };
+    pub fn new(axis: DiagramAxis, size: Point, rows: usize, extent: RunExtent) -> Self {
+        let (margins, scale) = (Margins::DEFAULT, DEFAULT_SPACING / units_per_step(extent));
+        let mut camera =
+            Self { axis, size, margins, scale, left: 0.0, top: 0.0, row_height: 0.0, rows };
         camera.resize(size, rows);
         camera
     }
@@ -76,50 +79,50 @@ impl Camera {
     /// Sets the size and the number of process lines.
     pub fn resize(&mut self, size: Point, rows: usize) {
         (self.size, self.rows) = (size, rows);
-        let (least, most) = self.margins.rows;
-        let room = size.1 - self.margins.above - self.margins.below;
-        self.row = (room / rows.max(1) as f64).clamp(least, most);
-        self.top = self.top.clamp(0.0, self.most_top());
+        let (least, most) = self.margins.row_height_range;
+        let available = size.1 - self.margins.above - self.margins.below;
+        self.row_height = (available / rows.max(1) as f64).clamp(least, most);
+        self.top = self.top.clamp(0.0, self.max_top());
     }
 
-    fn most_top(&self) -> f64 {
+    fn max_top(&self) -> f64 {
         let Margins { above, below, .. } = self.margins;
-        (self.row * self.rows as f64 + above + below - self.size.1).max(0.0)
+        (self.row_height * self.rows as f64 + above + below - self.size.1).max(0.0)
     }
 
     /// True if all process lines are visible.
     pub fn fits_in_height(&self) -> bool {
-        self.most_top() <= 0.0
+        self.max_top() <= 0.0
     }
 
     /// Returns the width available for the run, in pixels.
-    pub fn room(&self) -> f64 {
+    pub fn plot_width(&self) -> f64 {
         (self.size.0 - self.margins.names).max(1.0)
     }
 
     /// Returns the x coordinate of the axis origin, before scrolling.
     fn origin(&self) -> f64 {
-        self.margins.names + LEAD
+        self.margins.names + LEFT_PADDING
     }
 
     /// Converts an axis position to an x coordinate.
     pub fn x(&self, unit: f64) -> f64 {
-        self.origin() + unit * self.per - self.left
+        self.origin() + unit * self.scale - self.left
     }
 
     /// Converts an x coordinate to an axis position.
     pub fn unit(&self, x: f64) -> f64 {
-        (x - self.origin() + self.left) / self.per
+        (x - self.origin() + self.left) / self.scale
     }
 
     /// Returns the y coordinate of a process line.
     pub fn y(&self, row: usize) -> f64 {
-        self.margins.above + (row as f64 + 0.5) * self.row - self.top
+        self.margins.above + (row as f64 + 0.5) * self.row_height - self.top
     }
 
     /// Returns the process line nearest to `y`.
     pub fn row_at(&self, y: f64) -> usize {
-        let row = ((y - self.margins.above + self.top) / self.row).floor().max(0.0);
+        let row = ((y - self.margins.above + self.top) / self.row_height).floor().max(0.0);
         (row as usize).min(self.rows.saturating_sub(1))
     }
 
@@ -129,96 +132,104 @@ impl Camera {
     }
 
     /// Returns the mean distance between two steps, in pixels.
-    pub fn spacing(&self, extent: Extent) -> f64 {
-        self.per * units_a_step(extent)
+    pub fn spacing(&self, extent: RunExtent) -> f64 {
+        self.scale * units_per_step(extent)
     }
 
-    fn clamp(&mut self, extent: Extent) {
-        let long = extent.units * self.per + 2.0 * LEAD;
+    fn clamp(&mut self, extent: RunExtent) {
+        let long = extent.units * self.scale + 2.0 * LEFT_PADDING;
         // Allow the end of the run to scroll to the middle, so that there is visible space for
         // later steps.
-        self.left = self.left.clamp(0.0, (long - self.room() * 0.5).max(0.0));
-        self.top = self.top.clamp(0.0, self.most_top());
+        self.left = self.left.clamp(0.0, (long - self.plot_width() * 0.5).max(0.0));
+        self.top = self.top.clamp(0.0, self.max_top());
     }
 
     /// Zooms by `factor`, keeping the point at `x` fixed.
-    pub fn zoom(&mut self, factor: f64, x: f64, extent: Extent) {
+    pub fn zoom(&mut self, factor: f64, x: f64, extent: RunExtent) {
         let x = x.max(self.margins.names);
         let unit = self.unit(x);
-        self.per = self.within(self.per * factor, extent);
-        self.left = self.origin() + unit * self.per - x;
+        self.scale = self.clamp_scale(self.scale * factor, extent);
+        self.left = self.origin() + unit * self.scale - x;
         self.clamp(extent);
     }
 
     /// Clamps a scale to the allowed zoom range.
-    fn within(&self, per: f64, extent: Extent) -> f64 {
-        let step = units_a_step(extent);
-        let farthest = self.room() / f64::from(MOST_STEPS);
-        let fitting = (self.room() - 2.0 * LEAD).max(1.0) / extent.steps.max(1.0);
-        per.clamp(fitting.min(USUAL).max(farthest) / step, NEAREST / step)
+    fn clamp_scale(&self, scale: f64, extent: RunExtent) -> f64 {
+        let step = units_per_step(extent);
+        let farthest = self.plot_width() / f64::from(MAX_VISIBLE_STEPS);
+        let fitting = (self.plot_width() - 2.0 * LEFT_PADDING).max(1.0) / extent.steps.max(1.0);
+        scale.clamp(fitting.min(DEFAULT_SPACING).max(farthest) / step, MAX_SPACING / step)
     }
 
     /// Zooms in until steps are `spacing` pixels apart, then shows the whole run or the part around
     /// `unit`. Never zooms out.
-    pub fn widen(&mut self, spacing: f64, unit: f64, extent: Extent) {
-        let per = self.within(spacing / units_a_step(extent), extent);
-        if per > self.per {
-            self.per = per;
+    pub fn ensure_spacing(&mut self, spacing: f64, unit: f64, extent: RunExtent) {
+        let scale = self.clamp_scale(spacing / units_per_step(extent), extent);
+        if scale > self.scale {
+            self.scale = scale;
             self.show(unit, extent);
         }
     }
 
     /// Scrolls the view.
-    pub fn pan(&mut self, (dx, dy): Point, extent: Extent) {
+    pub fn pan(&mut self, (dx, dy): Point, extent: RunExtent) {
         (self.left, self.top) = (self.left + dx, self.top + dy);
         self.clamp(extent);
     }
 
     /// Zooms out to show the whole run, or as much as possible around `unit`.
-    pub fn fit(&mut self, unit: f64, extent: Extent) {
-        self.per = self.within(0.0, extent);
+    pub fn fit(&mut self, unit: f64, extent: RunExtent) {
+        self.scale = self.clamp_scale(0.0, extent);
         self.show(unit, extent);
     }
 
     /// Scrolls to the start, or to `unit` if the run does not fit.
-    fn show(&mut self, unit: f64, extent: Extent) {
+    fn show(&mut self, unit: f64, extent: RunExtent) {
         (self.left, self.top) = (0.0, 0.0);
-        if extent.units * self.per + LEAD > self.room() {
+        if extent.units * self.scale + LEFT_PADDING > self.plot_width() {
             self.follow(unit, extent);
         }
     }
 
     /// Scrolls horizontally to bring `unit` into view.
-    pub fn follow(&mut self, unit: f64, extent: Extent) {
-        let (x, room) = (self.x(unit) - self.margins.names, self.room());
-        if x < room * 0.05 || x > room * 0.9 {
-            self.left += x - room * 0.7;
+    pub fn follow(&mut self, unit: f64, extent: RunExtent) {
+        let (x, available) = (self.x(unit) - self.margins.names, self.plot_width());
+        if x < available * 0.05 || x > available * 0.9 {
+            self.left += x - available * 0.7;
         }
         self.clamp(extent);
     }
 
     /// Scrolls vertically to bring a process line into view.
-    pub fn reveal(&mut self, row: usize, extent: Extent) {
+    pub fn reveal(&mut self, row: usize, extent: RunExtent) {
         let y = self.y(row);
         let Margins { above, below, .. } = self.margins;
-        let (least, most) = (above + self.row * 0.5, self.size.1 - below - self.row * 0.5);
+        let (least, most) =
+            (above + self.row_height * 0.5, self.size.1 - below - self.row_height * 0.5);
         self.top += (y - most).max(0.0) - (least - y).max(0.0);
         self.clamp(extent);
     }
 
     /// Switches to another axis, so that `unit` on the new axis appears where `was` did on the old
     /// one.
-    pub fn turn(&mut self, axis: Axis, was: f64, unit: f64, before: Extent, extent: Extent) {
+    pub fn switch_axis(
+        &mut self,
+        axis: DiagramAxis,
+        was: f64,
+        unit: f64,
+        before: RunExtent,
+        extent: RunExtent,
+    ) {
         let (x, spacing) = (self.x(was), self.spacing(before));
         self.axis = axis;
-        self.per = self.within(spacing / units_a_step(extent), extent);
-        self.left = self.origin() + unit * self.per - x;
+        self.scale = self.clamp_scale(spacing / units_per_step(extent), extent);
+        self.left = self.origin() + unit * self.scale - x;
         self.clamp(extent);
     }
 }
 
 /// Returns the mean number of axis units per step.
-fn units_a_step(extent: Extent) -> f64 {
+fn units_per_step(extent: RunExtent) -> f64 {
     (extent.units / extent.steps.max(1.0)).max(1e-3)
 }
 
@@ -226,76 +237,76 @@ fn units_a_step(extent: Extent) -> f64 {
 mod tests {
     use super::*;
 
-    const EXTENT: Extent = Extent { steps: 1000.0, units: 1000.0 };
+    const EXTENT: RunExtent = RunExtent { steps: 1000.0, units: 1000.0 };
 
     fn camera() -> Camera {
-        Camera::new(Axis::Order, (1040.0, 300.0), 5, EXTENT)
+        Camera::new(DiagramAxis::Order, (1040.0, 300.0), 5, EXTENT)
     }
 
     #[test]
-    fn a_point_stays_where_it_is_while_everything_grows_around_it() {
+    fn zoom_keeps_its_anchor_fixed() {
         let mut camera = camera();
         camera.pan((2000.0, 0.0), EXTENT);
         let unit = camera.unit(500.0);
         camera.zoom(1.5, 500.0, EXTENT);
         assert!((camera.x(unit) - 500.0).abs() < 1e-9);
-        assert_eq!(camera.per, USUAL * 1.5);
+        assert_eq!(camera.scale, DEFAULT_SPACING * 1.5);
     }
 
     #[test]
-    fn all_fits_in_and_no_more_than_can_be_drawn() {
+    fn fit_shows_whole_run_up_to_step_limit() {
         let mut camera = camera();
         camera.fit(1000.0, EXTENT);
-        assert!(camera.x(0.0) >= Margins::USUAL.names && camera.x(1000.0) <= 1040.0);
-        let long = Extent { steps: 100_000.0, units: 100_000.0 };
+        assert!(camera.x(0.0) >= Margins::DEFAULT.names && camera.x(1000.0) <= 1040.0);
+        let long = RunExtent { steps: 100_000.0, units: 100_000.0 };
         camera.fit(50_000.0, long);
         let (from, to) = camera.window();
-        assert!(to - from <= f64::from(MOST_STEPS) + 1.0);
+        assert!(to - from <= f64::from(MAX_VISIBLE_STEPS) + 1.0);
         assert!(from < 50_000.0 && to > 50_000.0);
     }
 
     #[test]
-    fn steps_are_only_ever_moved_apart_and_a_short_run_stays_in_view() {
-        let short = Extent { steps: 18.0, units: 18.0 };
-        let mut camera = Camera::new(Axis::Order, (1040.0, 300.0), 4, short);
-        camera.widen(50.0, 18.0, short);
-        assert_eq!((camera.per, camera.left), (50.0, 0.0));
-        camera.widen(30.0, 18.0, short);
-        assert_eq!(camera.per, 50.0);
-        camera.widen(100.0, 18.0, short);
+    fn ensure_spacing_only_zooms_in_and_keeps_short_run_visible() {
+        let short = RunExtent { steps: 18.0, units: 18.0 };
+        let mut camera = Camera::new(DiagramAxis::Order, (1040.0, 300.0), 4, short);
+        camera.ensure_spacing(50.0, 18.0, short);
+        assert_eq!((camera.scale, camera.left), (50.0, 0.0));
+        camera.ensure_spacing(30.0, 18.0, short);
+        assert_eq!(camera.scale, 50.0);
+        camera.ensure_spacing(100.0, 18.0, short);
         assert!(camera.left > 0.0 && camera.x(18.0) < camera.size.0, "{camera:?}");
     }
 
     #[test]
-    fn neither_end_is_left_behind() {
+    fn pan_is_clamped_at_both_ends() {
         let mut camera = camera();
         camera.pan((-500.0, -500.0), EXTENT);
         assert_eq!((camera.left, camera.top), (0.0, 0.0));
         camera.pan((1e9, 1e9), EXTENT);
-        assert!(camera.x(1000.0) > Margins::USUAL.names && camera.x(1000.0) < camera.size.0);
+        assert!(camera.x(1000.0) > Margins::DEFAULT.names && camera.x(1000.0) < camera.size.0);
         assert_eq!(camera.top, 0.0, "five lines need no scrolling");
     }
 
     #[test]
-    fn the_present_comes_into_view_and_stays_put_when_the_axis_turns() {
+    fn followed_step_is_visible_and_stays_fixed_on_axis_switch() {
         let mut camera = camera();
         camera.follow(400.0, EXTENT);
         let x = camera.x(400.0);
-        assert!(x > Margins::USUAL.names && x < 1040.0);
+        assert!(x > Margins::DEFAULT.names && x < 1040.0);
         camera.follow(401.0, EXTENT);
         assert_eq!(camera.x(400.0), x, "what is in view does not move");
-        let time = Extent { steps: 1000.0, units: 2_000_000.0 };
-        camera.turn(Axis::Time, 401.0, 900_000.0, EXTENT, time);
-        assert!((camera.x(900_000.0) - x - USUAL).abs() < 1e-6);
-        assert!((camera.spacing(time) - USUAL).abs() < 1e-9);
+        let time = RunExtent { steps: 1000.0, units: 2_000_000.0 };
+        camera.switch_axis(DiagramAxis::Time, 401.0, 900_000.0, EXTENT, time);
+        assert!((camera.x(900_000.0) - x - DEFAULT_SPACING).abs() < 1e-6);
+        assert!((camera.spacing(time) - DEFAULT_SPACING).abs() < 1e-9);
     }
 
     #[test]
-    fn many_lines_are_scrolled() {
-        let mut camera = Camera::new(Axis::Order, (1040.0, 300.0), 50, EXTENT);
-        assert_eq!(camera.row, Margins::USUAL.rows.0);
+    fn many_rows_scroll_vertically() {
+        let mut camera = Camera::new(DiagramAxis::Order, (1040.0, 300.0), 50, EXTENT);
+        assert_eq!(camera.row_height, Margins::DEFAULT.row_height_range.0);
         camera.reveal(49, EXTENT);
-        assert!(camera.y(49) < 300.0 - Margins::USUAL.below);
+        assert!(camera.y(49) < 300.0 - Margins::DEFAULT.below);
         assert_eq!(camera.row_at(camera.y(49)), 49);
         camera.reveal(0, EXTENT);
         assert_eq!(camera.top, 0.0);

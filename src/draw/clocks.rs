@@ -4,16 +4,16 @@
 //! past of an event, including the event itself. A hybrid logical clock (Kulkarni, Demirbas,
 //! Madeppa, Avva, Leone 2014) stays as close to the physical clocks as they are to each other.
 
-use super::diagram::SMALL;
-use super::story::{Relation, Story};
+use super::diagram::SMALL_FONT_SIZE;
+use super::event_cache::{CausalRelation, EventCache};
 use super::wrap::width;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Clocks, EventView, Hybrid};
+use bivalent_wire::{EventView, HybridTimestamp, ShownClocks};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 
 /// The separator between the timestamps of different clocks.
-const BETWEEN: &str = " · ";
+const SEPARATOR: &str = " · ";
 
 const LAMPORT: Phrase = phrase!("Lamport", "Lamport");
 const HYBRID: Phrase = phrase!("Hybrid", "混合");
@@ -21,21 +21,21 @@ const HYBRID: Phrase = phrase!("Hybrid", "混合");
 /// The timestamps of a run's events, for the prefix of the run that has been loaded.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Timestamps {
-    clocks: Clocks,
+    clocks: ShownClocks,
     /// The steps that the protocol's own Lamport clocks do not count as events.
     uncounted: BTreeSet<u32>,
     /// The vector timestamps, by step.
     vectors: Vec<Vec<u32>>,
-    hybrids: Vec<Hybrid>,
+    hybrids: Vec<HybridTimestamp>,
     /// The width of a typical label, in pixels.
     width: f64,
 }
 
 /// Computes the timestamps by step for the loaded prefix of a run. `tick` is the resolution of the
 /// physical clocks, in microseconds.
-pub fn hybrid_timestamps(story: &Story, tick: u64) -> Vec<Hybrid> {
-    let mut stamps: Vec<Hybrid> = Vec::new();
-    for (step, event) in story.range(..) {
+pub fn hybrid_timestamps(events: &EventCache, tick: u64) -> Vec<HybridTimestamp> {
+    let mut stamps: Vec<HybridTimestamp> = Vec::new();
+    for (step, event) in events.range(..) {
         if step as usize != stamps.len() {
             break;
         }
@@ -50,10 +50,10 @@ pub fn hybrid_timestamps(story: &Story, tick: u64) -> Vec<Hybrid> {
 }
 
 impl Timestamps {
-    pub fn new(story: &Story, processes: usize, clocks: Clocks) -> Self {
+    pub fn new(story: &EventCache, processes: usize, clocks: ShownClocks) -> Self {
         let logical = story.values().filter(|_| clocks.lamport || clocks.vector);
         let uncounted: BTreeSet<u32> =
-            logical.filter(|event| !ticks(story, event)).map(|event| event.step).collect();
+            logical.filter(|event| !has_timestamp(story, event)).map(|event| event.step).collect();
         let mut vectors: Vec<Vec<u32>> = Vec::new();
         let events = story.range(..).filter(|_| clocks.vector);
         for (step, event) in events {
@@ -69,15 +69,24 @@ impl Timestamps {
             }
             vectors.push(vector);
         }
-        let hybrids =
-            if clocks.hybrid { hybrid_timestamps(story, Hybrid::TICK) } else { Vec::new() };
+        let hybrids = if clocks.hybrid {
+            hybrid_timestamps(story, HybridTimestamp::TICK)
+        } else {
+            Vec::new()
+        };
         let sample = [
             clocks.lamport.then(|| "10".to_owned()),
-            clocks.vector.then(|| written(&vec![1; processes])),
+            clocks.vector.then(|| format_vector(&vec![1; processes])),
             clocks.hybrid.then(|| "100+1".to_owned()),
         ];
         let sample: Vec<String> = sample.into_iter().flatten().collect();
-        Self { clocks, uncounted, vectors, hybrids, width: width(&sample.join(BETWEEN), SMALL) }
+        Self {
+            clocks,
+            uncounted,
+            vectors,
+            hybrids,
+            width: width(&sample.join(SEPARATOR), SMALL_FONT_SIZE),
+        }
     }
 
     /// Returns the distance between steps at which most labels fit above or below the line.
@@ -91,30 +100,30 @@ impl Timestamps {
         let counts = !self.uncounted.contains(&event.step);
         let lamport = (counts && self.clocks.lamport).then(|| event.lamport.to_string());
         let vector = self.vectors.get(event.step as usize).filter(|_| counts);
-        let vector = vector.map(|vector| written(vector));
-        let hybrid = self.hybrids.get(event.step as usize).map(Hybrid::to_string);
+        let vector = vector.map(|vector| format_vector(vector));
+        let hybrid = self.hybrids.get(event.step as usize).map(HybridTimestamp::to_string);
         let all: Vec<String> = lamport.into_iter().chain(vector).chain(hybrid).collect();
-        (!all.is_empty()).then(|| all.join(BETWEEN))
+        (!all.is_empty()).then(|| all.join(SEPARATOR))
     }
 
     /// Explains, for each selected clock, what its timestamps reveal about the order of two events.
-    pub fn compared(
+    pub fn explain_order(
         &self,
         [one, other]: [&EventView; 2],
-        relation: Relation,
+        relation: CausalRelation,
         language: Language,
     ) -> Vec<String> {
-        if one.process.is_none() || other.process.is_none() || relation == Relation::Same {
+        if one.process.is_none() || other.process.is_none() || relation == CausalRelation::Same {
             return Vec::new();
         }
-        let is_concurrent = relation == Relation::Apart;
+        let is_concurrent = relation == CausalRelation::Concurrent;
         let rank = |event: &EventView| if is_concurrent { event.lamport } else { event.step };
         let [first, second] = if rank(one) <= rank(other) { [one, other] } else { [other, one] };
         let counts = [one, other].iter().all(|event| !self.uncounted.contains(&event.step));
         let lamport = (counts && self.clocks.lamport).then(|| {
             let [a, b] = [first.lamport, second.lamport];
             match is_concurrent || a < b {
-                true => ordered(LAMPORT, [a.to_string(), b.to_string()], language),
+                true => explain_scalar_order(LAMPORT, [a.to_string(), b.to_string()], language),
                 false => say!(
                     language,
                     "Lamport: the event with {a} happened before the one with {b}, but its timestamp is not smaller.",
@@ -125,7 +134,7 @@ impl Timestamps {
         let vector = |event: &EventView| self.vectors.get(event.step as usize).filter(|_| counts);
         let vectors = vector(first).zip(vector(second)).map(|(a, b)| {
             let is_before = a.iter().zip(b).all(|(a, b)| a <= b);
-            let (a, b) = (written(a), written(b));
+            let (a, b) = (format_vector(a), format_vector(b));
             match is_before {
                 true => say!(
                     language,
@@ -140,22 +149,26 @@ impl Timestamps {
             }
         });
         let hybrid = |event: &EventView| self.hybrids.get(event.step as usize);
-        let hybrids = hybrid(first)
-            .zip(hybrid(second))
-            .map(|(a, b)| ordered(HYBRID, [a.min(b), a.max(b)].map(Hybrid::to_string), language));
+        let hybrids = hybrid(first).zip(hybrid(second)).map(|(a, b)| {
+            explain_scalar_order(
+                HYBRID,
+                [a.min(b), a.max(b)].map(HybridTimestamp::to_string),
+                language,
+            )
+        });
         lamport.into_iter().chain(vectors).chain(hybrids).collect()
     }
 }
 
 /// True if a step has a timestamp of its own: its process stamped it or advanced its Lamport clock.
-fn ticks(story: &Story, event: &EventView) -> bool {
-    let mut causes = event.causes.iter().filter_map(|cause| story.get(cause));
+fn has_timestamp(events: &EventCache, event: &EventView) -> bool {
+    let mut causes = event.causes.iter().filter_map(|cause| events.get(cause));
     let previous = causes.rfind(|cause| cause.process == event.process);
     event.clock.is_some() || event.lamport > previous.map_or(0, |previous| previous.lamport)
 }
 
 /// Explains what two scalar timestamps (the lower one first) reveal about causality.
-fn ordered(clock: Phrase, [a, b]: [String; 2], language: Language) -> String {
+fn explain_scalar_order(clock: Phrase, [a, b]: [String; 2], language: Language) -> String {
     let clock = clock.say(language);
     match a == b {
         true => say!(
@@ -171,7 +184,7 @@ fn ordered(clock: Phrase, [a, b]: [String; 2], language: Language) -> String {
     }
 }
 
-fn written(vector: &[u32]) -> String {
+fn format_vector(vector: &[u32]) -> String {
     let all: Vec<String> = vector.iter().map(u32::to_string).collect();
     format!("({})", all.join(","))
 }
@@ -204,9 +217,9 @@ mod tests {
     ];
 
     /// Runs the exercise: each node takes its next step as soon as it can.
-    fn exercise() -> (Story, Vec<u32>) {
-        let (mut story, mut sent, mut received) = (Story::default(), [0_u32; 10], vec![0; 9]);
-        story.insert(EventView::default());
+    fn exercise() -> (EventCache, Vec<u32>) {
+        let (mut events, mut sent, mut received) = (EventCache::default(), [0_u32; 10], vec![0; 9]);
+        events.insert(EventView::default());
         let (mut next, mut last, mut step) = ([0; 4], [0_u32; 4], 0);
         while next.iter().zip(ORDER).any(|(next, (_, all))| *next < all.len()) {
             for (p, all) in ORDER {
@@ -225,9 +238,9 @@ mod tests {
                     sent[*message as usize] = step;
                 }
                 last[at] = step;
-                let before = causes.iter().filter_map(|cause| story.get(cause));
+                let before = causes.iter().filter_map(|cause| events.get(cause));
                 let lamport = 1 + before.map(|event| event.lamport).max().unwrap_or(0);
-                story.insert(EventView {
+                events.insert(EventView {
                     step,
                     process: Some(p),
                     causes,
@@ -236,33 +249,43 @@ mod tests {
                 });
             }
         }
-        (story, received)
+        (events, received)
     }
 
     #[test]
-    fn the_timestamps_of_an_exercise_are_those_of_its_model_answer() {
-        let (story, received) = exercise();
-        let both =
-            Timestamps::new(&story, 4, Clocks { lamport: true, vector: true, ..Clocks::default() });
+    fn timestamps_match_model_answer() {
+        let (events, received) = exercise();
+        let both = Timestamps::new(
+            &events,
+            4,
+            ShownClocks { lamport: true, vector: true, ..ShownClocks::default() },
+        );
         for (step, (lamport, vector)) in received.iter().zip(RECEIVED) {
-            let event = story.get(step).expect("it is known");
-            let expected = format!("{lamport} · {}", written(&vector));
+            let event = events.get(step).expect("it is known");
+            let expected = format!("{lamport} · {}", format_vector(&vector));
             assert_eq!(both.text(event), Some(expected), "step {step}");
         }
     }
 
     #[test]
-    fn vectors_tell_what_happened_before_and_lamports_numbers_do_not() {
-        let (story, _) = exercise();
-        let both =
-            Timestamps::new(&story, 4, Clocks { lamport: true, vector: true, ..Clocks::default() });
-        for one in story.values() {
-            let cone = super::super::Cone::new(&story, one.step);
-            for other in story.values() {
-                let relation = cone.of(other.step);
-                let told = both.compared([one, other], relation, Language::English);
-                let Some(told) = told.get(1) else { continue };
-                assert_eq!(told.contains("concurrent"), relation == Relation::Apart, "{told}");
+    fn vector_clocks_detect_concurrency() {
+        let (events, _) = exercise();
+        let both = Timestamps::new(
+            &events,
+            4,
+            ShownClocks { lamport: true, vector: true, ..ShownClocks::default() },
+        );
+        for one in events.values() {
+            let cone = super::super::CausalCone::new(&events, one.step);
+            for other in events.values() {
+                let relation = cone.relation(other.step);
+                let explanation = both.explain_order([one, other], relation, Language::English);
+                let Some(explanation) = explanation.get(1) else { continue };
+                assert_eq!(
+                    explanation.contains("concurrent"),
+                    relation == CausalRelation::Concurrent,
+                    "{explanation}"
+                );
             }
         }
     }

@@ -1,13 +1,13 @@
 //! Cuts of a run: a prefix of each process's events, and whether it is consistent.
 
-use super::layout::{Layout, Run};
+use super::layout::{DiagramInput, DiagramLayout};
 use super::shape::Point;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Axis, EventView, Passage};
+use bivalent_wire::{DiagramAxis, EventMessage, EventView};
 
 /// The minimum distance between a cut and the last event inside it, in pixels.
-const BEHIND: f64 = 5.0;
+const MIN_OFFSET: f64 = 5.0;
 
 /// A cut, given by the last included step of each process.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -17,38 +17,38 @@ pub struct Cut(Vec<u32>);
 /// of Theorem 1 of Chandy and Lamport (1985) reaches it by swapping adjacent events. No process can
 /// distinguish it from the real order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Straight {
+pub struct CutReordering {
     /// The new position of each step.
-    places: Vec<u32>,
+    positions: Vec<u32>,
     /// The position of the last event inside the cut.
-    front: u32,
+    boundary: u32,
 }
 
-impl Straight {
+impl CutReordering {
     /// Returns the position of a step in this order.
-    pub fn place(&self, step: u32) -> f64 {
-        f64::from(self.places.get(step as usize).copied().unwrap_or(step))
+    pub fn position(&self, step: u32) -> f64 {
+        f64::from(self.positions.get(step as usize).copied().unwrap_or(step))
     }
 }
 
 /// The messages that cross a cut.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Severed<'a> {
+pub struct CrossingMessages<'a> {
     /// Orphan messages: received inside the cut but sent outside it. They make the cut
     /// inconsistent.
-    pub guilty: Vec<(&'a EventView, &'a Passage)>,
+    pub orphans: Vec<(&'a EventView, &'a EventMessage)>,
     /// The number of messages in transit at the cut.
-    pub under_way: usize,
+    pub in_transit: usize,
 }
 
 impl Cut {
     /// Creates a vertical cut just after `step`.
-    pub fn behind(step: u32, processes: usize) -> Self {
+    pub fn after_step(step: u32, processes: usize) -> Self {
         Self(vec![step; processes])
     }
 
     /// Returns a copy in which `step` is the last included step of `process`.
-    pub fn moved(&self, process: u32, step: u32) -> Self {
+    pub fn with_last_step(&self, process: u32, step: u32) -> Self {
         let mut cut = self.clone();
         if let Some(last) = cut.0.get_mut(process as usize) {
             *last = step;
@@ -61,51 +61,52 @@ impl Cut {
     }
 
     /// Returns the messages that cross the cut, among the loaded events.
-    pub fn severed<'a>(&self, run: Run<'a>) -> Severed<'a> {
-        let mut severed = Severed::default();
-        for event in run.story.values() {
+    pub fn crossing_messages<'a>(&self, run: DiagramInput<'a>) -> CrossingMessages<'a> {
+        let mut crossing = CrossingMessages::default();
+        for event in run.events.values() {
             for passage in event.received.iter().filter(|passage| passage.from != passage.to) {
                 let is_sent = self.contains(passage.from, passage.sent_step);
                 let has_come = self.contains(passage.to, event.step);
                 if has_come && !is_sent && passage.lost.is_none() {
-                    severed.guilty.push((event, passage));
+                    crossing.orphans.push((event, passage));
                 }
-                severed.under_way += usize::from(is_sent && !has_come);
+                crossing.in_transit += usize::from(is_sent && !has_come);
             }
         }
-        let open = run.open().filter(|message| self.contains(message.from, message.sent_step));
-        severed.under_way += open.count();
-        severed
+        let open =
+            run.in_transit().filter(|message| self.contains(message.from, message.sent_step));
+        crossing.in_transit += open.count();
+        crossing
     }
 
     /// Reorders the run's events so that those inside the cut come first.
-    pub fn straighten(&self, run: Run<'_>) -> Straight {
-        let steps = run.end(Axis::Order) as u32;
+    pub fn reorder(&self, run: DiagramInput<'_>) -> CutReordering {
+        let steps = run.end(DiagramAxis::Order) as u32;
         let first = self.0.iter().copied().min().unwrap_or_default();
         let is_within = |step: &u32| {
-            let process = run.story.get(step).and_then(|event| event.process);
+            let process = run.events.get(step).and_then(|event| event.process);
             // An event of no process is inside only if it is inside for every process.
             process.map_or(*step <= first, |process| self.contains(process, *step))
         };
         let (within, after): (Vec<u32>, Vec<u32>) = (0..=steps).partition(is_within);
-        let mut places = vec![0; steps as usize + 1];
-        for (place, step) in (0..).zip(within.iter().chain(&after)) {
-            places[*step as usize] = place;
+        let mut positions = vec![0; steps as usize + 1];
+        for (position, step) in (0..).zip(within.iter().chain(&after)) {
+            positions[*step as usize] = position;
         }
-        Straight { places, front: (within.len() as u32).saturating_sub(1) }
+        CutReordering { positions, boundary: (within.len() as u32).saturating_sub(1) }
     }
 
     /// Returns the point at which the cut crosses a process's line.
-    pub fn crossing(&self, layout: &Layout<'_>, process: u32) -> Option<Point> {
+    pub fn crossing(&self, layout: &DiagramLayout<'_>, process: u32) -> Option<Point> {
         let step = *self.0.get(process as usize)?;
         let x = layout.x(step).or_else(|| {
-            let before = layout.run.story.range(..=step).next_back();
+            let before = layout.run.events.range(..=step).next_back();
             before.and_then(|(step, _)| layout.x(step))
         })?;
-        let behind = |x: f64| x + (layout.detail.spacing * 0.5).max(BEHIND);
-        let x = match layout.run.slide {
-            Some((Straight { front, .. }, part)) => {
-                behind(x + (layout.camera.x(f64::from(*front)) - x) * part)
+        let behind = |x: f64| x + (layout.detail.spacing * 0.5).max(MIN_OFFSET);
+        let x = match layout.run.reordering {
+            Some((CutReordering { boundary, .. }, part)) => {
+                behind(x + (layout.camera.x(f64::from(*boundary)) - x) * part)
             }
             None => behind(x),
         };
@@ -113,16 +114,16 @@ impl Cut {
     }
 }
 
-impl Severed<'_> {
+impl CrossingMessages<'_> {
     /// True if no message is received inside the cut and sent outside it.
     pub fn is_consistent(&self) -> bool {
-        self.guilty.is_empty()
+        self.orphans.is_empty()
     }
 
     /// Describes whether the cut is consistent and, if not, names an orphan message.
-    pub fn told(&self, run: Run<'_>, language: Language) -> String {
-        let Some((event, passage)) = self.guilty.first() else {
-            let count = self.under_way;
+    pub fn describe(&self, run: DiagramInput<'_>, language: Language) -> String {
+        let Some((event, message)) = self.orphans.first() else {
+            let count = self.in_transit;
             let messages = if count == 1 { "message" } else { "messages" };
             return say!(
                 language,
@@ -130,8 +131,8 @@ impl Severed<'_> {
                 "一致割集：这样的时刻可能存在，当时有 {count} 条消息在途。"
             );
         };
-        let (from, to) = (run.view.name(passage.from), run.view.name(passage.to));
-        let (sent, came, text) = (passage.sent_step, event.step, &passage.text);
+        let (from, to) = (run.view.name(message.from), run.view.name(message.to));
+        let (sent, came, text) = (message.sent_step, event.step, &message.text);
         say!(
             language,
             "Not a consistent cut: {to} has received “{text}” in step {came}, and {from} sends it only later, in step {sent}.",
@@ -142,15 +143,15 @@ impl Severed<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Index, Story};
+    use super::super::{EventCache, LayoutCache};
     use super::*;
-    use bivalent_wire::{ProcessView, View};
+    use bivalent_wire::{ProcessView, RunView};
 
     /// p0 sends in step 1, and p1 receives that in step 3; p1 sends in step 2, and p0 receives that in step 4.
-    fn crossed() -> (View, Story) {
-        let passage = |from: u32, sent_step: u32| {
+    fn crossed() -> (RunView, EventCache) {
+        let message = |from: u32, sent_step: u32| {
             let id = format!("{from}-1");
-            Passage { id, from, to: 1 - from, sent_step, ..Passage::default() }
+            EventMessage { id, from, to: 1 - from, sent_step, ..EventMessage::default() }
         };
         let event = |step, p, received| EventView {
             step,
@@ -161,51 +162,56 @@ mod tests {
         let all = [
             event(1, 0, None),
             event(2, 1, None),
-            event(3, 1, Some(passage(0, 1))),
-            event(4, 0, Some(passage(1, 2))),
+            event(3, 1, Some(message(0, 1))),
+            event(4, 0, Some(message(1, 2))),
         ];
         let processes = (0..2).map(|id| ProcessView { id, ..ProcessView::default() });
-        let view = View { step: 4, steps: 4, processes: processes.collect(), ..View::default() };
+        let view =
+            RunView { step: 4, steps: 4, processes: processes.collect(), ..RunView::default() };
         (view, all.into_iter().collect())
     }
 
     #[test]
-    fn a_cut_is_consistent_unless_something_has_come_that_was_not_sent() {
-        let (view, story) = crossed();
-        let index = Index::new(&view, &story);
-        let run = Run { view: &view, story: &story, index: &index, slide: None };
+    fn cut_is_consistent_without_orphan_messages() {
+        let (view, events) = crossed();
+        let index = LayoutCache::new(&view, &events);
+        let run = DiagramInput { view: &view, events: &events, cache: &index, reordering: None };
         let judged = |last: [u32; 2]| {
-            let severed = Cut(last.into()).severed(run);
-            (severed.guilty.len(), severed.under_way)
+            let crossing = Cut(last.into()).crossing_messages(run);
+            (crossing.orphans.len(), crossing.in_transit)
         };
         assert_eq!(judged([2, 2]), (0, 2), "both are under way");
         assert_eq!(judged([1, 3]), (0, 1));
         assert_eq!(judged([0, 3]), (1, 1), "p1 has what p0 has not sent");
         assert_eq!(judged([4, 4]), (0, 0));
-        let told = Cut(vec![0, 3]).severed(run).told(run, Language::English);
+        let told = Cut(vec![0, 3]).crossing_messages(run).describe(run, Language::English);
         assert!(told.starts_with("Not a consistent cut: "), "{told}");
     }
 
     /// As in Chandy and Lamport's proof, the reordering never swaps a cause and its effect.
     #[test]
-    fn the_events_of_a_consistent_cut_can_all_come_first() {
-        let (view, story) = crossed();
-        let index = Index::new(&view, &story);
-        let run = Run { view: &view, story: &story, index: &index, slide: None };
+    fn reordering_of_consistent_cut_preserves_causality() {
+        let (view, events) = crossed();
+        let index = LayoutCache::new(&view, &events);
+        let run = DiagramInput { view: &view, events: &events, cache: &index, reordering: None };
         let mut tried = 0;
         for cut in (0..25).map(|both| Cut(vec![both / 5, both % 5])) {
-            if !cut.severed(run).is_consistent() {
+            if !cut.crossing_messages(run).is_consistent() {
                 continue;
             }
-            let straight = cut.straighten(run);
-            for event in story.values() {
-                let place = straight.place(event.step);
-                let is_first = place <= f64::from(straight.front);
+            let straight = cut.reorder(run);
+            for event in events.values() {
+                let position = straight.position(event.step);
+                let is_first = position <= f64::from(straight.boundary);
                 assert_eq!(is_first, cut.contains(event.process.unwrap_or_default(), event.step));
-                let own = story.range(..event.step).filter(|(_, it)| it.process == event.process);
-                let sent = event.received.iter().map(|passage| passage.sent_step);
+                let own = events.range(..event.step).filter(|(_, it)| it.process == event.process);
+                let sent = event.received.iter().map(|message| message.sent_step);
                 for cause in own.map(|(step, _)| step).chain(sent) {
-                    assert!(straight.place(cause) < place, "{cut:?}: {cause} and {}", event.step);
+                    assert!(
+                        straight.position(cause) < position,
+                        "{cut:?}: {cause} and {}",
+                        event.step
+                    );
                 }
             }
             tried += 1;

@@ -2,12 +2,12 @@
 //!
 //! This is a preview based on the loaded events. The engine makes the final decision.
 
-use super::layout::Run;
-use bivalent_wire::{Axis, Turn};
+use super::layout::DiagramInput;
+use bivalent_wire::{DiagramAxis, StatusChange};
 
 /// A message whose arrival the user is moving.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Delivery {
+pub struct MovableDelivery {
     pub message: String,
     /// The step that sends it.
     pub sent: u32,
@@ -21,7 +21,7 @@ pub struct Delivery {
 
 /// The reason why a message cannot arrive at a given step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Hindrance {
+pub enum DeliveryObstacle {
     /// The arrival would precede the send, which is in this step.
     BeforeSent(u32),
     /// The receiver is paused at that step.
@@ -30,10 +30,10 @@ pub enum Hindrance {
     Overtakes(String),
 }
 
-impl Delivery {
+impl MovableDelivery {
     /// Looks up a message that is in transit or arrives in a loaded step.
-    pub fn of(run: Run<'_>, message: &str) -> Option<Self> {
-        let arrived = run.story.values().rev().find_map(|event| {
+    pub fn of(run: DiagramInput<'_>, message: &str) -> Option<Self> {
+        let arrived = run.events.values().rev().find_map(|event| {
             let passage = event.received.as_ref().filter(|passage| passage.id == message)?;
             Some(Self {
                 message: message.to_owned(),
@@ -58,54 +58,55 @@ impl Delivery {
     }
 
     /// Returns the arrival step that corresponds to a position on an axis.
-    pub fn step_at(&self, run: Run<'_>, axis: Axis, place: f64) -> u32 {
+    pub fn step_at(&self, run: DiagramInput<'_>, axis: DiagramAxis, position: f64) -> u32 {
         let last = run.view.steps;
-        if axis == Axis::Order {
-            return (place.round().max(0.0) as u32).min(last + 1);
+        if axis == DiagramAxis::Order {
+            return (position.round().max(0.0) as u32).min(last + 1);
         }
         // Only the receiver's own events matter: the message arrives before the next one.
         let at_receiver = |process: Option<u32>| process == Some(self.to);
-        let mut after = run.story.values().filter(|event| at_receiver(event.process));
-        let next = after.find(|event| run.unit_of(axis, event) >= place);
+        let mut after = run.events.values().filter(|event| at_receiver(event.process));
+        let next = after.find(|event| run.unit_of(axis, event) >= position);
         next.map_or(last + 1, |event| event.step)
     }
 
     /// Returns the reason why the message cannot arrive at `step`, if the loaded events show one.
-    pub fn hindrance(&self, run: Run<'_>, step: u32) -> Option<Hindrance> {
+    pub fn obstacle(&self, run: DiagramInput<'_>, step: u32) -> Option<DeliveryObstacle> {
         if step <= self.sent {
-            return Some(Hindrance::BeforeSent(self.sent));
+            return Some(DeliveryObstacle::BeforeSent(self.sent));
         }
         if self.receiver_is_paused(run, step) {
-            return Some(Hindrance::Paused);
+            return Some(DeliveryObstacle::Paused);
         }
         let overtaken = run.view.fifo.then(|| self.overtakes(run, step)).flatten();
-        overtaken.map(Hindrance::Overtakes)
+        overtaken.map(DeliveryObstacle::Overtakes)
     }
 
     /// True if the receiver is paused at `step`. Only the steps before both the old and the new
     /// arrival count, because later ones are recomputed.
-    fn receiver_is_paused(&self, run: Run<'_>, step: u32) -> bool {
-        let fast = step.min(self.arrival.unwrap_or(step));
-        let turns = run.story.chunks().flat_map(|(_, chunk)| &chunk.turns);
-        let events = turns.take_while(|turn| **turn < fast).filter_map(|turn| run.story.get(turn));
+    fn receiver_is_paused(&self, run: DiagramInput<'_>, step: u32) -> bool {
+        let fixed_until = step.min(self.arrival.unwrap_or(step));
+        let turns = run.events.chunks().flat_map(|(_, chunk)| &chunk.status_steps);
+        let events =
+            turns.take_while(|turn| **turn < fixed_until).filter_map(|turn| run.events.get(turn));
         let own = events.filter(|event| event.process == Some(self.to) && event.turn.is_some());
-        own.last().is_some_and(|event| event.turn == Some(Turn::Pause))
+        own.last().is_some_and(|event| event.turn == Some(StatusChange::Pause))
     }
 
-    fn overtakes(&self, run: Run<'_>, step: u32) -> Option<String> {
-        let own = nth(&self.message)?;
+    fn overtakes(&self, run: DiagramInput<'_>, step: u32) -> Option<String> {
+        let own = send_number(&self.message)?;
         let arrivals =
-            run.story.values().filter_map(|event| Some((event.step, event.received.as_ref()?)));
+            run.events.values().filter_map(|event| Some((event.step, event.received.as_ref()?)));
         let same_link =
             arrivals.filter(|(_, other)| (other.from, other.to) == (self.from, self.to));
         let mut crossed = same_link.filter(|(arrival, other)| {
-            nth(&other.id).is_some_and(|nth| nth != own && (*arrival < step) != (nth < own))
+            send_number(&other.id).is_some_and(|nth| nth != own && (*arrival < step) != (nth < own))
         });
         crossed.next().map(|(_, other)| other.id.clone())
     }
 }
 
 /// Parses the send number from a message ID: `2-4`, or `2-4.1` for a duplicate.
-fn nth(message: &str) -> Option<u32> {
+fn send_number(message: &str) -> Option<u32> {
     message.split_once('-')?.1.split('.').next()?.parse().ok()
 }

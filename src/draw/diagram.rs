@@ -4,60 +4,60 @@
 use super::camera::Camera;
 use super::clocks::Timestamps;
 use super::cut::Cut;
-use super::layout::{Fate, Layout, Run, Way};
+use super::event_cache::{CausalCone, CausalRelation};
+use super::labels::badge_text;
+use super::layout::{ArrowEnd, DiagramInput, DiagramLayout, MessageArrow};
 use super::shape::{
-    Anchor, Form, Point, Shape, aside, bar, between, cross, diamond, direction, head, jagged,
-    lowered, short_of, square, triangle, value_form, zigzag,
+    Point, Primitive, Shape, TextAnchor, bar, baseline_offset, cross, diamond, direction, head,
+    jagged, lerp, parallel_line, short_of, square, triangle, value_shape, zigzag,
 };
-use super::story::{Cone, Relation};
-use super::style::{Role, Tone};
-use super::words::on_badge;
+use super::style::{ShapeRole, ShapeTone};
 use super::wrap::width;
-use bivalent_wire::{Axis, EventKind, EventView, Turn};
+use bivalent_wire::{DiagramAxis, EventKind, EventView, StatusChange};
 use std::collections::BTreeMap;
 
 /// The font size of process names.
-const NAME: f64 = 13.0;
+const NAME_FONT_SIZE: f64 = 13.0;
 
 /// The font size of small labels.
-pub const SMALL: f64 = 11.0;
+pub const SMALL_FONT_SIZE: f64 = 11.0;
 
 /// The amplitude of the zigzag that marks Byzantine processes and forged messages.
-const TEETH: f64 = 2.4;
+const ZIGZAG_SIZE: f64 = 2.4;
 
 /// The minimum row height at which timestamps are drawn.
-const STAMPED: f64 = 20.0;
+const MIN_TIMESTAMP_ROW_HEIGHT: f64 = 20.0;
 
 /// The placeholder for a hidden timestamp.
 const HIDDEN: &str = "?";
 
 /// The minimum distance between two axis labels.
-const APART: f64 = 76.0;
+const MIN_AXIS_LABEL_GAP: f64 = 76.0;
 
 /// The highlights and optional layers of a space-time diagram.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Marks<'a> {
+pub struct DiagramHighlights<'a> {
     /// The event under the pointer, with its causal past and future.
-    pub cone: Option<&'a Cone>,
+    pub cone: Option<&'a CausalCone>,
     /// The steps highlighted as evidence for a verdict.
-    pub lit: &'a [u32],
+    pub witness_steps: &'a [u32],
     /// The ID of the selected message.
-    pub chosen: Option<&'a str>,
+    pub selected: Option<&'a str>,
     /// The preview of the arrow that is being dragged.
-    pub ghost: Option<&'a Ghost>,
+    pub drag_preview: Option<&'a DragPreview>,
     /// The timestamps of the selected clocks.
     pub clocks: Option<&'a Timestamps>,
     /// True if timestamps are hidden, except at the event under the pointer.
-    pub hides: bool,
+    pub hide_timestamps: bool,
     /// A cut through the run.
     pub cut: Option<&'a Cut>,
     /// True to mark the current step. False for a picture that ends there.
-    pub present: bool,
+    pub show_current_step: bool,
 }
 
 /// The preview of an arrow that is being dragged to another arrival step.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Ghost {
+pub struct DragPreview {
     pub message: String,
     /// The x coordinate of the arrow's tail.
     pub tail: f64,
@@ -66,49 +66,53 @@ pub struct Ghost {
     /// The x coordinate of the arrow's head.
     pub x: f64,
     /// True if the message cannot arrive there.
-    pub barred: bool,
+    pub is_blocked: bool,
     /// A label that says what would happen, or why the move is impossible.
-    pub words: String,
+    pub label: String,
 }
 
 /// Draws a run as seen through `camera`. Returns the shapes in painting order.
-pub fn diagram(run: Run<'_>, camera: &Camera, marks: &Marks<'_>) -> Vec<Shape> {
-    let layout = Layout::new(run, camera);
-    let mut drawing = Drawing { layout, marks, shapes: Vec::new() };
-    drawing.barred();
+pub fn diagram(
+    run: DiagramInput<'_>,
+    camera: &Camera,
+    marks: &DiagramHighlights<'_>,
+) -> Vec<Shape> {
+    let layout = DiagramLayout::new(run, camera);
+    let mut drawing = DiagramPainter { layout, marks, shapes: Vec::new() };
+    drawing.blocked_area();
     drawing.phases();
-    drawing.lives();
-    drawing.ways();
+    drawing.process_lines();
+    drawing.message_arrows();
     drawing.events();
     drawing.timestamps();
     drawing.cut();
-    drawing.ghost();
+    drawing.drag_preview();
     drawing.margins();
     drawing.shapes
 }
 
-struct Drawing<'a> {
-    layout: Layout<'a>,
-    marks: &'a Marks<'a>,
+struct DiagramPainter<'a> {
+    layout: DiagramLayout<'a>,
+    marks: &'a DiagramHighlights<'a>,
     shapes: Vec<Shape>,
 }
 
 /// The process state that a segment of its line shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Being {
+enum LineState {
     Up,
     Down,
     Paused,
 }
 
-fn text(role: Role, at: Point, text: String, size: f64, anchor: Anchor) -> Shape {
-    let form = Form::Text { at, text, size, anchor, bold: false };
-    Shape { role, tone: Tone::Plain, form }
+fn text(role: ShapeRole, at: Point, text: String, size: f64, anchor: TextAnchor) -> Shape {
+    let form = Primitive::Text { at, text, size, anchor, bold: false };
+    Shape { role, tone: ShapeTone::Plain, form }
 }
 
-impl<'a> Drawing<'a> {
-    fn add(&mut self, role: Role, form: Form) {
-        self.shapes.push(Shape { role, tone: Tone::Plain, form });
+impl<'a> DiagramPainter<'a> {
+    fn add(&mut self, role: ShapeRole, form: Primitive) {
+        self.shapes.push(Shape { role, tone: ShapeTone::Plain, form });
     }
 
     fn camera(&self) -> &'a Camera {
@@ -116,7 +120,7 @@ impl<'a> Drawing<'a> {
     }
 
     /// Returns the y coordinate of the bottom of the plot area.
-    fn floor(&self) -> f64 {
+    fn plot_bottom(&self) -> f64 {
         self.camera().size.1 - self.camera().margins.below
     }
 
@@ -130,16 +134,18 @@ impl<'a> Drawing<'a> {
     }
 
     /// Returns the tone of an event or message that spans the given steps.
-    fn tone(&self, began: u32, ended: u32) -> Tone {
+    fn tone(&self, began: u32, ended: u32) -> ShapeTone {
         let Some(cone) = self.marks.cone else {
-            let is_later = self.marks.present && ended > self.layout.run.view.step;
-            return if is_later { Tone::Later } else { Tone::Plain };
+            let is_later = self.marks.show_current_step && ended > self.layout.run.view.step;
+            return if is_later { ShapeTone::Later } else { ShapeTone::Plain };
         };
-        match (cone.of(began), cone.of(ended)) {
-            (Relation::Same, Relation::Same) => Tone::Plain,
-            (Relation::Past, Relation::Past | Relation::Same) => Tone::Past,
-            (Relation::Future | Relation::Same, Relation::Future) => Tone::Future,
-            _ => Tone::Apart,
+        match (cone.relation(began), cone.relation(ended)) {
+            (CausalRelation::Same, CausalRelation::Same) => ShapeTone::Plain,
+            (CausalRelation::Past, CausalRelation::Past | CausalRelation::Same) => ShapeTone::Past,
+            (CausalRelation::Future | CausalRelation::Same, CausalRelation::Future) => {
+                ShapeTone::Future
+            }
+            _ => ShapeTone::Concurrent,
         }
     }
 
@@ -148,7 +154,7 @@ impl<'a> Drawing<'a> {
     fn phases(&mut self) {
         let (layout, kinds) = (self.layout, &self.layout.run.view.kinds);
         // Thumbnails have neither an axis nor phases.
-        if layout.detail.far || self.camera().margins.below < SMALL {
+        if layout.detail.is_zoomed_out || self.camera().margins.below < SMALL_FONT_SIZE {
             return;
         }
         let mut phases: Vec<(f64, usize)> = Vec::new();
@@ -168,40 +174,46 @@ impl<'a> Drawing<'a> {
         for ((x, kind), end) in phases.iter().zip(ends.collect::<Vec<_>>()) {
             let name = &kinds[*kind].1;
             let x = (x - layout.detail.spacing * 0.5).max(self.left());
-            if x + width(name, SMALL) < end {
-                self.add(Role::Rule, Form::Line((x, 4.0), (x, self.floor())));
-                let at = (x + 4.0, SMALL + 1.0);
-                self.shapes.push(text(Role::Scale, at, name.clone(), SMALL, Anchor::Start));
+            if x + width(name, SMALL_FONT_SIZE) < end {
+                self.add(ShapeRole::Rule, Primitive::Line((x, 4.0), (x, self.plot_bottom())));
+                let at = (x + 4.0, SMALL_FONT_SIZE + 1.0);
+                self.shapes.push(text(
+                    ShapeRole::AxisLabel,
+                    at,
+                    name.clone(),
+                    SMALL_FONT_SIZE,
+                    TextAnchor::Start,
+                ));
             }
         }
     }
 
     // Process lines.
 
-    fn lives(&mut self) {
+    fn process_lines(&mut self) {
         let rows = self.camera().rows;
-        let (turns, treasons) = (self.turns(), self.treasons());
-        self.cut_offs();
+        let (turns, byzantine_since) = (self.status_changes(), self.byzantine_onsets());
+        self.partitions();
         let end = self.camera().x(self.layout.run.end(self.camera().axis));
         let first = self.shapes.len();
         for row in 0..rows {
             let Some(process) = self.layout.run.process_at(row) else { continue };
             let y = self.camera().y(row);
-            let (mut from, mut being) = (self.camera().x(0.0), Being::Up);
+            let (mut from, mut state) = (self.camera().x(0.0), LineState::Up);
             for (x, next) in turns.get(&process).into_iter().flatten() {
-                self.life(being, from, *x, y);
-                (from, being) = (*x, *next);
+                self.line_segment(state, from, *x, y);
+                (from, state) = (*x, *next);
             }
-            self.life(being, from, end, y);
-            if let Some(since) = treasons.get(&process) {
+            self.line_segment(state, from, end, y);
+            if let Some(since) = byzantine_since.get(&process) {
                 let (from, to) = (since.max(self.left()), end.min(self.right()));
                 if to > from {
-                    let teeth = zigzag((from, y), (to, y), TEETH);
-                    teeth.into_iter().for_each(|tooth| self.add(Role::Treason, tooth));
+                    let teeth = zigzag((from, y), (to, y), ZIGZAG_SIZE);
+                    teeth.into_iter().for_each(|tooth| self.add(ShapeRole::Byzantine, tooth));
                 }
             }
-            if self.marks.present {
-                self.stretch(Role::Unknown, end, self.right(), y);
+            if self.marks.show_current_step {
+                self.horizontal_line(ShapeRole::Unknown, end, self.right(), y);
             }
         }
         // Group shapes of the same style, so that they are drawn in one batch.
@@ -209,26 +221,26 @@ impl<'a> Drawing<'a> {
     }
 
     /// Returns the x coordinates at which each process crashed, recovered, paused or resumed.
-    fn turns(&self) -> BTreeMap<u32, Vec<(f64, Being)>> {
-        let mut turns: BTreeMap<u32, Vec<(f64, Being)>> = BTreeMap::new();
-        for event in self.turning() {
-            let being = match event.turn {
-                Some(Turn::Crash) => Being::Down,
-                Some(Turn::Pause) => Being::Paused,
-                Some(_) => Being::Up,
+    fn status_changes(&self) -> BTreeMap<u32, Vec<(f64, LineState)>> {
+        let mut turns: BTreeMap<u32, Vec<(f64, LineState)>> = BTreeMap::new();
+        for event in self.status_events() {
+            let state = match event.turn {
+                Some(StatusChange::Crash) => LineState::Down,
+                Some(StatusChange::Pause) => LineState::Paused,
+                Some(_) => LineState::Up,
                 None => continue,
             };
             if let Some(process) = event.process {
-                turns.entry(process).or_default().push((self.layout.x_of(event), being));
+                turns.entry(process).or_default().push((self.layout.x_of(event), state));
             }
         }
         turns
     }
 
     /// Returns the x coordinate at which each Byzantine process became Byzantine.
-    fn treasons(&self) -> BTreeMap<u32, f64> {
+    fn byzantine_onsets(&self) -> BTreeMap<u32, f64> {
         let mut since = BTreeMap::new();
-        for event in self.turning() {
+        for event in self.status_events() {
             for process in &event.turned {
                 since.entry(*process).or_insert(self.layout.x_of(event));
             }
@@ -237,36 +249,36 @@ impl<'a> Drawing<'a> {
     }
 
     /// Returns the events that change a process's status, make it Byzantine or change a partition.
-    fn turning(&self) -> impl Iterator<Item = &'a EventView> {
-        let story = self.layout.run.story;
-        let steps = story.chunks().flat_map(|(_, chunk)| &chunk.turns);
-        steps.filter_map(|step| story.get(step)).map(|event| &**event)
+    fn status_events(&self) -> impl Iterator<Item = &'a EventView> {
+        let events = self.layout.run.events;
+        let steps = events.chunks().flat_map(|(_, chunk)| &chunk.status_steps);
+        steps.filter_map(|step| events.get(step)).map(|event| &**event)
     }
 
-    fn life(&mut self, being: Being, from: f64, to: f64, y: f64) {
-        match being {
-            Being::Up => self.stretch(Role::Life, from, to, y),
-            Being::Down => self.stretch(Role::Death, from, to, y),
-            Being::Paused => {
-                self.stretch(Role::Life, from, to, y);
-                self.stretch(Role::Pause, from, to, y);
+    fn line_segment(&mut self, state: LineState, from: f64, to: f64, y: f64) {
+        match state {
+            LineState::Up => self.horizontal_line(ShapeRole::ProcessUp, from, to, y),
+            LineState::Down => self.horizontal_line(ShapeRole::ProcessDown, from, to, y),
+            LineState::Paused => {
+                self.horizontal_line(ShapeRole::ProcessUp, from, to, y);
+                self.horizontal_line(ShapeRole::Pause, from, to, y);
             }
         }
     }
 
-    fn stretch(&mut self, role: Role, from: f64, to: f64, y: f64) {
+    fn horizontal_line(&mut self, role: ShapeRole, from: f64, to: f64, y: f64) {
         let (from, to) = (from.max(self.left() - 10.0), to.min(self.right() + 10.0));
         if to > from {
-            self.add(role, Form::Line((from, y), (to, y)));
+            self.add(role, Primitive::Line((from, y), (to, y)));
         }
     }
 
     /// Shades the rows of partitioned processes for the duration of the partition.
-    fn cut_offs(&mut self) {
+    fn partitions(&mut self) {
         let end = self.camera().x(self.layout.run.end(self.camera().axis));
         let mut since: BTreeMap<u32, f64> = BTreeMap::new();
         let mut spans = Vec::new();
-        for event in self.turning() {
+        for event in self.status_events() {
             let Some(group) = &event.cut_off else { continue };
             let x = self.layout.x_of(event);
             if group.is_empty() {
@@ -281,81 +293,100 @@ impl<'a> Drawing<'a> {
         for (process, from, to) in spans {
             let (from, to) = (from.max(self.left()), to.min(self.right()));
             let Some(y) = self.layout.y(process).filter(|_| to > from) else { continue };
-            let high = self.camera().row;
-            self.add(Role::CutOff, Form::Box((from, y - high * 0.42), (to - from, high * 0.84)));
+            let high = self.camera().row_height;
+            self.add(
+                ShapeRole::Partition,
+                Primitive::Box((from, y - high * 0.42), (to - from, high * 0.84)),
+            );
         }
     }
 
     // Messages.
 
-    fn ways(&mut self) {
+    fn message_arrows(&mut self) {
         let detail = self.layout.detail;
         let near = self.marks.cone.map(|cone| cone.step);
-        let mut ways = Vec::new();
-        for way in self.layout.ways() {
-            let is_chosen = self.marks.chosen == Some(way.id);
-            let touches = near == Some(way.sent) || near == Some(way.ended) || is_chosen;
-            if touches || way.ended % detail.thin == 0 {
-                let is_carried = self.marks.ghost.is_some_and(|ghost| ghost.message == way.id);
-                let tone = if is_carried { Tone::Apart } else { self.tone(way.sent, way.ended) };
-                self.way(&way, tone, is_chosen, &mut ways);
+        let mut arrows = Vec::new();
+        for arrow in self.layout.arrows() {
+            let is_chosen = self.marks.selected == Some(arrow.id);
+            let touches = near == Some(arrow.sent) || near == Some(arrow.ended) || is_chosen;
+            if touches || arrow.ended % detail.arrow_stride == 0 {
+                let is_carried =
+                    self.marks.drag_preview.is_some_and(|ghost| ghost.message == arrow.id);
+                let tone = if is_carried {
+                    ShapeTone::Concurrent
+                } else {
+                    self.tone(arrow.sent, arrow.ended)
+                };
+                self.message_arrow(&arrow, tone, is_chosen, &mut arrows);
             }
         }
-        ways.sort_by_key(|shape: &Shape| (shape.tone, shape.role));
-        self.shapes.append(&mut ways);
+        arrows.sort_by_key(|shape: &Shape| (shape.tone, shape.role));
+        self.shapes.append(&mut arrows);
     }
 
-    fn way(&self, way: &Way<'_>, tone: Tone, is_chosen: bool, to: &mut Vec<Shape>) {
+    fn message_arrow(
+        &self,
+        arrow: &MessageArrow<'_>,
+        tone: ShapeTone,
+        is_chosen: bool,
+        to: &mut Vec<Shape>,
+    ) {
         let detail = self.layout.detail;
         let mut add = |role, form| to.push(Shape { role, tone, form });
-        let (from, lost) = (way.from, matches!(way.fate, Fate::LostThere | Fate::LostHere));
-        let gap = match way.fate {
-            Fate::Arrives => detail.dot + 1.0,
-            Fate::LostThere => detail.dot + 5.0,
+        let (from, lost) =
+            (arrow.from, matches!(arrow.end, ArrowEnd::LostAtReceiver | ArrowEnd::LostInTransit));
+        let gap = match arrow.end {
+            ArrowEnd::Arrives => detail.dot + 1.0,
+            ArrowEnd::LostAtReceiver => detail.dot + 5.0,
             _ => 0.0,
         };
-        let end = short_of(from, way.to, gap);
+        let end = short_of(from, arrow.to, gap);
         if is_chosen {
-            add(Role::Chosen, Form::Line(from, end));
-            add(Role::Chosen, Form::Circle(way.to, detail.dot + 7.0));
+            add(ShapeRole::Selected, Primitive::Line(from, end));
+            add(ShapeRole::Selected, Primitive::Circle(arrow.to, detail.dot + 7.0));
         }
-        if detail.far && !is_chosen {
-            add(Role::Thread, Form::Line(from, way.to));
+        if detail.is_zoomed_out && !is_chosen {
+            add(ShapeRole::ThinArrow, Primitive::Line(from, arrow.to));
             return;
         }
-        let role = if matches!(way.fate, Fate::UnderWay(_)) { Role::UnderWay } else { Role::Arrow };
+        let role = if matches!(arrow.end, ArrowEnd::InTransit(_)) {
+            ShapeRole::InTransit
+        } else {
+            ShapeRole::Arrow
+        };
         // End the line inside the arrowhead, so that it does not blunt the tip.
         let neck = if lost { end } else { short_of(from, end, detail.head * 0.6) };
-        if way.forged {
-            zigzag(from, neck, TEETH * 0.75).into_iter().for_each(|tooth| add(role, tooth));
-        } else if way.is_copy() {
-            add(role, aside(from, neck, 1.6));
-            add(role, aside(from, neck, -1.6));
+        if arrow.forged {
+            zigzag(from, neck, ZIGZAG_SIZE * 0.75).into_iter().for_each(|tooth| add(role, tooth));
+        } else if arrow.is_duplicate() {
+            add(role, parallel_line(from, neck, 1.6));
+            add(role, parallel_line(from, neck, -1.6));
         } else {
-            add(role, Form::Line(from, neck));
+            add(role, Primitive::Line(from, neck));
         }
         if lost {
-            add(Role::Loss, bar(from, end, detail.head * 0.7));
+            add(ShapeRole::Loss, bar(from, end, detail.head * 0.7));
         } else {
-            add(Role::Head, head(from, end, detail.head));
+            add(ShapeRole::Head, head(from, end, detail.head));
         }
-        if way.fate == Fate::UnderWay(true) {
-            add(Role::Clasp, clasp(from, end, detail.head));
+        if arrow.end == ArrowEnd::InTransit(true) {
+            add(ShapeRole::HoldBar, hold_bar(from, end, detail.head));
         }
-        if let Some(mark) = way.mark.filter(|_| detail.spacing >= 14.0) {
-            let at = between(from, end, 0.5);
-            to.push(Shape { role: Role::Value(mark), tone, form: value_form(mark, at, 3.6) });
+        if let Some(mark) = arrow.mark.filter(|_| detail.spacing >= 14.0) {
+            let at = lerp(from, end, 0.5);
+            to.push(Shape { role: ShapeRole::Value(mark), tone, form: value_shape(mark, at, 3.6) });
         }
     }
 
     // Events.
 
     fn events(&mut self) {
-        if self.marks.present {
-            let (x, floor) = (self.layout.present(), self.floor());
-            self.add(Role::Cursor, Form::Line((x, 4.0), (x, floor)));
+        if self.marks.show_current_step {
+            let (x, floor) = (self.layout.current_x(), self.plot_bottom());
+            self.add(ShapeRole::Cursor, Primitive::Line((x, 4.0), (x, floor)));
         }
-        if self.layout.detail.far {
+        if self.layout.detail.is_zoomed_out {
             self.ticks();
         } else {
             self.dots();
@@ -366,7 +397,7 @@ impl<'a> Drawing<'a> {
 
     /// Draws events as ticks when zoomed out. Events less than a pixel apart merge.
     fn ticks(&mut self) {
-        let mut ticks: BTreeMap<(Tone, u64), Vec<(f64, f64)>> = BTreeMap::new();
+        let mut ticks: BTreeMap<(ShapeTone, u64), Vec<(f64, f64)>> = BTreeMap::new();
         for event in self.layout.events().filter(|event| is_drawn(event)) {
             let (x, y) = self.layout.point(event);
             let spans = ticks.entry((self.tone(event.step, event.step), y.to_bits())).or_default();
@@ -375,12 +406,16 @@ impl<'a> Drawing<'a> {
                 _ => spans.push((x, x)),
             }
         }
-        let high = (self.camera().row * 0.26).min(7.0);
+        let high = (self.camera().row_height * 0.26).min(7.0);
         for ((tone, y), spans) in ticks {
             let y = f64::from_bits(y);
             for (from, to) in spans {
                 let (corner, sides) = ((from - 0.5, y - high * 0.5), (to - from + 1.0, high));
-                self.shapes.push(Shape { role: Role::Tick, tone, form: Form::Box(corner, sides) });
+                self.shapes.push(Shape {
+                    role: ShapeRole::Tick,
+                    tone,
+                    form: Primitive::Box(corner, sides),
+                });
             }
         }
     }
@@ -394,11 +429,11 @@ impl<'a> Drawing<'a> {
                 let (x, high) = (self.layout.x_of(event), self.layout.detail.dot * 1.6);
                 for row in 0..self.camera().rows {
                     let y = self.camera().y(row);
-                    add(Role::Cross, Form::Line((x, y - high), (x, y + high)));
+                    add(ShapeRole::Cross, Primitive::Line((x, y - high), (x, y + high)));
                 }
             } else {
                 let at = self.layout.point(event);
-                face(event, at, self.layout.detail.dot, &mut add);
+                event_symbol(event, at, self.layout.detail.dot, &mut add);
             }
         }
         dots.sort_by_key(|shape| (shape.tone, shape.role));
@@ -408,17 +443,18 @@ impl<'a> Drawing<'a> {
     /// Draws badges for decisions at any zoom, and for proposals when zoomed in.
     fn badges(&mut self) {
         let detail = self.layout.detail;
-        let radius = (detail.spacing * 0.45).clamp(3.2, 8.0).min(self.camera().row * 0.26);
+        let radius = (detail.spacing * 0.45).clamp(3.2, 8.0).min(self.camera().row_height * 0.26);
         let mut badges = Vec::new();
         for event in self.layout.events() {
             // The start step has no badge, because several processes may propose in it.
-            let proposed = event.proposed.filter(|_| !detail.far && event.process.is_some());
+            let proposed =
+                event.proposed.filter(|_| !detail.is_zoomed_out && event.process.is_some());
             let value = event.decided.or(proposed);
             let Some(value) = value else { continue };
             let (at, tone) = (self.layout.point(event), self.tone(event.step, event.step));
             let decided = event.decided.is_some();
             badge(
-                (value, on_badge(&self.layout.run.view.values, value)),
+                (value, badge_text(&self.layout.run.view.values, value)),
                 at,
                 if decided { radius } else { radius * 0.8 },
                 decided,
@@ -434,16 +470,17 @@ impl<'a> Drawing<'a> {
     /// Draws rings around the hovered event, the current event and the witnesses of a verdict.
     fn rings(&mut self) {
         let radius = self.layout.detail.dot + 5.0;
-        let now = self.marks.present.then_some(self.layout.run.view.step);
+        let now = self.marks.show_current_step.then_some(self.layout.run.view.step);
         let pointed = self.marks.cone.map(|cone| cone.step);
-        let lit = self.marks.lit.iter().map(|step| (Role::Witness, *step, radius + 1.5));
-        let rings = now.iter().chain(&pointed).map(|step| (Role::Pointed, *step, radius));
+        let lit =
+            self.marks.witness_steps.iter().map(|step| (ShapeRole::Witness, *step, radius + 1.5));
+        let rings = now.iter().chain(&pointed).map(|step| (ShapeRole::Hovered, *step, radius));
         for (role, step, radius) in lit.chain(rings).collect::<Vec<_>>() {
             let event =
-                self.layout.run.story.get(&step).filter(|event| event.kind != EventKind::Start);
+                self.layout.run.events.get(&step).filter(|event| event.kind != EventKind::Start);
             if let Some(event) = event {
                 let large = event.decided.map_or(0.0, |_| 6.0);
-                self.add(role, Form::Circle(self.layout.point(event), radius + large));
+                self.add(role, Primitive::Circle(self.layout.point(event), radius + large));
             }
         }
     }
@@ -452,11 +489,11 @@ impl<'a> Drawing<'a> {
     /// the line away from its arrow.
     fn timestamps(&mut self) {
         let (layout, dot) = (self.layout, self.layout.detail.dot);
-        if layout.detail.far || self.camera().row < STAMPED {
+        if layout.detail.is_zoomed_out || self.camera().row_height < MIN_TIMESTAMP_ROW_HEIGHT {
             return;
         }
         // Stay within half a row, and clear the ring of the current event if possible.
-        let gap = (self.camera().row * 0.5 - dot - 8.0).clamp(2.0, 7.0);
+        let gap = (self.camera().row_height * 0.5 - dot - 8.0).clamp(2.0, 7.0);
         let pointed = self.marks.cone.map(|cone| cone.step);
         // The right edge of the last label, by line and side. If two labels overlap, the first
         // wins.
@@ -466,39 +503,39 @@ impl<'a> Drawing<'a> {
             let is_chosen = chosen.is_some();
             let clock = chosen.or_else(|| event.clock.map(|clock| clock.to_string()));
             let Some((clock, process)) = clock.zip(event.process) else { continue };
-            let is_hidden = self.marks.hides && pointed != Some(event.step);
+            let is_hidden = self.marks.hide_timestamps && pointed != Some(event.step);
             let number = if is_hidden { HIDDEN.to_owned() } else { clock };
             let (x, y) = layout.point(event);
-            let half = width(&number, SMALL) * 0.5;
-            let other = event.received.as_ref().map(|passage| passage.from);
-            let other = other.or_else(|| event.sends.first().map(|passage| passage.to));
+            let half = width(&number, SMALL_FONT_SIZE) * 0.5;
+            let other = event.received.as_ref().map(|message| message.from);
+            let other = other.or_else(|| event.sends.first().map(|message| message.to));
             let is_arrow_above =
                 other.and_then(|other| layout.y(other)).is_some_and(|other| other < y);
-            let mut has_room = |is_below: bool| {
+            let mut fits = |is_below: bool| {
                 // The protocol's own timestamps are short and never switch sides.
                 let end = ends.entry((process, is_below && is_chosen)).or_insert(f64::MIN);
-                let has_room = x - half >= *end + 2.0;
-                if has_room {
+                let fits = x - half >= *end + 2.0;
+                if fits {
                     *end = x + half;
                 }
-                has_room
+                fits
             };
-            let is_below = match has_room(is_arrow_above) {
+            let is_below = match fits(is_arrow_above) {
                 true => is_arrow_above,
-                false if is_chosen && has_room(!is_arrow_above) => !is_arrow_above,
+                false if is_chosen && fits(!is_arrow_above) => !is_arrow_above,
                 false => continue,
             };
-            let below = (y + dot + gap + 8.0).min(self.floor() - 2.0);
+            let below = (y + dot + gap + 8.0).min(self.plot_bottom() - 2.0);
             let y = if is_below { below } else { y - dot - gap };
-            let form = Form::Text {
+            let form = Primitive::Text {
                 at: (x, y),
                 text: number,
-                size: SMALL,
-                anchor: Anchor::Middle,
+                size: SMALL_FONT_SIZE,
+                anchor: TextAnchor::Middle,
                 bold: true,
             };
             self.shapes.push(Shape {
-                role: Role::Label,
+                role: ShapeRole::Label,
                 tone: self.tone(event.step, event.step),
                 form,
             });
@@ -509,70 +546,75 @@ impl<'a> Drawing<'a> {
     fn cut(&mut self) {
         let Some(cut) = self.marks.cut else { return };
         let layout = self.layout;
-        for (event, passage) in cut.severed(layout.run).guilty {
-            let from = layout.x(passage.sent_step).zip(layout.y(passage.from));
+        for (event, message) in cut.crossing_messages(layout.run).orphans {
+            let from = layout.x(message.sent_step).zip(layout.y(message.from));
             let to = layout.point(event);
-            from.into_iter().for_each(|from| self.add(Role::Barred, Form::Line(from, to)));
+            from.into_iter()
+                .for_each(|from| self.add(ShapeRole::Blocked, Primitive::Line(from, to)));
         }
-        let high = self.camera().row * 0.3;
+        let high = self.camera().row_height * 0.3;
         let all = (0..self.camera().rows).filter_map(|row| layout.run.process_at(row));
         let mut last = None;
         for (x, y) in all.filter_map(|process| cut.crossing(&layout, process)) {
             let from = last.replace((x, y + high));
-            from.into_iter().for_each(|from| self.add(Role::Cut, Form::Line(from, (x, y - high))));
-            self.add(Role::Cut, Form::Line((x, y - high), (x, y + high)));
+            from.into_iter()
+                .for_each(|from| self.add(ShapeRole::Cut, Primitive::Line(from, (x, y - high))));
+            self.add(ShapeRole::Cut, Primitive::Line((x, y - high), (x, y + high)));
         }
     }
 
     // The dragged arrow.
 
     /// Shades the part of the receiver's line before the send, where the arrow cannot end.
-    fn barred(&mut self) {
+    fn blocked_area(&mut self) {
         // A new message that is being drawn can end anywhere.
-        let Some(ghost) = self.marks.ghost.filter(|ghost| !ghost.message.is_empty()) else {
+        let Some(ghost) = self.marks.drag_preview.filter(|ghost| !ghost.message.is_empty()) else {
             return;
         };
-        let (left, high) = (self.left(), self.camera().row);
+        let (left, high) = (self.left(), self.camera().row_height);
         let Some(to) = self.layout.y(ghost.to).filter(|_| ghost.tail > left) else { return };
         let (corner, sides) = ((left, to - high * 0.42), (ghost.tail - left, high * 0.84));
-        self.add(Role::BarredGround, Form::Box(corner, sides));
+        self.add(ShapeRole::BlockedArea, Primitive::Box(corner, sides));
     }
 
-    fn ghost(&mut self) {
-        let Some(ghost) = self.marks.ghost else { return };
+    fn drag_preview(&mut self) {
+        let Some(ghost) = self.marks.drag_preview else { return };
         let rows = self.layout.y(ghost.from).zip(self.layout.y(ghost.to));
         let Some((from, to)) = rows else { return };
-        let role = if ghost.barred { Role::Barred } else { Role::Ghost };
+        let role = if ghost.is_blocked { ShapeRole::Blocked } else { ShapeRole::DragPreview };
         let (start, tip) = ((ghost.tail, from), (ghost.x, to));
-        self.add(role, Form::Line(start, tip));
-        if ghost.barred {
-            cross(tip, 6.0).into_iter().for_each(|form| self.add(Role::Barred, form));
+        self.add(role, Primitive::Line(start, tip));
+        if ghost.is_blocked {
+            cross(tip, 6.0).into_iter().for_each(|form| self.add(ShapeRole::Blocked, form));
         } else {
-            self.add(Role::Flag, head(start, tip, 10.0));
+            self.add(ShapeRole::CursorLabel, head(start, tip, 10.0));
         }
-        let is_low = to + 22.0 > self.floor();
+        let is_low = to + 22.0 > self.plot_bottom();
         let y = if is_low || from > to { to - 12.0 } else { to + 20.0 };
         let is_right = ghost.x > self.right() - 220.0;
-        let (anchor, x) =
-            if is_right { (Anchor::End, ghost.x - 8.0) } else { (Anchor::Start, ghost.x + 8.0) };
-        self.shapes.push(text(Role::Label, (x, y), ghost.words.clone(), 12.0, anchor));
+        let (anchor, x) = if is_right {
+            (TextAnchor::End, ghost.x - 8.0)
+        } else {
+            (TextAnchor::Start, ghost.x + 8.0)
+        };
+        self.shapes.push(text(ShapeRole::Label, (x, y), ghost.label.clone(), 12.0, anchor));
     }
 
     // Margins and axis.
 
     fn margins(&mut self) {
-        let (right, floor, bottom) = (self.right(), self.floor(), self.camera().size.1);
-        self.add(Role::Ground, Form::Box((0.0, floor), (right, bottom - floor)));
-        if bottom - floor > SMALL {
-            self.add(Role::Rule, Form::Line((self.left(), floor), (right, floor)));
-            self.scale();
+        let (right, floor, bottom) = (self.right(), self.plot_bottom(), self.camera().size.1);
+        self.add(ShapeRole::Margin, Primitive::Box((0.0, floor), (right, bottom - floor)));
+        if bottom - floor > SMALL_FONT_SIZE {
+            self.add(ShapeRole::Rule, Primitive::Line((self.left(), floor), (right, floor)));
+            self.axis_labels();
         }
-        if self.marks.present {
-            self.flag();
+        if self.marks.show_current_step {
+            self.cursor_label();
         }
-        self.add(Role::Ground, Form::Box((0.0, 0.0), (self.left(), bottom)));
-        let size = NAME.min(self.left() * 0.42);
-        if self.camera().row < size {
+        self.add(ShapeRole::Margin, Primitive::Box((0.0, 0.0), (self.left(), bottom)));
+        let size = NAME_FONT_SIZE.min(self.left() * 0.42);
+        if self.camera().row_height < size {
             return;
         }
         for (row, process) in self.layout.run.view.processes.iter().enumerate() {
@@ -581,46 +623,67 @@ impl<'a> Drawing<'a> {
                 let at = (self.left() - size * 0.6, y + size * 0.34);
                 if process.traitor {
                     let middle = (at.0 - process.name.chars().count() as f64 * size * 0.3, y);
-                    self.add(Role::Treason, jagged(middle, size * 1.05));
+                    self.add(ShapeRole::Byzantine, jagged(middle, size * 1.05));
                 }
-                self.shapes.push(text(Role::Name, at, process.name.clone(), size, Anchor::End));
+                self.shapes.push(text(
+                    ShapeRole::Name,
+                    at,
+                    process.name.clone(),
+                    size,
+                    TextAnchor::End,
+                ));
             }
         }
     }
 
-    fn scale(&mut self) {
+    fn axis_labels(&mut self) {
         let camera = self.camera();
-        let step = round_step(APART / camera.per, camera.axis);
+        let step = round_step(MIN_AXIS_LABEL_GAP / camera.scale, camera.axis);
         let (from, to) = camera.window();
-        let (floor, first) = (self.floor(), (from.max(0.0) / step).ceil() as u64);
+        let (floor, first) = (self.plot_bottom(), (from.max(0.0) / step).ceil() as u64);
         let last = (to.min(self.layout.run.end(camera.axis)) / step).floor().max(0.0) as u64;
         for nth in first..=last.min(first + 1000) {
             let unit = nth as f64 * step;
             let x = camera.x(unit);
-            self.add(Role::Rule, Form::Line((x, floor), (x, floor + 4.0)));
+            self.add(ShapeRole::Rule, Primitive::Line((x, floor), (x, floor + 4.0)));
             let at = (x, floor + 15.0);
-            let number = number(unit, camera.axis);
-            self.shapes.push(text(Role::Scale, at, number, SMALL, Anchor::Middle));
+            let number = format_axis_label(unit, camera.axis);
+            self.shapes.push(text(
+                ShapeRole::AxisLabel,
+                at,
+                number,
+                SMALL_FONT_SIZE,
+                TextAnchor::Middle,
+            ));
         }
     }
 
     /// Draws the label of the current step on the axis.
-    fn flag(&mut self) {
-        let (x, floor) = (self.layout.present(), self.floor());
-        let name = number(self.layout.run.present(self.camera().axis), self.camera().axis);
+    fn cursor_label(&mut self) {
+        let (x, floor) = (self.layout.current_x(), self.plot_bottom());
+        let name = format_axis_label(
+            self.layout.run.current_position(self.camera().axis),
+            self.camera().axis,
+        );
         let wide = name.chars().count() as f64 * 6.6 + 10.0;
         let left = x - wide * 0.5;
         if left + wide < self.left() || left > self.right() {
             return;
         }
-        self.add(Role::Flag, Form::Box((left, floor + 2.0), (wide, 17.0)));
+        self.add(ShapeRole::CursorLabel, Primitive::Box((left, floor + 2.0), (wide, 17.0)));
         let at = (x, floor + 15.0);
-        self.shapes.push(text(Role::FlagText, at, name, SMALL, Anchor::Middle));
+        self.shapes.push(text(
+            ShapeRole::CursorLabelText,
+            at,
+            name,
+            SMALL_FONT_SIZE,
+            TextAnchor::Middle,
+        ));
     }
 }
 
 /// Returns the bar in front of the arrow of a held message.
-fn clasp(from: Point, end: Point, size: f64) -> Form {
+fn hold_bar(from: Point, end: Point, size: f64) -> Primitive {
     let (ux, uy) = direction(from, end);
     let (out, side) = (size * 0.5, size * 0.8);
     let tip = (end.0 + ux * out, end.1 + uy * out);
@@ -633,20 +696,25 @@ fn is_drawn(event: &EventView) -> bool {
 }
 
 /// Draws the symbol of an event, which depends on its kind.
-fn face(event: &EventView, at: Point, radius: f64, add: &mut impl FnMut(Role, Form)) {
+fn event_symbol(
+    event: &EventView,
+    at: Point,
+    radius: f64,
+    add: &mut impl FnMut(ShapeRole, Primitive),
+) {
     match (event.turn, event.kind) {
-        (Some(Turn::Crash), _) => {
-            cross(at, radius * 1.25).into_iter().for_each(|form| add(Role::Cross, form));
+        (Some(StatusChange::Crash), _) => {
+            cross(at, radius * 1.25).into_iter().for_each(|form| add(ShapeRole::Cross, form));
         }
-        (Some(Turn::Recover), _) => add(Role::Dot, triangle(at, radius)),
+        (Some(StatusChange::Recover), _) => add(ShapeRole::Dot, triangle(at, radius)),
         (_, EventKind::Idle) => {}
-        (_, EventKind::Refused) => add(Role::Hollow, square(at, radius)),
-        (_, EventKind::Act) => add(Role::Dot, square(at, radius)),
-        (_, EventKind::Timer | EventKind::Choose) => add(Role::Dot, diamond(at, radius)),
+        (_, EventKind::Refused) => add(ShapeRole::Hollow, square(at, radius)),
+        (_, EventKind::Act) => add(ShapeRole::Dot, square(at, radius)),
+        (_, EventKind::Timer | EventKind::Choose) => add(ShapeRole::Dot, diamond(at, radius)),
         // The bar at the end of its arrow already shows the loss.
-        (_, EventKind::Lost) => add(Role::Dot, Form::Circle(at, radius * 0.4)),
-        _ if event.ignored.is_some() => add(Role::Hollow, Form::Circle(at, radius * 0.9)),
-        _ => add(Role::Dot, Form::Circle(at, radius)),
+        (_, EventKind::Lost) => add(ShapeRole::Dot, Primitive::Circle(at, radius * 0.4)),
+        _ if event.ignored.is_some() => add(ShapeRole::Hollow, Primitive::Circle(at, radius * 0.9)),
+        _ => add(ShapeRole::Dot, Primitive::Circle(at, radius)),
     }
 }
 
@@ -656,27 +724,27 @@ fn badge(
     at: Point,
     radius: f64,
     double: bool,
-    add: &mut impl FnMut(Role, Form),
+    add: &mut impl FnMut(ShapeRole, Primitive),
 ) {
     if double {
-        add(Role::Ring, value_form(value, at, radius * 1.45));
+        add(ShapeRole::Ring, value_shape(value, at, radius * 1.45));
     }
-    add(Role::Value(value), value_form(value, at, radius));
+    add(ShapeRole::Value(value), value_shape(value, at, radius));
     if radius >= 6.0 {
-        let form = Form::Text {
-            at: (at.0, at.1 + lowered(value, radius)),
+        let form = Primitive::Text {
+            at: (at.0, at.1 + baseline_offset(value, radius)),
             text,
             size: radius * 1.3,
-            anchor: Anchor::Middle,
+            anchor: TextAnchor::Middle,
             bold: true,
         };
-        add(Role::Number(value), form);
+        add(ShapeRole::Number(value), form);
     }
 }
 
 /// Returns the smallest round tick interval that is at least `least` units.
-fn round_step(least: f64, axis: Axis) -> f64 {
-    let smallest = if axis == Axis::Time { 100.0 } else { 1.0 };
+fn round_step(least: f64, axis: DiagramAxis) -> f64 {
+    let smallest = if axis == DiagramAxis::Time { 100.0 } else { 1.0 };
     let mut step: f64 = smallest;
     for factor in [2.0, 2.5, 2.0].into_iter().cycle() {
         if step >= least || step > 1e15 {
@@ -689,8 +757,8 @@ fn round_step(least: f64, axis: Axis) -> f64 {
 }
 
 /// Formats an axis position compactly.
-fn number(unit: f64, axis: Axis) -> String {
-    if axis != Axis::Time {
+fn format_axis_label(unit: f64, axis: DiagramAxis) -> String {
+    if axis != DiagramAxis::Time {
         return format!("{}", unit.round() as i64);
     }
     // Truncate instead of rounding, as everywhere else that a time is displayed.
@@ -706,14 +774,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_axis_counts_in_round_numbers() {
+    fn axis_ticks_are_round_numbers() {
         let steps: Vec<f64> = [0.3, 1.5, 3.0, 7.0, 11.0, 49.0, 51.0]
-            .map(|least| round_step(least, Axis::Order))
+            .map(|least| round_step(least, DiagramAxis::Order))
             .into();
         assert_eq!(steps, [1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0]);
-        assert_eq!(number(1500.0, Axis::Time), "1.5 ms");
-        assert_eq!(number(20_000.0, Axis::Time), "20 ms");
-        assert_eq!(number(255_381.0, Axis::Time), "255.3 ms");
-        assert_eq!(number(41.0, Axis::Lamport), "41");
+        assert_eq!(format_axis_label(1500.0, DiagramAxis::Time), "1.5 ms");
+        assert_eq!(format_axis_label(20_000.0, DiagramAxis::Time), "20 ms");
+        assert_eq!(format_axis_label(255_381.0, DiagramAxis::Time), "255.3 ms");
+        assert_eq!(format_axis_label(41.0, DiagramAxis::Lamport), "41");
     }
 }

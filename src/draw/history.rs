@@ -1,145 +1,167 @@
 //! A history of operations as SVG: a line per client, with an interval from each invocation to its
 //! response.
 
-use super::shape::{Anchor, Form, Point, Shape, lowered, value_form};
-use super::style::{Role, Tone};
-use super::svg::{Picture, svg};
+use super::shape::{Point, Primitive, Shape, TextAnchor, baseline_offset, value_shape};
+use super::style::{ShapeRole, ShapeTone};
+use super::svg::{SvgDocument, svg};
 use bivalent_wire::words::Language;
-use bivalent_wire::{Deed, Figure, Item, LabView, OperationView, object_name};
+use bivalent_wire::{
+    FigureOptions, HistoryValue, HistoryView, OperationKind, OperationView, object_name,
+};
 
 /// The size of a thumbnail, and the width and row height of a full-size picture.
-const SMALL: Point = (336.0, 168.0);
-const WIDE: f64 = 720.0;
-const ROW: f64 = 64.0;
+const THUMBNAIL_SIZE: Point = (336.0, 168.0);
+const FULL_WIDTH: f64 = 720.0;
+const ROW_HEIGHT: f64 = 64.0;
 /// The width of the column of client names in a full-size picture.
-const NAMES: f64 = 72.0;
+const NAMES_WIDTH: f64 = 72.0;
 
 /// Renders a history as SVG.
-pub fn history(view: &LabView, figure: Figure, language: Language) -> String {
+pub fn history_svg(view: &HistoryView, figure: FigureOptions, language: Language) -> String {
     let clients = view.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
     let latest = view.operations.iter().map(|it| it.end.unwrap_or(it.start)).max();
-    let size = if figure.small { SMALL } else { (WIDE, ROW * f64::from(clients + 1)) };
+    let size = if figure.small {
+        THUMBNAIL_SIZE
+    } else {
+        (FULL_WIDTH, ROW_HEIGHT * f64::from(clients + 1))
+    };
     let objects = view.operations.iter().map(|it| it.of + 1).max().unwrap_or(1);
-    let history = History { size, clients, objects, latest: latest.unwrap_or(0).max(1) };
-    let told: Vec<&str> = view.operations.iter().map(|it| it.told.as_str()).collect();
-    let lanes = view.lanes.iter().map(|lane| format!("{}: {}", lane.title, lane.why));
-    svg(&Picture {
+    let history = HistoryLayout { size, clients, objects, latest: latest.unwrap_or(0).max(1) };
+    let description: Vec<&str> = view.operations.iter().map(|it| it.told.as_str()).collect();
+    let verdicts = view.lanes.iter().map(|verdict| format!("{}: {}", verdict.title, verdict.why));
+    svg(&SvgDocument {
         size,
         title: &view.title,
-        about: &format!("{}. {}", told.join("; "), lanes.collect::<Vec<_>>().join(" ")),
+        description: &format!(
+            "{}. {}",
+            description.join("; "),
+            verdicts.collect::<Vec<_>>().join(" ")
+        ),
         language: if language == Language::Chinese { "zh-Hans" } else { "en" },
-        shade: figure.shade,
+        theme: figure.shade,
         shapes: &history.shapes(view),
     })
 }
 
-struct History {
+struct HistoryLayout {
     size: Point,
     clients: u32,
     objects: u32,
     latest: u32,
 }
 
-impl History {
+impl HistoryLayout {
     fn is_small(&self) -> bool {
-        self.size.0 < WIDE
+        self.size.0 < FULL_WIDTH
     }
 
     fn left(&self) -> f64 {
-        if self.is_small() { 14.0 } else { NAMES }
+        if self.is_small() { 14.0 } else { NAMES_WIDTH }
     }
 
     fn x(&self, time: u32) -> f64 {
-        let room = self.size.0 - self.left() - if self.is_small() { 14.0 } else { 24.0 };
-        self.left() + room * f64::from(time) / f64::from(self.latest)
+        let available = self.size.0 - self.left() - if self.is_small() { 14.0 } else { 24.0 };
+        self.left() + available * f64::from(time) / f64::from(self.latest)
     }
 
     fn y(&self, client: u32) -> f64 {
         self.size.1 * (f64::from(client) + 1.0) / (f64::from(self.clients) + 1.0)
     }
 
-    fn shapes(&self, view: &LabView) -> Vec<Shape> {
+    fn shapes(&self, view: &HistoryView) -> Vec<Shape> {
         let mut shapes = Vec::new();
         for client in 0..self.clients {
             let y = self.y(client);
-            let line = Form::Line((self.left(), y), (self.size.0 - 8.0, y));
-            shapes.push(shape(Role::Rule, line));
+            let line = Primitive::Line((self.left(), y), (self.size.0 - 8.0, y));
+            shapes.push(shape(ShapeRole::Rule, line));
             if !self.is_small() {
-                shapes.push(text(Role::Name, (12.0, y + 4.0), format!("c{client}"), Anchor::Start));
+                shapes.push(text(
+                    ShapeRole::Name,
+                    (12.0, y + 4.0),
+                    format!("c{client}"),
+                    TextAnchor::Start,
+                ));
             }
         }
-        let conflict = view.lanes.iter().find(|lane| !lane.conflict.is_empty());
-        let is_guilty =
-            |place: usize| conflict.is_some_and(|lane| lane.conflict.contains(&(place as u32)));
-        for (place, operation) in view.operations.iter().enumerate() {
-            shapes.extend(self.operation(operation, is_guilty(place)));
+        let conflict = view.lanes.iter().find(|verdict| !verdict.conflict.is_empty());
+        let in_conflict = |index: usize| {
+            conflict.is_some_and(|verdict| verdict.conflict.contains(&(index as u32)))
+        };
+        for (index, operation) in view.operations.iter().enumerate() {
+            shapes.extend(self.operation(operation, in_conflict(index)));
         }
         shapes
     }
 
-    fn operation(&self, operation: &OperationView, is_guilty: bool) -> Vec<Shape> {
+    fn operation(&self, operation: &OperationView, in_conflict: bool) -> Vec<Shape> {
         let OperationView { start, end, of, .. } = operation;
         let (y, tip, radius) = match self.is_small() {
             true => (self.y(operation.client), 6.0, 7.0),
             false => (self.y(operation.client), 9.0, 10.0),
         };
         let (from, to) = (self.x(*start), end.map_or(self.size.0 - 8.0, |end| self.x(end)));
-        let role = if end.is_some() { Role::Life } else { Role::Unknown };
+        let role = if end.is_some() { ShapeRole::ProcessUp } else { ShapeRole::Unknown };
         let mut shapes = vec![
-            shape(role, Form::Line((from, y), (to, y))),
-            shape(Role::Life, Form::Line((from, y - tip), (from, y + tip))),
+            shape(role, Primitive::Line((from, y), (to, y))),
+            shape(ShapeRole::ProcessUp, Primitive::Line((from, y - tip), (from, y + tip))),
         ];
         if end.is_some() {
-            shapes.push(shape(Role::Life, Form::Line((to, y - tip), (to, y + tip))));
+            shapes.push(shape(ShapeRole::ProcessUp, Primitive::Line((to, y - tip), (to, y + tip))));
         }
         let middle = ((from + to) * 0.5, y);
         if operation.deed.has_value() {
-            shapes.extend(item(&operation.value, middle, radius));
+            shapes.extend(value_shapes(&operation.value, middle, radius));
         }
-        if is_guilty {
-            shapes.push(shape(Role::Witness, Form::Circle(middle, radius + 5.0)));
+        if in_conflict {
+            shapes.push(shape(ShapeRole::Witness, Primitive::Circle(middle, radius + 5.0)));
         }
         let at = (middle.0 - radius - 8.0, y - 5.0);
         let object =
             if self.objects > 1 { format!(" {}", object_name(*of)) } else { String::new() };
-        let deed = format!("{}{object}", short(operation));
-        shapes.push(text(Role::Scale, at, deed, Anchor::End));
+        let label = format!("{}{object}", short_label(operation));
+        shapes.push(text(ShapeRole::AxisLabel, at, label, TextAnchor::End));
         shapes
     }
 }
 
 /// Returns a short label for an operation, in the style of papers.
-fn short(operation: &OperationView) -> String {
+fn short_label(operation: &OperationView) -> String {
     let expected = &operation.expected;
     match operation.deed {
-        Deed::Read => "r".to_owned(),
-        Deed::Write => "w".to_owned(),
-        Deed::Append | Deed::Add => "+".to_owned(),
-        Deed::Swap => format!("{expected}→"),
-        Deed::Miss => format!("≠{expected}"),
-        Deed::Enqueue => "enq".to_owned(),
-        Deed::Dequeue => "deq".to_owned(),
-        Deed::Acquire => "lock".to_owned(),
-        Deed::Release => "unlock".to_owned(),
+        OperationKind::Read => "r".to_owned(),
+        OperationKind::Write => "w".to_owned(),
+        OperationKind::Append | OperationKind::Add => "+".to_owned(),
+        OperationKind::Swap => format!("{expected}→"),
+        OperationKind::Miss => format!("≠{expected}"),
+        OperationKind::Enqueue => "enq".to_owned(),
+        OperationKind::Dequeue => "deq".to_owned(),
+        OperationKind::Acquire => "lock".to_owned(),
+        OperationKind::Release => "unlock".to_owned(),
     }
 }
 
-fn item(value: &Item, middle: Point, radius: f64) -> Vec<Shape> {
-    let Item::Number(number) = *value else {
-        let told = if *value == Item::Nothing { "–".to_owned() } else { value.to_string() };
-        return vec![text(Role::Scale, (middle.0, middle.1 - 5.0), told, Anchor::Middle)];
+fn value_shapes(value: &HistoryValue, middle: Point, radius: f64) -> Vec<Shape> {
+    let HistoryValue::Number(number) = *value else {
+        let description =
+            if *value == HistoryValue::Nothing { "–".to_owned() } else { value.to_string() };
+        return vec![text(
+            ShapeRole::AxisLabel,
+            (middle.0, middle.1 - 5.0),
+            description,
+            TextAnchor::Middle,
+        )];
     };
-    let at = (middle.0, middle.1 + lowered(number, radius));
+    let at = (middle.0, middle.1 + baseline_offset(number, radius));
     vec![
-        shape(Role::Value(number), value_form(number, middle, radius)),
-        text(Role::Number(number), at, number.to_string(), Anchor::Middle),
+        shape(ShapeRole::Value(number), value_shape(number, middle, radius)),
+        text(ShapeRole::Number(number), at, number.to_string(), TextAnchor::Middle),
     ]
 }
 
-fn shape(role: Role, form: Form) -> Shape {
-    Shape { role, tone: Tone::Plain, form }
+fn shape(role: ShapeRole, form: Primitive) -> Shape {
+    Shape { role, tone: ShapeTone::Plain, form }
 }
 
-fn text(role: Role, at: Point, text: String, anchor: Anchor) -> Shape {
-    shape(role, Form::Text { at, text, size: 11.0, anchor, bold: false })
+fn text(role: ShapeRole, at: Point, text: String, anchor: TextAnchor) -> Shape {
+    shape(role, Primitive::Text { at, text, size: 11.0, anchor, bold: false })
 }

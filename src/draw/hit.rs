@@ -1,45 +1,52 @@
 //! Hit testing and keyboard navigation in the space-time diagram.
 
 use super::camera::Camera;
-use super::layout::{Fate, Layout, Run};
+use super::layout::{ArrowEnd, DiagramInput, DiagramLayout};
 use super::shape::{Point, distance, length, short_of};
 use bivalent_wire::{EventKind, EventView};
 
 /// The element of the diagram under the pointer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Hit {
+pub enum DiagramHit {
     /// The event of a step.
     Event(u32),
     /// The head of a message's arrow.
     Tip(String),
-    Way(String),
+    Arrow(String),
 }
 
 /// The maximum distance at which the pointer hits an arrow, in pixels.
-const BESIDE: f64 = 5.0;
+const ARROW_TOLERANCE: f64 = 5.0;
 
 /// The length of the draggable end of an arrow, in pixels.
-const TIP: f64 = 18.0;
+const TIP_LENGTH: f64 = 18.0;
 
 /// Returns the nearest element within `reach` of a point. An event wins over an arrow at a similar
 /// distance.
-pub fn hit(run: Run<'_>, camera: &Camera, at: Point, reach: f64) -> Option<Hit> {
-    let layout = Layout::new(run, camera);
+pub fn hit_test(
+    run: DiagramInput<'_>,
+    camera: &Camera,
+    at: Point,
+    reach: f64,
+) -> Option<DiagramHit> {
+    let layout = DiagramLayout::new(run, camera);
     let event = nearest_event(&layout, at).filter(|(_, off)| *off <= reach);
     if let Some((step, _)) = event.filter(|(_, off)| *off <= layout.detail.dot + 2.0) {
-        return Some(Hit::Event(step));
+        return Some(DiagramHit::Event(step));
     }
-    let way = if layout.detail.far { None } else { nearest_way(&layout, at, reach) };
+    let way = if layout.detail.is_zoomed_out { None } else { nearest_arrow(&layout, at, reach) };
     match (way, event) {
-        (Some((Hit::Way(_), off)), Some((step, near))) if near <= off + BESIDE => {
-            Some(Hit::Event(step))
+        (Some((DiagramHit::Arrow(_), off)), Some((step, near)))
+            if near <= off + ARROW_TOLERANCE =>
+        {
+            Some(DiagramHit::Event(step))
         }
         (Some((hit, _)), _) => Some(hit),
-        (None, event) => event.map(|(step, _)| Hit::Event(step)),
+        (None, event) => event.map(|(step, _)| DiagramHit::Event(step)),
     }
 }
 
-fn nearest_event(layout: &Layout<'_>, at: Point) -> Option<(u32, f64)> {
+fn nearest_event(layout: &DiagramLayout<'_>, at: Point) -> Option<(u32, f64)> {
     let mut nearest: Option<(u32, f64)> = None;
     for event in layout.events().filter(|event| event.kind != EventKind::Idle) {
         let (x, y) = layout.point(event);
@@ -56,22 +63,27 @@ fn nearest_event(layout: &Layout<'_>, at: Point) -> Option<(u32, f64)> {
     nearest
 }
 
-fn nearest_way(layout: &Layout<'_>, at: Point, reach: f64) -> Option<(Hit, f64)> {
-    let mut nearest: Option<(Hit, f64)> = None;
-    for way in layout.ways() {
-        let tip = short_of(way.from, way.to, TIP);
+fn nearest_arrow(layout: &DiagramLayout<'_>, at: Point, reach: f64) -> Option<(DiagramHit, f64)> {
+    let mut nearest: Option<(DiagramHit, f64)> = None;
+    for way in layout.arrows() {
+        let tip = short_of(way.from, way.to, TIP_LENGTH);
         let (at_tip, at_way) = (distance(at, tip, way.to), distance(at, way.from, way.to));
-        let can_move = matches!(way.fate, Fate::Arrives | Fate::LostThere | Fate::UnderWay(_));
+        let can_move = matches!(
+            way.end,
+            ArrowEnd::Arrives | ArrowEnd::LostAtReceiver | ArrowEnd::InTransit(_)
+        );
         let found = if can_move && at_tip <= reach.max(8.0) * 0.75 {
-            (Hit::Tip(way.id.to_owned()), at_tip)
-        } else if at_way <= BESIDE {
-            (Hit::Way(way.id.to_owned()), at_way)
+            (DiagramHit::Tip(way.id.to_owned()), at_tip)
+        } else if at_way <= ARROW_TOLERANCE {
+            (DiagramHit::Arrow(way.id.to_owned()), at_way)
         } else {
             continue;
         };
         // Prefer the head of an arrow to the shaft of another.
-        let rank = |hit: &Hit, off: f64| if matches!(hit, Hit::Tip(_)) { off - 20.0 } else { off };
-        let is_nearer = |(hit, off): &(Hit, f64)| rank(&found.0, found.1) < rank(hit, *off);
+        let rank = |hit: &DiagramHit, off: f64| {
+            if matches!(hit, DiagramHit::Tip(_)) { off - 20.0 } else { off }
+        };
+        let is_nearer = |(hit, off): &(DiagramHit, f64)| rank(&found.0, found.1) < rank(hit, *off);
         if nearest.as_ref().is_none_or(is_nearer) {
             nearest = Some(found);
         }
@@ -81,10 +93,10 @@ fn nearest_way(layout: &Layout<'_>, at: Point, reach: f64) -> Option<(Hit, f64)>
 
 /// The direction of an arrow key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub enum NavigationDirection {
     /// To the previous event of the same process.
     Back,
-    On,
+    Forward,
     /// To the nearest event of the process above.
     Up,
     /// To the nearest event of the process below.
@@ -92,29 +104,40 @@ pub enum Way {
 }
 
 /// Returns the step that an arrow key moves to from `step`.
-pub fn neighbour(run: Run<'_>, camera: &Camera, step: u32, way: Way) -> Option<u32> {
-    let event = run.story.get(&step);
+pub fn neighbour(
+    run: DiagramInput<'_>,
+    camera: &Camera,
+    step: u32,
+    direction: NavigationDirection,
+) -> Option<u32> {
+    let event = run.events.get(&step);
     let row = event.and_then(|event| event.process).and_then(|process| run.row(process));
     let is_at = |row: usize| {
         move |event: &&EventView| event.process.and_then(|process| run.row(process)) == Some(row)
     };
-    match (way, row) {
-        (Way::Back, Some(row)) => run
-            .story
+    match (direction, row) {
+        (NavigationDirection::Back, Some(row)) => run
+            .events
             .range(..step)
             .rev()
             .map(|(_, event)| &**event)
             .find(is_at(row))
             .map(|e| e.step),
-        (Way::On, Some(row)) => {
-            let later = run.story.range(step + 1..);
+        (NavigationDirection::Forward, Some(row)) => {
+            let later = run.events.range(step + 1..);
             later.map(|(_, event)| &**event).find(is_at(row)).map(|event| event.step)
         }
         // From an event of no process, move to the adjacent step of any process.
-        (Way::Back, None) => step.checked_sub(1).filter(|step| run.story.contains_key(step)),
-        (Way::On, None) => Some(step + 1).filter(|step| run.story.contains_key(step)),
-        (Way::Up, row) => row?.checked_sub(1).and_then(|row| nearest_at(run, camera, step, row)),
-        (Way::Down, row) => {
+        (NavigationDirection::Back, None) => {
+            step.checked_sub(1).filter(|step| run.events.contains_key(step))
+        }
+        (NavigationDirection::Forward, None) => {
+            Some(step + 1).filter(|step| run.events.contains_key(step))
+        }
+        (NavigationDirection::Up, row) => {
+            row?.checked_sub(1).and_then(|row| nearest_at(run, camera, step, row))
+        }
+        (NavigationDirection::Down, row) => {
             let row = row.map_or(0, |row| row + 1);
             (row < camera.rows).then(|| nearest_at(run, camera, step, row))?
         }
@@ -122,10 +145,10 @@ pub fn neighbour(run: Run<'_>, camera: &Camera, step: u32, way: Way) -> Option<u
 }
 
 /// Returns the event in `row` that is nearest to `step` along the axis.
-fn nearest_at(run: Run<'_>, camera: &Camera, step: u32, row: usize) -> Option<u32> {
+fn nearest_at(run: DiagramInput<'_>, camera: &Camera, step: u32, row: usize) -> Option<u32> {
     let here = run.unit(camera.axis, step)?;
     let at_row = run
-        .story
+        .events
         .values()
         .filter(|event| event.process.and_then(|process| run.row(process)) == Some(row));
     let off = |event: &EventView| (run.unit_of(camera.axis, event) - here).abs();

@@ -1,49 +1,49 @@
 //! Positions of a run's events and arrows, shared by drawing and hit testing.
 
-use super::camera::{Camera, Extent};
-use super::cut::Straight;
-use super::shape::{Point, between};
-use super::story::{Chunk, Story};
-use bivalent_wire::{Axis, EventView, MessageView, Passage, View};
+use super::camera::{Camera, RunExtent};
+use super::cut::CutReordering;
+use super::event_cache::{EventCache, EventChunk};
+use super::shape::{Point, lerp};
+use bivalent_wire::{DiagramAxis, EventMessage, EventView, MessageView, RunView};
 use std::collections::BTreeSet;
 
 /// The distance between steps, in pixels, below which single events cannot be distinguished.
-const FAR: f64 = 2.4;
+const MIN_DETAIL_SPACING: f64 = 2.4;
 
 /// The maximum number of arrows drawn when zoomed out.
-const MOST_THREADS: f64 = 800.0;
+const MAX_ARROWS: f64 = 800.0;
 
 /// Data about a run that is computed once and reused for every frame.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Index {
+pub struct LayoutCache {
     /// The row of each process, by its number.
     rows: Vec<Option<usize>>,
     /// The indexes in the view of the messages that no loaded event delivers or loses.
-    open: Vec<usize>,
+    in_transit: Vec<usize>,
     steps: u32,
     lamport: u32,
     time: u64,
 }
 
-impl Index {
-    pub fn new(view: &View, story: &Story) -> Self {
+impl LayoutCache {
+    pub fn new(view: &RunView, events: &EventCache) -> Self {
         let most = view.processes.iter().map(|process| process.id as usize + 1).max();
         let mut rows = vec![None; most.unwrap_or(0)];
         for (row, process) in view.processes.iter().enumerate() {
             rows[process.id as usize] = Some(row);
         }
-        let known = story.chunks().map(|(_, chunk)| (chunk.lamports.1, chunk.times.1));
+        let known = events.chunks().map(|(_, chunk)| (chunk.lamport_range.1, chunk.time_range.1));
         let (lamport, time) =
             known.fold((1, 1), |(l, t), (lamport, time)| (l.max(lamport), t.max(time)));
         let (time, steps) = (time.max(view.now), view.steps.max(view.step));
-        Self { rows, open: open(view, story), steps, lamport, time }
+        Self { rows, in_transit: undelivered_messages(view, events), steps, lamport, time }
     }
 }
 
 /// Returns the indexes of the messages in transit that no later loaded event delivers or loses.
-fn open(view: &View, story: &Story) -> Vec<usize> {
+fn undelivered_messages(view: &RunView, events: &EventCache) -> Vec<usize> {
     let mut open: BTreeSet<&str> = view.messages.iter().map(|message| &*message.id).collect();
-    for (_, event) in story.range(view.step.saturating_add(1)..) {
+    for (_, event) in events.range(view.step.saturating_add(1)..) {
         let lost = event.sends.iter().filter(|passage| passage.lost.is_some());
         for passage in event.received.iter().chain(lost) {
             open.remove(&*passage.id);
@@ -52,76 +52,77 @@ fn open(view: &View, story: &Story) -> Vec<usize> {
     let is_open = |(_, message): &(usize, &MessageView)| {
         message.from != message.to && open.contains(&*message.id)
     };
-    view.messages.iter().enumerate().filter(is_open).map(|(place, _)| place).collect()
+    view.messages.iter().enumerate().filter(is_open).map(|(index, _)| index).collect()
 }
 
 /// The data from which a space-time diagram is drawn.
 #[derive(Clone, Copy)]
-pub struct Run<'a> {
+pub struct DiagramInput<'a> {
     /// The run at the current step.
-    pub view: &'a View,
-    pub story: &'a Story,
-    pub index: &'a Index,
+    pub view: &'a RunView,
+    pub events: &'a EventCache,
+    pub cache: &'a LayoutCache,
     /// An animated reordering of the events, with its progress from 0 to 1.
-    pub slide: Option<(&'a Straight, f64)>,
+    pub reordering: Option<(&'a CutReordering, f64)>,
 }
 
-impl<'a> Run<'a> {
+impl<'a> DiagramInput<'a> {
     /// Returns the length of the run along an axis.
-    pub fn extent(&self, axis: Axis) -> Extent {
-        let steps = f64::from(self.index.steps.max(1));
+    pub fn extent(&self, axis: DiagramAxis) -> RunExtent {
+        let steps = f64::from(self.cache.steps.max(1));
         let units = match axis {
-            Axis::Order => steps,
-            Axis::Lamport => f64::from(self.index.lamport),
-            Axis::Time => self.index.time as f64,
+            DiagramAxis::Order => steps,
+            DiagramAxis::Lamport => f64::from(self.cache.lamport),
+            DiagramAxis::Time => self.cache.time as f64,
         };
-        Extent { steps, units }
+        RunExtent { steps, units }
     }
 
     /// Returns the messages in transit that no loaded event delivers or loses.
-    pub fn open(&self) -> impl Iterator<Item = &'a MessageView> + use<'a> {
+    pub fn in_transit(&self) -> impl Iterator<Item = &'a MessageView> + use<'a> {
         let messages = &self.view.messages;
-        self.index.open.iter().filter_map(move |place| messages.get(*place))
+        self.cache.in_transit.iter().filter_map(move |index| messages.get(*index))
     }
 
     /// Returns the row of a process.
     pub fn row(&self, process: u32) -> Option<usize> {
-        self.index.rows.get(process as usize).copied().flatten()
+        self.cache.rows.get(process as usize).copied().flatten()
     }
 
     /// Returns the position of a step on an axis, if it is known.
-    pub fn unit(&self, axis: Axis, step: u32) -> Option<f64> {
+    pub fn unit(&self, axis: DiagramAxis, step: u32) -> Option<f64> {
         match axis {
-            Axis::Order => Some(self.place(step)),
-            _ => self.story.get(&step).map(|event| self.unit_of(axis, event)),
+            DiagramAxis::Order => Some(self.order_position(step)),
+            _ => self.events.get(&step).map(|event| self.unit_of(axis, event)),
         }
     }
 
     /// Returns the position of an event on an axis.
-    pub fn unit_of(&self, axis: Axis, event: &EventView) -> f64 {
+    pub fn unit_of(&self, axis: DiagramAxis, event: &EventView) -> f64 {
         match axis {
-            Axis::Order => self.place(event.step),
-            Axis::Lamport => f64::from(event.lamport),
-            Axis::Time => event.time as f64,
+            DiagramAxis::Order => self.order_position(event.step),
+            DiagramAxis::Lamport => f64::from(event.lamport),
+            DiagramAxis::Time => event.time as f64,
         }
     }
 
     /// Returns the position of a step in step order, allowing for an animated reordering.
-    fn place(&self, step: u32) -> f64 {
+    fn order_position(&self, step: u32) -> f64 {
         let here = f64::from(step);
-        self.slide.map_or(here, |(straight, part)| here + (straight.place(step) - here) * part)
+        self.reordering
+            .map_or(here, |(straight, part)| here + (straight.position(step) - here) * part)
     }
 
     /// Returns the position of the current step on an axis.
-    pub fn present(&self, axis: Axis) -> f64 {
+    pub fn current_position(&self, axis: DiagramAxis) -> f64 {
         match axis {
-            Axis::Time => self.view.now as f64,
+            DiagramAxis::Time => self.view.now as f64,
             _ => self.unit(axis, self.view.step).unwrap_or_default(),
         }
     }
 
     /// Returns the position of the end of the known run on an axis.
-    pub fn end(&self, axis: Axis) -> f64 {
+    pub fn end(&self, axis: DiagramAxis) -> f64 {
         self.extent(axis).units
     }
 
@@ -133,19 +134,19 @@ impl<'a> Run<'a> {
 
 /// The way in which a message's arrow ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum ArrowEnd {
     Arrives,
     /// The message is lost on arrival.
-    LostThere,
+    LostAtReceiver,
     /// The message is lost when it is sent or in transit.
-    LostHere,
+    LostInTransit,
     /// The message is in transit. The flag is true if an intervention holds it back.
-    UnderWay(bool),
+    InTransit(bool),
 }
 
 /// The arrow of a message in the diagram.
 #[derive(Clone, Debug)]
-pub struct Way<'a> {
+pub struct MessageArrow<'a> {
     pub id: &'a str,
     /// The point at which it is sent.
     pub from: Point,
@@ -157,21 +158,21 @@ pub struct Way<'a> {
     pub ended: u32,
     /// The value that it carries.
     pub mark: Option<u32>,
-    pub fate: Fate,
+    pub end: ArrowEnd,
     /// True if a Byzantine process forged it.
     pub forged: bool,
 }
 
-impl Way<'_> {
+impl MessageArrow<'_> {
     /// True if it is a duplicate, made by the network or by an intervention.
-    pub fn is_copy(&self) -> bool {
+    pub fn is_duplicate(&self) -> bool {
         self.id.contains('.')
     }
 }
 
 /// The level of detail at the current zoom.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Detail {
+pub struct DetailLevel {
     /// The distance between two steps, in pixels.
     pub spacing: f64,
     /// The radius of an event.
@@ -179,39 +180,39 @@ pub struct Detail {
     /// The length of an arrowhead.
     pub head: f64,
     /// True if the view is zoomed out too far to distinguish single events.
-    pub far: bool,
+    pub is_zoomed_out: bool,
     /// Only every n-th arrow is drawn.
-    pub thin: u32,
+    pub arrow_stride: u32,
 }
 
-impl Detail {
-    fn new(camera: &Camera, extent: Extent) -> Self {
+impl DetailLevel {
+    fn new(camera: &Camera, extent: RunExtent) -> Self {
         let spacing = camera.spacing(extent);
-        let small = camera.row * 0.11;
-        let events = camera.room() / spacing;
+        let small = camera.row_height * 0.11;
+        let events = camera.plot_width() / spacing;
         // Use powers of two, so that zooming out shows a subset of the arrows shown before.
-        let thin = ((events / MOST_THREADS).ceil().max(1.0) as u32).next_power_of_two();
+        let arrow_stride = ((events / MAX_ARROWS).ceil().max(1.0) as u32).next_power_of_two();
         Self {
             spacing,
             dot: (spacing * 0.32).clamp(1.5, 4.5).min(small),
             head: (spacing * 0.45).clamp(3.0, 8.0),
-            far: spacing < FAR,
-            thin,
+            is_zoomed_out: spacing < MIN_DETAIL_SPACING,
+            arrow_stride,
         }
     }
 }
 
 /// The pixel positions of a run's events and arrows under a camera.
 #[derive(Clone, Copy)]
-pub struct Layout<'a> {
-    pub run: Run<'a>,
+pub struct DiagramLayout<'a> {
+    pub run: DiagramInput<'a>,
     pub camera: &'a Camera,
-    pub detail: Detail,
+    pub detail: DetailLevel,
 }
 
-impl<'a> Layout<'a> {
-    pub fn new(run: Run<'a>, camera: &'a Camera) -> Self {
-        Self { run, camera, detail: Detail::new(camera, run.extent(camera.axis)) }
+impl<'a> DiagramLayout<'a> {
+    pub fn new(run: DiagramInput<'a>, camera: &'a Camera) -> Self {
+        Self { run, camera, detail: DetailLevel::new(camera, run.extent(camera.axis)) }
     }
 
     /// Returns the x coordinate of a step.
@@ -236,20 +237,24 @@ impl<'a> Layout<'a> {
     }
 
     /// Returns the x coordinate of the current step.
-    pub fn present(&self) -> f64 {
-        self.camera.x(self.run.present(self.camera.axis))
+    pub fn current_x(&self) -> f64 {
+        self.camera.x(self.run.current_position(self.camera.axis))
     }
 
     /// Returns the minimum and maximum axis position of a chunk.
-    fn units(&self, number: u32, chunk: &Chunk) -> (f64, f64) {
+    fn units(&self, number: u32, chunk: &EventChunk) -> (f64, f64) {
         match self.camera.axis {
-            Axis::Order if self.run.slide.is_some() => (0.0, self.run.end(Axis::Order)),
-            Axis::Order => {
-                let first = f64::from(number * super::story::CHUNK);
-                (first, first + f64::from(super::story::CHUNK))
+            DiagramAxis::Order if self.run.reordering.is_some() => {
+                (0.0, self.run.end(DiagramAxis::Order))
             }
-            Axis::Lamport => (f64::from(chunk.lamports.0), f64::from(chunk.lamports.1)),
-            Axis::Time => (chunk.times.0 as f64, chunk.times.1 as f64),
+            DiagramAxis::Order => {
+                let first = f64::from(number * super::event_cache::CHUNK_STEPS);
+                (first, first + f64::from(super::event_cache::CHUNK_STEPS))
+            }
+            DiagramAxis::Lamport => {
+                (f64::from(chunk.lamport_range.0), f64::from(chunk.lamport_range.1))
+            }
+            DiagramAxis::Time => (chunk.time_range.0 as f64, chunk.time_range.1 as f64),
         }
     }
 
@@ -258,8 +263,8 @@ impl<'a> Layout<'a> {
         let layout = *self;
         let (from, to) = layout.camera.window();
         // The ring or badge of an event just outside the view may still be visible.
-        let edge = 12.0 / layout.camera.per;
-        let chunks = layout.run.story.chunks().filter(move |(number, chunk)| {
+        let edge = 12.0 / layout.camera.scale;
+        let chunks = layout.run.events.chunks().filter(move |(number, chunk)| {
             let (least, most) = layout.units(*number, chunk);
             most >= from - edge && least <= to + edge
         });
@@ -270,15 +275,15 @@ impl<'a> Layout<'a> {
     }
 
     /// Returns the arrows that are visible or nearly so.
-    pub fn ways(&self) -> impl Iterator<Item = Way<'a>> + use<'a> {
+    pub fn arrows(&self) -> impl Iterator<Item = MessageArrow<'a>> + use<'a> {
         let layout = *self;
         let (from, to) = layout.camera.window();
-        let chunks = layout.run.story.chunks().filter(move |(number, chunk)| {
+        let chunks = layout.run.events.chunks().filter(move |(number, chunk)| {
             let (_, most) = layout.units(*number, chunk);
             let sent = match layout.camera.axis {
                 // Lamport time does not grow with the steps.
-                Axis::Lamport => None,
-                Axis::Order if layout.run.slide.is_some() => None,
+                DiagramAxis::Lamport => None,
+                DiagramAxis::Order if layout.run.reordering.is_some() => None,
                 axis => layout.run.unit(axis, chunk.earliest_send),
             };
             chunk.earliest_send < u32::MAX && most >= from && sent.is_none_or(|sent| sent <= to)
@@ -286,55 +291,65 @@ impl<'a> Layout<'a> {
         let events = chunks.flat_map(|(_, chunk)| chunk.events());
         let ended = events.flat_map(move |event| {
             let arrived =
-                event.received.iter().filter_map(move |passage| layout.arrival(event, passage));
-            let lost = event.sends.iter().filter(|passage| passage.lost.is_some());
-            arrived.chain(lost.filter_map(move |passage| layout.loss(event, passage)))
+                event.received.iter().filter_map(move |message| layout.arrival(event, message));
+            let lost = event.sends.iter().filter(|message| message.lost.is_some());
+            arrived.chain(lost.filter_map(move |message| layout.loss(event, message)))
         });
         let (left, right) = (layout.camera.x(from) - 8.0, layout.camera.x(to) + 8.0);
-        ended.chain(layout.open_ways()).filter(move |way| way.from.0 <= right && way.to.0 >= left)
+        ended
+            .chain(layout.in_transit_arrows())
+            .filter(move |arrow| arrow.from.0 <= right && arrow.to.0 >= left)
     }
 
-    fn arrival(&self, event: &'a EventView, passage: &'a Passage) -> Option<Way<'a>> {
-        if passage.from == passage.to {
+    fn arrival(&self, event: &'a EventView, message: &'a EventMessage) -> Option<MessageArrow<'a>> {
+        if message.from == message.to {
             return None;
         }
-        let from = (self.x(passage.sent_step)?, self.y(passage.from)?);
-        let to = (self.x_of(event), self.y(passage.to)?);
-        let fate = if passage.lost.is_some() { Fate::LostThere } else { Fate::Arrives };
-        Some(self.way(passage, from, to, event.step, fate))
+        let from = (self.x(message.sent_step)?, self.y(message.from)?);
+        let to = (self.x_of(event), self.y(message.to)?);
+        let fate =
+            if message.lost.is_some() { ArrowEnd::LostAtReceiver } else { ArrowEnd::Arrives };
+        Some(self.arrow(message, from, to, event.step, fate))
     }
 
     /// Returns the arrow of a message that was lost when sent or dropped in transit.
-    fn loss(&self, event: &'a EventView, passage: &'a Passage) -> Option<Way<'a>> {
-        let from = (self.x(passage.sent_step)?, self.y(passage.from)?);
+    fn loss(&self, event: &'a EventView, message: &'a EventMessage) -> Option<MessageArrow<'a>> {
+        let from = (self.x(message.sent_step)?, self.y(message.from)?);
         let reach = self.x_of(event).max(from.0 + self.detail.spacing.max(4.0) * 1.5);
-        let part = if passage.sent_step == event.step { 0.45 } else { 0.75 };
-        let to = between(from, (reach, self.y(passage.to)?), part);
-        Some(self.way(passage, from, to, event.step, Fate::LostHere))
+        let part = if message.sent_step == event.step { 0.45 } else { 0.75 };
+        let to = lerp(from, (reach, self.y(message.to)?), part);
+        Some(self.arrow(message, from, to, event.step, ArrowEnd::LostInTransit))
     }
 
-    fn way(&self, passage: &'a Passage, from: Point, to: Point, ended: u32, fate: Fate) -> Way<'a> {
-        let Passage { ref id, sent_step: sent, mark, forged, .. } = *passage;
-        Way { id, from, to, sent, ended, mark, fate, forged }
+    fn arrow(
+        &self,
+        message: &'a EventMessage,
+        from: Point,
+        to: Point,
+        ended: u32,
+        end: ArrowEnd,
+    ) -> MessageArrow<'a> {
+        let EventMessage { ref id, sent_step: sent, mark, forged, .. } = *message;
+        MessageArrow { id, from, to, sent, ended, mark, end, forged }
     }
 
     /// Returns the arrows of the messages in transit, drawn towards their receivers up to the
     /// current step.
-    fn open_ways(&self) -> impl Iterator<Item = Way<'a>> + use<'a> {
+    fn in_transit_arrows(&self) -> impl Iterator<Item = MessageArrow<'a>> + use<'a> {
         let layout = *self;
         let view = layout.run.view;
-        let reach = layout.present() + layout.detail.spacing.clamp(6.0, 40.0) * 0.75;
-        layout.run.open().filter_map(move |message| {
+        let reach = layout.current_x() + layout.detail.spacing.clamp(6.0, 40.0) * 0.75;
+        layout.run.in_transit().filter_map(move |message| {
             let from = (layout.x(message.sent_step)?, layout.y(message.from)?);
             let goal = (reach.max(from.0 + 6.0), layout.y(message.to)?);
-            Some(Way {
+            Some(MessageArrow {
                 id: &message.id,
                 from,
-                to: between(from, goal, 0.8),
+                to: lerp(from, goal, 0.8),
                 sent: message.sent_step,
                 ended: view.step,
                 mark: message.mark,
-                fate: Fate::UnderWay(message.held),
+                end: ArrowEnd::InTransit(message.held),
                 forged: message.forged,
             })
         })

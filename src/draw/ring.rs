@@ -1,51 +1,52 @@
 //! An overlay as SVG: its ring, which nodes are up, and the path of a lookup or membership event.
 
-use super::shape::{Anchor, Form, Point, Shape, head, short_of};
-use super::style::{Role, Tone};
-use super::svg::{Picture, svg};
-use bivalent_wire::overlay::{OutlineView, OverlayView};
+use super::shape::{Point, Primitive, Shape, TextAnchor, head, short_of};
+use super::style::{ShapeRole, ShapeTone};
+use super::svg::{SvgDocument, svg};
+use bivalent_wire::overlay::{NodePositionsView, OverlayView};
 use bivalent_wire::words::Language;
-use bivalent_wire::{Figure, heading};
+use bivalent_wire::{FigureOptions, title_with_bugs};
 
 /// The sizes of a thumbnail and of a full-size picture.
-const SMALL: Point = (336.0, 168.0);
-const LARGE: Point = (640.0, 640.0);
+const THUMBNAIL_SIZE: Point = (336.0, 168.0);
+const FULL_SIZE: Point = (640.0, 640.0);
 /// The maximum number of dissemination messages drawn.
-const MOST_MESSAGES: usize = 400;
+const MAX_MESSAGES: usize = 400;
 /// Nodes are labelled only if there are at most this many.
-const NAMED: usize = 64;
+const MAX_LABELLED_NODES: usize = 64;
 
 /// Renders an overlay as SVG.
-pub fn ring(
+pub fn ring_svg(
     view: &OverlayView,
-    outline: &OutlineView,
-    figure: Figure,
+    outline: &NodePositionsView,
+    figure: FigureOptions,
     language: Language,
 ) -> String {
-    let size = if figure.small { SMALL } else { LARGE };
-    let ring = Ring { view, outline, size };
-    let lanes: Vec<&str> = view.lanes.iter().map(|lane| lane.why.as_str()).collect();
-    svg(&Picture {
+    let size = if figure.small { THUMBNAIL_SIZE } else { FULL_SIZE };
+    let ring = RingLayout { view, outline, size };
+    let verdicts: Vec<&str> = view.lanes.iter().map(|property| property.why.as_str()).collect();
+    svg(&SvgDocument {
         size,
-        title: &heading(&view.title, &view.broken_rules),
-        about: &format!("{} {}", view.about, lanes.join(" ")),
+        title: &title_with_bugs(&view.title, &view.broken_rules),
+        description: &format!("{} {}", view.about, verdicts.join(" ")),
         language: if language == Language::Chinese { "zh-Hans" } else { "en" },
-        shade: figure.shade,
+        theme: figure.shade,
         shapes: &ring.shapes(),
     })
 }
 
-struct Ring<'a> {
+struct RingLayout<'a> {
     view: &'a OverlayView,
-    outline: &'a OutlineView,
+    outline: &'a NodePositionsView,
     size: Point,
 }
 
-impl Ring<'_> {
+impl RingLayout<'_> {
     fn shapes(&self) -> Vec<Shape> {
-        let mut shapes = vec![shape(Role::Rule, Form::Circle(self.middle(), self.radius()))];
+        let mut shapes =
+            vec![shape(ShapeRole::Rule, Primitive::Circle(self.middle(), self.radius()))];
         shapes.extend(self.borders());
-        shapes.extend(self.wave());
+        shapes.extend(self.dissemination());
         shapes.extend((0..self.outline.ids.len()).flat_map(|node| self.node(node)));
         shapes.extend(self.route());
         shapes
@@ -61,12 +62,12 @@ impl Ring<'_> {
 
     /// Returns the point for the highest 32 bits of an identifier, `out` pixels outside the ring.
     fn at(&self, id: u32, out: f64) -> Point {
-        let ((x, y), radius) = (turned(id), self.radius() + out);
+        let ((x, y), radius) = (unit_circle_point(id), self.radius() + out);
         let middle = self.middle();
         (middle.0 + radius * x, middle.1 + radius * y)
     }
 
-    fn place(&self, node: u32) -> Point {
+    fn node_position(&self, node: u32) -> Point {
         let id = self.outline.ids.get(node as usize).copied();
         id.map_or_else(|| self.middle(), |id| self.at(id, 0.0))
     }
@@ -78,41 +79,44 @@ impl Ring<'_> {
     fn node(&self, node: usize) -> Vec<Shape> {
         let id = self.outline.ids[node];
         let dot = if self.size.1 < 200.0 { 2.0 } else { 4.0 };
-        let role = if self.is_up(node) { Role::Dot } else { Role::Hollow };
-        let mut shapes = vec![shape(role, Form::Circle(self.at(id, 0.0), dot))];
-        if self.size.1 > 200.0 && self.outline.ids.len() <= NAMED {
+        let role = if self.is_up(node) { ShapeRole::Dot } else { ShapeRole::Hollow };
+        let mut shapes = vec![shape(role, Primitive::Circle(self.at(id, 0.0), dot))];
+        if self.size.1 > 200.0 && self.outline.ids.len() <= MAX_LABELLED_NODES {
             let (x, y) = self.at(id, 20.0);
-            let text = Form::Text {
+            let text = Primitive::Text {
                 at: (x, y + 4.0),
                 text: node.to_string(),
                 size: 11.0,
-                anchor: Anchor::Middle,
+                anchor: TextAnchor::Middle,
                 bold: false,
             };
-            shapes.push(shape(Role::Scale, text));
+            shapes.push(shape(ShapeRole::AxisLabel, text));
         }
         shapes
     }
 
     /// Returns the marks at the boundaries of One-Hop's units and slices.
     fn borders(&self) -> Vec<Shape> {
-        let border = |arc: &bivalent_wire::overlay::ArcView| {
+        let border = |arc: &bivalent_wire::overlay::RingUnitView| {
             let id = *self.outline.ids.get(arc.first as usize)?;
             let (role, long) = match arc.unit {
-                0 => (Role::Life, 11.0),
-                _ => (Role::Unknown, 7.0),
+                0 => (ShapeRole::ProcessUp, 11.0),
+                _ => (ShapeRole::Unknown, 7.0),
             };
             // Just before the first node of the arc.
             let id = id.wrapping_sub(1 << 23);
-            Some(shape(role, Form::Line(self.at(id, -long), self.at(id, long))))
+            Some(shape(role, Primitive::Line(self.at(id, -long), self.at(id, long))))
         };
         self.view.arcs.iter().filter_map(border).collect()
     }
 
-    fn wave(&self) -> Vec<Shape> {
-        let messages = self.view.wave.iter().take(MOST_MESSAGES);
+    fn dissemination(&self) -> Vec<Shape> {
+        let messages = self.view.wave.iter().take(MAX_MESSAGES);
         let line = messages.map(|message| {
-            shape(Role::Thread, Form::Line(self.place(message.from), self.place(message.to)))
+            shape(
+                ShapeRole::ThinArrow,
+                Primitive::Line(self.node_position(message.from), self.node_position(message.to)),
+            )
         });
         line.collect()
     }
@@ -123,28 +127,31 @@ impl Ring<'_> {
         let (gap, tip) = if small { (3.0, 6.0) } else { (6.0, 10.0) };
         let mut shapes = Vec::new();
         for hop in &route.hops {
-            let (from, to) = (self.place(hop.from), self.place(hop.to));
+            let (from, to) = (self.node_position(hop.from), self.node_position(hop.to));
             let end = short_of(from, to, gap);
-            shapes.push(shape(Role::Chosen, Form::Line(from, short_of(from, end, tip * 0.5))));
-            shapes.push(shape(Role::Flag, head(from, end, tip)));
+            shapes.push(shape(
+                ShapeRole::Selected,
+                Primitive::Line(from, short_of(from, end, tip * 0.5)),
+            ));
+            shapes.push(shape(ShapeRole::CursorLabel, head(from, end, tip)));
         }
-        let role = if route.right { Role::Pointed } else { Role::Witness };
-        shapes.push(shape(role, Form::Circle(self.place(route.end), gap + 2.0)));
+        let role = if route.right { ShapeRole::Hovered } else { ShapeRole::Witness };
+        shapes.push(shape(role, Primitive::Circle(self.node_position(route.end), gap + 2.0)));
         let key = (self.at(route.at, -gap), self.at(route.at, gap * 3.0));
-        shapes.push(shape(Role::Cursor, Form::Line(key.0, key.1)));
+        shapes.push(shape(ShapeRole::Cursor, Primitive::Line(key.0, key.1)));
         shapes
     }
 }
 
-fn shape(role: Role, form: Form) -> Shape {
-    Shape { role, tone: Tone::Plain, form }
+fn shape(role: ShapeRole, form: Primitive) -> Shape {
+    Shape { role, tone: ShapeTone::Plain, form }
 }
 
 /// Returns the point on the unit circle at an angle of `part` / 2^32 turns, clockwise from the top.
 ///
 /// It uses half-angle formulas, because square roots give the same result on every platform and
 /// sines may not.
-pub fn turned(part: u32) -> Point {
+pub fn unit_circle_point(part: u32) -> Point {
     let (mut x, mut y) = (0.0, -1.0);
     let mut cosine: f64 = -1.0;
     for bit in (16..32).rev() {
@@ -162,9 +169,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn quarters_of_a_turn_are_where_they_are_on_a_clock() {
+    fn quarter_turns_run_clockwise_from_top() {
         let is_near = |part: u32, (x, y): Point| {
-            let point = turned(part);
+            let point = unit_circle_point(part);
             (point.0 - x).abs() < 1e-3 && (point.1 - y).abs() < 1e-3
         };
         assert!(is_near(0, (0.0, -1.0)));

@@ -1,6 +1,6 @@
 //! The primitive shapes of a drawing, and geometry helpers.
 
-use super::style::{Role, Tone};
+use super::style::{ShapeRole, ShapeTone};
 use std::f64::consts::FRAC_1_SQRT_2;
 
 /// A point, in pixels from the left and from the top.
@@ -8,7 +8,7 @@ pub type Point = (f64, f64);
 
 /// The horizontal alignment of a text relative to its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Anchor {
+pub enum TextAnchor {
     /// The text starts at the position.
     Start,
     /// The text is centred on the position.
@@ -18,7 +18,7 @@ pub enum Anchor {
 
 /// The geometry of a shape.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Form {
+pub enum Primitive {
     Line(Point, Point),
     Polygon(Vec<Point>),
     /// A circle: its centre and its radius.
@@ -31,7 +31,7 @@ pub enum Form {
         text: String,
         /// The font size.
         size: f64,
-        anchor: Anchor,
+        anchor: TextAnchor,
         bold: bool,
     },
 }
@@ -39,9 +39,9 @@ pub enum Form {
 /// A primitive with the role and tone that determine its style.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {
-    pub role: Role,
-    pub tone: Tone,
-    pub form: Form,
+    pub role: ShapeRole,
+    pub tone: ShapeTone,
+    pub form: Primitive,
 }
 
 /// The badge shapes of values, as corners around a unit circle in thousandths. A circle has no
@@ -56,19 +56,20 @@ const VALUE_SHAPES: [&[(i32, i32)]; 6] = [
 ];
 
 /// Returns the shape of a value's badge. It is the same in all drawings.
-pub fn value_form(value: u32, (x, y): Point, radius: f64) -> Form {
+pub fn value_shape(value: u32, (x, y): Point, radius: f64) -> Primitive {
     let corners = VALUE_SHAPES[value as usize % VALUE_SHAPES.len()];
     if corners.is_empty() {
-        return Form::Circle((x, y), radius);
+        return Primitive::Circle((x, y), radius);
     }
-    let part = radius / 1000.0;
-    let corner = |(dx, dy): &(i32, i32)| (x + f64::from(*dx) * part, y + f64::from(*dy) * part);
-    Form::Polygon(corners.iter().map(corner).collect())
+    let fraction = radius / 1000.0;
+    let corner =
+        |(dx, dy): &(i32, i32)| (x + f64::from(*dx) * fraction, y + f64::from(*dy) * fraction);
+    Primitive::Polygon(corners.iter().map(corner).collect())
 }
 
 /// Returns the distance from a badge's centre down to the baseline of its label. It is larger for a
 /// triangle.
-pub fn lowered(value: u32, radius: f64) -> f64 {
+pub fn baseline_offset(value: u32, radius: f64) -> f64 {
     let is_triangle = value as usize % VALUE_SHAPES.len() == 3;
     radius * if is_triangle { 0.62 } else { 0.4 }
 }
@@ -81,12 +82,13 @@ pub fn length((dx, dy): Point) -> f64 {
 
 /// Returns the distance from a point to a line segment.
 pub fn distance(point: Point, from: Point, to: Point) -> f64 {
-    let way = (to.0 - from.0, to.1 - from.1);
+    let segment = (to.0 - from.0, to.1 - from.1);
     let off = (point.0 - from.0, point.1 - from.1);
-    let square = way.0 * way.0 + way.1 * way.1;
-    let part = if square > 0.0 { (off.0 * way.0 + off.1 * way.1) / square } else { 0.0 };
-    let part = part.clamp(0.0, 1.0);
-    length((off.0 - way.0 * part, off.1 - way.1 * part))
+    let square = segment.0 * segment.0 + segment.1 * segment.1;
+    let fraction =
+        if square > 0.0 { (off.0 * segment.0 + off.1 * segment.1) / square } else { 0.0 };
+    let fraction = fraction.clamp(0.0, 1.0);
+    length((off.0 - segment.0 * fraction, off.1 - segment.1 * fraction))
 }
 
 /// Returns the unit vector from `from` towards `to`.
@@ -97,8 +99,8 @@ pub fn direction(from: Point, to: Point) -> Point {
 }
 
 /// Interpolates linearly between two points.
-pub fn between(from: Point, to: Point, part: f64) -> Point {
-    (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part)
+pub fn lerp(from: Point, to: Point, fraction: f64) -> Point {
+    (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction)
 }
 
 /// Returns the point `by` pixels before `to`, but not before the middle of the segment.
@@ -109,24 +111,24 @@ pub fn short_of(from: Point, to: Point, by: f64) -> Point {
 }
 
 /// Returns an arrowhead that ends at `tip`.
-pub fn head(from: Point, tip: Point, size: f64) -> Form {
+pub fn head(from: Point, tip: Point, size: f64) -> Primitive {
     let (ux, uy) = direction(from, tip);
     let (bx, by) = (tip.0 - ux * size, tip.1 - uy * size);
     let (sx, sy) = (-uy * size * 0.42, ux * size * 0.42);
-    Form::Polygon(vec![tip, (bx + sx, by + sy), (bx - sx, by - sy)])
+    Primitive::Polygon(vec![tip, (bx + sx, by + sy), (bx - sx, by - sy)])
 }
 
 /// Returns a bar across the end of a line.
-pub fn bar(from: Point, to: Point, size: f64) -> Form {
+pub fn bar(from: Point, to: Point, size: f64) -> Primitive {
     let (ux, uy) = direction(from, to);
-    Form::Line((to.0 - uy * size, to.1 + ux * size), (to.0 + uy * size, to.1 - ux * size))
+    Primitive::Line((to.0 - uy * size, to.1 + ux * size), (to.0 + uy * size, to.1 - ux * size))
 }
 
 /// Returns a parallel line at a distance of `by`.
-pub fn aside(from: Point, to: Point, by: f64) -> Form {
+pub fn parallel_line(from: Point, to: Point, by: f64) -> Primitive {
     let (ux, uy) = direction(from, to);
     let moved = |(x, y): Point| (x - uy * by, y + ux * by);
-    Form::Line(moved(from), moved(to))
+    Primitive::Line(moved(from), moved(to))
 }
 
 /// The corners of the jagged outline, on a unit circle, in thousandths.
@@ -154,19 +156,20 @@ const JAGS: [(i32, i32); 20] = [
 ];
 
 /// Returns the jagged outline that marks a Byzantine process or a forged message.
-pub fn jagged((x, y): Point, radius: f64) -> Form {
-    let part = radius / 1000.0;
-    let corner = |(dx, dy): (i32, i32)| (x + f64::from(dx) * part, y + f64::from(dy) * part);
-    Form::Polygon(JAGS.map(corner).to_vec())
+pub fn jagged((x, y): Point, radius: f64) -> Primitive {
+    let fraction = radius / 1000.0;
+    let corner =
+        |(dx, dy): (i32, i32)| (x + f64::from(dx) * fraction, y + f64::from(dy) * fraction);
+    Primitive::Polygon(JAGS.map(corner).to_vec())
 }
 
 /// Returns a zigzag line with amplitude `size` and at most 400 segments.
-pub fn zigzag(from: Point, to: Point, size: f64) -> Vec<Form> {
+pub fn zigzag(from: Point, to: Point, size: f64) -> Vec<Primitive> {
     let long = length((to.0 - from.0, to.1 - from.1));
     let teeth = (long / (size * 2.0)).round().clamp(2.0, 400.0) as u32;
     let (ux, uy) = direction(from, to);
     let corner = |nth: u32| {
-        let (x, y) = between(from, to, f64::from(nth) / f64::from(teeth));
+        let (x, y) = lerp(from, to, f64::from(nth) / f64::from(teeth));
         let aside = match nth {
             0 => 0.0,
             nth if nth == teeth => 0.0,
@@ -175,31 +178,34 @@ pub fn zigzag(from: Point, to: Point, size: f64) -> Vec<Form> {
         };
         (x - uy * aside, y + ux * aside)
     };
-    (0..teeth).map(|nth| Form::Line(corner(nth), corner(nth + 1))).collect()
+    (0..teeth).map(|nth| Primitive::Line(corner(nth), corner(nth + 1))).collect()
 }
 
 /// A cross of two lines.
-pub fn cross((x, y): Point, radius: f64) -> [Form; 2] {
+pub fn cross((x, y): Point, radius: f64) -> [Primitive; 2] {
     let r = radius * FRAC_1_SQRT_2 * 1.2;
-    [Form::Line((x - r, y - r), (x + r, y + r)), Form::Line((x + r, y - r), (x - r, y + r))]
+    [
+        Primitive::Line((x - r, y - r), (x + r, y + r)),
+        Primitive::Line((x + r, y - r), (x - r, y + r)),
+    ]
 }
 
 /// Returns a square with the visual weight of a circle of `radius`.
-pub fn square((x, y): Point, radius: f64) -> Form {
+pub fn square((x, y): Point, radius: f64) -> Primitive {
     let r = radius * 0.9;
-    Form::Box((x - r, y - r), (2.0 * r, 2.0 * r))
+    Primitive::Box((x - r, y - r), (2.0 * r, 2.0 * r))
 }
 
 /// Returns a diamond with the visual weight of a circle of `radius`.
-pub fn diamond((x, y): Point, radius: f64) -> Form {
+pub fn diamond((x, y): Point, radius: f64) -> Primitive {
     let r = radius * 1.2;
-    Form::Polygon(vec![(x, y - r), (x + r, y), (x, y + r), (x - r, y)])
+    Primitive::Polygon(vec![(x, y - r), (x + r, y), (x, y + r), (x - r, y)])
 }
 
 /// Returns an upward triangle with the visual weight of a circle of `radius`.
-pub fn triangle((x, y): Point, radius: f64) -> Form {
+pub fn triangle((x, y): Point, radius: f64) -> Primitive {
     let r = radius * 1.25;
-    Form::Polygon(vec![(x, y - r), (x + r * 0.95, y + r * 0.75), (x - r * 0.95, y + r * 0.75)])
+    Primitive::Polygon(vec![(x, y - r), (x + r * 0.95, y + r * 0.75), (x - r * 0.95, y + r * 0.75)])
 }
 
 #[cfg(test)]
@@ -207,24 +213,25 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_nearest_point_of_a_line_may_be_its_end() {
+    fn distance_to_segment_is_clamped_to_its_ends() {
         assert_eq!(distance((5.0, 3.0), (0.0, 0.0), (10.0, 0.0)), 3.0);
         assert_eq!(distance((13.0, 4.0), (0.0, 0.0), (10.0, 0.0)), 5.0);
         assert_eq!(distance((3.0, 4.0), (0.0, 0.0), (0.0, 0.0)), 5.0);
     }
 
     #[test]
-    fn heads_and_bars_stand_across_their_line() {
-        let Form::Polygon(corners) = head((0.0, 0.0), (10.0, 0.0), 5.0) else { panic!() };
+    fn arrowheads_and_bars_are_perpendicular() {
+        let Primitive::Polygon(corners) = head((0.0, 0.0), (10.0, 0.0), 5.0) else { panic!() };
         assert_eq!(corners, [(10.0, 0.0), (5.0, 2.1), (5.0, -2.1)]);
-        assert_eq!(bar((0.0, 0.0), (10.0, 0.0), 4.0), Form::Line((10.0, 4.0), (10.0, -4.0)));
+        assert_eq!(bar((0.0, 0.0), (10.0, 0.0), 4.0), Primitive::Line((10.0, 4.0), (10.0, -4.0)));
     }
 
     #[test]
     fn thirty_values_differ_in_shape_or_colour() {
-        use crate::style::VALUES;
-        let mut seen: Vec<(usize, u32)> =
-            (0..30u32).map(|value| (value as usize % VALUE_SHAPES.len(), value % VALUES)).collect();
+        use crate::style::VALUE_COLOUR_COUNT;
+        let mut seen: Vec<(usize, u32)> = (0..30u32)
+            .map(|value| (value as usize % VALUE_SHAPES.len(), value % VALUE_COLOUR_COUNT))
+            .collect();
         seen.sort_unstable();
         seen.dedup();
         assert_eq!(seen.len(), 30);

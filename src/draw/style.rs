@@ -1,15 +1,15 @@
 //! The style of each part of a drawing. The page's canvas and the SVG output share this table.
 
-use bivalent_wire::Shade;
+use bivalent_wire::ColourTheme;
 
 /// A semantic colour, as in `www/style/base.css`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Ink {
+pub enum PaletteColour {
     /// The background.
-    Paper,
-    Ink,
+    Background,
+    Foreground,
     /// Secondary content.
-    Quiet,
+    Muted,
     /// Barely visible content.
     Faint,
     Rule,
@@ -27,24 +27,24 @@ pub enum Ink {
 }
 
 /// The number of colours for values: the Okabe-Ito palette without the two that mark verdicts.
-pub const VALUES: u32 = 5;
+pub const VALUE_COLOUR_COUNT: u32 = 5;
 
 /// Every colour except those of values: (colour, CSS custom property, light theme, dark theme).
-pub const INKS: [(Ink, &str, &str, &str); 10] = [
-    (Ink::Paper, "paper", "#fbfaf7", "#15171a"),
-    (Ink::Ink, "ink", "#1b1b1a", "#e8e6e1"),
-    (Ink::Quiet, "quiet", "#5a5852", "#a8a59d"),
-    (Ink::Faint, "faint", "#c9c5bb", "#454a52"),
-    (Ink::Rule, "rule", "#e2dfd7", "#2d3137"),
-    (Ink::Wash, "wash", "#f1eee6", "#23272c"),
-    (Ink::Highlight, "highlight", "#5b3fa8", "#b9a3f5"),
-    (Ink::Past, "past", "#3f5bb5", "#93acf7"),
-    (Ink::Future, "future", "#9a3f8f", "#e59adb"),
-    (Ink::Violated, "violated", "#b84a00", "#f58a4a"),
+pub const PALETTE: [(PaletteColour, &str, &str, &str); 10] = [
+    (PaletteColour::Background, "paper", "#fbfaf7", "#15171a"),
+    (PaletteColour::Foreground, "ink", "#1b1b1a", "#e8e6e1"),
+    (PaletteColour::Muted, "quiet", "#5a5852", "#a8a59d"),
+    (PaletteColour::Faint, "faint", "#c9c5bb", "#454a52"),
+    (PaletteColour::Rule, "rule", "#e2dfd7", "#2d3137"),
+    (PaletteColour::Wash, "wash", "#f1eee6", "#23272c"),
+    (PaletteColour::Highlight, "highlight", "#5b3fa8", "#b9a3f5"),
+    (PaletteColour::Past, "past", "#3f5bb5", "#93acf7"),
+    (PaletteColour::Future, "future", "#9a3f8f", "#e59adb"),
+    (PaletteColour::Violated, "violated", "#b84a00", "#f58a4a"),
 ];
 
 /// The fill and text colour of each value. They are the same in both themes.
-pub const VALUE_INKS: [(&str, &str); VALUES as usize] = [
+pub const VALUE_COLOURS: [(&str, &str); VALUE_COLOUR_COUNT as usize] = [
     ("#0072b2", "#ffffff"),
     ("#e69f00", "#1b1b1a"),
     ("#cc79a7", "#1b1b1a"),
@@ -52,17 +52,17 @@ pub const VALUE_INKS: [(&str, &str); VALUES as usize] = [
     ("#f0e442", "#1b1b1a"),
 ];
 
-impl Ink {
+impl PaletteColour {
     /// Returns the colour in the hexadecimal notation of CSS and SVG.
-    pub fn colour(self, shade: Shade) -> &'static str {
+    pub fn hex(self, theme: ColourTheme) -> &'static str {
         match self {
-            Self::Value(value) => VALUE_INKS[(value % VALUES) as usize].0,
-            Self::OnValue(value) => VALUE_INKS[(value % VALUES) as usize].1,
+            Self::Value(value) => VALUE_COLOURS[(value % VALUE_COLOUR_COUNT) as usize].0,
+            Self::OnValue(value) => VALUE_COLOURS[(value % VALUE_COLOUR_COUNT) as usize].1,
             _ => {
-                let found = INKS.iter().find(|(ink, ..)| *ink == self);
-                found.map_or("", |(_, _, day, night)| match shade {
-                    Shade::Light => day,
-                    Shade::Dark => night,
+                let found = PALETTE.iter().find(|(ink, ..)| *ink == self);
+                found.map_or("", |(_, _, light, dark)| match theme {
+                    ColourTheme::Light => light,
+                    ColourTheme::Dark => dark,
                 })
             }
         }
@@ -71,28 +71,28 @@ impl Ink {
 
 /// The meaning of a shape, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Role {
+pub enum ShapeRole {
     /// The rows of partitioned processes.
-    CutOff,
+    Partition,
     /// A process's line while it is up.
-    Life,
+    ProcessUp,
     /// A process's line while it is down.
-    Death,
+    ProcessDown,
     /// A process's line beyond the known part of the run.
     Unknown,
     /// A process's line while it is paused.
     Pause,
     /// The line of a process since it became Byzantine, and the outline of its name.
-    Treason,
+    Byzantine,
     Arrow,
     /// A message's arrow when zoomed out.
-    Thread,
+    ThinArrow,
     /// The head of an arrow.
     Head,
     /// The arrow of a message in transit.
-    UnderWay,
+    InTransit,
     /// The bar in front of a held message.
-    Clasp,
+    HoldBar,
     /// The mark at which a message was lost.
     Loss,
     Dot,
@@ -109,30 +109,30 @@ pub enum Role {
     /// The line of a cut.
     Cut,
     /// The background of the current step's label.
-    Flag,
+    CursorLabel,
     /// The text of the current step's label.
-    FlagText,
+    CursorLabelText,
     /// The ring around the event under the pointer.
-    Pointed,
+    Hovered,
     /// The ring around an event that is evidence for a verdict.
     Witness,
     /// The selected arrow and its drag handle.
-    Chosen,
+    Selected,
     /// The preview of a dragged arrow.
-    Ghost,
+    DragPreview,
     /// An arrow that is not possible.
-    Barred,
+    Blocked,
     /// The area in which a dragged arrow cannot end.
-    BarredGround,
+    BlockedArea,
     /// The marker of a step that has a note.
-    Noted,
+    NoteMarker,
     /// The background of the margins.
-    Ground,
+    Margin,
     Name,
     /// The axis line and its ticks.
     Rule,
     /// A label on the axis.
-    Scale,
+    AxisLabel,
     /// A text label inside the drawing.
     Label,
     Title,
@@ -143,9 +143,9 @@ pub enum Role {
 /// The emphasis of a shape, from its relation to the event under the pointer or to the current
 /// step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Tone {
+pub enum ShapeTone {
     /// Concurrent with the event under the pointer.
-    Apart,
+    Concurrent,
     /// After the current step.
     Later,
     #[default]
@@ -158,10 +158,10 @@ pub enum Tone {
 
 /// The fill and stroke of a shape.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Style {
-    pub fill: Option<Ink>,
+pub struct ShapeStyle {
+    pub fill: Option<PaletteColour>,
     /// The colour of the outline.
-    pub stroke: Option<Ink>,
+    pub stroke: Option<PaletteColour>,
     /// The stroke width.
     pub width: f64,
     /// The lengths of dashes and of the gaps between them.
@@ -170,94 +170,97 @@ pub struct Style {
     pub opacity: f64,
 }
 
-fn stroked(ink: Ink, width: f64) -> Style {
-    Style { fill: None, stroke: Some(ink), width, dash: None, opacity: 1.0 }
+fn stroked(ink: PaletteColour, width: f64) -> ShapeStyle {
+    ShapeStyle { fill: None, stroke: Some(ink), width, dash: None, opacity: 1.0 }
 }
 
-fn filled(ink: Ink) -> Style {
-    Style { fill: Some(ink), stroke: None, width: 0.0, dash: None, opacity: 1.0 }
+fn filled(ink: PaletteColour) -> ShapeStyle {
+    ShapeStyle { fill: Some(ink), stroke: None, width: 0.0, dash: None, opacity: 1.0 }
 }
 
-fn both(fill: Ink, stroke: Ink, width: f64) -> Style {
-    Style { fill: Some(fill), ..stroked(stroke, width) }
+fn both(fill: PaletteColour, stroke: PaletteColour, width: f64) -> ShapeStyle {
+    ShapeStyle { fill: Some(fill), ..stroked(stroke, width) }
 }
 
-fn dashed(ink: Ink, width: f64, dash: (f64, f64)) -> Style {
-    Style { dash: Some(dash), ..stroked(ink, width) }
+fn dashed(ink: PaletteColour, width: f64, dash: (f64, f64)) -> ShapeStyle {
+    ShapeStyle { dash: Some(dash), ..stroked(ink, width) }
 }
 
-fn plain(role: Role) -> Style {
+fn plain(role: ShapeRole) -> ShapeStyle {
     match role {
-        Role::CutOff | Role::BarredGround => filled(Ink::Wash),
-        Role::Life => stroked(Ink::Quiet, 1.25),
-        Role::Death => dashed(Ink::Quiet, 1.0, (2.0, 4.0)),
-        Role::Unknown => stroked(Ink::Rule, 1.0),
-        Role::Treason => stroked(Ink::Ink, 1.25),
-        Role::Pause => dashed(Ink::Quiet, 7.0, (1.0, 3.0)),
-        Role::Arrow => stroked(Ink::Quiet, 1.1),
-        Role::Thread => Style { opacity: 0.55, ..stroked(Ink::Quiet, 0.6) },
-        Role::Head => filled(Ink::Quiet),
-        Role::UnderWay => dashed(Ink::Quiet, 1.1, (4.0, 3.0)),
-        Role::Clasp => stroked(Ink::Ink, 1.6),
-        Role::Loss => stroked(Ink::Ink, 2.4),
-        Role::Dot => filled(Ink::Ink),
-        Role::Hollow => both(Ink::Paper, Ink::Ink, 1.4),
-        Role::Cross => stroked(Ink::Ink, 2.4),
-        Role::Tick => filled(Ink::Quiet),
-        Role::Value(value) => both(Ink::Value(value), Ink::Ink, 1.0),
-        Role::Ring => both(Ink::Paper, Ink::Ink, 1.25),
-        Role::Number(value) => filled(Ink::OnValue(value)),
-        Role::Cursor => stroked(Ink::Highlight, 1.6),
-        Role::Cut => dashed(Ink::Ink, 1.8, (7.0, 3.0)),
-        Role::Flag => filled(Ink::Highlight),
-        Role::FlagText => filled(Ink::Paper),
-        Role::Pointed => stroked(Ink::Highlight, 2.0),
-        Role::Witness => stroked(Ink::Violated, 2.2),
-        Role::Chosen => stroked(Ink::Highlight, 2.4),
-        Role::Ghost => dashed(Ink::Highlight, 2.0, (5.0, 4.0)),
-        Role::Barred => dashed(Ink::Violated, 2.0, (2.0, 4.0)),
-        Role::Noted => dashed(Ink::Quiet, 1.0, (2.0, 2.0)),
-        Role::Ground => filled(Ink::Paper),
-        Role::Name | Role::Title => filled(Ink::Ink),
-        Role::Warning => filled(Ink::Violated),
-        Role::Rule => stroked(Ink::Rule, 1.0),
-        Role::Scale => filled(Ink::Quiet),
-        Role::Label => both(Ink::Ink, Ink::Paper, 3.0),
+        ShapeRole::Partition | ShapeRole::BlockedArea => filled(PaletteColour::Wash),
+        ShapeRole::ProcessUp => stroked(PaletteColour::Muted, 1.25),
+        ShapeRole::ProcessDown => dashed(PaletteColour::Muted, 1.0, (2.0, 4.0)),
+        ShapeRole::Unknown => stroked(PaletteColour::Rule, 1.0),
+        ShapeRole::Byzantine => stroked(PaletteColour::Foreground, 1.25),
+        ShapeRole::Pause => dashed(PaletteColour::Muted, 7.0, (1.0, 3.0)),
+        ShapeRole::Arrow => stroked(PaletteColour::Muted, 1.1),
+        ShapeRole::ThinArrow => ShapeStyle { opacity: 0.55, ..stroked(PaletteColour::Muted, 0.6) },
+        ShapeRole::Head => filled(PaletteColour::Muted),
+        ShapeRole::InTransit => dashed(PaletteColour::Muted, 1.1, (4.0, 3.0)),
+        ShapeRole::HoldBar => stroked(PaletteColour::Foreground, 1.6),
+        ShapeRole::Loss => stroked(PaletteColour::Foreground, 2.4),
+        ShapeRole::Dot => filled(PaletteColour::Foreground),
+        ShapeRole::Hollow => both(PaletteColour::Background, PaletteColour::Foreground, 1.4),
+        ShapeRole::Cross => stroked(PaletteColour::Foreground, 2.4),
+        ShapeRole::Tick => filled(PaletteColour::Muted),
+        ShapeRole::Value(value) => {
+            both(PaletteColour::Value(value), PaletteColour::Foreground, 1.0)
+        }
+        ShapeRole::Ring => both(PaletteColour::Background, PaletteColour::Foreground, 1.25),
+        ShapeRole::Number(value) => filled(PaletteColour::OnValue(value)),
+        ShapeRole::Cursor => stroked(PaletteColour::Highlight, 1.6),
+        ShapeRole::Cut => dashed(PaletteColour::Foreground, 1.8, (7.0, 3.0)),
+        ShapeRole::CursorLabel => filled(PaletteColour::Highlight),
+        ShapeRole::CursorLabelText => filled(PaletteColour::Background),
+        ShapeRole::Hovered => stroked(PaletteColour::Highlight, 2.0),
+        ShapeRole::Witness => stroked(PaletteColour::Violated, 2.2),
+        ShapeRole::Selected => stroked(PaletteColour::Highlight, 2.4),
+        ShapeRole::DragPreview => dashed(PaletteColour::Highlight, 2.0, (5.0, 4.0)),
+        ShapeRole::Blocked => dashed(PaletteColour::Violated, 2.0, (2.0, 4.0)),
+        ShapeRole::NoteMarker => dashed(PaletteColour::Muted, 1.0, (2.0, 2.0)),
+        ShapeRole::Margin => filled(PaletteColour::Background),
+        ShapeRole::Name | ShapeRole::Title => filled(PaletteColour::Foreground),
+        ShapeRole::Warning => filled(PaletteColour::Violated),
+        ShapeRole::Rule => stroked(PaletteColour::Rule, 1.0),
+        ShapeRole::AxisLabel => filled(PaletteColour::Muted),
+        ShapeRole::Label => both(PaletteColour::Foreground, PaletteColour::Background, 3.0),
     }
 }
 
 /// True for the roles of events and messages, which are tinted by their causal relation to the
 /// event under the pointer.
-fn takes_tint(role: Role) -> bool {
+fn takes_tint(role: ShapeRole) -> bool {
     matches!(
         role,
-        Role::Arrow
-            | Role::Thread
-            | Role::Head
-            | Role::UnderWay
-            | Role::Loss
-            | Role::Dot
-            | Role::Hollow
-            | Role::Cross
-            | Role::Tick
+        ShapeRole::Arrow
+            | ShapeRole::ThinArrow
+            | ShapeRole::Head
+            | ShapeRole::InTransit
+            | ShapeRole::Loss
+            | ShapeRole::Dot
+            | ShapeRole::Hollow
+            | ShapeRole::Cross
+            | ShapeRole::Tick
     )
 }
 
 /// Returns the style for a role and a tone.
-pub fn style(role: Role, tone: Tone) -> Style {
+pub fn style(role: ShapeRole, tone: ShapeTone) -> ShapeStyle {
     let style = plain(role);
     let tint = match tone {
-        Tone::Plain => return style,
-        Tone::Apart => return Style { opacity: style.opacity * 0.28, ..style },
-        Tone::Later => return Style { opacity: style.opacity * 0.38, ..style },
-        Tone::Past if takes_tint(role) => Ink::Past,
-        Tone::Future if takes_tint(role) => Ink::Future,
-        Tone::Past | Tone::Future => return style,
+        ShapeTone::Plain => return style,
+        ShapeTone::Concurrent => return ShapeStyle { opacity: style.opacity * 0.28, ..style },
+        ShapeTone::Later => return ShapeStyle { opacity: style.opacity * 0.38, ..style },
+        ShapeTone::Past if takes_tint(role) => PaletteColour::Past,
+        ShapeTone::Future if takes_tint(role) => PaletteColour::Future,
+        ShapeTone::Past | ShapeTone::Future => return style,
     };
-    let tinted = |ink: Ink| if ink == Ink::Paper { ink } else { tint };
-    let width = if matches!(role, Role::Arrow | Role::Thread) { 1.9 } else { style.width };
+    let tinted = |ink: PaletteColour| if ink == PaletteColour::Background { ink } else { tint };
+    let width =
+        if matches!(role, ShapeRole::Arrow | ShapeRole::ThinArrow) { 1.9 } else { style.width };
     let (fill, stroke) = (style.fill.map(tinted), style.stroke.map(tinted));
-    Style { fill, stroke, width, opacity: 1.0, ..style }
+    ShapeStyle { fill, stroke, width, opacity: 1.0, ..style }
 }
 
 #[cfg(test)]
@@ -267,29 +270,35 @@ mod tests {
     const SHEET: &str = include_str!("../../www/style/base.css");
 
     #[test]
-    fn the_inks_are_those_of_the_style_sheet() {
-        for (ink, name, day, night) in INKS {
-            let line = format!("--{name}: light-dark({day}, {night});");
+    fn palette_matches_style_sheet() {
+        for (ink, name, light, dark) in PALETTE {
+            let line = format!("--{name}: light-dark({light}, {dark});");
             assert!(SHEET.contains(&line), "{ink:?}: www/style/base.css lacks `{line}`");
         }
-        for (value, (ground, on)) in VALUE_INKS.iter().enumerate() {
+        for (value, (ground, on)) in VALUE_COLOURS.iter().enumerate() {
             let rule = format!(".value-{value} {{\n  --value: {ground};\n  --on-value: {on};\n}}");
             assert!(SHEET.contains(&rule), "www/style/base.css lacks `{rule}`");
         }
     }
 
     #[test]
-    fn values_take_turns_with_the_colours() {
-        assert_eq!(Ink::Value(6).colour(Shade::Light), VALUE_INKS[1].0);
-        assert_eq!(Ink::Value(6).colour(Shade::Dark), VALUE_INKS[1].0);
-        assert_eq!(Ink::Paper.colour(Shade::Dark), "#15171a");
+    fn values_cycle_through_colours() {
+        assert_eq!(PaletteColour::Value(6).hex(ColourTheme::Light), VALUE_COLOURS[1].0);
+        assert_eq!(PaletteColour::Value(6).hex(ColourTheme::Dark), VALUE_COLOURS[1].0);
+        assert_eq!(PaletteColour::Background.hex(ColourTheme::Dark), "#15171a");
     }
 
     #[test]
-    fn a_tint_colours_what_happened_and_leaves_values_alone() {
-        assert_eq!(style(Role::Dot, Tone::Past).fill, Some(Ink::Past));
-        assert_eq!(style(Role::Hollow, Tone::Future).fill, Some(Ink::Paper));
-        assert_eq!(style(Role::Value(1), Tone::Past), style(Role::Value(1), Tone::Plain));
-        assert!(style(Role::Arrow, Tone::Apart).opacity < 0.5);
+    fn tint_applies_to_events_but_not_values() {
+        assert_eq!(style(ShapeRole::Dot, ShapeTone::Past).fill, Some(PaletteColour::Past));
+        assert_eq!(
+            style(ShapeRole::Hollow, ShapeTone::Future).fill,
+            Some(PaletteColour::Background)
+        );
+        assert_eq!(
+            style(ShapeRole::Value(1), ShapeTone::Past),
+            style(ShapeRole::Value(1), ShapeTone::Plain)
+        );
+        assert!(style(ShapeRole::Arrow, ShapeTone::Concurrent).opacity < 0.5);
     }
 }

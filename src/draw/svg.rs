@@ -1,30 +1,30 @@
 //! Serializes shapes as SVG. The same shapes give the same bytes on every platform.
 
-use super::shape::{Anchor, Form, Point, Shape};
-use super::style::{Ink, Style, style};
-use bivalent_wire::Shade;
+use super::shape::{Point, Primitive, Shape, TextAnchor};
+use super::style::{PaletteColour, ShapeStyle, style};
+use bivalent_wire::ColourTheme;
 use std::fmt::Write;
 
 /// The contents of an SVG file.
-pub struct Picture<'a> {
+pub struct SvgDocument<'a> {
     /// Its width and height.
     pub size: Point,
     pub title: &'a str,
     /// The description for screen readers.
-    pub about: &'a str,
+    pub description: &'a str,
     /// The language tag of the title and description.
     pub language: &'a str,
-    pub shade: Shade,
+    pub theme: ColourTheme,
     /// The shapes in painting order.
     pub shapes: &'a [Shape],
 }
 
 /// Renders a document as SVG text.
-pub fn svg(picture: &Picture<'_>) -> String {
+pub fn svg(picture: &SvgDocument<'_>) -> String {
     let (width, height) = (number(picture.size.0), number(picture.size.1));
     let (title, about, language) =
-        (escape(picture.title), escape(picture.about), escape(picture.language));
-    let paper = Ink::Paper.colour(picture.shade);
+        (escape(picture.title), escape(picture.description), escape(picture.language));
+    let paper = PaletteColour::Background.hex(picture.theme);
     let mut text = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
          height=\"{height}\" role=\"img\" lang=\"{language}\" \
@@ -35,14 +35,14 @@ pub fn svg(picture: &Picture<'_>) -> String {
         let look = style(group[0].role, group[0].tone);
         let mut path = String::new();
         for shape in group {
-            trace(&shape.form, &mut path);
+            append_to_path(&shape.form, &mut path);
         }
         if !path.is_empty() {
-            let look = attributes(&look, picture.shade);
+            let look = attributes(&look, picture.theme);
             put(&mut text, format_args!("<path{look} d=\"{path}\"/>\n"));
         }
         for shape in group {
-            write_text(&shape.form, &look, picture.shade, &mut text);
+            write_text(&shape.form, &look, picture.theme, &mut text);
         }
     }
     text + "</svg>\n"
@@ -54,19 +54,19 @@ fn put(text: &mut String, what: std::fmt::Arguments<'_>) {
 }
 
 /// Appends a shape to SVG path data. Text is written separately.
-fn trace(form: &Form, path: &mut String) {
+fn append_to_path(form: &Primitive, path: &mut String) {
     match form {
-        Form::Line(from, to) => {
+        Primitive::Line(from, to) => {
             put(path, format_args!("M{}L{}", point(*from), point(*to)));
         }
-        Form::Polygon(corners) => {
+        Primitive::Polygon(corners) => {
             for (nth, corner) in corners.iter().enumerate() {
                 let pen = if nth == 0 { "M" } else { "L" };
                 put(path, format_args!("{pen}{}", point(*corner)));
             }
             path.push('z');
         }
-        Form::Circle((x, y), radius) => {
+        Primitive::Circle((x, y), radius) => {
             // Round the radius first: two half circles with differently rounded sizes would form an
             // oval.
             let radius = (radius * 10.0).round() / 10.0;
@@ -74,26 +74,26 @@ fn trace(form: &Form, path: &mut String) {
             let start = point((x - radius, *y));
             put(path, format_args!("M{start}a{r} {r} 0 1 0 {two} 0a{r} {r} 0 1 0 -{two} 0z"));
         }
-        Form::Box((x, y), (width, height)) => {
+        Primitive::Box((x, y), (width, height)) => {
             let (right, bottom) = (number(x + width), number(y + height));
             put(path, format_args!("M{}H{right}V{bottom}H{}z", point((*x, *y)), number(*x)));
         }
-        Form::Text { .. } => {}
+        Primitive::Text { .. } => {}
     }
 }
 
-fn write_text(form: &Form, look: &Style, shade: Shade, to: &mut String) {
-    let Form::Text { at, text, size, anchor, bold } = form else { return };
+fn write_text(form: &Primitive, look: &ShapeStyle, theme: ColourTheme, to: &mut String) {
+    let Primitive::Text { at, text, size, anchor, bold } = form else { return };
     let anchor = match anchor {
-        Anchor::Start => "",
-        Anchor::Middle => " text-anchor=\"middle\"",
-        Anchor::End => " text-anchor=\"end\"",
+        TextAnchor::Start => "",
+        TextAnchor::Middle => " text-anchor=\"middle\"",
+        TextAnchor::End => " text-anchor=\"end\"",
     };
     let bold = if *bold { " font-weight=\"600\"" } else { "" };
     // Paint the text's outline below its fill.
     let under = if look.stroke.is_some() { " paint-order=\"stroke\"" } else { "" };
     let (x, y, size) = (number(at.0), number(at.1), number(*size));
-    let (look, text) = (attributes(look, shade), escape(text));
+    let (look, text) = (attributes(look, theme), escape(text));
     put(
         to,
         format_args!(
@@ -102,14 +102,14 @@ fn write_text(form: &Form, look: &Style, shade: Shade, to: &mut String) {
     );
 }
 
-fn attributes(look: &Style, shade: Shade) -> String {
+fn attributes(look: &ShapeStyle, theme: ColourTheme) -> String {
     let mut text = match look.fill {
-        Some(ink) => format!(" fill=\"{}\"", ink.colour(shade)),
+        Some(ink) => format!(" fill=\"{}\"", ink.hex(theme)),
         None => " fill=\"none\"".to_owned(),
     };
     if let Some(ink) = look.stroke {
         let width = number(look.width);
-        put(&mut text, format_args!(" stroke=\"{}\" stroke-width=\"{width}\"", ink.colour(shade)));
+        put(&mut text, format_args!(" stroke=\"{}\" stroke-width=\"{width}\"", ink.hex(theme)));
     }
     if let Some((dash, gap)) = look.dash {
         put(&mut text, format_args!(" stroke-dasharray=\"{} {}\"", number(dash), number(gap)));
@@ -156,7 +156,7 @@ fn escape(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::style::{Role, Tone};
+    use crate::style::{ShapeRole, ShapeTone};
 
     #[test]
     fn numbers_have_one_decimal_place_at_most() {
@@ -165,25 +165,25 @@ mod tests {
     }
 
     #[test]
-    fn shapes_of_one_style_share_a_path_and_words_are_never_markup() {
-        let shape = |role, form| Shape { role, tone: Tone::Plain, form };
-        let label = Form::Text {
+    fn same_style_shares_a_path_and_text_is_escaped() {
+        let shape = |role, form| Shape { role, tone: ShapeTone::Plain, form };
+        let label = Primitive::Text {
             at: (1.0, 2.0),
             text: "a<b>&\"\u{7}".to_owned(),
             size: 12.0,
-            anchor: Anchor::End,
+            anchor: TextAnchor::End,
             bold: false,
         };
         let shapes = [
-            shape(Role::Life, Form::Line((0.0, 1.0), (2.0, 1.0))),
-            shape(Role::Life, Form::Line((0.0, 2.5), (2.0, 2.5))),
-            shape(Role::Dot, Form::Circle((5.0, 5.0), 2.0)),
-            shape(Role::Scale, label),
+            shape(ShapeRole::ProcessUp, Primitive::Line((0.0, 1.0), (2.0, 1.0))),
+            shape(ShapeRole::ProcessUp, Primitive::Line((0.0, 2.5), (2.0, 2.5))),
+            shape(ShapeRole::Dot, Primitive::Circle((5.0, 5.0), 2.0)),
+            shape(ShapeRole::AxisLabel, label),
         ];
         let size = (10.0, 10.0);
-        let (shade, shapes) = (Shade::Light, &shapes[..]);
-        let (title, about, language) = ("<t>", "about", "en");
-        let text = svg(&Picture { size, title, about, language, shade, shapes });
+        let (theme, shapes) = (ColourTheme::Light, &shapes[..]);
+        let (title, description, language) = ("<t>", "about", "en");
+        let text = svg(&SvgDocument { size, title, description, language, theme, shapes });
         let lines: Vec<&str> = text.lines().collect();
         assert_eq!(
             lines[1..],

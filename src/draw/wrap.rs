@@ -3,12 +3,12 @@
 
 /// Wraps a text into lines of at most `width` pixels at font size `size`.
 pub fn wrap(text: &str, size: f64, width: f64) -> Vec<String> {
-    let most = (width / size * 100.0) as u32;
+    let max_width = (width / size * 100.0) as u32;
     let (mut lines, mut line, mut used) = (Vec::new(), String::new(), 0);
-    for piece in text.split_whitespace().flat_map(|word| pieces(word, most)) {
-        let Piece { text, width, is_first } = piece;
+    for piece in text.split_whitespace().flat_map(|word| pieces(word, max_width)) {
+        let TextPiece { text, width, is_first } = piece;
         let space = u32::from(is_first && !line.is_empty()) * SPACE;
-        if used + space + width > most && !line.is_empty() {
+        if used + space + width > max_width && !line.is_empty() {
             lines.push(std::mem::take(&mut line));
             used = 0;
         } else if space > 0 {
@@ -24,11 +24,11 @@ pub fn wrap(text: &str, size: f64, width: f64) -> Vec<String> {
 
 /// Returns an upper bound of a text's width at font size `size`.
 pub fn width(text: &str, size: f64) -> f64 {
-    f64::from(text.chars().map(wide).sum::<u32>()) * size / 100.0
+    f64::from(text.chars().map(char_width).sum::<u32>()) * size / 100.0
 }
 
 /// An unbreakable piece of text, with its width in hundredths of the font size.
-struct Piece {
+struct TextPiece {
     text: String,
     width: u32,
     /// True if it starts a word, so that a space precedes it.
@@ -44,20 +44,20 @@ const OPENING: &str = "（《「『【“‘";
 
 /// Splits a word at its break opportunities: around CJK characters, and anywhere in a word that is
 /// wider than a line.
-fn pieces(word: &str, most: u32) -> Vec<Piece> {
-    let mut pieces: Vec<Piece> = Vec::new();
+fn pieces(word: &str, max_width: u32) -> Vec<TextPiece> {
+    let mut pieces: Vec<TextPiece> = Vec::new();
     let mut before = None;
     for letter in word.chars() {
-        let width = wide(letter);
-        let joins = before.is_some_and(|before| !may_end(before, letter));
-        match pieces.last_mut().filter(|last| joins && last.width + width <= most) {
+        let width = char_width(letter);
+        let joins = before.is_some_and(|before| !can_break(before, letter));
+        match pieces.last_mut().filter(|last| joins && last.width + width <= max_width) {
             Some(last) => {
                 last.text.push(letter);
                 last.width += width;
             }
             None => {
                 let is_first = pieces.is_empty();
-                pieces.push(Piece { text: letter.to_string(), width, is_first });
+                pieces.push(TextPiece { text: letter.to_string(), width, is_first });
             }
         }
         before = Some(letter);
@@ -66,13 +66,13 @@ fn pieces(word: &str, most: u32) -> Vec<Piece> {
 }
 
 /// True if a line may break between two characters of a word.
-fn may_end(before: char, after: char) -> bool {
+fn can_break(before: char, after: char) -> bool {
     let is_word = |letter: char| ('\u{2e80}'..'\u{fb00}').contains(&letter) || letter >= '\u{ff00}';
     (is_word(before) || is_word(after)) && !CLOSING.contains(after) && !OPENING.contains(before)
 }
 
 /// Returns an upper bound of a character's width, in hundredths of the font size.
-fn wide(letter: char) -> u32 {
+fn char_width(letter: char) -> u32 {
     match letter {
         'm' | 'w' | 'M' | 'W' | '@' | '%' => 100,
         'A'..='Z' | '&' => 78,
@@ -89,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lines_end_between_words_and_around_letters_that_are_words() {
+    fn lines_break_between_words_and_cjk_characters() {
         assert_eq!(wrap("look at this one", 10.0, 60.0), ["look at", "this one"]);
         assert_eq!(wrap("它落后了，于是重来", 10.0, 50.0), ["它落后了，", "于是重来"]);
         assert_eq!(wrap("见 p0 的「票」", 10.0, 60.0), ["见 p0 的", "「票」"]);
@@ -97,10 +97,10 @@ mod tests {
     }
 
     #[test]
-    fn no_line_is_wider_than_it_may_be_and_nothing_is_lost() {
+    fn wrapping_respects_width_and_keeps_all_text() {
         for text in ["W".repeat(500), "🎉".repeat(50), "a b".repeat(40), "一，".repeat(99)] {
             let lines = wrap(&text, 12.0, 100.0);
-            let width = |line: &str| line.chars().map(wide).sum::<u32>();
+            let width = |line: &str| line.chars().map(char_width).sum::<u32>();
             assert!(lines.iter().all(|line| width(line) <= 834), "{lines:?}");
             let bare = |text: &str| text.replace(' ', "");
             assert_eq!(bare(&lines.concat()), bare(&text));

@@ -1,10 +1,10 @@
 //! Converts the operations of each data model from and to their representation in files.
 
-use super::form::Form;
-use super::{Model, Operations};
+use super::edn::EdnForm;
+use super::{DataModelKind, TypedHistory};
 use bivalent_consistency::{
-    Bag, History, Lock, LockAction, Object, OwnedLock, PutAnswer, Queue, QueueAction, Register,
-    RegisterAction, Set, SetAction, Value, Versioned, VersionedAction,
+    Bag, DataModel, GrowOnlySet, History, Lock, LockAction, OwnedLock, PutResult, Queue,
+    QueueAction, Register, RegisterAction, SetAction, Value, VersionedAction, VersionedEntry,
 };
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -13,51 +13,55 @@ use std::sync::Arc;
 
 /// An operation as read from a file, before its data model interprets it.
 #[derive(Clone, Debug, Default)]
-pub struct Written<'a> {
+pub struct RawAction<'a> {
     pub name: Cow<'a, str>,
     /// The argument of the invocation, and the value of the response.
-    pub asked: Option<Form<'a>>,
-    pub answered: Option<Form<'a>>,
-    pub error: Option<Form<'a>>,
+    pub argument: Option<EdnForm<'a>>,
+    pub result: Option<EdnForm<'a>>,
+    pub error: Option<EdnForm<'a>>,
     /// True if a compare-and-set found the expected value.
     pub was_set: Option<bool>,
     /// The previous text that an append returned.
-    pub before: Option<Form<'a>>,
+    pub before: Option<EdnForm<'a>>,
 }
 
 /// An operation as it is written to a file.
 #[derive(Default)]
-pub struct Fields<'a> {
+pub struct ActionFields<'a> {
     pub name: &'static str,
-    pub asked: Option<Form<'a>>,
-    pub answered: Option<Form<'a>>,
+    pub argument: Option<EdnForm<'a>>,
+    pub result: Option<EdnForm<'a>>,
     /// An extra field of Bivalent's JSON format.
-    pub more: Option<(&'static str, Form<'a>)>,
+    pub extra: Option<(&'static str, EdnForm<'a>)>,
 }
 
-impl<'a> Fields<'a> {
+impl<'a> ActionFields<'a> {
     /// Returns the extra field if it has this name.
-    pub fn more_named(&self, name: &str) -> Option<&Form<'a>> {
-        self.more.as_ref().filter(|(named, _)| *named == name).map(|(_, value)| value)
+    pub fn extra_named(&self, name: &str) -> Option<&EdnForm<'a>> {
+        self.extra.as_ref().filter(|(named, _)| *named == name).map(|(_, value)| value)
     }
 }
 
 /// A data model whose operations can be read from and written to files.
-pub trait InFiles: Object {
+pub trait FileCodec: DataModel {
     /// Interprets a raw operation. The error describes what was expected.
-    fn read(model: Model, written: &Written) -> Result<Self::Action, Phrase>;
-    fn write(model: Model, action: &Self::Action) -> Fields<'_>;
-    fn wrap(history: History<Self>) -> Operations;
+    fn read(model: DataModelKind, raw: &RawAction) -> Result<Self::Action, Phrase>;
+    fn write(model: DataModelKind, action: &Self::Action) -> ActionFields<'_>;
+    fn wrap(history: History<Self>) -> TypedHistory;
 
     /// Like `read`, but may expand one operation into several: draining a queue becomes one dequeue
     /// per value.
-    fn read_all(model: Model, written: &Written, _: usize) -> Result<Vec<Self::Action>, Phrase> {
-        Self::read(model, written).map(|action| vec![action])
+    fn read_all(
+        model: DataModelKind,
+        raw: &RawAction,
+        _: usize,
+    ) -> Result<Vec<Self::Action>, Phrase> {
+        Self::read(model, raw).map(|action| vec![action])
     }
 
     /// The inverse of `read_all`: merges simultaneous operations into one. `None` if they are
     /// written separately.
-    fn write_all<'a>(_actions: &[&'a Self::Action]) -> Option<Fields<'a>> {
+    fn write_all<'a>(_actions: &[&'a Self::Action]) -> Option<ActionFields<'a>> {
         None
     }
 
@@ -76,16 +80,20 @@ const VERSIONED: Phrase =
     phrase!("a value and its version, as [\"a\" 1]", "值及其版本，如 [\"a\" 1]");
 
 /// Lists the operation names of a data model, for error messages.
-pub fn names(model: Model) -> Phrase {
+pub fn operation_names(model: DataModelKind) -> Phrase {
     match model {
-        Model::Register => phrase!("read or write", " read 或 write"),
-        Model::CasRegister => phrase!("read, write, cas or add", " read、write、cas 或 add"),
-        Model::Store => phrase!("get, put or append", " get、put 或 append"),
-        Model::Versioned => phrase!("get or put", " get 或 put"),
-        Model::Counter | Model::Set => phrase!("add or read", " add 或 read"),
-        Model::Queue => phrase!("enqueue or dequeue", " enqueue 或 dequeue"),
-        Model::Bag => phrase!("enqueue, dequeue or drain", " enqueue、dequeue 或 drain"),
-        Model::Lock | Model::OwnedLock => phrase!("acquire or release", " acquire 或 release"),
+        DataModelKind::Register => phrase!("read or write", " read 或 write"),
+        DataModelKind::CasRegister => {
+            phrase!("read, write, cas or add", " read、write、cas 或 add")
+        }
+        DataModelKind::Store => phrase!("get, put or append", " get、put 或 append"),
+        DataModelKind::Versioned => phrase!("get or put", " get 或 put"),
+        DataModelKind::Counter | DataModelKind::Set => phrase!("add or read", " add 或 read"),
+        DataModelKind::Queue => phrase!("enqueue or dequeue", " enqueue 或 dequeue"),
+        DataModelKind::Bag => phrase!("enqueue, dequeue or drain", " enqueue、dequeue 或 drain"),
+        DataModelKind::Lock | DataModelKind::OwnedLock => {
+            phrase!("acquire or release", " acquire 或 release")
+        }
     }
 }
 
@@ -101,108 +109,118 @@ pub fn arity(name: &str) -> Option<usize> {
 
 /// Converts a form to a value. In key-value stores all values are strings, so that they can be
 /// appended. In other models a quoted number counts as a number.
-pub fn value(model: Model, form: &Form) -> Value {
+pub fn parse_value(model: DataModelKind, form: &EdnForm) -> Value {
     match form {
-        Form::Nil => Value::default(),
-        Form::Number(number) if has_texts(model) => number.to_string().as_str().into(),
-        Form::Number(number) => (*number).into(),
+        EdnForm::Nil => Value::default(),
+        EdnForm::Number(number) if has_string_values(model) => number.to_string().as_str().into(),
+        EdnForm::Number(number) => (*number).into(),
         _ => {
             let text = form.name().map_or_else(|| form.write("nil").into(), Cow::Borrowed);
-            let number: Option<i64> = text.parse().ok().filter(|_| !has_texts(model));
+            let number: Option<i64> = text.parse().ok().filter(|_| !has_string_values(model));
             let is_plain = |number: &i64| number.to_string() == text;
             number.filter(is_plain).map_or_else(|| (&*text).into(), Value::from)
         }
     }
 }
 
-fn has_texts(model: Model) -> bool {
-    matches!(model, Model::Store | Model::Versioned)
+fn has_string_values(model: DataModelKind) -> bool {
+    matches!(model, DataModelKind::Store | DataModelKind::Versioned)
 }
 
-pub fn form(value: &Value) -> Form<'_> {
+pub fn to_form(value: &Value) -> EdnForm<'_> {
     match value {
-        Value::Number(number) => Form::Number(*number),
-        Value::Text(text) if text.is_empty() => Form::Nil,
-        Value::Text(text) => Form::Text((&**text).into()),
+        Value::Number(number) => EdnForm::Number(*number),
+        Value::Text(text) if text.is_empty() => EdnForm::Nil,
+        Value::Text(text) => EdnForm::Text((&**text).into()),
     }
 }
 
-fn asked(model: Model, written: &Written) -> Result<Value, Phrase> {
-    Ok(value(model, written.asked.as_ref().ok_or(VALUE)?))
+fn argument(model: DataModelKind, raw: &RawAction) -> Result<Value, Phrase> {
+    Ok(parse_value(model, raw.argument.as_ref().ok_or(VALUE)?))
 }
 
-fn answered(model: Model, written: &Written) -> Option<Value> {
-    written.answered.as_ref().map(|answer| value(model, answer))
+fn result(model: DataModelKind, raw: &RawAction) -> Option<Value> {
+    raw.result.as_ref().map(|answer| parse_value(model, answer))
 }
 
 /// Returns the fields of an operation whose response only echoes its argument.
-fn done<'a>(name: &'static str, value: Form<'a>) -> Fields<'a> {
-    Fields { name, asked: Some(value.clone()), answered: Some(value), more: None }
+fn echoing<'a>(name: &'static str, value: EdnForm<'a>) -> ActionFields<'a> {
+    ActionFields { name, argument: Some(value.clone()), result: Some(value), extra: None }
 }
 
-fn told<'a>(name: &'static str, answered: Option<Form<'a>>) -> Fields<'a> {
-    Fields { name, answered, ..Fields::default() }
+fn returning<'a>(name: &'static str, result: Option<EdnForm<'a>>) -> ActionFields<'a> {
+    ActionFields { name, result, ..ActionFields::default() }
 }
 
-impl InFiles for Register {
-    fn read(model: Model, written: &Written) -> Result<RegisterAction, Phrase> {
-        match (model, &*written.name) {
-            (Model::Register | Model::CasRegister | Model::Counter, "read")
-            | (Model::Store, "get") => Ok(RegisterAction::Read(answered(model, written))),
-            (Model::Register | Model::CasRegister, "write") | (Model::Store, "put") => {
-                Ok(RegisterAction::Write(asked(model, written)?))
-            }
-            (Model::Store, "append") => match asked(model, written)? {
+impl FileCodec for Register {
+    fn read(model: DataModelKind, raw: &RawAction) -> Result<RegisterAction, Phrase> {
+        match (model, &*raw.name) {
+            (
+                DataModelKind::Register | DataModelKind::CasRegister | DataModelKind::Counter,
+                "read",
+            )
+            | (DataModelKind::Store, "get") => Ok(RegisterAction::Read(result(model, raw))),
+            (DataModelKind::Register | DataModelKind::CasRegister, "write")
+            | (DataModelKind::Store, "put") => Ok(RegisterAction::Write(argument(model, raw)?)),
+            (DataModelKind::Store, "append") => match argument(model, raw)? {
                 Value::Text(end) => {
-                    let before = written.before.as_ref().map(|before| match value(model, before) {
-                        Value::Text(text) => text,
-                        Value::Number(number) => number.to_string().into(),
-                    });
+                    let before =
+                        raw.before.as_ref().map(|before| match parse_value(model, before) {
+                            Value::Text(text) => text,
+                            Value::Number(number) => number.to_string().into(),
+                        });
                     Ok(RegisterAction::Append { end, before })
                 }
                 Value::Number(_) => Err(VALUE),
             },
-            (Model::CasRegister | Model::Counter, "add") => match asked(model, written)? {
-                Value::Number(more) => Ok(RegisterAction::Add(more)),
-                Value::Text(_) => Err(NUMBER),
-            },
-            (Model::CasRegister, "cas") => match written.asked.as_ref().and_then(Form::list) {
-                Some([expected, new]) => Ok(RegisterAction::CompareAndSet {
-                    expected: value(model, expected),
-                    new: value(model, new),
-                    was_set: written.was_set,
-                }),
-                _ => Err(PAIR),
-            },
-            _ => Err(names(model)),
+            (DataModelKind::CasRegister | DataModelKind::Counter, "add") => {
+                match argument(model, raw)? {
+                    Value::Number(more) => Ok(RegisterAction::Add(more)),
+                    Value::Text(_) => Err(NUMBER),
+                }
+            }
+            (DataModelKind::CasRegister, "cas") => {
+                match raw.argument.as_ref().and_then(EdnForm::list) {
+                    Some([expected, new]) => Ok(RegisterAction::CompareAndSet {
+                        expected: parse_value(model, expected),
+                        new: parse_value(model, new),
+                        was_set: raw.was_set,
+                    }),
+                    _ => Err(PAIR),
+                }
+            }
+            _ => Err(operation_names(model)),
         }
     }
 
-    fn write(model: Model, action: &RegisterAction) -> Fields<'_> {
-        let is_store = model == Model::Store;
+    fn write(model: DataModelKind, action: &RegisterAction) -> ActionFields<'_> {
+        let is_store = model == DataModelKind::Store;
         match action {
             RegisterAction::Read(value) => {
-                told(if is_store { "get" } else { "read" }, value.as_ref().map(form))
+                returning(if is_store { "get" } else { "read" }, value.as_ref().map(to_form))
             }
             RegisterAction::Write(value) => {
-                done(if is_store { "put" } else { "write" }, form(value))
+                echoing(if is_store { "put" } else { "write" }, to_form(value))
             }
             RegisterAction::Append { end, before } => {
-                let asked = Form::Text((&**end).into());
+                let asked = EdnForm::Text((&**end).into());
                 let before =
-                    before.as_ref().map(|before| ("before", Form::Text((&**before).into())));
-                Fields { more: before, ..done("append", asked) }
+                    before.as_ref().map(|before| ("before", EdnForm::Text((&**before).into())));
+                ActionFields { extra: before, ..echoing("append", asked) }
             }
-            RegisterAction::Add(more) => done("add", Form::Number(*more)),
+            RegisterAction::Add(extra) => echoing("add", EdnForm::Number(*extra)),
             RegisterAction::CompareAndSet { expected, new, was_set } => {
-                let more = was_set.map(|was_set| ("was_set", Form::Truth(was_set)));
-                Fields { more, ..done("cas", Form::List(vec![form(expected), form(new)])) }
+                let extra = was_set.map(|was_set| ("was_set", EdnForm::Bool(was_set)));
+                ActionFields {
+                    extra,
+                    ..echoing("cas", EdnForm::List(vec![to_form(expected), to_form(new)]))
+                }
             }
         }
     }
 
-    fn wrap(history: History<Self>) -> Operations {
-        Operations::Register(history)
+    fn wrap(history: History<Self>) -> TypedHistory {
+        TypedHistory::Register(history)
     }
 
     fn is_refused(action: &RegisterAction) -> bool {
@@ -210,215 +228,223 @@ impl InFiles for Register {
     }
 }
 
-fn read_queue(model: Model, written: &Written) -> Result<QueueAction, Phrase> {
-    match &*written.name {
-        "enqueue" => Ok(QueueAction::Enqueue(asked(model, written)?)),
+fn read_queue(model: DataModelKind, raw: &RawAction) -> Result<QueueAction, Phrase> {
+    match &*raw.name {
+        "enqueue" => Ok(QueueAction::Enqueue(argument(model, raw)?)),
         "dequeue" => {
-            let is_empty = written.answered == Some(Form::Nil);
-            let taken = answered(model, written);
+            let is_empty = raw.result == Some(EdnForm::Nil);
+            let taken = result(model, raw);
             Ok(QueueAction::Dequeue(taken.map(|value| Some(value).filter(|_| !is_empty))))
         }
-        _ => Err(names(model)),
+        _ => Err(operation_names(model)),
     }
 }
 
-fn write_queue(action: &QueueAction) -> Fields<'_> {
+fn write_queue(action: &QueueAction) -> ActionFields<'_> {
     match action {
-        QueueAction::Enqueue(value) => done("enqueue", form(value)),
-        QueueAction::Dequeue(taken) => {
-            told("dequeue", taken.as_ref().map(|taken| taken.as_ref().map_or(Form::Nil, form)))
-        }
+        QueueAction::Enqueue(value) => echoing("enqueue", to_form(value)),
+        QueueAction::Dequeue(taken) => returning(
+            "dequeue",
+            taken.as_ref().map(|taken| taken.as_ref().map_or(EdnForm::Nil, to_form)),
+        ),
     }
 }
 
-impl InFiles for Queue {
-    fn read(model: Model, written: &Written) -> Result<QueueAction, Phrase> {
-        read_queue(model, written)
+impl FileCodec for Queue {
+    fn read(model: DataModelKind, raw: &RawAction) -> Result<QueueAction, Phrase> {
+        read_queue(model, raw)
     }
 
-    fn write(_: Model, action: &QueueAction) -> Fields<'_> {
+    fn write(_: DataModelKind, action: &QueueAction) -> ActionFields<'_> {
         write_queue(action)
     }
 
-    fn wrap(history: History<Self>) -> Operations {
-        Operations::Queue(history)
+    fn wrap(history: History<Self>) -> TypedHistory {
+        TypedHistory::Queue(history)
     }
 }
 
-impl InFiles for Bag {
-    fn read(model: Model, written: &Written) -> Result<QueueAction, Phrase> {
-        read_queue(model, written)
+impl FileCodec for Bag {
+    fn read(model: DataModelKind, raw: &RawAction) -> Result<QueueAction, Phrase> {
+        read_queue(model, raw)
     }
 
     /// A drain dequeues every value and then finds the queue empty. Without a response it may have
     /// dequeued up to `max_taken` values.
-    fn read_all(model: Model, written: &Written, most: usize) -> Result<Vec<QueueAction>, Phrase> {
-        if written.name != "drain" {
-            return Self::read(model, written).map(|action| vec![action]);
+    fn read_all(
+        model: DataModelKind,
+        raw: &RawAction,
+        max_taken: usize,
+    ) -> Result<Vec<QueueAction>, Phrase> {
+        if raw.name != "drain" {
+            return Self::read(model, raw).map(|action| vec![action]);
         }
-        let take = |form| QueueAction::Dequeue(Some(Some(value(model, form))));
-        match &written.answered {
-            None => Ok(vec![QueueAction::Dequeue(None); most]),
-            Some(Form::Nil) => Ok(vec![QueueAction::Dequeue(Some(None))]),
-            Some(Form::List(all)) => {
+        let take = |form| QueueAction::Dequeue(Some(Some(parse_value(model, form))));
+        match &raw.result {
+            None => Ok(vec![QueueAction::Dequeue(None); max_taken]),
+            Some(EdnForm::Nil) => Ok(vec![QueueAction::Dequeue(Some(None))]),
+            Some(EdnForm::List(all)) => {
                 Ok(all.iter().map(take).chain([QueueAction::Dequeue(Some(None))]).collect())
             }
             Some(_) => Err(VALUES),
         }
     }
 
-    fn write(_: Model, action: &QueueAction) -> Fields<'_> {
+    fn write(_: DataModelKind, action: &QueueAction) -> ActionFields<'_> {
         write_queue(action)
     }
 
-    fn write_all<'a>(actions: &[&'a QueueAction]) -> Option<Fields<'a>> {
+    fn write_all<'a>(actions: &[&'a QueueAction]) -> Option<ActionFields<'a>> {
         let (last, taken) = actions.split_last()?;
         let value = |action: &&'a QueueAction| match action {
-            QueueAction::Dequeue(Some(Some(value))) => Some(form(value)),
+            QueueAction::Dequeue(Some(Some(value))) => Some(to_form(value)),
             _ => None,
         };
         match last {
-            QueueAction::Dequeue(None) if !taken.is_empty() => Some(told("drain", None)),
+            QueueAction::Dequeue(None) if !taken.is_empty() => Some(returning("drain", None)),
             QueueAction::Dequeue(Some(None)) => {
-                let values: Option<Vec<Form>> = taken.iter().map(value).collect();
-                Some(told("drain", Some(Form::List(values?))))
+                let values: Option<Vec<EdnForm>> = taken.iter().map(value).collect();
+                Some(returning("drain", Some(EdnForm::List(values?))))
             }
             _ => None,
         }
     }
 
-    fn wrap(history: History<Self>) -> Operations {
-        Operations::Bag(history)
+    fn wrap(history: History<Self>) -> TypedHistory {
+        TypedHistory::Bag(history)
     }
 }
 
-impl InFiles for Set {
-    fn read(model: Model, written: &Written) -> Result<SetAction, Phrase> {
-        match &*written.name {
-            "add" => Ok(SetAction::Add(asked(model, written)?)),
-            "read" => match &written.answered {
-                None | Some(Form::Nil) => Ok(SetAction::Read(None)),
-                Some(Form::List(all)) => {
-                    let values = all.iter().map(|form| value(model, form)).collect();
+impl FileCodec for GrowOnlySet {
+    fn read(model: DataModelKind, raw: &RawAction) -> Result<SetAction, Phrase> {
+        match &*raw.name {
+            "add" => Ok(SetAction::Add(argument(model, raw)?)),
+            "read" => match &raw.result {
+                None | Some(EdnForm::Nil) => Ok(SetAction::Read(None)),
+                Some(EdnForm::List(all)) => {
+                    let values = all.iter().map(|form| parse_value(model, form)).collect();
                     Ok(SetAction::Read(Some(Arc::new(values))))
                 }
                 Some(_) => Err(VALUES),
             },
-            _ => Err(names(model)),
+            _ => Err(operation_names(model)),
         }
     }
 
-    fn write(_: Model, action: &SetAction) -> Fields<'_> {
+    fn write(_: DataModelKind, action: &SetAction) -> ActionFields<'_> {
         match action {
-            SetAction::Add(value) => done("add", form(value)),
+            SetAction::Add(value) => echoing("add", to_form(value)),
             SetAction::Read(values) => {
                 let values = values.as_ref();
-                told("read", values.map(|all| Form::List(all.iter().map(form).collect())))
+                returning(
+                    "read",
+                    values.map(|all| EdnForm::List(all.iter().map(to_form).collect())),
+                )
             }
         }
     }
 
-    fn wrap(history: History<Self>) -> Operations {
-        Operations::Set(history)
+    fn wrap(history: History<Self>) -> TypedHistory {
+        TypedHistory::Set(history)
     }
 }
 
-impl InFiles for Versioned {
-    fn read(model: Model, written: &Written) -> Result<VersionedAction, Phrase> {
-        let pair = |form: &Form| match form.list() {
-            Some([first, Form::Number(version)]) if *version >= 0 => {
-                Ok((value(model, first), *version as u64))
+impl FileCodec for VersionedEntry {
+    fn read(model: DataModelKind, raw: &RawAction) -> Result<VersionedAction, Phrase> {
+        let pair = |form: &EdnForm| match form.list() {
+            Some([first, EdnForm::Number(version)]) if *version >= 0 => {
+                Ok((parse_value(model, first), *version as u64))
             }
             _ => Err(VERSIONED),
         };
-        let error = written.error.as_ref().and_then(Form::name).unwrap_or_default();
-        match &*written.name {
-            "get" => Ok(VersionedAction::Get(match &written.answered {
+        let error = raw.error.as_ref().and_then(EdnForm::name).unwrap_or_default();
+        match &*raw.name {
+            "get" => Ok(VersionedAction::Get(match &raw.result {
                 _ if error == "ErrNoKey" => Some(None),
                 None => None,
-                Some(Form::Nil) => Some(None),
+                Some(EdnForm::Nil) => Some(None),
                 // Version 0 means that the key does not exist.
                 Some(answer) => Some(Some(pair(answer)?).filter(|it| *it != (Value::default(), 0))),
             })),
             "put" => {
-                let (value, version) = pair(written.asked.as_ref().unwrap_or(&Form::Nil))?;
+                let (value, version) = pair(raw.argument.as_ref().unwrap_or(&EdnForm::Nil))?;
                 let answer = match error {
-                    "ErrMaybe" => PutAnswer::Maybe,
-                    "ErrVersion" | "ErrNoKey" => PutAnswer::Refused,
-                    _ if written.was_set == Some(false) => PutAnswer::Refused,
-                    _ if written.answered.is_none() => PutAnswer::Maybe,
-                    _ => PutAnswer::Done,
+                    "ErrMaybe" => PutResult::Maybe,
+                    "ErrVersion" | "ErrNoKey" => PutResult::Refused,
+                    _ if raw.was_set == Some(false) => PutResult::Refused,
+                    _ if raw.result.is_none() => PutResult::Maybe,
+                    _ => PutResult::Done,
                 };
                 Ok(VersionedAction::Put { value, version, answer })
             }
-            _ => Err(names(model)),
+            _ => Err(operation_names(model)),
         }
     }
 
-    fn write(_: Model, action: &VersionedAction) -> Fields<'_> {
+    fn write(_: DataModelKind, action: &VersionedAction) -> ActionFields<'_> {
         match action {
-            VersionedAction::Get(None) => told("get", None),
-            VersionedAction::Get(Some(None)) => told("get", Some(Form::Nil)),
+            VersionedAction::Get(None) => returning("get", None),
+            VersionedAction::Get(Some(None)) => returning("get", Some(EdnForm::Nil)),
             VersionedAction::Get(Some(Some((value, version)))) => {
-                told("get", Some(versioned(value, *version)))
+                returning("get", Some(versioned(value, *version)))
             }
             VersionedAction::Put { value, version, answer } => {
                 let error = match answer {
-                    PutAnswer::Done => None,
-                    PutAnswer::Refused => Some("ErrVersion"),
-                    PutAnswer::Maybe => Some("ErrMaybe"),
+                    PutResult::Done => None,
+                    PutResult::Refused => Some("ErrVersion"),
+                    PutResult::Maybe => Some("ErrMaybe"),
                 };
-                let more = error.map(|error| ("error", Form::Text(error.into())));
-                Fields { more, ..done("put", versioned(value, *version)) }
+                let extra = error.map(|error| ("error", EdnForm::Text(error.into())));
+                ActionFields { extra, ..echoing("put", versioned(value, *version)) }
             }
         }
     }
 
-    fn wrap(history: History<Self>) -> Operations {
-        Operations::Versioned(history)
+    fn wrap(history: History<Self>) -> TypedHistory {
+        TypedHistory::Versioned(history)
     }
 }
 
-fn versioned(value: &Value, version: u64) -> Form<'_> {
-    Form::List(vec![form(value), Form::Number(version as i64)])
+fn versioned(value: &Value, version: u64) -> EdnForm<'_> {
+    EdnForm::List(vec![to_form(value), EdnForm::Number(version as i64)])
 }
 
-fn read_lock(model: Model, written: &Written) -> Result<LockAction, Phrase> {
-    match &*written.name {
+fn read_lock(model: DataModelKind, raw: &RawAction) -> Result<LockAction, Phrase> {
+    match &*raw.name {
         "acquire" => Ok(LockAction::Acquire),
         "release" => Ok(LockAction::Release),
-        _ => Err(names(model)),
+        _ => Err(operation_names(model)),
     }
 }
 
-fn write_lock(action: LockAction) -> Fields<'static> {
-    told(if action == LockAction::Acquire { "acquire" } else { "release" }, None)
+fn write_lock(action: LockAction) -> ActionFields<'static> {
+    returning(if action == LockAction::Acquire { "acquire" } else { "release" }, None)
 }
 
-impl InFiles for Lock {
-    fn read(model: Model, written: &Written) -> Result<LockAction, Phrase> {
-        read_lock(model, written)
+impl FileCodec for Lock {
+    fn read(model: DataModelKind, raw: &RawAction) -> Result<LockAction, Phrase> {
+        read_lock(model, raw)
     }
 
-    fn write(_: Model, action: &LockAction) -> Fields<'_> {
+    fn write(_: DataModelKind, action: &LockAction) -> ActionFields<'_> {
         write_lock(*action)
     }
 
-    fn wrap(history: History<Self>) -> Operations {
-        Operations::Lock(history)
+    fn wrap(history: History<Self>) -> TypedHistory {
+        TypedHistory::Lock(history)
     }
 }
 
-impl InFiles for OwnedLock {
-    fn read(model: Model, written: &Written) -> Result<LockAction, Phrase> {
-        read_lock(model, written)
+impl FileCodec for OwnedLock {
+    fn read(model: DataModelKind, raw: &RawAction) -> Result<LockAction, Phrase> {
+        read_lock(model, raw)
     }
 
-    fn write(_: Model, action: &LockAction) -> Fields<'_> {
+    fn write(_: DataModelKind, action: &LockAction) -> ActionFields<'_> {
         write_lock(*action)
     }
 
-    fn wrap(history: History<Self>) -> Operations {
-        Operations::OwnedLock(history)
+    fn wrap(history: History<Self>) -> TypedHistory {
+        TypedHistory::OwnedLock(history)
     }
 }

@@ -1,9 +1,9 @@
 //! The evidence listed for a violation: the conflicting operations, and the writes of the values
 //! that they observed.
 
-use super::failure::{Failure, FailureKind};
-use super::tell::{quoted, shown};
-use super::{Operations, Record};
+use super::describe::{format_value, quoted};
+use super::failure::{FailedOperation, FailureKind};
+use super::{RecordedHistory, TypedHistory};
 use bivalent_consistency::{Operation, QueueAction, RegisterAction, Value};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -41,12 +41,12 @@ impl Evidence {
 }
 
 /// An action that may return or store a value.
-pub(super) trait Access {
+pub(super) trait ValueAccess {
     fn observed(&self) -> Option<Value>;
     fn stored(&self) -> Option<&Value>;
 }
 
-impl Access for RegisterAction {
+impl ValueAccess for RegisterAction {
     fn observed(&self) -> Option<Value> {
         match self {
             Self::Read(value) => value.clone(),
@@ -65,7 +65,7 @@ impl Access for RegisterAction {
     }
 }
 
-impl Access for QueueAction {
+impl ValueAccess for QueueAction {
     fn observed(&self) -> Option<Value> {
         if let Self::Dequeue(Some(value)) = self { value.clone() } else { None }
     }
@@ -77,7 +77,7 @@ impl Access for QueueAction {
 
 /// Finds the write of the value that `read` observed: the last one invoked before the read
 /// completed, or else the first one invoked afterwards.
-fn source<A: Access>(operations: &[Operation<A>], read: usize) -> Option<usize> {
+fn find_write<A: ValueAccess>(operations: &[Operation<A>], read: usize) -> Option<usize> {
     let Operation { object, end, action, .. } = &operations[read];
     let (value, end) = (action.observed()?, (*end)?);
     let writes = operations.iter().enumerate().filter(|(at, write)| {
@@ -87,7 +87,7 @@ fn source<A: Access>(operations: &[Operation<A>], read: usize) -> Option<usize> 
     nearest.map(|(at, _)| at)
 }
 
-impl Record {
+impl RecordedHistory {
     /// Lists the operations of a conflict, with the successful or failed writes of the values that they observed.
     pub fn evidence(&self, conflict: &[usize], language: Language) -> Vec<Evidence> {
         let index = |index: u64| (!self.indices.is_empty()).then_some(index);
@@ -120,14 +120,14 @@ impl Record {
 
     /// Explains why a value that a conflict's operation observed was not assumed as the initial value, if that is so.
     pub fn refused_assumption(&self, conflict: &[usize], language: Language) -> Option<String> {
-        let Operations::Register(history) = &self.operations else { return None };
+        let TypedHistory::Register(history) = &self.operations else { return None };
         let mut reads = conflict.iter().take(MAX_CONFLICT);
         let (read, failure) = reads.find_map(|it| Some((*it, self.failure_behind(*it)?)))?;
         let value = history.operations[read].action.observed()?;
         if history.object.initial().is_some() || self.exclusions.allows(failure.object, &value) {
             return None;
         }
-        let value = shown(&value);
+        let value = format_value(&value);
         Some(match failure.kind {
             FailureKind::Absent => say!(
                 language,
@@ -145,9 +145,9 @@ impl Record {
     /// Returns the operations of a conflict and the successful writes of the values that they observed.
     pub(super) fn with_sources(&self, conflict: &[usize]) -> BTreeSet<usize> {
         let source = |read: &usize| match &self.operations {
-            Operations::Register(history) => source(&history.operations, *read),
-            Operations::Queue(history) => source(&history.operations, *read),
-            Operations::Bag(history) => source(&history.operations, *read),
+            TypedHistory::Register(history) => find_write(&history.operations, *read),
+            TypedHistory::Queue(history) => find_write(&history.operations, *read),
+            TypedHistory::Bag(history) => find_write(&history.operations, *read),
             _ => None,
         };
         let sources = conflict.iter().take(MAX_CONFLICT).filter_map(source);
@@ -156,7 +156,7 @@ impl Record {
 
     /// Returns whether a read observed a value that only a failed write can have produced.
     pub(super) fn is_aborted_read(&self, read: usize) -> bool {
-        let Operations::Register(history) = &self.operations else { return false };
+        let TypedHistory::Register(history) = &self.operations else { return false };
         let end = history.operations[read].end;
         self.failure_behind(read)
             .is_some_and(|it| it.kind != FailureKind::Absent && Some(it.start) <= end)
@@ -164,11 +164,11 @@ impl Record {
 
     /// Finds the most relevant failed operation for a read of a value that no successful operation
     /// had written.
-    fn failure_behind(&self, read: usize) -> Option<&Failure> {
-        let Operations::Register(history) = &self.operations else { return None };
+    fn failure_behind(&self, read: usize) -> Option<&FailedOperation> {
+        let TypedHistory::Register(history) = &self.operations else { return None };
         let Operation { object, end, action, .. } = &history.operations[read];
         let (value, end) = (action.observed()?, (*end)?);
-        let write = source(&history.operations, read);
+        let write = find_write(&history.operations, read);
         let is_written = write.is_some_and(|write| history.operations[write].start <= end);
         if is_written || value == Value::default() || history.object.initial() == Some(&value) {
             return None;
@@ -183,7 +183,7 @@ impl Record {
             earlier.any(|it| it.object == *object && matches!(it.action, Add(_) | Append { .. }))
         };
         match write {
-            Some(Failure { kind: FailureKind::Append(part), .. }) => {
+            Some(FailedOperation { kind: FailureKind::Append(part), .. }) => {
                 let repeats = |it: &Operation<RegisterAction>| matches!(&it.action, RegisterAction::Append { end, .. } if end.contains(&**part));
                 write.filter(|_| {
                     !history.operations.iter().any(|it| it.object == *object && repeats(it))
@@ -198,7 +198,7 @@ impl Record {
 fn failed_action(kind: &FailureKind, language: Language) -> String {
     match kind {
         FailureKind::Write(value) => {
-            let value = shown(value);
+            let value = format_value(value);
             say!(language, "failed to write {value}", "写入 {value} 失败")
         }
         FailureKind::Append(part) => {

@@ -1,14 +1,14 @@
 //! Failed operations. They are not judged, but they rule out initial values and help to explain a verdict.
 
-use super::Model;
-use super::action::{Written, value};
-use super::form::Form;
-use bivalent_consistency::{Exclusions, Value};
+use super::DataModelKind;
+use super::action::{RawAction, parse_value};
+use super::edn::EdnForm;
+use bivalent_consistency::{InitialValueExclusions, Value};
 use std::sync::Arc;
 
 /// A failed operation that carries information about its object.
 #[derive(Clone, Debug)]
-pub struct Failure {
+pub struct FailedOperation {
     pub line: usize,
     pub index: u64,
     pub client: u32,
@@ -28,23 +28,28 @@ pub enum FailureKind {
 
 impl FailureKind {
     /// Returns the facts that follow from an operation's failure or error.
-    pub fn of(model: Model, written: &Written, has_failed: bool) -> impl Iterator<Item = Self> {
-        let is_refused = has_failed || written.was_set == Some(false);
-        let asked = written.asked.as_ref().filter(|_| is_refused);
-        let write = asked.and_then(|asked| match (&*written.name, value(model, asked)) {
-            ("cas", _) => Some(Self::Write(value(model, asked.list()?.last()?))),
-            ("append", Value::Text(part)) => Some(Self::Append(part)),
-            ("write" | "put" | "add" | "enqueue", value) => Some(Self::Write(value)),
-            _ => None,
-        });
-        let is_absent = written.error.as_ref().is_some_and(reports_absent_key);
+    pub fn of(
+        model: DataModelKind,
+        raw: &RawAction,
+        has_failed: bool,
+    ) -> impl Iterator<Item = Self> {
+        let is_refused = has_failed || raw.was_set == Some(false);
+        let argument = raw.argument.as_ref().filter(|_| is_refused);
+        let write =
+            argument.and_then(|argument| match (&*raw.name, parse_value(model, argument)) {
+                ("cas", _) => Some(Self::Write(parse_value(model, argument.list()?.last()?))),
+                ("append", Value::Text(part)) => Some(Self::Append(part)),
+                ("write" | "put" | "add" | "enqueue", value) => Some(Self::Write(value)),
+                _ => None,
+            });
+        let is_absent = raw.error.as_ref().is_some_and(reports_absent_key);
         write.into_iter().chain(is_absent.then_some(Self::Absent))
     }
 
     /// Returns whether the failed operation would have produced `value`, or a part of it.
     pub fn would_write(&self, value: &Value) -> bool {
         match (self, value) {
-            (Self::Write(written), _) => written == value,
+            (Self::Write(raw), _) => raw == value,
             (Self::Append(part), Value::Text(text)) => !part.is_empty() && text.contains(&**part),
             _ => false,
         }
@@ -52,9 +57,9 @@ impl FailureKind {
 }
 
 /// Collects the initial values that must not be assumed: assuming one would hide an aborted read or contradict the file.
-pub fn exclusions(failures: &[Failure]) -> Exclusions {
-    let mut exclusions = Exclusions::default();
-    for Failure { object, kind, .. } in failures {
+pub fn exclusions(failures: &[FailedOperation]) -> InitialValueExclusions {
+    let mut exclusions = InitialValueExclusions::default();
+    for FailedOperation { object, kind, .. } in failures {
         match kind {
             FailureKind::Write(value) => exclusions.exclude(*object, value.clone()),
             FailureKind::Append(part) => exclusions.exclude_containing(*object, part.clone()),
@@ -65,7 +70,7 @@ pub fn exclusions(failures: &[Failure]) -> Exclusions {
 }
 
 /// Returns whether an error means that the key does not exist. Errors such as `:node-not-found` do not.
-fn reports_absent_key(error: &Form) -> bool {
+fn reports_absent_key(error: &EdnForm) -> bool {
     const NAMES: [&str; 6] = ["notfound", "doesnotexist", "nonode", "nokey", "errnokey", "absent"];
     const PHRASES: [&str; 6] = [
         "keydoesnotexist",
@@ -75,14 +80,14 @@ fn reports_absent_key(error: &Form) -> bool {
         "nosuchkey",
         "missingkey",
     ];
-    let letters = |form: &Form| {
+    let letters = |form: &EdnForm| {
         let mut text = form.write("nil").to_ascii_lowercase();
         text.retain(|c| c.is_ascii_lowercase());
         text
     };
     let name = match error {
-        Form::List(items) => items.first(),
-        Form::Map(map) => map.get("type").or_else(|| map.get("name")),
+        EdnForm::List(items) => items.first(),
+        EdnForm::Map(map) => map.get("type").or_else(|| map.get("name")),
         _ => None,
     };
     let whole = letters(error);

@@ -1,12 +1,12 @@
 //! Recognizes files that were given to the wrong reader, so that an error can name them.
 
 use super::log;
-use bivalent_wire::words::{Explain, Language, Phrase};
+use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{phrase, say};
 use std::fmt;
 
 /// The number of bytes at the start of a file that are searched for signs of its kind.
-const MAX_HEAD: usize = 64 * 1024;
+const MAX_HEAD_BYTES: usize = 64 * 1024;
 
 /// The kind of a file, judged by its content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +42,7 @@ impl FileKind {
         if let Some(kind) = Self::by_signature(text) {
             return Some(kind);
         }
-        let head = &text[..text.floor_char_boundary(MAX_HEAD)];
+        let head = &text[..text.floor_char_boundary(MAX_HEAD_BYTES)];
         let has = |sign: &str| head.contains(sign);
         let any = |signs: &[&str]| signs.iter().any(|sign| has(sign));
         let has_key =
@@ -84,7 +84,7 @@ impl FileKind {
         })
     }
 
-    /// Recognizes binary formats by their first bytes, as [`decode_lossy`](crate::wire::decode_lossy) renders them.
+    /// Recognizes binary formats by their first bytes, as [`decode_lossy`](bivalent_wire::decode_lossy) renders them.
     /// An uncompressed archive may contain readable histories, so this check comes before reading.
     pub fn by_signature(text: &str) -> Option<Self> {
         const ARCHIVES: [&str; 7] = [
@@ -201,7 +201,7 @@ impl fmt::Display for FileKind {
     }
 }
 
-impl Explain for FileKind {
+impl LocalizedError for FileKind {
     fn chinese(&self) -> String {
         self.message(Language::Chinese)
     }

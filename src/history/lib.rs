@@ -4,41 +4,41 @@
 //! `docs/histories.md` describes the supported files and data models.
 
 mod action;
+mod consistency_model;
+mod describe;
+mod edn;
 mod events;
 mod evidence;
 mod failure;
 mod foreign;
-mod form;
 pub mod lab;
 mod log;
 mod number;
-mod question;
 mod read;
 mod source;
-mod tell;
 mod touching;
 mod write;
 
-pub use bivalent_consistency::{Flaw, USUAL_LIMIT, Verdict};
+pub use bivalent_consistency::{ConsistencyVerdict, DEFAULT_LIMIT, OrderFlaw};
+pub use consistency_model::ConsistencyModel;
 pub use evidence::Evidence;
 pub use foreign::FileKind;
-pub use question::Question;
 pub use read::{is_history, read};
 
-use action::value;
+use action::parse_value;
 use bivalent_consistency::{
-    Bag, Exclusions, History, Lock, Operation, OwnedLock, Queue, Register, RegisterAction, Set,
-    Value, Versioned, flaw, linearizable, sequential,
+    Bag, GrowOnlySet, History, InitialValueExclusions, Lock, Operation, OwnedLock, Queue, Register,
+    RegisterAction, Value, VersionedEntry, find_order_flaw, linearizable, sequential,
 };
-use bivalent_wire::words::{Explain, Language, Phrase};
+use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{phrase, say};
 
 /// The maximum file size in bytes, enough for more than a million operations.
-const MAX_FILE: usize = 256 * 1024 * 1024;
+const MAX_FILE_BYTES: usize = 256 * 1024 * 1024;
 
 /// The data model of a history: the type of object that its clients share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Model {
+pub enum DataModelKind {
     Register,
     CasRegister,
     Store,
@@ -52,7 +52,7 @@ pub enum Model {
     OwnedLock,
 }
 
-impl Model {
+impl DataModelKind {
     pub const ALL: [Self; 10] = [
         Self::Register,
         Self::CasRegister,
@@ -93,10 +93,10 @@ impl Model {
 
 /// A history, by the type of its objects.
 #[derive(Clone, Debug)]
-pub enum Operations {
+pub enum TypedHistory {
     Register(History<Register>),
-    Versioned(History<Versioned>),
-    Set(History<Set>),
+    Versioned(History<VersionedEntry>),
+    Set(History<GrowOnlySet>),
     Queue(History<Queue>),
     Bag(History<Bag>),
     Lock(History<Lock>),
@@ -104,27 +104,27 @@ pub enum Operations {
 }
 
 /// Evaluates an expression for a history of any object type.
-macro_rules! with {
+macro_rules! with_history {
     ($operations:expr, $history:ident => $body:expr) => {
         match $operations {
-            $crate::Operations::Register($history) => $body,
-            $crate::Operations::Versioned($history) => $body,
-            $crate::Operations::Set($history) => $body,
-            $crate::Operations::Queue($history) => $body,
-            $crate::Operations::Bag($history) => $body,
-            $crate::Operations::Lock($history) => $body,
-            $crate::Operations::OwnedLock($history) => $body,
+            $crate::TypedHistory::Register($history) => $body,
+            $crate::TypedHistory::Versioned($history) => $body,
+            $crate::TypedHistory::Set($history) => $body,
+            $crate::TypedHistory::Queue($history) => $body,
+            $crate::TypedHistory::Bag($history) => $body,
+            $crate::TypedHistory::Lock($history) => $body,
+            $crate::TypedHistory::OwnedLock($history) => $body,
         }
     };
 }
-pub(crate) use with;
+pub(crate) use with_history;
 
 /// A history with the information needed to describe it: names of keys and clients, source lines
 /// and times.
 #[derive(Clone, Debug)]
-pub struct Record {
-    pub model: Model,
-    pub operations: Operations,
+pub struct RecordedHistory {
+    pub model: DataModelKind,
+    pub operations: TypedHistory,
     /// The object names, by index.
     keys: Vec<String>,
     /// The client names, by index, if they differ from the indices.
@@ -133,15 +133,15 @@ pub struct Record {
     lines: Vec<usize>,
     /// The index of each operation, if the file has several on one line. Otherwise empty.
     indices: Vec<u64>,
-    failures: Vec<failure::Failure>,
+    failures: Vec<failure::FailedOperation>,
     /// The initial values that `failures` rule out.
-    exclusions: Exclusions,
-    events: Events,
+    exclusions: InitialValueExclusions,
+    time_base: TimeBase,
 }
 
 /// The meaning of a history's timestamps.
 #[derive(Clone, Debug)]
-enum Events {
+enum TimeBase {
     /// Real times with this many decimal places.
     Timed(u32),
     /// Event numbers in a log, from 1. Holds the line of each event.
@@ -153,25 +153,25 @@ enum Events {
     Steps(Vec<u32>),
 }
 
-impl Record {
+impl RecordedHistory {
     /// Creates a history without operations.
-    fn empty(model: Model) -> Self {
+    fn empty(model: DataModelKind) -> Self {
         let operations = History { object: Lock, operations: Vec::new() };
-        Self { model, ..Self::of(Operations::Lock(operations), Vec::new()) }
+        Self { model, ..Self::of(TypedHistory::Lock(operations), Vec::new()) }
     }
 
     /// Creates a history that does not come from a file. `keys` names its objects.
-    pub fn of(operations: Operations, keys: Vec<String>) -> Self {
+    pub fn of(operations: TypedHistory, keys: Vec<String>) -> Self {
         let model = match &operations {
-            Operations::Register(_) => Model::CasRegister,
-            Operations::Versioned(_) => Model::Versioned,
-            Operations::Set(_) => Model::Set,
-            Operations::Queue(_) => Model::Queue,
-            Operations::Bag(_) => Model::Bag,
-            Operations::Lock(_) => Model::Lock,
-            Operations::OwnedLock(_) => Model::OwnedLock,
+            TypedHistory::Register(_) => DataModelKind::CasRegister,
+            TypedHistory::Versioned(_) => DataModelKind::Versioned,
+            TypedHistory::Set(_) => DataModelKind::Set,
+            TypedHistory::Queue(_) => DataModelKind::Queue,
+            TypedHistory::Bag(_) => DataModelKind::Bag,
+            TypedHistory::Lock(_) => DataModelKind::Lock,
+            TypedHistory::OwnedLock(_) => DataModelKind::OwnedLock,
         };
-        let lines = vec![0; with!(&operations, history => history.operations.len())];
+        let lines = vec![0; with_history!(&operations, history => history.operations.len())];
         Self {
             model,
             operations,
@@ -180,8 +180,8 @@ impl Record {
             lines,
             indices: Vec::new(),
             failures: Vec::new(),
-            exclusions: Exclusions::default(),
-            events: Events::Timed(0),
+            exclusions: InitialValueExclusions::default(),
+            time_base: TimeBase::Timed(0),
         }
     }
 
@@ -193,8 +193,8 @@ impl Record {
         steps: Vec<u32>,
     ) -> Self {
         let history = History { object: Register::new(initial), operations };
-        let record = Self::of(Operations::Register(history), keys);
-        Self { events: Events::Steps(steps), ..record }
+        let record = Self::of(TypedHistory::Register(history), keys);
+        Self { time_base: TimeBase::Steps(steps), ..record }
     }
 
     /// Sets the initial value of the registers, written as in a history file.
@@ -202,12 +202,12 @@ impl Record {
     /// # Errors
     /// Returns an error if the objects are not registers: all other models have a fixed initial
     /// state.
-    pub fn beginning_with(mut self, initial: &str) -> Result<Self, BadHistory> {
-        let Operations::Register(history) = &mut self.operations else {
-            return Err(BadHistory::NoInitial { model: self.model });
+    pub fn beginning_with(mut self, initial: &str) -> Result<Self, HistoryError> {
+        let TypedHistory::Register(history) = &mut self.operations else {
+            return Err(HistoryError::NoInitial { model: self.model });
         };
-        let form = form::line(initial, 1).into_iter().next().unwrap_or(form::Form::Nil);
-        history.object = Register::new(value(self.model, &form));
+        let form = edn::parse_line(initial, 1).into_iter().next().unwrap_or(edn::EdnForm::Nil);
+        history.object = Register::new(parse_value(self.model, &form));
         Ok(self)
     }
 
@@ -221,35 +221,35 @@ impl Record {
     }
 
     /// Checks linearizability: whether one order that respects real time explains every response.
-    pub fn linearizable(&self, limit: usize) -> Verdict {
-        if let Operations::Register(history) = &self.operations {
-            return touching::judge(history, |it| self.exclusions.linearizable(it, limit));
+    pub fn linearizable(&self, limit: usize) -> ConsistencyVerdict {
+        if let TypedHistory::Register(history) = &self.operations {
+            return touching::check(history, |it| self.exclusions.linearizable(it, limit));
         }
-        with!(&self.operations, history => touching::judge(history, |it| linearizable(it, limit)))
+        with_history!(&self.operations, history => touching::check(history, |it| linearizable(it, limit)))
     }
 
     /// Checks a proposed order of the operations and returns its flaw, if any.
-    pub fn flaw(&self, order: &[usize]) -> Option<Flaw> {
-        with!(&self.operations, history => flaw(history, order))
+    pub fn flaw(&self, order: &[usize]) -> Option<OrderFlaw> {
+        with_history!(&self.operations, history => find_order_flaw(history, order))
     }
 
     /// Checks sequential consistency: whether one order that respects each client's program order
     /// explains every response.
-    pub fn sequential(&self, limit: usize) -> Verdict {
-        if let Operations::Register(history) = &self.operations {
+    pub fn sequential(&self, limit: usize) -> ConsistencyVerdict {
+        if let TypedHistory::Register(history) = &self.operations {
             return self.exclusions.sequential(history, limit);
         }
-        with!(&self.operations, history => sequential(history, limit))
+        with_history!(&self.operations, history => sequential(history, limit))
     }
 }
 
 /// An operation as cited in an error: its line (0 if it has none) and its description.
-pub type Named = (usize, String);
+pub type CitedOperation = (usize, String);
 
 /// The reason why a file cannot be read as a history.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum BadHistory {
-    #[error("the file is too large: at most {} MiB", MAX_FILE / 1024 / 1024)]
+pub enum HistoryError {
+    #[error("the file is too large: at most {} MiB", MAX_FILE_BYTES / 1024 / 1024)]
     TooLarge,
     #[error("line {line}: expected {}, found `{found}`", expected.en)]
     Line { line: usize, expected: Phrase, found: String },
@@ -263,26 +263,26 @@ pub enum BadHistory {
     Transactions { line: usize },
     #[error(
         "operations of client {client} overlap, and one client does one thing at a time: {} and {}",
-        named(&both[0], Language::English), named(&both[1], Language::English)
+        cite(&both[0], Language::English), cite(&both[1], Language::English)
     )]
-    Overlap { client: String, both: [Named; 2] },
+    Overlap { client: String, both: [CitedOperation; 2] },
     #[error("only registers can begin with another value, and this is a {}", model.name())]
-    NoInitial { model: Model },
+    NoInitial { model: DataModelKind },
     #[error("{0}")]
     OtherKind(FileKind),
 }
 
-fn named((line, told): &Named, language: Language) -> String {
+fn cite((line, description): &CitedOperation, language: Language) -> String {
     match line {
-        0 => format!("`{told}`"),
-        _ => say!(language, "`{told}` (line {line})", "`{told}`（第 {line} 行）"),
+        0 => format!("`{description}`"),
+        _ => say!(language, "`{description}` (line {line})", "`{description}`（第 {line} 行）"),
     }
 }
 
-impl Explain for BadHistory {
+impl LocalizedError for HistoryError {
     fn chinese(&self) -> String {
         match self {
-            Self::TooLarge => format!("文件太大：最多 {} MiB", MAX_FILE / 1024 / 1024),
+            Self::TooLarge => format!("文件太大：最多 {} MiB", MAX_FILE_BYTES / 1024 / 1024),
             Self::Line { line, expected, found } => {
                 format!("第 {line} 行：应为{}，实为 `{found}`", expected.zh)
             }
@@ -293,8 +293,8 @@ impl Explain for BadHistory {
             }
             Self::Overlap { client, both: [one, other] } => format!(
                 "客户端 {client} 的操作有重叠，而一个客户端一次只做一件事：{} 和 {}",
-                named(one, Language::Chinese),
-                named(other, Language::Chinese)
+                cite(one, Language::Chinese),
+                cite(other, Language::Chinese)
             ),
             Self::OtherKind(kind) => kind.chinese(),
             Self::NoInitial { model } => {

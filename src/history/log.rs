@@ -12,9 +12,9 @@
 //! optional error, separated by tabs and preceded by the logger's prefix. If a text has an event
 //! from Jepsen's logger, all its other lines are skipped.
 
-use super::BadHistory;
-use super::events::{Event, Kind, Pairing};
-use super::form::{Form, line as forms, number};
+use super::HistoryError;
+use super::edn::{EdnForm, number, parse_line as forms};
+use super::events::{EventPairer, EventType, JepsenEvent};
 use bivalent_wire::phrase;
 use std::borrow::Cow;
 
@@ -26,13 +26,13 @@ pub const TEST_BEGINS: &str = "Running test";
 
 /// True if any line of the text is an event.
 pub fn is_log(text: &str) -> bool {
-    let is_logged = |line| message(line).is_some_and(|it| Parts::of(&it, true).is_some());
+    let is_logged = |line| message(line).is_some_and(|it| EventColumns::of(&it, true).is_some());
     text.split(['\n', '\r']).any(|line| is_event(line) || is_logged(line))
 }
 
 /// Returns whether a line is an event without a logger's prefix.
 pub fn is_event(line: &str) -> bool {
-    Parts::of(line, false).is_some_and(|it| Kind::named(it.kind).is_some())
+    EventColumns::of(line, false).is_some_and(|it| EventType::named(it.kind).is_some())
 }
 
 /// Extracts the events of Jepsen's logger, or returns `None` if there are none. Other lines become empty, so that line
@@ -40,7 +40,7 @@ pub fn is_event(line: &str) -> bool {
 ///
 /// # Errors
 /// If the log has events of several tests, which must not be judged as one history.
-pub fn logged_events(text: &str) -> Result<Option<String>, BadHistory> {
+pub fn logged_events(text: &str) -> Result<Option<String>, HistoryError> {
     if !text.contains("jepsen.") {
         return Ok(None);
     }
@@ -49,13 +49,13 @@ pub fn logged_events(text: &str) -> Result<Option<String>, BadHistory> {
         if at > 0 {
             events.push('\n');
         }
-        if let Some(event) = message(line).filter(|it| Parts::of(it, true).is_some()) {
+        if let Some(event) = message(line).filter(|it| EventColumns::of(it, true).is_some()) {
             if let Some(line) = next_test {
                 let expected = phrase!(
                     "the log of a single test (split the file at this line)",
                     "单次测试的日志（请在这一行处拆分文件）"
                 );
-                return Err(BadHistory::Line { line, expected, found: TEST_BEGINS.to_owned() });
+                return Err(HistoryError::Line { line, expected, found: TEST_BEGINS.to_owned() });
             }
             has_events = true;
             events += &event;
@@ -75,7 +75,7 @@ fn message(line: &str) -> Option<String> {
     let (before, rest) = LOGGERS.iter().find_map(|logger| line.split_once(logger))?;
     // `--logging-json` writes an object for each message.
     if before.starts_with('{') && before.ends_with('"') {
-        let Form::Map(mut map) = forms(&line, 1).into_iter().next()? else { return None };
+        let EdnForm::Map(mut map) = forms(&line, 1).into_iter().next()? else { return None };
         return Some(map.take("message")?.name()?.replace('\n', " "));
     }
     // An EDN or JSON history may quote a log in one of its values.
@@ -112,10 +112,11 @@ fn without_colors(line: &str) -> Cow<'_, str> {
 pub fn read<'a>(
     text: &'a str,
     is_logged: bool,
-    events: &mut Pairing<'a>,
-) -> Result<(), BadHistory> {
+    events: &mut EventPairer<'a>,
+) -> Result<(), HistoryError> {
     for (at, text) in text.split_inclusive('\n').enumerate() {
-        let Some(Parts { process, kind, name, is_quoted, rest }) = Parts::of(text, is_logged)
+        let Some(EventColumns { process, kind, name, is_quoted, rest }) =
+            EventColumns::of(text, is_logged)
         else {
             continue;
         };
@@ -127,21 +128,22 @@ pub fn read<'a>(
             }
             _ => {
                 let mut rest = forms(rest.trim_start_matches(is_separator), line).into_iter();
-                let (value, mut error): (_, Vec<Form>) = (rest.next(), rest.collect());
+                let (value, mut error): (_, Vec<EdnForm>) = (rest.next(), rest.collect());
                 // An error may be printed as plain words.
-                (value, if error.len() > 1 { Some(Form::List(error)) } else { error.pop() })
+                (value, if error.len() > 1 { Some(EdnForm::List(error)) } else { error.pop() })
             }
         };
-        let kind = Kind::read(kind, line)?;
+        let kind = EventType::read(kind, line)?;
         // The log of a test that was killed may end in the middle of an event.
-        let is_incomplete = value.is_none() && (kind == Kind::Invoke || !rest.trim().is_empty());
+        let is_incomplete =
+            value.is_none() && (kind == EventType::Invoke || !rest.trim().is_empty());
         if is_incomplete && !text.ends_with('\n') && !events.is_empty() {
             break;
         }
-        events.take(Event {
+        events.push(JepsenEvent {
             line,
             index: None,
-            process: forms(process, line).into_iter().next().unwrap_or(Form::Nil),
+            process: forms(process, line).into_iter().next().unwrap_or(EdnForm::Nil),
             kind,
             name: name[1..].into(),
             key: None,
@@ -155,7 +157,7 @@ pub fn read<'a>(
 }
 
 /// The columns of an event line, with any separator.
-struct Parts<'a> {
+struct EventColumns<'a> {
     process: &'a str,
     kind: &'a str,
     name: &'a str,
@@ -163,7 +165,7 @@ struct Parts<'a> {
     rest: &'a str,
 }
 
-impl<'a> Parts<'a> {
+impl<'a> EventColumns<'a> {
     fn of(line: &'a str, is_logged: bool) -> Option<Self> {
         let (process, rest) = field(line)?;
         let (kind, rest) = field(rest)?;

@@ -1,20 +1,20 @@
 //! The contents of a history file in a format-independent form, before a data model interprets
 //! them.
 
-use super::BadHistory;
-use super::action::{self, Written};
-use super::form::{Form, Map};
+use super::HistoryError;
+use super::action::{self, RawAction};
+use super::edn::{EdnForm, EdnMap};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use std::collections::BTreeMap;
 
 /// The operations of a file.
 #[derive(Default)]
-pub struct Source<'a> {
-    pub model: Option<Form<'a>>,
-    pub initial: Option<Form<'a>>,
-    pub clients: Clients,
-    pub entries: Vec<Entry<'a>>,
+pub struct RawHistory<'a> {
+    pub model: Option<EdnForm<'a>>,
+    pub initial: Option<EdnForm<'a>>,
+    pub clients: ClientIds,
+    pub entries: Vec<RawOperation<'a>>,
     /// The line of each event, if timestamps are event numbers.
     pub lines: Vec<usize>,
     /// The index of each of those events.
@@ -24,29 +24,29 @@ pub struct Source<'a> {
 }
 
 /// An operation as read from a file.
-pub struct Entry<'a> {
+pub struct RawOperation<'a> {
     pub line: usize,
     /// Its `index` field, or else its position in the file, counted from 0.
     pub index: u64,
     pub client: u32,
-    pub key: Option<Form<'a>>,
+    pub key: Option<EdnForm<'a>>,
     pub start: u64,
     pub end: Option<u64>,
     /// True if the operation definitely did not take effect.
     pub has_failed: bool,
     /// True if the operation only sets its object's initial value.
     pub is_initial: bool,
-    pub written: Written<'a>,
+    pub action: RawAction<'a>,
 }
 
-impl<'a> Entry<'a> {
+impl<'a> RawOperation<'a> {
     pub fn new(
         line: usize,
         index: u64,
         client: u32,
-        key: Option<Form<'a>>,
+        key: Option<EdnForm<'a>>,
         start: u64,
-        written: Written<'a>,
+        raw: RawAction<'a>,
     ) -> Self {
         Self {
             line,
@@ -57,36 +57,36 @@ impl<'a> Entry<'a> {
             end: None,
             has_failed: false,
             is_initial: false,
-            written,
+            action: raw,
         }
     }
 
     /// Describes the invocation for an error message.
-    fn told(&self) -> String {
-        let value = self.written.asked.as_ref().filter(|value| **value != Form::Nil);
+    fn describe(&self) -> String {
+        let value = self.action.argument.as_ref().filter(|value| **value != EdnForm::Nil);
         let value = value.map_or(String::new(), |value| format!(" {}", value.quoted()));
-        format!("{}{value}", self.written.name)
+        format!("{}{value}", self.action.name)
     }
 }
 
 /// Assigns consecutive ids to client names.
 #[derive(Clone, Debug, Default)]
-pub struct Clients {
+pub struct ClientIds {
     numbers: BTreeMap<String, u32>,
     names: Vec<String>,
 }
 
-impl Clients {
+impl ClientIds {
     /// Returns the id of the client with this name or number in the file.
-    pub fn number(
+    pub fn intern(
         &mut self,
-        name: &Form,
+        name: &EdnForm,
         line: usize,
         expected: Phrase,
-    ) -> Result<u32, BadHistory> {
+    ) -> Result<u32, HistoryError> {
         let name = match name {
-            Form::Number(number) => number.to_string(),
-            name => name.name().ok_or_else(|| wrong(line, expected, Some(name)))?.to_owned(),
+            EdnForm::Number(number) => number.to_string(),
+            name => name.name().ok_or_else(|| line_error(line, expected, Some(name)))?.to_owned(),
         };
         Ok(*self.numbers.entry(name).or_insert_with_key(|name| {
             self.names.push(name.clone());
@@ -103,19 +103,19 @@ impl Clients {
     }
 }
 
-impl Source<'_> {
+impl RawHistory<'_> {
     /// Extracts keys from the values if every operation has one there: `[k v]`, `[k nil]` for
     /// operations without an argument, and `[k [a b]]` or `[k a b]` for those with two.
     pub fn split_keys(&mut self) {
-        let has_key = |entry: &Entry| {
-            let Some(items) = entry.written.asked.as_ref().and_then(Form::list) else {
+        let has_key = |entry: &RawOperation| {
+            let Some(items) = entry.action.argument.as_ref().and_then(EdnForm::list) else {
                 return false;
             };
             // A versioned put has two arguments too.
-            let takes_two = matches!(&*entry.written.name, "cas" | "put");
-            match (items, action::arity(&entry.written.name)) {
-                ([_, asked], Some(0)) => *asked == Form::Nil,
-                ([_, _], Some(1)) | ([_, Form::List(_)], Some(2)) => true,
+            let takes_two = matches!(&*entry.action.name, "cas" | "put");
+            match (items, action::arity(&entry.action.name)) {
+                ([_, argument], Some(0)) => *argument == EdnForm::Nil,
+                ([_, _], Some(1)) | ([_, EdnForm::List(_)], Some(2)) => true,
                 ([_, _, _], _) => takes_two,
                 _ => false,
             }
@@ -126,13 +126,16 @@ impl Source<'_> {
             return;
         }
         for entry in &mut self.entries {
-            let Written { asked, answered, .. } = &mut entry.written;
-            let (key, value) = split(asked.take());
-            if answered.as_ref().and_then(Form::list).is_some_and(|all| all.first() == key.as_ref())
+            let RawAction { argument, result, .. } = &mut entry.action;
+            let (key, value) = split(argument.take());
+            if result
+                .as_ref()
+                .and_then(EdnForm::list)
+                .is_some_and(|all| all.first() == key.as_ref())
             {
-                *answered = split(answered.take()).1;
+                *result = split(result.take()).1;
             }
-            (entry.key, *asked) = (key, value);
+            (entry.key, *argument) = (key, value);
         }
     }
 
@@ -140,15 +143,15 @@ impl Source<'_> {
     ///
     /// # Errors
     /// Returns an error that cites the first overlapping pair.
-    pub fn check_overlaps(&self) -> Result<(), BadHistory> {
-        let mut all: Vec<&Entry> = self.entries.iter().collect();
+    pub fn check_overlaps(&self) -> Result<(), HistoryError> {
+        let mut all: Vec<&RawOperation> = self.entries.iter().collect();
         all.sort_by_key(|entry| (entry.client, entry.start, entry.end.unwrap_or(u64::MAX)));
         for pair in all.windows(2) {
             let (one, other) = (pair[0], pair[1]);
             // A client has abandoned an operation whose outcome is unknown.
             let is_over = one.end.is_none_or(|end| end <= other.start);
             if one.client == other.client && !is_over {
-                return Err(overlap(self.clients.name(one.client), one, other));
+                return Err(overlap_error(self.clients.name(one.client), one, other));
             }
         }
         Ok(())
@@ -156,24 +159,24 @@ impl Source<'_> {
 }
 
 /// Splits a list into its first item and the rest.
-fn split(value: Option<Form>) -> (Option<Form>, Option<Form>) {
-    let Some(Form::List(mut items)) = value else { return (None, value) };
+fn split(value: Option<EdnForm>) -> (Option<EdnForm>, Option<EdnForm>) {
+    let Some(EdnForm::List(mut items)) = value else { return (None, value) };
     let rest = items.split_off(1);
-    let value = match <[Form; 1]>::try_from(rest) {
+    let value = match <[EdnForm; 1]>::try_from(rest) {
         Ok([value]) => value,
-        Err(rest) => Form::List(rest),
+        Err(rest) => EdnForm::List(rest),
     };
     (items.pop(), Some(value))
 }
 
-pub fn overlap(client: &str, one: &Entry, other: &Entry) -> BadHistory {
-    let named = |entry: &Entry| (entry.line, entry.told());
-    BadHistory::Overlap { client: client.to_owned(), both: [named(one), named(other)] }
+pub fn overlap_error(client: &str, one: &RawOperation, other: &RawOperation) -> HistoryError {
+    let named = |entry: &RawOperation| (entry.line, entry.describe());
+    HistoryError::Overlap { client: client.to_owned(), both: [named(one), named(other)] }
 }
 
-pub fn wrong(line: usize, expected: Phrase, found: Option<&Form>) -> BadHistory {
-    let found = found.map_or_else(|| "nothing".to_owned(), Form::quoted);
-    BadHistory::Line { line, expected, found }
+pub fn line_error(line: usize, expected: Phrase, found: Option<&EdnForm>) -> HistoryError {
+    let found = found.map_or_else(|| "nothing".to_owned(), EdnForm::quoted);
+    HistoryError::Line { line, expected, found }
 }
 
 const START: Phrase = phrase!("\"start\" with a time", " \"start\" 和一个时刻");
@@ -184,58 +187,61 @@ const CLIENT: Phrase =
 
 /// Collects the operations of Bivalent's JSON format, each with its start and end time.
 #[derive(Default)]
-pub struct Own<'a> {
-    clients: Clients,
-    entries: Vec<Entry<'a>>,
+pub struct JsonOperations<'a> {
+    clients: ClientIds,
+    entries: Vec<RawOperation<'a>>,
     /// The start and end time of each operation as written, which may have decimal places.
     times: Vec<[Option<Decimal>; 2]>,
 }
 
-impl<'a> Own<'a> {
+impl<'a> JsonOperations<'a> {
     /// Adds the next operation.
     ///
     /// # Errors
     /// Returns an error if a field is missing or invalid.
-    pub fn take(&mut self, mut map: Map<'a>) -> Result<(), BadHistory> {
+    pub fn push(&mut self, mut map: EdnMap<'a>) -> Result<(), HistoryError> {
         let line = map.line;
-        let time = |value: Option<&Form>, expected| match value {
-            None | Some(Form::Nil) => Ok(None),
+        let time = |value: Option<&EdnForm>, expected| match value {
+            None | Some(EdnForm::Nil) => Ok(None),
             Some(form) => {
-                Decimal::of(form).map(Some).ok_or_else(|| wrong(line, expected, Some(form)))
+                Decimal::of(form).map(Some).ok_or_else(|| line_error(line, expected, Some(form)))
             }
         };
-        let start = time(map.get("start"), START)?.ok_or_else(|| wrong(line, START, None))?;
+        let start = time(map.get("start"), START)?.ok_or_else(|| line_error(line, START, None))?;
         let end = time(map.get("end"), TIME)?;
-        if end.is_some_and(|end| end.scaled(DIGITS) < start.scaled(DIGITS)) {
+        if end.is_some_and(|end| end.scaled(MAX_DECIMALS) < start.scaled(MAX_DECIMALS)) {
             let expected = phrase!("an end that is not before the start", "不早于开始的结束时刻");
-            return Err(wrong(line, expected, map.get("end")));
+            return Err(line_error(line, expected, map.get("end")));
         }
         let was_set = match map.get("was_set") {
-            None | Some(Form::Nil) => None,
-            Some(Form::Truth(was_set)) => Some(*was_set),
-            other => return Err(wrong(line, phrase!("true or false", " true 或 false"), other)),
+            None | Some(EdnForm::Nil) => None,
+            Some(EdnForm::Bool(was_set)) => Some(*was_set),
+            other => {
+                return Err(line_error(line, phrase!("true or false", " true 或 false"), other));
+            }
         };
-        let name = map.take("do").and_then(Form::into_name);
-        let name = name.ok_or_else(|| wrong(line, DO, None))?;
-        let client = map.take("client").ok_or_else(|| wrong(line, CLIENT, None))?;
-        let client = self.clients.number(&client, line, CLIENT)?;
+        let name = map.take("do").and_then(EdnForm::into_name);
+        let name = name.ok_or_else(|| line_error(line, DO, None))?;
+        let client = map.take("client").ok_or_else(|| line_error(line, CLIENT, None))?;
+        let client = self.clients.intern(&client, line, CLIENT)?;
         let value = map.take("value");
         let (key, value) = match (map.take("key"), &value) {
             // A compare-and-set may list its key before the expected and the new value.
-            (None, Some(Form::List(items))) if name == "cas" && items.len() == 3 => split(value),
+            (None, Some(EdnForm::List(items))) if name == "cas" && items.len() == 3 => split(value),
             (key, _) => (key, value),
         };
-        let written = Written {
+        let raw = RawAction {
             name,
-            asked: value.clone(),
-            answered: value.filter(|_| end.is_some()),
+            argument: value.clone(),
+            result: value.filter(|_| end.is_some()),
             error: map.take("error"),
             was_set,
             before: map.take("before"),
         };
         self.times.push([Some(start), end]);
-        let index = map.get("index").and_then(Form::unsigned).unwrap_or(self.entries.len() as u64);
-        self.entries.push(Entry::new(line, index, client, key, 0, written));
+        let index =
+            map.get("index").and_then(EdnForm::unsigned).unwrap_or(self.entries.len() as u64);
+        self.entries.push(RawOperation::new(line, index, client, key, 0, raw));
         Ok(())
     }
 
@@ -244,7 +250,7 @@ impl<'a> Own<'a> {
     }
 
     /// Combines the operations with the file's top-level fields.
-    pub fn source(self, mut head: Map<'a>) -> Source<'a> {
+    pub fn into_source(self, mut head: EdnMap<'a>) -> RawHistory<'a> {
         let Self { clients, mut entries, times } = self;
         let decimals = times.iter().flatten().flatten().map(|time| time.decimals).max();
         let decimals = decimals.unwrap_or_default();
@@ -253,16 +259,16 @@ impl<'a> Own<'a> {
             entry.end = end.map(|end| end.scaled(decimals));
         }
         let (model, initial) = (map_model(&mut head), head.take("initial"));
-        Source { model, initial, clients, entries, decimals, ..Source::default() }
+        RawHistory { model, initial, clients, entries, decimals, ..RawHistory::default() }
     }
 }
 
-fn map_model<'a>(head: &mut Map<'a>) -> Option<Form<'a>> {
+fn map_model<'a>(head: &mut EdnMap<'a>) -> Option<EdnForm<'a>> {
     head.take("model").filter(|model| !matches!(model.name(), None | Some("")))
 }
 
 /// The maximum number of decimal places that are read (nanoseconds).
-const DIGITS: u32 = 9;
+const MAX_DECIMALS: u32 = 9;
 
 /// A non-negative fixed-point number: `number` / 10^`decimals`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -272,9 +278,11 @@ pub struct Decimal {
 }
 
 impl Decimal {
-    fn of(form: &Form) -> Option<Self> {
+    fn of(form: &EdnForm) -> Option<Self> {
         match form {
-            Form::Number(number) => Some(Self { number: (*number).try_into().ok()?, decimals: 0 }),
+            EdnForm::Number(number) => {
+                Some(Self { number: (*number).try_into().ok()?, decimals: 0 })
+            }
             _ => Self::read(form.name()?.trim()),
         }
     }
@@ -286,7 +294,7 @@ impl Decimal {
         }
         let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
         let fraction = fraction.trim_end_matches('0');
-        let fraction = &fraction[..fraction.len().min(DIGITS as usize)];
+        let fraction = &fraction[..fraction.len().min(MAX_DECIMALS as usize)];
         let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
         if whole.is_empty() || !is_number(whole) || !is_number(fraction) {
             return None;

@@ -2,19 +2,21 @@
 //! checkers treat them as concurrent, since a coarse clock cannot order them. But the operations of
 //! one client are sequential.
 
-use super::Verdict;
-use bivalent_consistency::{Conflict, History, Object, Reason};
+use super::ConsistencyVerdict;
+use bivalent_consistency::{Conflict, ConflictReason, DataModel, History};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Checks linearizability such that touching operations of one client keep their program order.
-pub fn judge<O: Object>(
+pub fn check<O: DataModel>(
     history: &History<O>,
-    linearizable: impl Fn(&History<O>) -> Verdict,
-) -> Verdict {
-    let Some((apart, is_exact)) = apart(history) else { return linearizable(history) };
+    linearizable: impl Fn(&History<O>) -> ConsistencyVerdict,
+) -> ConsistencyVerdict {
+    let Some((apart, is_exact)) = separate_touching(history) else { return linearizable(history) };
     match linearizable(&apart) {
-        Verdict::Yes { order } => Verdict::Yes { order },
-        Verdict::No(conflict) if is_exact => Verdict::No(in_old_times(conflict)),
+        ConsistencyVerdict::Yes { order } => ConsistencyVerdict::Yes { order },
+        ConsistencyVerdict::No(conflict) if is_exact => {
+            ConsistencyVerdict::No(with_original_times(conflict))
+        }
         _ => linearizable(history),
     }
 }
@@ -22,7 +24,7 @@ pub fn judge<O: Object>(
 /// Returns the history with doubled timestamps, in which no two operations of a client touch, or
 /// `None` if none do. The flag is true if all other operations stay as concurrent as before, which
 /// fails if two clients have touching operations at the same time.
-fn apart<O: Object>(history: &History<O>) -> Option<(History<O>, bool)> {
+fn separate_touching<O: DataModel>(history: &History<O>) -> Option<(History<O>, bool)> {
     let mut ends: BTreeMap<u32, BTreeSet<u64>> = BTreeMap::new();
     for one in &history.operations {
         ends.entry(one.client).or_default().extend(one.end);
@@ -40,8 +42,8 @@ fn apart<O: Object>(history: &History<O>) -> Option<(History<O>, bool)> {
         |time: u64, client: u32| touching.get(&time).is_some_and(|all| all.contains(&client));
     let mut apart = history.clone();
     for one in &mut apart.operations {
-        let is_moment = one.end == Some(one.start);
-        let starts_later = !is_moment && touches(one.start, one.client);
+        let is_instantaneous = one.end == Some(one.start);
+        let starts_later = !is_instantaneous && touches(one.start, one.client);
         let ends_later = one.end.is_some_and(|end| !touches(end, one.client));
         one.start = 2 * one.start + u64::from(starts_later);
         one.end = one.end.map(|end| 2 * end + u64::from(ends_later));
@@ -49,10 +51,12 @@ fn apart<O: Object>(history: &History<O>) -> Option<(History<O>, bool)> {
     Some((apart, touching.values().all(|clients| clients.len() == 1)))
 }
 
-fn in_old_times(mut conflict: Conflict) -> Conflict {
+fn with_original_times(mut conflict: Conflict) -> Conflict {
     match &mut conflict.reason {
-        Reason::BothCurrent { from, to, .. } => (*from, *to) = (*from / 2, *to / 2),
-        Reason::NoMoment { from, to, .. } => (*from, *to) = (from.map(|it| it / 2), *to / 2),
+        ConflictReason::BothCurrent { from, to, .. } => (*from, *to) = (*from / 2, *to / 2),
+        ConflictReason::NeverCurrent { from, to, .. } => {
+            (*from, *to) = (from.map(|it| it / 2), *to / 2)
+        }
         _ => {}
     }
     conflict

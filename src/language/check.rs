@@ -1,49 +1,49 @@
 //! Semantic checks that need the whole program.
 
-use crate::mistake::{Hint, Mistake, mistake};
-use crate::parse::{Storage, Use, Used, User, similar};
-use crate::program::{Handler, Program, Promise, demand};
-use crate::token::MOST_MISTAKES;
-use crate::uses::Uses;
+use crate::diagnostic::{Diagnostic, Suggestion, diagnostic};
+use crate::lexer::MAX_DIAGNOSTICS;
+use crate::parse::{Reference, ReferenceKind, ReferenceSource, Storage, similar_name};
+use crate::program::{Handler, Program, ProgramProperty, temporal_operator};
+use crate::references::ReferenceIndex;
 use std::sync::Arc;
 
 /// Checks messages, timers, calls and properties against the functions that they refer to.
-pub fn check(program: &Program, uses: &Uses) -> Vec<Mistake> {
-    let functions = (0..program.functions.len()).filter_map(|place| check_function(program, place));
+pub fn check(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic> {
+    let functions = (0..program.functions.len()).filter_map(|index| check_function(program, index));
     let used = uses.all.iter().filter_map(|one| check_use(program, one));
-    let promises = program.promises.iter().filter_map(|one| check_promise(program, one, uses));
-    functions.chain(used).chain(promises).take(MOST_MISTAKES).collect()
+    let properties = program.properties.iter().filter_map(|one| check_property(program, one, uses));
+    functions.chain(used).chain(properties).take(MAX_DIAGNOSTICS).collect()
 }
 
 /// Checks the parameters of a handler or property.
-fn check_function(program: &Program, place: usize) -> Option<Mistake> {
-    let function = &program.functions[place];
+fn check_function(program: &Program, index: usize) -> Option<Diagnostic> {
+    let function = &program.functions[index];
     let (at, name, given) = (function.at, &function.name, function.parameters.len());
-    if demand(name).is_some() && given != 1 {
-        return Some(mistake!(
+    if temporal_operator(name).is_some() && given != 1 {
+        return Some(diagnostic!(
             at,
             "A promise has one parameter, all processes: `def {name}(processes):`.",
             "这类性质函数只有一个参数，即所有进程：`def {name}(processes):`。"
         ));
     }
     if name == "on_start" && given != 0 {
-        return Some(mistake!(
+        return Some(diagnostic!(
             at,
             "Nobody gives a value to `on_start`: `def on_start():`.",
             "`on_start` 不接收任何值：`def on_start():`。"
         ));
     }
-    let is_here = |handlers: &[Handler]| handlers.iter().any(|handler| handler.function == place);
+    let is_here = |handlers: &[Handler]| handlers.iter().any(|handler| handler.function == index);
     if is_here(&program.timers) && given != 0 {
-        return Some(mistake!(
+        return Some(diagnostic!(
             at,
             "A timer brings no values: `def {name}():`. Keep what it needs in a variable at the top.",
             "定时器不带任何值：`def {name}():`。请把需要的内容保存在最上面的变量里。"
         ));
     }
-    let misspelt = name.strip_prefix("on_").and_then(|name| similar(name, ["start"]));
+    let misspelt = name.strip_prefix("on_").and_then(|name| similar_name(name, ["start"]));
     if is_here(&program.inputs) && given == 0 && program.start.is_none() && misspelt.is_some() {
-        return Some(mistake!(
+        return Some(diagnostic!(
             at,
             "This would be a button on the page. Did you mean `on_start`?",
             "这会成为页面上的一个按钮。是不是想写 `on_start`？"
@@ -51,7 +51,7 @@ fn check_function(program: &Program, place: usize) -> Option<Mistake> {
     }
     if is_here(&program.inputs) && given > 1 {
         let kind = name.trim_start_matches("on_");
-        return Some(mistake!(
+        return Some(diagnostic!(
             at,
             "Nobody sends `{kind}`, so that it is a button on the page, which gives one number at most.",
             "没有进程发送 `{kind}`，所以它会成为页面上的按钮，而按钮最多给一个数。"
@@ -60,54 +60,61 @@ fn check_function(program: &Program, place: usize) -> Option<Mistake> {
     None
 }
 
-fn check_use(program: &Program, one: &Use) -> Option<Mistake> {
+fn check_use(program: &Program, one: &Reference) -> Option<Diagnostic> {
     let at = one.at;
-    match &one.what {
-        Used::Message(kind, given) => check_message(program, one, kind, *given),
-        Used::Timer(name) if !program.timers.iter().any(|timer| timer.name == *name) => {
-            let hint = Hint(similar(name, program.timers.iter().map(|timer| &*timer.name)));
-            Some(mistake!(
+    match &one.kind {
+        ReferenceKind::Message(kind, given) => check_message(program, one, kind, *given),
+        ReferenceKind::Timer(name) if !program.timers.iter().any(|timer| timer.name == *name) => {
+            let hint =
+                Suggestion(similar_name(name, program.timers.iter().map(|timer| &*timer.name)));
+            Some(diagnostic!(
                 at,
                 "Nothing happens when `{name}` runs out: there is no `def on_{name}():`.{hint}",
                 "`{name}` 到期后什么也不会发生：没有 `def on_{name}():`。{hint}",
                 hint = hint
             ))
         }
-        Used::Call(place, given) => {
-            let function = &program.functions[*place];
+        ReferenceKind::Call(index, given) => {
+            let function = &program.functions[*index];
             let (name, takes) = (&function.name, function.parameters.len());
             let parameters = function.parameters.join(", ");
             let s = plural(*given);
             (takes != *given).then(|| {
-                mistake!(
+                diagnostic!(
                     at,
                     "`{name}` is given {given} value{s} here, and takes {takes}: `{name}({parameters})`.",
                     "这里给了 `{name}` {given} 个值，而它需要 {takes} 个：`{name}({parameters})`。"
                 )
             })
         }
-        Used::Change(place) => {
-            let variable = &program.variables[usize::from(*place)];
+        ReferenceKind::Write(index) => {
+            let variable = &program.variables[usize::from(*index)];
             let name = &variable.name;
             (variable.storage == Storage::Setting).then(|| {
-                mistake!(
+                diagnostic!(
                     at,
                     "`{name}` is a setting: it stays as it is set on the page.",
                     "`{name}` 是设置项：它的值由页面设定，程序不能修改。"
                 )
             })
         }
-        Used::Attribute(name) => check_attribute(program, one, name),
-        Used::Read(place) => check_order(program, one, usize::from(*place)),
+        ReferenceKind::Attribute(name) => check_attribute(program, one, name),
+        ReferenceKind::Read(index) => check_order(program, one, usize::from(*index)),
         _ => None,
     }
 }
 
 /// Checks that a sent message has a handler with matching parameters.
-fn check_message(program: &Program, one: &Use, kind: &Arc<str>, given: usize) -> Option<Mistake> {
+fn check_message(
+    program: &Program,
+    one: &Reference,
+    kind: &Arc<str>,
+    given: usize,
+) -> Option<Diagnostic> {
     let Some(handler) = program.messages.iter().find(|handler| handler.name == *kind) else {
-        let hint = Hint(similar(kind, program.messages.iter().map(|handler| &*handler.name)));
-        return Some(mistake!(
+        let hint =
+            Suggestion(similar_name(kind, program.messages.iter().map(|handler| &*handler.name)));
+        return Some(diagnostic!(
             one.at,
             "Nothing happens when `{kind}` comes: there is no `def on_{kind}(sender):`.{hint}",
             "`{kind}` 到达后什么也不会发生：没有 `def on_{kind}(sender):`。{hint}",
@@ -122,7 +129,7 @@ fn check_message(program: &Program, one: &Use, kind: &Arc<str>, given: usize) ->
     if takes == given + 1 && !handler.has_sender {
         let fields = handler.fields[1..].join(", ");
         let comma = if fields.is_empty() { "" } else { ", " };
-        return Some(mistake!(
+        return Some(diagnostic!(
             at,
             "`{kind}` is sent with {given} value{s}. Who sent it comes first, by the name `sender`: `def on_{kind}(sender{comma}{fields}):`.",
             "发送 `{kind}` 时带了 {given} 个值。发送者是第一个参数，名字必须是 `sender`：`def on_{kind}(sender{comma}{fields}):`。"
@@ -133,7 +140,7 @@ fn check_message(program: &Program, one: &Use, kind: &Arc<str>, given: usize) ->
         (true, 0) => "sender",
         (true, _) => "sender, ",
     };
-    Some(mistake!(
+    Some(diagnostic!(
         at,
         "`{kind}` is sent with {given} value{s}, and received with {takes}: `def on_{kind}({sender}{fields}):`.",
         "发送 `{kind}` 时带了 {given} 个值，而接收它的函数需要 {takes} 个：`def on_{kind}({sender}{fields}):`。"
@@ -145,20 +152,20 @@ fn plural(count: usize) -> &'static str {
 }
 
 /// Checks that `p.leader` refers to a declared variable `leader`.
-fn check_attribute(program: &Program, one: &Use, name: &str) -> Option<Mistake> {
+fn check_attribute(program: &Program, one: &Reference, name: &str) -> Option<Diagnostic> {
     let names = program.variables.iter().map(|variable| variable.name.as_str());
     if names.clone().any(|known| known == name) {
         return None;
     }
-    if program.promises.is_empty() {
-        return Some(mistake!(
+    if program.properties.is_empty() {
+        return Some(diagnostic!(
             one.at,
             "Only promises look into processes. What a message brings are the parameters of its function.",
             "只有性质函数才能查看进程。消息带来的内容是接收函数的参数。"
         ));
     }
-    let hint = Hint(similar(name, names));
-    Some(mistake!(
+    let hint = Suggestion(similar_name(name, names));
+    Some(diagnostic!(
         one.at,
         "Processes have no variable `{name}`.{hint}",
         "进程没有变量 `{name}`。{hint}",
@@ -167,11 +174,11 @@ fn check_attribute(program: &Program, one: &Use, name: &str) -> Option<Mistake> 
 }
 
 /// Rejects an initializer that reads a variable declared further down, or the variable itself.
-fn check_order(program: &Program, one: &Use, place: usize) -> Option<Mistake> {
-    let is_later = matches!(one.by, User::Variable(variable) if variable <= place);
-    let name = &program.variables[place].name;
+fn check_order(program: &Program, one: &Reference, index: usize) -> Option<Diagnostic> {
+    let is_later = matches!(one.source, ReferenceSource::Variable(variable) if variable <= index);
+    let name = &program.variables[index].name;
     is_later.then(|| {
-        mistake!(
+        diagnostic!(
             one.at,
             "`{name}` has no value yet: values at the top are computed one after the other.",
             "`{name}` 还没有值：最上面的初始值是从上到下依次计算的。"
@@ -180,12 +187,16 @@ fn check_order(program: &Program, one: &Use, place: usize) -> Option<Mistake> {
 }
 
 /// Rejects a property that directly uses a variable whose value can differ between processes.
-fn check_promise(program: &Program, promise: &Promise, uses: &Uses) -> Option<Mistake> {
-    uses.reached_from(promise.function).into_iter().find_map(|one| {
-        let (Used::Read(place) | Used::Change(place)) = one.what else { return None };
-        let name = &program.variables[usize::from(place)].name;
-        (!uses.common[usize::from(place)]).then(|| {
-            mistake!(
+fn check_property(
+    program: &Program,
+    property: &ProgramProperty,
+    uses: &ReferenceIndex,
+) -> Option<Diagnostic> {
+    uses.reached_from(property.function).into_iter().find_map(|one| {
+        let (ReferenceKind::Read(index) | ReferenceKind::Write(index)) = one.kind else { return None };
+        let name = &program.variables[usize::from(index)].name;
+        (!uses.common[usize::from(index)]).then(|| {
+            diagnostic!(
                 one.at,
                 "Each process has its own `{name}`. In a promise it is read as `p.{name}`, with a loop over all processes.",
                 "每个进程都有自己的 `{name}`。在性质函数里要循环所有进程，写成 `p.{name}`。"

@@ -75,25 +75,25 @@
 //! | `process` | a process that runs a program |
 //! | `examples` | the built-in example programs |
 
+mod ast;
 mod check;
+mod diagnostic;
 mod examples;
-mod mistake;
+mod interpreter;
+mod lexer;
 mod parse;
 mod process;
 mod program;
-mod run;
-mod token;
-mod tree;
-mod uses;
+mod references;
 mod value;
 mod warnings;
 
+pub use diagnostic::{Diagnostic, SourceLocation};
 pub use examples::{EXAMPLES, Example};
-pub use mistake::{Mistake, Spot};
+pub use interpreter::{Effect, MAX_MEMORY, MAX_OPERATIONS, operations};
 pub use parse::{Storage, Variable};
 pub use process::{Message, Process, Quorum, Reaction, Stimulus};
-pub use program::{Demand, Handler, Program, Promise, read};
-pub use run::{Effect, MEMORY, STEPS, operations};
+pub use program::{Handler, Program, ProgramProperty, TemporalOperator, compile};
 pub use value::{Items, Value};
 
 /// The language version, as written in links.

@@ -1,10 +1,10 @@
 //! A process that runs a program: stimuli in, effects out.
 
-use crate::mistake::{Mistake, Spot};
-use crate::parse::{GIVEN, Storage};
+use crate::ast::Function;
+use crate::diagnostic::{Diagnostic, SourceLocation};
+use crate::interpreter::{Effect, EvalStop, Interpreter};
+use crate::parse::{PREDEFINED, Storage};
 use crate::program::{Handler, Program};
-use crate::run::{Effect, Machine, Stop};
-use crate::tree::Function;
 use crate::value::Value;
 use std::sync::Arc;
 
@@ -66,7 +66,7 @@ pub struct Process {
     variables: Vec<Value>,
     /// Steps that are waiting for a random choice, each with the choices made so far.
     pending: Vec<(Stimulus, Vec<u32>)>,
-    failure: Option<Arc<Mistake>>,
+    failure: Option<Arc<Diagnostic>>,
 }
 
 impl Process {
@@ -87,21 +87,21 @@ impl Process {
     fn initialize(&mut self, settings: &[Value]) {
         let program = self.program.clone();
         let mut settings = settings.iter();
-        let mut machine = Machine::asking(&program, &mut self.variables);
-        for (place, variable) in program.variables.iter().enumerate().skip(GIVEN.len()) {
+        let mut interpreter = Interpreter::without_effects(&program, &mut self.variables);
+        for (index, variable) in program.variables.iter().enumerate().skip(PREDEFINED.len()) {
             let is_setting = variable.storage == Storage::Setting;
             let set = if is_setting { settings.next().cloned() } else { None };
-            if let Err(stop) = machine.initialize(place, set, &variable.initial) {
+            if let Err(stop) = interpreter.initialize(index, set, &variable.initializer) {
                 self.fail(stop);
                 return;
             }
         }
-        machine.count_operations();
+        interpreter.count_operations();
     }
 
     /// Returns this process after a crash, not yet restarted. `disk` is its last persisted state.
     pub fn recovered(&self, disk: &[Value]) -> Self {
-        let number = |place: usize| match self.variables[place] {
+        let number = |index: usize| match self.variables[index] {
             Value::Int(number) => number as u32,
             _ => 0,
         };
@@ -109,8 +109,8 @@ impl Process {
         let settings = variables.filter(|(variable, _)| variable.storage == Storage::Setting);
         let settings: Vec<Value> = settings.map(|(_, value)| value.clone()).collect();
         let mut process = Self::new(&self.program, number(ME), number(N), &settings);
-        for (place, value) in self.program.disk.iter().zip(disk) {
-            process.variables[*place] = value.clone();
+        for (index, value) in self.program.disk.iter().zip(disk) {
+            process.variables[*index] = value.clone();
         }
         process
     }
@@ -131,7 +131,7 @@ impl Process {
 
     /// The variables in stable storage, as [`Effect::Persist`] writes them.
     pub fn disk(&self) -> Vec<Value> {
-        self.program.disk.iter().map(|place| self.variables[*place].clone()).collect()
+        self.program.disk.iter().map(|index| self.variables[*index].clone()).collect()
     }
 
     /// Returns the decided value, if any.
@@ -145,13 +145,13 @@ impl Process {
     }
 
     /// Returns the runtime error that halted this process, if any.
-    pub fn failure(&self) -> Option<&Mistake> {
+    pub fn failure(&self) -> Option<&Diagnostic> {
         self.failure.as_deref()
     }
 
-    fn fail(&mut self, stop: Stop) {
-        if let Stop::Mistake(mistake) = stop {
-            self.failure.get_or_insert(Arc::new(*mistake));
+    fn fail(&mut self, stop: EvalStop) {
+        if let EvalStop::Error(diagnostic) = stop {
+            self.failure.get_or_insert(Arc::new(*diagnostic));
         }
     }
 
@@ -173,16 +173,16 @@ impl Process {
             return Reaction::default();
         };
         let before = if program.is_random { self.variables.clone() } else { Vec::new() };
-        let mut machine = Machine::reacting(&program, &mut self.variables, &choices);
-        let done = machine.call(function, arguments);
+        let mut interpreter = Interpreter::with_effects(&program, &mut self.variables, &choices);
+        let done = interpreter.call(function, arguments);
         if done.is_ok() {
-            machine.persist();
+            interpreter.persist();
         }
-        machine.count_operations();
-        let lines = Some((function.at.line, machine.line));
-        let Machine { effects, effect_lines, line, .. } = machine;
+        interpreter.count_operations();
+        let lines = Some((function.at.line, interpreter.line));
+        let Interpreter { effects, effect_lines, line, .. } = interpreter;
         match done {
-            Err(Stop::Choice(options)) => {
+            Err(EvalStop::Choice(options)) => {
                 // Roll the step back. It is rerun once the choice has been made.
                 self.variables = before;
                 self.pending.push((stimulus, choices));
@@ -197,37 +197,44 @@ impl Process {
 
     /// Returns the process as a property sees it (`p.leader`): a dict of the variables in `reads`.
     pub fn view(&self, reads: &[usize]) -> Value {
-        let name = |place: usize| Value::text(&self.program.variables[place].name);
+        let name = |index: usize| Value::text(&self.program.variables[index].name);
         Value::dict(
-            reads.iter().map(|&place| (name(place), self.variables[place].clone())).collect(),
+            reads.iter().map(|&index| (name(index), self.variables[index].clone())).collect(),
         )
     }
 
     /// Evaluates a property function.
-    pub(crate) fn judge(&self, promise: usize, processes: Value) -> Result<Value, Mistake> {
+    pub(crate) fn evaluate_property(
+        &self,
+        property: usize,
+        processes: Value,
+    ) -> Result<Value, Diagnostic> {
         let mut variables = self.variables.clone();
-        let mut machine = Machine::asking(&self.program, &mut variables);
-        let value = machine.call(&self.program.functions[promise], vec![processes]);
-        machine.count_operations();
+        let mut interpreter = Interpreter::without_effects(&self.program, &mut variables);
+        let value = interpreter.call(&self.program.functions[property], vec![processes]);
+        interpreter.count_operations();
         value.map_err(|stop| match stop {
-            Stop::Mistake(mistake) => *mistake,
-            Stop::Choice(_) => Mistake::new(Spot::default(), format_args!(""), format_args!("")),
+            EvalStop::Error(diagnostic) => *diagnostic,
+            EvalStop::Choice(_) => {
+                Diagnostic::new(SourceLocation::default(), format_args!(""), format_args!(""))
+            }
         })
     }
 
     /// Returns the quorums that the process is collecting.
     pub fn quorums(&self) -> Vec<Quorum> {
         let mut variables = self.variables.clone();
-        let gatherings = self.program.gatherings.iter();
-        gatherings
-            .filter_map(|gathering| {
-                let threshold = &gathering.threshold;
-                let need =
-                    Machine::asking(&self.program, &mut variables).value(&threshold.need).ok()?;
+        let conditions = self.program.quorum_conditions.iter();
+        conditions
+            .filter_map(|condition| {
+                let threshold = &condition.threshold;
+                let need = Interpreter::without_effects(&self.program, &mut variables)
+                    .evaluate(&threshold.need)
+                    .ok()?;
                 let have = self.variables[usize::from(threshold.variable)].items()?;
                 let need = consensus_value(&need)?.saturating_add(threshold.exceeds.into());
                 let have = have.iter().filter_map(consensus_value).collect();
-                Some(Quorum { name: gathering.name.clone(), have, need })
+                Some(Quorum { name: condition.name.clone(), have, need })
             })
             .collect()
     }

@@ -1,11 +1,13 @@
 //! A compiled program, with its messages, timers, inputs, settings and properties.
 
+use crate::ast::{Builtin, Function};
 use crate::check::check;
-use crate::mistake::{Mistake, Spot, mistake};
-use crate::parse::{MOST_SOURCE, Parsed, Storage, Threshold, Used, Variable, parse};
+use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
+use crate::parse::{
+    MAX_SOURCE_BYTES, ParsedProgram, ReferenceKind, Storage, Threshold, Variable, parse,
+};
 use crate::process::Process;
-use crate::tree::{Builtin, Function};
-use crate::uses::Uses;
+use crate::references::ReferenceIndex;
 use crate::value::Value;
 use crate::warnings::warnings;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,7 +23,7 @@ pub struct Handler {
     /// The names of its parameters, without `sender`.
     pub fields: Arc<[String]>,
     /// The location of the function's definition.
-    pub at: Spot,
+    pub at: SourceLocation,
     /// True if a function of the program also calls it directly.
     pub is_called: bool,
     pub(crate) has_sender: bool,
@@ -30,7 +32,7 @@ pub struct Handler {
 
 /// The temporal operator of a property, given by the prefix of its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Demand {
+pub enum TemporalOperator {
     /// `never_...` is false in every state.
     Never,
     /// `always_...` is true in every state.
@@ -41,11 +43,11 @@ pub enum Demand {
 
 /// A user-defined property: a predicate over all processes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Promise {
+pub struct ProgramProperty {
     /// The function's full name, which is also the property's title: `never_two_leaders`.
     pub name: Arc<str>,
-    pub demand: Demand,
-    pub at: Spot,
+    pub operator: TemporalOperator,
+    pub at: SourceLocation,
     /// The process variables that it reads, as indexes into [`Program::variables`].
     pub reads: Vec<usize>,
     pub(crate) function: usize,
@@ -53,7 +55,7 @@ pub struct Promise {
 
 /// A quorum condition in the source, such as `len(votes) >= majority`.
 #[derive(Clone, Debug)]
-pub(crate) struct Gathering {
+pub(crate) struct QuorumCondition {
     /// The kind of message that carries the replies.
     pub name: Arc<str>,
     pub threshold: Threshold,
@@ -68,9 +70,9 @@ pub struct Program {
     pub timers: Vec<Handler>,
     /// User inputs: the `on_...` functions that handle no message or timer.
     pub inputs: Vec<Handler>,
-    pub promises: Vec<Promise>,
+    pub properties: Vec<ProgramProperty>,
     /// Probable bugs that do not prevent the program from running.
-    pub warnings: Vec<Mistake>,
+    pub warnings: Vec<Diagnostic>,
     /// True if the program calls `decide`, and so implements consensus.
     pub decides: bool,
     /// True if the program calls `deliver`, and so implements a broadcast.
@@ -79,7 +81,7 @@ pub struct Program {
     pub stamps: bool,
     pub(crate) functions: Vec<Function>,
     pub(crate) start: Option<usize>,
-    pub(crate) gatherings: Vec<Gathering>,
+    pub(crate) quorum_conditions: Vec<QuorumCondition>,
     /// The indexes of the variables in stable storage.
     pub(crate) disk: Vec<usize>,
     /// True if the program calls `choice`, so that a step may have to be rerun.
@@ -112,10 +114,10 @@ impl Hash for Program {
 /// # Errors
 ///
 /// Returns all errors found, at most one per line.
-pub fn read(source: &str) -> Result<Arc<Program>, Vec<Mistake>> {
-    if source.len() > MOST_SOURCE {
-        return Err(vec![mistake!(
-            Spot { line: 1, column: 1 },
+pub fn compile(source: &str) -> Result<Arc<Program>, Vec<Diagnostic>> {
+    if source.len() > MAX_SOURCE_BYTES {
+        return Err(vec![diagnostic!(
+            SourceLocation { line: 1, column: 1 },
             "This program is too long: 64 KB are read at most.",
             "这个程序太长了：最多 64 KB。"
         )]);
@@ -125,56 +127,57 @@ pub fn read(source: &str) -> Result<Arc<Program>, Vec<Mistake>> {
     let unix = has_lone_return.then(|| source.replace("\r\n", "\n").replace('\r', "\n"));
     let source = unix.as_deref().unwrap_or(source);
     let parsed = parse(source);
-    if !parsed.mistakes.is_empty() {
-        return Err(sorted(parsed.mistakes));
+    if !parsed.diagnostics.is_empty() {
+        return Err(first_per_line(parsed.diagnostics));
     }
-    let all = parsed.uses.clone();
-    let uses = Uses::new(&all, &parsed.variables, parsed.functions.len());
+    let all = parsed.references.clone();
+    let uses = ReferenceIndex::new(&all, &parsed.variables, parsed.functions.len());
     let mut program = Program::new(source, parsed, &uses);
-    let mistakes = check(&program, &uses);
-    if !mistakes.is_empty() {
-        return Err(sorted(mistakes));
+    let diagnostics = check(&program, &uses);
+    if !diagnostics.is_empty() {
+        return Err(first_per_line(diagnostics));
     }
     program.warnings = warnings(&program, &uses);
     let program = Arc::new(program);
     let failure = |n| Process::new(&program, 0, n, &[]).failure().cloned();
     match failure(3) {
         // `third = others[2]` needs more than three processes.
-        Some(mistake) if failure(5).is_some() && failure(9).is_some() => Err(vec![mistake]),
+        Some(diagnostic) if failure(5).is_some() && failure(9).is_some() => Err(vec![diagnostic]),
         _ => Ok(program),
     }
 }
 
 /// Removes comments and blank lines.
-fn bare<'a>(lines: impl Iterator<Item = &'a str>) -> String {
+fn strip_comments<'a>(lines: impl Iterator<Item = &'a str>) -> String {
     let code = lines.map(|line| line.split('#').next().unwrap_or_default().trim_end());
     code.filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
 }
 
 /// Sorts errors by line, and drops repeated messages. Keeps only the first error of a line, which
 /// may have caused the others.
-fn sorted(mistakes: Vec<Mistake>) -> Vec<Mistake> {
-    let mut all: Vec<Mistake> = Vec::new();
-    for mistake in mistakes {
-        let place = all.binary_search_by_key(&mistake.at.line, |known| known.at.line);
-        let is_known = all.iter().any(|known| known.is_same(&mistake));
-        if let (Err(place), false) = (place, is_known) {
-            all.insert(place, mistake);
+fn first_per_line(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
+    let mut all: Vec<Diagnostic> = Vec::new();
+    for diagnostic in diagnostics {
+        let index = all.binary_search_by_key(&diagnostic.at.line, |known| known.at.line);
+        let is_known = all.iter().any(|known| known.has_same_message(&diagnostic));
+        if let (Err(index), false) = (index, is_known) {
+            all.insert(index, diagnostic);
         }
     }
     all
 }
 
 impl Program {
-    fn new(source: &str, parsed: Parsed, uses: &Uses) -> Self {
-        let Parsed { mut variables, functions, thresholds, .. } = parsed;
+    fn new(source: &str, parsed: ParsedProgram, uses: &ReferenceIndex) -> Self {
+        let ParsedProgram { mut variables, functions, thresholds, .. } = parsed;
         for (variable, changes) in variables.iter_mut().zip(&uses.changed) {
-            variable.changes = *changes;
+            variable.is_mutated = *changes;
         }
-        let is_on_disk = |place: &usize| variables[*place].storage == Storage::Disk;
+        let is_on_disk = |index: &usize| variables[*index].storage == Storage::Disk;
         let disk = (0..variables.len()).filter(is_on_disk).collect();
         let start = functions.iter().position(|function| function.name == "on_start");
-        let calls = |builtin| uses.all.iter().any(|one| one.what == Used::Builtin(builtin));
+        let calls =
+            |builtin| uses.all.iter().any(|one| one.kind == ReferenceKind::Builtin(builtin));
         let is_random = calls(Builtin::Choice);
         let [decides, delivers, stamps] =
             [Builtin::Decide, Builtin::Deliver, Builtin::Stamp].map(calls);
@@ -184,31 +187,31 @@ impl Program {
             messages: Vec::new(),
             timers: Vec::new(),
             inputs: Vec::new(),
-            promises: Vec::new(),
+            properties: Vec::new(),
             warnings: Vec::new(),
             functions,
             start,
-            gatherings: Vec::new(),
+            quorum_conditions: Vec::new(),
             disk,
             is_random,
             decides,
             delivers,
             stamps,
         };
-        for place in 0..program.functions.len() {
-            program.classify(place, uses);
+        for index in 0..program.functions.len() {
+            program.classify(index, uses);
         }
-        program.find_gatherings(thresholds, uses);
+        program.find_quorum_conditions(thresholds, uses);
         program
     }
 
     /// Determines a function's role from its name.
-    fn classify(&mut self, place: usize, uses: &Uses) {
-        let function = &self.functions[place];
-        if let Some(demand) = demand(&function.name) {
-            let reads = self.read_by(place, uses);
+    fn classify(&mut self, index: usize, uses: &ReferenceIndex) {
+        let function = &self.functions[index];
+        if let Some(operator) = temporal_operator(&function.name) {
+            let reads = self.read_by(index, uses);
             let (name, at) = (function.name.as_str().into(), function.at);
-            self.promises.push(Promise { name, demand, at, reads, function: place });
+            self.properties.push(ProgramProperty { name, operator, at, reads, function: index });
             return;
         }
         let Some(name) = function.name.strip_prefix("on_").filter(|name| *name != "start") else {
@@ -220,9 +223,9 @@ impl Program {
             name: name.into(),
             fields: function.parameters[usize::from(has_sender)..].into(),
             at: function.at,
-            is_called: uses.called[place],
+            is_called: uses.called[index],
             has_sender,
-            function: place,
+            function: index,
         };
         if is_timer {
             self.timers.push(handler.clone());
@@ -235,33 +238,33 @@ impl Program {
     }
 
     /// Returns the process variables that a property reads, directly or through calls.
-    fn read_by(&self, promise: usize, uses: &Uses) -> Vec<usize> {
+    fn read_by(&self, property: usize, uses: &ReferenceIndex) -> Vec<usize> {
         let mut names = BTreeSet::new();
-        for one in uses.reached_from(promise) {
-            if let Used::Attribute(name) = &one.what {
+        for one in uses.reached_from(property) {
+            if let ReferenceKind::Attribute(name) = &one.kind {
                 names.insert(name.as_str());
             }
         }
-        let is_read = |place: &usize| names.contains(self.variables[*place].name.as_str());
+        let is_read = |index: &usize| names.contains(self.variables[*index].name.as_str());
         (0..self.variables.len()).filter(is_read).collect()
     }
 
     /// Finds the quorums that the program waits for, and names each after the message that carries
     /// its replies.
-    fn find_gatherings(&mut self, thresholds: Vec<Threshold>, uses: &Uses) {
-        let mut bringers = BTreeMap::new();
+    fn find_quorum_conditions(&mut self, thresholds: Vec<Threshold>, uses: &ReferenceIndex) {
+        let mut reply_kinds = BTreeMap::new();
         for message in &self.messages {
             for one in uses.reached_from(message.function) {
-                if let Used::Answer(variable) = one.what {
-                    bringers.entry(variable).or_insert(&message.name);
+                if let ReferenceKind::AddSender(variable) = one.kind {
+                    reply_kinds.entry(variable).or_insert(&message.name);
                 }
             }
         }
-        let gathering = |threshold: Threshold| {
-            let name = Arc::clone(bringers.get(&threshold.variable)?);
-            Some(Gathering { name, threshold })
+        let condition = |threshold: Threshold| {
+            let name = Arc::clone(reply_kinds.get(&threshold.variable)?);
+            Some(QuorumCondition { name, threshold })
         };
-        self.gatherings = thresholds.into_iter().filter_map(gathering).collect();
+        self.quorum_conditions = thresholds.into_iter().filter_map(condition).collect();
     }
 
     pub fn source(&self) -> &str {
@@ -269,22 +272,22 @@ impl Program {
     }
 
     /// Returns the source without comments and blank lines.
-    pub fn bare(&self) -> String {
-        bare(self.source.lines())
+    pub fn without_comments(&self) -> String {
+        strip_comments(self.source.lines())
     }
 
     /// Returns the sources, without comments, of the properties and of all functions that they
     /// call.
-    pub fn judges(&self) -> BTreeSet<String> {
+    pub fn property_sources(&self) -> BTreeSet<String> {
         let text = |function: &Function| {
             let mut lines = self.source.lines().skip(function.at.line as usize - 1);
             let is_within = |line: &&str| line.is_empty() || line.starts_with([' ', '\t', '#']);
             let first = lines.next();
-            bare(first.into_iter().chain(lines.take_while(is_within)))
+            strip_comments(first.into_iter().chain(lines.take_while(is_within)))
         };
         let texts: Vec<(&str, String)> =
             self.functions.iter().map(|one| (one.name.as_str(), text(one))).collect();
-        let mut wanted: Vec<&str> = self.promises.iter().map(|one| &*one.name).collect();
+        let mut wanted: Vec<&str> = self.properties.iter().map(|one| &*one.name).collect();
         let mut found = BTreeSet::new();
         while let Some(name) = wanted.pop() {
             let Some((_, text)) = texts.iter().find(|(of, _)| *of == name) else { continue };
@@ -312,21 +315,21 @@ impl Program {
     /// Returns the runtime error of the property function, if any.
     pub fn holds(
         &self,
-        promise: &Promise,
-        one: &Process,
+        property: &ProgramProperty,
+        process: &Process,
         views: Vec<Value>,
-    ) -> Result<bool, Mistake> {
-        let value = one.judge(promise.function, Value::list(views))?;
-        Ok(value.is_true() != (promise.demand == Demand::Never))
+    ) -> Result<bool, Diagnostic> {
+        let value = process.evaluate_property(property.function, Value::list(views))?;
+        Ok(value.is_true() != (property.operator == TemporalOperator::Never))
     }
 }
 
 /// Returns the temporal operator if `name` is the name of a property.
-pub(crate) fn demand(name: &str) -> Option<Demand> {
-    let demands = [
-        ("never_", Demand::Never),
-        ("always_", Demand::Always),
-        ("eventually_", Demand::Eventually),
+pub(crate) fn temporal_operator(name: &str) -> Option<TemporalOperator> {
+    let operators = [
+        ("never_", TemporalOperator::Never),
+        ("always_", TemporalOperator::Always),
+        ("eventually_", TemporalOperator::Eventually),
     ];
-    demands.into_iter().find(|(prefix, _)| name.starts_with(prefix)).map(|(_, demand)| demand)
+    operators.into_iter().find(|(prefix, _)| name.starts_with(prefix)).map(|(_, operator)| operator)
 }

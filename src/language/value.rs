@@ -202,7 +202,7 @@ impl Value {
 
     /// Formats the value for a message, truncated to 40 characters.
     pub fn brief(&self) -> String {
-        let mut text = Clipped { text: String::new(), left: 40 };
+        let mut text = LimitedWriter { text: String::new(), left: 40 };
         if write!(text, "{self}").is_err() {
             text.text.push('…');
         }
@@ -252,12 +252,12 @@ impl fmt::Display for Value {
 }
 
 /// A string buffer that accepts a limited number of characters.
-struct Clipped {
+struct LimitedWriter {
     text: String,
     left: usize,
 }
 
-impl Write for Clipped {
+impl Write for LimitedWriter {
     fn write_str(&mut self, piece: &str) -> fmt::Result {
         for c in piece.chars() {
             self.left = self.left.checked_sub(1).ok_or(fmt::Error)?;

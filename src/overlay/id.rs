@@ -4,7 +4,7 @@
 //! apart that agree in the first 128, and among a million nodes the closest two agree in about 40:
 //! every comparison, bucket and route is that of the longer identifiers.
 
-use bivalent_engine::sim::Dice;
+use bivalent_engine::sim::KeyedRng;
 use std::fmt;
 
 /// An identifier of a node or a key.
@@ -15,7 +15,7 @@ impl Id {
     /// How many bits an identifier has.
     pub const BITS: u32 = 128;
 
-    pub fn draw(dice: &mut Dice) -> Self {
+    pub fn draw(dice: &mut KeyedRng) -> Self {
         let mut word = || u128::from(dice.next_u32());
         Self(word() << 96 | word() << 64 | word() << 32 | word())
     }

@@ -1,7 +1,7 @@
 //! Places in the plane, which say how long a message takes.
 
 use super::{NOBODY, Node};
-use bivalent_engine::sim::{Dice, Time};
+use bivalent_engine::sim::{KeyedRng, Time};
 
 /// A place in the square of 1000 by 1000 units, in thousandths of a unit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -14,7 +14,7 @@ impl Spot {
     /// The side of the square, in thousandths of a unit.
     pub const SIDE: u32 = 1_000_000;
 
-    pub fn draw(dice: &mut Dice) -> Self {
+    pub fn draw(dice: &mut KeyedRng) -> Self {
         Self { x: dice.below(Self::SIDE + 1), y: dice.below(Self::SIDE + 1) }
     }
 
@@ -174,12 +174,12 @@ mod tests {
         fn the_nearest_are_those_that_comparing_with_everybody_finds(
             count in 0u32..300, at: u64, few in 1usize..40, spread in 1u32..Spot::SIDE
         ) {
-            let mut dice = Dice::new(at, 7);
+            let mut dice = KeyedRng::new(at, 7);
             // Crowded in a corner, or everywhere.
             let mut place = || Spot { x: dice.below(spread), y: dice.below(spread) };
             let places: Vec<(Spot, Node)> = (0..count).map(|node| (place(), node)).collect();
             let grid = Grid::of(places.iter().copied());
-            let at = Spot::draw(&mut Dice::new(at, 3));
+            let at = Spot::draw(&mut KeyedRng::new(at, 3));
             let mut all: Vec<(u64, Node)> =
                 places.iter().map(|(spot, node)| (spot.square(at), *node)).collect();
             all.sort_unstable();

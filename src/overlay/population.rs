@@ -4,7 +4,7 @@
 use super::id::Id;
 use super::plane::Spot;
 use super::{NOBODY, Node};
-use bivalent_engine::sim::{Dice, Part};
+use bivalent_engine::sim::{KeyedRng, RngStream};
 
 /// What is drawn of a node is keyed by this and its number.
 const IDENTITY: u64 = 0x6964;
@@ -21,7 +21,7 @@ pub struct Population {
 impl Population {
     /// `count` nodes with uniform identifiers and places.
     pub fn draw(count: u32, seed: u64) -> Self {
-        let dice = |what, who| Dice::keyed(seed, Part::Workload, who, what);
+        let dice = |what, who| KeyedRng::keyed(seed, RngStream::Workload, who, what);
         let mut ids: Vec<Id> = (0..count).map(|who| Id::draw(&mut dice(IDENTITY, who))).collect();
         ids.sort_unstable();
         // Two of a million agree in all 128 bits once in 10^26 runs; then there is one node fewer.
@@ -220,7 +220,7 @@ impl NodeSet {
     }
 
     /// One of them, each as likely as any other.
-    pub fn draw(&self, dice: &mut Dice) -> Option<Node> {
+    pub fn draw(&self, dice: &mut KeyedRng) -> Option<Node> {
         let count = self.words.len() as u32 * 64;
         if self.is_empty() {
             return None;
@@ -266,7 +266,7 @@ mod tests {
             prop_assert_eq!(population.closest_few(&up, key, few), all);
             let here = |node: &Node| (population.distance(0, *node), *node);
             prop_assert_eq!(population.nearest(&up, 0), up.iter().min_by_key(here));
-            let drawn = up.draw(&mut Dice::new(seed, 1));
+            let drawn = up.draw(&mut KeyedRng::new(seed, 1));
             prop_assert_eq!(drawn.is_some(), !up.is_empty());
             prop_assert!(drawn.is_none_or(|node| up.contains(node)));
         }

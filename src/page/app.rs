@@ -1,120 +1,127 @@
 //! The root component of the page: creates the state and the session, and shows the open document.
 
-use crate::context::Page;
-use crate::course::lesson::{Beside, LessonPanel};
-use crate::course::question::question;
-use crate::history::Lab;
-use crate::overlay::RingPage;
+use crate::context::PageContext;
+use crate::course::lesson::{LessonPanel, LessonSubject};
+use crate::course::question::question_panel;
+use crate::history::HistoryEditor;
+use crate::overlay::OverlayPage;
 use crate::platform::browser;
 use crate::platform::viewport::use_narrow;
 use crate::run::announcer::Narrator;
-use crate::run::flp_game::is_game;
-use crate::run::suggestions::Prompts;
-use crate::session::{Handle, import};
-use crate::shell::dialogs::SheetOver;
-use crate::shell::engine_error::Failure;
+use crate::run::flp_game::is_flp_game;
+use crate::run::suggestions::Suggestions;
+use crate::session::{SessionHandle, import};
+use crate::shell::dialogs::ActiveDialog;
+use crate::shell::engine_error::EngineFailureAlert;
 use crate::shell::header::{Header, heading};
 use crate::shell::keyboard;
-use crate::shell::preferences::{dress, language, theme};
-use crate::shell::run_layout::{Places, beat};
+use crate::shell::preferences::{apply_preferences, language, theme};
+use crate::shell::run_layout::{RunLayout, beat_key};
 use crate::shell::toast::toast;
-use crate::shell::update::Update;
-use crate::state::{Document, LayoutAction, LayoutState, State};
+use crate::shell::update::UpdateBanner;
+use crate::state::{Document, LayoutAction, LayoutState, PageState};
 use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 
 #[component]
 pub fn App() -> Html {
-    let state = use_reducer(|| State::new(language(), theme()));
-    let session = use_memo((), |()| Handle::start(state.clone()));
-    let page =
-        Page { session: (*session).clone(), language: state.language, values: state.values() };
+    let state = use_reducer(|| PageState::new(language(), theme()));
+    let session = use_memo((), |()| SessionHandle::start(state.clone()));
+    let page = PageContext {
+        session: (*session).clone(),
+        language: state.language,
+        values: state.value_names(),
+    };
     use_effect_with(page.session.clone(), |session| {
         keyboard::listen(session);
         import::listen(session);
-        listen_to_address(session);
-        listen_to_screen(session);
+        listen_to_navigation(session);
+        listen_to_fullscreen(session);
     });
-    use_effect_with((state.language, state.theme), |(language, theme)| dress(*language, *theme));
+    use_effect_with((state.language, state.theme), |(language, theme)| {
+        apply_preferences(*language, *theme)
+    });
     use_effect_with(state.layout.clone(), LayoutState::save);
-    let has_cover =
-        state.selection.menu || state.layout.has_dialog_or_drawer() || state.layout.alone.is_some();
-    use_effect_with((page.session.clone(), has_cover), |(session, is)| session.cover(*is));
+    let has_cover = state.selection.is_menu_open
+        || state.layout.has_dialog_or_drawer()
+        || state.layout.maximized.is_some();
+    use_effect_with((page.session.clone(), has_cover), |(session, is)| session.set_covered(*is));
     // The header is minimal when the run is shown without panels, a lesson or a question.
     let is_narrow = use_narrow();
-    let is_free =
-        state.course.reading.is_none() && state.overlay().is_none() && state.course.asked.is_none();
+    let is_free = state.course.open_lesson.is_none()
+        && state.overlay().is_none()
+        && state.course.open_question.is_none();
     let has_program = state.view().is_some_and(|view| view.program.is_some());
     let is_bare = state.layout.panes.is_empty() && !has_program;
-    let is_calm = is_free && (is_narrow || is_bare || state.layout.is_presenting());
+    let is_minimal = is_free && (is_narrow || is_bare || state.layout.is_presenting());
     let heading = heading(&state);
     if !state.is_open() && state.toast.is_none() && state.failure.is_none() {
-        return Html::from_html_unchecked(browser::first_picture().trim().to_owned().into());
+        return Html::from_html_unchecked(browser::placeholder_html().trim().to_owned().into());
     }
     let session = page.session.clone();
-    let light = move |_: MouseEvent| session.dispatch(LayoutAction::Black(false));
+    let light = move |_: MouseEvent| session.dispatch(LayoutAction::Blackout(false));
     html! {
-        <ContextProvider<Page> context={page}>
-            { question(&state) }
-            <Header theme={state.theme} {heading} {is_calm}>
-                if let Some(view) = state.view().cloned().filter(|view| is_free && !is_game(view)) {
-                    <Prompts {view} is_found={state.finding().is_some()} playing={state.playback.playing} />
+        <ContextProvider<PageContext> context={page}>
+            { question_panel(&state) }
+            <Header theme={state.theme} {heading} {is_minimal}>
+                if let Some(view) = state.view().cloned().filter(|view| is_free && !is_flp_game(view)) {
+                    <Suggestions {view} is_found={state.finding().is_some()} playing={state.playback.playing} />
                 }
             </Header>
-            <Update />
+            <UpdateBanner />
             <>{ document(&state) }</>
             if let Some(view) = state.view() {
                 <Narrator view={view.clone()} playing={state.playback.playing} speed={state.playback.speed} />
             }
             if state.layout.dialog.is_none() { { toast(&state) } }
             if let Some(failure) = state.failure.clone() {
-                <Failure {failure} link={link(&state)} />
+                <EngineFailureAlert {failure} link={link(&state)} />
             }
-            if state.layout.black { <div class="black" onclick={light} /> }
+            if state.layout.is_blacked_out { <div class="black" onclick={light} /> }
             // This comes last because it may be empty. Yew panics if a node is inserted before an
             // empty component while the node after it is removed (yewstack/yew#4092).
-            <SheetOver state={(*state).clone()} />
-        </ContextProvider<Page>>
+            <ActiveDialog state={(*state).clone()} />
+        </ContextProvider<PageContext>>
     }
 }
 
 /// The views of the open document.
-fn document(state: &State) -> Html {
+fn document(state: &PageState) -> Html {
     let course = &state.course;
     match &state.document {
         Some(Document::Overlay(overlay)) => html! {
-            <RingPage key={beat(state)} theme={state.theme} overlay={overlay.clone()}
-                reading={course.reading.clone()} />
+            <OverlayPage key={beat_key(state)} theme={state.theme} overlay={overlay.clone()}
+                reading={course.open_lesson.clone()} />
         },
         Some(Document::History(view)) => html! {
             <main class="lab-places">
-                <Lab view={view.clone()} waits={course.awaits_answer() || course.awaits_prediction()} />
-                if let Some(reading) = course.reading.clone() {
-                    <div class="reasons reading"><LessonPanel {reading} beside={Beside::lab(view)} /></div>
+                <HistoryEditor view={view.clone()} waits={course.awaits_answer() || course.awaits_prediction()} />
+                if let Some(reading) = course.open_lesson.clone() {
+                    <div class="reasons reading"><LessonPanel {reading} beside={LessonSubject::history(view)} /></div>
                 }
             </main>
         },
-        Some(Document::Run(_)) | None => html! { <Places state={state.clone()} /> },
+        Some(Document::Run(_)) | None => html! { <RunLayout state={state.clone()} /> },
     }
 }
 
-fn link(state: &State) -> AttrValue {
+fn link(state: &PageState) -> AttrValue {
     // Until a run is open, the link that failed is the URL fragment.
     state.link().cloned().unwrap_or_else(browser::fragment).into()
 }
 
 /// Follows history navigation and links entered in the address bar.
-fn listen_to_address(session: &Handle) {
+fn listen_to_navigation(session: &SessionHandle) {
     let session = session.clone();
-    browser::on("popstate", move |_: Event| session.follow_address());
+    browser::on("popstate", move |_: Event| session.handle_navigation());
 }
 
 /// Restores all views when the user leaves full screen with the browser's own key.
-fn listen_to_screen(session: &Handle) {
+fn listen_to_fullscreen(session: &SessionHandle) {
     let session = session.clone();
     let hear = Closure::<dyn Fn()>::new(move || {
-        if !browser::fills_screen() {
-            session.dispatch(LayoutAction::Alone(None));
+        if !browser::is_fullscreen() {
+            session.dispatch(LayoutAction::Maximize(None));
         }
     });
     if let Some(document) = browser::document() {

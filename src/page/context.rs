@@ -1,13 +1,13 @@
 //! The Yew context that all components share.
 
-use crate::session::Handle;
+use crate::session::SessionHandle;
 use bivalent_wire::words::Language;
 use yew::prelude::*;
 
 /// The session and the settings that every component needs.
 #[derive(Clone, PartialEq)]
-pub struct Page {
-    pub session: Handle,
+pub struct PageContext {
+    pub session: SessionHandle,
     pub language: Language,
     /// The names of the run's values. Empty if values are shown as numbers.
     pub values: Vec<String>,
@@ -16,8 +16,8 @@ pub struct Page {
 /// Returns the page context. The component re-renders when it changes.
 ///
 /// # Panics
-/// Panics if no ancestor provides a [`Page`].
+/// Panics if no ancestor provides a [`PageContext`].
 #[hook]
-pub fn use_page() -> Page {
+pub fn use_page() -> PageContext {
     use_context().expect("every component belongs to a page")
 }

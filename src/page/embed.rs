@@ -4,34 +4,34 @@
 //! The host page configures it through the URL, which `embed/embed.js` writes. Playback pauses
 //! while the embed is out of view.
 
-use crate::components::{Tool, icons, play, scrubber, speed, strip};
-use crate::context::Page;
-use crate::course::question::question;
-use crate::history::Lab;
-use crate::overlay::embedded::{self, StillRing};
+use crate::components::{IconButton, icons, play_button, scrubber, speed_select, verdict_strip};
+use crate::context::PageContext;
+use crate::course::question::question_panel;
+use crate::history::HistoryEditor;
+use crate::overlay::embedded::{self, StaticRing};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::{use_in_view, use_size};
-use crate::run::properties::Lanes;
+use crate::run::properties::PropertyList;
 use crate::run::stage::stage;
-use crate::session::Handle;
-use crate::shell::engine_error::Failure;
+use crate::session::SessionHandle;
+use crate::shell::engine_error::EngineFailureAlert;
 use crate::shell::keyboard;
-use crate::shell::preferences::{dress, language};
-use crate::shell::seeded_bugs::BrokenRules;
-use crate::state::overlay::Overlay;
-use crate::state::{Action, Document, Shared, State};
+use crate::shell::preferences::{apply_preferences, language};
+use crate::shell::seeded_bugs::SeededBugList;
+use crate::state::overlay::OverlayState;
+use crate::state::{Document, IdentityRc, PageAction, PageState};
 use crate::{script, texts};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{BrokenRule, Command, LabView, Lane, View};
+use bivalent_wire::{Command, HistoryView, PropertyStatus, RunView, SeededBug};
 use yew::prelude::*;
 
-const IN_FULL: Phrase = phrase!("Open full version", "打开完整版");
+const OPEN_FULL_VERSION: Phrase = phrase!("Open full version", "打开完整版");
 
 /// The set of playback controls that an embed shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Controls {
+enum EmbedControls {
     None,
     /// Play, step forward, step back and the scrubber.
     Min,
@@ -39,8 +39,8 @@ enum Controls {
     Full,
 }
 
-impl Controls {
-    fn named(name: Option<&str>) -> Self {
+impl EmbedControls {
+    fn from_name(name: Option<&str>) -> Self {
         match name {
             Some("none") => Self::None,
             Some("full") => Self::Full,
@@ -59,20 +59,20 @@ impl Controls {
 
 /// The options that the host page passes in the URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Wishes {
-    controls: Controls,
+struct EmbedOptions {
+    controls: EmbedControls,
     readonly: bool,
     autoplay: bool,
     theme: Theme,
 }
 
-impl Wishes {
-    fn of_address() -> Self {
+impl EmbedOptions {
+    fn from_url() -> Self {
         Self {
-            controls: Controls::named(browser::query("controls").as_deref()),
+            controls: EmbedControls::from_name(browser::query("controls").as_deref()),
             readonly: browser::query("readonly").is_some(),
-            autoplay: browser::query("autoplay").is_some() && !browser::still(),
-            theme: Theme::named(&browser::query("theme").unwrap_or_default()),
+            autoplay: browser::query("autoplay").is_some() && !browser::prefers_reduced_motion(),
+            theme: Theme::from_name(&browser::query("theme").unwrap_or_default()),
         }
     }
 }
@@ -80,27 +80,29 @@ impl Wishes {
 /// The root component of an embed.
 #[component]
 pub fn Embed() -> Html {
-    let wanted = use_state_eq(Wishes::of_address);
-    let wishes = *wanted;
-    let state = use_reducer(|| State::new(language(), wishes.theme));
-    let session = use_memo((), |()| Handle::start(state.clone()));
+    let current_options = use_state_eq(EmbedOptions::from_url);
+    let options = *current_options;
+    let state = use_reducer(|| PageState::new(language(), options.theme));
+    let session = use_memo((), |()| SessionHandle::start(state.clone()));
     let session = (*session).clone();
-    use_effect_with(session.clone(), keyboard::listen_for_time);
+    use_effect_with(session.clone(), keyboard::listen_for_playback);
     use_effect_with((), |()| {
         // A new `src` of a plain `<iframe>` that differs only in its fragment does not reload it.
         browser::on("hashchange", |_: Event| browser::reload());
     });
-    use_effect_with((state.language, state.theme), |(language, theme)| dress(*language, *theme));
+    use_effect_with((state.language, state.theme), |(language, theme)| {
+        apply_preferences(*language, *theme)
+    });
     use_effect_with(session.clone(), {
-        let wanted = wanted.setter();
+        let current_options = current_options.setter();
         move |session| {
             let session = session.clone();
-            browser::on(script::SETTINGS, move |_: Event| {
-                let wishes = Wishes::of_address();
-                wanted.set(wishes);
-                session.dispatch(Action::Dress(wishes.theme));
+            browser::on(script::SETTINGS_EVENT, move |_: Event| {
+                let options = EmbedOptions::from_url();
+                current_options.set(options);
+                session.dispatch(PageAction::SetTheme(options.theme));
                 if session.state().language != language() {
-                    session.speak(language());
+                    session.set_language(language());
                 }
             });
         }
@@ -113,11 +115,11 @@ pub fn Embed() -> Html {
     let settled = is_open || state.toast.is_some() || state.failure.is_some();
     use_effect_with((height, settled), |(height, settled)| {
         if *settled && *height > 0.0 {
-            script::want_height(*height);
+            script::emit_height(*height);
         }
     });
     let in_view = use_in_view(&place);
-    let waits = use_mut_ref(|| wishes.autoplay);
+    let waits = use_mut_ref(|| options.autoplay);
     let (playing, is_there) = (state.playback.playing, state.view().is_some());
     let player = session.clone();
     use_effect_with((in_view, is_there), move |(in_view, is_there)| {
@@ -134,21 +136,24 @@ pub fn Embed() -> Html {
         move |number| {
             // If nothing could be opened, the error stays: it is the only content.
             if let Some(number) = number.filter(|_| is_open) {
-                session.calm_later(number);
+                session.dismiss_toast_later(number);
             }
         }
     });
 
-    let context =
-        Page { session: session.clone(), language: state.language, values: state.values() };
+    let context = PageContext {
+        session: session.clone(),
+        language: state.language,
+        values: state.value_names(),
+    };
     let title = state.view().map(|view| view.title.clone());
-    let class = classes!("embed", format!("controls-{}", wishes.controls.name()));
+    let class = classes!("embed", format!("controls-{}", options.controls.name()));
     html! {
-        <ContextProvider<Page> context={context.clone()}>
+        <ContextProvider<PageContext> context={context.clone()}>
             <main ref={place} {class} aria-label={title}>
-                { question(&state) }
+                { question_panel(&state) }
                 if let Some(document) = &state.document {
-                    { Parts::of(&context, &state, document, wishes).show(&state, wishes) }
+                    { EmbedParts::of(&context, &state, document, options).render(&state, options) }
                 } else if !settled {
                     <p class="waiting" role="status">{ texts::LOADING.say(state.language) }</p>
                 }
@@ -156,50 +161,55 @@ pub fn Embed() -> Html {
                     <p class="embed-error" role="alert">{ message }</p>
                 }
                 if let Some(failure) = state.failure.clone() {
-                    <Failure {failure} link={session.link()} />
+                    <EngineFailureAlert {failure} link={session.link()} />
                 }
             </main>
-        </ContextProvider<Page>>
+        </ContextProvider<PageContext>>
     }
 }
 
 /// The rendered parts of an embedded run, overlay or history.
-struct Parts {
-    rules: Vec<BrokenRule>,
+struct EmbedParts {
+    bugs: Vec<SeededBug>,
     picture: Html,
-    happened: Html,
+    last_event: Html,
     warnings: Vec<String>,
-    lanes: Html,
+    properties: Html,
     controls: Html,
     link: String,
 }
 
-impl Parts {
-    fn of(page: &Page, state: &State, document: &Document, wishes: Wishes) -> Self {
+impl EmbedParts {
+    fn of(
+        page: &PageContext,
+        state: &PageState,
+        document: &Document,
+        options: EmbedOptions,
+    ) -> Self {
         match document {
-            Document::Run(view) => of_run(page, state, view, wishes),
-            Document::Overlay(overlay) => of_overlay(page, state, overlay, wishes),
-            Document::History(view) => of_lab(state, view, wishes),
+            Document::Run(view) => run_parts(page, state, view, options),
+            Document::Overlay(overlay) => overlay_parts(page, state, overlay, options),
+            Document::History(view) => history_parts(state, view, options),
         }
     }
 
     /// Renders the parts in a layout that is the same for every kind of document.
-    fn show(self, state: &State, wishes: Wishes) -> Html {
+    fn render(self, state: &PageState, options: EmbedOptions) -> Html {
         let language = state.language;
         html! {
             <>
                 // The seeded bugs may give away the answer.
-                if !state.course.awaits_answer() && !self.rules.is_empty() {
-                    <BrokenRules rules={self.rules} restorable={!wishes.readonly} />
+                if !state.course.awaits_answer() && !self.bugs.is_empty() {
+                    <SeededBugList rules={self.bugs} restorable={!options.readonly} />
                 }
                 { self.picture }
-                { self.happened }
+                { self.last_event }
                 { for self.warnings.iter().map(|warning| html! { <p class="warning">{ warning }</p> }) }
-                { self.lanes }
+                { self.properties }
                 <footer class="embed-bar" role="group" aria-label={texts::TIMELINE.say(language)}>
                     { self.controls }
-                    <a class="tool in-full" href={browser::address() + &self.link} target="_blank" rel="noopener">
-                        { icons::alone() }<span class="tool-word">{ IN_FULL.say(language) }</span>
+                    <a class="tool in-full" href={browser::page_url() + &self.link} target="_blank" rel="noopener">
+                        { icons::maximize() }<span class="tool-word">{ OPEN_FULL_VERSION.say(language) }</span>
                     </a>
                 </footer>
             </>
@@ -207,30 +217,39 @@ impl Parts {
     }
 }
 
-fn of_lab(state: &State, lab: &Shared<LabView>, wishes: Wishes) -> Parts {
-    Parts {
-        rules: Vec::new(),
+fn history_parts(
+    state: &PageState,
+    lab: &IdentityRc<HistoryView>,
+    options: EmbedOptions,
+) -> EmbedParts {
+    EmbedParts {
+        bugs: Vec::new(),
         picture: html! {
-            <div class="embed-hands" inert={wishes.readonly}>
-                <Lab view={lab.clone()} waits={state.course.awaits_answer()} />
+            <div class="embed-hands" inert={options.readonly}>
+                <HistoryEditor view={lab.clone()} waits={state.course.awaits_answer()} />
             </div>
         },
-        happened: html! {},
+        last_event: html! {},
         warnings: Vec::new(),
-        lanes: html! {},
+        properties: html! {},
         controls: html! {},
         link: lab.link.clone(),
     }
 }
 
-fn of_run(page: &Page, state: &State, view: &Shared<View>, wishes: Wishes) -> Parts {
+fn run_parts(
+    page: &PageContext,
+    state: &PageState,
+    view: &IdentityRc<RunView>,
+    options: EmbedOptions,
+) -> EmbedParts {
     let notes = view.notes.iter().filter(|note| note.step == view.step);
-    Parts {
-        rules: view.broken_rules.clone(),
+    EmbedParts {
+        bugs: view.broken_rules.clone(),
         picture: html! {
-            <div class="embed-hands" inert={wishes.readonly}>{ stage(state, view, view) }</div>
+            <div class="embed-hands" inert={options.readonly}>{ stage(state, view, view) }</div>
         },
-        happened: html! {
+        last_event: html! {
             <>
                 <p class="embed-happened">
                     <span class="quiet">{ texts::time(page.language, view.now) }</span>
@@ -240,25 +259,30 @@ fn of_run(page: &Page, state: &State, view: &Shared<View>, wishes: Wishes) -> Pa
             </>
         },
         warnings: view.warnings.clone(),
-        lanes: html! { <Lanes view={view.clone()} lit={state.selection.lit.clone()} /> },
-        controls: controls(page, state, view, wishes),
+        properties: html! { <PropertyList view={view.clone()} highlight={state.selection.highlight.clone()} /> },
+        controls: controls(page, state, view, options),
         link: view.link.clone(),
     }
 }
 
-fn of_overlay(page: &Page, state: &State, overlay: &Overlay, wishes: Wishes) -> Parts {
+fn overlay_parts(
+    page: &PageContext,
+    state: &PageState,
+    overlay: &OverlayState,
+    options: EmbedOptions,
+) -> EmbedParts {
     let (language, view) = (page.language, &overlay.view);
-    Parts {
-        rules: view.broken_rules.clone(),
-        picture: html! { <StillRing theme={state.theme} overlay={overlay.clone()} /> },
-        happened: html! {
-            <p class="embed-happened" aria-live="polite">{ embedded::happened(language, view) }</p>
+    EmbedParts {
+        bugs: view.broken_rules.clone(),
+        picture: html! { <StaticRing theme={state.theme} overlay={overlay.clone()} /> },
+        last_event: html! {
+            <p class="embed-happened" aria-live="polite">{ embedded::status_text(language, view) }</p>
         },
         warnings: view.warnings.clone(),
-        lanes: embedded::lane_signs(language, view),
+        properties: embedded::verdict_line(language, view),
         controls: html! {
             <>
-                { embedded::controls(page, overlay, wishes.readonly) }
+                { embedded::controls(page, overlay, options.readonly) }
                 <p class="embed-title">{ &view.title }</p>
             </>
         },
@@ -267,16 +291,16 @@ fn of_overlay(page: &Page, state: &State, overlay: &Overlay, wishes: Wishes) -> 
 }
 
 /// The playback controls of an embedded run.
-fn controls(page: &Page, state: &State, view: &View, wishes: Wishes) -> Html {
+fn controls(page: &PageContext, state: &PageState, view: &RunView, options: EmbedOptions) -> Html {
     let language = page.language;
-    if wishes.controls == Controls::None {
+    if options.controls == EmbedControls::None {
         return html! { <p class="embed-title">{ &view.title }</p> };
     }
-    let is_full = wishes.controls == Controls::Full;
+    let is_full = options.controls == EmbedControls::Full;
     let button = |icon: Html, word: Phrase, command: Command, disabled: bool| {
         let session = page.session.clone();
-        let onclick = Callback::from(move |()| session.carry_out(command.clone()));
-        html! { <Tool {icon} label={word.say(language)} {disabled} {onclick} /> }
+        let onclick = Callback::from(move |()| session.execute(command.clone()));
+        html! { <IconButton {icon} label={word.say(language)} {disabled} {onclick} /> }
     };
     let (is_first, is_last) = (view.step == 0, view.step == view.steps);
     html! {
@@ -287,25 +311,25 @@ fn controls(page: &Page, state: &State, view: &View, wishes: Wishes) -> Html {
                     { button(icons::start(), texts::TO_START, Command::Seek { step: 0 }, is_first) }
                 }
                 { button(icons::back(), texts::BACK, Command::Back { steps: 1 }, is_first) }
-                { play(&page.session, language, view, state.playback.playing) }
+                { play_button(&page.session, language, view, state.playback.playing) }
                 { button(icons::step(), texts::STEP, Command::Step { steps: 1 }, view.quiescent) }
                 if is_full {
                     { button(icons::end(), texts::TO_END, Command::Seek { step: view.steps }, is_last) }
                 }
-                if is_full && !wishes.readonly {
+                if is_full && !options.readonly {
                     { button(icons::undo(), texts::UNDO, Command::Undo, !view.can_undo) }
                     { button(icons::redo(), texts::REDO, Command::Redo, !view.can_redo) }
                 }
             </div>
             <p class="where">{ texts::step_of(language, view.step, view.steps) }</p>
-            if is_full { { speed(&page.session, language, state.playback.speed) } }
+            if is_full { { speed_select(&page.session, language, state.playback.speed) } }
         </>
     }
 }
 
 /// The scrubber, over one thin verdict strip per property.
-fn track(session: &Handle, language: Language, view: &View) -> Html {
-    let lane = |(row, lane): (usize, &Lane)| strip(row, lane, view.steps);
+fn track(session: &SessionHandle, language: Language, view: &RunView) -> Html {
+    let lane = |(row, lane): (usize, &PropertyStatus)| verdict_strip(row, lane, view.steps);
     html! {
         <div class="track-room">
             <svg class="strips" viewBox={format!("0 0 1000 {}", view.lanes.len() * 6)}

@@ -1,5 +1,5 @@
-//! The page: draws a run from its [`View`](common::wire::View), and sends gestures as
-//! [`Command`](common::wire::Command)s. It knows no protocol.
+//! The page: draws a run from its [`View`](bivalent_wire::View), and sends gestures as
+//! [`Command`](bivalent_wire::Command)s. It knows no protocol.
 //!
 //! Data flows one way: `session` sends commands to the engine's worker and reduces the responses into `state`, from
 //! which every component renders.
@@ -50,20 +50,20 @@ use platform::browser;
 use yew::BaseComponent;
 
 pub fn start() {
-    show::<app::App>();
+    mount::<app::App>();
 }
 
 /// Starts the embedded version, which runs in an iframe of a host page.
 pub fn start_embed() {
-    show::<embed::Embed>();
+    mount::<embed::Embed>();
 }
 
 /// Mounts a component in place of the placeholder that was shown during loading.
-fn show<C: BaseComponent<Properties = ()>>() {
+fn mount<C: BaseComponent<Properties = ()>>() {
     console_error_panic_hook::set_once();
-    let place = browser::document().and_then(|document| document.get_element_by_id("app"));
-    if let Some(place) = place {
-        browser::keep_first_picture(&place);
-        yew::Renderer::<C>::with_root(place).render();
+    let container = browser::document().and_then(|document| document.get_element_by_id("app"));
+    if let Some(container) = container {
+        browser::save_placeholder(&container);
+        yew::Renderer::<C>::with_root(container).render();
     }
 }

@@ -1,13 +1,14 @@
 //! Interface texts that several views share. Texts about a run arrive from the worker already
 //! localized.
 
-use bivalent_wire::View;
+use bivalent_wire::RunView;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 
-pub use bivalent_draw::words::{
-    TRAITOR, decided, doomed, from_to, gathered, kind, time, traitor, value,
+pub use bivalent_draw::labels::{
+    BYZANTINE, byzantine_label, decided, from_to, message_kind, pending_crash, quorum_progress,
+    time, value_name,
 };
 
 /// Returns the language tag used in the `lang` attribute and in URLs.
@@ -44,13 +45,13 @@ pub const LOADING: Phrase = phrase!("Opening the run", "正在打开");
 pub const STAGE: Phrase = phrase!("Stage", "舞台");
 pub const DIAGRAM: Phrase = phrase!("Space-time diagram", "时空图");
 pub const DIAGRAM_SHORT: Phrase = phrase!("Diagram", "时空图");
-pub const LANES: Phrase = phrase!("Properties", "性质");
+pub const PROPERTIES: Phrase = phrase!("Properties", "性质");
 pub const INSPECTOR: Phrase = phrase!("Inspector", "详情");
 pub const EVENTS: Phrase = phrase!("Events", "事件");
 pub const NEXT: Phrase = phrase!("Next", "待处理");
 pub const MESSAGES: Phrase = phrase!("Messages", "消息");
 pub const PROGRAM: Phrase = phrase!("Program", "程序");
-pub const LEDGER: Phrase = phrase!("Log", "日志");
+pub const REPLICATED_LOG: Phrase = phrase!("Log", "日志");
 pub const QUESTION: Phrase = phrase!("Question", "问题");
 pub const ANSWER_FIRST: Phrase =
     phrase!("Answer the question first: then the run goes on.", "请先回答问题，然后运行才会继续。");
@@ -73,18 +74,18 @@ pub const BRANCHES_ABOUT: Phrase = phrase!(
     "When you change an earlier step, what followed it is kept as a branch.",
     "在较早的一步动手时，原来的后续会保留为一个分支。"
 );
-pub const NEVER_HELD: Phrase =
+pub const CONDITION_NEVER_MET: Phrase =
     phrase!("The run ended before this happened.", "直到运行结束，它也没有发生。");
-pub const OVER: Phrase =
+pub const RUN_FINISHED: Phrase =
     phrase!("Nothing more will happen unless you act.", "运行已结束。你可以继续干预。");
 pub const BY_ORDER: Phrase = phrase!("by step", "按步骤");
 pub const BY_TIME: Phrase = phrase!("by time", "按时间");
 pub const AXIS: Phrase = phrase!("Axis", "横轴");
 
-pub const CHOOSE_SOMETHING: Phrase =
+pub const NO_SELECTION: Phrase =
     phrase!("Choose a process or a message on the stage.", "在图中选择一个进程或一条消息。");
-pub const UNDER_WAY: Phrase = phrase!("Messages in flight", "途中的消息");
-pub const NONE_UNDER_WAY: Phrase = phrase!("No messages in flight.", "途中没有消息。");
+pub const IN_FLIGHT: Phrase = phrase!("Messages in flight", "途中的消息");
+pub const NONE_IN_FLIGHT: Phrase = phrase!("No messages in flight.", "途中没有消息。");
 pub const STATE: Phrase = phrase!("Memory", "内存");
 pub const STABLE: Phrase = phrase!("Disk", "磁盘");
 pub const NOTHING_THERE: Phrase = phrase!("nothing", "空");
@@ -120,16 +121,16 @@ pub const DIGEST: Phrase = phrase!("Digest of the run", "运行摘要");
 pub const RELOAD: Phrase = phrase!("Reload the page", "重新加载页面");
 
 pub const HELP_KEYS: Phrase = phrase!("Keys", "按键");
-pub const HELP_SIGNS: Phrase = phrase!("Legend", "图例");
+pub const HELP_LEGEND: Phrase = phrase!("Legend", "图例");
 pub const HELP_ABOUT: Phrase = phrase!(
     "Drag a process, or select a process or a message and tamper with it. Watch which properties still hold.",
     "拖动进程，或者选中进程、消息对它动手，看看哪些性质还成立。"
 );
 pub const KEY_SPACE: Phrase = phrase!("Space", "空格");
-pub const SIGN_UP: Phrase = phrase!("up", "正常");
-pub const SIGN_PAUSED: Phrase = phrase!("paused", "暂停");
-pub const SIGN_CRASHED: Phrase = phrase!("crashed", "崩溃");
-pub const SIGN_STOPPED: Phrase = phrase!("crashed for good", "永久停止");
+pub const LEGEND_UP: Phrase = phrase!("up", "正常");
+pub const LEGEND_PAUSED: Phrase = phrase!("paused", "暂停");
+pub const LEGEND_CRASHED: Phrase = phrase!("crashed", "崩溃");
+pub const LEGEND_STOPPED: Phrase = phrase!("crashed for good", "永久停止");
 
 /// Formats the position in a run. At the latest step the total is omitted, because more steps may
 /// follow.
@@ -141,7 +142,7 @@ pub fn step_of(language: Language, at: u32, steps: u32) -> String {
 }
 
 /// Describes the step at which a branch forks and its length.
-pub fn left_at(language: Language, at: u32, steps: u32) -> String {
+pub fn branch_summary(language: Language, at: u32, steps: u32) -> String {
     say!(language, "from step {at}, {steps} steps so far", "自第 {at} 步起，目前共 {steps} 步")
 }
 
@@ -151,7 +152,7 @@ pub fn step(language: Language, step: u32) -> String {
 }
 
 /// Returns a notice if some in-flight messages are not shown.
-pub fn unlisted(language: Language, view: &View) -> Option<String> {
+pub fn unlisted(language: Language, view: &RunView) -> Option<String> {
     let (all, shown) = (view.under_way, view.messages.len());
     (view.unlisted() > 0).then(|| {
         say!(
@@ -173,6 +174,6 @@ pub fn length(language: Language, characters: usize) -> String {
 }
 
 /// Returns the label of a pane's maximize button.
-pub fn alone(language: Language, title: &str) -> String {
+pub fn maximize(language: Language, title: &str) -> String {
     say!(language, "Maximize {title}", "最大化{title}")
 }

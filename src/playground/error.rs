@@ -1,10 +1,10 @@
 //! The error from opening a link or a file.
 
-use bivalent_engine::run::BadInput;
-use bivalent_history::lab::BadLab;
+use bivalent_engine::run::InputError;
+use bivalent_history::lab::HistoryEditorError;
 use bivalent_overlay::open::OverlayError;
-use bivalent_session::{BadFile, BadKept, LinkError, LoadError};
-use bivalent_wire::words::Explain;
+use bivalent_session::{LinkError, LoadError, RunFileError, SavedTreeError};
+use bivalent_wire::words::LocalizedError;
 
 /// The reason why a link, a file or a saved session cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -14,19 +14,19 @@ pub enum OpenError {
     Link(#[from] LinkError),
     /// The link contains an input that the protocol does not accept.
     #[error(transparent)]
-    Input(#[from] BadInput),
+    Input(#[from] InputError),
     /// What was kept cannot be read.
     #[error(transparent)]
-    Kept(#[from] BadKept),
+    Kept(#[from] SavedTreeError),
     /// A file cannot be imported.
     #[error(transparent)]
-    File(#[from] BadFile),
+    File(#[from] RunFileError),
     /// An overlay cannot be opened.
     #[error(transparent)]
     Overlay(#[from] OverlayError),
     /// A history of operations cannot be opened.
     #[error(transparent)]
-    Lab(#[from] BadLab),
+    Lab(#[from] HistoryEditorError),
 }
 
 impl From<LoadError> for OpenError {
@@ -40,7 +40,7 @@ impl From<LoadError> for OpenError {
     }
 }
 
-impl Explain for OpenError {
+impl LocalizedError for OpenError {
     fn chinese(&self) -> String {
         match self {
             Self::Link(error) => error.chinese(),

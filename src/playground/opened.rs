@@ -2,15 +2,16 @@
 //! all three.
 
 use super::{
-    Facts, Link, LinkError, OpenError, Session, arrive, first_link, import, mend, restore,
+    ConditionFacts, Link, LinkError, OpenError, Session, first_link, import, open_at_link_step,
+    restore, salvage,
 };
-use bivalent_history::lab::{self, Lab};
+use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{Kind, OverlayLink, OverlaySession};
 use bivalent_wire::Answer;
-use bivalent_wire::fragment::{Form, Fragment};
+use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
 use bivalent_wire::overlay::OverlayAnswer;
 use bivalent_wire::phrase;
-use bivalent_wire::words::{Explain, Language, Phrase};
+use bivalent_wire::words::{Language, LocalizedError, Phrase};
 
 const NO_RUN: Phrase = phrase!(
     "no run is open: this command is for runs of processes",
@@ -19,27 +20,28 @@ const NO_RUN: Phrase = phrase!(
 const NO_PARAMETERS: Phrase =
     phrase!("a history of operations has no parameters", "操作历史没有参数");
 
-pub enum Opened {
+pub enum Document {
     Run(Box<Session>),
     Overlay(Box<OverlaySession>),
-    Lab(Box<Lab>),
+    Lab(Box<HistoryEditor>),
 }
 
-impl Opened {
+impl Document {
     /// Opens a link at its own step. An empty link opens the default scenario.
     ///
     /// # Errors
     /// Returns an error that says what is wrong with the link and what was expected.
     pub fn open(link: &str) -> Result<Self, OpenError> {
         let first = link.is_empty().then(first_link);
-        let fragment = Fragment::read(first.as_deref().unwrap_or(link)).map_err(LinkError::from)?;
+        let fragment =
+            LinkFragment::read(first.as_deref().unwrap_or(link)).map_err(LinkError::from)?;
         if is_overlay(&fragment) {
             return Ok(Self::overlay(OverlaySession::of(OverlayLink::of_fragment(&fragment)?)));
         }
         if fragment.name() == lab::NAME {
-            return Ok(Self::Lab(Box::new(Lab::of_fragment(&fragment)?)));
+            return Ok(Self::Lab(Box::new(HistoryEditor::of_fragment(&fragment)?)));
         }
-        Ok(Self::Run(arrive(Link::of_fragment(&fragment)?)?))
+        Ok(Self::Run(open_at_link_step(Link::of_fragment(&fragment)?)?))
     }
 
     /// Salvages a truncated or altered link: opens the part that can be read.
@@ -47,23 +49,23 @@ impl Opened {
     /// # Errors
     /// Returns the link's error if no part of it can be opened.
     pub fn mend(link: &str) -> Result<Self, OpenError> {
-        match Fragment::mend(link) {
+        match LinkFragment::mend(link) {
             Some(fragment) if is_overlay(&fragment) => {
                 Ok(Self::overlay(OverlaySession::mend(link)?))
             }
             Some(fragment) if fragment.name() == lab::NAME => {
-                Ok(Self::Lab(Box::new(Lab::mend(&fragment)?)))
+                Ok(Self::Lab(Box::new(HistoryEditor::mend(&fragment)?)))
             }
-            _ => Ok(Self::Run(mend(link)?)),
+            _ => Ok(Self::Run(salvage(link)?)),
         }
     }
 
-    /// Opens the text that [`Opened::keep`] returned.
+    /// Opens the text that [`Document::keep`] returned.
     ///
     /// # Errors
     /// Returns an error if the text is malformed.
-    pub fn restore(kept: &str) -> Result<Self, OpenError> {
-        if is_link(kept) { Self::open(kept) } else { Ok(Self::Run(restore(kept)?)) }
+    pub fn restore(saved: &str) -> Result<Self, OpenError> {
+        if is_link(saved) { Self::open(saved) } else { Ok(Self::Run(restore(saved)?)) }
     }
 
     /// Opens an exported run, a link, or a recorded history of operations.
@@ -74,7 +76,7 @@ impl Opened {
         match is_link(text) {
             true => Self::open(text),
             false if !text.contains("\"bivalent-run\"") && lab::is_history(text) => {
-                Ok(Self::Lab(Box::new(Lab::import(text)?)))
+                Ok(Self::Lab(Box::new(HistoryEditor::import(text)?)))
             }
             false => Ok(Self::Run(import(text)?)),
         }
@@ -92,7 +94,7 @@ impl Opened {
         match self {
             Self::Run(run) => run.act(act).map_err(|error| error.explain(language)),
             Self::Overlay(overlay) => overlay.act(act).map_err(|error| error.explain(language)),
-            Self::Lab(lab) => lab.act(act).map_err(|error| error.explain(language)),
+            Self::Lab(editor) => editor.act(act).map_err(|error| error.explain(language)),
         }
     }
 
@@ -116,7 +118,7 @@ impl Opened {
         match self {
             Self::Run(run) => run.undo(),
             Self::Overlay(overlay) => overlay.undo(),
-            Self::Lab(lab) => lab.undo(),
+            Self::Lab(editor) => editor.undo(),
         }
     }
 
@@ -125,17 +127,17 @@ impl Opened {
         match self {
             Self::Run(run) => run.redo(),
             Self::Overlay(overlay) => overlay.redo(),
-            Self::Lab(lab) => lab.redo(),
+            Self::Lab(editor) => editor.redo(),
         }
     }
 
     /// Returns the clients' history of operations for the checkers, or `None` if there are no
     /// operations.
-    pub fn history(&self) -> Option<lab::Record> {
+    pub fn history(&self) -> Option<lab::RecordedHistory> {
         let record = match self {
-            Self::Run(run) => lab::record(run.history()),
+            Self::Run(run) => lab::to_recorded_history(run.history()),
             Self::Overlay(_) => return None,
-            Self::Lab(lab) => lab.record(),
+            Self::Lab(editor) => editor.record(),
         };
         Some(record).filter(|record| !record.is_empty())
     }
@@ -147,16 +149,16 @@ impl Opened {
             Self::Overlay(overlay) => {
                 Answer::Overlay(OverlayAnswer::View(Box::new(overlay.view(language))))
             }
-            Self::Lab(lab) => Answer::Lab(Box::new(lab.view(language))),
+            Self::Lab(editor) => Answer::Lab(Box::new(editor.view(language))),
         }
     }
 
     /// Returns the link that opens exactly this document.
-    pub fn link(&self, form: Form) -> String {
+    pub fn link(&self, form: LinkEncoding) -> String {
         match self {
             Self::Run(run) => run.link().write_as(form),
             Self::Overlay(overlay) => overlay.link().write_as(form),
-            Self::Lab(lab) => lab.link(form),
+            Self::Lab(editor) => editor.link(form),
         }
     }
 
@@ -165,16 +167,16 @@ impl Opened {
         match self {
             Self::Run(run) => run.keep(),
             Self::Overlay(overlay) => overlay.link().write(),
-            Self::Lab(lab) => lab.link(Form::Readable),
+            Self::Lab(editor) => editor.link(LinkEncoding::Readable),
         }
     }
 
     /// Returns the facts against which conditions are evaluated.
-    pub fn facts(&mut self, language: Language) -> Facts {
+    pub fn facts(&mut self, language: Language) -> ConditionFacts {
         match self {
-            Self::Run(run) => Facts::of(run.as_mut()),
-            Self::Overlay(overlay) => Facts::of_overlay(overlay.view(language)),
-            Self::Lab(lab) => Facts::of_lanes(lab.statuses()),
+            Self::Run(run) => ConditionFacts::of(run.as_mut()),
+            Self::Overlay(overlay) => ConditionFacts::of_overlay(overlay.view(language)),
+            Self::Lab(editor) => ConditionFacts::of_lanes(editor.statuses()),
         }
     }
 
@@ -195,9 +197,9 @@ impl Opened {
 fn is_link(text: &str) -> bool {
     !text.trim_start().starts_with('{')
         && !text.contains("\"bivalent-run\"")
-        && Fragment::read(text).is_ok_and(|it| is_overlay(&it) || it.name() == lab::NAME)
+        && LinkFragment::read(text).is_ok_and(|it| is_overlay(&it) || it.name() == lab::NAME)
 }
 
-fn is_overlay(fragment: &Fragment) -> bool {
+fn is_overlay(fragment: &LinkFragment) -> bool {
     Kind::named(fragment.name()).is_some()
 }

@@ -1,29 +1,30 @@
 //! The public interface of a run: opening, stepping, inspecting and model checking.
 
 use crate::error::OpenError;
-use bivalent_engine::check::{Status, Verdict};
+use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
 use bivalent_engine::run::RunError;
 use bivalent_engine::sim::Action;
 #[cfg(feature = "cli")]
-use bivalent_modelcheck::explore::{Plan, Reductions};
+use bivalent_modelcheck::explore::{Reductions, SearchStrategy};
 use bivalent_modelcheck::{Driver, ExhaustiveSearch, flp};
-use bivalent_session::{Link, LoadError, Session as OpenRun};
+use bivalent_session::{Link, LoadError, OpenRun};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
-    Assumed, Comparison, EventView, Events, Explored, Faults, Matrix, MistakeView, OperationView,
-    Outlook, Round, Searched, Sought, Telling, Until, View,
+    BranchComparison, DiagnosticView, EventBatch, EventView, ExplorationStatus, FaultBudget,
+    MessageMatrix, OperationView, RoundResult, RunView, SearchAssumptions, SearchRound,
+    SearchTarget, SideBySideRun, StopCondition, ValenceView,
 };
 
 /// An open run of one protocol, with the state of its model checker.
 pub struct Session {
     run: Box<OpenRun>,
-    assumed: Assumed,
+    assumed: SearchAssumptions,
     /// The search that the next call of [`Session::explore`] continues.
     exploration: Option<ExhaustiveSearch>,
 }
 
 fn session(run: Result<Box<OpenRun>, LoadError>) -> Result<Box<Session>, OpenError> {
-    Ok(Box::new(Session { run: run?, assumed: Assumed::default(), exploration: None }))
+    Ok(Box::new(Session { run: run?, assumed: SearchAssumptions::default(), exploration: None }))
 }
 
 /// Opens a link (a whole URL or its fragment) at step 0.
@@ -38,24 +39,24 @@ pub fn open(text: &str) -> Result<Box<Session>, OpenError> {
 ///
 /// # Errors
 /// If it contains a request that the protocol does not accept.
-pub fn start(link: Link) -> Result<Box<Session>, OpenError> {
-    session(bivalent_session::start(link))
+pub fn open_at_start(link: Link) -> Result<Box<Session>, OpenError> {
+    session(bivalent_session::open_at_start(link))
 }
 
 /// Opens a parsed link at the step that its `at` field names.
 ///
 /// # Errors
 /// If it contains a request that the protocol does not accept.
-pub fn arrive(link: Link) -> Result<Box<Session>, OpenError> {
-    session(bivalent_session::arrive(link))
+pub fn open_at_link_step(link: Link) -> Result<Box<Session>, OpenError> {
+    session(bivalent_session::open_at_link_step(link))
 }
 
 /// Opens the readable part of a truncated or damaged link. The view then carries a warning.
 ///
 /// # Errors
 /// If no part can be read.
-pub fn mend(text: &str) -> Result<Box<Session>, OpenError> {
-    session(bivalent_session::mend(text))
+pub fn salvage(text: &str) -> Result<Box<Session>, OpenError> {
+    session(bivalent_session::salvage(text))
 }
 
 /// Opens the branches that [`Session::keep`] saved.
@@ -80,8 +81,8 @@ pub fn json(session: &mut Session, language: Language) -> String {
 }
 
 /// Returns the last `most` events up to the current step.
-pub fn events_of(session: &Session, most: u32, language: Language) -> Vec<EventView> {
-    bivalent_session::events_of(&session.run, most, language)
+pub fn recent_events(session: &Session, most: u32, language: Language) -> Vec<EventView> {
+    bivalent_session::recent_events(&session.run, most, language)
 }
 
 /// Stepping and intervening. A method that returns an error leaves the run unchanged.
@@ -92,7 +93,7 @@ impl Session {
     }
 
     /// Takes up to `steps` steps and returns true as soon as the condition holds.
-    pub fn run_until(&mut self, until: &Until, steps: u32, language: Language) -> bool {
+    pub fn run_until(&mut self, until: &StopCondition, steps: u32, language: Language) -> bool {
         self.run.run_until(until, steps, language)
     }
 
@@ -192,27 +193,27 @@ impl Session {
     }
 
     /// Returns the data that the page shows for the current step.
-    pub fn view(&mut self, language: Language) -> View {
+    pub fn view(&mut self, language: Language) -> RunView {
         self.run.view(language)
     }
 
     /// Returns only the stage's part of [`Session::view`].
-    pub(crate) fn stage_view(&mut self, language: Language) -> View {
+    pub(crate) fn stage_view(&mut self, language: Language) -> RunView {
         self.run.stage_view(language)
     }
 
     /// Returns the events of the steps `from..to` that have been simulated.
-    pub fn events(&self, from: u32, to: u32, language: Language) -> Events {
+    pub fn events(&self, from: u32, to: u32, language: Language) -> EventBatch {
         self.run.events(from, to, language)
     }
 
     /// Returns each property's name and verdict at the current step.
-    pub fn verdicts(&self, language: Language) -> Vec<(&'static str, Verdict)> {
+    pub fn verdicts(&self, language: Language) -> Vec<(&'static str, PropertyVerdict)> {
         self.run.verdicts(language)
     }
 
     /// Returns the first property that had this status, and the step.
-    pub fn first(&self, status: Status) -> Option<(&'static str, u32)> {
+    pub fn first(&self, status: VerdictStatus) -> Option<(&'static str, u32)> {
         self.run.first(status)
     }
 
@@ -222,7 +223,7 @@ impl Session {
     }
 
     /// Returns the message counts per sender and receiver up to the current step.
-    pub fn matrix(&self, language: Language) -> Matrix {
+    pub fn matrix(&self, language: Language) -> MessageMatrix {
         self.run.matrix(language)
     }
 
@@ -260,12 +261,12 @@ impl Session {
         left: u32,
         right: u32,
         language: Language,
-    ) -> Result<Comparison, RunError> {
+    ) -> Result<BranchComparison, RunError> {
         self.run.compare(left, right, language)
     }
 
     /// Plays this scenario and its counterpart in another protocol. Empty if it has none.
-    pub fn side_by_side(&self, language: Language) -> Vec<Telling> {
+    pub fn side_by_side(&self, language: Language) -> Vec<SideBySideRun> {
         self.run.side_by_side(language)
     }
 
@@ -276,7 +277,7 @@ impl Session {
     }
 
     /// Returns the warnings about the user's program, if the run has one.
-    pub fn program_warnings(&self, language: Language) -> Vec<MistakeView> {
+    pub fn program_warnings(&self, language: Language) -> Vec<DiagnosticView> {
         self.driver().program_warnings(language)
     }
 }
@@ -288,7 +289,7 @@ impl Session {
     }
 
     /// Restricts later searches of this run.
-    pub fn assume(&mut self, assumed: Assumed) {
+    pub fn assume(&mut self, assumed: SearchAssumptions) {
         self.assumed = assumed;
         self.exploration = None;
     }
@@ -296,11 +297,11 @@ impl Session {
     /// Starts or continues an exhaustive search within a fault budget, for `more` configurations.
     pub fn explore(
         &mut self,
-        sought: Sought,
-        faults: Faults,
+        sought: SearchTarget,
+        faults: FaultBudget,
         more: u32,
         language: Language,
-    ) -> Result<Explored, Phrase> {
+    ) -> Result<ExplorationStatus, Phrase> {
         let driver = Driver::new(&self.run, self.assumed);
         driver.explore(&mut self.exploration, sought, faults, more, language)
     }
@@ -308,10 +309,10 @@ impl Session {
     /// Runs one round of the search portfolio.
     pub fn search(
         &self,
-        sought: Sought,
-        round: Round,
+        sought: SearchTarget,
+        round: SearchRound,
         language: Language,
-    ) -> Result<Searched, Phrase> {
+    ) -> Result<RoundResult, Phrase> {
         self.driver().search(sought, round, language)
     }
 
@@ -327,7 +328,7 @@ impl Session {
 
     /// Returns the decision that follows from silencing each process. With `advise`, also the choice
     /// that keeps the run bivalent.
-    pub fn foresee(&self, advise: bool) -> Outlook {
+    pub fn foresee(&self, advise: bool) -> ValenceView {
         flp::foresee(&self.run, advise)
     }
 
@@ -336,9 +337,9 @@ impl Session {
     #[cfg(feature = "cli")]
     pub fn plan(
         &mut self,
-        sought: Sought,
-        faults: Faults,
-        plan: Plan,
+        sought: SearchTarget,
+        faults: FaultBudget,
+        plan: SearchStrategy,
     ) -> Result<Reductions, Phrase> {
         let (exploration, reductions) = self.driver().plan(sought, faults, plan)?;
         self.exploration = Some(exploration);
@@ -347,7 +348,7 @@ impl Session {
 
     /// Describes the part of the fault budget that a search can use.
     #[cfg(feature = "cli")]
-    pub fn search_limits(&self, faults: Faults, language: Language) -> Result<String, Phrase> {
+    pub fn search_limits(&self, faults: FaultBudget, language: Language) -> Result<String, Phrase> {
         self.driver().search_limits(faults, language)
     }
 
@@ -355,16 +356,16 @@ impl Session {
     #[cfg(feature = "cli")]
     pub fn wander(
         &self,
-        faults: Faults,
+        faults: FaultBudget,
         seed: u64,
         language: Language,
-    ) -> Result<Explored, Phrase> {
+    ) -> Result<ExplorationStatus, Phrase> {
         self.driver().wander(faults, seed, language)
     }
 
     /// Prepares an exhaustive search that several workers share.
     #[cfg(feature = "cluster")]
-    pub fn share(&self, faults: Faults) -> Result<Box<dyn crate::Shared>, Phrase> {
+    pub fn share(&self, faults: FaultBudget) -> Result<Box<dyn crate::DistributedSearch>, Phrase> {
         self.driver().share(faults)
     }
 
@@ -374,7 +375,7 @@ impl Session {
         &self,
         stages: u32,
         language: Language,
-    ) -> Result<bivalent_wire::Resisted, Phrase> {
+    ) -> Result<bivalent_wire::AdversaryResult, Phrase> {
         flp::resist(&self.run, stages, language)
     }
 }

@@ -3,109 +3,113 @@
 //! Its responses depend only on the requests, so it is tested natively. The transport (the
 //! browser's `postMessage`) lives elsewhere.
 
-use crate::export::{Raster, export, export_history, export_overlay, figure, of_link};
-use crate::{Condition, Link, OpenError, Opened, Session, failures, gallery, task};
-use bivalent_protocols::own::mistakes;
-use bivalent_wire::fragment::Form;
+use crate::export::{Rasterizer, export, export_history, export_overlay, link_svg, session_svg};
+use crate::{Condition, Document, Link, OpenError, Session, failure_table_row, gallery, task};
+use bivalent_protocols::own::diagnostics;
+use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::overlay::OverlayCommand;
 use bivalent_wire::say;
-use bivalent_wire::words::{Explain, Language};
-use bivalent_wire::{Answer, Command, Figure, Format, News, Request, Response};
+use bivalent_wire::words::{Language, LocalizedError};
+use bivalent_wire::{Answer, Command, ExportFormat, FigureOptions, LogUpdate, Request, Response};
 use std::rc::Rc;
 
 /// The maximum number of steps, before and after the current step, whose events a response
 /// includes.
-const AROUND: u32 = 512;
+const EVENT_WINDOW: u32 = 512;
 
 #[derive(Default)]
 pub struct Worker {
-    opened: Option<Opened>,
+    opened: Option<Document>,
     language: Language,
-    raster: Option<Rc<Raster>>,
+    raster: Option<Rc<Rasterizer>>,
 }
 
 impl Worker {
     /// Provides the rasterizer for PNG exports.
-    pub fn lend(&mut self, raster: Rc<Raster>) {
+    pub fn lend(&mut self, raster: Rc<Rasterizer>) {
         self.raster = Some(raster);
     }
 
     /// Executes one request and passes the response to `send`.
     pub fn handle(&mut self, request: Request, send: &mut dyn FnMut(Response)) {
         let Request { id, command, lacks } = request;
-        let before = lacks.and_then(|_| self.shown());
-        let answer = self.answer(command);
+        let before = lacks.and_then(|_| self.log_identity());
+        let answer = self.execute(command);
         let answer = answer.unwrap_or_else(|message| Answer::Error { message });
         let shows_run = matches!(answer, Answer::View(_) | Answer::Ran { .. });
-        let news = lacks.filter(|_| shows_run).and_then(|lacks| self.news(before, lacks));
+        let news = lacks.filter(|_| shows_run).and_then(|lacks| self.log_update(before, lacks));
         send(Response { id, answer, news });
     }
 
     /// Returns the language and the link of the open run, which together determine its event log.
-    fn shown(&mut self) -> Option<(Language, Link)> {
+    fn log_identity(&mut self) -> Option<(Language, Link)> {
         let run = self.run().ok()?.link();
         Some((self.language, run))
     }
 
     /// Returns the changes to the event log since `before`, for a client that is missing the events
-    /// from step `lacks` on.
-    fn news(&mut self, before: Option<(Language, Link)>, lacks: u32) -> Option<News> {
-        let (language, now) = self.shown()?;
+    /// from step `missing_from` on.
+    fn log_update(
+        &mut self,
+        before: Option<(Language, Link)>,
+        missing_from: u32,
+    ) -> Option<LogUpdate> {
+        let (language, now) = self.log_identity()?;
         let changed = match before {
-            Some((spoken, before)) if spoken == language => {
+            Some((old_language, before)) if old_language == language => {
                 before.scenario.parts_from(&now.scenario)
             }
             _ => Some(0),
         };
         let run = self.run().ok()?;
         let at = run.at();
-        let from = changed.map_or(lacks, |changed| changed.min(lacks));
-        let from = from.max(at.saturating_sub(AROUND));
-        Some(News { changed, events: run.events(from, at + AROUND, language) })
+        let from = changed.map_or(missing_from, |changed| changed.min(missing_from));
+        let from = from.max(at.saturating_sub(EVENT_WINDOW));
+        Some(LogUpdate { changed, events: run.events(from, at + EVENT_WINDOW, language) })
     }
 
-    fn answer(&mut self, command: Command) -> Result<Answer, String> {
+    fn execute(&mut self, command: Command) -> Result<Answer, String> {
         let language = self.language;
         match command {
             Command::Speak { language } => {
                 self.language = language;
                 Ok(self.opened.as_mut().map_or(Answer::Nothing, |opened| opened.look(language)))
             }
-            Command::Fail { row } => Ok(Answer::Failures(failures(row, language))),
+            Command::Fail { row } => Ok(Answer::Failures(failure_table_row(row, language))),
             Command::List => Ok(Answer::Gallery(gallery(language))),
 
-            Command::Open { link } => self.show(Opened::open(&link)),
-            Command::Mend { link } => self.show(Opened::mend(&link)),
-            Command::Restore { kept } => self.show(Opened::restore(&kept)),
-            Command::Import { text } => self.show(Opened::import(&text)),
+            Command::Open { link } => self.replace_opened(Document::open(&link)),
+            Command::Mend { link } => self.replace_opened(Document::mend(&link)),
+            Command::Restore { kept } => self.replace_opened(Document::restore(&kept)),
+            Command::Import { text } => self.replace_opened(Document::import(&text)),
 
-            Command::Look => self.look(),
+            Command::Look => self.view(),
             Command::Undo => {
                 self.opened()?.undo();
-                self.look()
+                self.view()
             }
             Command::Redo => {
                 self.opened()?.redo();
-                self.look()
+                self.view()
             }
             Command::Act { act } => {
                 self.opened()?.act(&act, language)?;
-                self.look()
+                self.view()
             }
             Command::Set { parameter, value } => {
                 self.opened()?.set(&parameter, &value, language)?;
-                self.look()
+                self.view()
             }
             Command::Program { source } => {
-                let mistakes = mistakes(&source, language);
+                let mistakes = diagnostics(&source, language);
                 if !mistakes.is_empty() {
                     return Ok(Answer::Mistakes(mistakes));
                 }
-                self.change(|run| run.program(&source))
+                self.try_update(|run| run.program(&source))
             }
             Command::Keep => Ok(Answer::Kept(self.opened()?.keep())),
             Command::Link { packed } => {
-                let form = if packed { Form::Packed } else { Form::Readable };
+                let form = if packed { LinkEncoding::Packed } else { LinkEncoding::Readable };
                 Ok(Answer::Link(self.opened()?.link(form)))
             }
             Command::Judge { conditions } => self.judge(&conditions),
@@ -115,36 +119,36 @@ impl Worker {
             Command::Checklist { task } => {
                 task::checklist(&task, self.opened()?, language).map(Answer::Checklist)
             }
-            Command::Pose { from } => task::pose(self.opened()?, from, language)
+            Command::Pose { from } => task::propose_tasks(self.opened()?, from, language)
                 .map(|posed| Answer::Posed(Box::new(posed))),
             Command::Outcome { until } => {
                 task::outcome(self.opened()?, until, language).map(Answer::Outcome)
             }
 
-            Command::Step { steps } => self.go(|run| {
+            Command::Step { steps } => self.update(|run| {
                 run.step(steps);
             }),
-            Command::Back { steps } => self.go(|run| run.seek(run.at().saturating_sub(steps))),
-            Command::Seek { step } => self.go(|run| run.seek(step)),
-            Command::Note { text } => self.change(|run| run.note(&text)),
+            Command::Back { steps } => self.update(|run| run.seek(run.at().saturating_sub(steps))),
+            Command::Seek { step } => self.update(|run| run.seek(step)),
+            Command::Note { text } => self.try_update(|run| run.note(&text)),
             Command::Redeliver { message, step } => {
-                self.change(|run| run.redeliver(&message, step))
+                self.try_update(|run| run.redeliver(&message, step))
             }
             Command::Send { from, to, sent, arrival } => {
-                self.change(|run| run.send((from, to), sent, arrival))
+                self.try_update(|run| run.send((from, to), sent, arrival))
             }
-            Command::Branch { branch } => self.change(|run| run.branch(branch)),
+            Command::Branch { branch } => self.try_update(|run| run.branch(branch)),
 
-            Command::Until { until, steps } => self.ask(|run| {
+            Command::Until { until, steps } => self.query(|run| {
                 let met = run.run_until(&until, steps, language);
                 Answer::Ran { view: Box::new(run.view(language)), met }
             }),
-            Command::Possible { acts } => self.ask(|run| {
+            Command::Possible { acts } => self.query(|run| {
                 let why_not = |act: &String| Some(run.possible(act).err()?.explain(language));
                 Answer::Possible(acts.iter().map(why_not).collect())
             }),
             Command::Events { from, to } => {
-                self.ask(|run| Answer::Events(run.events(from, to, language)))
+                self.query(|run| Answer::Events(run.events(from, to, language)))
             }
             Command::Explore { sought, faults, more } => {
                 let explored = self.run()?.explore(sought, faults, more, language);
@@ -155,14 +159,14 @@ impl Worker {
                 let searched = searched.map(|searched| Answer::Searched(Box::new(searched)));
                 searched.map_err(|why| why.say(language).to_owned())
             }
-            Command::Assume { assumed } => self.go(|run| run.assume(assumed)),
-            Command::Foresee { advise } => self.ask(|run| Answer::Outlook(run.foresee(advise))),
-            Command::Retry { property, step } => self.ask(|run| {
+            Command::Assume { assumed } => self.update(|run| run.assume(assumed)),
+            Command::Foresee { advise } => self.query(|run| Answer::Outlook(run.foresee(advise))),
+            Command::Retry { property, step } => self.query(|run| {
                 let (violated, runs) = run.retry(&property, step);
                 Answer::Retried { violated, runs }
             }),
-            Command::Matrix => self.ask(|run| Answer::Matrix(run.matrix(language))),
-            Command::SideBySide => self.ask(|run| Answer::SideBySide(run.side_by_side(language))),
+            Command::Matrix => self.query(|run| Answer::Matrix(run.matrix(language))),
+            Command::SideBySide => self.query(|run| Answer::SideBySide(run.side_by_side(language))),
             Command::Compare { left, right } => {
                 let compared = self.run()?.compare(left, right, language);
                 let compared = compared.map(|compared| Answer::Comparison(Box::new(compared)));
@@ -170,42 +174,42 @@ impl Worker {
             }
 
             Command::Draw { link: Some(link), step, figure } => {
-                let drawing = of_link(&link, step, figure, language);
+                let drawing = link_svg(&link, step, figure, language);
                 drawing.map(Answer::Drawing).map_err(|error| error.explain(language))
             }
             Command::Draw { link: None, figure: how, .. } => {
-                self.ask(|run| Answer::Drawing(figure(run, how, language)))
+                self.query(|run| Answer::Drawing(session_svg(run, how, language)))
             }
             Command::Export { format, figure } => self.export(format, figure),
 
-            Command::Overlay(command) => self.ask_overlay(command),
+            Command::Overlay(command) => self.query_overlay(command),
         }
     }
 
     /// Applies an infallible change to the open run and returns the new view.
-    fn go(&mut self, go: impl FnOnce(&mut Session)) -> Result<Answer, String> {
+    fn update(&mut self, go: impl FnOnce(&mut Session)) -> Result<Answer, String> {
         go(self.run()?);
-        self.look()
+        self.view()
     }
 
     /// Applies a fallible change to the open run and returns the new view or the error message.
-    fn change<E: Explain>(
+    fn try_update<E: LocalizedError>(
         &mut self,
         change: impl FnOnce(&mut Session) -> Result<(), E>,
     ) -> Result<Answer, String> {
         change(self.run()?).map_err(|error| error.explain(self.language))?;
-        self.look()
+        self.view()
     }
 
     /// Runs a query on the open run.
-    fn ask(&mut self, ask: impl FnOnce(&mut Session) -> Answer) -> Result<Answer, String> {
+    fn query(&mut self, ask: impl FnOnce(&mut Session) -> Answer) -> Result<Answer, String> {
         Ok(ask(self.run()?))
     }
 
-    fn ask_overlay(&mut self, command: OverlayCommand) -> Result<Answer, String> {
+    fn query_overlay(&mut self, command: OverlayCommand) -> Result<Answer, String> {
         let language = self.language;
         match &mut self.opened {
-            Some(Opened::Overlay(overlay)) => {
+            Some(Document::Overlay(overlay)) => {
                 overlay.answer(command, language).map(Answer::Overlay)
             }
             _ => Err(say!(
@@ -216,13 +220,13 @@ impl Worker {
         }
     }
 
-    fn export(&mut self, format: Format, figure: Figure) -> Result<Answer, String> {
+    fn export(&mut self, format: ExportFormat, figure: FigureOptions) -> Result<Answer, String> {
         let (language, raster) = (self.language, self.raster.clone());
         let raster = raster.as_deref();
         let file = match self.opened()? {
-            Opened::Run(run) => export(run.as_mut(), format, figure, language, raster),
-            Opened::Overlay(overlay) => export_overlay(overlay, format, figure, language, raster),
-            Opened::Lab(lab) => export_history(lab, format, figure, language, raster),
+            Document::Run(run) => export(run.as_mut(), format, figure, language, raster),
+            Document::Overlay(overlay) => export_overlay(overlay, format, figure, language, raster),
+            Document::Lab(lab) => export_history(lab, format, figure, language, raster),
         };
         file.map(Answer::File).map_err(|error| error.explain(language))
     }
@@ -236,17 +240,17 @@ impl Worker {
     }
 
     /// Replaces whatever is open with `opened` and returns its view.
-    fn show(&mut self, opened: Result<Opened, OpenError>) -> Result<Answer, String> {
+    fn replace_opened(&mut self, opened: Result<Document, OpenError>) -> Result<Answer, String> {
         self.opened = Some(opened.map_err(|error| error.explain(self.language))?);
-        self.look()
+        self.view()
     }
 
-    fn look(&mut self) -> Result<Answer, String> {
+    fn view(&mut self) -> Result<Answer, String> {
         let language = self.language;
         Ok(self.opened()?.look(language))
     }
 
-    fn opened(&mut self) -> Result<&mut Opened, String> {
+    fn opened(&mut self) -> Result<&mut Document, String> {
         let language = self.language;
         self.opened.as_mut().ok_or_else(|| {
             say!(

@@ -1,8 +1,8 @@
 //! Client operations on shared registers: read and write requests, their invocations and responses,
 //! and the automatic workload.
 
-use bivalent_engine::check::{Event, Key, Moment, Value};
-use bivalent_engine::run::{BadInput, Entry, InputForm, Parameter, Settings};
+use bivalent_engine::check::{ReadWriteEvent, RegisterEvent, StoreKey, Value};
+use bivalent_engine::run::{InputError, InputSpec, Parameter, ProtocolSettings, StateEntry};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -10,26 +10,26 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 
 /// The number of keys in a key-value store.
-pub const KEYS: usize = 2;
+pub const KEY_COUNT: usize = 2;
 
 /// The key that an operation refers to, or `None` if there is only one register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Of(pub Option<Key>);
+pub struct OptionalKey(pub Option<StoreKey>);
 
-impl Of {
-    pub fn key(self) -> Key {
-        self.0.unwrap_or(Key(0))
+impl OptionalKey {
+    pub fn key(self) -> StoreKey {
+        self.0.unwrap_or(StoreKey(0))
     }
 
     /// Formats `key sign value`, such as `a := 3`, or only the value if there is no key.
-    pub fn holds(self, sign: &str, value: Value) -> String {
+    pub fn format_value(self, sign: &str, value: Value) -> String {
         self.0.map_or_else(|| value.to_string(), |key| format!("{key} {sign} {value}"))
     }
 }
 
 /// Hashes only the key, if any, so that digests of single-register runs in existing links stay
 /// valid.
-impl Hash for Of {
+impl Hash for OptionalKey {
     fn hash<H: Hasher>(&self, state: &mut H) {
         if let Some(key) = self.0 {
             key.hash(state);
@@ -38,7 +38,7 @@ impl Hash for Of {
 }
 
 /// Formats the key with a leading space, to follow a verb. Empty if there is no key.
-impl fmt::Display for Of {
+impl fmt::Display for OptionalKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.map_or(Ok(()), |key| write!(f, " {key}"))
     }
@@ -47,42 +47,42 @@ impl fmt::Display for Of {
 /// An operation that a process can be asked to perform.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
-    Read(Of),
+    Read(OptionalKey),
     /// Writes a fresh value that no earlier write has used.
-    Write(Of),
+    Write(OptionalKey),
 }
 
-const fn asks(name: &'static str, title: Phrase) -> InputForm {
-    InputForm { name, title, number: None, high: 0, is_process: false }
+const fn input_form(name: &'static str, title: Phrase) -> InputSpec {
+    InputSpec { name, title, number: None, high: 0, is_process: false }
 }
 
 /// The inputs for a single register (the first two), then those for a key-value store.
-pub const INPUTS: [InputForm; 6] = [
-    asks("read", phrase!("read", "读取")),
-    asks("write", phrase!("write a new value", "写入一个新值")),
-    asks("read-a", phrase!("read a", "读取 a")),
-    asks("read-b", phrase!("read b", "读取 b")),
-    asks("write-a", phrase!("write a new value to a", "向 a 写入新值")),
-    asks("write-b", phrase!("write a new value to b", "向 b 写入新值")),
+pub const INPUTS: [InputSpec; 6] = [
+    input_form("read", phrase!("read", "读取")),
+    input_form("write", phrase!("write a new value", "写入一个新值")),
+    input_form("read-a", phrase!("read a", "读取 a")),
+    input_form("read-b", phrase!("read b", "读取 b")),
+    input_form("write-a", phrase!("write a new value to a", "向 a 写入新值")),
+    input_form("write-b", phrase!("write a new value to b", "向 b 写入新值")),
 ];
 
 /// Parses an input from a link.
 ///
 /// # Errors
 /// Returns an error that lists the valid inputs if `text` matches none of `forms`.
-pub fn parse(forms: &[InputForm], text: &str) -> Result<Input, BadInput> {
-    let (name, _) = InputForm::read(forms, text)?;
+pub fn parse(forms: &[InputSpec], text: &str) -> Result<Input, InputError> {
+    let (name, _) = InputSpec::parse(forms, text)?;
     let (verb, key) = name.split_once('-').unwrap_or((name, ""));
-    let of = Of(match key {
-        "a" => Some(Key(0)),
-        "b" => Some(Key(1)),
+    let of = OptionalKey(match key {
+        "a" => Some(StoreKey(0)),
+        "b" => Some(StoreKey(1)),
         _ => None,
     });
     Ok(if verb == "read" { Input::Read(of) } else { Input::Write(of) })
 }
 
 /// Describes a request to `p`.
-pub fn asked(p: ProcessId, input: Input, language: Language) -> String {
+pub fn describe_input(p: ProcessId, input: Input, language: Language) -> String {
     match input {
         Input::Read(of) => say!(language, "{p} is to read{of}", "要求 {p} 读取{of}"),
         Input::Write(of) => say!(language, "{p} is to write{of}", "要求 {p} 写入{of}"),
@@ -91,33 +91,33 @@ pub fn asked(p: ProcessId, input: Input, language: Language) -> String {
 
 /// The invocation or response of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Output(pub Of, pub Moment);
+pub struct Output(pub OptionalKey, pub ReadWriteEvent);
 
 impl Output {
     /// Converts the output to an event for the consistency checker.
-    pub fn event(self) -> (Key, Event) {
+    pub fn event(self) -> (StoreKey, RegisterEvent) {
         (self.0.key(), self.1.into())
     }
 
     /// Returns the value read, if this is the response to a read.
-    pub fn answer(self) -> Option<Value> {
-        if let Moment::HasRead(value) = self.1 { Some(value) } else { None }
+    pub fn value_read(self) -> Option<Value> {
+        if let ReadWriteEvent::ReadReturned(value) = self.1 { Some(value) } else { None }
     }
 
-    pub fn told(self, language: Language) -> String {
+    pub fn describe(self, language: Language) -> String {
         let Self(of, moment) = self;
         match moment {
-            Moment::Reads => say!(language, "begins to read{of}", "开始读取{of}"),
-            Moment::Writes(value) => {
-                let value = of.holds(":=", value);
+            ReadWriteEvent::InvokeRead => say!(language, "begins to read{of}", "开始读取{of}"),
+            ReadWriteEvent::InvokeWrite(value) => {
+                let value = of.format_value(":=", value);
                 say!(language, "begins to write {value}", "开始写入 {value}")
             }
-            Moment::HasRead(value) => {
-                let value = of.holds("=", value);
+            ReadWriteEvent::ReadReturned(value) => {
+                let value = of.format_value("=", value);
                 say!(language, "has read {value}", "读到 {value}")
             }
-            Moment::HasWritten(value) => {
-                let value = of.holds(":=", value);
+            ReadWriteEvent::WriteReturned(value) => {
+                let value = of.format_value(":=", value);
                 say!(language, "has written {value}", "已写入 {value}")
             }
         }
@@ -126,26 +126,26 @@ impl Output {
 
 /// The operations that a client issues automatically.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Habit {
+pub struct Workload {
     /// The total number of operations.
     operations: u32,
     /// The minimum pause between two operations, in milliseconds. The maximum is twice as long.
     pause: u32,
 }
 
-impl Habit {
-    pub fn of(settings: &Settings, operations: &Parameter) -> Self {
+impl Workload {
+    pub fn from_settings(settings: &ProtocolSettings, operations: &Parameter) -> Self {
         Self { operations: settings.get(operations), pause: settings.get(&Parameter::PAUSE) }
     }
 
     /// Returns the numbers (from 0) of the operations that remain after `begun` operations.
-    pub fn left(self, begun: u32) -> std::ops::Range<u32> {
+    pub fn remaining(self, begun: u32) -> std::ops::Range<u32> {
         begun..self.operations
     }
 
     /// Sets the timer for the next operation, if any remain.
-    pub fn rest<P: Process>(self, begun: u32, next: P::Timer, fx: &mut Effects<P>) {
-        if !self.left(begun).is_empty() {
+    pub fn schedule_next<P: Process>(self, begun: u32, next: P::Timer, fx: &mut Effects<P>) {
+        if !self.remaining(begun).is_empty() {
             let pause = u64::from(self.pause);
             fx.set_timer(next, Time::millis(pause), Time::millis(2 * pause));
         }
@@ -154,13 +154,13 @@ impl Habit {
 
 /// True if the automatic operation that follows `begun` earlier ones is a write. Every third
 /// operation is a write, staggered across processes.
-pub fn would_write(me: ProcessId, begun: u32) -> bool {
+pub fn is_next_write(me: ProcessId, begun: u32) -> bool {
     (me.0 + begun).is_multiple_of(3)
 }
 
 /// Returns the value that `p` writes in its `nth` operation, counted from 1. Values are unique, so
 /// a read identifies the write that it observed.
-pub fn written(cx: Context, p: ProcessId, nth: u32) -> Value {
+pub fn value_to_write(cx: Context, p: ProcessId, nth: u32) -> Value {
     Value((nth - 1) * cx.processes + p.0 + 1)
 }
 
@@ -170,8 +170,10 @@ pub fn mark(value: Value) -> Option<Value> {
 }
 
 /// Returns one display entry per key of a store.
-pub fn entries(values: [Value; KEYS]) -> Vec<Entry> {
+pub fn entries(values: [Value; KEY_COUNT]) -> Vec<StateEntry> {
     let names = [phrase!("a", "a"), phrase!("b", "b")];
     let entries = names.into_iter().zip(values);
-    entries.map(|(name, value)| Entry::new(name, value).marked(mark(value))).collect()
+    entries
+        .map(|(name, value)| StateEntry::new(name, value).with_proposed_value(mark(value)))
+        .collect()
 }

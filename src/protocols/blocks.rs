@@ -4,34 +4,34 @@
 use std::sync::Arc;
 
 /// The number of items in a full block.
-const BLOCK: usize = 128;
+const BLOCK_SIZE: usize = 128;
 
 /// A copy-on-write list of fixed-size blocks. Clones share the blocks, and a block is copied when
 /// it changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Blocks<T> {
+pub struct BlockList<T> {
     full: Arc<Vec<Arc<Vec<T>>>>,
     /// The final block, which is never full.
     last: Arc<Vec<T>>,
 }
 
-impl<T> Default for Blocks<T> {
+impl<T> Default for BlockList<T> {
     fn default() -> Self {
         Self { full: Arc::default(), last: Arc::default() }
     }
 }
 
-impl<T: Clone + Eq> Blocks<T> {
+impl<T: Clone + Eq> BlockList<T> {
     pub fn len(&self) -> usize {
-        self.full.len() * BLOCK + self.last.len()
+        self.full.len() * BLOCK_SIZE + self.last.len()
     }
 
-    pub fn get(&self, place: usize) -> Option<&T> {
+    pub fn get(&self, index: usize) -> Option<&T> {
         let block = self
             .full
-            .get(place / BLOCK)
-            .or((place / BLOCK == self.full.len()).then_some(&self.last));
-        block?.get(place % BLOCK)
+            .get(index / BLOCK_SIZE)
+            .or((index / BLOCK_SIZE == self.full.len()).then_some(&self.last));
+        block?.get(index % BLOCK_SIZE)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &T> {
@@ -41,7 +41,7 @@ impl<T: Clone + Eq> Blocks<T> {
     pub fn push(&mut self, item: T) {
         let last = Arc::make_mut(&mut self.last);
         last.push(item);
-        if last.len() == BLOCK {
+        if last.len() == BLOCK_SIZE {
             let full = std::mem::take(&mut self.last);
             Arc::make_mut(&mut self.full).push(full);
         }
@@ -51,37 +51,38 @@ impl<T: Clone + Eq> Blocks<T> {
         if length >= self.len() {
             return;
         }
-        let blocks = length / BLOCK;
+        let blocks = length / BLOCK_SIZE;
         if let Some(cut) = self.full.get(blocks) {
             self.last = cut.clone();
             Arc::make_mut(&mut self.full).truncate(blocks);
         }
-        Arc::make_mut(&mut self.last).truncate(length % BLOCK);
+        Arc::make_mut(&mut self.last).truncate(length % BLOCK_SIZE);
     }
 
     /// Replaces an item. Does nothing if the index is out of bounds.
-    pub fn set(&mut self, place: usize, item: T) {
-        let (block, place) = (place / BLOCK, place % BLOCK);
+    pub fn set(&mut self, index: usize, item: T) {
+        let (block, index) = (index / BLOCK_SIZE, index % BLOCK_SIZE);
         let items = match Arc::make_mut(&mut self.full).get_mut(block) {
             Some(full) => full,
             None => &mut self.last,
         };
-        if let Some(old) = Arc::make_mut(items).get_mut(place) {
+        if let Some(old) = Arc::make_mut(items).get_mut(index) {
             *old = item;
         }
     }
 
     /// True if both lists share all their storage.
-    pub fn is(&self, other: &Self) -> bool {
+    pub fn ptr_eq(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.full, &other.full) && Arc::ptr_eq(&self.last, &other.last)
     }
 
     /// Returns the length of the common prefix.
-    pub fn shared(&self, other: &Self) -> usize {
+    pub fn common_prefix_len(&self, other: &Self) -> usize {
         let blocks = self.full.iter().zip(&*other.full);
-        let same = blocks.take_while(|(ours, theirs)| Arc::ptr_eq(ours, theirs)).count() * BLOCK;
+        let same =
+            blocks.take_while(|(ours, theirs)| Arc::ptr_eq(ours, theirs)).count() * BLOCK_SIZE;
         let is_same =
-            |place: &usize| self.get(*place).is_some_and(|it| other.get(*place) == Some(it));
+            |index: &usize| self.get(*index).is_some_and(|it| other.get(*index) == Some(it));
         (same..).take_while(is_same).count() + same
     }
 }
@@ -90,14 +91,14 @@ impl<T: Clone + Eq> Blocks<T> {
 mod tests {
     use super::*;
 
-    fn list(items: impl IntoIterator<Item = u32>) -> Blocks<u32> {
-        let mut list = Blocks::default();
+    fn list(items: impl IntoIterator<Item = u32>) -> BlockList<u32> {
+        let mut list = BlockList::default();
         items.into_iter().for_each(|item| list.push(item));
         list
     }
 
     #[test]
-    fn a_copy_shares_what_it_does_not_change() {
+    fn clone_shares_unchanged_blocks() {
         let whole = list(0..10_000);
         let mut copy = whole.clone();
         copy.push(1);
@@ -111,13 +112,13 @@ mod tests {
     }
 
     #[test]
-    fn an_item_is_replaced_wherever_it_stands() {
+    fn set_replaces_an_item_in_any_block() {
         for length in [1, 127, 128, 129, 300] {
-            for place in [0, length / 2, length - 1] {
+            for index in [0, length / 2, length - 1] {
                 let mut items: Vec<u32> = (0..length).collect();
                 let mut blocks = list(items.clone());
-                blocks.set(place as usize, 999);
-                items[place as usize] = 999;
+                blocks.set(index as usize, 999);
+                items[index as usize] = 999;
                 assert_eq!(blocks, list(items));
             }
         }

@@ -10,13 +10,13 @@
 //! * **Integrity**: a message is delivered at most once, and only if it was broadcast.
 //! * **Total order**: all servers deliver the same messages in the same order.
 
-use crate::blocks::Blocks;
-use crate::service::{Client, Request, Store};
+use crate::blocks::BlockList;
+use crate::service::{Client, Request, StateMachine};
 use bivalent_engine::check::{
-    Invariant, Monitor, Status, Verdict, always_eventually_together, invariant,
+    Invariant, Monitor, PropertyVerdict, VerdictStatus, always_eventually_together, invariant,
 };
 use bivalent_engine::sim::{
-    GlobalState, LocalState, Process, ProcessId, ProcessSet, Status as Life, digest_of,
+    GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, digest_of,
 };
 use bivalent_wire::property::{AGREEMENT, VALIDITY};
 use bivalent_wire::words::{Language, Phrase, list};
@@ -26,11 +26,11 @@ use std::fmt::Debug;
 use std::hash::Hash;
 
 /// A server that executes the entries of a replicated log in order.
-pub trait Delivers: Process {
+pub trait AtomicBroadcast: Process {
     type Entry: Copy + Debug + PartialEq + Hash + Send + Sync;
 
     /// The name of the total order property in the protocol's paper: (name in links, title).
-    const ORDER: (&'static str, Phrase);
+    const ORDER_PROPERTY: (&'static str, Phrase);
 
     /// Returns the highest log index executed since the server last started.
     fn delivered(&self) -> u32;
@@ -58,27 +58,27 @@ pub trait Delivers: Process {
     /// Returns the client request in an entry, if it has one.
     fn request(entry: Self::Entry) -> Option<Request>;
 
-    fn store(&self) -> &Store;
+    fn store(&self) -> &StateMachine;
 
     fn client(&self) -> &Client;
 
     /// True if the server is a member, so that others must replicate the log to it.
-    fn takes_part(&self, _: ProcessId) -> bool {
+    fn is_member(&self, _: ProcessId) -> bool {
         true
     }
 
     /// Digest of the part of its state that the order depends on.
-    fn heeded(state: LocalState<'_, Self>) -> u128;
+    fn order_digest(state: LocalState<'_, Self>) -> u128;
 }
 
 /// The explanation for a server that cannot make progress because no quorum is left.
-pub const TOO_FEW: Phrase = phrase!(
+pub const NO_QUORUM: Phrase = phrase!(
     "a majority of all servers has to take part, and too few are left",
     "需要所有服务器中的多数参与，而剩下的太少"
 );
 
 /// Returns the monitors for validity, agreement and integrity. They require servers with clients.
-pub fn broadcast_monitors<P: Delivers>() -> [Box<dyn Monitor<P>>; 3] {
+pub fn broadcast_monitors<P: AtomicBroadcast>() -> [Box<dyn Monitor<P>>; 3] {
     let is_answered = |it: LocalState<'_, P>| it.process.client().operation.is_none();
     [
         always_eventually_together(
@@ -93,15 +93,15 @@ pub fn broadcast_monitors<P: Delivers>() -> [Box<dyn Monitor<P>>; 3] {
 }
 
 /// True if nothing new can ever be committed.
-fn is_stalled<P: Delivers>(all: &dyn GlobalState<P>) -> bool {
-    let left = all.left();
+fn is_stalled<P: AtomicBroadcast>(all: &dyn GlobalState<P>) -> bool {
+    let left = all.surviving();
     left.len() < all.processes()
         && P::lacks_quorum(all)
         && all.messages().all(|(_, one)| left.contains(one.id.from) || !left.contains(one.to))
 }
 
 /// The waiting clients that can never get a reply.
-fn unanswered<P: Delivers>(
+fn unanswered<P: AtomicBroadcast>(
     all: &dyn GlobalState<P>,
     waiting: ProcessSet,
 ) -> Vec<(ProcessId, Phrase)> {
@@ -110,7 +110,7 @@ fn unanswered<P: Delivers>(
     }
     let replies = all.messages().filter(|(_, one)| P::is_reply(one.message));
     let served: ProcessSet = replies.map(|(_, one)| one.to).collect();
-    waiting.without(served).iter().map(|p| (p, TOO_FEW)).collect()
+    waiting.without(served).iter().map(|p| (p, NO_QUORUM)).collect()
 }
 
 /// No two servers execute different entries at one index.
@@ -118,29 +118,34 @@ fn unanswered<P: Delivers>(
 pub struct TotalOrder<E> {
     /// The first execution seen at each index, as (entry, server, step). Index 1 is at position 0.
     /// `None` if the entry was not seen.
-    applied: Blocks<Option<(E, ProcessId, u32)>>,
+    applied: BlockList<Option<(E, ProcessId, u32)>>,
     /// The highest index that each server has executed since it last started.
-    upto: BTreeMap<ProcessId, u32>,
+    last_applied: BTreeMap<ProcessId, u32>,
 }
 
 impl<E> Default for TotalOrder<E> {
     fn default() -> Self {
-        Self { applied: Blocks::default(), upto: BTreeMap::new() }
+        Self { applied: BlockList::default(), last_applied: BTreeMap::new() }
     }
 }
 
-impl<P: Delivers> Invariant<P> for TotalOrder<P::Entry>
+impl<P: AtomicBroadcast> Invariant<P> for TotalOrder<P::Entry>
 where
     P::Entry: Eq + 'static,
 {
-    const NAME: &'static str = P::ORDER.0;
-    const TITLE: Phrase = P::ORDER.1;
+    const NAME: &'static str = P::ORDER_PROPERTY.0;
+    const TITLE: Phrase = P::ORDER_PROPERTY.1;
     /// The index, and the (server, step) of the two conflicting executions.
-    type Breach = (u32, (ProcessId, u32), (ProcessId, u32));
+    type Violation = (u32, (ProcessId, u32), (ProcessId, u32));
 
-    fn look(&mut self, step: u32, p: ProcessId, state: LocalState<'_, P>) -> Option<Self::Breach> {
+    fn check(
+        &mut self,
+        step: u32,
+        p: ProcessId,
+        state: LocalState<'_, P>,
+    ) -> Option<Self::Violation> {
         let delivered = state.process.delivered();
-        let before = self.upto.insert(p, delivered).unwrap_or(0);
+        let before = self.last_applied.insert(p, delivered).unwrap_or(0);
         (before + 1..=delivered).find_map(|index| {
             let entry = state.process.entry(index);
             let Some(applied) = self.applied.get(index as usize - 1) else {
@@ -152,25 +157,25 @@ where
         })
     }
 
-    fn told(
-        (index, (p, then), (q, step)): &Self::Breach,
+    fn describe(
+        (index, (p, then), (q, step)): &Self::Violation,
         language: Language,
     ) -> (String, Vec<u32>) {
-        let told = say!(
+        let description = say!(
             language,
             "{p} applied one entry at index {index} (step {then}), and {q} another (step {step}).",
             "在索引 {index} 处，{p} 执行了一个条目（第 {then} 步），{q} 执行的却是另一个（第 {step} 步）。"
         );
-        (told, vec![*then, *step])
+        (description, vec![*then, *step])
     }
 
-    fn heeds(state: LocalState<'_, P>) -> u128 {
-        P::heeded(state)
+    fn input_digest(state: LocalState<'_, P>) -> u128 {
+        P::order_digest(state)
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         let applied = self.applied.iter().map(|it| it.map(|(entry, ..)| entry));
-        digest_of(&(applied.collect::<Vec<_>>(), &self.upto))
+        digest_of(&(applied.collect::<Vec<_>>(), &self.last_applied))
     }
 }
 
@@ -179,38 +184,39 @@ where
 #[derive(Clone, Debug, Default)]
 struct Agreement {
     /// The highest index that any server has ever executed.
-    most: u32,
+    max_applied: u32,
     /// The server that first executed entry `max_applied`, and the step.
     first: Option<(ProcessId, u32)>,
     /// True once entry `max_applied` has vanished from all logs and messages. A later entry at that
     /// index is a different entry.
     is_lost: bool,
     /// The highest executed index of each member that has not crashed permanently.
-    upto: BTreeMap<ProcessId, u32>,
+    last_applied: BTreeMap<ProcessId, u32>,
 }
 
 /// The index up to which a server has executed its log; 0 while it is down.
-fn executed<P: Delivers>(slot: LocalState<'_, P>) -> u32 {
-    if slot.status.is_down() { 0 } else { slot.process.delivered() }
+fn executed<P: AtomicBroadcast>(local_state: LocalState<'_, P>) -> u32 {
+    if local_state.status.is_down() { 0 } else { local_state.process.delivered() }
 }
 
 impl Agreement {
     fn waiting(&self) -> ProcessSet {
-        let lacking = self.upto.iter().filter(|(_, upto)| self.is_lost || **upto < self.most);
+        let lacking =
+            self.last_applied.iter().filter(|(_, upto)| self.is_lost || **upto < self.max_applied);
         lacking.map(|(p, _)| *p).collect()
     }
 
     /// Returns the waiting servers that can never execute entry `max_applied`, because no quorum is
     /// left.
-    fn stuck<P: Delivers>(&self, all: &dyn GlobalState<P>) -> ProcessSet {
+    fn stuck<P: AtomicBroadcast>(&self, all: &dyn GlobalState<P>) -> ProcessSet {
         if !is_stalled(all) {
             return ProcessSet::default();
         }
-        self.waiting().iter().filter(|p| !P::may_catch_up(all, *p, self.most)).collect()
+        self.waiting().iter().filter(|p| !P::may_catch_up(all, *p, self.max_applied)).collect()
     }
 }
 
-impl<P: Delivers> Monitor<P> for Agreement {
+impl<P: AtomicBroadcast> Monitor<P> for Agreement {
     fn name(&self) -> &'static str {
         AGREEMENT
     }
@@ -219,67 +225,71 @@ impl<P: Delivers> Monitor<P> for Agreement {
         phrase!("agreement", "一致性")
     }
 
-    fn state(&mut self, step: u32, p: ProcessId, slot: LocalState<'_, P>) {
-        let delivered = executed(slot);
-        if delivered > self.most && !self.is_lost {
-            (self.most, self.first) = (delivered, Some((p, step)));
+    fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, P>) {
+        let delivered = executed(local_state);
+        if delivered > self.max_applied && !self.is_lost {
+            (self.max_applied, self.first) = (delivered, Some((p, step)));
         }
-        match slot.status != Life::Stopped && slot.process.takes_part(p) {
-            true => self.upto.insert(p, delivered),
-            false => self.upto.remove(&p),
+        match local_state.status != ProcessStatus::Stopped && local_state.process.is_member(p) {
+            true => self.last_applied.insert(p, delivered),
+            false => self.last_applied.remove(&p),
         };
     }
 
-    fn settled(&mut self, all: &dyn GlobalState<P>) {
+    fn on_step_end(&mut self, all: &dyn GlobalState<P>) {
         let has_it = |p: ProcessId| {
-            let slot = all.slot(p);
-            slot.status != Life::Stopped
-                && (executed(slot) >= self.most || P::stores(slot.stable, self.most))
+            let local_state = all.state_of(p);
+            local_state.status != ProcessStatus::Stopped
+                && (executed(local_state) >= self.max_applied
+                    || P::stores(local_state.stable, self.max_applied))
         };
-        let is_in_flight = || all.messages().any(|(_, it)| P::carries(it.message, self.most));
-        self.is_lost = self.is_lost || self.most > 0 && !all.ids().any(has_it) && !is_in_flight();
+        let is_in_flight =
+            || all.messages().any(|(_, it)| P::carries(it.message, self.max_applied));
+        self.is_lost =
+            self.is_lost || self.max_applied > 0 && !all.ids().any(has_it) && !is_in_flight();
     }
 
-    fn heeds(&self, _: &[P::Output], _: LocalState<'_, P>) -> Option<u128> {
+    fn input_digest(&self, _: &[P::Output], _: LocalState<'_, P>) -> Option<u128> {
         None
     }
 
-    fn status(&self, all: &dyn GlobalState<P>) -> Status {
+    fn status(&self, all: &dyn GlobalState<P>) -> VerdictStatus {
         match self.waiting() {
-            waiting if waiting.is_empty() => Status::Holds,
-            _ if self.is_lost || !self.stuck(all).is_empty() => Status::Impossible,
-            _ => Status::Pending,
+            waiting if waiting.is_empty() => VerdictStatus::Holds,
+            _ if self.is_lost || !self.stuck(all).is_empty() => VerdictStatus::Impossible,
+            _ => VerdictStatus::Pending,
         }
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
-        let (who, most) = (list(language, self.waiting().iter()), self.most);
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
+        let (who, most) = (list(language, self.waiting().iter()), self.max_applied);
         let status = self.status(engine);
         let Some((first, step)) = self.first else {
             let why = say!(language, "Nothing has been executed yet.", "还没有执行过任何条目。");
-            return Verdict { status, why, witness: Vec::new() };
+            return PropertyVerdict { status, why, witness: Vec::new() };
         };
         let why = match status {
-            Status::Holds if self.upto.is_empty() => say!(
+            VerdictStatus::Holds if self.last_applied.is_empty() => say!(
                 language,
                 "No server is left that has to execute entry {most}.",
                 "已没有服务器需要执行条目 {most}。"
             ),
-            Status::Holds => say!(
+            VerdictStatus::Holds => say!(
                 language,
                 "All have executed everything up to entry {most}.",
                 "所有服务器都已执行到条目 {most}。"
             ),
-            Status::Impossible if self.is_lost => say!(
+            VerdictStatus::Impossible if self.is_lost => say!(
                 language,
                 "{first} executed entry {most} at step {step}. That entry has since been lost from every remaining log, so {who} can never execute it.",
                 "{first} 在第 {step} 步执行了条目 {most}。此后该条目已从剩下的所有日志中丢失，{who} 再也无法执行它。"
             ),
-            Status::Impossible => {
-                let (who, why) = (list(language, self.stuck(engine).iter()), TOO_FEW.say(language));
+            VerdictStatus::Impossible => {
+                let (who, why) =
+                    (list(language, self.stuck(engine).iter()), NO_QUORUM.say(language));
                 say!(language, "Never at {who}: {why}.", "{who} 永远等不到：{why}。")
             }
-            _ if engine.ids().all(|p| executed(engine.slot(p)) < most) => say!(
+            _ if engine.ids().all(|p| executed(engine.state_of(p)) < most) => say!(
                 language,
                 "{first} executed entry {most} at step {step}, but no running server is that far now. Still to execute it: {who}.",
                 "{first} 在第 {step} 步执行了条目 {most}，但目前没有运行中的服务器执行到这里。还要执行它的有：{who}。"
@@ -290,15 +300,15 @@ impl<P: Delivers> Monitor<P> for Agreement {
                 "有服务器已执行到条目 {most}，而 {who} 还没有。"
             ),
         };
-        let witness = if status == Status::Impossible { vec![step] } else { Vec::new() };
-        Verdict { status, why, witness }
+        let witness = if status == VerdictStatus::Impossible { vec![step] } else { Vec::new() };
+        PropertyVerdict { status, why, witness }
     }
 
-    fn memory(&self) -> u128 {
-        digest_of(&(self.most, self.is_lost, &self.upto))
+    fn fingerprint(&self) -> u128 {
+        digest_of(&(self.max_applied, self.is_lost, &self.last_applied))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(self.clone())
     }
 }
@@ -308,22 +318,27 @@ impl<P: Delivers> Monitor<P> for Agreement {
 #[derive(Clone, Debug, Default)]
 struct Integrity {
     /// The highest executed index of each server, and the resulting state machine.
-    upto: BTreeMap<ProcessId, (u32, Store)>,
+    applied: BTreeMap<ProcessId, (u32, StateMachine)>,
     /// The number of operations that each client has invoked.
     begun: BTreeMap<ProcessId, u32>,
 }
 
-impl<P: Delivers> Invariant<P> for Integrity {
+impl<P: AtomicBroadcast> Invariant<P> for Integrity {
     const NAME: &'static str = "integrity";
     const TITLE: Phrase = phrase!("integrity", "完整性");
     /// The step, the executing server, the operation, and whether a client requested it.
-    type Breach = (u32, ProcessId, Request, bool);
+    type Violation = (u32, ProcessId, Request, bool);
 
-    fn look(&mut self, step: u32, p: ProcessId, state: LocalState<'_, P>) -> Option<Self::Breach> {
+    fn check(
+        &mut self,
+        step: u32,
+        p: ProcessId,
+        state: LocalState<'_, P>,
+    ) -> Option<Self::Violation> {
         let (server, delivered) = (state.process, state.process.delivered());
         self.begun.insert(p, server.client().begun);
         let after = (delivered, server.store().clone());
-        let (before, mut store) = self.upto.insert(p, after)?;
+        let (before, mut store) = self.applied.insert(p, after)?;
         // After a restart or a snapshot, a server starts from state that others computed, so there
         // is nothing to check.
         let new: Option<Vec<P::Entry>> =
@@ -342,12 +357,12 @@ impl<P: Delivers> Invariant<P> for Integrity {
         breach.or(again.filter(|_| store != *server.store()))
     }
 
-    fn told(
-        (step, p, request, was_asked): &Self::Breach,
+    fn describe(
+        (step, p, request, was_asked): &Self::Violation,
         language: Language,
     ) -> (String, Vec<u32>) {
         let Request { client, number, .. } = request;
-        let told = match was_asked {
+        let description = match was_asked {
             true => say!(
                 language,
                 "At step {step} operation {number} of {client} took effect at {p} once more.",
@@ -359,15 +374,15 @@ impl<P: Delivers> Invariant<P> for Integrity {
                 "第 {step} 步时，{p} 执行了 {client} 从未请求过的操作。"
             ),
         };
-        (told, vec![*step])
+        (description, vec![*step])
     }
 
-    fn heeds(state: LocalState<'_, P>) -> u128 {
+    fn input_digest(state: LocalState<'_, P>) -> u128 {
         let Client { begun, .. } = state.process.client();
-        digest_of(&(P::heeded(state), state.process.store(), begun))
+        digest_of(&(P::order_digest(state), state.process.store(), begun))
     }
 
-    fn memory(&self) -> u128 {
-        digest_of(&(&self.upto, &self.begun))
+    fn fingerprint(&self) -> u128 {
+        digest_of(&(&self.applied, &self.begun))
     }
 }

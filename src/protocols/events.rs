@@ -1,17 +1,17 @@
 //! The inputs of the protocols that only order events: an internal event and a send.
 
-use bivalent_engine::run::{InputForm, MAX_PROCESSES};
+use bivalent_engine::run::{InputSpec, MAX_PROCESSES};
 use bivalent_wire::phrase;
 
-pub const INPUTS: [InputForm; 2] = [
-    InputForm {
+pub const INPUTS: [InputSpec; 2] = [
+    InputSpec {
         name: "event",
         title: phrase!("internal event", "内部事件"),
         number: None,
         high: 0,
         is_process: false,
     },
-    InputForm {
+    InputSpec {
         name: "send",
         title: phrase!("send a message", "发送消息"),
         number: Some(phrase!("to process", "接收进程")),

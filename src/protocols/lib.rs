@@ -16,7 +16,7 @@ pub mod commit;
 pub mod diagram;
 pub mod dls;
 mod events;
-mod given;
+mod initial_logs;
 pub mod initially_dead;
 pub mod lamport_clocks;
 mod logs;
@@ -37,17 +37,21 @@ pub mod ring;
 pub mod service;
 pub mod total_order;
 
-use any::{Held, Inline, Lends, Lent, OTHER, Through, one_of, parts, words};
+use any::{
+    BufferedProcess, Downcast, ErasedMonitor, Inline, PROTOCOL_MISMATCH, TypedState,
+    define_any_process, define_any_protocol, erased_enum,
+};
 use bivalent_engine::check::{Monitor, Value};
 use bivalent_engine::run::{
-    About, BadInput, BuiltIn, InputForm, Portrait, Protocol, Scenario, Settings, Tariff, Words,
+    BuiltInScenario, InputError, InputSpec, MessageComplexity, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, Scenario,
 };
 use bivalent_engine::sim::{
-    Context, Editable, Effect, Effects, GlobalState, LocalClock, Process, ProcessId, ProcessSet,
-    Unforgeable,
+    Context, Effect, Effects, ForgeError, GlobalState, LocalClock, MessageField, Process,
+    ProcessId, ProcessSet,
 };
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{AccountView, LedgerView, ProgramView};
+use bivalent_wire::{ProgramView, ReplicatedLogView, SummaryView};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -56,8 +60,8 @@ use std::sync::Arc;
 
 macro_rules! registry {
     ($($module:ident::$Protocol:ident $Message:ident $Stable:ident,)*) => {
-        parts! { $($module::$Protocol $Message $Stable,)* }
-        words! { $($module::$Protocol,)* }
+        define_any_process! { $($module::$Protocol $Message $Stable,)* }
+        define_any_protocol! { $($module::$Protocol,)* }
     };
 }
 
@@ -82,13 +86,13 @@ registry! {
     pbft::Pbft Arc Inline,
     register::Register Inline Inline,
     primary_backup::PrimaryBackup Inline Inline,
-    memory::Memories Inline Inline,
+    memory::BitFlips Inline Inline,
     own::Own Arc Inline,
 }
 
 impl AnyProtocol {
     /// Returns the protocol that has this name in links.
     pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|one| one.about().name == name)
+        Self::ALL.iter().copied().find(|one| one.info().name == name)
     }
 }

@@ -6,18 +6,19 @@ use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{
-    AccountView, ChapterView, HolderView, HoldingView, LedgerView, LineView, RowView,
+    LogEntryView, LogRowView, ReplicaView, ReplicatedLogView, SummaryLineView, SummarySectionView,
+    SummaryView,
 };
 
 /// The maximum number of log indices shown.
-pub const MOST: u32 = 16;
+pub const MAX_SHOWN_ENTRIES: u32 = 16;
 
 /// The maximum number of terms in the one-line summary of a log.
-const MOST_NUMBERS: u32 = 12;
+const MAX_SUMMARY_TERMS: u32 = 12;
 
 /// Formats the terms or ballots of the last log entries after index `after`, such as `1 1 · 2`.
-pub fn numbers(after: u32, length: u32, number: impl Fn(u32) -> Option<u32>) -> String {
-    let hidden = length.saturating_sub(MOST_NUMBERS).max(after);
+pub fn format_terms(after: u32, length: u32, number: impl Fn(u32) -> Option<u32>) -> String {
+    let hidden = length.saturating_sub(MAX_SUMMARY_TERMS).max(after);
     let shown = (hidden + 1..=length)
         .map(|index| number(index).map_or("·".to_owned(), |it| it.to_string()));
     let more = (hidden > 0).then(|| "…".to_owned());
@@ -27,11 +28,15 @@ pub fn numbers(after: u32, length: u32, number: impl Fn(u32) -> Option<u32>) -> 
 
 /// Builds the "What could happen now?" panel from typical course questions and their answers at
 /// this step. Omits questions without answers.
-pub fn account(questions: [(Phrase, Vec<LineView>); 2], language: Language) -> AccountView {
+pub fn analysis_view(
+    questions: [(Phrase, Vec<SummaryLineView>); 2],
+    language: Language,
+) -> SummaryView {
     let say = |title: Phrase| title.say(language).to_owned();
     let answered = questions.into_iter().filter(|(_, lines)| !lines.is_empty());
-    let parts = answered.map(|(title, lines)| ChapterView { title: say(title), lines }).collect();
-    AccountView {
+    let parts =
+        answered.map(|(title, lines)| SummarySectionView { title: say(title), lines }).collect();
+    SummaryView {
         title: say(phrase!("What could happen now?", "现在可能发生什么？")), parts
     }
 }
@@ -40,10 +45,10 @@ pub fn account(questions: [(Phrase, Vec<LineView>); 2], language: Language) -> A
 const STAGES: [Phrase; 2] = [phrase!("in the log", "在日志中"), phrase!("committed", "已提交")];
 
 /// One log entry of one server, for display.
-pub struct Cell {
+pub struct LogCell {
     /// The term or ballot of the entry.
     pub number: u32,
-    pub what: String,
+    pub label: String,
     pub mark: Option<Value>,
     pub is_committed: bool,
     /// A remark on anything unusual about the entry.
@@ -51,42 +56,42 @@ pub struct Cell {
 }
 
 /// The log of one server, for display.
-pub struct Log<'a> {
+pub struct LogRow<'a> {
     pub p: ProcessId,
     /// The server's role, as text.
-    pub part: String,
-    pub leads: bool,
+    pub role: String,
+    pub is_leader: bool,
     pub length: u32,
-    pub cell: Box<dyn Fn(u32) -> Option<Cell> + 'a>,
+    pub cell: Box<dyn Fn(u32) -> Option<LogCell> + 'a>,
 }
 
 /// Builds the view of the last entries of all logs. `number` is the protocol's word for an entry's
 /// number, such as "term".
-pub fn side_by_side(number: Phrase, logs: &[Log<'_>], language: Language) -> LedgerView {
+pub fn side_by_side(number: Phrase, logs: &[LogRow<'_>], language: Language) -> ReplicatedLogView {
     let last = logs.iter().map(|log| log.length).max().unwrap_or_default();
-    let held = |cell: Cell| HoldingView {
-        what: Some(cell.what),
+    let held = |cell: LogCell| LogEntryView {
+        what: Some(cell.label),
         term: Some(cell.number),
         note: cell.note.map(|note| note.say(language).to_owned()),
         mark: cell.mark.map(|value| value.0),
         stage: 1 + u32::from(cell.is_committed),
-        ..HoldingView::default()
+        ..LogEntryView::default()
     };
-    let row = |place| RowView {
-        place,
-        cells: logs.iter().map(|log| (log.cell)(place).map(held).unwrap_or_default()).collect(),
+    let row = |index| LogRowView {
+        place: index,
+        cells: logs.iter().map(|log| (log.cell)(index).map(held).unwrap_or_default()).collect(),
     };
-    let holder = |log: &Log<'_>| HolderView {
+    let holder = |log: &LogRow<'_>| ReplicaView {
         process: log.p.0,
-        part: log.part.clone(),
-        leads: log.leads,
+        part: log.role.clone(),
+        leads: log.is_leader,
         room: (0, u32::MAX),
     };
-    LedgerView {
+    ReplicatedLogView {
         title: phrase!("Logs", "日志").say(language).to_owned(),
         stages: STAGES.map(|stage| stage.say(language).to_owned()).into(),
         holders: logs.iter().map(holder).collect(),
-        rows: (last.saturating_sub(MOST) + 1..=last).map(row).collect(),
+        rows: (last.saturating_sub(MAX_SHOWN_ENTRIES) + 1..=last).map(row).collect(),
         focus: (last > 0).then_some(last),
         parts: true,
         number: number.say(language).to_owned(),

@@ -13,12 +13,12 @@ use std::fmt;
 
 /// A Lamport timestamp with the process ID as a tie-breaker: the paper's total order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Stamp {
+pub struct Timestamp {
     pub clock: u64,
     pub process: ProcessId,
 }
 
-impl fmt::Display for Stamp {
+impl fmt::Display for Timestamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{}", self.clock, self.process.0)
     }
@@ -27,7 +27,7 @@ impl fmt::Display for Stamp {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message<B> {
     /// The per-channel sequence number, from 1.
-    pub nth: u32,
+    pub sequence: u32,
     /// Tm in the paper.
     pub timestamp: u64,
     pub body: B,
@@ -37,11 +37,11 @@ pub struct Message<B> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Arrival<B> {
     /// These messages are delivered now, in this order.
-    Counts(Vec<Message<B>>),
+    Delivered(Vec<Message<B>>),
     /// An earlier message on the channel is missing, so this one is buffered.
-    Early,
+    Buffered,
     /// The same message has arrived before.
-    Again,
+    Duplicate,
 }
 
 /// A process's Lamport clock and its endpoints of the FIFO channels.
@@ -49,18 +49,18 @@ pub enum Arrival<B> {
 pub struct Peer<B> {
     pub clock: u64,
     /// True after a restart. The process has lost all its state and no longer participates.
-    pub is_out: bool,
+    pub has_restarted: bool,
     /// False if messages are delivered in arrival order.
     pub is_fifo: bool,
     /// False if receiving a message does not advance the clock past the message's timestamp.
-    pub jumps: bool,
+    pub advances_on_receive: bool,
     /// The latest timestamp from each process.
-    heard: Vec<u64>,
+    latest_timestamps: Vec<u64>,
     /// The number of messages sent to each process.
     sent: Vec<u32>,
     /// The number of messages delivered from each process.
     received: Vec<u32>,
-    early: BTreeMap<(ProcessId, u32), Message<B>>,
+    buffered: BTreeMap<(ProcessId, u32), Message<B>>,
 }
 
 impl<B: Clone> Peer<B> {
@@ -68,19 +68,19 @@ impl<B: Clone> Peer<B> {
         let n = processes as usize;
         Self {
             clock: 0,
-            is_out: false,
+            has_restarted: false,
             is_fifo: true,
-            jumps: true,
-            heard: vec![0; n],
+            advances_on_receive: true,
+            latest_timestamps: vec![0; n],
             sent: vec![0; n],
             received: vec![0; n],
-            early: BTreeMap::new(),
+            buffered: BTreeMap::new(),
         }
     }
 
     /// The same process after a crash.
     pub fn rebooted(&self) -> Self {
-        Self { is_out: true, ..Self::new(self.sent.len() as u32) }
+        Self { has_restarted: true, ..Self::new(self.sent.len() as u32) }
     }
 
     /// Sends a message stamped with the current clock value.
@@ -90,73 +90,73 @@ impl<B: Clone> Peer<B> {
     {
         let nth = &mut self.sent[to.0 as usize];
         *nth += 1;
-        fx.send(to, Message { nth: *nth, timestamp: self.clock, body });
+        fx.send(to, Message { sequence: *nth, timestamp: self.clock, body });
     }
 
     pub fn receive(&mut self, from: ProcessId, message: &Message<B>) -> Arrival<B> {
         if !self.is_fifo {
-            return Arrival::Counts(vec![message.clone()]);
+            return Arrival::Delivered(vec![message.clone()]);
         }
         let received = &mut self.received[from.0 as usize];
-        let key = (from, message.nth);
-        if message.nth <= *received || self.early.contains_key(&key) {
-            return Arrival::Again;
+        let key = (from, message.sequence);
+        if message.sequence <= *received || self.buffered.contains_key(&key) {
+            return Arrival::Duplicate;
         }
-        self.early.insert(key, message.clone());
+        self.buffered.insert(key, message.clone());
         let mut all = Vec::new();
-        while let Some(next) = self.early.remove(&(from, *received + 1)) {
+        while let Some(next) = self.buffered.remove(&(from, *received + 1)) {
             *received += 1;
             all.push(next);
         }
-        if all.is_empty() { Arrival::Early } else { Arrival::Counts(all) }
+        if all.is_empty() { Arrival::Buffered } else { Arrival::Delivered(all) }
     }
 
     /// Rule IR2 (b): advances the clock past the timestamp of a received message.
-    pub fn hear(&mut self, from: ProcessId, timestamp: u64) {
-        let heard = &mut self.heard[from.0 as usize];
+    pub fn observe_timestamp(&mut self, from: ProcessId, timestamp: u64) {
+        let heard = &mut self.latest_timestamps[from.0 as usize];
         *heard = timestamp.max(*heard);
-        let least = if self.jumps { timestamp } else { 0 };
+        let least = if self.advances_on_receive { timestamp } else { 0 };
         self.clock = self.clock.max(least) + 1;
     }
 
     /// True if no message from `q` that is ordered before `stamp` can still arrive.
-    pub fn is_past(&self, q: ProcessId, stamp: Stamp) -> bool {
-        Stamp { clock: self.heard[q.0 as usize], process: q } >= stamp
+    pub fn is_past(&self, q: ProcessId, stamp: Timestamp) -> bool {
+        Timestamp { clock: self.latest_timestamps[q.0 as usize], process: q } >= stamp
     }
 }
 
 /// A process that uses a Lamport clock and FIFO channels.
-pub trait Ordered: Process<Message = Message<Self::Body>> {
+pub trait FifoProcess: Process<Message = Message<Self::Body>> {
     type Body: Clone;
 
     fn peer(&self) -> &Peer<Self::Body>;
 }
 
-pub const FORGOTTEN: Phrase = phrase!(
+pub const LOST_STATE: Phrase = phrase!(
     "it crashed and forgot everything, and the paper knows no way back",
     "它崩溃后忘记了一切，而论文没有给出恢复的办法"
 );
 
 /// The largest system in which lost messages are detected at every step. Detection scans all
 /// messages, so larger systems wait until the run is quiescent.
-const MANY: u32 = 20;
+const MAX_PROCESSES_FOR_SCAN: u32 = 20;
 
 /// Returns the processes whose messages may never arrive.
-pub fn suspects<P: Ordered>(all: &dyn GlobalState<P>) -> ProcessSet {
+pub fn suspects<P: FifoProcess>(all: &dyn GlobalState<P>) -> ProcessSet {
     let is_gone = |q: &ProcessId| {
-        let it = all.slot(*q);
-        it.status.is_down() || it.process.peer().is_out
+        let it = all.state_of(*q);
+        it.status.is_down() || it.process.peer().has_restarted
     };
-    let looks_for_losses = all.processes() <= MANY || all.is_quiescent();
+    let looks_for_losses = all.processes() <= MAX_PROCESSES_FOR_SCAN || all.is_quiescent();
     all.ids().filter(|q| looks_for_losses || is_gone(q)).collect()
 }
 
 /// Returns, for each process, the senders whose next deliverable message is in flight.
-pub fn coming<P: Ordered>(all: &dyn GlobalState<P>) -> Vec<ProcessSet> {
+pub fn senders_in_flight<P: FifoProcess>(all: &dyn GlobalState<P>) -> Vec<ProcessSet> {
     let mut coming = vec![ProcessSet::default(); all.processes() as usize];
     for (_, it) in all.messages() {
-        let peer = all.slot(it.to).process.peer();
-        if !peer.is_fifo || it.message.nth == peer.received[it.id.from.0 as usize] + 1 {
+        let peer = all.state_of(it.to).process.peer();
+        if !peer.is_fifo || it.message.sequence == peer.received[it.id.from.0 as usize] + 1 {
             coming[it.to.0 as usize].insert(it.id.from);
         }
     }
@@ -164,14 +164,14 @@ pub fn coming<P: Ordered>(all: &dyn GlobalState<P>) -> Vec<ProcessSet> {
 }
 
 /// The messages that `p` will process from `q` if all that are in flight arrive, in order.
-fn last_messages<P: Ordered>(
+fn last_messages<P: FifoProcess>(
     all: &dyn GlobalState<P>,
     p: ProcessId,
     q: ProcessId,
 ) -> Vec<Message<P::Body>> {
-    let (mut peer, mut messages) = (all.slot(p).process.peer().clone(), Vec::new());
+    let (mut peer, mut messages) = (all.state_of(p).process.peer().clone(), Vec::new());
     for (_, it) in all.messages().filter(|(_, it)| it.to == p && it.id.from == q) {
-        if let Arrival::Counts(next) = peer.receive(q, it.message) {
+        if let Arrival::Delivered(next) = peer.receive(q, it.message) {
             messages.extend(next);
         }
     }
@@ -181,18 +181,18 @@ fn last_messages<P: Ordered>(
 /// Returns the reason why `p` can never get the message that it needs from `q`, or `None` if it
 /// still can. `coming` is the entry of `p` in [`senders_in_flight`]. `is_enough` decides whether
 /// the last messages of a crashed `q` suffice.
-pub fn silence<P: Ordered>(
+pub fn blocked_reason<P: FifoProcess>(
     all: &dyn GlobalState<P>,
     (p, coming): (ProcessId, ProcessSet),
     q: ProcessId,
     is_enough: impl Fn(&[Message<P::Body>]) -> bool,
 ) -> Option<Phrase> {
-    let (mine, sender) = (all.slot(p).process.peer(), all.slot(q));
+    let (mine, sender) = (all.state_of(p).process.peer(), all.state_of(q));
     let theirs = sender.process.peer();
-    let is_gone = sender.status.is_down() || theirs.is_out;
+    let is_gone = sender.status.is_down() || theirs.has_restarted;
     if coming.contains(q) {
         // Collecting the last messages of a process takes another scan of all messages.
-        let is_readable = is_gone && mine.is_fifo && all.processes() <= MANY;
+        let is_readable = is_gone && mine.is_fifo && all.processes() <= MAX_PROCESSES_FOR_SCAN;
         if !is_readable || is_enough(&last_messages(all, p, q)) {
             return None;
         }

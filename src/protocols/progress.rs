@@ -1,20 +1,20 @@
 //! The liveness property of a replicated log: every member commits its whole log, and all that others have committed.
 
-use crate::broadcast::TOO_FEW;
-use bivalent_engine::check::{Monitor, Status, Verdict};
+use crate::broadcast::NO_QUORUM;
+use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{
-    GlobalState, LocalState, Process, ProcessId, ProcessSet, Status as Life, digest_of,
+    GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, digest_of,
 };
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
 /// The part of a server's state that progress depends on.
 #[derive(Clone, Copy, Debug, Hash)]
-pub struct Replication {
+pub struct ReplicationState {
     /// The commit index.
-    pub committed: u32,
+    pub commit_index: u32,
     /// True if the log has uncommitted entries.
-    pub has_open_entries: bool,
+    pub has_uncommitted_entries: bool,
     /// The cluster members, according to this server.
     pub members: ProcessSet,
     /// Orders the servers by how recent their `members` are.
@@ -22,8 +22,8 @@ pub struct Replication {
 }
 
 /// A server with a replicated log.
-pub trait Replica: Process {
-    fn replication(state: LocalState<'_, Self>) -> Replication;
+pub trait LogReplica: Process {
+    fn replication(state: LocalState<'_, Self>) -> ReplicationState;
 
     /// Returns the waiting servers that can never commit both their logs and the entries up to
     /// `target`, because no quorum is left.
@@ -31,30 +31,32 @@ pub trait Replica: Process {
 }
 
 /// The monitor of the property `progress`.
-pub fn monitor<P: Replica>() -> Box<dyn Monitor<P>> {
+pub fn monitor<P: LogReplica>() -> Box<dyn Monitor<P>> {
     Box::new(Progress::default())
 }
 
 /// The observed state of a server that has not crashed permanently.
 #[derive(Clone, Copy, Debug, Hash)]
-struct Observed {
+struct ObservedServer {
     is_down: bool,
-    replication: Replication,
+    replication: ReplicationState,
 }
 
-fn observe<P: Replica>(state: LocalState<'_, P>) -> Option<Observed> {
-    (state.status != Life::Stopped)
-        .then(|| Observed { is_down: state.status.is_down(), replication: P::replication(state) })
+fn observe<P: LogReplica>(state: LocalState<'_, P>) -> Option<ObservedServer> {
+    (state.status != ProcessStatus::Stopped).then(|| ObservedServer {
+        is_down: state.status.is_down(),
+        replication: P::replication(state),
+    })
 }
 
 #[derive(Clone, Default)]
 struct Progress {
-    servers: Vec<Option<Observed>>,
+    servers: Vec<Option<ObservedServer>>,
 }
 
 impl Progress {
     /// Returns the members that have not crashed permanently.
-    fn members(&self) -> impl Iterator<Item = (ProcessId, &Observed)> {
+    fn members(&self) -> impl Iterator<Item = (ProcessId, &ObservedServer)> {
         let all = self.servers.iter().flatten().map(|it| it.replication);
         let members = all.max_by_key(|it| it.recency).map(|it| it.members).unwrap_or_default();
         let servers = (0..).map(ProcessId).zip(&self.servers);
@@ -64,19 +66,19 @@ impl Progress {
     /// The highest commit index of a running member.
     fn target(&self) -> u32 {
         let running = self.members().filter(|(_, it)| !it.is_down);
-        running.map(|(_, it)| it.replication.committed).max().unwrap_or_default()
+        running.map(|(_, it)| it.replication.commit_index).max().unwrap_or_default()
     }
 
     fn waiting(&self) -> ProcessSet {
         let target = self.target().max(1);
-        let waits = |Observed { is_down, replication }: &Observed| {
-            *is_down || replication.has_open_entries || replication.committed < target
+        let waits = |ObservedServer { is_down, replication }: &ObservedServer| {
+            *is_down || replication.has_uncommitted_entries || replication.commit_index < target
         };
         self.members().filter(|(_, it)| waits(it)).map(|(p, _)| p).collect()
     }
 }
 
-impl<P: Replica> Monitor<P> for Progress {
+impl<P: LogReplica> Monitor<P> for Progress {
     fn name(&self) -> &'static str {
         "progress"
     }
@@ -85,43 +87,43 @@ impl<P: Replica> Monitor<P> for Progress {
         phrase!("progress", "进展")
     }
 
-    fn state(&mut self, _: u32, p: ProcessId, state: LocalState<'_, P>) {
+    fn on_state(&mut self, _: u32, p: ProcessId, state: LocalState<'_, P>) {
         let index = p.0 as usize;
         self.servers.resize(self.servers.len().max(index + 1), None);
         self.servers[index] = observe(state);
     }
 
-    fn heeds(&self, _: &[P::Output], state: LocalState<'_, P>) -> Option<u128> {
+    fn input_digest(&self, _: &[P::Output], state: LocalState<'_, P>) -> Option<u128> {
         Some(digest_of(&observe(state)))
     }
 
-    fn has_come(&self) -> Option<bool> {
+    fn is_goal_reached(&self) -> Option<bool> {
         Some(self.waiting().is_empty())
     }
 
-    fn status(&self, all: &dyn GlobalState<P>) -> Status {
+    fn status(&self, all: &dyn GlobalState<P>) -> VerdictStatus {
         match self.waiting() {
-            waiting if waiting.is_empty() => Status::Holds,
-            waiting if P::stuck(all, waiting, self.target()).is_empty() => Status::Pending,
-            _ => Status::Impossible,
+            waiting if waiting.is_empty() => VerdictStatus::Holds,
+            waiting if P::stuck(all, waiting, self.target()).is_empty() => VerdictStatus::Pending,
+            _ => VerdictStatus::Impossible,
         }
     }
 
-    fn verdict(&self, all: &dyn GlobalState<P>, language: Language) -> Verdict {
+    fn verdict(&self, all: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let (status, waiting, target) = (self.status(all), self.waiting(), self.target());
         let who = list(language, waiting.iter());
         let why = match status {
-            Status::Holds if target == 0 => {
+            VerdictStatus::Holds if target == 0 => {
                 say!(language, "No member is left to wait.", "已没有成员在等待。")
             }
-            Status::Holds => say!(
+            VerdictStatus::Holds => say!(
                 language,
                 "No command is waiting to be committed: every running member has committed up to entry {target}.",
                 "没有命令在等待提交：每个运行中的成员都已提交到条目 {target}。"
             ),
-            Status::Impossible => {
+            VerdictStatus::Impossible => {
                 let who = list(language, P::stuck(all, waiting, target).iter());
-                let why = TOO_FEW.say(language);
+                let why = NO_QUORUM.say(language);
                 say!(language, "Never at {who}: {why}.", "{who} 永远等不到：{why}。")
             }
             _ if all.is_quiescent() => say!(
@@ -131,14 +133,14 @@ impl<P: Replica> Monitor<P> for Progress {
             ),
             _ => say!(language, "Not yet at {who}.", "{who} 还在等。"),
         };
-        Verdict { status, why, witness: Vec::new() }
+        PropertyVerdict { status, why, witness: Vec::new() }
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         digest_of(&self.servers)
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(self.clone())
     }
 }

@@ -1,22 +1,23 @@
 //! The initial values that processes propose in consensus scenarios.
 
-use bivalent_engine::run::{Choice, Parameter};
+use bivalent_engine::run::{EnumOption, Parameter};
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 /// Maps a process to the value that it proposes.
 pub type Proposal = fn(ProcessId) -> u32;
 
-pub const DISTINCT: Choice<Proposal> =
+pub const DISTINCT: EnumOption<Proposal> =
     (|p| p.0 + 1, "distinct", phrase!("each its own", "各不相同"));
-pub const MIXED: Choice<Proposal> =
+pub const MIXED: EnumOption<Proposal> =
     (|p| p.0 % 2, "mixed", phrase!("0 and 1 in turn", "0 和 1 交替"));
-pub const SAME: Choice<Proposal> = (|_| 1, "same", phrase!("all 1", "全部为 1"));
+pub const SAME: EnumOption<Proposal> = (|_| 1, "same", phrase!("all 1", "全部为 1"));
 
 /// Returns the `values` parameter, which selects the proposed values.
-pub const fn values(options: &'static [(&'static str, Phrase)]) -> Parameter {
+pub const fn values_parameter(options: &'static [(&'static str, Phrase)]) -> Parameter {
     let help = phrase!("Which values the processes propose.", "各个进程提出哪些值。");
-    Parameter::choice("values", phrase!("values", "提出的值"), help, options).of(Group::Basics)
+    Parameter::choice("values", phrase!("values", "提出的值"), help, options)
+        .in_group(ParameterGroup::Basics)
 }

@@ -16,10 +16,10 @@ use std::error::Error;
 use std::sync::{Arc, LazyLock};
 
 /// The maximum number of pixels. Each takes three bytes until the file is encoded.
-const MOST: f32 = 33_554_432.0;
+const MAX_PIXELS: f32 = 33_554_432.0;
 /// The lowest scale to which a drawing is reduced to fit `MAX_PIXELS`. Its thinnest curves are then
 /// one pixel wide.
-const LEAST: f32 = 1.05;
+const MIN_SCALE: f32 = 1.05;
 /// The width and height of a tile, and the margin around it, which is large enough for any glyph or
 /// circle. The renderer would itself tile images that are 8,192 pixels wide.
 const TILE: (usize, usize) = (8000, 1024);
@@ -43,7 +43,7 @@ static OPTIONS: LazyLock<Options<'static>> = LazyLock::new(|| {
 });
 
 /// A rasterized image.
-pub struct Picture {
+pub struct PngImage {
     /// The bytes of a PNG file.
     pub png: Vec<u8>,
     /// The number of characters that the font lacks. Each is drawn as a box.
@@ -55,27 +55,27 @@ pub struct Picture {
 ///
 /// # Errors
 /// Returns an error if `svg` is invalid or too large.
-pub fn picture(svg: &str, scale: f32) -> Result<Picture, Box<dyn Error>> {
+pub fn rasterize(svg: &str, scale: f32) -> Result<PngImage, Box<dyn Error>> {
     let tree = Tree::from_str(svg, &OPTIONS)?;
     let (width, height) = (tree.size().width(), tree.size().height());
-    let most = (MOST / (width * height)).sqrt();
-    if most < scale.min(LEAST) {
+    let most = (MAX_PIXELS / (width * height)).sqrt();
+    if most < scale.min(MIN_SCALE) {
         return Err(TOO_LARGE.into());
     }
     let scale = scale.min(most);
     let pixels = |length: f32| (length * scale).max(1.0) as usize;
-    let canvas = canvas(&tree, scale, pixels(width), pixels(height))?;
-    Ok(Picture { png: canvas.png()?, missing: missing(tree.root()) })
+    let canvas = render_tiles(&tree, scale, pixels(width), pixels(height))?;
+    Ok(PngImage { png: canvas.png()?, missing: count_missing_glyphs(tree.root()) })
 }
 
 /// An RGB image with three bytes per pixel, in row-major order.
-struct Canvas {
+struct RgbImage {
     width: usize,
     height: usize,
     colours: Vec<u8>,
 }
 
-impl Canvas {
+impl RgbImage {
     /// Encodes the image as PNG. The page and the command line must produce the same bytes, but the
     /// `png` crate's default compressor depends on the `flate2` features that other crates enable.
     /// So its fast output is recompressed.
@@ -104,7 +104,7 @@ impl Canvas {
     }
 
     /// Copies a tile into the image, without its margin.
-    fn put(&mut self, tile: &Pixmap, left: usize, top: usize) {
+    fn copy_tile(&mut self, tile: &Pixmap, left: usize, top: usize) {
         let right = (left + TILE.0).min(self.width);
         let bottom = (top + TILE.1).min(self.height);
         for y in top..bottom {
@@ -117,8 +117,13 @@ impl Canvas {
     }
 }
 
-fn canvas(tree: &Tree, scale: f32, width: usize, height: usize) -> Result<Canvas, &'static str> {
-    let mut canvas = Canvas { width, height, colours: vec![0; width * height * 3] };
+fn render_tiles(
+    tree: &Tree,
+    scale: f32,
+    width: usize,
+    height: usize,
+) -> Result<RgbImage, &'static str> {
+    let mut canvas = RgbImage { width, height, colours: vec![0; width * height * 3] };
     let side = |length: usize| (length + 2 * MARGIN) as u32;
     let tile = Pixmap::new(side(width.min(TILE.0)), side(height.min(TILE.1)));
     let mut tile = tile.ok_or(TOO_LARGE)?;
@@ -128,16 +133,16 @@ fn canvas(tree: &Tree, scale: f32, width: usize, height: usize) -> Result<Canvas
             let place = Transform::from_scale(scale, scale).post_translate(x, y);
             tile.fill(Color::TRANSPARENT);
             resvg::render(tree, place, &mut tile.as_mut());
-            canvas.put(&tile, left, top);
+            canvas.copy_tile(&tile, left, top);
         }
     }
     Ok(canvas)
 }
 
 /// Counts the characters in a group that the font lacks.
-fn missing(group: &Group) -> usize {
+fn count_missing_glyphs(group: &Group) -> usize {
     let of = |node: &Node| match node {
-        Node::Group(group) => missing(group),
+        Node::Group(group) => count_missing_glyphs(group),
         Node::Text(text) => {
             let glyphs = text.layouted().iter().flat_map(|span| &span.positioned_glyphs);
             glyphs.filter(|glyph| glyph.id.0 == 0).count()

@@ -5,12 +5,12 @@ use wasm_bindgen::{JsError, prelude::wasm_bindgen};
 
 /// A rasterized image.
 #[wasm_bindgen]
-pub struct Picture {
-    picture: bivalent_raster::Picture,
+pub struct PngImage {
+    picture: bivalent_raster::PngImage,
 }
 
 #[wasm_bindgen]
-impl Picture {
+impl PngImage {
     /// The bytes of a PNG file.
     #[wasm_bindgen(getter)]
     pub fn png(&self) -> Uint8Array {
@@ -29,9 +29,9 @@ impl Picture {
 /// # Errors
 /// Returns an error if `svg` is invalid or too large.
 #[wasm_bindgen]
-pub fn picture(svg: &str, scale: f32) -> Result<Picture, JsError> {
-    let picture = bivalent_raster::picture(svg, scale);
-    Ok(Picture { picture: picture.map_err(|error| JsError::new(&error.to_string()))? })
+pub fn rasterize(svg: &str, scale: f32) -> Result<PngImage, JsError> {
+    let picture = bivalent_raster::rasterize(svg, scale);
+    Ok(PngImage { picture: picture.map_err(|error| JsError::new(&error.to_string()))? })
 }
 
 fn main() {}

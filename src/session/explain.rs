@@ -1,13 +1,13 @@
 //! The Chinese error messages for links, files and saved sessions.
 
 use super::LoadError;
-use super::file::BadFile;
-use super::kept::BadKept;
-use super::link::{LinkError, known};
+use super::file::RunFileError;
+use super::link::{LinkError, known_names};
+use super::saved::SavedTreeError;
 use bivalent_history::lab;
-use bivalent_wire::words::Explain;
+use bivalent_wire::words::LocalizedError;
 
-impl Explain for LinkError {
+impl LocalizedError for LinkError {
     fn chinese(&self) -> String {
         match self {
             LinkError::Fragment(error) => error.chinese(),
@@ -21,7 +21,7 @@ impl Explain for LinkError {
                 lab::NAME
             ),
             LinkError::Protocol { name } => {
-                format!("没有协议 `{name}`；可用的有：{}", known().join("、"))
+                format!("没有协议 `{name}`；可用的有：{}", known_names().join("、"))
             }
             LinkError::Scenario(error) => error.chinese(),
             LinkError::Act(error) => error.chinese(),
@@ -35,41 +35,41 @@ impl Explain for LinkError {
     }
 }
 
-impl Explain for BadKept {
+impl LocalizedError for SavedTreeError {
     fn chinese(&self) -> String {
         match self {
-            BadKept::Form(line) => format!("无法读取此运行的存档（第 {line} 行）"),
-            BadKept::Link { line, error } => {
+            SavedTreeError::Form(line) => format!("无法读取此运行的存档（第 {line} 行）"),
+            SavedTreeError::Link { line, error } => {
                 format!("无法读取此运行的存档（第 {line} 行）：{}", error.chinese())
             }
         }
     }
 }
 
-impl Explain for BadFile {
+impl LocalizedError for RunFileError {
     fn chinese(&self) -> String {
         match self {
-            BadFile::TooLarge => "文件过大：最多 32 MiB".to_owned(),
-            BadFile::Empty => "文件是空的".to_owned(),
-            BadFile::NotJson { line, column } => {
+            RunFileError::TooLarge => "文件过大：最多 32 MiB".to_owned(),
+            RunFileError::Empty => "文件是空的".to_owned(),
+            RunFileError::NotJson { line, column } => {
                 format!("这不是 JSON 文件：第 {line} 行第 {column} 列有误，文件可能被截断或改动")
             }
-            BadFile::NotARun => {
+            RunFileError::NotARun => {
                 "这不是 Bivalent 的运行文件：缺少 \"format\": \"bivalent-run\"".to_owned()
             }
-            BadFile::Version(version) => {
+            RunFileError::Version(version) => {
                 format!("此文件的版本是 {version}，而本页面读取版本 1：请重新加载页面")
             }
-            BadFile::Form { line, column, .. } => format!(
+            RunFileError::Form { line, column, .. } => format!(
                 "此运行文件的 `scenario` 有误（第 {line} 行第 {column} 列）：与本页面导出的格式不同"
             ),
-            BadFile::OtherKind(kind) => kind.chinese(),
-            BadFile::Scenario(error) => format!("`scenario` 中：{}", error.chinese()),
+            RunFileError::OtherKind(kind) => kind.chinese(),
+            RunFileError::Scenario(error) => format!("`scenario` 中：{}", error.chinese()),
         }
     }
 }
 
-impl Explain for LoadError {
+impl LocalizedError for LoadError {
     fn chinese(&self) -> String {
         match self {
             LoadError::Link(error) => error.chinese(),

@@ -33,12 +33,12 @@
 //! cause a panic.
 
 use crate::link::{Link, LinkError};
-use crate::{LoadError, Session, arrive};
+use crate::{LoadError, OpenRun, open_at_link_step};
 use bivalent_history::FileKind;
 use bivalent_protocols::own;
-use bivalent_wire::fragment::BadFragment;
+use bivalent_wire::fragment::FragmentError;
 use bivalent_wire::words::Language;
-use bivalent_wire::{EventView, Lane, Note, View};
+use bivalent_wire::{EventView, PropertyStatus, RunView, StepNote};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -48,17 +48,17 @@ const FORMAT: &str = "bivalent-run";
 /// The version that is written, and the only one that is read.
 const VERSION: u64 = 1;
 /// The maximum file size, in bytes.
-const MAX_FILE: usize = 32 * 1024 * 1024;
+const MAX_FILE_BYTES: usize = 32 * 1024 * 1024;
 /// The maximum number of events in a file. The latest ones are kept.
-const MOST_EVENTS: u32 = 10_000;
+const MAX_EVENTS: u32 = 10_000;
 /// The maximum number of events requested from the session at once.
-const PIECE: u32 = 4000;
+const EVENTS_PER_BATCH: u32 = 4000;
 
 /// The reason why a file cannot be imported as a run.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum BadFile {
+pub enum RunFileError {
     /// The file exceeds the size limit.
-    #[error("the file is too large: at most {} MiB", MAX_FILE / 1024 / 1024)]
+    #[error("the file is too large: at most {} MiB", MAX_FILE_BYTES / 1024 / 1024)]
     TooLarge,
     #[error("the file is empty")]
     Empty,
@@ -87,93 +87,101 @@ pub enum BadFile {
 /// A scenario as it is stored in a file.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
-struct Told {
+struct ScenarioJson {
     protocol: String,
     parameters: BTreeMap<String, String>,
     name: Option<String>,
     r#do: Vec<String>,
     at: u32,
     checks: Vec<String>,
-    notes: Vec<Note>,
+    notes: Vec<StepNote>,
 }
 
 /// The fields that are checked before the rest is parsed.
 #[derive(Deserialize)]
-struct Head {
+struct FileHeader {
     format: Option<serde_json::Value>,
     version: Option<u64>,
 }
 
 #[derive(Deserialize)]
-struct Body {
-    scenario: Told,
+struct FileBody {
+    scenario: ScenarioJson,
 }
 
 /// Returns the open run up to its current step as JSON, one event per line.
-pub fn json(session: &mut Session, language: Language) -> String {
+pub fn json(session: &mut OpenRun, language: Language) -> String {
     let view = session.view(language);
-    let events = events_of(session, MOST_EVENTS, language);
-    let View { title, about, broken_rules, link, step, now, digest, lanes, .. } = &view;
-    let told = told(&session.link());
+    let events = recent_events(session, MAX_EVENTS, language);
+    let RunView { title, about, broken_rules, link, step, now, digest, lanes, .. } = &view;
+    let stored = to_scenario_json(&session.link());
     let line = |name: &str, value: &dyn Fn() -> String| format!("  \"{name}\": {}", value());
     let fields = [
-        line("format", &|| text(FORMAT)),
+        line("format", &|| to_json(FORMAT)),
         line("version", &|| VERSION.to_string()),
-        line("engine", &|| text(env!("CARGO_PKG_VERSION"))),
-        line("language", &|| text(&language)),
-        line("title", &|| text(title)),
-        line("about", &|| text(about)),
-        line("broken_rules", &|| text(broken_rules)),
-        line("link", &|| text(link)),
-        line("scenario", &|| text(&told)),
+        line("engine", &|| to_json(env!("CARGO_PKG_VERSION"))),
+        line("language", &|| to_json(&language)),
+        line("title", &|| to_json(title)),
+        line("about", &|| to_json(about)),
+        line("broken_rules", &|| to_json(broken_rules)),
+        line("link", &|| to_json(link)),
+        line("scenario", &|| to_json(&stored)),
         line("step", &|| step.to_string()),
         line("time", &|| now.to_string()),
-        line("digest", &|| text(digest)),
-        line("verdicts", &|| list(lanes.iter().map(text::<Lane>))),
-        line("events", &|| list(events.iter().map(text::<EventView>))),
+        line("digest", &|| to_json(digest)),
+        line("verdicts", &|| list(lanes.iter().map(to_json::<PropertyStatus>))),
+        line("events", &|| list(events.iter().map(to_json::<EventView>))),
     ];
     format!("{{\n{}\n}}\n", fields.join(",\n"))
 }
 
 /// Returns the last `max_events` events up to the current step.
-pub fn events_of(session: &Session, most: u32, language: Language) -> Vec<EventView> {
+pub fn recent_events(session: &OpenRun, max_events: u32, language: Language) -> Vec<EventView> {
     let end = session.at() + 1;
-    let first = end.saturating_sub(most);
-    let pieces = (first..end).step_by(PIECE as usize);
-    pieces.flat_map(|from| session.events(from, (from + PIECE).min(end), language).events).collect()
+    let first = end.saturating_sub(max_events);
+    let batches = (first..end).step_by(EVENTS_PER_BATCH as usize);
+    batches
+        .flat_map(|from| session.events(from, (from + EVENTS_PER_BATCH).min(end), language).events)
+        .collect()
 }
 
 /// Opens a file written by [`json`], or a link, at the step that it specifies.
 ///
 /// # Errors
 /// Returns an error that says what is wrong and what was expected.
-pub fn import(text: &str) -> Result<Box<Session>, LoadError> {
+pub fn import(text: &str) -> Result<Box<OpenRun>, LoadError> {
     let text = text.trim_start_matches('\u{feff}').trim();
     if text.is_empty() {
-        return Err(BadFile::Empty.into());
+        return Err(RunFileError::Empty.into());
     }
     if let Some(kind) = FileKind::by_signature(text) {
-        return Err(BadFile::OtherKind(kind).into());
+        return Err(RunFileError::OtherKind(kind).into());
     }
-    let body = unwrapped(text);
+    let body = strip_wrapping(text);
     let is_json = body.trim_start().starts_with('{');
     let link = match is_json {
         true => read(&body).map_err(LoadError::from),
         false => Link::read(&body).map_err(|error| {
-            if error == BadFragment::NotALink.into() { no_json(text) } else { error.into() }
+            if error == FragmentError::NotALink.into() {
+                unrecognized_text_error(text)
+            } else {
+                error.into()
+            }
         }),
     };
     let is_link = !is_json && !text.contains('\n') && text.contains("#v1");
     let other_kind = || FileKind::of(text).filter(|kind| *kind != FileKind::Run && !is_link);
-    arrive(link.map_err(|error| other_kind().map_or(error, |it| BadFile::OtherKind(it).into()))?)
+    open_at_link_step(
+        link.map_err(|error| other_kind().map_or(error, |it| RunFileError::OtherKind(it).into()))?,
+    )
 }
 
 /// Extracts a run or a link from a Markdown fence, and a run from the lines around it. Line numbers stay the same.
-fn unwrapped(text: &str) -> Cow<'_, str> {
+fn strip_wrapping(text: &str) -> Cow<'_, str> {
     let is_fence = |line: &&str| ["```", "~~~"].iter().any(|it| line.trim_start().starts_with(it));
     let is_run = |block: &str| block.contains(&format!("\"{FORMAT}\""));
     let has_run = is_run(text);
-    if text.len() > MAX_FILE || !has_run && !is_fence(&text) {
+    if text.len() > MAX_FILE_BYTES || !has_run && !is_fence(&text) {
         return text.into();
     }
     let lines: Vec<&str> = text.lines().collect();
@@ -191,43 +199,43 @@ fn unwrapped(text: &str) -> Cow<'_, str> {
 }
 
 /// Returns the error for a text that is neither a link nor starts like a JSON object.
-fn no_json(text: &str) -> LoadError {
+fn unrecognized_text_error(text: &str) -> LoadError {
     let error = serde_json::from_str::<serde::de::IgnoredAny>(text).err();
-    error.map_or(BadFile::NotARun, |error| not_json(&error)).into()
+    error.map_or(RunFileError::NotARun, |error| not_json(&error)).into()
 }
 
-fn not_json(error: &serde_json::Error) -> BadFile {
-    BadFile::NotJson { line: error.line(), column: error.column() }
+fn not_json(error: &serde_json::Error) -> RunFileError {
+    RunFileError::NotJson { line: error.line(), column: error.column() }
 }
 
-fn read(text: &str) -> Result<Link, BadFile> {
-    if text.len() > MAX_FILE {
-        return Err(BadFile::TooLarge);
+fn read(text: &str) -> Result<Link, RunFileError> {
+    if text.len() > MAX_FILE_BYTES {
+        return Err(RunFileError::TooLarge);
     }
     // Check the format and version first, so that foreign files get a better error.
-    let head: Head = serde_json::from_str(text).map_err(|error| match error.is_data() {
-        true => BadFile::NotARun,
+    let head: FileHeader = serde_json::from_str(text).map_err(|error| match error.is_data() {
+        true => RunFileError::NotARun,
         false => not_json(&error),
     })?;
     if head.format != Some(FORMAT.into()) {
-        return Err(BadFile::NotARun);
+        return Err(RunFileError::NotARun);
     }
     if head.version != Some(VERSION) {
-        return Err(BadFile::Version(head.version.unwrap_or(0)));
+        return Err(RunFileError::Version(head.version.unwrap_or(0)));
     }
-    let body: Body = serde_json::from_str(text).map_err(|error| BadFile::Form {
+    let body: FileBody = serde_json::from_str(text).map_err(|error| RunFileError::Form {
         what: error.to_string().split(" at line ").next().unwrap_or_default().to_owned(),
         line: error.line(),
         column: error.column(),
     })?;
-    Ok(link(&body.scenario)?)
+    Ok(to_link(&body.scenario)?)
 }
 
-fn told(link: &Link) -> Told {
+fn to_scenario_json(link: &Link) -> ScenarioJson {
     let scenario = &link.scenario;
     let changed = scenario.changed();
-    let note = |(step, text): (&u32, &String)| Note { step: *step, text: text.clone() };
-    Told {
+    let note = |(step, text): (&u32, &String)| StepNote { step: *step, text: text.clone() };
+    ScenarioJson {
         protocol: scenario.protocol.to_owned(),
         parameters: changed.iter().map(|(k, v)| ((*k).to_owned(), v.to_string())).collect(),
         name: scenario.name.clone(),
@@ -238,19 +246,20 @@ fn told(link: &Link) -> Told {
     }
 }
 
-fn link(told: &Told) -> Result<Link, LinkError> {
+fn to_link(stored: &ScenarioJson) -> Result<Link, LinkError> {
     let mut fields: Vec<(&str, String)> =
-        told.parameters.iter().map(|(name, value)| (name.as_str(), value.clone())).collect();
+        stored.parameters.iter().map(|(name, value)| (name.as_str(), value.clone())).collect();
     // The program comes first, because it defines which other parameters exist.
     fields.sort_by_key(|(name, _)| *name != own::CODE.name);
-    fields.extend(told.name.iter().map(|name| ("name", name.clone())));
-    fields.push(("do", told.r#do.join(";")));
-    fields.push(("at", told.at.to_string()));
-    if !told.checks.is_empty() {
-        fields.push(("d", told.checks.join(".")));
+    fields.extend(stored.name.iter().map(|name| ("name", name.clone())));
+    fields.push(("do", stored.r#do.join(";")));
+    fields.push(("at", stored.at.to_string()));
+    if !stored.checks.is_empty() {
+        fields.push(("d", stored.checks.join(".")));
     }
-    let mut link = Link::of(&told.protocol, fields.iter().map(|(k, v)| (*k, v.as_str())))?;
-    for Note { step, text } in &told.notes {
+    let mut link =
+        Link::from_fields(&stored.protocol, fields.iter().map(|(k, v)| (*k, v.as_str())))?;
+    for StepNote { step, text } in &stored.notes {
         link.note(*step, text)?;
     }
     Ok(link)
@@ -262,6 +271,6 @@ fn list(items: impl Iterator<Item = String>) -> String {
 }
 
 /// Serializes a value as JSON on one line. This cannot fail, since all maps here have string keys.
-fn text<T: Serialize + ?Sized>(value: &T) -> String {
+fn to_json<T: Serialize + ?Sized>(value: &T) -> String {
     serde_json::to_string(value).unwrap_or_default()
 }

@@ -23,24 +23,24 @@
 //! [`Fragment`] parses the text around the fields.
 
 use bivalent_engine::run::{
-    BadIntervention, BadScenario, BuiltIn, Intervention, MAX_INTERVENTIONS, MAX_STEPS, Protocol,
-    Scenario, letter_of, verb_of,
+    BuiltInScenario, Intervention, InterventionError, MAX_INTERVENTIONS, MAX_STEPS, Protocol,
+    Scenario, ScenarioError, letter_of, verb_of,
 };
 use bivalent_history::lab;
 use bivalent_protocols::{AnyProtocol, own};
-use bivalent_wire::fragment::{self, BadFragment, Form, Fragment};
+use bivalent_wire::fragment::{self, FragmentError, LinkEncoding, LinkFragment};
 use bivalent_wire::overlay::OVERLAY_NAMES;
 use bivalent_wire::words::{Language, clip};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 /// The maximum number of notes in a link, and of characters in each.
 pub(super) const MAX_NOTES: usize = 100;
-const MAX_NOTE: usize = 500;
+const MAX_NOTE_CHARS: usize = 500;
 /// The maximum number of check digests accepted in a link.
 const MAX_CHECKS: usize = 64;
 /// A link gets one check digest per `STEPS_PER_CHECK` steps, and at most `MAX_CHECKS_WRITTEN`.
-const STEPS_A_CHECK: u32 = 16;
-const CHECKS_WRITTEN: u32 = 6;
+const STEPS_PER_CHECK: u32 = 16;
+const MAX_CHECKS_WRITTEN: u32 = 6;
 
 /// A parsed link: a scenario, and digests for verifying its replay.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,8 +51,8 @@ pub struct Link {
 }
 
 /// Returns all names that a link may open: the protocols, the overlays and the history editor.
-pub(super) fn known() -> Vec<&'static str> {
-    let protocols = AnyProtocol::ALL.iter().map(|one| one.about().name);
+pub(super) fn known_names() -> Vec<&'static str> {
+    let protocols = AnyProtocol::ALL.iter().map(|one| one.info().name);
     protocols.chain(OVERLAY_NAMES).chain([lab::NAME]).collect()
 }
 
@@ -60,9 +60,9 @@ pub(super) fn known() -> Vec<&'static str> {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LinkError {
     #[error(transparent)]
-    Fragment(#[from] BadFragment),
+    Fragment(#[from] FragmentError),
     /// There is no such protocol.
-    #[error("there is no protocol `{name}`; there are: {known}", known = known().join(", "))]
+    #[error("there is no protocol `{name}`; there are: {known}", known = known_names().join(", "))]
     Protocol {
         /// The requested name.
         name: String,
@@ -80,10 +80,10 @@ pub enum LinkError {
     History,
     /// A parameter is unknown or out of its range.
     #[error(transparent)]
-    Scenario(#[from] BadScenario),
+    Scenario(#[from] ScenarioError),
     /// An intervention cannot be parsed.
     #[error(transparent)]
-    Act(#[from] BadIntervention),
+    Act(#[from] InterventionError),
     /// Interventions are not in the order of their steps.
     #[error("steps must increase, and step {0} in `do` does not")]
     Order(u32),
@@ -108,23 +108,23 @@ impl Link {
     /// # Errors
     /// Returns an error that says what is wrong and what was expected.
     pub fn read(text: &str) -> Result<Self, LinkError> {
-        Self::of_fragment(&Fragment::read(text)?)
+        Self::of_fragment(&LinkFragment::read(text)?)
     }
 
     /// Parses the fields of a link's fragment.
     ///
     /// # Errors
     /// Returns an error that says what is wrong and what was expected.
-    pub fn of_fragment(fragment: &Fragment) -> Result<Self, LinkError> {
+    pub fn of_fragment(fragment: &LinkFragment) -> Result<Self, LinkError> {
         assemble(fragment.name(), fragment.fields(), fragment.form)
     }
 
     /// Builds the link of a protocol from (name, value) fields.
-    pub(super) fn of<'a>(
+    pub(super) fn from_fields<'a>(
         protocol: &str,
         fields: impl Iterator<Item = (&'a str, &'a str)>,
     ) -> Result<Self, LinkError> {
-        assemble(protocol, fields, Form::Readable)
+        assemble(protocol, fields, LinkEncoding::Readable)
     }
 
     /// Adds a note at a step, truncated to the length that a link allows.
@@ -137,7 +137,7 @@ impl Link {
                 high: MAX_STEPS,
             });
         }
-        notes.insert(at, note_text(text));
+        notes.insert(at, truncate_note(text));
         match notes.len() <= MAX_NOTES {
             true => Ok(()),
             false => Err(LinkError::TooMany { field: "notes", most: MAX_NOTES }),
@@ -146,17 +146,17 @@ impl Link {
 
     /// Returns the fragment in readable form, including `#`.
     pub fn write(&self) -> String {
-        self.write_as(Form::Readable)
+        self.write_as(LinkEncoding::Readable)
     }
 
     /// Returns the fragment in the given form, including `#`.
-    pub fn write_as(&self, form: Form) -> String {
+    pub fn write_as(&self, form: LinkEncoding) -> String {
         fragment::write(form, self.scenario.protocol, &self.fields(form))
     }
 
     /// Returns the fragment for sharing: readable, or packed if the readable form is long.
     pub fn text(&self) -> String {
-        fragment::offer(|form| self.write_as(form))
+        fragment::shareable_link(|form| self.write_as(form))
     }
 
     /// Returns each check digest with its step.
@@ -168,18 +168,21 @@ impl Link {
 
     /// Returns the steps whose digests are written into a link that opens at step `at`.
     pub fn steps_to_check(at: u32) -> impl Iterator<Item = u32> {
-        let count = if at == 0 { 0 } else { (at / STEPS_A_CHECK).clamp(1, CHECKS_WRITTEN) };
+        let count = if at == 0 { 0 } else { (at / STEPS_PER_CHECK).clamp(1, MAX_CHECKS_WRITTEN) };
         (1..=count).map(move |k| (u64::from(at) * u64::from(k) / u64::from(count)) as u32)
     }
 
-    fn fields(&self, form: Form) -> Vec<String> {
+    fn fields(&self, form: LinkEncoding) -> Vec<String> {
         let Scenario { name, interventions, notes, at, .. } = &self.scenario;
         let mut fields: Vec<String> =
             self.scenario.changed().iter().map(|(name, value)| format!("{name}={value}")).collect();
         fields.extend(name.iter().map(|name| format!("name={name}")));
         if !interventions.is_empty() {
-            let before = [0].into_iter().chain(interventions.iter().map(|act| act.step));
-            let acts = before.zip(interventions).map(|(before, act)| write_act(before, act, form));
+            let before =
+                [0].into_iter().chain(interventions.iter().map(|intervention| intervention.step));
+            let acts = before
+                .zip(interventions)
+                .map(|(before, intervention)| write_intervention(before, intervention, form));
             fields.push(format!("do={}", acts.collect::<Vec<String>>().join(";")));
         }
         if *at > 0 {
@@ -201,31 +204,35 @@ impl Link {
 }
 
 /// Formats an intervention for a link. `before` is the step of the previous one.
-fn write_act(before: u32, act: &Intervention, form: Form) -> String {
-    let doing = act.action.to_string();
-    let since = act.step.saturating_sub(before);
-    let (verb, arguments) = doing.split_once('.').unwrap_or((&doing, ""));
+fn write_intervention(before: u32, intervention: &Intervention, form: LinkEncoding) -> String {
+    let action = intervention.action.to_string();
+    let since = intervention.step.saturating_sub(before);
+    let (verb, arguments) = action.split_once('.').unwrap_or((&action, ""));
     match (form, letter_of(verb)) {
-        (Form::Packed, Some(letter)) => format!("{since}{letter}{arguments}"),
-        (Form::Readable, _) if since == 1 => doing,
-        _ => act.to_string(),
+        (LinkEncoding::Packed, Some(letter)) => format!("{since}{letter}{arguments}"),
+        (LinkEncoding::Readable, _) if since == 1 => action,
+        _ => intervention.to_string(),
     }
 }
 
 /// Parses an intervention of a link. `before` is the step of the previous one.
-pub(super) fn read_act(before: u32, text: &str, form: Form) -> Result<Intervention, LinkError> {
+pub(super) fn read_intervention(
+    before: u32,
+    text: &str,
+    form: LinkEncoding,
+) -> Result<Intervention, LinkError> {
     if text.contains(':') {
         return Ok(text.parse()?);
     }
-    if form == Form::Readable {
+    if form == LinkEncoding::Readable {
         return Ok(Intervention { step: before.saturating_add(1), action: text.parse()? });
     }
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
     let (since, rest) = text.split_at(digits);
     let mut arguments = rest.chars();
-    let letter = arguments.next().ok_or(BadFragment::Damaged)?;
-    let since: u32 = since.parse().map_err(|_| BadFragment::Damaged)?;
-    let verb = verb_of(letter).ok_or(BadFragment::Damaged)?;
+    let letter = arguments.next().ok_or(FragmentError::Damaged)?;
+    let since: u32 = since.parse().map_err(|_| FragmentError::Damaged)?;
+    let verb = verb_of(letter).ok_or(FragmentError::Damaged)?;
     let arguments = arguments.as_str();
     let dot = if arguments.is_empty() { "" } else { "." };
     Ok(format!("{}:{verb}{dot}{arguments}", before.saturating_add(since)).parse()?)
@@ -234,37 +241,42 @@ pub(super) fn read_act(before: u32, text: &str, form: Form) -> Result<Interventi
 fn assemble<'a>(
     name: &str,
     fields: impl Iterator<Item = (&'a str, &'a str)>,
-    form: Form,
+    form: LinkEncoding,
 ) -> Result<Link, LinkError> {
-    let mut link = plain(name)?;
+    let mut link = default_link(name)?;
     for (key, value) in fields {
-        set(&mut link, key, value, form)?;
+        set_field(&mut link, key, value, form)?;
     }
     Ok(link)
 }
 
 /// Returns the link of a protocol's default scenario.
-pub(super) fn plain(name: &str) -> Result<Link, LinkError> {
+pub(super) fn default_link(name: &str) -> Result<Link, LinkError> {
     let unknown = || match OVERLAY_NAMES.into_iter().find(|it| *it == name) {
         Some(name) => LinkError::Overlay { name },
         None if name == lab::NAME => LinkError::History,
         None => LinkError::Protocol { name: clip(name) },
     };
-    let scenario = AnyProtocol::named(name).ok_or_else(unknown)?.plain();
+    let scenario = AnyProtocol::named(name).ok_or_else(unknown)?.default_scenario();
     Ok(Link { scenario, checks: Vec::new() })
 }
 
-pub(super) fn set(link: &mut Link, key: &str, value: &str, form: Form) -> Result<(), LinkError> {
+pub(super) fn set_field(
+    link: &mut Link,
+    key: &str,
+    value: &str,
+    form: LinkEncoding,
+) -> Result<(), LinkError> {
     match key {
         "name" => link.scenario.name = Some(fragment::scenario_name(value)?),
-        "do" => link.scenario.interventions = acts(value, form)?,
-        "at" => link.scenario.at = step("at", value)?,
-        "d" => link.checks = checks(value)?,
+        "do" => link.scenario.interventions = parse_interventions(value, form)?,
+        "at" => link.scenario.at = parse_step("at", value)?,
+        "d" => link.checks = parse_checks(value)?,
         "notes" => {
             for note in entries("notes", value, MAX_NOTES)? {
-                let (at, text) = note.split_once(':').ok_or(NOTE)?;
-                let text = percent_decode_str(text).decode_utf8().map_err(|_| NOTE)?;
-                link.scenario.notes.insert(step("notes", at)?, note_text(&text));
+                let (at, text) = note.split_once(':').ok_or(NOTE_SYNTAX_ERROR)?;
+                let text = percent_decode_str(text).decode_utf8().map_err(|_| NOTE_SYNTAX_ERROR)?;
+                link.scenario.notes.insert(parse_step("notes", at)?, truncate_note(&text));
             }
         }
         _ => link.scenario.set(key, value)?,
@@ -273,19 +285,20 @@ pub(super) fn set(link: &mut Link, key: &str, value: &str, form: Form) -> Result
 }
 
 /// Truncates a note to the length that a link allows, marking the cut with `…`.
-pub(super) fn note_text(text: &str) -> String {
-    match text.char_indices().nth(MAX_NOTE - 1) {
+pub(super) fn truncate_note(text: &str) -> String {
+    match text.char_indices().nth(MAX_NOTE_CHARS - 1) {
         Some((end, last)) if text.len() > end + last.len_utf8() => format!("{}…", &text[..end]),
         _ => text.to_owned(),
     }
 }
 
-const NOTE: LinkError = LinkError::Form { field: "notes", form: "STEP:TEXT, percent-encoded" };
+const NOTE_SYNTAX_ERROR: LinkError =
+    LinkError::Form { field: "notes", form: "STEP:TEXT, percent-encoded" };
 
-fn acts(text: &str, form: Form) -> Result<Vec<Intervention>, LinkError> {
+fn parse_interventions(text: &str, form: LinkEncoding) -> Result<Vec<Intervention>, LinkError> {
     let mut all: Vec<Intervention> = Vec::new();
-    for act in entries("do", text, MAX_INTERVENTIONS)? {
-        let one = read_act(all.last().map_or(0, |last| last.step), act, form)?;
+    for intervention in entries("do", text, MAX_INTERVENTIONS)? {
+        let one = read_intervention(all.last().map_or(0, |last| last.step), intervention, form)?;
         if one.step > MAX_STEPS {
             return Err(LinkError::Number {
                 field: "do",
@@ -301,7 +314,7 @@ fn acts(text: &str, form: Form) -> Result<Vec<Intervention>, LinkError> {
     Ok(all)
 }
 
-fn checks(text: &str) -> Result<Vec<u16>, LinkError> {
+fn parse_checks(text: &str) -> Result<Vec<u16>, LinkError> {
     let all: Vec<&str> = text.split('.').collect();
     if all.len() > MAX_CHECKS {
         return Err(LinkError::TooMany { field: "d", most: MAX_CHECKS });
@@ -325,19 +338,19 @@ fn entries<'a>(
     Ok(all())
 }
 
-fn step(field: &'static str, text: &str) -> Result<u32, LinkError> {
+fn parse_step(field: &'static str, text: &str) -> Result<u32, LinkError> {
     let high = MAX_STEPS;
     let bad = || LinkError::Number { field, text: clip(text), high };
     text.parse().ok().filter(|&step| step <= high).ok_or_else(bad)
 }
 
 /// Returns the link of a built-in scenario at step 0.
-pub fn built_in_link(built_in: &BuiltIn, language: Language) -> String {
+pub fn built_in_link(built_in: &BuiltInScenario, language: Language) -> String {
     let scenario = own::in_language(&built_in.scenario, language);
-    built_in_link_at(&BuiltIn { scenario, ..built_in.clone() }, 0)
+    built_in_link_at(&BuiltInScenario { scenario, ..built_in.clone() }, 0)
 }
 
-pub fn built_in_link_at(built_in: &BuiltIn, at: u32) -> String {
+pub fn built_in_link_at(built_in: &BuiltInScenario, at: u32) -> String {
     let name = Some(built_in.name.to_owned());
     let scenario = Scenario { name, at, ..built_in.scenario.clone() };
     Link { scenario, checks: Vec::new() }.write()

@@ -7,24 +7,24 @@ use std::collections::BTreeSet;
 /// that was in transit at its start has been delivered and every process has taken a step. A lost
 /// message blocks the round forever.
 pub fn fair_rounds(processes: u32, events: &[EventView]) -> u32 {
-    let (mut under_way, mut awaited) = (BTreeSet::new(), BTreeSet::new());
+    let (mut in_transit, mut awaited) = (BTreeSet::new(), BTreeSet::new());
     let mut idle: BTreeSet<u32> = (0..processes).collect();
     let mut rounds = 0;
     for event in events.iter().take_while(|event| event.decided.is_none()) {
         if event.kind == EventKind::Deliver
             && let Some(passage) = &event.received
         {
-            under_way.remove(&passage.id);
+            in_transit.remove(&passage.id);
             awaited.remove(&passage.id);
         }
-        under_way.extend(event.sends.iter().map(|passage| &passage.id));
+        in_transit.extend(event.sends.iter().map(|passage| &passage.id));
         if matches!(event.kind, EventKind::Deliver | EventKind::Timer | EventKind::Choose) {
             event.process.map(|process| idle.remove(&process));
         }
         let is_over = awaited.is_empty() && idle.is_empty();
         if is_over || event.kind == EventKind::Start {
             rounds += u32::from(is_over);
-            awaited.clone_from(&under_way);
+            awaited.clone_from(&in_transit);
             idle = (0..processes).collect();
         }
     }
@@ -34,28 +34,28 @@ pub fn fair_rounds(processes: u32, events: &[EventView]) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Link, events_of, start};
+    use crate::{Link, open_at_start, recent_events};
     use bivalent_wire::words::Language;
 
     fn rounds(link: &str, steps: u32) -> u32 {
-        let mut run = start(Link::read(link).expect("a link")).expect("it opens");
+        let mut run = open_at_start(Link::read(link).expect("a link")).expect("it opens");
         run.step(steps);
         let processes = run.view(Language::English).processes.len() as u32;
-        fair_rounds(processes, &events_of(run.as_ref(), u32::MAX, Language::English))
+        fair_rounds(processes, &recent_events(run.as_ref(), u32::MAX, Language::English))
     }
 
     #[test]
-    fn rounds_pass_while_everything_arrives_and_everybody_steps() {
+    fn rounds_advance_while_all_messages_arrive_and_all_processes_step() {
         let clocks = "v1/lamport?n=3";
         assert!(rounds(clocks, 200) > 3, "{}", rounds(clocks, 200));
         assert!(rounds(clocks, 400) > rounds(clocks, 200));
     }
 
     #[test]
-    fn no_round_ends_while_somebody_is_silent_or_cut_off() {
-        for hindrance in ["1:pause.1", "1:crash.1", "1:mute.1"] {
-            let link = format!("v1/lamport?n=3&do={hindrance}");
-            assert_eq!(rounds(&link, 200), rounds(&link, 400), "{hindrance}");
+    fn no_round_ends_while_a_process_is_paused_crashed_or_muted() {
+        for fault in ["1:pause.1", "1:crash.1", "1:mute.1"] {
+            let link = format!("v1/lamport?n=3&do={fault}");
+            assert_eq!(rounds(&link, 200), rounds(&link, 400), "{fault}");
         }
     }
 }

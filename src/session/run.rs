@@ -1,41 +1,41 @@
 //! An open run of one protocol.
 
-use super::kept::Kept;
+use super::event_counts::EventCounts;
 use super::link::{self, Link, MAX_NOTES};
-use super::tally::Tally;
+use super::saved::SavedTree;
 use super::view::matrix::matrix;
-use super::{LoadError, tell};
-use bivalent_engine::check::{Status, Verdict};
-use bivalent_engine::run::{Intervention, MAX_STEPS, Protocol, RunError, Scenario, Tree};
+use super::{LoadError, describe};
+use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
+use bivalent_engine::run::{Intervention, MAX_STEPS, Protocol, RunError, RunTree, Scenario};
 use bivalent_engine::sim::{Action, Configuration, MessageId};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_wire::fragment::pack;
 use bivalent_wire::words::Language;
-use bivalent_wire::{EventView, Events, Matrix, OperationView, Until};
+use bivalent_wire::{EventBatch, EventView, MessageMatrix, OperationView, StopCondition};
 
 /// The maximum number of events in one response.
 const MAX_EVENTS: u32 = 5000;
 
 /// The maximum number of a link's interventions that can be undone individually.
-const MAX_GESTURES: usize = 50;
+const MAX_UNDO_GROUPS: usize = 50;
 
 /// The configuration before a step, used to show what the step changed.
-pub(crate) struct Earlier {
+pub(crate) struct PreviousState {
     pub(crate) branch: u32,
     pub(crate) step: u32,
     pub(crate) configuration: Configuration<AnyProcess>,
 }
 
 /// An open run with its tree of branches. The page, the CLI and the tests all work through it.
-pub struct Session {
-    pub(crate) tree: Tree<AnyProtocol>,
+pub struct OpenRun {
+    pub(crate) tree: RunTree<AnyProtocol>,
     pub(crate) target: u32,
-    pub(crate) earlier: Option<Earlier>,
+    pub(crate) previous: Option<PreviousState>,
     /// The error that made the link incomplete, if it was salvaged.
     pub(crate) damage: Option<LoadError>,
 }
 
-impl Session {
+impl OpenRun {
     pub fn new(
         protocol: AnyProtocol,
         link: Link,
@@ -43,34 +43,34 @@ impl Session {
     ) -> Result<Self, LoadError> {
         let checks: Vec<(u32, u16)> = link.checked_steps().collect();
         let target = link.scenario.at;
-        let gestures = gestures(&protocol, &link.scenario);
-        let tree = Tree::with_gestures(protocol, link.scenario, checks, &gestures)?;
-        Ok(Self { tree, target, earlier: None, damage })
+        let undo_steps = undoable_steps(&protocol, &link.scenario);
+        let tree = RunTree::with_undo_history(protocol, link.scenario, checks, &undo_steps)?;
+        Ok(Self { tree, target, previous: None, damage })
     }
 
-    pub(super) fn restored(protocol: AnyProtocol, kept: Kept) -> Result<Self, LoadError> {
+    pub(super) fn restored(protocol: AnyProtocol, kept: SavedTree) -> Result<Self, LoadError> {
         let (current, step) = (kept.current, kept.step);
-        let mut tree = Tree::grown(protocol, kept.branches, current)?;
+        let mut tree = RunTree::from_branches(protocol, kept.branches, current)?;
         tree.machine_mut().seek(step);
         let target = tree.current().scenario.at;
-        Ok(Self { tree, target, earlier: None, damage: None })
+        Ok(Self { tree, target, previous: None, damage: None })
     }
 
     /// Takes one step and remembers the configuration before it. Returns false if no step is
     /// possible.
     fn advance(&mut self) -> bool {
-        self.remember();
+        self.remember_previous();
         self.tree.machine_mut().advance()
     }
 
-    pub(crate) fn remember(&mut self) {
+    pub(crate) fn remember_previous(&mut self) {
         let (branch, machine) = (self.tree.current().id, self.tree.machine());
         let configuration = machine.engine().configuration().clone();
-        self.earlier = Some(Earlier { branch, step: machine.step(), configuration });
+        self.previous = Some(PreviousState { branch, step: machine.step(), configuration });
     }
 
     /// Returns the branches of the run, with the time machine of the current one.
-    pub fn tree(&self) -> &Tree<AnyProtocol> {
+    pub fn tree(&self) -> &RunTree<AnyProtocol> {
         &self.tree
     }
 
@@ -85,7 +85,7 @@ impl Session {
 
 /// Returns the steps, up to `scenario.at`, of the interventions that are not part of the built-in
 /// scenario. At most the last `MAX_UNDO_GROUPS` are returned.
-fn gestures(protocol: &AnyProtocol, scenario: &Scenario) -> Vec<u32> {
+fn undoable_steps(protocol: &AnyProtocol, scenario: &Scenario) -> Vec<u32> {
     let built_in = |name: &str| protocol.scenarios().into_iter().find(|one| one.name == name);
     let original = scenario.name.as_deref().and_then(built_in);
     let is_own = |done: &&Intervention| {
@@ -93,19 +93,19 @@ fn gestures(protocol: &AnyProtocol, scenario: &Scenario) -> Vec<u32> {
         done.step <= scenario.at && original.is_none_or(|original| !original.contains(done))
     };
     let own: Vec<u32> = scenario.interventions.iter().filter(is_own).map(|it| it.step).collect();
-    own[own.len().saturating_sub(MAX_GESTURES)..].to_vec()
+    own[own.len().saturating_sub(MAX_UNDO_GROUPS)..].to_vec()
 }
 
-impl Session {
+impl OpenRun {
     /// Takes up to `steps` steps and returns the number taken.
     pub fn step(&mut self, steps: u32) -> u32 {
         (0..steps.min(MAX_STEPS)).take_while(|_| self.advance()).count() as u32
     }
 
     /// Takes up to `steps` steps, stopping when the condition holds. Returns true if it does.
-    pub fn run_until(&mut self, until: &Until, steps: u32, language: Language) -> bool {
+    pub fn run_until(&mut self, until: &StopCondition, steps: u32, language: Language) -> bool {
         (0..steps.min(MAX_STEPS))
-            .map_while(|_| self.advance().then(|| self.holds(until, language)))
+            .map_while(|_| self.advance().then(|| self.is_stop_condition_met(until, language)))
             .any(|holds| holds)
     }
 
@@ -114,7 +114,7 @@ impl Session {
     /// # Errors
     /// Returns the reason if it is not.
     pub fn possible(&self, text: &str) -> Result<(), RunError> {
-        self.tree.possible(&text.parse()?)
+        self.tree.check_intervention(&text.parse()?)
     }
 
     /// Moves the delivery of a message to another step.
@@ -132,8 +132,8 @@ impl Session {
     ///
     /// # Errors
     /// Returns the reason if that is not possible. The run is then unchanged.
-    pub fn send(&mut self, way: (u32, u32), sent: u32, arrival: u32) -> Result<(), RunError> {
-        self.tree.send(way, sent, arrival)
+    pub fn send(&mut self, link: (u32, u32), sent: u32, arrival: u32) -> Result<(), RunError> {
+        self.tree.send(link, sent, arrival)
     }
 
     /// Sets a parameter of the scenario, which restarts the run as a new branch.
@@ -157,13 +157,13 @@ impl Session {
     }
 
     /// Returns the message counts between each pair of processes, up to the current step.
-    pub fn matrix(&self, language: Language) -> Matrix {
+    pub fn matrix(&self, language: Language) -> MessageMatrix {
         matrix(self.tree.machine(), language)
     }
 
     /// Serializes the tree of branches for saving.
     pub fn keep(&self) -> String {
-        Kept::write(&self.tree)
+        SavedTree::write(&self.tree)
     }
 
     /// Goes to a step, simulating new steps if needed.
@@ -195,13 +195,13 @@ impl Session {
     /// # Errors
     /// If one of them is not possible. Then nothing changes.
     pub fn apply(&mut self, actions: &[Action]) -> Result<(), RunError> {
-        self.remember();
+        self.remember_previous();
         let at = self.tree.machine().step();
         self.tree.intervene(actions)?;
         // The remembered configuration still precedes this step, which now belongs to a new branch.
         let branch = self.tree.current().id;
-        self.earlier = self.earlier.take().filter(|earlier| earlier.step == at);
-        self.earlier.iter_mut().for_each(|earlier| earlier.branch = branch);
+        self.previous = self.previous.take().filter(|earlier| earlier.step == at);
+        self.previous.iter_mut().for_each(|earlier| earlier.branch = branch);
         Ok(())
     }
 
@@ -219,7 +219,7 @@ impl Session {
     /// # Errors
     /// Returns an error if there is no branch with this id.
     pub fn branch(&mut self, id: u32) -> Result<(), RunError> {
-        self.tree.show(id)
+        self.tree.switch_to(id)
     }
 
     /// Sets the note at the current step, truncated to the length that a link allows. An empty text
@@ -233,23 +233,23 @@ impl Session {
         if !fits {
             return Err(RunError::TooManyNotes(MAX_NOTES));
         }
-        self.tree.note(&link::note_text(text));
+        self.tree.set_note(&link::truncate_note(text));
         Ok(())
     }
 
     /// Returns the events of steps `from..to` that have been simulated, at most 5,000.
-    pub fn events(&self, from: u32, to: u32, language: Language) -> Events {
+    pub fn events(&self, from: u32, to: u32, language: Language) -> EventBatch {
         let log = self.tree.machine().log();
         let to = to.min(from.saturating_add(MAX_EVENTS));
         let events: Vec<EventView> =
-            (from..to).map_while(|step| tell::event(log, step, language)).collect();
-        Events { branch: self.tree.current().id, from, events }
+            (from..to).map_while(|step| describe::event(log, step, language)).collect();
+        EventBatch { branch: self.tree.current().id, from, events }
     }
 
     /// Returns each property's name and verdict at the current step.
-    pub fn verdicts(&self, language: Language) -> Vec<(&'static str, Verdict)> {
+    pub fn verdicts(&self, language: Language) -> Vec<(&'static str, PropertyVerdict)> {
         let machine = self.tree.machine();
-        machine.strips().map(|(name, _)| name).zip(machine.verdicts(language)).collect()
+        machine.verdict_timelines().map(|(name, _)| name).zip(machine.verdicts(language)).collect()
     }
 
     /// Returns the clients' operations up to the current step, with steps as timestamps. Empty if
@@ -259,8 +259,8 @@ impl Session {
     }
 
     /// Returns the property that had this status first, and the step. `None` if none ever had it.
-    pub fn first(&self, status: Status) -> Option<(&'static str, u32)> {
-        let first = self.tree.machine().strips().filter_map(|(name, strip)| {
+    pub fn first(&self, status: VerdictStatus) -> Option<(&'static str, u32)> {
+        let first = self.tree.machine().verdict_timelines().filter_map(|(name, strip)| {
             let (at, _) = strip.iter().find(|(_, found)| *found == status)?;
             Some((name, *at))
         });
@@ -275,14 +275,16 @@ impl Session {
     /// Returns (name, count) for each kind of event in all simulated steps.
     pub fn tally(&self) -> Vec<(&'static str, u64)> {
         let log = self.tree.machine().log();
-        let mut tally = Tally::default();
+        let mut counts = EventCounts::default();
         for step in 0..=log.last() {
             if let Some(record) = log.record(step) {
-                tally.event(&record.event);
+                counts.count_event(&record.event);
             }
-            log.done(step).iter().for_each(|happening| tally.happening(self.protocol(), happening));
+            log.effects(step)
+                .iter()
+                .for_each(|happening| counts.count_effect(self.protocol(), happening));
         }
-        tally.named()
+        counts.named()
     }
 
     /// Returns the link that opens exactly this run at the current step.

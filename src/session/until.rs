@@ -1,33 +1,33 @@
-//! The stop conditions of `Session::run_until`.
+//! The stop conditions of `OpenRun::run_until`.
 
-use crate::Session;
-use bivalent_engine::check::Status;
-use bivalent_engine::run::{Happening, Portrait, Words};
+use crate::OpenRun;
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{LoggedEffect, ProcessSummary, ProtocolText};
 use bivalent_engine::sim::{Configuration, Event, ProcessId};
 use bivalent_protocols::AnyProcess;
-use bivalent_wire::Until;
+use bivalent_wire::StopCondition;
 use bivalent_wire::words::Language;
 
-impl Session {
+impl OpenRun {
     /// True if the stop condition was met in the current step.
-    pub(super) fn holds(&self, until: &Until, language: Language) -> bool {
+    pub(super) fn is_stop_condition_met(&self, until: &StopCondition, language: Language) -> bool {
         let machine = self.tree.machine();
         let (log, step) = (machine.log(), machine.step());
         match until {
-            Until::Decision => log.done(step).iter().any(|done| match done {
-                Happening::Output(_, output) => self.protocol().values(output).0.is_some(),
+            StopCondition::Decision => log.effects(step).iter().any(|done| match done {
+                LoggedEffect::Output(_, output) => self.protocol().values(output).0.is_some(),
                 _ => false,
             }),
-            Until::Violation => machine.strips().any(|(_, strip)| {
-                strip.iter().any(|(at, status)| *at == step && *status == Status::Violated)
+            StopCondition::Violation => machine.verdict_timelines().any(|(_, strip)| {
+                strip.iter().any(|(at, status)| *at == step && *status == VerdictStatus::Violated)
             }),
-            Until::Message { kind } => match log.record(step).map(|record| &record.event) {
+            StopCondition::Message { kind } => match log.record(step).map(|record| &record.event) {
                 Some(Event::Deliver { origin, .. }) => log
-                    .passage(*origin)
+                    .sent_message(*origin)
                     .is_some_and(|sent| self.protocol().kind(sent.message).0 == kind),
                 _ => false,
             },
-            Until::Field { process, field, value } => {
+            StopCondition::Field { process, field, value } => {
                 self.field_became(ProcessId(*process), field, value.as_deref(), language)
             }
         }
@@ -41,13 +41,13 @@ impl Session {
         language: Language,
     ) -> bool {
         let now = self.tree.machine().engine().configuration();
-        let Some(earlier) = &self.earlier else { return false };
+        let Some(earlier) = &self.previous else { return false };
         let read = |configuration: &Configuration<AnyProcess>| {
             let slot = configuration.get(p)?;
             let n = configuration.processes();
-            let Portrait { glance, state, stable, .. } =
-                self.protocol().portrait(&slot.process, &slot.stable, n, language);
-            let mut all = glance.into_iter().chain(state).chain(stable);
+            let ProcessSummary { highlights, state, stable, .. } =
+                self.protocol().process_summary(&slot.process, &slot.stable, n, language);
+            let mut all = highlights.into_iter().chain(state).chain(stable);
             all.find(|entry| entry.name.say(language) == field).map(|entry| entry.value)
         };
         let (before, now) = (read(&earlier.configuration), read(now));

@@ -3,21 +3,21 @@
 //! Different interleavings of the same steps lead to one state, which counts once. So it finds
 //! violations that are too deep for exhaustive search and too rare for random walks.
 
-use crate::seen::Seen;
-use crate::tables::{Id, Model, Tables, scatter};
-use crate::walk::{Move, Row, Step, Walk};
-use crate::wander::Wandered;
+use crate::exhaustive::{EnabledMove, Explorer, StateVector, TraceStep};
+use crate::random_walk::WalkResult;
+use crate::tables::{Id, Model, TransitionTables, splitmix64};
+use crate::visited::VisitedSet;
 use std::collections::BTreeMap;
 
 /// The parameters of a beam search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Beam {
+pub struct BeamConfig {
     /// The number of states kept at each depth.
     pub width: usize,
     /// The maximum depth.
     pub depth: usize,
     /// The number of model evaluations after which the search goes no deeper.
-    pub answers: u64,
+    pub max_evaluations: u64,
     /// The seed of the sample.
     pub seed: u64,
 }
@@ -26,8 +26,8 @@ pub struct Beam {
 /// there.
 #[derive(Clone, Copy)]
 struct Origin {
-    before: u32,
-    by: u32,
+    parent: u32,
+    move_index: u32,
 }
 
 /// The states of one depth, each prefixed by its length, and their start offsets.
@@ -66,19 +66,19 @@ struct Candidate {
     /// The candidates with the lowest ranks are kept.
     rank: u64,
     nth: usize,
-    memory: Id,
+    monitor_state: Id,
 }
 
 /// Keeps `width` candidates, sampled evenly over the monitor states, because in most states of a
 /// depth the monitors have observed nothing yet.
-fn thin(candidates: &mut Vec<Candidate>, width: usize) {
+fn prune(candidates: &mut Vec<Candidate>, width: usize) {
     if candidates.len() <= width {
         return;
     }
     candidates.sort_unstable_by_key(|one| one.rank);
     let mut alike = BTreeMap::new();
     for one in candidates.iter_mut() {
-        let count = alike.entry(one.memory).or_insert(0);
+        let count = alike.entry(one.monitor_state).or_insert(0);
         *count += 1;
         one.rank = *count << 32 | one.rank >> 32;
     }
@@ -86,71 +86,76 @@ fn thin(candidates: &mut Vec<Candidate>, width: usize) {
     candidates.truncate(width);
 }
 
-impl Walk {
+impl Explorer {
     /// Runs a beam search from the initial state. Messages from a process to itself are delivered
     /// first, so that the search gets deeper with fewer states.
-    pub fn beam(&self, model: &mut dyn Model, tables: &mut Tables, beam: Beam) -> Wandered {
+    pub fn beam_search(
+        &self,
+        model: &mut dyn Model,
+        tables: &mut TransitionTables,
+        beam: BeamConfig,
+    ) -> WalkResult {
         let mut level = Level::default();
         let first = |rows: &mut Vec<u32>| {
             rows.push(self.start.len() as u32);
             rows.extend_from_slice(&self.start);
         };
-        level.add(Origin { before: 0, by: 0 }, first);
-        let (mut seen, mut possible) = (Seen::default(), Vec::new());
+        level.add(Origin { parent: 0, move_index: 0 }, first);
+        let (mut seen, mut enabled) = (VisitedSet::default(), Vec::new());
         let (mut steps, mut origins) = (0, Vec::new());
         while origins.len() < beam.depth
             && !level.starts.is_empty()
-            && tables.answers() < beam.answers
+            && tables.evaluations() < beam.max_evaluations
         {
             let (mut next, mut candidates) = (Level::default(), Vec::new());
             for before in 0..level.starts.len() {
                 if model.is_full() {
-                    return Wandered { steps, way: None };
+                    return WalkResult { steps, trace: None };
                 }
-                let row = Row::of(&level.row(before)[1..], self.processes);
-                row.moves(model, tables, true, &mut possible);
-                let print = row.print(tables);
-                for (by, one) in possible.iter().enumerate() {
+                let row = StateVector::of(&level.row(before)[1..], self.processes);
+                row.enabled_moves(model, tables, true, &mut enabled);
+                let fingerprint = row.fingerprint(tables);
+                for (by, one) in enabled.iter().enumerate() {
                     steps += 1;
-                    let print = print.wrapping_add(one.weight);
-                    if !seen.insert(print) {
+                    let fingerprint = fingerprint.wrapping_add(one.fingerprint_delta);
+                    if !seen.insert(fingerprint) {
                         continue;
                     }
-                    let origin = Origin { before: before as u32, by: by as u32 };
-                    if tables.is_broken(one.memory) {
+                    let origin = Origin { parent: before as u32, move_index: by as u32 };
+                    if tables.is_violation(one.monitor_state) {
                         origins.push(level.origins);
-                        let way = self.trace(model, tables, &origins, origin);
-                        return Wandered { steps, way: Some(way) };
+                        let trace = self.reconstruct_trace(model, tables, &origins, origin);
+                        return WalkResult { steps, trace: Some(trace) };
                     }
-                    candidates.push(candidate(one, print ^ beam.seed, next.starts.len()));
-                    next.add(origin, |rows| row.write(one, tables, rows));
+                    candidates.push(candidate(one, fingerprint ^ beam.seed, next.starts.len()));
+                    next.add(origin, |rows| row.write_successor(one, tables, rows));
                 }
             }
-            thin(&mut candidates, beam.width);
+            prune(&mut candidates, beam.width);
             origins.push(std::mem::replace(&mut level, next.only(&candidates)).origins);
         }
-        Wandered { steps, way: None }
+        WalkResult { steps, trace: None }
     }
 
     /// Reconstructs the trace to the state that `last` leads to.
-    fn trace(
+    fn reconstruct_trace(
         &self,
         model: &mut dyn Model,
-        tables: &mut Tables,
+        tables: &mut TransitionTables,
         origins: &[Vec<Origin>],
         last: Origin,
-    ) -> Vec<Step> {
-        let (mut moves, mut at) = (vec![last.by], last.before);
+    ) -> Vec<TraceStep> {
+        let (mut moves, mut at) = (vec![last.move_index], last.parent);
         for level in origins[1..].iter().rev() {
-            let Origin { before, by } = level[at as usize];
-            moves.push(by);
-            at = before;
+            let Origin { parent, move_index } = level[at as usize];
+            moves.push(move_index);
+            at = parent;
         }
         moves.reverse();
-        self.follow(model, tables, &moves, true)
+        self.replay_moves(model, tables, &moves, true)
     }
 }
 
-fn candidate(one: &Move, key: u64, nth: usize) -> Candidate {
-    Candidate { rank: scatter(key), nth, memory: one.memory }
+fn candidate(one: &EnabledMove, key: u64, nth: usize) -> Candidate {
+    Candidate { rank: splitmix64(key), nth, monitor_state: one.monitor_state }
 }

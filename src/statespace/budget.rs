@@ -3,7 +3,7 @@
 /// A fault budget: the maximum number of faults of each kind in one run. Also used for the cost of
 /// a step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Budget {
+pub struct FaultCounts {
     /// Crashes with recovery.
     pub crashes: u8,
     /// Timeouts: timers that fire.
@@ -11,34 +11,34 @@ pub struct Budget {
     /// Messages that are duplicated.
     pub duplicates: u8,
     /// Byzantine faults, all by the same process.
-    pub lies: u8,
+    pub byzantine: u8,
 }
 
-impl Budget {
+impl FaultCounts {
     /// No faults.
-    pub const NONE: Self = Self { crashes: 0, timeouts: 0, duplicates: 0, lies: 0 };
+    pub const NONE: Self = Self { crashes: 0, timeouts: 0, duplicates: 0, byzantine: 0 };
 
     /// Returns the budget that remains after `cost`, or `None` if `cost` exceeds it.
-    pub fn pay(self, cost: Self) -> Option<Self> {
+    pub fn checked_sub(self, cost: Self) -> Option<Self> {
         Some(Self {
             crashes: self.crashes.checked_sub(cost.crashes)?,
             timeouts: self.timeouts.checked_sub(cost.timeouts)?,
             duplicates: self.duplicates.checked_sub(cost.duplicates)?,
-            lies: self.lies.checked_sub(cost.lies)?,
+            byzantine: self.byzantine.checked_sub(cost.byzantine)?,
         })
     }
 
     /// The maximum for each kind of fault.
-    pub(crate) fn most(self, other: Self) -> Self {
-        self.with(other, u8::max)
+    pub(crate) fn max_each(self, other: Self) -> Self {
+        self.combine(other, u8::max)
     }
 
     /// The minimum for each kind of fault.
-    pub(crate) fn least(self, other: Self) -> Self {
-        self.with(other, u8::min)
+    pub(crate) fn min_each(self, other: Self) -> Self {
+        self.combine(other, u8::min)
     }
 
-    fn with(self, other: Self, pick: fn(u8, u8) -> u8) -> Self {
+    fn combine(self, other: Self, pick: fn(u8, u8) -> u8) -> Self {
         let (ours, theirs) = (self.pack().to_le_bytes(), other.pack().to_le_bytes());
         let picked = std::array::from_fn(|kind| pick(ours[kind], theirs[kind]));
         Self::unpack(u32::from_le_bytes(picked))
@@ -46,11 +46,11 @@ impl Budget {
 
     /// Packs the budget into one word of a state vector.
     pub(crate) fn pack(self) -> u32 {
-        u32::from_le_bytes([self.crashes, self.timeouts, self.duplicates, self.lies])
+        u32::from_le_bytes([self.crashes, self.timeouts, self.duplicates, self.byzantine])
     }
 
     pub(crate) fn unpack(packed: u32) -> Self {
-        let [crashes, timeouts, duplicates, lies] = packed.to_le_bytes();
-        Self { crashes, timeouts, duplicates, lies }
+        let [crashes, timeouts, duplicates, byzantine] = packed.to_le_bytes();
+        Self { crashes, timeouts, duplicates, byzantine }
     }
 }

@@ -4,35 +4,35 @@
 //! Before the search, the model is evaluated for every local state and every message that may ever
 //! reach it. The state-space reductions are derived from the results.
 
-use crate::Budget;
-use crate::tables::{Id, Model, Tables, scatter};
+use crate::FaultCounts;
+use crate::tables::{Id, Model, TransitionTables, splitmix64};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// The maximum number of monitor transitions that are evaluated.
-const MOST_HEARD: usize = 100_000;
+const MAX_MONITOR_TRANSITIONS: usize = 100_000;
 
 /// The initial global state: local states, monitor state, messages in transit.
-pub type Beginning = (Vec<Id>, Id, Vec<Id>);
+pub type InitialState = (Vec<Id>, Id, Vec<Id>);
 
 /// For each reachable local state or message, the largest fault budget that can remain when it is
 /// reached.
 #[derive(Default)]
-struct Reach(Vec<Option<Budget>>);
+struct BudgetBounds(Vec<Option<FaultCounts>>);
 
-impl Reach {
-    fn get(&self, id: Id) -> Option<Budget> {
+impl BudgetBounds {
+    fn get(&self, id: Id) -> Option<FaultCounts> {
         self.0.get(id as usize).copied().flatten()
     }
 
     /// Raises the bound of `id` to at least `left`. Returns true if it changed.
-    fn raise(&mut self, id: Id, left: Budget) -> bool {
-        let place = id as usize;
-        if self.0.len() <= place {
-            self.0.resize(place + 1, None);
+    fn raise(&mut self, id: Id, left: FaultCounts) -> bool {
+        let index = id as usize;
+        if self.0.len() <= index {
+            self.0.resize(index + 1, None);
         }
-        let more = self.0[place].map_or(left, |known| known.most(left));
-        self.0[place].replace(more) != Some(more)
+        let more = self.0[index].map_or(left, |known| known.max_each(left));
+        self.0[index].replace(more) != Some(more)
     }
 }
 
@@ -46,22 +46,22 @@ pub(crate) struct Reaction {
 
 /// The least fixpoint: all reactions that are reachable within the budget.
 #[derive(Default)]
-pub struct Closure {
-    states: Reach,
-    messages: Reach,
+pub struct ReachableSet {
+    states: BudgetBounds,
+    messages: BudgetBounds,
     pub(crate) reactions: Vec<Reaction>,
     /// The outcomes of all reactions that are within the budget.
     outcomes: Vec<Id>,
     /// For each transition, a hash of its effect on all monitor states; 0 if the monitors ignore
     /// it.
-    pub(crate) deeds: Vec<u64>,
+    pub(crate) observations: Vec<u64>,
     /// For each transition, the first one that the monitors cannot distinguish from it.
-    pub(crate) heard_as: Vec<Id>,
+    pub(crate) representatives: Vec<Id>,
     /// All reachable monitor states; `None` if there are too many.
-    pub(crate) memories: Option<Vec<Id>>,
+    pub(crate) monitor_states: Option<Vec<Id>>,
 }
 
-impl Closure {
+impl ReachableSet {
     /// The outcomes of a reaction.
     pub(crate) fn outcomes(&self, reaction: &Reaction) -> &[Id] {
         let Range { start, end } = reaction.outcomes;
@@ -74,9 +74,9 @@ pub(crate) struct MessageSets(Vec<Vec<u64>>);
 
 impl MessageSets {
     /// Empty sets.
-    pub fn of(tables: &Tables) -> Self {
-        let words = tables.messages().div_ceil(64) as usize;
-        Self(vec![vec![0; words]; tables.states() as usize])
+    pub fn of(tables: &TransitionTables) -> Self {
+        let words = tables.message_count().div_ceil(64) as usize;
+        Self(vec![vec![0; words]; tables.state_count() as usize])
     }
 
     pub fn add(&mut self, state: Id, message: Id) {
@@ -91,35 +91,35 @@ impl MessageSets {
     }
 
     /// True if the set of `state` is a superset of that of `other`.
-    pub fn has_all(&self, state: Id, other: Id) -> bool {
+    pub fn is_superset(&self, state: Id, other: Id) -> bool {
         let (all, some) = (&self.0[state as usize], &self.0[other as usize]);
         all.iter().zip(some).all(|(all, some)| some & !all == 0)
     }
 
     /// True if the sets intersect.
-    pub fn meets(&self, state: Id, others: &Self, other: Id) -> bool {
+    pub fn intersects(&self, state: Id, others: &Self, other: Id) -> bool {
         let (one, two) = (&self.0[state as usize], &others.0[other as usize]);
         one.iter().zip(two).any(|(one, two)| one & two != 0)
     }
 
     /// Adds to each state's set the sets of its successors under the selected reactions, until a
     /// fixpoint is reached.
-    pub fn spread_back(
+    pub fn propagate_backwards(
         &mut self,
-        tables: &Tables,
-        closure: &Closure,
-        is_such: impl Fn(&Reaction) -> bool,
+        tables: &TransitionTables,
+        closure: &ReachableSet,
+        is_selected: impl Fn(&Reaction) -> bool,
     ) {
-        let mut is_news = true;
-        while is_news {
-            is_news = false;
-            let reactions = closure.reactions.iter().rev().filter(|reaction| is_such(reaction));
+        let mut changed = true;
+        while changed {
+            changed = false;
+            let reactions = closure.reactions.iter().rev().filter(|reaction| is_selected(reaction));
             for reaction in reactions {
                 let state = reaction.state;
                 for outcome in closure.outcomes(reaction) {
                     let after = self.0[tables.outcome(*outcome).after as usize].clone();
                     for (word, after) in self.0[state as usize].iter_mut().zip(after) {
-                        is_news |= after & !*word != 0;
+                        changed |= after & !*word != 0;
                         *word |= after;
                     }
                 }
@@ -128,44 +128,48 @@ impl MessageSets {
     }
 }
 
-impl Tables {
+impl TransitionTables {
     /// Computes the reachable set. Returns `None` if that takes more than `max_calls` model calls
     /// or too much memory, or if links are FIFO.
-    pub fn close(
+    pub fn reachable_set(
         &mut self,
         model: &mut dyn Model,
-        (states, memory, messages): &Beginning,
-        budget: Budget,
-        most: usize,
-    ) -> Option<Closure> {
-        let mut it = Closure::default();
+        (states, monitor_state, messages): &InitialState,
+        budget: FaultCounts,
+        max_calls: usize,
+    ) -> Option<ReachableSet> {
+        let mut it = ReachableSet::default();
         states.iter().for_each(|state| _ = it.states.raise(*state, budget));
         messages.iter().for_each(|message| _ = it.messages.raise(*message, budget));
-        let mut is_news = !self.is_ordered();
-        while is_news {
-            is_news = false;
+        let mut changed = !self.is_fifo();
+        while changed {
+            changed = false;
             it.reactions.clear();
             it.outcomes.clear();
             let (mut state, mut asked) = (0, 0);
-            while state < self.states() {
+            while state < self.state_count() {
                 let left = it.states.get(state);
-                let all = std::iter::once(None).chain((0..self.messages()).map(Some));
+                let all = std::iter::once(None).chain((0..self.message_count()).map(Some));
                 let all: Vec<Option<Id>> = if left.is_some() { all.collect() } else { Vec::new() };
                 for message in all {
                     let reached = message.map_or(left, |message| {
                         let is_for_it = self.receiver(message).0 == self.process(state);
                         it.messages.get(message).filter(|_| is_for_it)
                     });
-                    let Some(left) = left.zip(reached).map(|(a, b)| a.least(b)) else { continue };
+                    let Some(left) = left.zip(reached).map(|(a, b)| a.min_each(b)) else {
+                        continue;
+                    };
                     asked += 1;
                     let first = it.outcomes.len() as u32;
                     for outcome in self.react(model, state, message) {
                         let known = self.outcome(outcome);
-                        let Some(left) = left.pay(Budget::unpack(known.cost)) else { continue };
+                        let Some(left) = left.checked_sub(FaultCounts::unpack(known.cost)) else {
+                            continue;
+                        };
                         it.outcomes.push(outcome);
-                        is_news |= it.states.raise(known.after, left);
+                        changed |= it.states.raise(known.after, left);
                         for sent in self.sent(outcome) {
-                            is_news |= it.messages.raise(*sent, left);
+                            changed |= it.messages.raise(*sent, left);
                         }
                     }
                     let outcomes = first..it.outcomes.len() as u32;
@@ -173,49 +177,58 @@ impl Tables {
                         it.reactions.push(Reaction { state, message, outcomes });
                     }
                 }
-                if asked > most || model.is_full() {
+                if asked > max_calls || model.is_full() {
                     return None;
                 }
                 state += 1;
             }
         }
-        if self.is_ordered() {
+        if self.is_fifo() {
             return None;
         }
-        self.observe(model, *memory, &mut it, most);
+        self.classify_transitions(model, *monitor_state, &mut it, max_calls);
         Some(it)
     }
 
     /// Determines which transitions the monitors can distinguish. If the monitors have too many
     /// states, transitions are compared by the monitors' inputs instead.
-    fn observe(&mut self, model: &mut dyn Model, memory: Id, closure: &mut Closure, most: usize) {
+    fn classify_transitions(
+        &mut self,
+        model: &mut dyn Model,
+        monitor_state: Id,
+        closure: &mut ReachableSet,
+        max_calls: usize,
+    ) {
         let outcomes = closure.outcomes.iter();
-        let deeds: Vec<Id> = outcomes.map(|outcome| self.outcome(*outcome).deed).collect();
-        let last = deeds.iter().max().map_or(0, |deed| *deed + 1);
-        closure.deeds = (0..last).map(|deed| model.heard(deed)).collect();
-        closure.heard_as = (0..last).collect();
+        let transitions: Vec<Id> =
+            outcomes.map(|outcome| self.outcome(*outcome).transition).collect();
+        let last = transitions.iter().max().map_or(0, |transition| *transition + 1);
+        closure.observations = (0..last).map(|transition| model.observation(transition)).collect();
+        closure.representatives = (0..last).collect();
         let mut heard = BTreeMap::new();
-        for deed in deeds.into_iter().map(|deed| deed as usize) {
-            if closure.deeds[deed] != 0 {
-                closure.heard_as[deed] = *heard.entry(closure.deeds[deed]).or_insert(deed) as Id;
+        for transition in transitions.into_iter().map(|transition| transition as usize) {
+            if closure.observations[transition] != 0 {
+                closure.representatives[transition] =
+                    *heard.entry(closure.observations[transition]).or_insert(transition) as Id;
             }
         }
         let mut seen = vec![0u64; last as usize];
-        let (mut known, mut at) = (vec![memory], 0);
-        let mut is_known = vec![true; memory as usize + 1];
-        while let Some(&memory) = known.get(at) {
+        let (mut known, mut at) = (vec![monitor_state], 0);
+        let mut is_known = vec![true; monitor_state as usize + 1];
+        while let Some(&monitor_state) = known.get(at) {
             at += 1;
-            if self.is_broken(memory) {
+            if self.is_violation(monitor_state) {
                 continue;
             }
-            if known.len() * heard.len() > most.min(MOST_HEARD) || model.is_full() {
+            if known.len() * heard.len() > max_calls.min(MAX_MONITOR_TRANSITIONS) || model.is_full()
+            {
                 return;
             }
-            for &deed in heard.values() {
-                let after = self.hear(model, memory, deed as Id);
-                if after != memory {
-                    let change = scatter(u64::from(memory) << 32 | u64::from(after));
-                    seen[deed] = seen[deed].wrapping_add(change);
+            for &transition in heard.values() {
+                let after = self.step_monitors(model, monitor_state, transition as Id);
+                if after != monitor_state {
+                    let change = splitmix64(u64::from(monitor_state) << 32 | u64::from(after));
+                    seen[transition] = seen[transition].wrapping_add(change);
                     let size = is_known.len().max(after as usize + 1);
                     is_known.resize(size, false);
                     if !std::mem::replace(&mut is_known[after as usize], true) {
@@ -224,7 +237,8 @@ impl Tables {
                 }
             }
         }
-        closure.deeds = closure.heard_as.iter().map(|first| seen[*first as usize]).collect();
-        closure.memories = Some(known);
+        closure.observations =
+            closure.representatives.iter().map(|first| seen[*first as usize]).collect();
+        closure.monitor_states = Some(known);
     }
 }

@@ -3,7 +3,7 @@
 /// A queue (breadth first) or a stack (depth first) of state vectors.
 pub(crate) struct Frontier {
     /// True for a stack.
-    is_deep: bool,
+    is_depth_first: bool,
     /// The states of the current depth, each prefixed by its length.
     level: Vec<u32>,
     at: usize,
@@ -15,11 +15,12 @@ pub(crate) struct Frontier {
 }
 
 impl Frontier {
-    pub fn new(first: &[u32], is_deep: bool) -> Self {
+    pub fn new(first: &[u32], is_depth_first: bool) -> Self {
         let mut next = vec![first.len() as u32];
         next.extend(first);
-        let mut frontier = Self { is_deep, level: Vec::new(), at: 0, next, taken: 0, depth: 0 };
-        if is_deep {
+        let mut frontier =
+            Self { is_depth_first, level: Vec::new(), at: 0, next, taken: 0, depth: 0 };
+        if is_depth_first {
             frontier.next.extend([0, 0, first.len() as u32]);
         } else {
             std::mem::swap(&mut frontier.level, &mut frontier.next);
@@ -28,8 +29,8 @@ impl Frontier {
     }
 
     /// True if the newest state is taken first.
-    pub fn is_deep(&self) -> bool {
-        self.is_deep
+    pub fn is_depth_first(&self) -> bool {
+        self.is_depth_first
     }
 
     /// The depth of the state that was popped last.
@@ -38,15 +39,15 @@ impl Frontier {
     }
 
     /// The allocated capacity, in `u32` words.
-    pub fn room(&self) -> usize {
+    pub fn capacity(&self) -> usize {
         self.level.capacity() + self.next.capacity()
     }
 
     /// Removes the next state and copies it into `row`. Returns its index, or `None` if the
     /// frontier is empty.
-    pub fn take(&mut self, row: &mut Vec<u32>) -> Option<u32> {
+    pub fn pop(&mut self, row: &mut Vec<u32>) -> Option<u32> {
         row.clear();
-        if self.is_deep {
+        if self.is_depth_first {
             let [.., number, depth, length] = self.next[..] else { return None };
             let end = self.next.len() - 3;
             let start = end - length as usize;
@@ -72,12 +73,12 @@ impl Frontier {
 
     /// Adds the state with this index, which `write` appends with its length prefix. Returns the
     /// number of words written.
-    pub fn add(&mut self, number: u32, write: impl FnOnce(&mut Vec<u32>)) -> usize {
+    pub fn push(&mut self, index: u32, write: impl FnOnce(&mut Vec<u32>)) -> usize {
         let start = self.next.len();
         write(&mut self.next);
         let length = self.next.len() - start;
-        if self.is_deep {
-            self.next.extend([number, self.depth + 1, length as u32 - 1]);
+        if self.is_depth_first {
+            self.next.extend([index, self.depth + 1, length as u32 - 1]);
         }
         length
     }

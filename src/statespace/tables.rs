@@ -1,10 +1,10 @@
 //! The cached transition relation: how each local state reacts to each message.
 
-use crate::Budget;
-use crate::answers::Answers;
+use crate::FaultCounts;
 use crate::closure::MessageSets;
 use crate::partial_order::Dependencies;
-use crate::symmetry::Renaming;
+use crate::sparse_row::SparseRow;
+use crate::symmetry::Permutation;
 use std::ops::Range;
 
 /// The id of a local state, of a message, or of a state of the monitors.
@@ -14,11 +14,16 @@ pub type Id = u32;
 pub trait Model {
     /// Returns the outcomes of delivering `message` to a process in `state`, or of its spontaneous
     /// steps if `message` is `None`. Outcomes that change nothing are omitted.
-    fn react(&mut self, tables: &mut Tables, state: Id, message: Option<Id>) -> Vec<Outcome>;
+    fn react(
+        &mut self,
+        tables: &mut TransitionTables,
+        state: Id,
+        message: Option<Id>,
+    ) -> Vec<StepOutcome>;
 
     /// Returns a hash of everything that the monitors can observe of a transition; 0 if they ignore
     /// it.
-    fn heard(&self, deed: Id) -> u64;
+    fn observation(&self, transition: Id) -> u64;
 
     /// True if the model has reached its resource limit, so that the search must stop.
     fn is_full(&self) -> bool {
@@ -26,36 +31,41 @@ pub trait Model {
     }
 
     /// Returns the monitor state after a transition.
-    fn hear(&mut self, tables: &mut Tables, memory: Id, deed: Id) -> Id;
+    fn step_monitors(
+        &mut self,
+        tables: &mut TransitionTables,
+        monitor_state: Id,
+        transition: Id,
+    ) -> Id;
 }
 
 /// One possible outcome of a local step.
 #[derive(Clone, Debug)]
-pub struct Outcome {
+pub struct StepOutcome {
     /// The local state after the step.
     pub after: Id,
     /// The messages that are sent.
     pub sent: Vec<Id>,
     /// The fault budget that the step consumes.
-    pub cost: Budget,
+    pub cost: FaultCounts,
     /// The model's id of the transition.
-    pub deed: Id,
+    pub transition: Id,
 }
 
 /// The cache of everything the model has computed: local states, messages, monitor states and their
 /// transitions.
 #[derive(Default)]
-pub struct Tables {
-    states: Vec<State>,
-    messages: Vec<Message>,
-    memories: Vec<Memory>,
+pub struct TransitionTables {
+    states: Vec<StateEntry>,
+    messages: Vec<MessageEntry>,
+    monitor_states: Vec<MonitorEntry>,
     reactions: Vec<Range<u32>>,
-    outcomes: Vec<Known>,
+    outcomes: Vec<CachedOutcome>,
     sent: Vec<Id>,
     /// The number of model evaluations so far.
-    answers: u64,
+    evaluations: u64,
     /// True if links are FIFO.
-    is_ordered: bool,
+    is_fifo: bool,
     /// True if FIFO links lose messages: any message may arrive, and those before it are dropped.
     is_lossy: bool,
     /// The messages that are not dead in each local state, once that is known.
@@ -63,58 +73,63 @@ pub struct Tables {
     /// The dependencies between steps, for partial-order reduction.
     pub(crate) dependencies: Option<Dependencies>,
     /// The symmetries of the system, for symmetry reduction.
-    pub(crate) renamings: Vec<Renaming>,
+    pub(crate) permutations: Vec<Permutation>,
 }
 
-struct State {
-    weight: u64,
+struct StateEntry {
+    hash: u64,
     process: u32,
     /// True if the process is Byzantine.
-    is_liar: bool,
+    is_byzantine: bool,
     /// The reactions by message id plus 1. Column 0 holds the spontaneous steps.
-    reactions: Answers,
+    reactions: SparseRow,
 }
 
-struct Message {
-    weight: u64,
+struct MessageEntry {
+    hash: u64,
     from: u32,
     to: u32,
     nth: u32,
     is_own: bool,
 }
 
-struct Memory {
-    weight: u64,
-    is_broken: bool,
+struct MonitorEntry {
+    hash: u64,
+    is_violation: bool,
     /// The next monitor state for each transition.
-    after: Answers,
+    after: SparseRow,
 }
 
 /// A step outcome in its cached form.
 #[derive(Clone)]
-pub(crate) struct Known {
+pub(crate) struct CachedOutcome {
     pub process: u32,
     pub after: Id,
-    pub deed: Id,
+    pub transition: Id,
     pub cost: u32,
     sent: Range<u32>,
     /// The amount that the step adds to the global state's fingerprint.
-    pub weight: u64,
+    pub fingerprint_delta: u64,
     /// True if the step can make a message dead.
-    pub forgets: bool,
+    pub kills_messages: bool,
 }
 
-impl Tables {
+impl TransitionTables {
     /// Adds a local state of a process. `hash` is its contribution to fingerprints.
-    pub fn add_state(&mut self, weight: u64, process: u32, is_liar: bool) -> Id {
-        self.states.push(State { weight, process, is_liar, reactions: Answers::default() });
+    pub fn add_state(&mut self, hash: u64, process: u32, is_byzantine: bool) -> Id {
+        self.states.push(StateEntry {
+            hash,
+            process,
+            is_byzantine,
+            reactions: SparseRow::default(),
+        });
         self.states.len() as Id - 1
     }
 
     /// Adds a message. On FIFO links, `nth` is its sequence number from 1; otherwise it is 0.
-    pub fn add_message(&mut self, weight: u64, (from, to): (u32, u32), nth: u32) -> Id {
-        self.is_ordered |= nth > 0;
-        self.messages.push(Message { weight, from, to, nth, is_own: from == to });
+    pub fn add_message(&mut self, hash: u64, (from, to): (u32, u32), nth: u32) -> Id {
+        self.is_fifo |= nth > 0;
+        self.messages.push(MessageEntry { hash, from, to, nth, is_own: from == to });
         self.messages.len() as Id - 1
     }
 
@@ -129,54 +144,54 @@ impl Tables {
 
     /// Treats a message as if its receiver had sent it to itself, so that it may be delivered
     /// first.
-    pub fn make_own(&mut self, message: Id) {
+    pub fn mark_self_sent(&mut self, message: Id) {
         self.messages[message as usize].is_own = true;
     }
 
     /// Adds a monitor state, and whether a property is violated in it.
-    pub fn add_memory(&mut self, weight: u64, is_broken: bool) -> Id {
-        self.memories.push(Memory { weight, is_broken, after: Answers::default() });
-        self.memories.len() as Id - 1
+    pub fn add_monitor_state(&mut self, hash: u64, is_violation: bool) -> Id {
+        self.monitor_states.push(MonitorEntry { hash, is_violation, after: SparseRow::default() });
+        self.monitor_states.len() as Id - 1
     }
 
     /// The number of model evaluations so far. Each takes far longer than a cached transition.
-    pub fn answers(&self) -> u64 {
-        self.answers
+    pub fn evaluations(&self) -> u64 {
+        self.evaluations
     }
 
-    pub(crate) fn is_broken(&self, memory: Id) -> bool {
-        self.memories[memory as usize].is_broken
+    pub(crate) fn is_violation(&self, monitor_state: Id) -> bool {
+        self.monitor_states[monitor_state as usize].is_violation
     }
 
-    pub(crate) fn is_liar(&self, state: Id) -> bool {
-        self.states[state as usize].is_liar
+    pub(crate) fn is_byzantine(&self, state: Id) -> bool {
+        self.states[state as usize].is_byzantine
     }
 
-    pub(crate) fn state_weight(&self, state: Id) -> u64 {
-        self.states[state as usize].weight
+    pub(crate) fn state_hash(&self, state: Id) -> u64 {
+        self.states[state as usize].hash
     }
 
-    pub(crate) fn message_weight(&self, message: Id) -> u64 {
-        self.messages[message as usize].weight
+    pub(crate) fn message_hash(&self, message: Id) -> u64 {
+        self.messages[message as usize].hash
     }
 
     /// The receiver of a message, and whether it counts as sent to itself.
     #[inline]
     pub(crate) fn receiver(&self, message: Id) -> (usize, bool) {
-        let Message { to, is_own, .. } = self.messages[message as usize];
+        let MessageEntry { to, is_own, .. } = self.messages[message as usize];
         (to as usize, is_own)
     }
 
     /// The sender and the receiver of a message.
     pub(crate) fn link(&self, message: Id) -> (u32, u32) {
-        let Message { from, to, .. } = self.messages[message as usize];
+        let MessageEntry { from, to, .. } = self.messages[message as usize];
         (from, to)
     }
 
     /// True if an earlier message of a FIFO link has to arrive or be dropped first.
     #[inline]
-    pub(crate) fn is_behind(&self, message: Id, under_way: &[Id]) -> bool {
-        self.is_ordered && under_way.iter().any(|other| self.precedes(*other, message))
+    pub(crate) fn is_behind(&self, message: Id, in_transit: &[Id]) -> bool {
+        self.is_fifo && in_transit.iter().any(|other| self.precedes(*other, message))
     }
 
     /// True if `earlier` was sent before `later` on the same FIFO link.
@@ -186,7 +201,7 @@ impl Tables {
         (earlier.from, earlier.to) == (later.from, later.to) && earlier.nth < later.nth
     }
 
-    pub(crate) fn outcome(&self, outcome: Id) -> &Known {
+    pub(crate) fn outcome(&self, outcome: Id) -> &CachedOutcome {
         &self.outcomes[outcome as usize]
     }
 
@@ -207,12 +222,12 @@ impl Tables {
         let column = message.map_or(0, |message| message + 1);
         match self.states[state as usize].reactions.get(column) {
             Some(known) => self.reactions[known as usize].clone(),
-            _ => self.learn(model, state, message, column),
+            _ => self.evaluate(model, state, message, column),
         }
     }
 
     #[cold]
-    fn learn(
+    fn evaluate(
         &mut self,
         model: &mut dyn Model,
         state: Id,
@@ -220,46 +235,54 @@ impl Tables {
         column: u32,
     ) -> Range<u32> {
         let outcomes = model.react(self, state, message);
-        self.answers += outcomes.len().max(1) as u64;
+        self.evaluations += outcomes.len().max(1) as u64;
         let first = self.outcomes.len() as u32;
-        for Outcome { after, mut sent, cost, deed } in outcomes {
+        for StepOutcome { after, mut sent, cost, transition } in outcomes {
             sent.sort_unstable();
-            let weight = self.change(state, after, &sent);
+            let hash = self.step_delta(state, after, &sent);
             let start = self.sent.len() as u32;
             self.sent.extend(sent);
             let sent = start..self.sent.len() as u32;
             let process = self.states[state as usize].process;
             let cost = cost.pack();
-            let known = Known { process, after, deed, cost, sent, weight, forgets: true };
+            let known = CachedOutcome {
+                process,
+                after,
+                transition,
+                cost,
+                sent,
+                fingerprint_delta: hash,
+                kills_messages: true,
+            };
             self.outcomes.push(known);
         }
-        self.note(state, column, first)
+        self.cache_reaction(state, column, first)
     }
 
     /// The amount added to a fingerprint when a process changes its state and sends messages.
-    fn change(&self, before: Id, after: Id, sent: &[Id]) -> u64 {
-        let weigh = |state: Id| self.states[state as usize].weight;
+    fn step_delta(&self, before: Id, after: Id, sent: &[Id]) -> u64 {
+        let weigh = |state: Id| self.states[state as usize].hash;
         let moved = weigh(after).wrapping_sub(weigh(before));
-        sent.iter().fold(moved, |sum, id| sum.wrapping_add(self.message_weight(*id)))
+        sent.iter().fold(moved, |sum, id| sum.wrapping_add(self.message_hash(*id)))
     }
 
     /// Caches the outcomes from `first` on as a reaction.
-    fn note(&mut self, state: Id, column: u32, first: u32) -> Range<u32> {
+    fn cache_reaction(&mut self, state: Id, column: u32, first: u32) -> Range<u32> {
         let found = first..self.outcomes.len() as u32;
         self.states[state as usize].reactions.set(column, self.reactions.len() as Id);
         self.reactions.push(found.clone());
         found
     }
 
-    pub(crate) fn is_ordered(&self) -> bool {
-        self.is_ordered
+    pub(crate) fn is_fifo(&self) -> bool {
+        self.is_fifo
     }
 
-    pub(crate) fn states(&self) -> Id {
+    pub(crate) fn state_count(&self) -> Id {
         self.states.len() as Id
     }
 
-    pub(crate) fn messages(&self) -> Id {
+    pub(crate) fn message_count(&self) -> Id {
         self.messages.len() as Id
     }
 
@@ -269,44 +292,44 @@ impl Tables {
     }
 
     /// Replaces the cached outcomes of a reaction.
-    pub(crate) fn limit(&mut self, state: Id, message: Option<Id>, outcomes: &[Id]) {
+    pub(crate) fn replace_outcomes(&mut self, state: Id, message: Option<Id>, outcomes: &[Id]) {
         let first = self.outcomes.len() as u32;
         outcomes.iter().for_each(|it| self.outcomes.push(self.outcomes[*it as usize].clone()));
-        self.note(state, message.map_or(0, |message| message + 1), first);
+        self.cache_reaction(state, message.map_or(0, |message| message + 1), first);
     }
 
     /// Replaces the hashes of local states and messages by those of their equivalence classes.
-    pub(crate) fn weigh(&mut self, states: &[u64], messages: &[u64]) {
-        self.states.iter_mut().zip(states).for_each(|(state, weight)| state.weight = *weight);
+    pub(crate) fn rehash(&mut self, states: &[u64], messages: &[u64]) {
+        self.states.iter_mut().zip(states).for_each(|(state, hash)| state.hash = *hash);
         let messages = self.messages.iter_mut().zip(messages);
-        messages.for_each(|(message, weight)| message.weight = *weight);
+        messages.for_each(|(message, hash)| message.hash = *hash);
         self.for_each_outcome(|tables, state, outcome| {
             let after = tables.outcome(outcome).after;
-            tables.outcomes[outcome as usize].weight =
-                tables.change(state, after, tables.sent(outcome));
+            tables.outcomes[outcome as usize].fingerprint_delta =
+                tables.step_delta(state, after, tables.sent(outcome));
         });
     }
 
     /// Sets the messages that are not dead in each local state.
-    pub(crate) fn keep(&mut self, alive: MessageSets) {
+    pub(crate) fn set_live_messages(&mut self, alive: MessageSets) {
         self.for_each_outcome(|tables, state, outcome| {
             let known = &mut tables.outcomes[outcome as usize];
-            known.forgets = !alive.has_all(known.after, state);
+            known.kills_messages = !alive.is_superset(known.after, state);
         });
         self.alive = Some(alive);
     }
 
     /// Calls `change` for each cached outcome and the state that it starts from.
     fn for_each_outcome(&mut self, mut change: impl FnMut(&mut Self, Id, Id)) {
-        for state in 0..self.states() {
-            for reaction in self.states[state as usize].reactions.all() {
+        for state in 0..self.state_count() {
+            for reaction in self.states[state as usize].reactions.values() {
                 let outcomes = self.reactions[reaction as usize].clone();
                 outcomes.for_each(|outcome| change(self, state, outcome));
             }
         }
     }
 
-    pub(crate) fn forgets(&self) -> bool {
+    pub(crate) fn drops_dead_messages(&self) -> bool {
         self.alive.is_some()
     }
 
@@ -318,11 +341,16 @@ impl Tables {
 
     /// Returns the monitor state after a transition. Calls the model on a cache miss.
     #[inline]
-    pub(crate) fn hear(&mut self, model: &mut dyn Model, memory: Id, deed: Id) -> Id {
-        self.memories[memory as usize].after.get(deed).unwrap_or_else(|| {
-            let after = model.hear(self, memory, deed);
-            self.answers += 1;
-            self.memories[memory as usize].after.set(deed, after);
+    pub(crate) fn step_monitors(
+        &mut self,
+        model: &mut dyn Model,
+        monitor_state: Id,
+        transition: Id,
+    ) -> Id {
+        self.monitor_states[monitor_state as usize].after.get(transition).unwrap_or_else(|| {
+            let after = model.step_monitors(self, monitor_state, transition);
+            self.evaluations += 1;
+            self.monitor_states[monitor_state as usize].after.set(transition, after);
             after
         })
     }
@@ -330,29 +358,29 @@ impl Tables {
     /// The fingerprint of a global state. It is a sum of hashes, so that it is independent of the
     /// order of the parts and can be updated incrementally.
     #[inline]
-    pub(crate) fn print(
+    pub(crate) fn fingerprint(
         &self,
         states: impl Iterator<Item = Id>,
         left: u32,
-        memory: Id,
+        monitor_state: Id,
         messages: impl Iterator<Item = Id>,
     ) -> u64 {
-        let states = states.map(|id| self.state_weight(id));
-        let messages = messages.map(|id| self.message_weight(id));
-        let rest = [scatter(left.into()), self.memories[memory as usize].weight];
+        let states = states.map(|id| self.state_hash(id));
+        let messages = messages.map(|id| self.message_hash(id));
+        let rest = [splitmix64(left.into()), self.monitor_states[monitor_state as usize].hash];
         states.chain(messages).chain(rest).fold(0, u64::wrapping_add)
     }
 
     /// The amount added to a fingerprint when the monitor state changes.
     #[inline]
-    pub(crate) fn recall(&self, before: Id, after: Id) -> u64 {
-        let weight = |memory: Id| self.memories[memory as usize].weight;
-        if before == after { 0 } else { weight(after).wrapping_sub(weight(before)) }
+    pub(crate) fn monitor_delta(&self, before: Id, after: Id) -> u64 {
+        let hash = |monitor_state: Id| self.monitor_states[monitor_state as usize].hash;
+        if before == after { 0 } else { hash(after).wrapping_sub(hash(before)) }
     }
 }
 
 /// The splitmix64 hash of a number.
-pub(crate) fn scatter(number: u64) -> u64 {
+pub(crate) fn splitmix64(number: u64) -> u64 {
     let mut bits = number.wrapping_add(1).wrapping_mul(0x9E37_79B9_7F4A_7C15);
     bits = (bits ^ (bits >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
     bits = (bits ^ (bits >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);

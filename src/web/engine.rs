@@ -1,9 +1,9 @@
 //! The entry point of the engine's web worker, which runs the simulations and answers the page's
 //! requests.
 
-use bivalent_playground::export::Picture;
+use bivalent_playground::export::RasterImage;
 use bivalent_playground::worker::Worker;
-use bivalent_wire::{Command, Format, Request, Response, pack, unpack};
+use bivalent_wire::{Command, ExportFormat, Request, Response, pack, unpack};
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -19,62 +19,62 @@ fn main() {
 
 /// Answers the page's requests for as long as the worker lives.
 fn serve(scope: DedicatedWorkerGlobalScope) {
-    std::panic::set_hook(Box::new(last_words));
+    std::panic::set_hook(Box::new(report_panic));
     let worker = Rc::new(RefCell::new(Worker::default()));
     let answering = scope.clone();
-    let hear = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
-        let Some(request) = request(&event.data()) else { return };
-        if matches!(request.command, Command::Export { format: Format::Png, .. }) {
-            return draw(worker.clone(), request, answering.clone());
+    let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
+        let Some(request) = decode_request(&event.data()) else { return };
+        if matches!(request.command, Command::Export { format: ExportFormat::Png, .. }) {
+            return export_png(worker.clone(), request, answering.clone());
         }
-        worker.borrow_mut().handle(request, &mut |response| answer(&answering, &response));
+        worker.borrow_mut().handle(request, &mut |response| post_response(&answering, &response));
     });
-    scope.set_onmessage(Some(hear.as_ref().unchecked_ref()));
-    hear.forget();
+    scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
+    on_message.forget();
 }
 
-fn request(data: &JsValue) -> Option<Request> {
+fn decode_request(data: &JsValue) -> Option<Request> {
     unpack(&data.dyn_ref::<Uint8Array>()?.to_vec())
 }
 
 /// Answers a PNG export once the rasterizer is loaded. Other requests are served in the meantime.
-fn draw(worker: Rc<RefCell<Worker>>, request: Request, scope: DedicatedWorkerGlobalScope) {
+fn export_png(worker: Rc<RefCell<Worker>>, request: Request, scope: DedicatedWorkerGlobalScope) {
     spawn_local(async move {
-        let raster = raster(&scope).await;
+        let raster = load_rasterizer(&scope).await;
         let mut worker = worker.borrow_mut();
         if let Ok(raster) = raster {
             worker.lend(Rc::new(move |svg, scale| {
                 let drawn = raster.call2(&JsValue::NULL, &svg.into(), &scale.into());
-                picture(&drawn.map_err(words)?).map_err(words)
+                picture_from_js(&drawn.map_err(js_error_message)?).map_err(js_error_message)
             }));
         }
-        worker.handle(request, &mut |response| answer(&scope, &response));
+        worker.handle(request, &mut |response| post_response(&scope, &response));
     });
 }
 
 /// Returns the rasterizer function, which www/worker.js loads.
-async fn raster(scope: &DedicatedWorkerGlobalScope) -> Result<Function, JsValue> {
+async fn load_rasterizer(scope: &DedicatedWorkerGlobalScope) -> Result<Function, JsValue> {
     let fetch = Reflect::get(scope, &"bivalentRaster".into())?.dyn_into::<Function>()?;
     let raster = JsFuture::from(fetch.call0(scope)?.dyn_into::<Promise>()?).await?;
     raster.dyn_into()
 }
 
 /// Converts the object that the rasterizer module returns.
-fn picture(drawn: &JsValue) -> Result<Picture, JsValue> {
+fn picture_from_js(drawn: &JsValue) -> Result<RasterImage, JsValue> {
     let png = Reflect::get(drawn, &"png".into())?.dyn_into::<Uint8Array>()?.to_vec();
     let missing = Reflect::get(drawn, &"missing".into())?.as_f64().unwrap_or_default();
-    Ok(Picture { png, missing: missing as usize })
+    Ok(RasterImage { png, missing: missing as usize })
 }
 
 /// Returns the message of a JavaScript error.
-fn words(error: JsValue) -> String {
+fn js_error_message(error: JsValue) -> String {
     error.dyn_into::<js_sys::Error>().map_or_else(
         |other| other.as_string().unwrap_or_default(),
         |error| String::from(error.message()),
     )
 }
 
-fn answer(scope: &DedicatedWorkerGlobalScope, response: &Response) {
+fn post_response(scope: &DedicatedWorkerGlobalScope, response: &Response) {
     let response = Uint8Array::from(&pack(response)[..]);
     // Transfer the buffer instead of copying it.
     let posted = scope.post_message_with_transfer(&response, &Array::of1(&response.buffer()));
@@ -85,7 +85,7 @@ fn answer(scope: &DedicatedWorkerGlobalScope, response: &Response) {
 
 /// The panic hook. It sends the panic message to the page, which would otherwise see only an
 /// `unreachable` trap.
-fn last_words(info: &std::panic::PanicHookInfo<'_>) {
+fn report_panic(info: &std::panic::PanicHookInfo<'_>) {
     console_error_panic_hook::hook(info);
     if let Ok(scope) = js_sys::global().dyn_into::<DedicatedWorkerGlobalScope>() {
         let _ = scope.post_message(&info.to_string().into());

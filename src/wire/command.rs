@@ -1,6 +1,6 @@
 //! Commands that the page sends to the engine.
 
-use super::explore::{Assumed, Faults, Round, Sought};
+use super::explore::{FaultBudget, SearchAssumptions, SearchRound, SearchTarget};
 use super::overlay::OverlayCommand;
 use crate::words::Language;
 use serde::{Deserialize, Serialize};
@@ -40,7 +40,7 @@ pub enum Command {
     /// Steps until a condition holds.
     Until {
         /// The condition to stop at.
-        until: Until,
+        until: StopCondition,
         /// The maximum number of steps. Callers split a longer run into several commands, so that
         /// they can show progress and cancel.
         steps: u32,
@@ -50,9 +50,9 @@ pub enum Command {
     Explore {
         #[serde(default)]
         #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-        sought: Sought,
+        sought: SearchTarget,
         /// The fault budget.
-        faults: Faults,
+        faults: FaultBudget,
         /// The number of further configurations to visit before answering.
         more: u32,
     },
@@ -60,11 +60,11 @@ pub enum Command {
     Search {
         #[serde(default)]
         #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-        sought: Sought,
-        round: Round,
+        sought: SearchTarget,
+        round: SearchRound,
     },
     /// Sets the assumptions that restrict later searches of the open run.
-    Assume { assumed: Assumed },
+    Assume { assumed: SearchAssumptions },
     /// Returns one row (from 0) of the table that compares the protocols under each failure model.
     Fail { row: u32 },
     /// Returns the valence of the run: for each process, the value decided if it is silent from now
@@ -173,7 +173,7 @@ pub enum Command {
         /// The last step to draw, if `link` is given; null for the step in the link.
         step: Option<u32>,
         /// The drawing options.
-        figure: Figure,
+        figure: FigureOptions,
     },
     /// Returns the link to this run at the current step.
     Link {
@@ -184,11 +184,11 @@ pub enum Command {
     /// Exports the run up to the current step, or a picture of the overlay, as a file.
     Export {
         /// The format of the file.
-        format: Format,
+        format: ExportFormat,
         /// The drawing options, if the file contains a diagram.
-        figure: Figure,
+        figure: FigureOptions,
     },
-    /// Opens a [`Format::Json`] export or a link, replacing the open session.
+    /// Opens a [`ExportFormat::Json`] export or a link, replacing the open session.
     Import { text: String },
     /// Returns the protocols and their scenarios.
     List,
@@ -203,9 +203,9 @@ pub enum Command {
 
 /// The format of an exported file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Format"))]
 #[serde(rename_all = "camelCase")]
-pub enum Format {
+pub enum ExportFormat {
     /// The complete run, which can be imported again. The format is defined in
     /// `src/session/file.rs`.
     Json,
@@ -224,7 +224,7 @@ pub enum Format {
     Edn,
 }
 
-impl Format {
+impl ExportFormat {
     pub const ALL: [Self; 8] = [
         Self::Html,
         Self::Svg,
@@ -322,29 +322,29 @@ impl Command {
 
 /// Options for drawing a space-time diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Figure"))]
 #[serde(default)]
-pub struct Figure {
+pub struct FigureOptions {
     /// The horizontal axis.
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-    pub axis: Axis,
+    pub axis: DiagramAxis,
     /// Light or dark colours.
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-    pub shade: Shade,
+    pub shade: ColourTheme,
     /// True for a thumbnail, which has no text except names.
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
     pub small: bool,
     /// The clocks whose timestamps are shown at events.
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-    pub clocks: Clocks,
+    pub clocks: ShownClocks,
 }
 
 /// The logical clocks whose timestamps are shown at the events of a run. In a link:
 /// `lamport.vector.hidden`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Clocks"))]
 #[serde(default)]
-pub struct Clocks {
+pub struct ShownClocks {
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
     pub lamport: bool,
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
@@ -356,13 +356,13 @@ pub struct Clocks {
     pub hidden: bool,
 }
 
-impl Clocks {
+impl ShownClocks {
     /// The link field that selects the clocks. User-written programs cannot have a setting of this
     /// name.
     pub const FIELD: &'static str = "event-clocks";
 
     /// Returns each flag with its name in links.
-    fn parts(&mut self) -> [(&'static str, &mut bool); 4] {
+    fn flags(&mut self) -> [(&'static str, &mut bool); 4] {
         [
             ("lamport", &mut self.lamport),
             ("vector", &mut self.vector),
@@ -380,26 +380,26 @@ impl Clocks {
     pub fn read(text: &str) -> Option<Self> {
         let mut clocks = Self::default();
         for name in text.split('.').filter(|name| !name.is_empty()) {
-            let part = clocks.parts().into_iter().find(|(known, _)| *known == name);
+            let part = clocks.flags().into_iter().find(|(known, _)| *known == name);
             *part?.1 = true;
         }
         Some(clocks)
     }
 }
 
-impl fmt::Display for Clocks {
+impl fmt::Display for ShownClocks {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut clocks = *self;
-        let names = clocks.parts().into_iter().filter_map(|(name, is_on)| is_on.then_some(name));
+        let names = clocks.flags().into_iter().filter_map(|(name, is_on)| is_on.then_some(name));
         f.write_str(&names.collect::<Vec<_>>().join("."))
     }
 }
 
 /// The horizontal axis of a space-time diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Axis"))]
 #[serde(rename_all = "camelCase")]
-pub enum Axis {
+pub enum DiagramAxis {
     /// Step order, in which every cause precedes its effect.
     #[default]
     Order,
@@ -409,9 +409,9 @@ pub enum Axis {
 
 /// The colour theme of a drawing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Shade"))]
 #[serde(rename_all = "camelCase")]
-pub enum Shade {
+pub enum ColourTheme {
     #[default]
     Light,
     Dark,
@@ -419,9 +419,9 @@ pub enum Shade {
 
 /// The condition at which stepping stops.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Until"))]
 #[serde(rename_all = "camelCase")]
-pub enum Until {
+pub enum StopCondition {
     Decision,
     /// A property becomes violated.
     Violation,

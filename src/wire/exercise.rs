@@ -3,11 +3,11 @@
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Exercises {
-    pub topics: Vec<Topic>,
+pub struct ExerciseList {
+    pub topics: Vec<ExerciseTopic>,
 }
 
-impl Exercises {
+impl ExerciseList {
     fn all(&self) -> impl Iterator<Item = &ExerciseView> {
         self.topics.iter().flat_map(|topic| &topic.exercises)
     }
@@ -24,7 +24,7 @@ impl Exercises {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Topic {
+pub struct ExerciseTopic {
     pub title: String,
     pub exercises: Vec<ExerciseView>,
 }

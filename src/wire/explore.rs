@@ -4,9 +4,9 @@ use serde::{Deserialize, Serialize};
 
 /// The target of a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Sought"))]
 #[serde(rename_all = "snake_case")]
-pub enum Sought {
+pub enum SearchTarget {
     /// A violation of a property that is not violated yet.
     #[default]
     Violation,
@@ -16,9 +16,9 @@ pub enum Sought {
 
 /// The fault budget of a search. Messages may always be late or lost.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Faults"))]
 #[serde(default)]
-pub struct Faults {
+pub struct FaultBudget {
     /// The maximum number of crashes with recovery.
     pub crashes: u8,
     /// The maximum number of timers that fire.
@@ -32,25 +32,25 @@ pub struct Faults {
 
 /// Assumptions that restrict the runs of a search, besides its fault budget.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Assumed"))]
 #[serde(default)]
-pub struct Assumed {
+pub struct SearchAssumptions {
     /// True if FIFO links lose no message, unless the run gives them a loss rate.
     pub lossless_fifo: bool,
 }
 
-impl Assumed {
+impl SearchAssumptions {
     /// Returns the assumptions of a programming task with this fault budget. A task link encodes
     /// message loss as a budget of two timeouts.
-    pub fn of_task(faults: Faults) -> Self {
+    pub fn of_task(faults: FaultBudget) -> Self {
         Self { lossless_fifo: faults.timeouts < 2 }
     }
 }
 
 /// The runs and properties that a round covers, besides its fault budget.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Scope {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Scope"))]
+pub struct SearchScope {
     /// True if the processes run a user's program.
     pub is_program: bool,
     /// True if that program has buttons, which only random rounds press.
@@ -63,8 +63,8 @@ pub struct Scope {
 
 /// The progress of a search, or its result.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Explored {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Explored"))]
+pub struct ExplorationStatus {
     /// The number of configurations visited.
     pub configurations: u64,
     /// The depth that was reached, in steps.
@@ -82,21 +82,21 @@ pub struct Explored {
 /// One round of the search portfolio. Its result depends only on the state in which the search
 /// starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Round"))]
 #[serde(rename_all = "snake_case")]
-pub enum Round {
+pub enum SearchRound {
     /// An exhaustive search within the budget `faults` that visits at most `most` configurations.
-    Exhaustive { faults: Faults, most: u32 },
+    Exhaustive { faults: FaultBudget, most: u32 },
     /// Small randomized searches, one per seed starting at `from`, until `work` units are spent.
     /// Each has its own fault budget within `limits`. Looking up one configuration costs one unit.
-    Random { method: Method, limits: Faults, from: u64, work: u32 },
+    Random { method: RandomStrategy, limits: FaultBudget, from: u64, work: u32 },
 }
 
 /// A strategy of randomized search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Method"))]
 #[serde(rename_all = "snake_case")]
-pub enum Method {
+pub enum RandomStrategy {
     /// Beam search: breadth first, keeping a sample of the configurations at each depth.
     Beam,
     /// Random walks: each step is chosen at random.
@@ -108,15 +108,15 @@ pub enum Method {
 
 /// The result of a round.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Searched {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Searched"))]
+pub struct RoundResult {
     /// The number of configurations visited.
     pub configurations: u64,
     /// The number of randomized searches.
     pub samples: u32,
     /// For an exhaustive search: the largest fault budget within which no violation exists. 255
     /// marks a kind of fault that has no effect.
-    pub excluded: Option<Faults>,
+    pub excluded: Option<FaultBudget>,
     /// True if the processes accept client requests, which an exhaustive search does not issue.
     pub omits_requests: bool,
     /// True if an exhaustive search gave up because its memory was full.
@@ -127,12 +127,12 @@ pub struct Searched {
     pub besides: String,
     /// The interventions that lead to a stuck state, if `besides` reports one.
     pub stuck: Option<String>,
-    pub finding: Option<Finding>,
+    pub finding: Option<Counterexample>,
     /// For a randomized search: its fault budget. 255 marks a kind of fault that cannot occur.
     #[serde(default)]
-    pub sampled: Option<Faults>,
+    pub sampled: Option<FaultBudget>,
     #[serde(default)]
-    pub scope: Scope,
+    pub scope: SearchScope,
     /// The handlers of a user's program that did not run.
     #[serde(default)]
     pub unreached: Vec<String>,
@@ -140,8 +140,8 @@ pub struct Searched {
 
 /// A counterexample that a search found.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Finding {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Finding"))]
+pub struct Counterexample {
     /// A description of the finding.
     pub told: String,
     /// The trace, as interventions in the syntax of `act`.

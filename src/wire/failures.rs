@@ -1,6 +1,6 @@
 //! The table that shows which protocol tolerates which failure model.
 
-use super::status::Status;
+use super::status::VerdictStatus;
 use serde::{Deserialize, Serialize};
 
 /// A failure model, and the result for each protocol when one process fails that way.
@@ -22,7 +22,7 @@ pub struct FailureCell {
     pub protocol: String,
     /// `holds` if the other processes finish, `pending` if they block, `violated` if a property is
     /// violated. Null if no process of the protocol fails this way.
-    pub fate: Option<Status>,
+    pub fate: Option<VerdictStatus>,
     /// A description of the experiment and its result.
     pub told: String,
     /// The link to a run that shows the result.

@@ -12,19 +12,19 @@
 
 use super::question::{unescaped, without_question};
 use crate::phrase;
-use crate::words::{Explain, Phrase, clip};
+use crate::words::{LocalizedError, Phrase, clip};
 use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
 /// The warning shown when only part of a link could be read. The command line reports the exact
 /// error instead.
-pub const READ_IN_PART: Phrase = phrase!(
+pub const PARTIAL_LINK_WARNING: Phrase = phrase!(
     "Part of this link could not be read; a chat program may have cut it off. The rest is shown.",
     "链接有一部分无法读取，可能被聊天软件截断了。这里显示的是其余部分。"
 );
 /// The warning shown for a link that a newer version created.
-pub const FROM_LATER: Phrase = phrase!(
+pub const NEWER_VERSION_WARNING: Phrase = phrase!(
     "This link was made by a newer version. What this version understands of it is shown.",
     "这个链接由更新的版本生成。这里显示的是当前版本能读懂的部分。"
 );
@@ -33,27 +33,27 @@ pub const FROM_LATER: Phrase = phrase!(
 /// other limits allow (5,000 interventions and 100 notes of 500 characters) needs less.
 const MAX_LENGTH: usize = 2 * 1024 * 1024;
 /// Links longer than this are shared in compressed form.
-const LONG: usize = 2000;
+const MAX_READABLE_LENGTH: usize = 2000;
 /// The maximum length of a built-in scenario's name.
 const MAX_NAME: usize = 40;
 
 /// The encoding of a link: readable or compressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub enum LinkEncoding {
     Readable,
     Packed,
 }
 
 /// The decompressed URL fragment of a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fragment {
-    pub form: Form,
+pub struct LinkFragment {
+    pub form: LinkEncoding,
     body: String,
 }
 
 /// An error from parsing a link's fragment.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum BadFragment {
+pub enum FragmentError {
     #[error("this is not a link: expected #v1/PROTOCOL?..., as in #v1/paxos?n=5")]
     NotALink,
     #[error("the link is too long: at most {MAX_LENGTH} characters, also when it is unpacked")]
@@ -71,26 +71,26 @@ pub enum BadFragment {
     Name,
 }
 
-impl Fragment {
+impl LinkFragment {
     /// Parses a whole URL or its fragment.
     ///
     /// # Errors
     /// Returns an error if the text is not a link, is too long, has an unknown version or cannot be
     /// decompressed.
-    pub fn read(text: &str) -> Result<Self, BadFragment> {
+    pub fn read(text: &str) -> Result<Self, FragmentError> {
         if text.len() > MAX_LENGTH {
-            return Err(BadFragment::TooLong);
+            return Err(FragmentError::TooLong);
         }
         let fragment = unescaped(text);
         let fragment = after_hash(&fragment);
-        let (version, rest) = fragment.split_once('/').ok_or(BadFragment::NotALink)?;
+        let (version, rest) = fragment.split_once('/').ok_or(FragmentError::NotALink)?;
         match version {
             "v1" => Ok(Self::readable(rest)),
-            "v1z" => Ok(Self { form: Form::Packed, body: unpack(rest)? }),
+            "v1z" => Ok(Self { form: LinkEncoding::Packed, body: unpack(rest)? }),
             _ if version.starts_with('v') && version.len() <= 8 => {
-                Err(BadFragment::Version(clip(version)))
+                Err(FragmentError::Version(clip(version)))
             }
-            _ => Err(BadFragment::NotALink),
+            _ => Err(FragmentError::NotALink),
         }
     }
 
@@ -105,13 +105,13 @@ impl Fragment {
         // A link from a future version may still begin with fields that this version understands.
         version.strip_prefix('v')?;
         match version.ends_with('z') {
-            true => Some(Self { form: Form::Packed, body: unpack_beginning(rest)? }),
+            true => Some(Self { form: LinkEncoding::Packed, body: unpack_prefix(rest)? }),
             false => Some(Self::readable(rest)),
         }
     }
 
     fn readable(body: &str) -> Self {
-        Self { form: Form::Readable, body: body.to_owned() }
+        Self { form: LinkEncoding::Readable, body: body.to_owned() }
     }
 
     /// Returns the name of the protocol or overlay.
@@ -128,14 +128,14 @@ impl Fragment {
 }
 
 /// Builds a link, including the `#`, from a name and fields.
-pub fn write(form: Form, name: &str, fields: &[String]) -> String {
+pub fn write(form: LinkEncoding, name: &str, fields: &[String]) -> String {
     let body = match fields.is_empty() {
         true => name.to_owned(),
         false => format!("{name}?{}", fields.join("&")),
     };
     match form {
-        Form::Readable => format!("#v1/{body}"),
-        Form::Packed => format!("#v1z/{}", pack_for_addresses(body)),
+        LinkEncoding::Readable => format!("#v1/{body}"),
+        LinkEncoding::Packed => format!("#v1z/{}", pack_for_url(body)),
     }
 }
 
@@ -146,7 +146,7 @@ pub fn pack(body: &str) -> String {
 
 /// Compresses a body so that the result ends in a letter or digit, because programs that detect
 /// URLs in text drop trailing punctuation.
-fn pack_for_addresses(mut body: String) -> String {
+fn pack_for_url(mut body: String) -> String {
     loop {
         let packed = pack(&body);
         if !packed.ends_with(['_', '-']) {
@@ -158,9 +158,9 @@ fn pack_for_addresses(mut body: String) -> String {
 }
 
 /// Returns the link to share: the readable form, or the compressed form if that is too long.
-pub fn offer(write: impl Fn(Form) -> String) -> String {
-    let readable = write(Form::Readable);
-    if readable.len() <= LONG { readable } else { write(Form::Packed) }
+pub fn shareable_link(write: impl Fn(LinkEncoding) -> String) -> String {
+    let readable = write(LinkEncoding::Readable);
+    if readable.len() <= MAX_READABLE_LENGTH { readable } else { write(LinkEncoding::Packed) }
 }
 
 /// Validates the name of a built-in scenario.
@@ -168,14 +168,14 @@ pub fn offer(write: impl Fn(Form) -> String) -> String {
 /// # Errors
 /// Returns an error if the name is empty, too long, or has characters other than letters, digits
 /// and hyphens.
-pub fn scenario_name(text: &str) -> Result<String, BadFragment> {
+pub fn scenario_name(text: &str) -> Result<String, FragmentError> {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || c == '-';
     let is_name = (1..=MAX_NAME).contains(&text.len()) && text.chars().all(is_plain);
-    if is_name { Ok(text.to_owned()) } else { Err(BadFragment::Name) }
+    if is_name { Ok(text.to_owned()) } else { Err(FragmentError::Name) }
 }
 
 /// Removes the last field or intervention of a readable link. Truncation damages only that part.
-pub fn without_end(text: &str) -> &str {
+pub fn without_last_part(text: &str) -> &str {
     text.rfind([';', '&', '?']).map_or("", |end| &text[..end])
 }
 
@@ -187,13 +187,13 @@ fn after_hash(text: &str) -> &str {
 ///
 /// # Errors
 /// Returns an error if the text is truncated, damaged or too long.
-pub fn unpack(text: &str) -> Result<String, BadFragment> {
-    unpack_whole(text).or_else(|damage| unpack_without_end(text).ok_or(damage))
+pub fn unpack(text: &str) -> Result<String, FragmentError> {
+    unpack_whole(text).or_else(|damage| unpack_restoring_underscores(text).ok_or(damage))
 }
 
 /// Decompresses a link that lost its trailing `_`. The repair is accepted only if the result ends
 /// like a field and compresses to the same text again.
-fn unpack_without_end(text: &str) -> Option<String> {
+fn unpack_restoring_underscores(text: &str) -> Option<String> {
     ["_", "__", "___"].into_iter().find_map(|lost| {
         let whole = format!("{text}{lost}");
         let body = unpack_whole(&whole).ok()?;
@@ -202,19 +202,19 @@ fn unpack_without_end(text: &str) -> Option<String> {
     })
 }
 
-fn unpack_whole(text: &str) -> Result<String, BadFragment> {
-    let packed = Base64UrlUnpadded::decode_vec(text).map_err(|_| BadFragment::Damaged)?;
+fn unpack_whole(text: &str) -> Result<String, FragmentError> {
+    let packed = Base64UrlUnpadded::decode_vec(text).map_err(|_| FragmentError::Damaged)?;
     let plain = decompress_to_vec_with_limit(&packed, MAX_LENGTH);
     let plain = plain.map_err(|error| match error.status {
-        TINFLStatus::HasMoreOutput => BadFragment::TooLong,
-        _ => BadFragment::Damaged,
+        TINFLStatus::HasMoreOutput => FragmentError::TooLong,
+        _ => FragmentError::Damaged,
     })?;
-    String::from_utf8(plain).map_err(|_| BadFragment::Damaged)
+    String::from_utf8(plain).map_err(|_| FragmentError::Damaged)
 }
 
 /// Decompresses the intact prefix of a damaged body, dropping the last intervention or field, which
 /// may be incomplete.
-fn unpack_beginning(text: &str) -> Option<String> {
+fn unpack_prefix(text: &str) -> Option<String> {
     let good = |c: &char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     let mut letters: String = text.chars().take_while(good).collect();
     let packed = loop {
@@ -233,7 +233,7 @@ fn unpack_beginning(text: &str) -> Option<String> {
     String::from_utf8(plain[..end].to_vec()).ok()
 }
 
-impl Explain for BadFragment {
+impl LocalizedError for FragmentError {
     fn chinese(&self) -> String {
         match self {
             Self::NotALink => "这不是链接：应形如 #v1/协议?...，例如 #v1/paxos?n=5".to_owned(),
@@ -261,37 +261,38 @@ mod tests {
         })
     }
 
-    fn fields(fragment: &Fragment) -> Vec<(&str, &str)> {
+    fn fields(fragment: &LinkFragment) -> Vec<(&str, &str)> {
         fragment.fields().collect()
     }
 
     #[test]
-    fn packed_links_end_in_a_letter_or_a_digit_and_say_the_same() {
+    fn packed_links_end_alphanumeric_and_round_trip() {
         let mut others = 0;
         for body in bodies() {
             let (name, rest) = body.split_once('?').expect("it has fields");
-            let link = write(Form::Packed, name, &[rest.to_owned()]);
+            let link = write(LinkEncoding::Packed, name, &[rest.to_owned()]);
             assert!(link.ends_with(|c: char| c.is_ascii_alphanumeric()), "{link}");
             others += u32::from(!pack(&body).ends_with(|c: char| c.is_ascii_alphanumeric()));
-            let read = Fragment::read(&link).expect("it was written here");
-            assert_eq!(fields(&read), fields(&Fragment::readable(&body)));
+            let read = LinkFragment::read(&link).expect("it was written here");
+            assert_eq!(fields(&read), fields(&LinkFragment::readable(&body)));
         }
         assert!(others > 5, "hardly any had ended otherwise: {others}");
     }
 
     #[test]
-    fn a_packed_link_that_lost_the_end_that_programs_leave_out_is_whole() {
+    fn packed_link_survives_loss_of_trailing_underscores() {
         let mut lost = 0;
         for body in bodies() {
             let packed = pack(&body);
             let shown = packed.trim_end_matches('_');
             lost += u32::from(shown != packed);
-            let read = Fragment::read(&format!("#v1z/{shown}")).expect("nothing else is missing");
+            let read =
+                LinkFragment::read(&format!("#v1z/{shown}")).expect("nothing else is missing");
             assert_eq!(read.body, body);
             // Any other truncation is reported as damage.
             for end in (shown.len().saturating_sub(40)..shown.len()).filter(|end| *end > 0) {
-                let cut = Fragment::read(&format!("#v1z/{}", &packed[..end]));
-                assert_eq!(cut, Err(BadFragment::Damaged), "{} of {packed}", end);
+                let cut = LinkFragment::read(&format!("#v1z/{}", &packed[..end]));
+                assert_eq!(cut, Err(FragmentError::Damaged), "{} of {packed}", end);
             }
         }
         assert!(lost > 5, "hardly any had such an end: {lost}");

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 /// The list of all lessons.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Lessons {
+pub struct LessonList {
     /// The lessons in reading order.
     pub lessons: Vec<LessonEntry>,
 }
@@ -34,12 +34,12 @@ pub struct Lesson {
     /// The estimated duration, in minutes.
     pub minutes: u32,
     /// The sections, in order.
-    pub beats: Vec<Beat>,
+    pub beats: Vec<LessonSection>,
 }
 
 /// One section of a lesson: a short text shown next to a live run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Beat {
+pub struct LessonSection {
     /// The section's name within the lesson.
     pub id: String,
     pub title: String,
@@ -58,7 +58,7 @@ pub struct Beat {
     /// The text shown after the run has played or the interventions were applied.
     pub then: Option<String>,
     /// A task for the reader.
-    pub task: Option<Task>,
+    pub task: Option<LessonTask>,
     /// The text that invites the reader to take over the controls.
     pub yours: Option<String>,
 }
@@ -67,12 +67,12 @@ pub struct Beat {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Prediction {
     pub question: String,
-    pub options: Vec<Choice>,
+    pub options: Vec<AnswerOption>,
 }
 
 /// An option of a multiple-choice question.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Choice {
+pub struct AnswerOption {
     pub text: String,
     /// True if this option is correct.
     pub right: bool,
@@ -82,11 +82,11 @@ pub struct Choice {
 
 /// A task in a lesson: goals that the reader must reach in a run. The engine checks them.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Task {
+pub struct LessonTask {
     /// The instructions.
     pub text: String,
     /// The conditions that must all hold at the same step.
-    pub goals: Vec<Goal>,
+    pub goals: Vec<TaskGoal>,
     /// A hint, shown on request.
     pub hint: String,
     /// A run that solves the task.
@@ -95,7 +95,7 @@ pub struct Task {
 
 /// One condition of a task.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Goal {
+pub struct TaskGoal {
     pub condition: String,
     pub text: String,
 }

@@ -10,57 +10,70 @@ mod exercise;
 mod explore;
 mod failures;
 pub mod fragment;
+mod history;
 mod hybrid;
 pub mod intervention;
-mod lab;
-mod ledger;
 mod lesson;
-mod outlook;
 pub mod overlay;
 mod packet;
 pub mod property;
 mod question;
+mod replicated_log;
 mod shared;
 mod status;
 mod task;
 mod text;
 #[cfg(test)]
 mod typescript;
+mod valence;
 mod view;
 pub mod widening;
 pub mod words;
 mod worksheet;
 
-pub use command::{Axis, Clocks, Command, Figure, Format, Request, Shade, Until};
-pub use curve::CurveView;
-pub use exercise::{ExerciseView, Exercises, Topic};
-pub use explore::{Assumed, Explored, Faults, Finding, Method, Round, Scope, Searched, Sought};
+pub use command::{
+    ColourTheme, Command, DiagramAxis, ExportFormat, FigureOptions, Request, ShownClocks,
+    StopCondition,
+};
+pub use curve::TimeSeriesView;
+pub use exercise::{ExerciseList, ExerciseTopic, ExerciseView};
+pub use explore::{
+    Counterexample, ExplorationStatus, FaultBudget, RandomStrategy, RoundResult, SearchAssumptions,
+    SearchRound, SearchScope, SearchTarget,
+};
 pub use failures::{FailureCell, FailureRow};
-pub use hybrid::Hybrid;
-pub use lab::{
-    Deed, Item, LabView, MOST_CLIENTS, MOST_OBJECTS, Object, OperationView, OrderView, ZoneView,
-    object_name,
+pub use history::{
+    ConsistencyVerdictView, HistoryValue, HistoryView, MAX_CLIENTS, MAX_OBJECTS, ObjectType,
+    OperationKind, OperationView, ZoneView, object_name,
 };
-pub use ledger::{
-    AccountView, ChapterView, Gathering, HolderView, HoldingView, LedgerView, LineView, RowView,
-    SceneView, Telling,
+pub use hybrid::HybridTimestamp;
+pub use lesson::{
+    AnswerOption, Lesson, LessonEntry, LessonList, LessonSection, LessonTask, Prediction, TaskGoal,
 };
-pub use lesson::{Beat, Choice, Goal, Lesson, LessonEntry, Lessons, Prediction, Task};
-pub use outlook::{Future, Outlook, Resisted};
 pub use packet::{pack, unpack};
 pub use question::{
-    ANSWERS, Answers, Asks, Assignment, BadQuestion, MOST as MOST_ASKED, Means, Question,
-    Signature, without_question,
+    AnswerKey, MAX_QUESTION_TEXT, OPTION_COUNT_RANGE, Question, QuestionError, QuestionKind,
+    Submission, TaskRestrictions, TaskSpec, without_question,
 };
-pub use shared::Shared;
-pub use status::{EventKind, FailureModel, ProcessStatus, Status, Turn};
-pub use task::{Aim, Attempt, Bounds, Check, Checklist, Outcome, Posed};
+pub use replicated_log::{
+    LogEntryView, LogRowView, QuorumProgress, ReplicaView, ReplicatedLogView, SceneView,
+    SideBySideRun, SummaryLineView, SummarySectionView, SummaryView,
+};
+pub use shared::IdentityRc;
+pub use status::{EventKind, FailureModel, ProcessStatus, StatusChange, VerdictStatus};
+pub use task::{
+    ChecklistItem, GoalCandidate, RunOutcomeView, SearchBounds, TaskAttempt, TaskChecklist,
+    TaskSuggestions,
+};
 pub use text::{decode_lossy, read_text, utf16_text};
+pub use valence::{AdversaryResult, ContinuationView, ValenceView};
 pub use view::{
-    Answer, Beside, BranchView, BrokenRule, Cell, Coming, Comparison, Content, EventView, Events,
-    Expectation, Field, File, Gallery, Group, InputView, Judgement, Lane, LinkView, Matrix,
-    Memento, MessageView, MilestoneView, MistakeView, News, Note, ParameterView, Part, Passage,
-    Play, ProcessView, ProgramView, ProtocolView, QualityView, Response, ScenarioView, Side,
-    Subject, TariffView, TimerView, View, heading,
+    Answer, BranchComparison, BranchView, ComparedBranch, ConditionResult, CounterpartRun,
+    DiagnosticView, EventBatch, EventMessage, EventView, ExpectedVerdict, ExportedFile,
+    FileContent, ForgeableField, Gallery, InputView, LinkQualityView, LogUpdate,
+    MessageComplexityView, MessageMatrix, MessageMatrixCell, MessageView, MilestoneTarget,
+    MilestoneView, NetworkLinkView, NextStep, ParameterGroup, ParameterView, ProcessView,
+    ProgramView, PropertyStatus, ProtocolView, ReplayableMessage, Response, RunView, ScenarioView,
+    SearchTopic, SeededBug, StateField, StepNote, TimerView, title_with_bugs,
 };
-pub use worksheet::{MOST_TASKS, Worksheet};
+pub use worksheet::{MAX_TASKS, Worksheet};

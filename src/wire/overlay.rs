@@ -1,6 +1,6 @@
 //! Commands and views for peer-to-peer overlays. All four overlays use the same types.
 
-use super::{BrokenRule, ParameterView, Status};
+use super::{ParameterView, SeededBug, VerdictStatus};
 use serde::{Deserialize, Serialize};
 
 /// The names of the overlays in links.
@@ -46,16 +46,16 @@ pub enum OverlayAnswer {
     /// The overlay's current state.
     View(Box<OverlayView>),
     /// The identifiers and positions of all nodes.
-    Outline(OutlineView),
+    Outline(NodePositionsView),
     /// The state of one node.
     Node(Box<NodeView>),
     /// The results and progress of a comparison of overlays.
     Compared {
-        work: Option<WorkView>,
+        work: Option<JobProgressView>,
         /// The number of nodes in each overlay.
         nodes: u32,
         /// The measurements so far, one entry per overlay.
-        overlays: Vec<ComparedView>,
+        overlays: Vec<OverlayStatsView>,
     },
 }
 
@@ -70,7 +70,7 @@ pub struct OverlayView {
     /// A description of the scenario.
     pub about: String,
     /// The seeded bugs that are enabled.
-    pub broken_rules: Vec<BrokenRule>,
+    pub broken_rules: Vec<SeededBug>,
     /// The paper that describes it.
     pub paper: String,
     /// The link to exactly this state: the URL fragment, including `#`.
@@ -87,7 +87,7 @@ pub struct OverlayView {
     /// The nodes that drop messages instead of forwarding them.
     pub droppers: Vec<u32>,
     /// The progress of the current job, if it is a long one.
-    pub work: Option<WorkView>,
+    pub work: Option<JobProgressView>,
     /// True if a comparison is also running. `advance` continues both.
     pub comparing: bool,
     /// Virtual time, in microseconds.
@@ -103,19 +103,19 @@ pub struct OverlayView {
     /// The kinds of intervention that this overlay supports: `kill`, `move`, ...
     pub verbs: Vec<String>,
     /// The properties with their verdicts.
-    pub lanes: Vec<LaneView>,
+    pub lanes: Vec<OverlayPropertyStatus>,
     /// The last lookup that the user started.
     pub route: Option<RouteView>,
     /// The state of that lookup, if the user forwards it hop by hop.
-    pub hand: Option<HandView>,
+    pub hand: Option<ManualLookupView>,
     /// Statistics of all lookups since the last change.
-    pub measured: MeasureView,
+    pub measured: LookupStatsView,
     /// The same statistics over virtual time, the oldest first.
-    pub samples: Vec<SampleView>,
+    pub samples: Vec<IntervalStatsView>,
     /// The slices and units of the ring, in One-Hop.
-    pub arcs: Vec<ArcView>,
+    pub arcs: Vec<RingUnitView>,
     /// The messages that disseminated the last membership event, in overlays that notify all nodes.
-    pub wave: Vec<WaveView>,
+    pub wave: Vec<DisseminationView>,
     /// The fewest adjacent nodes whose simultaneous failure may break delivery, if the paper gives a bound: half of
     /// `|L|` in Pastry.
     pub breaking: Option<u32>,
@@ -149,8 +149,8 @@ impl OverlayView {
 
 /// A lookup that the user forwards hop by hop.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct HandView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HandView"))]
+pub struct ManualLookupView {
     /// The node that currently holds the lookup.
     pub at: u32,
     /// The length of the prefix that this node shares with the key, in digits.
@@ -165,8 +165,8 @@ pub struct HandView {
 
 /// The progress of a job.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct WorkView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WorkView"))]
+pub struct JobProgressView {
     /// A description of the job.
     pub what: String,
     /// The steps done.
@@ -179,8 +179,8 @@ pub struct WorkView {
 
 /// The identifiers and positions of all nodes. Index `i` of each list is node `i`, in ring order.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct OutlineView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "OutlineView"))]
+pub struct NodePositionsView {
     /// The 32 highest bits of the identifiers.
     pub ids: Vec<u32>,
     /// The horizontal positions, in thousandths of a unit.
@@ -191,13 +191,13 @@ pub struct OutlineView {
 
 /// A property of the overlay with its verdict.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct LaneView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LaneView"))]
+pub struct OverlayPropertyStatus {
     /// The property's name in code.
     pub name: String,
     /// The property's display name.
     pub title: String,
-    pub status: Status,
+    pub status: VerdictStatus,
     /// The reason for the verdict, in one sentence.
     pub why: String,
     /// An intervention that demonstrates the verdict: `route.3.9f2c...`.
@@ -329,8 +329,8 @@ pub struct EntryView {
 
 /// Statistics of lookups.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct MeasureView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "MeasureView"))]
+pub struct LookupStatsView {
     /// The number of lookups.
     pub lookups: u64,
     /// Delivered to the owner of the key.
@@ -342,7 +342,7 @@ pub struct MeasureView {
     /// A histogram: the number of lookups that took 0, 1, 2, ... hops.
     pub hops: Vec<u64>,
     /// The distribution of hops that a paper gives for this setting.
-    pub published: Option<PublishedView>,
+    pub published: Option<PaperFigureView>,
     /// The mean number of hops, in thousandths.
     pub mean: u64,
     /// The distance travelled relative to the direct one, in thousandths.
@@ -354,13 +354,13 @@ pub struct MeasureView {
     /// Messages by kind.
     pub traffic: Vec<TrafficView>,
     /// Bandwidth of a node, by role.
-    pub rates: Vec<RateView>,
+    pub rates: Vec<BandwidthView>,
 }
 
 /// Values from a figure of a paper.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct PublishedView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "PublishedView"))]
+pub struct PaperFigureView {
     /// A reference to the figure.
     pub source: String,
     /// The values, in ten thousandths.
@@ -379,8 +379,8 @@ pub struct TrafficView {
 
 /// The bandwidth of a node of one role, in thousandths of a byte per second.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct RateView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RateView"))]
+pub struct BandwidthView {
     /// The display name of the role.
     pub role: String,
     pub measured: u64,
@@ -392,8 +392,8 @@ pub struct RateView {
 
 /// Statistics of an interval of virtual time.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct SampleView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SampleView"))]
+pub struct IntervalStatsView {
     /// The end of the interval, in microseconds.
     pub until: u64,
     pub lookups: u64,
@@ -409,8 +409,8 @@ pub struct SampleView {
 
 /// A unit of a slice of One-Hop's ring.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct ArcView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ArcView"))]
+pub struct RingUnitView {
     pub slice: u32,
     /// Its number within the slice.
     pub unit: u32,
@@ -426,8 +426,8 @@ pub struct ArcView {
 
 /// A message that disseminated a membership event.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct WaveView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WaveView"))]
+pub struct DisseminationView {
     pub from: u32,
     pub to: u32,
     /// The send time, in microseconds.
@@ -440,8 +440,8 @@ pub struct WaveView {
 
 /// Statistics of one of the overlays that are compared.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct ComparedView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ComparedView"))]
+pub struct OverlayStatsView {
     /// Its name in links.
     pub name: String,
     /// The display name.

@@ -21,27 +21,27 @@ pub fn unpack<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Answer, Command, MessageView, Request, Response, Until, View};
+    use crate::{Answer, Command, MessageView, Request, Response, RunView, StopCondition};
 
-    fn view() -> View {
+    fn view() -> RunView {
         let message = MessageView { id: "2-4".to_owned(), due: u64::MAX, ..MessageView::default() };
-        View { title: "崩溃".to_owned(), messages: vec![message; 3], ..View::default() }
+        RunView { title: "崩溃".to_owned(), messages: vec![message; 3], ..RunView::default() }
     }
 
     #[test]
-    fn what_is_packed_is_what_is_unpacked() {
+    fn packets_round_trip() {
         for answer in [Answer::View(Box::new(view())), Answer::Error { message: "!".to_owned() }] {
             let response = Response { id: u32::MAX, answer, news: None };
             assert_eq!(unpack(&pack(&response)), Some(response));
         }
-        let until = Until::Field { process: 3, field: "ballot".to_owned(), value: None };
+        let until = StopCondition::Field { process: 3, field: "ballot".to_owned(), value: None };
         let request =
             Request { id: 0, command: Command::Until { until, steps: 7 }, lacks: Some(3) };
         assert_eq!(unpack(&pack(&request)), Some(request));
     }
 
     #[test]
-    fn bytes_that_are_no_packet_are_nothing() {
+    fn malformed_packets_are_rejected() {
         let bytes = pack(&Response { id: 1, answer: Answer::View(Box::new(view())), news: None });
         for length in 0..bytes.len() {
             assert_eq!(unpack::<Response>(&bytes[..length]), None, "cut after {length}");

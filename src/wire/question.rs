@@ -15,22 +15,22 @@
 //! answered, the run plays to the step after `@`, or the interventions after `;` are applied. The
 //! encoding only keeps the correct answer out of plain sight: anyone can decode it.
 
-use super::{Choice, Faults};
-use crate::words::Explain;
+use super::{AnswerOption, FaultBudget};
+use crate::words::LocalizedError;
 use base64ct::{Base64UrlUnpadded, Encoding};
 use percent_encoding::percent_decode_str;
 use std::borrow::Cow;
 
 /// The separator between a link and its question.
-const ASKS: &str = "&ask=";
+const QUESTION_SEPARATOR: &str = "&ask=";
 /// The terminator of an encoded question.
 const END: &str = "\n\n";
 /// The minimum and maximum number of options of a question.
-pub const ANSWERS: (usize, usize) = (2, 8);
+pub const OPTION_COUNT_RANGE: (usize, usize) = (2, 8);
 /// The maximum length of each text of a question, in characters.
-pub const MOST: usize = 300;
+pub const MAX_QUESTION_TEXT: usize = 300;
 /// The maximum length of a condition or a list of interventions, in bytes.
-const MOST_CONDITION: usize = 500;
+const MAX_CONDITION_LENGTH: usize = 500;
 /// The maximum length of an encoded question, in bytes.
 const MAX_LENGTH: usize = 64 * 1024;
 
@@ -38,25 +38,25 @@ const MAX_LENGTH: usize = 64 * 1024;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
     pub text: String,
-    pub asks: Asks,
+    pub asks: QuestionKind,
     /// The label of the field in which solvers identify themselves, such as "Your student number".
     pub signed: Option<String>,
     /// The submission, if this link is a solution.
-    pub solution: Option<Signature>,
+    pub solution: Option<Submission>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Asks {
+pub enum QuestionKind {
     /// A multiple-choice or typed question.
-    Answers(Answers),
+    Answers(AnswerKey),
     /// A goal to reach in the run, checked by the engine.
-    Task(Assignment),
+    Task(TaskSpec),
 }
 
 /// The options of a multiple-choice question, or the expected answers of a typed one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Answers {
-    pub options: Vec<Choice>,
+pub struct AnswerKey {
+    pub options: Vec<AnswerOption>,
     pub is_typed: bool,
     /// The step to which the run plays after the answer. With `None` it keeps playing.
     pub until: Option<u32>,
@@ -66,16 +66,16 @@ pub struct Answers {
 
 /// A task: a condition to reach in a run, with restrictions on how.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Assignment {
+pub struct TaskSpec {
     /// The condition that solves the task.
     pub condition: String,
-    pub means: Means,
+    pub means: TaskRestrictions,
     pub hint: Option<String>,
 }
 
 /// The data that turns a run's link into a submitted solution.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Signature {
+pub struct Submission {
     /// The link at which the question was asked.
     pub start: String,
     /// The solver's name or ID; empty if none was requested.
@@ -84,11 +84,11 @@ pub struct Signature {
     pub answer: String,
 }
 
-impl Signature {
-    fn tidy(self) -> Self {
+impl Submission {
+    fn sanitize(self) -> Self {
         let Self { start, by, answer } = self;
         let start = without_question(&start).replace(char::is_control, "");
-        let [by, answer] = [by, answer].map(|text| line(&text).unwrap_or_default());
+        let [by, answer] = [by, answer].map(|text| sanitize_line(&text).unwrap_or_default());
         Self { start, by, answer }
     }
 }
@@ -96,7 +96,7 @@ impl Signature {
 /// Restrictions on how a task may be solved. The default allows everything except changing the
 /// settings and running the model checker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Means {
+pub struct TaskRestrictions {
     /// True if only the timing may be changed: delays, pauses and reordering.
     pub only_timing: bool,
     /// The maximum number of crashes.
@@ -109,16 +109,16 @@ pub struct Means {
     pub search: bool,
     /// For a programming task: the fault budget within which the model checker must find no
     /// violation.
-    pub program: Option<Faults>,
+    pub program: Option<FaultBudget>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
     "The question in this link cannot be read, perhaps because a chat program cut it off. The run is shown without it."
 )]
-pub struct BadQuestion;
+pub struct QuestionError;
 
-impl Explain for BadQuestion {
+impl LocalizedError for QuestionError {
     fn chinese(&self) -> String {
         "无法读取此链接中的问题，可能被聊天软件截断了。这里只显示运行本身。".to_owned()
     }
@@ -135,23 +135,23 @@ pub(super) fn unescaped(link: &str) -> Cow<'_, str> {
 
 /// Returns the link without its question.
 pub fn without_question(link: &str) -> &str {
-    parted(link).map_or(link, |(link, _)| link)
+    split_question(link).map_or(link, |(link, _)| link)
 }
 
 /// Splits a link from its encoded question. In a hand-written link the question may be the first
 /// field.
-fn parted(link: &str) -> Option<(&str, &str)> {
-    link.split_once(ASKS).or_else(|| link.split_once("?ask="))
+fn split_question(link: &str) -> Option<(&str, &str)> {
+    link.split_once(QUESTION_SEPARATOR).or_else(|| link.split_once("?ask="))
 }
 
-impl Means {
+impl TaskRestrictions {
     fn write(self) -> String {
         let flags = [(self.only_timing, "timing"), (self.setup, "setup"), (self.search, "search")];
         let flags = flags.into_iter().filter(|(is_on, _)| *is_on).map(|(_, name)| name.to_owned());
         let most = [("crashes", self.crashes), ("acts", self.acts)];
         let most = most.into_iter().filter_map(|(name, most)| Some(format!("{name}.{}", most?)));
         let program = self.program.map(|faults| {
-            let Faults { timeouts, crashes, duplicates, .. } = faults;
+            let FaultBudget { timeouts, crashes, duplicates, .. } = faults;
             format!("program.{timeouts}.{crashes}.{duplicates}")
         });
         flags.chain(most).chain(program).collect::<Vec<_>>().join(" ")
@@ -170,7 +170,7 @@ impl Means {
                     let counts: Vec<u8> =
                         faults.split('.').map(|most| most.parse().ok()).collect::<Option<_>>()?;
                     let [timeouts, crashes, duplicates] = counts[..] else { return None };
-                    means.program = Some(Faults { timeouts, crashes, duplicates, lies: 0 });
+                    means.program = Some(FaultBudget { timeouts, crashes, duplicates, lies: 0 });
                 }
                 // A restriction from a newer version. The task cannot be graded without
                 // understanding it.
@@ -181,7 +181,7 @@ impl Means {
     }
 }
 
-impl Answers {
+impl AnswerKey {
     /// True if several options are correct, so that all of them must be chosen.
     pub fn has_several(&self) -> bool {
         !self.is_typed && self.options.iter().filter(|option| option.right).count() > 1
@@ -190,10 +190,10 @@ impl Answers {
     /// True if the options with these indexes are a correct answer. If several are correct, all
     /// must be chosen, unless the answer is typed.
     pub fn is_right(&self, chosen: &[usize]) -> bool {
-        let is_chosen = |place: usize| chosen.contains(&place);
+        let is_chosen = |index: usize| chosen.contains(&index);
         match self.has_several() {
             true => self.options.iter().enumerate().all(|(i, it)| it.right == is_chosen(i)),
-            false => chosen.iter().any(|place| self.options.get(*place).is_some_and(|it| it.right)),
+            false => chosen.iter().any(|index| self.options.get(*index).is_some_and(|it| it.right)),
         }
     }
 
@@ -202,38 +202,38 @@ impl Answers {
         if self.is_typed {
             return self.typed(answer).into_iter().collect();
         }
-        let places =
-            answer.split(' ').filter_map(|place| place.parse::<usize>().ok()?.checked_sub(1));
-        places.filter(|place| *place < self.options.len()).collect()
+        let indexes =
+            answer.split(' ').filter_map(|index| index.parse::<usize>().ok()?.checked_sub(1));
+        indexes.filter(|index| *index < self.options.len()).collect()
     }
 
     /// Returns the index of the expected answer that matches a typed text.
     pub fn typed(&self, text: &str) -> Option<usize> {
-        let text = plain(text);
-        self.options.iter().position(|option| plain(&option.text) == text)
+        let text = normalize_answer(text);
+        self.options.iter().position(|option| normalize_answer(&option.text) == text)
     }
 
-    fn tidy(self) -> Option<Self> {
+    fn sanitize(self) -> Option<Self> {
         let Self { options, is_typed, until, does } = self;
-        let fewest = if is_typed { 1 } else { ANSWERS.0 };
+        let fewest = if is_typed { 1 } else { OPTION_COUNT_RANGE.0 };
         let is_answer = options.iter().any(|option| option.right);
-        if !(fewest..=ANSWERS.1).contains(&options.len()) || !is_answer {
+        if !(fewest..=OPTION_COUNT_RANGE.1).contains(&options.len()) || !is_answer {
             return None;
         }
-        let tidy = |option: Choice| {
-            let reveal = line(&option.reveal).unwrap_or_default();
-            Some(Choice { text: line(&option.text)?, reveal, ..option })
+        let tidy = |option: AnswerOption| {
+            let reveal = sanitize_line(&option.reveal).unwrap_or_default();
+            Some(AnswerOption { text: sanitize_line(&option.text)?, reveal, ..option })
         };
         let options = options.into_iter().map(tidy).collect::<Option<_>>()?;
         let does = match does {
-            Some(acts) => Some(whole(&acts)?),
+            Some(acts) => Some(exact_line(&acts)?),
             None => None,
         };
         Some(Self { options, is_typed, until, does })
     }
 
     fn lines(&self) -> Vec<String> {
-        let answer = |Choice { text, right, reveal }: &Choice| {
+        let answer = |AnswerOption { text, right, reveal }: &AnswerOption| {
             let (mark, tab) =
                 (if *right { '+' } else { '-' }, if reveal.is_empty() { "" } else { "\t" });
             format!("{mark}{text}{tab}{reveal}")
@@ -252,7 +252,7 @@ impl Answers {
                 (mark @ ("+" | "-"), rest) => {
                     let (text, reveal) = rest.split_once('\t').unwrap_or((rest, ""));
                     let (text, reveal) = (text.to_owned(), reveal.to_owned());
-                    answers.options.push(Choice { text, right: mark == "+", reveal });
+                    answers.options.push(AnswerOption { text, right: mark == "+", reveal });
                 }
                 ("#", "") => answers.is_typed = true,
                 ("@", step) => answers.until = Some(step.parse().ok()?),
@@ -264,15 +264,21 @@ impl Answers {
     }
 }
 
-impl Assignment {
-    fn tidy(self) -> Option<Self> {
+impl TaskSpec {
+    fn sanitize(self) -> Option<Self> {
         let Self { condition, means, hint } = self;
-        Some(Self { condition: whole(&condition)?, means, hint: hint.and_then(|it| line(&it)) })
+        Some(Self {
+            condition: exact_line(&condition)?,
+            means,
+            hint: hint.and_then(|it| sanitize_line(&it)),
+        })
     }
 
     fn lines(&self) -> Vec<String> {
         let mut lines = vec![self.condition.clone()];
-        lines.extend((self.means != Means::default()).then(|| format!("~{}", self.means.write())));
+        lines.extend(
+            (self.means != TaskRestrictions::default()).then(|| format!("~{}", self.means.write())),
+        );
         lines.extend(self.hint.iter().map(|hint| format!("%{hint}")));
         lines
     }
@@ -282,7 +288,7 @@ impl Assignment {
         let mut task = Self { condition: (*condition).to_owned(), ..Self::default() };
         for line in rest {
             match line.split_at_checked(1)? {
-                ("~", means) => task.means = Means::read(means)?,
+                ("~", means) => task.means = TaskRestrictions::read(means)?,
                 ("%", hint) => task.hint = Some(hint.to_owned()),
                 _ => return None,
             }
@@ -292,40 +298,41 @@ impl Assignment {
 }
 
 impl Question {
-    pub fn new(text: &str, asks: Asks) -> Self {
+    pub fn new(text: &str, asks: QuestionKind) -> Self {
         Self { text: text.to_owned(), asks, signed: None, solution: None }
     }
 
     /// Creates a task that is solved when `condition` holds.
     pub fn task(text: &str, condition: &str) -> Self {
         let condition = condition.to_owned();
-        Self::new(text, Asks::Task(Assignment { condition, ..Assignment::default() }))
+        Self::new(text, QuestionKind::Task(TaskSpec { condition, ..TaskSpec::default() }))
     }
 
     /// Parses the question in a link, if there is one.
     ///
     /// # Errors
     /// Returns an error if the question is malformed or truncated.
-    pub fn of_link(link: &str) -> Result<Option<Self>, BadQuestion> {
+    pub fn of_link(link: &str) -> Result<Option<Self>, QuestionError> {
         let link = unescaped(link);
-        let question = parted(&link).map(|(_, text)| Self::read(text).ok_or(BadQuestion));
+        let question = split_question(&link).map(|(_, text)| Self::read(text).ok_or(QuestionError));
         question.transpose()
     }
 
     /// Appends this question to `link`. Returns `None` if the question is incomplete or too long.
     pub fn in_link(self, link: &str) -> Option<String> {
-        let Self { text, asks, signed, solution } = self.tidy()?;
+        let Self { text, asks, signed, solution } = self.sanitize()?;
         let (mark, mut lines) = match asks {
-            Asks::Answers(answers) => ('?', answers.lines()),
-            Asks::Task(task) => ('!', task.lines()),
+            QuestionKind::Answers(answers) => ('?', answers.lines()),
+            QuestionKind::Task(task) => ('!', task.lines()),
         };
         lines.extend(signed.map(|label| format!("*{label}")));
-        if let Some(Signature { start, by, answer }) = solution {
+        if let Some(Submission { start, by, answer }) = solution {
             lines.extend([format!("={start}"), format!("<{by}"), format!(">{answer}")]);
         }
         let text = format!("{mark}{text}\n{}{END}", lines.join("\n"));
         let text = Base64UrlUnpadded::encode_string(text.as_bytes());
-        (text.len() <= MAX_LENGTH).then(|| format!("{}{ASKS}{text}", without_question(link)))
+        (text.len() <= MAX_LENGTH)
+            .then(|| format!("{}{QUESTION_SEPARATOR}{text}", without_question(link)))
     }
 
     /// Builds the link to submit: the run `way`, or the given answer, as a solution of the question
@@ -333,7 +340,7 @@ impl Question {
     pub fn solution(asked: &str, way: &str, by: &str, answer: &str) -> Option<String> {
         let question = Self::of_link(asked).ok()??;
         let [start, by, answer] = [without_question(asked), by, answer].map(str::to_owned);
-        Self { solution: Some(Signature { start, by, answer }), ..question }.in_link(way)
+        Self { solution: Some(Submission { start, by, answer }), ..question }.in_link(way)
     }
 
     /// Returns the link of the question that `link` asks or solves, without a solution.
@@ -350,13 +357,13 @@ impl Question {
         let text = String::from_utf8(Base64UrlUnpadded::decode_vec(text).ok()?).ok()?;
         let (first, rest) = text.strip_suffix(END)?.split_once('\n')?;
         let (mark, first) = first.split_at_checked(1)?;
-        let (mut signed, mut solution) = (None, None::<Signature>);
+        let (mut signed, mut solution) = (None, None::<Submission>);
         let mut lines = Vec::new();
         for line in rest.split('\n') {
             match (line.split_at_checked(1)?, &mut solution) {
                 (("*", label), _) => signed = Some(label.to_owned()),
                 (("=", start), none) => {
-                    *none = Some(Signature { start: start.to_owned(), ..Signature::default() });
+                    *none = Some(Submission { start: start.to_owned(), ..Submission::default() });
                 }
                 (("<", by), Some(solution)) => by.clone_into(&mut solution.by),
                 ((">", answer), Some(solution)) => answer.clone_into(&mut solution.answer),
@@ -364,29 +371,29 @@ impl Question {
             }
         }
         let asks = match mark {
-            "?" => Asks::Answers(Answers::read(&lines)?),
-            "!" => Asks::Task(Assignment::read(&lines)?),
+            "?" => QuestionKind::Answers(AnswerKey::read(&lines)?),
+            "!" => QuestionKind::Task(TaskSpec::read(&lines)?),
             _ => return None,
         };
-        Self { text: first.to_owned(), asks, signed, solution }.tidy()
+        Self { text: first.to_owned(), asks, signed, solution }.sanitize()
     }
 
     /// Limits each text to one line of bounded length. Returns `None` if a required part is
     /// missing.
-    fn tidy(self) -> Option<Self> {
+    fn sanitize(self) -> Option<Self> {
         let asks = match self.asks {
-            Asks::Answers(answers) => Asks::Answers(answers.tidy()?),
-            Asks::Task(task) => Asks::Task(task.tidy()?),
+            QuestionKind::Answers(answers) => QuestionKind::Answers(answers.sanitize()?),
+            QuestionKind::Task(task) => QuestionKind::Task(task.sanitize()?),
         };
-        let signed = self.signed.and_then(|label| line(&label));
-        let solution = self.solution.map(Signature::tidy);
-        Some(Self { text: line(&self.text)?, asks, signed, solution })
+        let signed = self.signed.and_then(|label| sanitize_line(&label));
+        let solution = self.solution.map(Submission::sanitize);
+        Some(Self { text: sanitize_line(&self.text)?, asks, signed, solution })
     }
 }
 
 /// Normalises a typed answer: case, full-width forms, spaces, a leading plus, a final full stop and thousands
 /// separators do not matter. A space between two numbers separates them as a comma does.
-fn plain(text: &str) -> String {
+fn normalize_answer(text: &str) -> String {
     let narrow = |c: char| match c {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(c as u32 - 0xfee0).unwrap_or(c),
         '、' => ',',
@@ -397,7 +404,7 @@ fn plain(text: &str) -> String {
     let is_digit = |c: char| c.is_ascii_digit();
     let text = text.strip_prefix('+').filter(|rest| rest.starts_with(is_digit)).unwrap_or(text);
     let mut plain = String::new();
-    for word in ungrouped(text).as_deref().unwrap_or(text).split_whitespace() {
+    for word in strip_thousands_separators(text).as_deref().unwrap_or(text).split_whitespace() {
         if plain.ends_with(is_digit) && word.starts_with(is_digit) {
             plain.push(',');
         }
@@ -409,7 +416,7 @@ fn plain(text: &str) -> String {
 /// Removes the thousands separators from a text with a single number, such as `1,000 ms`.
 ///
 /// Returns `None` for anything else, including lists such as `1,10,2` and `[1,000]`.
-fn ungrouped(text: &str) -> Option<String> {
+fn strip_thousands_separators(text: &str) -> Option<String> {
     let is_digit = |c: char| c.is_ascii_digit();
     let (prefix, rest) = text.split_at(text.find(is_digit)?);
     let (number, suffix) = rest.split_at(rest.rfind(is_digit)? + 1);
@@ -427,18 +434,18 @@ fn ungrouped(text: &str) -> Option<String> {
 
 /// Validates a text that must not be truncated. Returns `None` if it is empty, too long or not a
 /// single line.
-fn whole(text: &str) -> Option<String> {
+fn exact_line(text: &str) -> Option<String> {
     let text = text.trim();
-    let fits = text.len() <= MOST_CONDITION && !text.chars().any(char::is_control);
+    let fits = text.len() <= MAX_CONDITION_LENGTH && !text.chars().any(char::is_control);
     (fits && !text.is_empty()).then(|| text.to_owned())
 }
 
 /// Reduces untrusted text to one line of bounded length, without bidirectional control characters.
-fn line(text: &str) -> Option<String> {
+fn sanitize_line(text: &str) -> Option<String> {
     let turns = |c: &char| matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let seen = |c: char| if c.is_control() { ' ' } else { c };
     let text: String = text.chars().filter(|c| !turns(c)).map(seen).collect();
-    let text: String = text.trim().chars().take(MOST).collect();
+    let text: String = text.trim().chars().take(MAX_QUESTION_TEXT).collect();
     (!text.is_empty()).then(|| text.trim_end().to_owned())
 }
 
@@ -449,25 +456,25 @@ mod tests {
 
     const LINK: &str = "#v1/paxos?n=3&at=4";
 
-    fn choice(text: &str, right: bool, reveal: &str) -> Choice {
-        Choice { text: text.to_owned(), right, reveal: reveal.to_owned() }
+    fn choice(text: &str, right: bool, reveal: &str) -> AnswerOption {
+        AnswerOption { text: text.to_owned(), right, reveal: reveal.to_owned() }
     }
 
     fn predict(question: &str, answers: &[(&str, bool)]) -> Question {
         let options = answers.iter().map(|(text, right)| choice(text, *right, "")).collect();
-        let asks = Asks::Answers(Answers { options, ..Answers::default() });
+        let asks = QuestionKind::Answers(AnswerKey { options, ..AnswerKey::default() });
         Question::new(question, asks)
     }
 
     #[test]
-    fn a_link_asks_what_was_written_and_does_not_show_the_answer() {
+    fn question_round_trips_and_hides_the_answer() {
         let question = predict("谁先选定？", &[("p0", false), ("p1", true), ("nobody", false)]);
         let link = question.clone().in_link(LINK).expect("it is complete");
         assert!(!link.contains("nobody") && link.starts_with(LINK));
         assert_eq!(Question::of_link(&link), Ok(Some(question.clone())));
         let other = predict("Who?", &[("p0", true), ("p1", false)]).in_link(&link);
         assert!(
-            other.is_some_and(|other| other.matches(ASKS).count() == 1),
+            other.is_some_and(|other| other.matches(QUESTION_SEPARATOR).count() == 1),
             "in place of the first"
         );
         let task = Question::task("Break it", "agreement is violated");
@@ -480,22 +487,25 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_question_makes_no_link() {
+    fn invalid_question_yields_no_link() {
         for (question, answers) in [
             ("", &[("a", true), ("b", false)][..]),
             ("who?", &[("a", true)]),
             ("who?", &[("a", false), ("b", false)]),
             ("who?", &[("a", true), (" \n", false)]),
-            ("who?", &[("a", true); ANSWERS.1 + 1]),
+            ("who?", &[("a", true); OPTION_COUNT_RANGE.1 + 1]),
         ] {
             assert_eq!(predict(question, answers).in_link(LINK), None, "{question} {answers:?}");
         }
     }
 
     #[test]
-    fn links_of_the_first_version_ask_what_they_asked() {
+    fn first_version_questions_still_parse() {
         let old = |lines: &str| {
-            format!("{LINK}{ASKS}{}", Base64UrlUnpadded::encode_string(lines.as_bytes()))
+            format!(
+                "{LINK}{QUESTION_SEPARATOR}{}",
+                Base64UrlUnpadded::encode_string(lines.as_bytes())
+            )
         };
         let choose = Question::of_link(&old("?Who?\n-p0\n+p1\n\n"));
         assert_eq!(choose, Ok(Some(predict("Who?", &[("p0", false), ("p1", true)]))));
@@ -504,53 +514,53 @@ mod tests {
     }
 
     #[test]
-    fn everything_that_a_question_can_say_comes_back() {
+    fn all_question_fields_round_trip() {
         let options = vec![
             choice("29", true, "1 + 3 + 9"),
             choice("13", false, "A message to all is three."),
         ];
-        let answers = Answers {
+        let answers = AnswerKey {
             options,
             is_typed: true,
             until: Some(29),
             does: Some("lookups.20".to_owned()),
         };
-        let question = Question::new("How many?", Asks::Answers(answers));
+        let question = Question::new("How many?", QuestionKind::Answers(answers));
         let link = question.clone().in_link(LINK).expect("it is complete");
         assert_eq!(Question::of_link(&link), Ok(Some(question)));
-        let means = Means {
+        let means = TaskRestrictions {
             only_timing: true,
             crashes: Some(1),
             acts: Some(3),
             setup: true,
             search: true,
-            program: Some(Faults { timeouts: 2, crashes: 1, ..Faults::default() }),
+            program: Some(FaultBudget { timeouts: 2, crashes: 1, ..FaultBudget::default() }),
         };
         let hint = Some("Wait.".to_owned());
-        let task = Assignment { condition: "decided = 0".to_owned(), means, hint };
+        let task = TaskSpec { condition: "decided = 0".to_owned(), means, hint };
         let signed = Some("Your number".to_owned());
-        let question = Question { signed, ..Question::new("Stop them", Asks::Task(task)) };
+        let question = Question { signed, ..Question::new("Stop them", QuestionKind::Task(task)) };
         let link = question.clone().in_link(LINK).expect("it is complete");
         assert_eq!(Question::of_link(&link), Ok(Some(question.clone())));
         let handed = Question::solution(&link, "#v1/paxos?n=3&at=9", "s0042", "");
         let handed = handed.expect("it is a task");
         let [start, by] = [LINK, "s0042"].map(str::to_owned);
-        let solution = Some(Signature { start, by, answer: String::new() });
+        let solution = Some(Submission { start, by, answer: String::new() });
         assert_eq!(Question::of_link(&handed), Ok(Some(Question { solution, ..question })));
         assert_eq!(without_question(&handed), "#v1/paxos?n=3&at=9");
         assert_eq!(Question::unsolved_link(&handed), Some(link));
     }
 
     #[test]
-    fn a_condition_that_is_too_long_makes_no_link_instead_of_another_condition() {
+    fn overlong_condition_is_rejected_not_truncated() {
         let long = ["decided >= 1"; 60].join(" and ");
         assert_eq!(Question::task("Decide", &long).in_link(LINK), None);
     }
 
     #[test]
-    fn a_typed_number_may_be_written_as_people_write_it() {
+    fn typed_number_accepts_common_formats() {
         let options = vec![choice("1000", true, ""), choice("p1", false, "")];
-        let answers = Answers { options, is_typed: true, ..Answers::default() };
+        let answers = AnswerKey { options, is_typed: true, ..AnswerKey::default() };
         for text in ["1000", " 1,000 ", "1 000", "１０００", "1'000", "1000."] {
             assert_eq!(answers.typed(text), Some(0), "{text}");
         }
@@ -576,40 +586,40 @@ mod tests {
             ("1000 ms", "1 000ms", true),
         ] {
             let options = vec![choice(expected, true, "")];
-            let answers = Answers { options, is_typed: true, ..Answers::default() };
+            let answers = AnswerKey { options, is_typed: true, ..AnswerKey::default() };
             assert_eq!(answers.typed(typed).is_some(), is_right, "{typed} for {expected}");
         }
     }
 
     #[test]
-    fn what_is_cut_off_is_not_taken_for_another_question() {
+    fn truncated_question_is_an_error() {
         let question = predict("Who decides first?", &[("p0", false), ("p1", true)]);
         let link = question.in_link(LINK).expect("it is complete");
-        for end in LINK.len() + ASKS.len()..link.len() {
-            assert_eq!(Question::of_link(&link[..end]), Err(BadQuestion), "{}", &link[..end]);
+        for end in LINK.len() + QUESTION_SEPARATOR.len()..link.len() {
+            assert_eq!(Question::of_link(&link[..end]), Err(QuestionError), "{}", &link[..end]);
         }
     }
 
     proptest! {
         #[test]
-        fn any_text_comes_back_on_one_line_within_its_bounds(text in any::<String>(), other in ".{0,400}") {
+        fn any_text_is_sanitized_to_one_bounded_line(text in any::<String>(), other in ".{0,400}") {
             let asked = predict(&text, &[(&other, true), ("no", false)]).in_link(LINK);
             if let Some(link) = asked {
                 let question = Question::of_link(&link).expect("it was written here");
-                let Some(Question { text, asks: Asks::Answers(Answers { options, .. }), .. }) = question else {
+                let Some(Question { text, asks: QuestionKind::Answers(AnswerKey { options, .. }), .. }) = question else {
                     panic!("another question")
                 };
                 for text in [text, options[0].text.clone()] {
                     let is_line = text.chars().all(|c| !c.is_control() && c != '\u{202e}');
-                    prop_assert!(is_line && (1..=MOST).contains(&text.chars().count()));
+                    prop_assert!(is_line && (1..=MAX_QUESTION_TEXT).contains(&text.chars().count()));
                 }
             }
         }
 
         #[test]
-        fn hostile_questions_break_nothing(bytes in proptest::collection::vec(any::<u8>(), 0..300), text in any::<String>()) {
-            let _ = Question::of_link(&format!("{LINK}{ASKS}{text}"));
-            let _ = Question::of_link(&format!("{LINK}{ASKS}{}", Base64UrlUnpadded::encode_string(&bytes)));
+        fn arbitrary_question_data_does_not_panic(bytes in proptest::collection::vec(any::<u8>(), 0..300), text in any::<String>()) {
+            let _ = Question::of_link(&format!("{LINK}{QUESTION_SEPARATOR}{text}"));
+            let _ = Question::of_link(&format!("{LINK}{QUESTION_SEPARATOR}{}", Base64UrlUnpadded::encode_string(&bytes)));
         }
     }
 }

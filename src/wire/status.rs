@@ -12,7 +12,7 @@ use std::fmt;
 )]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "VerdictName"))]
 #[serde(rename_all = "lowercase")]
-pub enum Status {
+pub enum VerdictStatus {
     /// Safety: not violated so far. Liveness: the awaited event has happened.
     Holds,
     /// The awaited event has not happened, but still may.
@@ -26,7 +26,7 @@ pub enum Status {
     Unknown,
 }
 
-impl Status {
+impl VerdictStatus {
     pub const ALL: [Self; 5] =
         [Self::Holds, Self::Pending, Self::Violated, Self::Impossible, Self::Unknown];
 
@@ -38,30 +38,30 @@ impl Status {
     /// Returns the name used in scripts and JSON.
     pub const fn name(self) -> &'static str {
         match self {
-            Status::Holds => "holds",
-            Status::Pending => "pending",
-            Status::Violated => "violated",
-            Status::Impossible => "impossible",
-            Status::Unknown => "unknown",
+            VerdictStatus::Holds => "holds",
+            VerdictStatus::Pending => "pending",
+            VerdictStatus::Violated => "violated",
+            VerdictStatus::Impossible => "impossible",
+            VerdictStatus::Unknown => "unknown",
         }
     }
 
     /// Returns the display name.
     pub const fn title(self) -> Phrase {
         match self {
-            Status::Holds => phrase!("holds", "成立"),
-            Status::Pending => phrase!("pending", "待定"),
-            Status::Violated => phrase!("violated", "被违反"),
-            Status::Impossible => phrase!("impossible", "不可能"),
-            Status::Unknown => phrase!("unknown", "未知"),
+            VerdictStatus::Holds => phrase!("holds", "成立"),
+            VerdictStatus::Pending => phrase!("pending", "待定"),
+            VerdictStatus::Violated => phrase!("violated", "被违反"),
+            VerdictStatus::Impossible => phrase!("impossible", "不可能"),
+            VerdictStatus::Unknown => phrase!("unknown", "未知"),
         }
     }
 
     /// Returns the display name for the given property. Chinese says that an assumption "fails",
     /// not that it is impossible.
-    pub fn title_on(self, lane: &str) -> Phrase {
-        match (self, lane) {
-            (Status::Impossible, ASSUMPTIONS) => phrase!("impossible", "不成立"),
+    pub fn title_on(self, property: &str) -> Phrase {
+        match (self, property) {
+            (VerdictStatus::Impossible, ASSUMPTIONS) => phrase!("impossible", "不成立"),
             _ => self.title(),
         }
     }
@@ -214,16 +214,16 @@ impl EventKind {
 
 /// A change of a process's status in a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Turn"))]
 #[serde(rename_all = "lowercase")]
-pub enum Turn {
+pub enum StatusChange {
     Crash,
     Recover,
     Pause,
     Resume,
 }
 
-impl fmt::Display for Status {
+impl fmt::Display for VerdictStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.name())
     }

@@ -1,16 +1,16 @@
 //! Results of grading a run against a task, and suggestions for task authors.
 
-use super::Status;
+use super::VerdictStatus;
 use serde::{Deserialize, Serialize};
 
 /// The conditions that a task checks, each with its current state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Checklist {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Checklist"))]
+pub struct TaskChecklist {
     /// The clauses of the task's condition.
-    pub goals: Vec<Check>,
+    pub goals: Vec<ChecklistItem>,
     /// The restrictions on how the goals are reached.
-    pub rules: Vec<Check>,
+    pub rules: Vec<ChecklistItem>,
     /// True if the task is solved. Always false for a program task, which needs a search.
     pub solved: bool,
     /// An explanation of the first violated restriction; null if there is none, and for a program
@@ -20,19 +20,19 @@ pub struct Checklist {
 
 /// One condition of a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Check {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Check"))]
+pub struct ChecklistItem {
     pub text: String,
     /// `holds` if it is met, `pending` if it is not met yet, `violated` for a violated restriction.
-    pub status: Status,
+    pub status: VerdictStatus,
     /// The current value of the quantity that it constrains, if any.
     pub current: Option<u32>,
 }
 
 /// The result of grading the open session against a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Attempt {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Attempt"))]
+pub struct TaskAttempt {
     /// True if the goal is reached and no restriction is violated.
     pub solved: bool,
     /// For a task that counts: (current number, required number).
@@ -45,13 +45,13 @@ pub struct Attempt {
     pub means: Vec<(String, u32)>,
     /// For a program that solves its task: the bounds of the search that found no counterexample.
     #[serde(default)]
-    pub bounds: Option<Bounds>,
+    pub bounds: Option<SearchBounds>,
 }
 
 /// The bounds of a search that found no counterexample.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Bounds {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Bounds"))]
+pub struct SearchBounds {
     /// A description of the result and its bounds.
     pub told: String,
     /// True if every run within the fault budget was visited; false if the search was cut off.
@@ -60,8 +60,8 @@ pub struct Bounds {
 
 /// A draft of a task that the open run solves, offered to its author.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Posed {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Posed"))]
+pub struct TaskSuggestions {
     /// The link at which the task begins.
     pub start: String,
     /// The number of steps before the task begins; for an overlay, the number of interventions.
@@ -75,13 +75,13 @@ pub struct Posed {
     /// True if the interventions change only the timing.
     pub only_timing: bool,
     /// The conditions that hold now and could serve as goals.
-    pub aims: Vec<Aim>,
+    pub aims: Vec<GoalCandidate>,
 }
 
 /// A condition that holds in the open run and could be the goal of a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Aim {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Aim"))]
+pub struct GoalCandidate {
     pub condition: String,
     /// A description of the condition.
     pub title: String,
@@ -93,8 +93,8 @@ pub struct Aim {
 
 /// The outcome of continuing a run without further interventions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Outcome {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Outcome"))]
+pub struct RunOutcomeView {
     /// The step that was reached.
     pub step: u32,
     /// A description of the decisions and verdicts.

@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn text_is_read_as_editors_save_it() {
+    fn read_text_decodes_utf8_and_utf16() {
         let text = "{\"历史\": 1}";
         let utf16 = |unit: fn(u16) -> [u8; 2]| {
             std::iter::once(0xfeff).chain(text.encode_utf16()).flat_map(unit).collect::<Vec<u8>>()

@@ -12,17 +12,17 @@ const PACKAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../embed/embed.d.
 const WIDTH: usize = 100;
 
 #[test]
-fn the_types_of_the_embed_are_those_of_the_wire() {
+fn embed_declarations_match_wire_types() {
     let element = fs::read_to_string(ELEMENT).expect("the element's types are there");
     let (imports, element) = element.split_once("\n\n").expect("its imports come first");
     assert!(imports.starts_with("import type {"), "{imports}");
-    let written = format!("{HEAD}\n{element}{}", Declarations::of_the_wire());
+    let written = format!("{HEAD}\n{element}{}", Declarations::for_wire_types());
     if env::var_os("BIVALENT_BLESS").is_some() {
         fs::write(PACKAGE, written).expect("the file can be written");
     } else {
-        let kept = fs::read_to_string(PACKAGE).expect("the package's types are there");
+        let on_disk = fs::read_to_string(PACKAGE).expect("the package's types are there");
         assert!(
-            kept == written,
+            on_disk == written,
             "embed/embed.d.ts is not what the Rust types say: BIVALENT_BLESS=1 writes it"
         );
     }
@@ -44,7 +44,7 @@ struct Declarations {
 }
 
 impl Declarations {
-    fn of_the_wire() -> String {
+    fn for_wire_types() -> String {
         let config = Config::new().with_large_int("number");
         let mut all = Self { config, texts: BTreeMap::new() };
         all.visit::<Command>();

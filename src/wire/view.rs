@@ -1,15 +1,15 @@
 //! Responses of the engine and views of a run: plain data, with texts in one language.
 
-use super::command::Clocks;
-use super::curve::CurveView;
-use super::explore::{Explored, Searched};
+use super::command::ShownClocks;
+use super::curve::TimeSeriesView;
+use super::explore::{ExplorationStatus, RoundResult};
 use super::failures::FailureRow;
-use super::lab::LabView;
-use super::ledger::{AccountView, Gathering, LedgerView};
-use super::outlook::Outlook;
+use super::history::HistoryView;
 use super::overlay::OverlayAnswer;
-use super::status::{EventKind, FailureModel, ProcessStatus, Status, Turn};
-use super::task::{Attempt, Checklist, Outcome, Posed};
+use super::replicated_log::{QuorumProgress, ReplicatedLogView, SummaryView};
+use super::status::{EventKind, FailureModel, ProcessStatus, StatusChange, VerdictStatus};
+use super::task::{RunOutcomeView, TaskAttempt, TaskChecklist, TaskSuggestions};
+use super::valence::ValenceView;
 use crate::words::{Language, Phrase, percent};
 use crate::{phrase, say};
 use serde::{Deserialize, Serialize};
@@ -21,16 +21,16 @@ pub struct Response {
     pub id: u32,
     pub answer: Answer,
     /// The events of the run's log that the requester does not have yet.
-    pub news: Option<News>,
+    pub news: Option<LogUpdate>,
 }
 
 /// An incremental update of the page's copy of the event log.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct News {
+pub struct LogUpdate {
     /// The first step that may have changed. Cached events from this step on are stale.
     pub changed: Option<u32>,
     /// The missing events around the current step.
-    pub events: Events,
+    pub events: EventBatch,
 }
 
 /// The answer to a command.
@@ -39,35 +39,35 @@ pub struct News {
 #[serde(rename_all = "camelCase")]
 pub enum Answer {
     /// The run at its current step.
-    View(Box<View>),
+    View(Box<RunView>),
     /// The requested events.
-    Events(Events),
+    Events(EventBatch),
     /// The protocols and their scenarios.
     Gallery(Gallery),
     /// The run after stepping until a condition held.
     Ran {
         /// The run at the step where it stopped.
-        view: Box<View>,
+        view: Box<RunView>,
         met: bool,
     },
     /// For each intervention, why it is not possible; null if it is.
     Possible(Vec<Option<String>>),
     /// The progress of a search, or its result.
-    Explored(Explored),
+    Explored(ExplorationStatus),
     /// The result of one round of a search.
-    Searched(Box<Searched>),
+    Searched(Box<RoundResult>),
     /// The valence of the run.
-    Outlook(Outlook),
+    Outlook(ValenceView),
     /// The number of reruns, and of those that violated the property.
     Retried { violated: u32, runs: u32 },
     /// A row of the table of failure models; null after the last one.
     Failures(Option<FailureRow>),
     /// The differences between two branches.
-    Comparison(Box<Comparison>),
+    Comparison(Box<BranchComparison>),
     /// Message counts by sender and receiver.
-    Matrix(Matrix),
+    Matrix(MessageMatrix),
     /// The same scenario under two protocols; empty if the run has no counterpart.
-    SideBySide(Vec<super::Telling>),
+    SideBySide(Vec<super::SideBySideRun>),
     /// The serialized tree of branches, to be saved.
     Kept(String),
     /// A run's space-time diagram, as SVG text.
@@ -75,25 +75,25 @@ pub enum Answer {
     /// The run's link in the requested form: the URL fragment, including `#`.
     Link(String),
     /// The run as a file.
-    File(File),
+    File(ExportedFile),
     /// The state of each condition.
-    Judged(Vec<Judgement>),
+    Judged(Vec<ConditionResult>),
     /// The result of grading a task.
-    Attempted(Attempt),
+    Attempted(TaskAttempt),
     /// The conditions of a task.
-    Checklist(Checklist),
+    Checklist(TaskChecklist),
     /// The tasks that the open session would solve.
-    Posed(Box<Posed>),
+    Posed(Box<TaskSuggestions>),
     /// The outcome of continuing without further interventions.
-    Outcome(Outcome),
+    Outcome(RunOutcomeView),
     /// The answer of an overlay: its view, if it was opened or changed.
     Overlay(OverlayAnswer),
     /// The open history of operations.
-    Lab(Box<LabView>),
+    Lab(Box<HistoryView>),
     /// Done, without a result.
     Nothing,
     /// The diagnostics of a program that was rejected. Nothing changed.
-    Mistakes(Vec<MistakeView>),
+    Mistakes(Vec<DiagnosticView>),
     /// The command failed and changed nothing. Scripts get a rejected JavaScript `Promise` instead.
     #[cfg_attr(test, ts(skip))]
     Error {
@@ -104,13 +104,13 @@ pub enum Answer {
 
 /// An exported file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct File {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "File"))]
+pub struct ExportedFile {
     /// A suitable file name.
     pub name: String,
     /// The media type.
     pub media: String,
-    pub content: Content,
+    pub content: FileContent,
     /// A remark to show to the user.
     pub remark: Option<String>,
 }
@@ -119,13 +119,13 @@ pub struct File {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "FileContent"))]
 #[serde(rename_all = "camelCase")]
-pub enum Content {
+pub enum FileContent {
     Text(String),
     /// A binary file.
     Bytes(Vec<u8>),
 }
 
-impl Content {
+impl FileContent {
     /// Returns the content as bytes.
     pub fn bytes(&self) -> &[u8] {
         match self {
@@ -137,8 +137,8 @@ impl Content {
 
 /// The result of evaluating a condition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Judgement {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Judgement"))]
+pub struct ConditionResult {
     /// True if it holds.
     pub met: bool,
     /// For a condition that counts: (current number, required number).
@@ -147,8 +147,8 @@ pub struct Judgement {
 
 /// The state of a run at one step, as the page displays it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct View {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "View"))]
+pub struct RunView {
     /// The protocol's name in links.
     pub protocol: String,
     /// The name of the lesson about this protocol.
@@ -158,9 +158,9 @@ pub struct View {
     /// A description of the scenario.
     pub about: String,
     /// The same scenario under another protocol.
-    pub beside: Option<Beside>,
+    pub beside: Option<CounterpartRun>,
     /// The seeded bugs that are enabled.
-    pub broken_rules: Vec<BrokenRule>,
+    pub broken_rules: Vec<SeededBug>,
     /// The built-in scenario that the run started from.
     pub scenario: Option<String>,
     /// The program, if the protocol is user-written.
@@ -174,7 +174,7 @@ pub struct View {
     /// Virtual time at this step, in microseconds.
     pub now: u64,
     /// The next step, if there is one.
-    pub coming: Option<Coming>,
+    pub coming: Option<NextStep>,
     /// True if pending events happen in the order of their due times. In an asynchronous schedule any may be next.
     pub timed: bool,
     /// True if nothing more happens without an intervention.
@@ -182,7 +182,7 @@ pub struct View {
     /// A digest of everything up to this step, 16 hexadecimal digits.
     pub digest: String,
     /// The properties with their verdicts.
-    pub lanes: Vec<Lane>,
+    pub lanes: Vec<PropertyStatus>,
     /// The processes by number.
     pub processes: Vec<ProcessView>,
     /// The messages in transit. Of very many, only the next to arrive and those that are held.
@@ -194,14 +194,14 @@ pub struct View {
     /// The links that are cut, (from, to).
     pub cuts: Vec<(u32, u32)>,
     /// The default quality of a link.
-    pub quality: QualityView,
+    pub quality: LinkQualityView,
     /// The links that have a quality of their own.
-    pub links: Vec<LinkView>,
+    pub links: Vec<NetworkLinkView>,
     /// True for a manual run: nothing happens by itself, so the user can draw messages anywhere in
     /// it.
     pub by_hand: bool,
     /// The clocks whose timestamps are shown at events.
-    pub clocks: Clocks,
+    pub clocks: ShownClocks,
     /// The minimum latency of a link, in microseconds.
     pub base: u64,
     /// The latency per unit of distance, in microseconds.
@@ -223,7 +223,7 @@ pub struct View {
     /// Warnings, such as an intervention that did not apply or a link from another version.
     pub warnings: Vec<String>,
     /// The notes that the link carries.
-    pub notes: Vec<Note>,
+    pub notes: Vec<StepNote>,
     /// The parameters of the scenario.
     pub parameters: Vec<ParameterView>,
     /// The requests that a process accepts.
@@ -246,14 +246,14 @@ pub struct View {
     /// The number of Byzantine processes tolerated, if the protocol has such faults.
     pub tolerated: Option<u32>,
     /// The replicated log, if the protocol has one.
-    pub ledger: Option<LedgerView>,
+    pub ledger: Option<ReplicatedLogView>,
     /// A summary of the protocol's progress, if it provides one.
-    pub account: Option<AccountView>,
+    pub account: Option<SummaryView>,
     /// A time series, if a property bounds one.
-    pub curve: Option<CurveView>,
+    pub curve: Option<TimeSeriesView>,
 }
 
-impl View {
+impl RunView {
     /// Returns the number of messages in transit that are not in `messages`.
     pub fn unlisted(&self) -> usize {
         (self.under_way as usize).saturating_sub(self.messages.len())
@@ -276,8 +276,8 @@ impl View {
 
 /// A preview of the next step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Coming {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Coming"))]
+pub struct NextStep {
     /// Virtual time, in microseconds.
     pub time: u64,
     /// The message that will be delivered, or lost at its receiver.
@@ -292,7 +292,7 @@ pub struct Coming {
     pub violates: bool,
 }
 
-impl Coming {
+impl NextStep {
     /// Returns the duration of the step in playback at normal speed, in milliseconds. Virtual time
     /// is ignored: manually ordered steps all have the same time, and viewers follow events.
     pub fn duration(&self) -> u32 {
@@ -310,8 +310,8 @@ impl Coming {
 /// A seeded bug: a rule of the algorithm that is deliberately disabled. A violation in such a run
 /// is not a flaw of the algorithm.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct BrokenRule {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BrokenRule"))]
+pub struct SeededBug {
     /// A one-sentence description: `Rule broken: promises are not written to disk`.
     pub title: String,
     /// The parameter that enables the bug.
@@ -321,15 +321,15 @@ pub struct BrokenRule {
 }
 
 /// Joins a title and the enabled seeded bugs into one line.
-pub fn heading(title: &str, broken_rules: &[BrokenRule]) -> String {
+pub fn title_with_bugs(title: &str, broken_rules: &[SeededBug]) -> String {
     let rules = broken_rules.iter().map(|rule| rule.title.as_str());
     std::iter::once(title).chain(rules).collect::<Vec<_>>().join(" · ")
 }
 
 /// The configured quality of a network link. Probabilities are in thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct QualityView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "QualityView"))]
+pub struct LinkQualityView {
     /// The probability that a message is lost.
     pub loss: u16,
     /// The probability that a message arrives twice.
@@ -342,24 +342,24 @@ pub struct QualityView {
 
 /// One direction of a network link.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct LinkView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LinkView"))]
+pub struct NetworkLinkView {
     /// The sender.
     pub from: u32,
     /// The receiver.
     pub to: u32,
-    pub quality: QualityView,
+    pub quality: LinkQualityView,
 }
 
 /// A property with its verdict.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Lane {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Lane"))]
+pub struct PropertyStatus {
     /// The property's name in scripts: `agreement`.
     pub name: String,
     /// The property's display name.
     pub title: String,
-    pub verdict: Status,
+    pub verdict: VerdictStatus,
     /// The verdict's display name.
     pub verdict_title: String,
     /// The reason for the verdict, in one sentence.
@@ -367,7 +367,7 @@ pub struct Lane {
     /// The evidence: steps that prove the verdict.
     pub witness: Vec<u32>,
     /// The changes of the verdict: (first step, verdict).
-    pub strip: Vec<(u32, Status)>,
+    pub strip: Vec<(u32, VerdictStatus)>,
     /// A link that opens the checked history of operations in the history editor.
     pub history: Option<String>,
 }
@@ -394,17 +394,17 @@ pub struct ProcessView {
     /// The drift of that clock, in parts per million.
     pub clock_drift: i32,
     /// The most important values of its state.
-    pub glance: Vec<Field>,
+    pub glance: Vec<StateField>,
     /// Its volatile state.
-    pub state: Vec<Field>,
+    pub state: Vec<StateField>,
     /// Its stable state.
-    pub stable: Vec<Field>,
+    pub stable: Vec<StateField>,
     /// Its pending timers.
     pub timers: Vec<TimerView>,
     /// Descriptions of the possible outcomes of its next random choice; empty if it makes none.
     pub choices: Vec<String>,
     /// The quorum that it is gathering.
-    pub gathering: Option<Gathering>,
+    pub gathering: Option<QuorumProgress>,
     /// The value that it decided.
     pub decided: Option<u32>,
     /// If it will crash during its next event: the number of effects that happen before the crash.
@@ -416,13 +416,13 @@ pub struct ProcessView {
     /// Its current Byzantine behaviour: (name in links, display name).
     pub conduct: Option<(String, String)>,
     /// The messages that it can replay, the oldest first.
-    pub seen: Vec<Memento>,
+    pub seen: Vec<ReplayableMessage>,
 }
 
 /// A message that a Byzantine process can replay.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Memento {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Memento"))]
+pub struct ReplayableMessage {
     /// The message ID: `2-4`.
     pub id: String,
     /// The sender.
@@ -437,8 +437,8 @@ pub struct Memento {
 
 /// A field of a message that a Byzantine sender can forge.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Part {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Part"))]
+pub struct ForgeableField {
     /// Its name in links.
     pub name: String,
     /// The display name.
@@ -453,8 +453,8 @@ pub struct Part {
 
 /// A labelled value of a process's state.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Field {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Field"))]
+pub struct StateField {
     /// The label.
     pub name: String,
     /// The current value.
@@ -508,13 +508,13 @@ pub struct MessageView {
     /// True if a Byzantine process forged it or sent it outside the protocol.
     pub forged: bool,
     /// The fields that can be forged, if its sender is Byzantine.
-    pub parts: Vec<Part>,
+    pub parts: Vec<ForgeableField>,
 }
 
 /// Consecutive events of one branch.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Events {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Events"))]
+pub struct EventBatch {
     /// The number of the branch.
     pub branch: u32,
     /// The step of the first event in the list.
@@ -537,9 +537,9 @@ pub struct EventView {
     /// A one-sentence description.
     pub text: String,
     /// The message that arrived or was lost.
-    pub received: Option<Passage>,
+    pub received: Option<EventMessage>,
     /// The messages that were sent.
-    pub sends: Vec<Passage>,
+    pub sends: Vec<EventMessage>,
     /// The value that the process decided.
     pub decided: Option<u32>,
     /// The value that the process proposed.
@@ -556,7 +556,7 @@ pub struct EventView {
     /// The reading of its process's clock, in microseconds, if that is not the virtual time.
     pub reading: Option<u64>,
     /// The change of the process's status, if there was one.
-    pub turn: Option<Turn>,
+    pub turn: Option<StatusChange>,
     /// The processes that were partitioned from all others; empty if all links were healed.
     pub cut_off: Option<Vec<u32>>,
     /// The processes that became Byzantine.
@@ -565,8 +565,8 @@ pub struct EventView {
 
 /// A message as part of a send or receive event.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Passage {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Passage"))]
+pub struct EventMessage {
     /// The message ID: `2-4`.
     pub id: String,
     /// The sender.
@@ -589,20 +589,20 @@ pub struct Passage {
 
 /// Two branches compared after the same number of steps. The shorter one is extended to be compared.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Comparison {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Comparison"))]
+pub struct BranchComparison {
     /// The last step that they have in common; null if they begin differently.
     pub same_until: Option<u32>,
     /// The first branch.
-    pub left: Side,
+    pub left: ComparedBranch,
     /// The second branch.
-    pub right: Side,
+    pub right: ComparedBranch,
 }
 
 /// One of two branches that are compared.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Side {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Side"))]
+pub struct ComparedBranch {
     pub branch: BranchView,
     /// The first event that differs, in a sentence; null if the branch ends before.
     pub parts_with: Option<String>,
@@ -613,29 +613,29 @@ pub struct Side {
     /// The number of messages sent.
     pub messages: u64,
     /// The properties with their verdicts at that step.
-    pub lanes: Vec<Lane>,
+    pub lanes: Vec<PropertyStatus>,
     /// The decisions up to that step: (process, value).
     pub decided: Vec<(u32, u32)>,
 }
 
 /// Message counts by sender, receiver and kind, up to one step.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Matrix {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Matrix"))]
+pub struct MessageMatrix {
     /// The step.
     pub step: u32,
     /// The kinds of message: (name in code, display name).
     pub kinds: Vec<(String, String)>,
     /// The cells that are not empty.
-    pub cells: Vec<Cell>,
+    pub cells: Vec<MessageMatrixCell>,
     /// The message complexity, if the protocol's paper gives it.
-    pub tariff: Option<TariffView>,
+    pub tariff: Option<MessageComplexityView>,
 }
 
 /// Message complexity: the number of messages per request in a run without faults.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct TariffView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TariffView"))]
+pub struct MessageComplexityView {
     /// For each kind of message: (index in `kinds`, formula, value of the formula in this run).
     pub prices: Vec<(u32, String, u32)>,
     /// The formula of the total.
@@ -646,8 +646,8 @@ pub struct TariffView {
 
 /// Counts of the messages of one kind from one process to another.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Cell {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Cell"))]
+pub struct MessageMatrixCell {
     /// The sender.
     pub from: u32,
     /// The receiver.
@@ -684,8 +684,8 @@ pub struct BranchView {
 
 /// A run of the same scenario under another protocol.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Beside {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Beside"))]
+pub struct CounterpartRun {
     /// The protocol's display name.
     pub protocol: String,
     /// The run's display name.
@@ -696,8 +696,8 @@ pub struct Beside {
 
 /// A user's note attached to a step.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Note {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Note"))]
+pub struct StepNote {
     /// The step.
     pub step: u32,
     /// The text as its author typed it, never markup.
@@ -708,7 +708,7 @@ pub struct Note {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ParameterGroup"))]
 #[serde(rename_all = "lowercase")]
-pub enum Group {
+pub enum ParameterGroup {
     /// The most frequently changed parameters, of any topic.
     Basics,
     #[default]
@@ -720,7 +720,7 @@ pub enum Group {
     Churn,
 }
 
-impl Group {
+impl ParameterGroup {
     /// All groups, in display order.
     pub const ALL: [Self; 7] = [
         Self::Basics,
@@ -752,18 +752,18 @@ impl Group {
 pub struct ProgramView {
     pub source: String,
     /// The errors that prevent it from running.
-    pub mistakes: Vec<MistakeView>,
+    pub mistakes: Vec<DiagnosticView>,
     /// Probable errors that do not prevent it from running.
     #[serde(default)]
-    pub warnings: Vec<MistakeView>,
+    pub warnings: Vec<DiagnosticView>,
     /// The first and last line (from 1) that the last step executed.
     pub ran: Option<(u32, u32)>,
 }
 
 /// An error or warning in a user-written program.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct MistakeView {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "MistakeView"))]
+pub struct DiagnosticView {
     /// The line, counted from 1.
     pub line: u32,
     /// The column in characters, counted from 1.
@@ -782,7 +782,7 @@ pub struct ParameterView {
     pub title: String,
     /// A description of its effect.
     pub help: String,
-    pub group: Group,
+    pub group: ParameterGroup,
     /// Its value as in a link.
     pub value: String,
     /// Its default value.
@@ -855,13 +855,13 @@ pub struct Gallery {
     /// Histories of operations, which are opened by links as well.
     pub histories: ProtocolView,
     /// Search terms.
-    pub subjects: Vec<Subject>,
+    pub subjects: Vec<SearchTopic>,
 }
 
 /// A topic in the gallery's search index.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Subject {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Subject"))]
+pub struct SearchTopic {
     /// Its names and abbreviations in both languages, in lower case.
     pub names: Vec<String>,
     /// The runs that illustrate it: protocol names, or `protocol/scenario`.
@@ -909,14 +909,14 @@ pub struct MilestoneView {
     /// Its authors and its title.
     pub paper: String,
     /// The lesson or run that illustrates it.
-    pub play: Play,
+    pub play: MilestoneTarget,
 }
 
 /// The lesson or link that a milestone opens.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Play"))]
 #[serde(rename_all = "camelCase")]
-pub enum Play {
+pub enum MilestoneTarget {
     /// The lesson of this name.
     Lesson(String),
     /// The run, overlay or history of this link.
@@ -940,18 +940,18 @@ pub struct ScenarioView {
     /// The step at which the expected verdicts hold.
     pub until: u32,
     /// The verdicts expected at that step.
-    pub expect: Vec<Expectation>,
+    pub expect: Vec<ExpectedVerdict>,
     /// The seeded bugs that are enabled: (parameter, value), as in a link.
     pub broken: Vec<(String, String)>,
 }
 
 /// The expected verdict on a property.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Expectation {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Expectation"))]
+pub struct ExpectedVerdict {
     /// The property's name in scripts.
     pub lane: String,
     /// The property's display name.
     pub title: String,
-    pub verdict: Status,
+    pub verdict: VerdictStatus,
 }

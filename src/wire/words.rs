@@ -65,7 +65,7 @@ macro_rules! say {
 }
 
 /// An error with a message in both languages. The English one is its `Display` text.
-pub trait Explain: ToString {
+pub trait LocalizedError: ToString {
     /// Returns the error message in Chinese.
     fn chinese(&self) -> String;
 
@@ -84,19 +84,19 @@ pub fn clip(text: &str) -> String {
 }
 
 /// The longest list that is written in full. Longer ones are abbreviated.
-const MANY: usize = 12;
+const MAX_LISTED: usize = 12;
 
 /// The number of items that an abbreviated list shows.
-const NAMED: usize = 4;
+const ABBREVIATED_LENGTH: usize = 4;
 
 /// Joins items with "and": `p1, p2 and p3`. A long list becomes `p1, p2, p3, p4 and 20 more`.
 pub fn list(language: Language, items: impl IntoIterator<Item = impl ToString>) -> String {
-    joined(items, language, "和", " and ")
+    join_with_conjunction(items, language, "和", " and ")
 }
 
 /// Joins items with "or": `p1, p2 or p3`.
 pub fn one_of(language: Language, items: impl IntoIterator<Item = impl ToString>) -> String {
-    joined(items, language, "或", " or ")
+    join_with_conjunction(items, language, "或", " or ")
 }
 
 /// Formats thousandths as a percentage, without the percent sign.
@@ -109,7 +109,7 @@ pub fn percent(thousandths: impl Into<u64>) -> String {
 }
 
 /// Formats an integer with commas as thousands separators.
-pub fn grouped(value: u64) -> String {
+pub fn group_digits(value: u64) -> String {
     let digits = value.to_string();
     let mut text = String::new();
     for (nth, digit) in digits.chars().enumerate() {
@@ -122,28 +122,28 @@ pub fn grouped(value: u64) -> String {
 }
 
 /// The placeholder for a missing value.
-const NOTHING: &str = "–";
+const DASH: &str = "–";
 
 /// Formats the value, or returns a dash for `None`.
-pub fn or_dash(something: Option<impl ToString>) -> String {
-    something.map_or_else(|| NOTHING.to_owned(), |it| it.to_string())
+pub fn or_dash(value: Option<impl ToString>) -> String {
+    value.map_or_else(|| DASH.to_owned(), |it| it.to_string())
 }
 
 /// Joins items with a separator, or returns a dash if there are none.
-pub fn row(items: impl IntoIterator<Item = String>, between: &str) -> String {
-    let row = items.into_iter().collect::<Vec<_>>().join(between);
+pub fn join_or_dash(items: impl IntoIterator<Item = String>, separator: &str) -> String {
+    let row = items.into_iter().collect::<Vec<_>>().join(separator);
     or_dash(Some(row).filter(|row| !row.is_empty()))
 }
 
-fn joined(
+fn join_with_conjunction(
     items: impl IntoIterator<Item = impl ToString>,
     language: Language,
     chinese: &str,
     english: &str,
 ) -> String {
     let mut items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    if items.len() > MANY {
-        let more = items.split_off(NAMED).len();
+    if items.len() > MAX_LISTED {
+        let more = items.split_off(ABBREVIATED_LENGTH).len();
         items.push(say!(language, "{more} more", "其他 {more} 个"));
     }
     let Some((end, rest)) = items.split_last().filter(|(_, rest)| !rest.is_empty()) else {
@@ -151,12 +151,12 @@ fn joined(
     };
     match language {
         Language::English => rest.join(", ") + english + end,
-        Language::Chinese => spaced(&spaced(&rest.join("、"), chinese), end),
+        Language::Chinese => concat_spaced(&concat_spaced(&rest.join("、"), chinese), end),
     }
 }
 
 /// Concatenates two texts, with a space where a Chinese and a Latin character would meet.
-pub fn spaced(left: &str, right: &str) -> String {
+pub fn concat_spaced(left: &str, right: &str) -> String {
     let (last, first) = (left.chars().next_back(), right.chars().next());
     let meet = last.zip(first).is_some_and(|(a, b)| a.is_ascii() != b.is_ascii());
     format!("{left}{}{right}", if meet { " " } else { "" })
@@ -167,7 +167,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn many_are_counted_rather_than_named() {
+    fn long_lists_are_abbreviated() {
         let row = |count| list(Language::English, 0..count);
         assert_eq!(row(3), "0, 1 and 2");
         assert_eq!(row(12), "0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10 and 11");
@@ -176,8 +176,8 @@ mod tests {
     }
 
     #[test]
-    fn thousands_stand_apart() {
-        assert_eq!(grouped(1_234_567), "1,234,567");
-        assert_eq!(grouped(12), "12");
+    fn digits_are_grouped_by_thousands() {
+        assert_eq!(group_digits(1_234_567), "1,234,567");
+        assert_eq!(group_digits(12), "12");
     }
 }

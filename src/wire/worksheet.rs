@@ -4,15 +4,15 @@
 //! worksheet = "#v1/sheet?of=" packed( title *( NL link ) )  ; each link is a question or a solution
 //! ```
 
-use super::fragment::{Fragment, pack, unpack};
-use super::question::{BadQuestion, Question};
+use super::fragment::{LinkFragment, pack, unpack};
+use super::question::{Question, QuestionError};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 const NAME: &str = "sheet";
 /// The maximum number of tasks in a worksheet.
-pub const MOST_TASKS: usize = 50;
+pub const MAX_TASKS: usize = 50;
 /// The maximum length of a title, in characters.
-const MOST_TITLE: usize = 100;
+const MAX_TITLE_LENGTH: usize = 100;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Worksheet {
@@ -26,21 +26,21 @@ impl Worksheet {
     ///
     /// # Errors
     /// Returns an error if the worksheet is malformed or truncated.
-    pub fn of_link(link: &str) -> Result<Option<Self>, BadQuestion> {
-        let Some(fragment) = Fragment::read(link).ok().filter(|it| it.name() == NAME) else {
+    pub fn of_link(link: &str) -> Result<Option<Self>, QuestionError> {
+        let Some(fragment) = LinkFragment::read(link).ok().filter(|it| it.name() == NAME) else {
             return Ok(None);
         };
         let packed = fragment.fields().find(|(key, _)| *key == "of").map(|(_, packed)| packed);
-        let text = packed.and_then(|packed| unpack(packed).ok()).ok_or(BadQuestion)?;
+        let text = packed.and_then(|packed| unpack(packed).ok()).ok_or(QuestionError)?;
         let mut lines = text.trim_end_matches('\n').split('\n').map(str::to_owned);
         let title = lines.next().unwrap_or_default();
-        Self { title, tasks: lines.collect() }.checked().map(Some).ok_or(BadQuestion)
+        Self { title, tasks: lines.collect() }.validated().map(Some).ok_or(QuestionError)
     }
 
     /// Returns the worksheet's link, or `None` if it has no tasks, too many, or a link without a
     /// question.
     pub fn link(self) -> Option<String> {
-        let Self { title, tasks } = self.checked()?;
+        let Self { title, tasks } = self.validated()?;
         let mut text = [title].into_iter().chain(tasks).collect::<Vec<_>>().join("\n");
         // Programs that detect URLs in text drop trailing punctuation.
         while pack(&text).ends_with(['_', '-']) {
@@ -67,7 +67,7 @@ impl Worksheet {
         Some(names.split(',').filter(|name| !name.is_empty()).map(str::to_owned).collect())
     }
 
-    fn checked(self) -> Option<Self> {
+    fn validated(self) -> Option<Self> {
         let Self { title, tasks } = self;
         let asks = |link: &String| {
             link.starts_with('#')
@@ -75,8 +75,8 @@ impl Worksheet {
                 && matches!(Question::of_link(link), Ok(Some(_)))
         };
         let title = title.chars().map(|c| if c.is_control() { ' ' } else { c });
-        let title = title.take(MOST_TITLE).collect::<String>().trim().to_owned();
-        let is_whole = (1..=MOST_TASKS).contains(&tasks.len()) && tasks.iter().all(asks);
+        let title = title.take(MAX_TITLE_LENGTH).collect::<String>().trim().to_owned();
+        let is_whole = (1..=MAX_TASKS).contains(&tasks.len()) && tasks.iter().all(asks);
         is_whole.then_some(Self { title, tasks })
     }
 }
@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_worksheet_comes_back_whole_or_not_at_all() {
+    fn worksheet_round_trips_and_rejects_truncation() {
         let task = |text: &str| {
             Question::task(text, "decided = 0").in_link("#v1/paxos?n=3").expect("it is complete")
         };
@@ -96,7 +96,7 @@ mod tests {
         assert_eq!(Worksheet::of_link(&link), Ok(Some(sheet.clone())));
         assert_eq!(Worksheet::of_link("#v1/paxos?n=3"), Ok(None));
         for end in "#v1/sheet?".len()..link.len() {
-            assert_eq!(Worksheet::of_link(&link[..end]), Err(BadQuestion), "{}", &link[..end]);
+            assert_eq!(Worksheet::of_link(&link[..end]), Err(QuestionError), "{}", &link[..end]);
         }
         assert_eq!(Worksheet { tasks: vec!["#v1/paxos?n=3".to_owned()], ..sheet }.link(), None);
     }

@@ -9,9 +9,9 @@ use std::fmt::Debug;
 
 /// Adapts a process to a stateright actor.
 #[derive(Clone)]
-struct Host<P>(P, Context);
+struct ProcessActor<P>(P, Context);
 
-impl<P: Process> Host<P> {
+impl<P: Process> ProcessActor<P> {
     fn send(fx: &Effects<P>, out: &mut Out<Self>)
     where
         P::Message: Ord,
@@ -24,7 +24,7 @@ impl<P: Process> Host<P> {
     }
 }
 
-impl<P: Process> Actor for Host<P>
+impl<P: Process> Actor for ProcessActor<P>
 where
     P::Message: Ord,
 {
@@ -60,7 +60,7 @@ where
 
 /// The result of a stateright search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Counted {
+pub struct ReferenceResult {
     pub configurations: usize,
     pub agrees: bool,
 }
@@ -71,7 +71,7 @@ pub fn exhaust<P: Protocol + Default, D: PartialEq + Debug + 'static>(
     scenario: &Scenario,
     threads: usize,
     decision: fn(&P::Process) -> Option<D>,
-) -> Counted
+) -> ReferenceResult
 where
     <P::Process as Process>::Message: Ord,
 {
@@ -79,16 +79,18 @@ where
     let processes: Vec<P::Process> =
         scenario.ids().map(|p| P::default().process(p, n, &scenario.settings)).collect();
     let configuration = Configuration::new(processes.iter().cloned());
-    let hosts = scenario.ids().zip(processes).map(|(p, it)| Host(it, configuration.context(p)));
-    let model = ActorModel::<Host<P::Process>, fn(&P::Process) -> Option<D>, ()>::new(decision, ())
-        .actors(hosts)
-        .init_network(Network::new_unordered_nonduplicating([]))
-        .property(Expectation::Always, "agreement", |model, state| {
-            let decided = state.actor_states.iter().filter_map(|process| (model.cfg)(process));
-            let decided: Vec<D> = decided.collect();
-            decided.windows(2).all(|pair| pair[0] == pair[1])
-        });
+    let hosts =
+        scenario.ids().zip(processes).map(|(p, it)| ProcessActor(it, configuration.context(p)));
+    let model =
+        ActorModel::<ProcessActor<P::Process>, fn(&P::Process) -> Option<D>, ()>::new(decision, ())
+            .actors(hosts)
+            .init_network(Network::new_unordered_nonduplicating([]))
+            .property(Expectation::Always, "agreement", |model, state| {
+                let decided = state.actor_states.iter().filter_map(|process| (model.cfg)(process));
+                let decided: Vec<D> = decided.collect();
+                decided.windows(2).all(|pair| pair[0] == pair[1])
+            });
     let checker = model.checker().threads(threads).spawn_bfs().join();
     let agrees = checker.discovery("agreement").is_none();
-    Counted { configurations: checker.unique_state_count(), agrees }
+    ReferenceResult { configurations: checker.unique_state_count(), agrees }
 }

@@ -1,10 +1,10 @@
 //! The seeded bugs of all protocols, and the budget within which the search must find each.
 
 use bivalent::protocols::AnyProtocol;
-use bivalent::run::{Kind, Protocol};
+use bivalent::run::{ParameterKind, Protocol};
 use bivalent::session::{Session, open};
-use bivalent::widening::Widening;
-use bivalent::wire::Sought;
+use bivalent::widening::SearchPortfolio;
+use bivalent::wire::SearchTarget;
 use bivalent::words::Language;
 
 /// The states within which one worker must find a seeded bug.
@@ -34,10 +34,10 @@ pub const UNSEARCHABLE_BUGS: &[(&str, &[&str])] = &[
 pub fn seeded_bugs() -> Vec<(&'static str, &'static str)> {
     let mut bugs = Vec::new();
     for protocol in AnyProtocol::ALL {
-        let about = protocol.about();
+        let about = protocol.info();
         for parameter in about.parameters {
             // The first option is the correct algorithm.
-            if let Kind::Variant([_, options @ ..]) = parameter.kind {
+            if let ParameterKind::Variant([_, options @ ..]) = parameter.kind {
                 bugs.extend(options.iter().map(|(bug, _)| (about.name, *bug)));
             }
         }
@@ -68,14 +68,14 @@ pub fn open_with_bug(protocol: &str, bug: &str) -> Box<Session> {
 }
 
 /// Runs the portfolio on one worker until it finds a counterexample or exceeds `max_states`.
-pub fn run_portfolio(run: &Session, max_states: u64) -> Widening {
-    let mut portfolio = Widening::new(Sought::Violation, None);
-    while portfolio.finding().is_none()
+pub fn run_portfolio(run: &Session, max_states: u64) -> SearchPortfolio {
+    let mut portfolio = SearchPortfolio::new(SearchTarget::Violation, None);
+    while portfolio.counterexample().is_none()
         && portfolio.configurations() <= max_states
-        && let Some((index, round)) = portfolio.hand_out()
+        && let Some((index, round)) = portfolio.next_round()
     {
-        let result = run.search(Sought::Violation, round, Language::English);
-        portfolio.hear(index, result.expect("the protocol has a property to check"));
+        let result = run.search(SearchTarget::Violation, round, Language::English);
+        portfolio.record_result(index, result.expect("the protocol has a property to check"));
     }
     portfolio
 }

@@ -3,9 +3,11 @@
 
 mod plot;
 
-use super::overlay::drive;
-use super::{Format, Outcome, Report, VIOLATED, text};
-use bivalent_validation::papers::{Cell, Figure, Row, Size, Table, all};
+use super::overlay::run_with_progress;
+use super::{CommandResult, OutputFormat, Report, VIOLATED, text};
+use bivalent_validation::papers::{
+    ExperimentSize, PaperFigure, ResultCell, ResultRow, ResultTable, all,
+};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, clip};
 use serde_json::{Value, json};
@@ -27,13 +29,13 @@ pub struct Arguments {
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
 /// Runs the experiments and reports where they differ from the papers by more than the tolerance.
-pub fn figures(arguments: &Arguments, language: Language) -> Outcome {
+pub fn figures(arguments: &Arguments, language: Language) -> CommandResult {
     let prefix = arguments.name.as_deref().unwrap_or_default();
-    let size = if arguments.small { Size::Small } else { Size::Whole };
+    let size = if arguments.small { ExperimentSize::Small } else { ExperimentSize::Full };
     let mut report = Report::default();
     let mut values = Vec::new();
     if let Some(folder) = &arguments.out {
@@ -41,10 +43,10 @@ pub fn figures(arguments: &Arguments, language: Language) -> Outcome {
     }
     for figure in all().filter(|figure| figure.name.starts_with(prefix)) {
         let mut experiment = (figure.start)(size, arguments.seed);
-        let took = drive(figure.name, |budget| experiment.advance(budget.min(5_000)));
+        let took = run_with_progress(figure.name, |budget| experiment.advance(budget.min(5_000)));
         let table = experiment.table();
         let name = figure.name;
-        report.remarks.push(say!(language, "{name}: {took:.1} s", "{name}：{took:.1} 秒"));
+        report.notices.push(say!(language, "{name}: {took:.1} s", "{name}：{took:.1} 秒"));
         if !table.disagreements().is_empty() {
             report.code = VIOLATED;
         }
@@ -77,14 +79,14 @@ fn decimal(value: i64) -> String {
 }
 
 /// Like `decimal`, but without trailing zeros.
-fn short(value: i64) -> String {
+fn short_decimal(value: i64) -> String {
     let text = decimal(value);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-fn shown(cell: &Cell) -> String {
-    let measured = cell.measured.map_or("-".to_owned(), short);
-    match cell.paper.map(|paper| (short(paper), cell.within)) {
+fn format_cell(cell: &ResultCell) -> String {
+    let measured = cell.measured.map_or("-".to_owned(), short_decimal);
+    match cell.paper.map(|paper| (short_decimal(paper), cell.tolerance)) {
         None => measured,
         Some((paper, None)) => format!("{measured} [{paper}]"),
         Some((paper, _)) if cell.agrees() => format!("{measured} ({paper})"),
@@ -92,15 +94,15 @@ fn shown(cell: &Cell) -> String {
     }
 }
 
-fn as_text(figure: &Figure, table: &Table, language: Language) -> String {
-    let head = std::iter::once(figure.over.axis()).chain(table.columns.iter().copied());
+fn as_text(figure: &PaperFigure, table: &ResultTable, language: Language) -> String {
+    let head = std::iter::once(figure.x_axis.label()).chain(table.columns.iter().copied());
     let mut rows = vec![head.map(|name| name.say(language).to_owned()).collect::<Vec<_>>()];
-    let at = |row: &Row| match figure.over.name(row.at) {
+    let at = |row: &ResultRow| match figure.x_axis.category(row.at) {
         Some(name) => name.say(language).to_owned(),
         None => row.at.to_string(),
     };
     for row in &table.rows {
-        let cells = row.cells.iter().map(shown);
+        let cells = row.cells.iter().map(format_cell);
         rows.push(std::iter::once(at(row)).chain(cells).collect());
     }
     let notes = table.notes.iter().map(|note| format!("  {}\n", note.say(language)));
@@ -114,19 +116,19 @@ fn as_text(figure: &Figure, table: &Table, language: Language) -> String {
     head + &notes.collect::<String>() + &text::columns(2, &rows) + "\n"
 }
 
-fn as_json(figure: &Figure, table: &Table) -> Value {
-    let cell = |cell: &Cell| {
+fn as_json(figure: &PaperFigure, table: &ResultTable) -> Value {
+    let cell = |cell: &ResultCell| {
         json!({
             "measured": cell.measured.map(decimal),
             "paper": cell.paper.map(decimal),
-            "within": cell.within.map(decimal),
+            "within": cell.tolerance.map(decimal),
             "agrees": cell.agrees(),
         })
     };
-    let row = |row: &Row| {
+    let row = |row: &ResultRow| {
         json!({
             "at": row.at,
-            "name": figure.over.name(row.at).map(|name| name.en),
+            "name": figure.x_axis.category(row.at).map(|name| name.en),
             "cells": row.cells.iter().map(cell).collect::<Vec<_>>(),
         })
     };

@@ -3,7 +3,7 @@
 //! Measurements are dots on a line, or bars if the rows have names. Published values are hollow
 //! diamonds, so a dot inside a diamond shows agreement. The setup and notes are printed below.
 
-use bivalent_validation::papers::{Cell, Figure, Over, Row, Table};
+use bivalent_validation::papers::{PaperFigure, ResultCell, ResultRow, ResultTable, XAxis};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::fmt::Write;
@@ -11,12 +11,12 @@ use std::fmt::Write;
 /// The size of a panel, and the margins that hold its axis labels.
 const PANEL: (f64, f64) = (380.0, 260.0);
 const MARGIN: (f64, f64, f64, f64) = (64.0, 34.0, 16.0, 46.0); // left, top, right, bottom
-const ACROSS: usize = 3;
+const PANELS_PER_ROW: usize = 3;
 /// The height of the title, source and legend above the panels.
-const HEAD: f64 = 84.0;
+const HEADER_HEIGHT: f64 = 84.0;
 /// The line height and side margin of the text below the panels.
-const LINE: f64 = 17.0;
-const SIDE: f64 = 16.0;
+const LINE_HEIGHT: f64 = 17.0;
+const SIDE_MARGIN: f64 = 16.0;
 
 const STYLE: &str = "\
 :root { color-scheme: light dark; --ink: #1b1f24; --paper: #ffffff; --faint: #8a929c; --line: #0b62d6; --mark: #b3510b }
@@ -28,17 +28,17 @@ text { font: 12px system-ui, sans-serif; fill: var(--ink) }
 .mark { fill: none; stroke: var(--mark); stroke-width: 1.5 }";
 
 /// Renders a figure as SVG.
-pub fn svg(figure: &Figure, table: &Table, language: Language) -> String {
+pub fn svg(figure: &PaperFigure, table: &ResultTable, language: Language) -> String {
     let columns = table.columns.len().max(1);
-    let (across, down) = (columns.min(ACROSS), columns.div_ceil(ACROSS));
+    let (across, down) = (columns.min(PANELS_PER_ROW), columns.div_ceil(PANELS_PER_ROW));
     // A single panel has double width, so that the title fits.
     let wide = if columns == 1 { 2.0 * PANEL.0 } else { PANEL.0 };
     let width = wide * across as f64;
-    let told = std::iter::once(&figure.setup).chain(&table.notes);
-    let told: Vec<String> =
-        told.flat_map(|it| lines(it.say(language), width - 2.0 * SIDE)).collect();
-    let panels = HEAD + PANEL.1 * down as f64;
-    let height = panels + LINE * (told.len() as f64 + 1.0);
+    let notes = std::iter::once(&figure.setup).chain(&table.notes);
+    let notes: Vec<String> =
+        notes.flat_map(|it| wrap(it.say(language), width - 2.0 * SIDE_MARGIN)).collect();
+    let panels = HEADER_HEIGHT + PANEL.1 * down as f64;
+    let height = panels + LINE_HEIGHT * (notes.len() as f64 + 1.0);
     let legend = say!(
         language,
         "dots and bars: measured here; diamonds: the source's values",
@@ -55,29 +55,38 @@ pub fn svg(figure: &Figure, table: &Table, language: Language) -> String {
         ("small", legend.as_str()),
     ];
     for ((class, line), y) in heads.into_iter().zip([28.0, 48.0, 66.0]) {
-        text(&mut out, class, "start", (SIDE, y), line);
+        text(&mut out, class, "start", (SIDE_MARGIN, y), line);
     }
     for (nth, name) in table.columns.iter().enumerate() {
-        let corner = (wide * (nth % ACROSS) as f64, HEAD + PANEL.1 * (nth / ACROSS) as f64);
+        let corner = (
+            wide * (nth % PANELS_PER_ROW) as f64,
+            HEADER_HEIGHT + PANEL.1 * (nth / PANELS_PER_ROW) as f64,
+        );
         let panel = Panel::of(figure, &table.rows, nth, (corner, wide));
-        text(&mut out, "column", "start", (corner.0 + SIDE, corner.1 + 16.0), name.say(language));
-        match figure.over {
-            Over::Names(..) => panel.bars(&mut out, language),
-            Over::Number(_) | Over::Magnitude(_) => panel.curve(&mut out, language),
+        text(
+            &mut out,
+            "column",
+            "start",
+            (corner.0 + SIDE_MARGIN, corner.1 + 16.0),
+            name.say(language),
+        );
+        match figure.x_axis {
+            XAxis::Categorical(..) => panel.bars(&mut out, language),
+            XAxis::Linear(_) | XAxis::Logarithmic(_) => panel.curve(&mut out, language),
         }
     }
-    for (nth, line) in told.iter().enumerate() {
-        text(&mut out, "", "start", (SIDE, panels + LINE * (nth as f64 + 0.7)), line);
+    for (nth, line) in notes.iter().enumerate() {
+        text(&mut out, "", "start", (SIDE_MARGIN, panels + LINE_HEIGHT * (nth as f64 + 0.7)), line);
     }
     out + "</svg>\n"
 }
 
-fn has_source(table: &Table) -> bool {
+fn has_source(table: &ResultTable) -> bool {
     table.rows.iter().flat_map(|row| &row.cells).any(|cell| cell.paper.is_some())
 }
 
 /// Wraps text into lines of `width` pixels, using estimated character widths.
-fn lines(words: &str, width: f64) -> Vec<String> {
+fn wrap(words: &str, width: f64) -> Vec<String> {
     let mut lines = vec![String::new()];
     let mut taken = 0.0;
     // Chinese may break anywhere, other text only between words.
@@ -95,27 +104,27 @@ fn lines(words: &str, width: f64) -> Vec<String> {
 
 /// The plot of one table column.
 struct Panel<'a> {
-    rows: &'a [Row],
+    rows: &'a [ResultRow],
     column: usize,
     corner: (f64, f64),
-    wide: f64,
-    over: Over,
+    width: f64,
+    over: XAxis,
     x: (f64, f64),
     y: (f64, f64),
 }
 
 impl<'a> Panel<'a> {
     fn of(
-        figure: &Figure,
-        rows: &'a [Row],
+        figure: &PaperFigure,
+        rows: &'a [ResultRow],
         column: usize,
-        (corner, wide): ((f64, f64), f64),
+        (corner, width): ((f64, f64), f64),
     ) -> Self {
-        let over = figure.over;
-        let places = rows.iter().map(|row| place(row.at, over));
+        let over = figure.x_axis;
+        let positions = rows.iter().map(|row| axis_position(row.at, over));
         let cells = rows.iter().filter_map(|row| row.cells.get(column));
         let values = cells.flat_map(|cell| [cell.measured, cell.paper]).flatten().map(value);
-        let (mut x, mut y) = (range(places), range(values));
+        let (mut x, mut y) = (range(positions), range(values));
         // The y axis starts at zero, unless all values are clustered far above it.
         y.0 = if y.0 > 0.6 * y.1 { y.0 - (y.1 - y.0) * 0.3 } else { y.0.min(0.0) };
         y.1 += (y.1 - y.0) * 0.06;
@@ -124,27 +133,27 @@ impl<'a> Panel<'a> {
                 *high = *low + 1.0;
             }
         }
-        Self { rows, column, corner, wide, over, x, y }
+        Self { rows, column, corner, width, over, x, y }
     }
 
     fn at(&self, x: f64, y: f64) -> (f64, f64) {
         let (left, top, right, bottom) = MARGIN;
-        let (wide, high) = (self.wide - left - right, PANEL.1 - top - bottom);
+        let (wide, high) = (self.width - left - right, PANEL.1 - top - bottom);
         let across = (x - self.x.0) / (self.x.1 - self.x.0);
         let up = (y - self.y.0) / (self.y.1 - self.y.0);
         (self.corner.0 + left + across * wide, self.corner.1 + top + (1.0 - up) * high)
     }
 
-    fn points(&self, pick: impl Fn(&Cell) -> Option<i64>) -> Vec<(f64, f64)> {
-        let point = |row: &Row| {
+    fn points(&self, pick: impl Fn(&ResultCell) -> Option<i64>) -> Vec<(f64, f64)> {
+        let point = |row: &ResultRow| {
             let picked = pick(row.cells.get(self.column)?)?;
-            Some(self.at(place(row.at, self.over), value(picked)))
+            Some(self.at(axis_position(row.at, self.over), value(picked)))
         };
         self.rows.iter().filter_map(point).collect()
     }
 
     fn curve(&self, out: &mut String, language: Language) {
-        self.axes(out, self.over.axis().say(language));
+        self.axes(out, self.over.label().say(language));
         let measured = self.points(|cell| cell.measured);
         let line: Vec<String> = measured.iter().map(|(x, y)| format!("{x:.1},{y:.1}")).collect();
         let _ = write!(out, "<polyline class=\"line\" points=\"{}\"/>", line.join(" "));
@@ -156,12 +165,12 @@ impl<'a> Panel<'a> {
 
     /// Draws one bar per row, labelled with its name and value.
     fn bars(&self, out: &mut String, language: Language) {
-        let (left, right) = (self.corner.0 + SIDE, self.corner.0 + self.wide - 84.0);
+        let (left, right) = (self.corner.0 + SIDE_MARGIN, self.corner.0 + self.width - 84.0);
         let each = (PANEL.1 - 40.0) / self.rows.len().max(1) as f64;
         let scale = (right - left) / self.y.1.max(1e-9);
         for (nth, row) in self.rows.iter().enumerate() {
             let top = self.corner.1 + 28.0 + each * nth as f64;
-            let name = self.over.name(row.at).map_or("", |name| name.say(language));
+            let name = self.over.category(row.at).map_or("", |name| name.say(language));
             text(out, "small", "start", (left, top + 11.0), name);
             let Some(cell) = row.cells.get(self.column) else { continue };
             let middle = top + 15.0 + (each - 20.0).clamp(4.0, 14.0) / 2.0;
@@ -192,7 +201,7 @@ impl<'a> Panel<'a> {
         stroke(out, "axis", (left, bottom), (right, bottom));
         let mut last = f64::MIN;
         for row in self.rows {
-            let (x, _) = self.at(place(row.at, self.over), self.y.0);
+            let (x, _) = self.at(axis_position(row.at, self.over), self.y.0);
             let label = number(row.at as f64);
             // Labels that would touch are left out; their points stay.
             if x - last > 8.0 * label.len() as f64 + 6.0 {
@@ -205,15 +214,15 @@ impl<'a> Panel<'a> {
 }
 
 /// Returns a row's position on the x axis.
-fn place(at: u64, over: Over) -> f64 {
+fn axis_position(at: u64, over: XAxis) -> f64 {
     match over {
-        Over::Magnitude(_) => (at.max(1) as f64).log2(),
-        Over::Number(_) | Over::Names(..) => at as f64,
+        XAxis::Logarithmic(_) => (at.max(1) as f64).log2(),
+        XAxis::Linear(_) | XAxis::Categorical(..) => at as f64,
     }
 }
 
 fn value(parts: i64) -> f64 {
-    parts as f64 / Cell::ONE as f64
+    parts as f64 / ResultCell::ONE as f64
 }
 
 fn range(values: impl Iterator<Item = f64>) -> (f64, f64) {
@@ -276,7 +285,7 @@ mod tests {
     use bivalent_validation::papers::all;
 
     #[test]
-    fn ticks_are_round_and_lie_between() {
+    fn ticks_are_round_numbers_within_the_range() {
         assert_eq!(ticks((0.0, 4.2)), [0.0, 2.0, 4.0]);
         assert_eq!(ticks((0.0, 1000.0)), [0.0, 500.0, 1000.0]);
         assert_eq!(
@@ -286,27 +295,30 @@ mod tests {
     }
 
     #[test]
-    fn every_value_measured_is_a_dot_and_every_value_of_the_source_a_diamond() {
+    fn plot_has_a_dot_per_measurement_and_a_diamond_per_published_value() {
         let figure = all().next().expect("there are figures");
-        let cell = |paper| Cell { measured: Some(20_000), paper, within: None };
-        let row = |at, paper| Row { at, cells: vec![cell(paper), cell(None)] };
-        let columns = vec![figure.over.axis(), figure.over.axis()];
+        let cell = |paper| ResultCell { measured: Some(20_000), paper, tolerance: None };
+        let row = |at, paper| ResultRow { at, cells: vec![cell(paper), cell(None)] };
+        let columns = vec![figure.x_axis.label(), figure.x_axis.label()];
         let rows = vec![row(10, Some(30_000)), row(1000, None)];
-        let table = Table { columns, rows, notes: Vec::new() };
+        let table = ResultTable { columns, rows, notes: Vec::new() };
         let drawn = svg(figure, &table, Language::English);
         assert_eq!(drawn.matches("<circle").count(), 4);
         assert_eq!(drawn.matches("class=\"mark\"").count(), 1);
         assert!(!drawn.contains("NaN") && !drawn.contains("inf"));
         // An empty table also renders.
-        let empty = svg(figure, &Table { rows: Vec::new(), ..table }, Language::Chinese);
+        let empty = svg(figure, &ResultTable { rows: Vec::new(), ..table }, Language::Chinese);
         assert!(!empty.contains("NaN") && !empty.contains("inf"));
     }
 
     #[test]
-    fn what_to_know_stands_below_in_lines_that_fit() {
-        let told = lines("one two three four five six seven", 80.0);
-        assert!(told.len() > 2 && told.iter().all(|line| line.chars().count() <= 13), "{told:?}");
-        assert_eq!(told.concat(), "one two three four five six seven");
-        assert_eq!(lines("任取一个合格节点", 48.0), ["任取一个", "合格节点"]);
+    fn notes_wrap_to_the_given_width() {
+        let notes = wrap("one two three four five six seven", 80.0);
+        assert!(
+            notes.len() > 2 && notes.iter().all(|line| line.chars().count() <= 13),
+            "{notes:?}"
+        );
+        assert_eq!(notes.concat(), "one two three four five six seven");
+        assert_eq!(wrap("任取一个合格节点", 48.0), ["任取一个", "合格节点"]);
     }
 }

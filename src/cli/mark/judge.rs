@@ -1,22 +1,22 @@
 //! Grades one submitted link against its task.
 
-use bivalent_playground::task::{Deeds, judge};
-use bivalent_playground::{Link, Opened};
+use bivalent_playground::task::{LinkInterventions, grade};
+use bivalent_playground::{Document, Link};
 use bivalent_protocols::own;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Explain, Language, Phrase, list};
-use bivalent_wire::{Asks, Attempt, Question, Signature, without_question};
+use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
+use bivalent_wire::{Question, QuestionKind, Submission, TaskAttempt, without_question};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 use std::sync::Arc;
 
 /// The longest run that is graded, in steps. It bounds the time that hostile links can take.
-const MOST_STEPS: u32 = 20_000;
+const MAX_GRADED_STEPS: u32 = 20_000;
 /// The work limit for an overlay link, in batches of 100,000 steps.
-const MOST_PIECES: u32 = 50;
+const MAX_OVERLAY_BATCHES: u32 = 50;
 
-const CUT: Phrase = phrase!(
+const TRUNCATED: Phrase = phrase!(
     "The link was cut off or changed: ask for it again, as a file or by a channel that leaves long links whole.",
     "链接被截断或改动过：请让对方重新发送，可用文件，或用不会截断长链接的方式。"
 );
@@ -37,14 +37,14 @@ const NOT_MET: Phrase = phrase!("The run ends before it is done.", "运行结束
 /// The outcome of grading a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Result {
+pub enum Grade {
     Solved,
     NotSolved,
     /// The link is not a solution, or cannot be read.
     Unread,
 }
 
-impl Result {
+impl Grade {
     pub fn title(self) -> Phrase {
         match self {
             Self::Solved => phrase!("solved", "已解决"),
@@ -56,25 +56,34 @@ impl Result {
 
 /// The grade of a link, with details.
 #[derive(Clone, Debug)]
-pub struct Judged {
-    pub result: Result,
+pub struct GradedLink {
+    pub result: Grade,
     /// The task that the link answers, and the task's starting link.
     pub task: Option<(Question, String)>,
     pub steps: u32,
-    pub acts: u32,
+    pub interventions: u32,
     pub means: Vec<(String, u32)>,
     /// The given answer, as text.
     pub answer: String,
     /// A canonical form of the solution, which is equal for identical solutions.
-    pub way: Arc<str>,
+    pub canonical_form: Arc<str>,
     pub why: Option<String>,
 }
 
-impl Judged {
-    pub fn unread(why: String) -> Self {
-        let (answer, way) = (String::new(), Arc::default());
+impl GradedLink {
+    pub fn unreadable(why: String) -> Self {
+        let (answer, canonical_form) = (String::new(), Arc::default());
         let (task, means) = (None, Vec::new());
-        Self { result: Result::Unread, task, steps: 0, acts: 0, means, answer, way, why: Some(why) }
+        Self {
+            result: Grade::Unread,
+            task,
+            steps: 0,
+            interventions: 0,
+            means,
+            answer,
+            canonical_form,
+            why: Some(why),
+        }
     }
 }
 
@@ -88,42 +97,42 @@ pub fn identify(link: &str) -> (String, [u8; 32]) {
 }
 
 /// Grades a link.
-pub fn link(link: &str, language: Language) -> Judged {
-    let unread = |why: Phrase| Judged::unread(why.say(language).to_owned());
+pub fn grade_link(link: &str, language: Language) -> GradedLink {
+    let unread = |why: Phrase| GradedLink::unreadable(why.say(language).to_owned());
     let question = match Question::of_link(link) {
-        Err(_) => return unread(CUT),
+        Err(_) => return unread(TRUNCATED),
         Ok(None) => return unread(NO_QUESTION),
         Ok(Some(question)) => question,
     };
-    let Some(Signature { start, answer, .. }) = question.solution.clone() else {
+    let Some(Submission { start, answer, .. }) = question.solution.clone() else {
         return unread(ONLY_TASK);
     };
     let asked = Question { solution: None, ..question };
     let way = without_question(link);
-    let deeds = match Deeds::of(way) {
-        Ok(deeds) => deeds,
-        Err(error) => return Judged::unread(error.explain(language)),
+    let parsed = match LinkInterventions::of(way) {
+        Ok(parsed) => parsed,
+        Err(error) => return GradedLink::unreadable(error.explain(language)),
     };
-    let mut judged = Judged::unread(String::new());
+    let mut judged = GradedLink::unreadable(String::new());
     judged.task = Some((asked.clone(), start.clone()));
     match &asked.asks {
-        Asks::Answers(answers) => {
+        QuestionKind::Answers(answers) => {
             let given = answers.given(&answer);
             let is_right = answers.is_right(&given);
-            judged.result = if is_right { Result::Solved } else { Result::NotSolved };
+            judged.result = if is_right { Grade::Solved } else { Grade::NotSolved };
             let texts =
-                given.iter().filter_map(|place| answers.options.get(*place)).map(|it| &it.text);
+                given.iter().filter_map(|index| answers.options.get(*index)).map(|it| &it.text);
             judged.answer = if answers.is_typed { answer } else { list(language, texts) };
             judged.why = None;
         }
-        Asks::Task(task) => match open(way).and_then(|mut opened| {
-            let steps = if let Opened::Run(run) = &opened { run.at() } else { 0 };
+        QuestionKind::Task(task) => match open(way).and_then(|mut opened| {
+            let steps = if let Document::Run(run) = &opened { run.at() } else { 0 };
             let limit =
-                if let Opened::Run(run) = &opened { run.memory_limit(language) } else { None };
+                if let Document::Run(run) = &opened { run.memory_limit(language) } else { None };
             // Grading a program would run it to the limit a second time.
             let mut attempt = match limit.is_some() && task.means.program.is_some() {
-                true => Attempt::default(),
-                false => judge(task, &start, &mut opened, language)?,
+                true => TaskAttempt::default(),
+                false => grade(task, &start, &mut opened, language)?,
             };
             attempt.refused = attempt.refused.or(limit.filter(|_| !attempt.solved));
             let warning = opened.facts(language).warning().map(str::to_owned);
@@ -131,14 +140,18 @@ pub fn link(link: &str, language: Language) -> Judged {
         }) {
             Err(why) if why.is_empty() => judged.why = Some(TOO_LONG.say(language).to_owned()),
             Err(why) => judged.why = Some(why),
-            Ok((steps, Attempt { solved, refused, acts, means, bounds, .. }, warning)) => {
-                judged.result = if solved { Result::Solved } else { Result::NotSolved };
-                (judged.steps, judged.acts, judged.means) = (steps, acts, means);
+            Ok((
+                steps,
+                TaskAttempt { solved, refused, acts: interventions, means, bounds, .. },
+                warning,
+            )) => {
+                judged.result = if solved { Grade::Solved } else { Grade::NotSolved };
+                (judged.steps, judged.interventions, judged.means) = (steps, interventions, means);
                 let unmet = (!solved).then(|| NOT_MET.say(language).to_owned());
                 judged.why = refused.or(unmet).or(bounds.map(|it| it.told)).or(warning);
-                judged.way = match task.means.program {
+                judged.canonical_form = match task.means.program {
                     Some(_) => program(way).unwrap_or_default().into(),
-                    None => format!("{} {:?}", deeds.settings, deeds.acts).into(),
+                    None => format!("{} {:?}", parsed.settings, parsed.acts).into(),
                 };
             }
         },
@@ -148,17 +161,17 @@ pub fn link(link: &str, language: Language) -> Judged {
 
 /// Returns a link's program without its comments.
 fn program(link: &str) -> Option<String> {
-    own::bare(Link::read(link).ok()?.scenario.settings.text(&own::CODE))
+    own::without_comments(Link::read(link).ok()?.scenario.settings.text(&own::CODE))
 }
 
 /// Opens a link. The error is an empty string if the run is too long.
-fn open(link: &str) -> std::result::Result<Opened, String> {
-    if Link::read(link).is_ok_and(|link| link.scenario.at > MOST_STEPS) {
+fn open(link: &str) -> std::result::Result<Document, String> {
+    if Link::read(link).is_ok_and(|link| link.scenario.at > MAX_GRADED_STEPS) {
         return Err(String::new());
     }
-    let mut opened = Opened::open(link).map_err(|error| error.to_string())?;
-    if let Opened::Overlay(overlay) = &mut opened {
-        for _ in 0..MOST_PIECES {
+    let mut opened = Document::open(link).map_err(|error| error.to_string())?;
+    if let Document::Overlay(overlay) = &mut opened {
+        for _ in 0..MAX_OVERLAY_BATCHES {
             overlay.advance(100_000);
         }
         if !overlay.is_idle() {
@@ -169,7 +182,7 @@ fn open(link: &str) -> std::result::Result<Opened, String> {
 }
 
 /// Describes a signature that belongs to the student in another `line`, or to no student.
-pub fn of_somebody_else(line: Option<&str>, signed: &str, language: Language) -> String {
+pub fn describe_foreign_signature(line: Option<&str>, signed: &str, language: Language) -> String {
     match line {
         Some(line) => say!(
             language,

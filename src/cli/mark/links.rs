@@ -2,7 +2,7 @@
 
 use base64ct::{Base64UrlUnpadded, Encoding};
 use bivalent_playground::exercises::sheet_of_address;
-use bivalent_playground::task::Deeds;
+use bivalent_playground::task::LinkInterventions;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Question, Worksheet, without_question};
 use percent_encoding::percent_decode_str;
@@ -18,7 +18,7 @@ const BREAKS: [&str; 8] =
 
 /// The kind of content in a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum LinkKind {
     /// A solution, or a worksheet with at least one.
     Solution,
     /// A task or a worksheet without a solution.
@@ -29,49 +29,50 @@ pub enum Kind {
 
 /// A link found in text, starting at its `#`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct FoundLink {
     pub link: Arc<str>,
-    pub kind: Kind,
+    pub kind: LinkKind,
 }
 
 /// Returns the distinct links in `text`.
-pub fn find(text: &str) -> Vec<Found> {
+pub fn find(text: &str) -> Vec<FoundLink> {
     if !text.contains("v1") {
         return text.split_whitespace().find_map(built_in_sheet).into_iter().collect();
     }
     let text = BREAKS.iter().fold(without_entities(text), |text, it| text.replace(it, ""));
-    let found = in_words(&text);
+    let found = find_in_words(&text);
     if found.iter().any(is_intact) || !text.contains(char::is_whitespace) {
         return found;
     }
     // Mail programs break long links into lines, and quote each line with `>`.
     let lines = text.lines().map(|line| line.trim_start_matches(['>', ' ']));
-    let joined = in_words(&lines.flat_map(str::split_whitespace).collect::<String>());
+    let joined = find_in_words(&lines.flat_map(str::split_whitespace).collect::<String>());
     if joined.iter().any(is_intact) { joined } else { found }
 }
 
 /// Expands an address with `?exercise=a,b`. A word with a table's separator in it is several cells, not an address.
-fn built_in_sheet(word: &str) -> Option<Found> {
+fn built_in_sheet(word: &str) -> Option<FoundLink> {
     let link = sheet_of_address(word, Language::English).filter(|_| !word.contains([';', '|']))?;
-    Some(Found { link: link.into(), kind: Kind::Task })
+    Some(FoundLink { link: link.into(), kind: LinkKind::Task })
 }
 
 /// True if `text` contains a solution link.
 pub fn has_solution(text: &str) -> bool {
-    find(text).iter().any(|found| found.kind == Kind::Solution)
+    find(text).iter().any(|found| found.kind == LinkKind::Solution)
 }
 
-fn is_intact(found: &Found) -> bool {
-    found.kind != Kind::Other
+fn is_intact(found: &FoundLink) -> bool {
+    found.kind != LinkKind::Other
 }
 
-fn in_words(text: &str) -> Vec<Found> {
+fn find_in_words(text: &str) -> Vec<FoundLink> {
     let words = text.split(|c: char| c.is_whitespace() || "\"<>()[]".contains(c));
-    let all: Vec<Found> = words.filter(|word| word.contains("v1")).flat_map(in_word).collect();
+    let all: Vec<FoundLink> =
+        words.filter(|word| word.contains("v1")).flat_map(find_in_word).collect();
     let intact: BTreeSet<Arc<str>> =
         all.iter().filter(|found| is_intact(found)).map(|found| found.link.clone()).collect();
     // The label of a hyperlink is often the beginning of its address.
-    let is_label = |found: &Found| {
+    let is_label = |found: &FoundLink| {
         let next = intact.range(found.link.clone()..).next();
         !is_intact(found) && next.is_some_and(|link| link.starts_with(&*found.link))
     };
@@ -80,7 +81,7 @@ fn in_words(text: &str) -> Vec<Found> {
 }
 
 /// Decodes only until a link is intact, because a link may contain percent-encoded text of its own.
-fn in_word(word: &str) -> Vec<Found> {
+fn find_in_word(word: &str) -> Vec<FoundLink> {
     let layers = std::iter::successors(Some(word.to_owned()), |text| decode_layer(text));
     let mut damaged = Vec::new();
     for text in layers.take(MAX_LAYERS + 1) {
@@ -95,13 +96,13 @@ fn in_word(word: &str) -> Vec<Found> {
     damaged
 }
 
-fn tokens(text: &str) -> Vec<Found> {
+fn tokens(text: &str) -> Vec<FoundLink> {
     let belongs = |c: char| c.is_ascii_alphanumeric() || "-_.;:=&?/%~+*".contains(c);
     let token = |rest: &str| {
         let rest = &rest[..rest.find(|c: char| !belongs(c)).unwrap_or(rest.len())];
         let rest = without_trailer(rest).trim_end_matches(['.', ';', ':', '?', '&', '*', '_']);
         let link = format!("#v1{rest}");
-        rest.contains('/').then(|| Found { kind: kind(&link), link: link.into() })
+        rest.contains('/').then(|| FoundLink { kind: kind(&link), link: link.into() })
     };
     text.split("#v1").skip(1).filter_map(token).collect()
 }
@@ -116,16 +117,16 @@ fn without_trailer(link: &str) -> &str {
     &link[..end.map_or(link.len(), |end| start + end)]
 }
 
-fn kind(link: &str) -> Kind {
+fn kind(link: &str) -> LinkKind {
     let is_solved = |link: &str| Some(Question::of_link(link).ok()??.solution.is_some());
     let is_solved = match Worksheet::of_link(link) {
         Ok(Some(sheet)) => Some(sheet.tasks.iter().any(|task| is_solved(task) == Some(true))),
-        _ => is_solved(link).filter(|_| Deeds::of(without_question(link)).is_ok()),
+        _ => is_solved(link).filter(|_| LinkInterventions::of(without_question(link)).is_ok()),
     };
     match is_solved {
-        Some(true) => Kind::Solution,
-        Some(false) => Kind::Task,
-        None => Kind::Other,
+        Some(true) => LinkKind::Solution,
+        Some(false) => LinkKind::Task,
+        None => LinkKind::Other,
     }
 }
 
@@ -163,7 +164,7 @@ fn proofpoint_v2(text: &str) -> Option<String> {
     Some(percent_decode_str(&address).decode_utf8_lossy().into_owned())
 }
 
-/// Proofpoint URL Defense, version 3: `__ADDRESS__;CHARACTERS!`, where each `*` in the address stands for the next of
+/// Proofpoint URL Defense, version 3: `__ADDRESS__;MAX_PREVIEW_COLUMNS!`, where each `*` in the address stands for the next of
 /// the base64-encoded characters, and `**` with a base64 digit for that many plus two.
 fn proofpoint_v3(text: &str) -> Option<String> {
     const DIGITS: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
@@ -195,8 +196,8 @@ mod tests {
     }
 
     fn solution(by: &str) -> String {
-        let way = format!("{START}&do=1:delay.0-2.300;12:crash.0&at=20");
-        Question::solution(&task(), &way, by, "").expect("it is a task")
+        let attempt = format!("{START}&do=1:delay.0-2.300;12:crash.0&at=20");
+        Question::solution(&task(), &attempt, by, "").expect("it is a task")
     }
 
     fn encoded(text: &str) -> String {
@@ -233,7 +234,7 @@ mod tests {
                 format!("{head}<wbr>\u{200b}{tail}"),
                 format!("> {head}\n> {tail}"),
             ] {
-                let expected = Found { link: link.as_str().into(), kind: Kind::Solution };
+                let expected = FoundLink { link: link.as_str().into(), kind: LinkKind::Solution };
                 assert_eq!(find(&text), [expected], "{text}");
             }
         }
@@ -244,7 +245,10 @@ mod tests {
         let cut = solution("Cem with a long name");
         let cut = safe_link(&cut[..cut.len() - 9]);
         let text = format!("{} {} {} {cut}", task(), solution("Ann"), safe_link(&solution("Bo")));
-        let kinds: Vec<Kind> = find(&text).iter().map(|found| found.kind).collect();
-        assert_eq!(kinds, [Kind::Task, Kind::Solution, Kind::Solution, Kind::Other]);
+        let kinds: Vec<LinkKind> = find(&text).iter().map(|found| found.kind).collect();
+        assert_eq!(
+            kinds,
+            [LinkKind::Task, LinkKind::Solution, LinkKind::Solution, LinkKind::Other]
+        );
     }
 }

@@ -1,6 +1,6 @@
 //! `mark`: grades submitted solutions by replaying each one.
 
-mod copies;
+mod duplicates;
 mod judge;
 mod links;
 mod names;
@@ -9,14 +9,14 @@ mod titles;
 mod totals;
 mod workbook;
 
-use self::copies::compare;
-use self::judge::{Judged, Result};
+use self::duplicates::flag_duplicates;
+use self::judge::{Grade, GradedLink};
 use self::names::{Roster, Signer};
 use self::table::{Entry, Table};
 use self::totals::{Total, totals};
-use super::{Format, Outcome, Report, text};
+use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::exercises;
-use bivalent_playground::task::Deeds;
+use bivalent_playground::task::LinkInterventions;
 use bivalent_wire::words::{Language, Phrase, clip, list};
 use bivalent_wire::{Question, Worksheet, without_question};
 use bivalent_wire::{phrase, say};
@@ -51,20 +51,20 @@ pub struct Arguments {
     #[arg(long)]
     totals: bool,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
 /// The grade of one submission, or of a row without a submission.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Mark {
+struct GradedSubmission {
     file: String,
     line: usize,
     name: String,
     signed: String,
     /// The number of its task, from 1.
     task: Option<usize>,
-    result: Result,
+    result: Grade,
     steps: u32,
     acts: u32,
     means: BTreeMap<String, u32>,
@@ -87,7 +87,7 @@ struct Mark {
     same: String,
 }
 
-impl Mark {
+impl GradedSubmission {
     /// The name in the table, or else the signature.
     fn student(&self) -> &str {
         if self.name.is_empty() { &self.signed } else { &self.name }
@@ -96,9 +96,9 @@ impl Mark {
 
 /// The output of `--json`.
 #[derive(Serialize)]
-struct Json<'a> {
-    solutions: &'a [Mark],
-    tasks: &'a [Task],
+struct JsonOutput<'a> {
+    solutions: &'a [GradedSubmission],
+    tasks: &'a [TaskSummary],
     #[serde(skip_serializing_if = "Option::is_none")]
     totals: Option<&'a [Total]>,
 }
@@ -107,7 +107,7 @@ struct Json<'a> {
 struct Row<'a> {
     file: &'a str,
     /// The line number, prefixed with the file name if there are several files.
-    place: String,
+    location: String,
     entry: &'a Entry,
     /// True if the table identifies the student.
     is_named: bool,
@@ -115,7 +115,7 @@ struct Row<'a> {
 
 /// A task, with the numbers of correct and of all submissions.
 #[derive(Debug, Serialize)]
-struct Task {
+struct TaskSummary {
     number: usize,
     text: String,
     solved: usize,
@@ -123,10 +123,10 @@ struct Task {
 }
 
 /// Grades all submissions in the given files.
-pub fn mark(arguments: &Arguments, language: Language) -> Outcome {
+pub fn mark(arguments: &Arguments, language: Language) -> CommandResult {
     let (mut tables, mut empty) = (Vec::new(), Vec::new());
-    let mut tasks = set(arguments.task.as_deref(), language)?;
-    let is_set = !tasks.is_empty();
+    let mut tasks = assigned_tasks(arguments.task.as_deref(), language)?;
+    let is_assigned = !tasks.is_empty();
     for file in &arguments.files {
         let name = file.display().to_string();
         let read = read(file, arguments.name.as_deref(), language);
@@ -149,22 +149,22 @@ pub fn mark(arguments: &Arguments, language: Language) -> Outcome {
     if empty.len() == arguments.files.len() {
         return Err(empty.join("\n").into());
     }
-    let marks = of_rows(&rows(&tables), &mut tasks, is_set, language);
-    let task = |(number, (_, text))| Task { number, text, solved: 0, of: 0 };
-    let mut tasks: Vec<Task> = (1..).zip(tasks).map(task).collect();
+    let marks = grade_rows(&rows(&tables), &mut tasks, is_assigned, language);
+    let task = |(number, (_, text))| TaskSummary { number, text, solved: 0, of: 0 };
+    let mut tasks: Vec<TaskSummary> = (1..).zip(tasks).map(task).collect();
     for mark in &marks {
         let Some(number) = mark.task else { continue };
         tasks[number - 1].of += 1;
-        tasks[number - 1].solved += usize::from(mark.result == Result::Solved);
+        tasks[number - 1].solved += usize::from(mark.result == Grade::Solved);
     }
     let totals = arguments.totals.then(|| totals(&marks, tasks.len()));
     let text = if arguments.format.json {
-        text::json(&Json { solutions: &marks, tasks: &tasks, totals: totals.as_deref() })?
+        text::json(&JsonOutput { solutions: &marks, tasks: &tasks, totals: totals.as_deref() })?
     } else {
         let rows = table_rows(&marks, totals.as_deref(), arguments.csv, language);
-        if arguments.csv { spreadsheet(rows)? } else { in_words(&tasks, rows, language) }
+        if arguments.csv { spreadsheet(rows)? } else { format_table(&tasks, rows, language) }
     };
-    Ok(Report { text, remarks: empty, ..Report::default() })
+    Ok(Report { text, notices: empty, ..Report::default() })
 }
 
 /// The named tables of a file, or the reason why its format is not supported.
@@ -221,17 +221,18 @@ fn bytes(file: &Path) -> io::Result<Vec<u8>> {
 }
 
 /// Returns a key that identifies a task by its question and its starting link.
-fn key(question: &Question, start: &str) -> String {
+fn task_key(question: &Question, start: &str) -> String {
     // A built-in exercise is the same task in both languages and in its earlier versions.
     if let Some(name) = exercises::name_of(question, start) {
         return name.to_owned();
     }
-    let start = Deeds::of(start).map_or_else(|_| start.to_owned(), |deeds| format!("{deeds:?}"));
+    let start = LinkInterventions::of(start)
+        .map_or_else(|_| start.to_owned(), |parsed| format!("{parsed:?}"));
     format!("{question:?} {start}")
 }
 
 /// Returns the key and text of each assigned task.
-fn set(
+fn assigned_tasks(
     link: Option<&str>,
     language: Language,
 ) -> std::result::Result<Vec<(String, String)>, String> {
@@ -244,7 +245,7 @@ fn set(
     let read = |link: &String| {
         let question = Question::of_link(link).ok()??;
         let question = Question { solution: None, ..question };
-        Some((key(&question, without_question(link)), question.text))
+        Some((task_key(&question, without_question(link)), question.text))
     };
     links.iter().map(read).collect::<Option<Vec<_>>>().ok_or_else(|| {
         say!(
@@ -260,8 +261,9 @@ fn rows(tables: &[(String, Table)]) -> Vec<Row<'_>> {
     let all = tables.iter().flat_map(|(file, table)| {
         table.entries.iter().map(move |entry| {
             let line = entry.line;
-            let place = if tables.len() > 1 { format!("{file}:{line}") } else { line.to_string() };
-            Row { file, place, entry, is_named: table.has_names }
+            let location =
+                if tables.len() > 1 { format!("{file}:{line}") } else { line.to_string() };
+            Row { file, location, entry, is_named: table.has_names }
         })
     });
     all.collect()
@@ -269,16 +271,16 @@ fn rows(tables: &[(String, Table)]) -> Vec<Row<'_>> {
 
 /// Grades the submissions in `rows`, in order. Unless tasks were assigned, appends each newly seen
 /// task to `tasks`.
-fn of_rows(
+fn grade_rows(
     rows: &[Row],
     tasks: &mut Vec<(String, String)>,
-    is_set: bool,
+    is_assigned: bool,
     language: Language,
-) -> Vec<Mark> {
+) -> Vec<GradedSubmission> {
     let mut all: Vec<(usize, Arc<str>)> = Vec::new();
     let mut interned: BTreeSet<Arc<str>> = BTreeSet::new();
     for (nth, row) in rows.iter().enumerate() {
-        let links: Vec<Arc<str>> = row.entry.links.iter().flat_map(single).collect();
+        let links: Vec<Arc<str>> = row.entry.links.iter().flat_map(task_links).collect();
         for link in if links.is_empty() { vec![Arc::default()] } else { links } {
             let link = interned.get(&link).cloned().unwrap_or(link);
             interned.insert(link.clone());
@@ -289,35 +291,35 @@ fn of_rows(
     let distinct: BTreeMap<[u8; 32], &str> =
         identities.iter().zip(&all).map(|((_, hash), (_, link))| (*hash, &**link)).collect();
     let bar = ProgressBar::new(distinct.len() as u64);
-    let judged: BTreeMap<[u8; 32], (Judged, Option<String>)> = distinct
+    let judged: BTreeMap<[u8; 32], (GradedLink, Option<String>)> = distinct
         .into_par_iter()
         .map(|(hash, link)| {
-            let judged = judge::link(link, language);
-            let key = judged.task.as_ref().map(|(question, start)| key(question, start));
+            let judged = judge::grade_link(link, language);
+            let key = judged.task.as_ref().map(|(question, start)| task_key(question, start));
             bar.inc(1);
             (hash, (judged, key))
         })
         .collect();
     bar.finish_and_clear();
-    let mut marks: Vec<Mark> = Vec::with_capacity(all.len());
+    let mut marks: Vec<GradedSubmission> = Vec::with_capacity(all.len());
     let roster = Roster::of(rows.iter().map(|row| row.entry));
     let numbered = tasks.iter().enumerate().rev();
     let mut numbers: BTreeMap<String, usize> =
         numbered.map(|(at, (key, _))| (key.clone(), at + 1)).collect();
     for ((nth, link), (signed, hash)) in all.into_iter().zip(identities) {
-        let Row { file, ref place, entry, is_named } = rows[nth];
+        let Row { file, ref location, entry, is_named } = rows[nth];
         let (judged, key) = &judged[&hash];
-        let missing = if entry.has_text { NO_LINK } else { NOTHING };
-        let mut mark = Mark {
+        let missing = if entry.has_text { NO_LINK } else { NO_SUBMISSION };
+        let mut mark = GradedSubmission {
             file: file.to_owned(),
-            place: place.clone(),
+            place: location.clone(),
             line: entry.line,
             name: entry.name.clone(),
             id: entry.ids.join(" "),
             task: None,
             result: judged.result,
             steps: judged.steps,
-            acts: judged.acts,
+            acts: judged.interventions,
             means: judged.means.iter().cloned().collect(),
             answer: judged.answer.clone(),
             same_as: Vec::new(),
@@ -328,19 +330,19 @@ fn of_rows(
             } else {
                 judged.why.clone()
             },
-            way: judged.way.clone(),
+            way: judged.canonical_form.clone(),
             signed,
             link,
         };
         if let (Some((question, _)), Some(key)) = (&judged.task, key) {
-            if !is_set && !numbers.contains_key(key) {
+            if !is_assigned && !numbers.contains_key(key) {
                 tasks.push((key.clone(), question.text.clone()));
                 numbers.insert(key.clone(), tasks.len());
             }
             mark.task = numbers.get(key).copied();
             if mark.task.is_none() {
                 let text = &question.text;
-                mark.result = Result::Unread;
+                mark.result = Grade::Unread;
                 mark.why = Some(say!(
                     language,
                     "A solution of another task: {text}",
@@ -351,12 +353,13 @@ fn of_rows(
         match is_named.then(|| roster.signer(nth, &mark.signed)) {
             None | Some(Signer::Own) => {}
             Some(Signer::Other(other)) => {
-                let place = Some(rows[other].place.as_str());
-                mark.result = Result::Unread;
-                mark.why = Some(judge::of_somebody_else(place, &mark.signed, language));
+                let location = Some(rows[other].location.as_str());
+                mark.result = Grade::Unread;
+                mark.why =
+                    Some(judge::describe_foreign_signature(location, &mark.signed, language));
             }
             Some(Signer::Unknown) => {
-                let remark = judge::of_somebody_else(None, &mark.signed, language);
+                let remark = judge::describe_foreign_signature(None, &mark.signed, language);
                 mark.why = Some(match mark.why {
                     Some(why) => say!(language, "{why} {remark}", "{why}{remark}"),
                     None => remark,
@@ -365,18 +368,18 @@ fn of_rows(
         }
         marks.push(mark);
     }
-    compare(&mut marks, language);
+    flag_duplicates(&mut marks, language);
     marks
 }
 
-const NOTHING: Phrase = phrase!("Nothing was handed in.", "没有提交。");
+const NO_SUBMISSION: Phrase = phrase!("Nothing was handed in.", "没有提交。");
 const NO_LINK: Phrase = phrase!(
     "There is text, but no link of a solution in it; a link contains #v1/.",
     "有文字，但其中没有解答的链接；链接中应含有 #v1/。"
 );
 
 /// Returns the links of a worksheet's tasks, or the link itself if it is not a worksheet.
-fn single(link: &Arc<str>) -> Vec<Arc<str>> {
+fn task_links(link: &Arc<str>) -> Vec<Arc<str>> {
     match Worksheet::of_link(link) {
         Ok(Some(sheet)) => sheet.tasks.into_iter().map(Arc::from).collect(),
         _ => vec![link.clone()],
@@ -395,7 +398,7 @@ const TITLES: [Phrase; 9] = [
     phrase!("remark", "说明"),
 ];
 
-fn cells(mark: &Mark, language: Language) -> [String; 9] {
+fn cells(mark: &GradedSubmission, language: Language) -> [String; 9] {
     let number = |number: u32| if number == 0 { String::new() } else { number.to_string() };
     let means = mark.means.iter().map(|(kind, count)| format!("{kind} {count}"));
     let means = list(language, means);
@@ -415,7 +418,7 @@ fn cells(mark: &Mark, language: Language) -> [String; 9] {
 /// Returns the header and rows of the printed table: the totals if requested, or else the
 /// submissions.
 fn table_rows<'a>(
-    marks: &'a [Mark],
+    marks: &'a [GradedSubmission],
     totals: Option<&'a [Total]>,
     with_links: bool,
     language: Language,
@@ -430,14 +433,18 @@ fn table_rows<'a>(
         .chain(with_links.then_some(phrase!("link", "链接")))
         .map(title)
         .collect();
-    let row = move |mark: &Mark| {
+    let row = move |mark: &GradedSubmission| {
         cells(mark, language).into_iter().chain(with_links.then(|| mark.link.to_string())).collect()
     };
     Box::new([titles].into_iter().chain(marks.iter().map(row)))
 }
 
-fn in_words(tasks: &[Task], rows: impl Iterator<Item = Vec<String>>, language: Language) -> String {
-    let task = |Task { number, text, solved, of }: &Task| {
+fn format_table(
+    tasks: &[TaskSummary],
+    rows: impl Iterator<Item = Vec<String>>,
+    language: Language,
+) -> String {
+    let task = |TaskSummary { number, text, solved, of }: &TaskSummary| {
         let text = text::printable(text);
         say!(
             language,
@@ -452,7 +459,7 @@ fn in_words(tasks: &[Task], rows: impl Iterator<Item = Vec<String>>, language: L
 }
 
 /// Keeps a spreadsheet from reading a cell as a formula. Where Excel splits at semicolons, each one begins a cell.
-fn as_text(cell: String) -> String {
+fn escape_formula(cell: String) -> String {
     let guarded = |part: &str| {
         let start = part.trim_start_matches(|c: char| c.is_whitespace() || c == '"');
         let is_formula = start.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
@@ -467,7 +474,7 @@ fn spreadsheet(
     // Without a byte order mark Excel reads the file in the system's code page.
     let mut writer = csv::Writer::from_writer("\u{feff}".as_bytes().to_vec());
     for row in rows {
-        writer.write_record(row.into_iter().map(as_text))?;
+        writer.write_record(row.into_iter().map(escape_formula))?;
     }
     Ok(String::from_utf8(writer.into_inner()?)?)
 }
@@ -477,52 +484,52 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_students_write_stays_text_in_a_spreadsheet() {
+    fn csv_cells_cannot_be_read_as_formulas() {
         for cell in ["=1+1", "+1", "-1", "@SUM(A1)", "\t=x", " =1", "＝1"] {
-            assert!(as_text(cell.to_owned()).starts_with('\''), "{cell:?}");
+            assert!(escape_formula(cell.to_owned()).starts_with('\''), "{cell:?}");
         }
-        assert_eq!(as_text("Ann = Lee".to_owned()), "Ann = Lee");
-        assert_eq!(as_text("Ann;=1+1".to_owned()), "Ann;'=1+1");
+        assert_eq!(escape_formula("Ann = Lee".to_owned()), "Ann = Lee");
+        assert_eq!(escape_formula("Ann;=1+1".to_owned()), "Ann;'=1+1");
     }
 
     #[test]
-    fn the_usual_mistakes_get_a_sentence_each() {
+    fn common_submission_errors_get_distinct_explanations() {
         let start = "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out";
-        let way = format!("{start}&do=1:delay.0-2.300&at=9");
+        let attempt = format!("{start}&do=1:delay.0-2.300&at=9");
         let task = Question::task("Break it", "agreement is violated").in_link(start);
         let task = task.expect("it is complete");
         let other =
             Question::task("Stop it", "decided = 0").in_link(start).expect("it is complete");
-        let solve = |task: &str, way: &str, by: &str| {
-            Question::solution(task, way, by, "").expect("it is a task")
+        let solve = |task: &str, attempt: &str, by: &str| {
+            Question::solution(task, attempt, by, "").expect("it is a task")
         };
-        let good = solve(&task, &way, "s1");
+        let good = solve(&task, &attempt, "s1");
         let own_rule = format!("{start}&do=1:delay.0-2.300&at=9").replace("all-but-one", "own");
         let handed = [
-            (good.clone(), Result::Solved),
-            (solve(&task, &way, "s2"), Result::Solved),
-            (solve(&task, start, "s3"), Result::NotSolved),
-            (solve(&task, &own_rule, "s4"), Result::NotSolved),
-            (good[..good.len() - 9].to_owned(), Result::Unread),
-            (task.clone(), Result::Unread),
-            (way.clone(), Result::Unread),
-            (good.clone(), Result::Unread),
-            (solve(&other, start, "s9"), Result::Unread),
-            (String::new(), Result::Unread),
+            (good.clone(), Grade::Solved),
+            (solve(&task, &attempt, "s2"), Grade::Solved),
+            (solve(&task, start, "s3"), Grade::NotSolved),
+            (solve(&task, &own_rule, "s4"), Grade::NotSolved),
+            (good[..good.len() - 9].to_owned(), Grade::Unread),
+            (task.clone(), Grade::Unread),
+            (attempt.clone(), Grade::Unread),
+            (good.clone(), Grade::Unread),
+            (solve(&other, start, "s9"), Grade::Unread),
+            (String::new(), Grade::Unread),
         ];
-        let entry = |(nth, (link, _)): (usize, &(String, Result))| Entry {
+        let entry = |(nth, (link, _)): (usize, &(String, Grade))| Entry {
             line: nth + 2,
-            about: vec![format!("s{}", nth + 1)],
+            other_cells: vec![format!("s{}", nth + 1)],
             ids: vec![format!("s{}", nth + 1)],
             links: links::find(link).into_iter().map(|found| found.link).collect(),
             ..Entry::default()
         };
         let table =
             Table { entries: handed.iter().enumerate().map(entry).collect(), has_names: true };
-        let mut tasks = set(Some(&task), Language::English).expect("it sets a task");
+        let mut tasks = assigned_tasks(Some(&task), Language::English).expect("it sets a task");
         let class = [("class.csv".to_owned(), table)];
-        let marks = of_rows(&rows(&class), &mut tasks, true, Language::English);
-        let results: Vec<Result> = marks.iter().map(|mark| mark.result).collect();
+        let marks = grade_rows(&rows(&class), &mut tasks, true, Language::English);
+        let results: Vec<Grade> = marks.iter().map(|mark| mark.result).collect();
         assert_eq!(results, handed.each_ref().map(|(_, result)| *result), "{marks:#?}");
         assert_eq!((&marks[0].same_as[..], marks[0].acts), (&[3, 9][..], 1));
         let mut why: Vec<&String> = marks.iter().filter_map(|mark| mark.why.as_ref()).collect();
@@ -533,11 +540,13 @@ mod tests {
 
         let alone = |entry: &Entry| {
             let entries = vec![Entry { line: 2, ..entry.clone() }];
-            (format!("{}.csv", entry.about[0]), Table { entries, has_names: true })
+            (format!("{}.csv", entry.other_cells[0]), Table { entries, has_names: true })
         };
         let files: Vec<_> = class[0].1.entries.iter().map(alone).collect();
-        let apart = of_rows(&rows(&files), &mut tasks, true, Language::English);
-        let judged = |marks: &[Mark]| Vec::from_iter(marks.iter().map(|it| (it.result, it.group)));
+        let apart = grade_rows(&rows(&files), &mut tasks, true, Language::English);
+        let judged = |marks: &[GradedSubmission]| {
+            Vec::from_iter(marks.iter().map(|it| (it.result, it.group)))
+        };
         assert_eq!(judged(&apart), judged(&marks), "a file each comes to the same");
         assert_eq!(apart[0].same, "s2.csv:2 s8.csv:2");
         assert!(apart[7].why.as_ref().is_some_and(|why| why.contains("s1.csv:2")), "{apart:#?}");

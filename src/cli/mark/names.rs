@@ -41,12 +41,12 @@ impl<'a> Roster<'a> {
         let joined = signed.concat();
         let identity = words(&format!("{} {}", own.name, own.ids.join(" ")));
         if consists_of(&joined, &identity)
-            || own.about.iter().any(|cell| words(cell).concat() == joined)
+            || own.other_cells.iter().any(|cell| words(cell).concat() == joined)
         {
             return Signer::Own;
         }
         let is_in_row =
-            |row: usize| consists_of(&joined, &words(&self.entries[row].about.join(" ")));
+            |row: usize| consists_of(&joined, &words(&self.entries[row].other_cells.join(" ")));
         let candidates = keys(&signed).chain(signed.iter().cloned());
         let mut others = candidates.filter_map(|key| self.rows.get(&key).copied());
         match others.find(|other| *other != row && is_in_row(*other)) {
@@ -162,7 +162,7 @@ mod tests {
         let entries = class.map(|(name, id)| Entry {
             name: name.to_owned(),
             ids: vec![id.to_owned()],
-            about: vec![name.to_owned(), id.to_owned(), "2".to_owned()],
+            other_cells: vec![name.to_owned(), id.to_owned(), "2".to_owned()],
             ..Entry::default()
         });
         let roster = Roster::of(entries.iter());

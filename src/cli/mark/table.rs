@@ -1,8 +1,8 @@
 //! Parses files of submissions: one link per line, or a table exported by a learning platform.
 
-use super::links::{self, Found, Kind};
+use super::links::{self, FoundLink, LinkKind};
 use super::names::fold;
-use super::titles::{Title, name_columns};
+use super::titles::{ColumnRole, name_columns};
 use crate::encoding::decode;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -23,7 +23,7 @@ pub struct Entry {
     /// The student's number, user name and email address.
     pub ids: Vec<String>,
     /// The text of all cells without links.
-    pub about: Vec<String>,
+    pub other_cells: Vec<String>,
     /// The submitted links.
     pub links: Vec<Arc<str>>,
     /// True if the cell for the solution has text, but no link.
@@ -45,16 +45,16 @@ pub type Line = (usize, Vec<String>);
 struct Cell {
     /// The cell's text; empty if it contains a solution.
     text: String,
-    links: Vec<Found>,
+    links: Vec<FoundLink>,
 }
 
 impl Cell {
     fn new(text: String) -> Self {
         let cell = Self { links: links::find(&text), text };
-        if cell.has(Kind::Solution) { Self { text: String::new(), ..cell } } else { cell }
+        if cell.has(LinkKind::Solution) { Self { text: String::new(), ..cell } } else { cell }
     }
 
-    fn has(&self, kind: Kind) -> bool {
+    fn has(&self, kind: LinkKind) -> bool {
         self.links.iter().any(|found| found.kind == kind)
     }
 
@@ -64,7 +64,7 @@ impl Cell {
 
     /// True if the cell has a task's link along with other text.
     fn is_question(&self) -> bool {
-        self.has(Kind::Task) && self.text.contains(char::is_whitespace)
+        self.has(LinkKind::Task) && self.text.contains(char::is_whitespace)
     }
 
     /// Returns the cell's text without links.
@@ -81,16 +81,16 @@ struct Row {
 
 /// The number of cells of each kind in a column.
 #[derive(Clone, Copy, Default)]
-struct Counts {
+struct ColumnCounts {
     solutions: usize,
     links: usize,
     texts: usize,
 }
 
-fn count(rows: &[Row], width: usize) -> Vec<Counts> {
-    let mut columns = vec![Counts::default(); width];
+fn count(rows: &[Row], width: usize) -> Vec<ColumnCounts> {
+    let mut columns = vec![ColumnCounts::default(); width];
     for (column, cell) in rows.iter().flat_map(|row| row.cells.iter().enumerate()) {
-        columns[column].solutions += usize::from(cell.has(Kind::Solution));
+        columns[column].solutions += usize::from(cell.has(LinkKind::Solution));
         columns[column].links += usize::from(!cell.links.is_empty());
         columns[column].texts += usize::from(cell.links.is_empty() && cell.is_filled());
     }
@@ -98,7 +98,7 @@ fn count(rows: &[Row], width: usize) -> Vec<Counts> {
 }
 
 /// The first column with the most solutions.
-fn answer_column(counts: &[Counts]) -> usize {
+fn answer_column(counts: &[ColumnCounts]) -> usize {
     (0..counts.len()).rev().max_by_key(|it| (counts[*it].solutions, counts[*it].links)).unwrap_or(0)
 }
 
@@ -115,7 +115,7 @@ pub fn read(bytes: Vec<u8>, column: Option<&str>) -> Result<Table, String> {
         let (mut intact, mut with_links, mut widths) = (0, 0, BTreeMap::new());
         for (_, cells) in lines(&text, *separator) {
             let is_intact =
-                |cell: &&String| links::find(cell).iter().any(|it| it.kind != Kind::Other);
+                |cell: &&String| links::find(cell).iter().any(|it| it.kind != LinkKind::Other);
             intact += cells.iter().filter(is_intact).count();
             *widths.entry(cells.len()).or_insert(0) += 1;
             with_links += usize::from(cells.iter().any(|cell| cell.contains("v1")));
@@ -144,18 +144,18 @@ pub fn of_lines(lines: impl Iterator<Item = Line>, column: Option<&str>) -> Resu
     let (head, begin) = header(&rows, answer_column(&count(&rows, width)), width);
     let texts: Vec<String> =
         head.iter().flat_map(|head| &rows[*head].cells).map(Cell::title).collect();
-    let titles: Vec<Title> = texts.iter().map(|text| Title::of(text)).collect();
+    let titles: Vec<ColumnRole> = texts.iter().map(|text| ColumnRole::of(text)).collect();
     rows.drain(..begin);
     for row in &mut rows {
         let cells = row.cells.iter_mut().zip(&titles);
-        let given = cells.filter(|(_, title)| **title == Title::RightAnswer);
+        let given = cells.filter(|(_, title)| **title == ColumnRole::RightAnswer);
         given.for_each(|(cell, _)| *cell = Cell::default());
     }
     let counts = count(&rows, width);
     let answers = answer_column(&counts);
     let mut columns = Columns { titles, counts, answers, names: Vec::new() };
     columns.names = match column {
-        Some(column) => vec![named(column, &texts, width)?],
+        Some(column) => vec![find_column(column, &texts, width)?],
         None => columns.find_names(&rows),
     };
     Ok(Table {
@@ -167,7 +167,7 @@ pub fn of_lines(lines: impl Iterator<Item = Line>, column: Option<&str>) -> Resu
 /// Returns the index of the header row, if any, and the index of the first student's row.
 fn header(rows: &[Row], answers: usize, width: usize) -> (Option<usize>, usize) {
     let first = |test: fn(&Cell) -> bool| rows.iter().position(|row| row.cells.iter().any(test));
-    let first = first(|cell| cell.has(Kind::Solution))
+    let first = first(|cell| cell.has(LinkKind::Solution))
         .or_else(|| first(|cell| !cell.links.is_empty()).map(|row| row + 1));
     let above = &rows[..first.unwrap_or(0)];
     let filled = |row: &Row| row.cells.iter().filter(|cell| cell.is_filled()).count();
@@ -175,7 +175,9 @@ fn header(rows: &[Row], answers: usize, width: usize) -> (Option<usize>, usize) 
     let answer =
         |row: &'_ Row| row.cells.get(answers).is_some_and(Cell::is_filled) && filled(row) > 1;
     let is_personal = |cell: &Cell| {
-        cell.links.is_empty() && !cell.text.contains('@') && Title::of(&cell.text).is_personal()
+        cell.links.is_empty()
+            && !cell.text.contains('@')
+            && ColumnRole::of(&cell.text).is_personal()
     };
     let is_known = |row: &Row| answer(row) && row.cells.iter().any(is_personal);
     let is_plain = |row: &Row| {
@@ -191,16 +193,16 @@ fn header(rows: &[Row], answers: usize, width: usize) -> (Option<usize>, usize) 
 
 /// The roles of a table's columns.
 struct Columns {
-    titles: Vec<Title>,
-    counts: Vec<Counts>,
+    titles: Vec<ColumnRole>,
+    counts: Vec<ColumnCounts>,
     /// The column with the most solutions.
     answers: usize,
     names: Vec<usize>,
 }
 
 impl Columns {
-    fn title(&self, column: usize) -> Title {
-        self.titles.get(column).copied().unwrap_or(Title::Unknown)
+    fn title(&self, column: usize) -> ColumnRole {
+        self.titles.get(column).copied().unwrap_or(ColumnRole::Unknown)
     }
 
     /// Returns the name columns, or else an id column, or else the first column that is not a time.
@@ -208,7 +210,7 @@ impl Columns {
         let has_text =
             |at: &usize| *at != self.answers && self.counts[*at].texts > self.counts[*at].links;
         let columns = (0..self.counts.len()).filter(has_text);
-        let titled: Vec<(usize, Title)> = columns.map(|at| (at, self.title(at))).collect();
+        let titled: Vec<(usize, ColumnRole)> = columns.map(|at| (at, self.title(at))).collect();
         let names = name_columns(&titled);
         if !names.is_empty() {
             return names;
@@ -221,8 +223,9 @@ impl Columns {
             |text: &str| text.contains(':') && text.starts_with(|c: char| c.is_ascii_digit());
         let id =
             titled.iter().find(|(at, title)| title.is_personal() && self.is_id(*at, sample(*at)));
-        let other =
-            || titled.iter().find(|(at, title)| *title != Title::Time && !is_time(sample(*at)));
+        let other = || {
+            titled.iter().find(|(at, title)| *title != ColumnRole::Time && !is_time(sample(*at)))
+        };
         id.or_else(other).map(|(column, _)| *column).into_iter().collect()
     }
 
@@ -231,8 +234,8 @@ impl Columns {
         let is_counter = text.len() < 5 && text.bytes().all(|byte| byte.is_ascii_digit());
         let has_digit = text.contains(|c: char| c.is_ascii_digit());
         match self.title(column) {
-            Title::UserName | Title::StudentNumber => !matches!(text, "" | "-"),
-            Title::Id => !is_counter && (has_digit || text.contains('@')),
+            ColumnRole::UserName | ColumnRole::StudentNumber => !matches!(text, "" | "-"),
+            ColumnRole::Id => !is_counter && (has_digit || text.contains('@')),
             _ if !self.titles.is_empty() || is_counter => false,
             _ => text.contains('@') || has_digit && text.chars().all(char::is_alphanumeric),
         }
@@ -242,17 +245,18 @@ impl Columns {
         let name = self.names.iter().filter_map(|column| cells.get(*column));
         let name: Vec<&str> = name.flat_map(|cell| cell.text.split_whitespace()).collect();
         let mut entry = Entry { line, name: name.join(" "), ..Entry::default() };
-        let has_solution = cells.iter().any(|cell| cell.has(Kind::Solution));
+        let has_solution = cells.iter().any(|cell| cell.has(LinkKind::Solution));
         for (column, Cell { text, links }) in cells.into_iter().enumerate() {
             let is_answer = column == self.answers || self.counts[column].solutions > 0;
             if links.is_empty() {
                 // Moodle writes a dash for a missing answer.
                 entry.has_text |= is_answer && !matches!(text.as_str(), "" | "-");
                 entry.ids.extend((!is_answer && self.is_id(column, &text)).then(|| text.clone()));
-                entry.about.extend((!text.is_empty()).then_some(text));
+                entry.other_cells.extend((!text.is_empty()).then_some(text));
             }
             // Reports repeat the question, with the link of the task, in every row.
-            let is_handed_in = |it: &Found| it.kind != Kind::Task || is_answer && !has_solution;
+            let is_handed_in =
+                |it: &FoundLink| it.kind != LinkKind::Task || is_answer && !has_solution;
             entry.links.extend(links.into_iter().filter(is_handed_in).map(|found| found.link));
         }
         entry
@@ -292,7 +296,7 @@ fn lines(text: &str, separator: Option<u8>) -> Box<dyn Iterator<Item = Line> + '
     Box::new(rows.filter(move |(_, cells)| !is_said(cells)))
 }
 
-fn named(column: &str, titles: &[String], width: usize) -> Result<usize, String> {
+fn find_column(column: &str, titles: &[String], width: usize) -> Result<usize, String> {
     let by_title = titles.iter().position(|title| fold(title) == fold(column.trim()));
     let by_number = || column.trim().parse::<usize>().ok().and_then(|it| it.checked_sub(1));
     by_title.or_else(|| by_number().filter(|it| *it < width)).ok_or_else(|| titles.join(", "))
@@ -308,8 +312,8 @@ mod tests {
     }
 
     fn solution() -> String {
-        let way = "#v1/paxos?n=3&do=1:delay.0-2.300;12:crash.0&at=20";
-        Question::solution(&task(), way, "", "").expect("it is a task")
+        let attempt = "#v1/paxos?n=3&do=1:delay.0-2.300;12:crash.0&at=20";
+        Question::solution(&task(), attempt, "", "").expect("it is a task")
     }
 
     fn names(table: &Table) -> Vec<(&str, usize)> {
@@ -317,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn links_one_a_line_are_read_with_what_surrounds_them() {
+    fn link_list_tolerates_surrounding_text() {
         let link = solution();
         let wrapped =
             format!("<a href=\"https://example.org/{}\">x</a>", link.replace('&', "&amp;"));
@@ -331,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn a_table_is_the_same_however_it_was_saved() {
+    fn table_parses_alike_in_every_encoding_and_separator() {
         let link = solution();
         let expected = [("Müller Ana", 1), ("Lee Bo", 0), ("Çelik Cem", 1)];
         for separator in [',', ';', '\t', '|'] {
@@ -368,7 +372,7 @@ mod tests {
     }
 
     #[test]
-    fn a_table_without_titles_keeps_who_comes_first() {
+    fn headerless_table_keeps_its_first_row() {
         let link = solution();
         let table = read(format!("张伟,\n李娜,{link}\n").into(), None).expect("it is a table");
         assert_eq!(names(&table), [("张伟", 0), ("李娜", 1)]);

@@ -4,7 +4,7 @@ use super::names::fold;
 
 /// The role of a column, inferred from its title.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Title {
+pub enum ColumnRole {
     /// Exactly "Name" in some language: the whole name, or the part that no other column has.
     Name,
     /// Explicitly the student's name.
@@ -103,7 +103,7 @@ const THINGS: &[&str] = &[
     "datei",
 ];
 
-impl Title {
+impl ColumnRole {
     pub fn of(title: &str) -> Self {
         let folded = fold(title);
         let words: Vec<&str> =
@@ -138,9 +138,9 @@ impl Title {
 }
 
 /// Returns the columns that together hold the student's name, from left to right.
-pub fn name_columns(titles: &[(usize, Title)]) -> Vec<usize> {
-    use Title::{FamilyName, FullName, GivenName, Name, OtherName};
-    const PREFERENCE: [&[Title]; 8] = [
+pub fn name_columns(titles: &[(usize, ColumnRole)]) -> Vec<usize> {
+    use ColumnRole::{FamilyName, FullName, GivenName, Name, OtherName};
+    const PREFERENCE: [&[ColumnRole]; 8] = [
         &[FamilyName, GivenName],
         &[FullName],
         &[FamilyName, Name],
@@ -150,8 +150,8 @@ pub fn name_columns(titles: &[(usize, Title)]) -> Vec<usize> {
         &[FamilyName],
         &[GivenName],
     ];
-    let column = |wanted: &Title| Some(titles.iter().find(|(_, title)| title == wanted)?.0);
-    let all = |wanted: &&[Title]| wanted.iter().map(column).collect::<Option<Vec<_>>>();
+    let column = |wanted: &ColumnRole| Some(titles.iter().find(|(_, title)| title == wanted)?.0);
+    let all = |wanted: &&[ColumnRole]| wanted.iter().map(column).collect::<Option<Vec<_>>>();
     let mut columns = PREFERENCE.iter().find_map(all).unwrap_or_default();
     columns.sort_unstable();
     columns
@@ -177,7 +177,7 @@ mod tests {
             ("学号,姓,名", &[1, 2]),
             ("Timestamp,Email Address,Team name", &[]),
         ] {
-            let read: Vec<_> = titles.split(',').map(Title::of).enumerate().collect();
+            let read: Vec<_> = titles.split(',').map(ColumnRole::of).enumerate().collect();
             assert_eq!(name_columns(&read), expected, "{titles}");
         }
     }

@@ -1,7 +1,7 @@
 //! The number of solved tasks per student.
 
-use super::Mark;
-use super::judge::Result;
+use super::GradedSubmission;
+use super::judge::Grade;
 use super::names::canonical;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -41,7 +41,7 @@ impl Total {
 }
 
 /// The totals in the order of the rows. Rows with the same name and id are one student, and a task counts once.
-pub fn totals(marks: &[Mark], of: usize) -> Vec<Total> {
+pub fn totals(marks: &[GradedSubmission], of: usize) -> Vec<Total> {
     let (mut totals, mut indexes) = (Vec::new(), BTreeMap::new());
     for mark in marks {
         let name = match mark.student() {
@@ -55,7 +55,7 @@ pub fn totals(marks: &[Mark], of: usize) -> Vec<Total> {
             totals.push(Total { name, id, solved: 0, of, tasks: BTreeSet::new() });
         }
         let total = &mut totals[index];
-        total.tasks.extend(mark.task.filter(|_| mark.result == Result::Solved));
+        total.tasks.extend(mark.task.filter(|_| mark.result == Grade::Solved));
         total.solved = total.tasks.len();
     }
     totals

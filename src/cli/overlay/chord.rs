@@ -1,8 +1,8 @@
 //! `overlay chord`: measures Chord.
 
-use super::super::Outcome;
-use super::usual::Usual;
-use super::{Facts, seconds};
+use super::super::CommandResult;
+use super::shared::SharedArguments;
+use super::{Measurements, seconds};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::chord::{Live, Ring, Settings, Variant};
 use bivalent_wire::phrase;
@@ -11,7 +11,7 @@ use bivalent_wire::words::Language;
 #[derive(clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
-    usual: Usual,
+    usual: SharedArguments,
     /// Mean time between stabilization rounds
     #[arg(long, value_name = "SECONDS", default_value = "30", value_parser = seconds)]
     stabilize: Time,
@@ -21,21 +21,21 @@ pub struct Arguments {
 }
 
 /// Simulates Chord and reports its measurements.
-pub fn run(arguments: &Arguments, language: Language) -> Outcome {
+pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
     match arguments.usual.session {
-        Some(session) => living(arguments, session, language),
-        None => at_rest(arguments, language),
+        Some(session) => run_with_churn(arguments, session, language),
+        None => run_static(arguments, language),
     }
 }
 
-fn at_rest(arguments: &Arguments, language: Language) -> Outcome {
+fn run_static(arguments: &Arguments, language: Language) -> CommandResult {
     let usual = &arguments.usual;
     let mut ring = Ring::without_fingers(usual.ids(), arguments.list, Variant::AsDescribed);
-    let rested = usual.rest(&mut ring);
-    let mut facts = rested.nodes();
-    let hops = &rested.found.hops;
-    add_means(&mut facts, hops.mean());
-    facts.add_thousandths(
+    let result = usual.run_static(&mut ring);
+    let mut measurements = result.node_counts();
+    let hops = &result.lookups.hops;
+    add_means(&mut measurements, hops.mean());
+    measurements.add_thousandths(
         "half_log2",
         phrase!("half of log2 N (rounded down)", "log2 N（向下取整）的一半"),
         u64::from(ring.len().ilog2()) * 500,
@@ -44,30 +44,30 @@ fn at_rest(arguments: &Arguments, language: Language) -> Outcome {
         ("path_p1", phrase!("1st percentile", "第 1 百分位"), 1),
         ("path_p99", phrase!("99th percentile", "第 99 百分位"), 99),
     ] {
-        facts.add(key, name, hops.percentile(percent).saturating_sub(1));
+        measurements.add(key, name, hops.percentile(percent).saturating_sub(1));
     }
-    facts.add(
+    measurements.add(
         "paths",
         phrase!("lookups by path length from 0", "按路径长度（从 0 起）的查找数"),
         hops.counts().iter().skip(1).copied().collect::<Vec<u64>>(),
     );
-    rested.tables(&mut facts, &ring);
-    facts.report(&usual.format, language, rested.remark(language))
+    result.add_costs(&mut measurements, &ring);
+    measurements.report(&usual.format, language, result.timing_notice(language))
 }
 
 /// Adds the mean hop count (`hops`, in thousandths), and the paper's mean path length, which omits
 /// the last hop.
-fn add_means(facts: &mut Facts, hops: u64) {
+fn add_means(measurements: &mut Measurements, hops: u64) {
     let to_owner = phrase!("mean hops to the key's node", "到键所在节点的平均跳数");
-    facts.add_thousandths("mean_hops", to_owner, hops);
+    measurements.add_thousandths("mean_hops", to_owner, hops);
     let before = phrase!(
         "mean path length: without the last hop, as in the paper",
         "平均路径长度：不计最后一跳，同论文"
     );
-    facts.add_thousandths("mean_path", before, hops.saturating_sub(1000));
+    measurements.add_thousandths("mean_path", before, hops.saturating_sub(1000));
 }
 
-fn living(arguments: &Arguments, session: Time, language: Language) -> Outcome {
+fn run_with_churn(arguments: &Arguments, session: Time, language: Language) -> CommandResult {
     let usual = &arguments.usual;
     let mut ring = Live::new(Settings {
         nodes: usual.nodes,
@@ -76,18 +76,18 @@ fn living(arguments: &Arguments, session: Time, language: Language) -> Outcome {
         list: arguments.list,
         ..Settings::figure_12(0, usual.seed)
     });
-    let (mut facts, took) = usual.live(&mut ring);
+    let (mut measurements, took) = usual.run_with_churn(&mut ring);
     let counts = ring.counts();
-    facts.add(
+    measurements.add(
         "changes",
         phrase!("nodes that joined or failed", "加入与失效的节点"),
         counts.changes,
     );
-    facts.add(
+    measurements.add(
         "wrong",
         phrase!("lookups that returned a wrong node", "给出错误节点的查找"),
         counts.wrong,
     );
-    add_means(&mut facts, counts.found.hops.mean());
-    facts.report(&usual.format, language, Usual::remark(took, language))
+    add_means(&mut measurements, counts.found.hops.mean());
+    measurements.report(&usual.format, language, SharedArguments::timing_notice(took, language))
 }

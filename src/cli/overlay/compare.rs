@@ -1,7 +1,7 @@
 //! `overlay compare`: runs all four overlays on the same population of nodes.
 
-use super::super::{Format, Outcome, Report, text};
-use super::{decimal, drive, seconds};
+use super::super::{CommandResult, OutputFormat, Report, text};
+use super::{decimal, run_with_progress, seconds};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::Work;
 use bivalent_overlay::compare::{Coming, Comparison, Plan, Summary};
@@ -31,22 +31,22 @@ pub struct Arguments {
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
 /// Runs the comparison and reports its measurements.
-pub fn run(arguments: &Arguments, language: Language) -> Outcome {
+pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
     let &Arguments { nodes, dead, lookups, session, time, seed, .. } = arguments;
-    let coming = session.map(|session| Coming { session, time });
-    let mut comparison = Comparison::new(Plan { nodes, dead, lookups, coming, seed });
-    let took = drive("compare", |budget| comparison.advance(budget));
+    let churn = session.map(|session| Coming { session, time });
+    let mut comparison = Comparison::new(Plan { nodes, dead, lookups, coming: churn, seed });
+    let took = run_with_progress("compare", |budget| comparison.advance(budget));
     let summaries = comparison.summaries();
     let text = match arguments.format.json {
         true => text::json(&summaries.iter().map(as_json).collect::<Vec<_>>())?,
         false => table(summaries, language),
     };
-    let remarks = vec![say!(language, "in {took:.1} s", "用时 {took:.1} 秒")];
-    Ok(Report { text, remarks, ..Report::default() })
+    let notices = vec![say!(language, "in {took:.1} s", "用时 {took:.1} 秒")];
+    Ok(Report { text, notices, ..Report::default() })
 }
 
 fn as_json(summary: &Summary) -> Value {

@@ -1,7 +1,7 @@
 //! `overlay kademlia`: measures Kademlia.
 
-use super::super::Outcome;
-use super::usual::Usual;
+use super::super::CommandResult;
+use super::shared::SharedArguments;
 use bivalent_engine::sim::Time;
 use bivalent_overlay::compare::KademliaAtRest;
 use bivalent_overlay::kademlia::{Live, Settings};
@@ -11,7 +11,7 @@ use bivalent_wire::words::Language;
 #[derive(clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
-    usual: Usual,
+    usual: SharedArguments,
     /// Bucket size, and the number of contacts in a reply
     #[arg(short, long, value_name = "K", default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=1000))]
     k: u32,
@@ -21,45 +21,45 @@ pub struct Arguments {
 }
 
 /// Simulates Kademlia and reports its measurements.
-pub fn run(arguments: &Arguments, language: Language) -> Outcome {
+pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
     match arguments.usual.session {
-        Some(session) => living(arguments, session, language),
-        None => at_rest(arguments, language),
+        Some(session) => run_with_churn(arguments, session, language),
+        None => run_static(arguments, language),
     }
 }
 
-fn at_rest(arguments: &Arguments, language: Language) -> Outcome {
+fn run_static(arguments: &Arguments, language: Language) -> CommandResult {
     let usual = &arguments.usual;
     let mut forest = KademliaAtRest::of(usual.ids(), arguments.k, arguments.alpha, usual.seed);
-    let rested = usual.rest(&mut forest);
-    let mut facts = rested.nodes();
-    let (hops, questions) = (&rested.found.hops, &rested.found.messages);
-    facts.add_thousandths(
+    let result = usual.run_static(&mut forest);
+    let mut measurements = result.node_counts();
+    let (hops, questions) = (&result.lookups.hops, &result.lookups.messages);
+    measurements.add_thousandths(
         "mean_depth",
         phrase!("mean depth of referrals", "平均引荐深度"),
         hops.mean(),
     );
-    facts.add("depth_p99", phrase!("99th percentile", "第 99 百分位"), hops.percentile(99));
-    facts.add(
+    measurements.add("depth_p99", phrase!("99th percentile", "第 99 百分位"), hops.percentile(99));
+    measurements.add(
         "bound",
         phrase!("bound: log2 N, rounded up", "上界：log2 N（向上取整）"),
         usual.nodes.next_power_of_two().ilog2(),
     );
-    facts.add(
+    measurements.add(
         "depths",
         phrase!("lookups by depth from 0", "按深度（从 0 起）的查找数"),
         hops.counts().to_vec(),
     );
-    facts.add_thousandths(
+    measurements.add_thousandths(
         "mean_questions",
         phrase!("mean questions", "平均询问数"),
         questions.mean(),
     );
-    rested.tables(&mut facts, &forest);
-    facts.report(&usual.format, language, rested.remark(language))
+    result.add_costs(&mut measurements, &forest);
+    measurements.report(&usual.format, language, result.timing_notice(language))
 }
 
-fn living(arguments: &Arguments, session: Time, language: Language) -> Outcome {
+fn run_with_churn(arguments: &Arguments, session: Time, language: Language) -> CommandResult {
     let usual = &arguments.usual;
     let mut live = Live::new(Settings {
         session,
@@ -68,27 +68,27 @@ fn living(arguments: &Arguments, session: Time, language: Language) -> Outcome {
         seed: usual.seed,
         ..Settings::for_nodes(usual.nodes)
     });
-    let (mut facts, took) = usual.live(&mut live);
+    let (mut measurements, took) = usual.run_with_churn(&mut live);
     let counts = live.counts();
-    facts.add(
+    measurements.add(
         "changes",
         phrase!("nodes that joined or failed", "加入与失效的节点"),
         counts.changes,
     );
-    facts.add_thousandths(
+    measurements.add_thousandths(
         "mean_depth",
         phrase!("mean depth of referrals", "平均引荐深度"),
         counts.hops.mean(),
     );
-    facts.add_thousandths(
+    measurements.add_thousandths(
         "mean_questions",
         phrase!("mean questions", "平均询问数"),
         counts.questions.mean(),
     );
-    facts.add(
+    measurements.add(
         "evicted_silent",
         phrase!("silent contacts dropped", "剔除的无响应联系人"),
         counts.evicted_silent,
     );
-    facts.report(&usual.format, language, Usual::remark(took, language))
+    measurements.report(&usual.format, language, SharedArguments::timing_notice(took, language))
 }

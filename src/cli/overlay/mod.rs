@@ -8,12 +8,12 @@ mod compare;
 mod kademlia;
 mod one_hop;
 mod pastry;
-mod usual;
+mod shared;
 
-use super::{Format, Outcome, Report, text};
+use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::Progress;
-use bivalent_wire::words::{Language, Phrase, grouped};
+use bivalent_wire::words::{Language, Phrase, group_digits};
 use clap::Subcommand;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::{Map, Value};
@@ -40,7 +40,7 @@ enum Overlay {
 }
 
 /// Simulates an overlay and reports its measurements.
-pub fn overlay(arguments: &Arguments, language: Language) -> Outcome {
+pub fn overlay(arguments: &Arguments, language: Language) -> CommandResult {
     match &arguments.overlay {
         Overlay::Pastry(arguments) => pastry::run(arguments, language),
         Overlay::OneHop(arguments) => one_hop::run(arguments, language),
@@ -52,11 +52,11 @@ pub fn overlay(arguments: &Arguments, language: Language) -> Outcome {
 
 /// A list of measurements, each with a JSON key, a label and a value.
 #[derive(Default)]
-struct Facts {
+struct Measurements {
     rows: Vec<(&'static str, Phrase, Value)>,
 }
 
-impl Facts {
+impl Measurements {
     fn add(&mut self, key: &'static str, name: Phrase, value: impl Into<Value>) {
         self.rows.push((key, name, value.into()));
     }
@@ -73,22 +73,27 @@ impl Facts {
 
     fn text(&self, language: Language) -> String {
         let row = |(_, name, value): &(_, Phrase, Value)| {
-            vec![name.say(language).to_owned(), printed(value)]
+            vec![name.say(language).to_owned(), format_value(value)]
         };
         text::columns(0, &self.rows.iter().map(row).collect::<Vec<_>>())
     }
 
-    fn report(&self, format: &Format, language: Language, remarks: Vec<String>) -> Outcome {
+    fn report(
+        &self,
+        format: &OutputFormat,
+        language: Language,
+        notices: Vec<String>,
+    ) -> CommandResult {
         let text = if format.json { text::json(&self.json())? } else { self.text(language) };
-        Ok(Report { text, remarks, ..Report::default() })
+        Ok(Report { text, notices, ..Report::default() })
     }
 }
 
-fn printed(value: &Value) -> String {
+fn format_value(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
-        Value::Array(values) => values.iter().map(printed).collect::<Vec<_>>().join(" "),
-        value => value.as_u64().map_or_else(|| value.to_string(), grouped),
+        Value::Array(values) => values.iter().map(format_value).collect::<Vec<_>>().join(" "),
+        value => value.as_u64().map_or_else(|| value.to_string(), group_digits),
     }
 }
 
@@ -99,17 +104,17 @@ pub(super) fn decimal(parts: u64, places: u32) -> String {
 }
 
 /// The number of steps between two updates of the progress bar.
-const SLICE: u64 = 20_000;
+const STEPS_PER_UPDATE: u64 = 20_000;
 
 /// Calls `advance` until the work is done, showing a progress bar. Returns the elapsed seconds.
-pub(super) fn drive(what: &str, mut advance: impl FnMut(u64) -> Progress) -> f64 {
+pub(super) fn run_with_progress(what: &str, mut advance: impl FnMut(u64) -> Progress) -> f64 {
     let bar = ProgressBar::new(0);
     if let Ok(style) = ProgressStyle::with_template("{msg} [{wide_bar}] {percent}% {eta}") {
         bar.set_style(style);
     }
     bar.set_message(what.to_owned());
     loop {
-        let progress = advance(SLICE);
+        let progress = advance(STEPS_PER_UPDATE);
         bar.set_length(progress.total);
         bar.set_position(progress.done);
         if progress.is_done() {
@@ -143,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn seconds_have_up_to_three_decimals_and_are_not_nothing() {
+    fn seconds_are_positive_with_up_to_three_decimals() {
         assert_eq!(seconds("23"), Ok(Time::millis(23_000)));
         assert_eq!(seconds("0.05"), Ok(Time::millis(50)));
         for bad in ["", "0", "-1", "1.2345", "1e9", "99999999999"] {
@@ -152,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn decimals_keep_their_zeros() {
+    fn decimals_are_zero_padded() {
         assert_eq!((decimal(19_160, 3), decimal(5, 3)), ("19.160".to_owned(), "0.005".to_owned()));
     }
 }

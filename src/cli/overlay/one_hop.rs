@@ -1,7 +1,7 @@
 //! `overlay one-hop`: measures One-Hop.
 
-use super::super::{Format, Outcome};
-use super::{Facts, decimal, drive, seconds};
+use super::super::{CommandResult, OutputFormat};
+use super::{Measurements, decimal, run_with_progress, seconds};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::one_hop::{Kind, OneHop, Role, Settings, formula};
 use bivalent_wire::words::Language;
@@ -50,7 +50,7 @@ pub struct Arguments {
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
 impl Arguments {
@@ -74,102 +74,106 @@ impl Arguments {
 }
 
 /// Simulates One-Hop and reports its measurements.
-pub fn run(arguments: &Arguments, language: Language) -> Outcome {
+pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
     let mut system = OneHop::new(arguments.settings());
     let settings = system.settings().clone();
     // Warm up for four `t_big` plus the longest dissemination path, so that the first events have
     // reached every node.
     let warm = Time(4 * settings.t_big.0 + 2 * settings.t_wait.0 + 60 * settings.t_small.0);
     let until = warm + arguments.time;
-    let mut took = drive("one-hop", |budget| system.run_until(warm, budget));
+    let mut took = run_with_progress("one-hop", |budget| system.run_until(warm, budget));
     system.forget_counts();
     let before = system.history().len();
-    took += drive("one-hop", |budget| system.run_until(until, budget));
-    let facts = facts(&system, arguments.time, system.history().len() - before);
+    took += run_with_progress("one-hop", |budget| system.run_until(until, budget));
+    let measurements = measure(&system, arguments.time, system.history().len() - before);
     let done = system.done();
     let heard = system.spread().heard;
     // Count each delivery of an event to a node, although a whole unit is notified in one
     // simulation task.
     let rate = (done + heard) as f64 / took.max(0.001);
-    let remarks = vec![say!(
+    let notices = vec![say!(
         language,
         "{done} tasks done, events heard {heard} times, in {took:.1} s; {rate:.0} events a second",
         "共处理 {done} 项，节点获知事件 {heard} 次，用时 {took:.1} 秒；每秒 {rate:.0} 个事件"
     )];
-    let mut outcome = facts.report(&arguments.format, language, remarks)?;
+    let mut outcome = measurements.report(&arguments.format, language, notices)?;
     if let Some(event) = arguments.event.filter(|_| !arguments.format.json) {
-        outcome.text += &way(&system, event, language);
+        outcome.text += &format_event_path(&system, event, language);
     }
     Ok(outcome)
 }
 
-fn facts(system: &OneHop, span: Time, events: u32) -> Facts {
+fn measure(system: &OneHop, span: Time, events: u32) -> Measurements {
     let settings = system.settings();
     let rate = u64::from(events) * 1_000_000_000 / span.0;
     let (spread, lookups) = (system.spread(), system.lookups());
-    let mut facts = Facts::default();
-    facts.add("nodes", phrase!("nodes up", "在线节点"), system.live());
-    facts.add("slices", phrase!("slices", "切片"), settings.slices);
-    facts.add("units", phrase!("units in each", "每切片单元数"), settings.units);
-    facts.add_thousandths("events_per_second", phrase!("events a second", "每秒事件数"), rate);
-    facts.add_thousandths(
+    let mut measurements = Measurements::default();
+    measurements.add("nodes", phrase!("nodes up", "在线节点"), system.live());
+    measurements.add("slices", phrase!("slices", "切片"), settings.slices);
+    measurements.add("units", phrase!("units in each", "每切片单元数"), settings.units);
+    measurements.add_thousandths(
+        "events_per_second",
+        phrase!("events a second", "每秒事件数"),
+        rate,
+    );
+    measurements.add_thousandths(
         "seconds_to_hear",
         phrase!("mean time to hear, s", "平均获知时间（秒）"),
         spread.mean_delay().0 / 1000,
     );
-    facts.add("lookups", phrase!("lookups", "查找"), lookups.asked);
-    facts.add(
+    measurements.add("lookups", phrase!("lookups", "查找"), lookups.asked);
+    measurements.add(
         "percent_first_try_failed",
         phrase!("first try failed, %", "首次失败（%）"),
         decimal(lookups.failed_in_a_million(), 4),
     );
     let predicted = u128::from(rate) * u128::from(spread.mean_delay().0);
-    facts.add(
+    measurements.add(
         "percent_by_formula",
         phrase!("r t / N, % (this project's formula)", "r t / N（%，本项目公式）"),
         decimal((predicted / 1000 / u128::from(system.live().max(1))) as u64, 4),
     );
-    facts.add(
+    measurements.add(
         "hops",
         phrase!("lookups of 0, 1, 2, ... hops", "0、1、2……跳的查找数"),
         lookups.hops.to_vec(),
     );
-    facts.add("abandoned", phrase!("lookups given up", "放弃的查找"), lookups.abandoned);
-    facts.add("heard_twice", phrase!("events heard twice", "重复获知的事件"), spread.twice);
-    facts.add("lost", phrase!("events lost on the way", "途中丢失的事件"), spread.lost);
-    facts.add(
+    measurements.add("abandoned", phrase!("lookups given up", "放弃的查找"), lookups.abandoned);
+    measurements.add("heard_twice", phrase!("events heard twice", "重复获知的事件"), spread.twice);
+    measurements.add("lost", phrase!("events lost on the way", "途中丢失的事件"), spread.lost);
+    measurements.add(
         "leaders_lost",
         phrase!("slice leaders that died", "失效的切片领导者"),
         spread.leaders_lost,
     );
     for role in Role::ALL {
-        bandwidth(&mut facts, system, role, rate);
+        bandwidth(&mut measurements, system, role, rate);
     }
     let across = system.tally().messages[Kind::Across as usize];
-    facts.add(
+    measurements.add(
         "messages_across",
         phrase!("messages between slice leaders", "切片领导者间消息"),
         across,
     );
-    facts.add(
+    measurements.add(
         "table_bytes",
         phrase!("bytes for all tables", "全部表的字节数"),
         system.table_bytes(),
     );
-    facts.add(
+    measurements.add(
         "bytes_per_node",
         phrase!("bytes a node", "每节点字节数"),
         system.table_bytes() / u64::from(system.live().max(1)),
     );
-    facts.add(
+    measurements.add(
         "table_entries",
         phrase!("entries if each node kept its own", "若各节点自存的表项数"),
         system.table_entries(),
     );
-    facts
+    measurements
 }
 
-fn bandwidth(facts: &mut Facts, system: &OneHop, role: Role, rate: u64) {
+fn bandwidth(measurements: &mut Measurements, system: &OneHop, role: Role, rate: u64) {
     let (keys, names) = match role {
         Role::Ordinary => (
             ["ordinary_sent", "ordinary_formula", "ordinary_received"],
@@ -204,12 +208,12 @@ fn bandwidth(facts: &mut Facts, system: &OneHop, role: Role, rate: u64) {
         tally.rate(role, false, settings),
     ];
     for ((key, name), value) in keys.into_iter().zip(names).zip(values) {
-        facts.add_thousandths(key, name, value);
+        measurements.add_thousandths(key, name, value);
     }
 }
 
 /// Formats the dissemination of an event, one line per message.
-fn way(system: &OneHop, event: u32, language: Language) -> String {
+fn format_event_path(system: &OneHop, event: u32, language: Language) -> String {
     if event >= system.history().len() {
         let count = system.history().len();
         return say!(language, "\nEvents so far: {count}.\n", "\n至今的事件数：{count}。\n");

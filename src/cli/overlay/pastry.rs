@@ -1,8 +1,8 @@
 //! `overlay pastry`: measures Pastry.
 
-use super::super::{Format, Outcome, VIOLATED};
-use super::{Facts, drive, seconds};
-use bivalent_engine::sim::{Dice, Part, Time};
+use super::super::{CommandResult, OutputFormat, VIOLATED};
+use super::{Measurements, run_with_progress, seconds};
+use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use bivalent_overlay::pastry::{
     Aim, Heuristic, Ideal, Job, JoinMode, Joins, Keys, Life, LifeSettings, Lookups, Misdelivery,
     Outcome as Found, Pastry, Settings, Upkeep, Variant,
@@ -26,8 +26,8 @@ pub struct Arguments {
     #[arg(long, value_name = "N", default_value_t = 32, value_parser = clap::value_parser!(u32).range(0..=128))]
     neighbours: u32,
     /// Construction of the routing tables: ideal, or by the join protocol
-    #[arg(long, value_enum, default_value_t = Join::Ideal)]
-    join: Join,
+    #[arg(long, value_enum, default_value_t = JoinMethod::Ideal)]
+    join: JoinMethod,
     /// Number of concurrent joins
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     at_once: u32,
@@ -60,7 +60,7 @@ pub struct Arguments {
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
     attempts: u32,
     /// The routing algorithm: `sound` (Table 1 of the paper), or a variant with a seeded bug
-    #[arg(long, value_name = "NAME", default_value = "sound", value_parser = variant)]
+    #[arg(long, value_name = "NAME", default_value = "sound", value_parser = parse_variant)]
     variant: Variant,
     /// Enables churn, with this mean session length
     #[arg(long, value_name = "SECONDS", value_parser = seconds)]
@@ -75,12 +75,12 @@ pub struct Arguments {
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
-    format: Format,
+    format: OutputFormat,
 }
 
 /// The method that builds the routing tables.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum Join {
+enum JoinMethod {
     /// Ideal tables, as in a network that has fully converged
     Ideal,
     /// Join protocol: takes one routing table row from each node on the route
@@ -91,7 +91,7 @@ enum Join {
     Wtf,
 }
 
-fn variant(name: &str) -> Result<Variant, String> {
+fn parse_variant(name: &str) -> Result<Variant, String> {
     let known = Variant::ALL.iter().find(|(known, _)| *known == name);
     known.map(|(_, variant)| *variant).ok_or_else(|| {
         let names: Vec<&str> = Variant::ALL.iter().map(|(name, _)| *name).collect();
@@ -100,27 +100,29 @@ fn variant(name: &str) -> Result<Variant, String> {
 }
 
 /// Simulates Pastry and reports its measurements.
-pub fn run(arguments: &Arguments, language: Language) -> Outcome {
+pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
     let mut pastry = Pastry::new(settings(arguments), arguments.nodes);
-    let mut facts = Facts::default();
-    let mut seconds = vec![come_up(&mut pastry, arguments)];
-    facts.add("nodes", phrase!("nodes", "节点"), pastry.joined().len());
-    weigh(&mut facts, &pastry);
+    let mut measurements = Measurements::default();
+    let mut seconds = vec![build_tables(&mut pastry, arguments)];
+    measurements.add("nodes", phrase!("nodes", "节点"), pastry.joined().len());
+    add_costs(&mut measurements, &pastry);
     let found = match arguments.session {
-        Some(session) => live(&mut pastry, arguments, session, &mut facts, &mut seconds),
-        None => look_up(&mut pastry, arguments, &mut facts, &mut seconds),
+        Some(session) => {
+            run_with_churn(&mut pastry, arguments, session, &mut measurements, &mut seconds)
+        }
+        None => look_up(&mut pastry, arguments, &mut measurements, &mut seconds),
     };
-    describe(&mut facts, &pastry, &found);
+    add_lookup_statistics(&mut measurements, &pastry, &found);
     let all: f64 = seconds.iter().sum();
     // Events are messages, timeouts and lookup hops.
     let rate = (pastry.events() + found.all_hops) as f64 / all.max(0.001);
     let times = seconds.iter().map(|it| format!("{it:.1}")).collect::<Vec<_>>().join(" + ");
-    let remarks = vec![say!(
+    let notices = vec![say!(
         language,
         "in {times} s (tables, then the rest); {rate:.0} events a second",
         "用时 {times} 秒（建表与其后）；每秒 {rate:.0} 个事件"
     )];
-    let mut report = facts.report(&arguments.format, language, remarks)?;
+    let mut report = measurements.report(&arguments.format, language, notices)?;
     if found.witness.is_some() {
         report.code = VIOLATED;
     }
@@ -136,9 +138,9 @@ fn settings(arguments: &Arguments) -> Settings {
         leaves: arguments.leaves,
         neighbours: arguments.neighbours,
         join: match arguments.join {
-            Join::Sl => JoinMode::SingleLevel,
-            Join::Wt => JoinMode::WholeTables,
-            Join::Ideal | Join::Wtf => JoinMode::WholeTablesAndFetch,
+            JoinMethod::Sl => JoinMode::SingleLevel,
+            JoinMethod::Wt => JoinMode::WholeTables,
+            JoinMethod::Ideal | JoinMethod::Wtf => JoinMode::WholeTablesAndFetch,
         },
         aim,
         best: arguments.best,
@@ -150,26 +152,30 @@ fn settings(arguments: &Arguments) -> Settings {
 }
 
 /// Runs a job to completion with a progress bar. Returns the elapsed seconds.
-fn work(what: &str, job: &mut impl Job, pastry: &mut Pastry, slice: u64) -> f64 {
-    drive(what, |budget| job.advance(pastry, budget.div_ceil(slice)))
+fn run_job(what: &str, job: &mut impl Job, pastry: &mut Pastry, slice: u64) -> f64 {
+    run_with_progress(what, |budget| job.advance(pastry, budget.div_ceil(slice)))
 }
 
 /// Builds the tables of all nodes, ideally or by joins. Returns the elapsed seconds.
-fn come_up(pastry: &mut Pastry, arguments: &Arguments) -> f64 {
-    if arguments.join != Join::Ideal {
+fn build_tables(pastry: &mut Pastry, arguments: &Arguments) -> f64 {
+    if arguments.join != JoinMethod::Ideal {
         let mut joins = Joins::of_everybody(pastry, arguments.at_once);
-        return work("joins", &mut joins, pastry, 400);
+        return run_job("joins", &mut joins, pastry, 400);
     }
     pastry.wake_all();
     let mut ideal = Ideal::new(pastry);
-    work("tables", &mut ideal, pastry, 1)
+    run_job("tables", &mut ideal, pastry, 1)
 }
 
-fn weigh(facts: &mut Facts, pastry: &Pastry) {
+fn add_costs(measurements: &mut Measurements, pastry: &Pastry) {
     let nodes = u64::from(pastry.joined().len()).max(1);
-    facts.add("bytes_per_node", phrase!("bytes a node", "每节点字节数"), pastry.bytes() / nodes);
+    measurements.add(
+        "bytes_per_node",
+        phrase!("bytes a node", "每节点字节数"),
+        pastry.bytes() / nodes,
+    );
     if pastry.join_requests() > 0 {
-        facts.add(
+        measurements.add(
             "requests_per_join",
             phrase!("requests for a join", "每次加入的请求数"),
             pastry.join_requests() / nodes,
@@ -181,21 +187,21 @@ fn weigh(facts: &mut Facts, pastry: &Pastry) {
 fn look_up(
     pastry: &mut Pastry,
     arguments: &Arguments,
-    facts: &mut Facts,
+    measurements: &mut Measurements,
     seconds: &mut Vec<f64>,
 ) -> Found {
-    let failed = fail(pastry, arguments);
+    let failed = inject_faults(pastry, arguments);
     pastry.forget_traffic();
     if failed > 0 && !arguments.no_repair {
-        seconds.push(work("repairs", &mut Upkeep::new(), pastry, 100));
+        seconds.push(run_job("repairs", &mut Upkeep::new(), pastry, 100));
     }
     let keys = if arguments.any_key { Keys::Uniform } else { Keys::Nodes };
     let mut lookups = Lookups::new(keys, arguments.lookups).attempts(arguments.attempts);
-    seconds.push(work("lookups", &mut lookups, pastry, 1));
+    seconds.push(run_job("lookups", &mut lookups, pastry, 1));
     if failed > 0 {
-        facts.add("failed_nodes", phrase!("nodes that failed", "静默失效的节点"), failed);
+        measurements.add("failed_nodes", phrase!("nodes that failed", "静默失效的节点"), failed);
         let each = pastry.repairs().all() * 1000 / u64::from(failed);
-        facts.add_thousandths(
+        measurements.add_thousandths(
             "requests_per_failure",
             phrase!("requests that repaired, for each of these", "每个失效节点的修复请求数"),
             each,
@@ -205,18 +211,19 @@ fn look_up(
 }
 
 /// RNG keys for choosing the failed and the malicious nodes.
-const FAILS: u64 = 71;
-const DROPS: u64 = 72;
+const FAILURE_KEY: u64 = 71;
+const MALICIOUS_KEY: u64 = 72;
 
 /// Fails some nodes and makes some malicious. Returns the number that failed.
-fn fail(pastry: &mut Pastry, arguments: &Arguments) -> u32 {
+fn inject_faults(pastry: &mut Pastry, arguments: &Arguments) -> u32 {
     let before = pastry.joined().len();
     let drawn = |what, chance| {
-        let mut dice = Dice::keyed(arguments.seed, Part::Workload, 0, what);
-        let drawn = (0..pastry.population().len()).filter(|_| dice.chance(chance));
+        let mut rng = KeyedRng::keyed(arguments.seed, RngStream::Workload, 0, what);
+        let drawn = (0..pastry.population().len()).filter(|_| rng.chance(chance));
         drawn.collect::<Vec<_>>()
     };
-    let (fails, drops) = (drawn(FAILS, arguments.fail), drawn(DROPS, arguments.malicious));
+    let (fails, drops) =
+        (drawn(FAILURE_KEY, arguments.fail), drawn(MALICIOUS_KEY, arguments.malicious));
     // At least one node must survive to start lookups.
     let most = before.saturating_sub(1) as usize;
     fails.into_iter().take(most).for_each(|node| pastry.kill(node));
@@ -227,11 +234,11 @@ fn fail(pastry: &mut Pastry, arguments: &Arguments) -> u32 {
 }
 
 /// Runs lookups under churn.
-fn live(
+fn run_with_churn(
     pastry: &mut Pastry,
     arguments: &Arguments,
     session: Time,
-    facts: &mut Facts,
+    measurements: &mut Measurements,
     seconds: &mut Vec<f64>,
 ) -> Found {
     pastry.forget_traffic();
@@ -243,15 +250,19 @@ fn live(
         length: arguments.time,
     };
     let mut life = Life::new(pastry, settings);
-    seconds.push(work("life", &mut life, pastry, 10));
+    seconds.push(run_job("life", &mut life, pastry, 10));
     let (came, went) = life.changes();
-    facts.add("came", phrase!("nodes that joined", "加入的节点"), came);
-    facts.add("went", phrase!("nodes that left", "离开的节点"), went);
-    facts.add("at_the_end", phrase!("nodes at the end", "结束时的节点"), pastry.joined().len());
+    measurements.add("came", phrase!("nodes that joined", "加入的节点"), came);
+    measurements.add("went", phrase!("nodes that left", "离开的节点"), went);
+    measurements.add(
+        "at_the_end",
+        phrase!("nodes at the end", "结束时的节点"),
+        pastry.joined().len(),
+    );
     let bytes: u64 = pastry.traffic().iter().map(|kind| kind.bytes).sum();
     let up = u128::from(pastry.up().len()).max(1);
     let spent = (up * u128::from(arguments.time.0)).max(1);
-    facts.add_thousandths(
+    measurements.add_thousandths(
         "upkeep_bytes",
         phrase!("joins and upkeep, bytes a second and node", "加入与维护开销（每节点每秒字节数）"),
         (u128::from(bytes) * 1_000_000_000 / spent) as u64,
@@ -259,16 +270,20 @@ fn live(
     life.outcome().clone()
 }
 
-fn describe(facts: &mut Facts, pastry: &Pastry, found: &Found) {
-    facts.add("lookups", phrase!("lookups", "查找"), found.all());
-    facts.add_thousandths("mean_hops", phrase!("average hops", "平均跳数"), found.hops.mean());
-    facts.add("max_hops", phrase!("most hops", "最大跳数"), found.hops.max());
-    facts.add(
+fn add_lookup_statistics(measurements: &mut Measurements, pastry: &Pastry, found: &Found) {
+    measurements.add("lookups", phrase!("lookups", "查找"), found.all());
+    measurements.add_thousandths(
+        "mean_hops",
+        phrase!("average hops", "平均跳数"),
+        found.hops.mean(),
+    );
+    measurements.add("max_hops", phrase!("most hops", "最大跳数"), found.hops.max());
+    measurements.add(
         "hops",
         phrase!("lookups by hops from 0", "按跳数（从 0 起）的查找数"),
         found.hops.counts().to_vec(),
     );
-    facts.add_thousandths(
+    measurements.add_thousandths(
         "stretch",
         phrase!("distance travelled over the direct one", "路由距离与直线距离之比"),
         found.stretch(),
@@ -281,15 +296,19 @@ fn describe(facts: &mut Facts, pastry: &Pastry, found: &Found) {
         ("dropped", phrase!("dropped by malicious nodes", "被恶意节点丢弃"), found.dropped),
         ("lost", phrase!("gone in circles", "在环路中丢失"), found.lost),
     ] {
-        facts.add(key, name, count);
+        measurements.add(key, name, count);
     }
     if let Some(Misdelivery { source, key, at, closer, .. }) = found.witness {
         let id = |node| pastry.population().id(node);
-        facts.add(
+        measurements.add(
             "witness",
             phrase!("the first of these", "其中第一个"),
             format!("{source}: {key} -> {at} ({}), {closer} ({})", id(at), id(closer)),
         );
     }
-    facts.add("events", phrase!("messages and time-outs", "消息与超时事件"), pastry.events());
+    measurements.add(
+        "events",
+        phrase!("messages and time-outs", "消息与超时事件"),
+        pastry.events(),
+    );
 }

@@ -1,7 +1,7 @@
 //! An unordered queue (multiset).
 
-use super::{Object, QueueAction, Value};
-use crate::conflict::Clash;
+use super::{DataModel, QueueAction, Value};
+use crate::conflict::ConflictHint;
 use crate::{History, bags};
 use std::collections::BTreeMap;
 
@@ -24,13 +24,13 @@ fn without(state: &BTreeMap<Value, usize>, value: &Value) -> Option<BTreeMap<Val
     Some(after)
 }
 
-impl Object for Bag {
+impl DataModel for Bag {
     type Action = QueueAction;
 
     /// The number of copies of each value.
     type State = BTreeMap<Value, usize>;
 
-    fn start(&self) -> Self::State {
+    fn initial_state(&self) -> Self::State {
         BTreeMap::new()
     }
 
@@ -50,7 +50,12 @@ impl Object for Bag {
         }
     }
 
-    fn others(&self, state: &Self::State, _: u32, action: &QueueAction) -> Vec<Self::State> {
+    fn alternative_states(
+        &self,
+        state: &Self::State,
+        _: u32,
+        action: &QueueAction,
+    ) -> Vec<Self::State> {
         match action {
             QueueAction::Dequeue(None) => {
                 state.keys().skip(1).filter_map(|value| without(state, value)).collect()
@@ -59,7 +64,7 @@ impl Object for Bag {
         }
     }
 
-    fn unanswered(action: &QueueAction) -> QueueAction {
+    fn without_result(action: &QueueAction) -> QueueAction {
         action.unanswered()
     }
 
@@ -86,8 +91,8 @@ impl Object for Bag {
         }
     }
 
-    fn quick(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
-        bags::judge(history, all)
+    fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+        bags::check(history, all)
     }
 
     /// An enqueue is useless if there are then more copies of its value than dequeues that can

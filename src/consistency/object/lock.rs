@@ -1,7 +1,7 @@
 //! Locks.
 
-use super::Object;
-use crate::conflict::Clash;
+use super::DataModel;
+use crate::conflict::ConflictHint;
 use crate::{History, locks};
 
 /// An operation on a lock.
@@ -17,13 +17,13 @@ pub enum LockAction {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Lock;
 
-impl Object for Lock {
+impl DataModel for Lock {
     type Action = LockAction;
 
     /// True if it is held.
     type State = bool;
 
-    fn start(&self) -> bool {
+    fn initial_state(&self) -> bool {
         false
     }
 
@@ -32,12 +32,12 @@ impl Object for Lock {
         (acquires != *is_held).then_some(acquires)
     }
 
-    fn unanswered(action: &LockAction) -> LockAction {
+    fn without_result(action: &LockAction) -> LockAction {
         *action
     }
 
-    fn quick(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
-        locks::judge(history, all)
+    fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+        locks::check(history, all)
     }
 }
 
@@ -45,7 +45,7 @@ impl Object for Lock {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct OwnedLock;
 
-impl Object for OwnedLock {
+impl DataModel for OwnedLock {
     type Action = LockAction;
 
     /// The client that holds it.
@@ -53,7 +53,7 @@ impl Object for OwnedLock {
 
     const HAS_OWNER: bool = true;
 
-    fn start(&self) -> Self::State {
+    fn initial_state(&self) -> Self::State {
         None
     }
 
@@ -65,11 +65,11 @@ impl Object for OwnedLock {
         }
     }
 
-    fn unanswered(action: &LockAction) -> LockAction {
+    fn without_result(action: &LockAction) -> LockAction {
         *action
     }
 
-    fn quick(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
-        locks::judge_owned(history, all)
+    fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+        locks::check_owned(history, all)
     }
 }

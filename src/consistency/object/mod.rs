@@ -10,17 +10,17 @@ mod versioned;
 pub use bag::Bag;
 pub use lock::{Lock, LockAction, OwnedLock};
 pub use queue::{Queue, QueueAction};
-pub(crate) use register::allowed_first_values;
-pub use register::{Register, RegisterAction, Value, first_values};
-pub use set::{Set, SetAction};
-pub use versioned::{PutAnswer, Versioned, VersionedAction};
+pub(crate) use register::allowed_initial_values;
+pub use register::{Register, RegisterAction, Value, required_initial_values};
+pub use set::{GrowOnlySet, SetAction};
+pub use versioned::{PutResult, VersionedAction, VersionedEntry};
 
 use crate::History;
-use crate::conflict::Clash;
-use crate::verdict::Reason;
+use crate::conflict::ConflictHint;
+use crate::verdict::ConflictReason;
 
 /// The sequential specification of a data type: its operations and their legal results.
-pub trait Object: Clone {
+pub trait DataModel: Clone {
     /// An operation, with its result if that is known.
     type Action: Clone + Ord;
     /// The state of one object.
@@ -30,11 +30,11 @@ pub trait Object: Clone {
     const HAS_OWNER: bool = false;
 
     /// Returns the initial state.
-    fn start(&self) -> Self::State;
+    fn initial_state(&self) -> Self::State;
 
     /// Returns the initial state of one object, for models in which objects start differently.
-    fn start_of(&self, _object: u32) -> Self::State {
-        self.start()
+    fn initial_state_of(&self, _object: u32) -> Self::State {
+        self.initial_state()
     }
 
     /// Returns the state after an action, or `None` if its result is not legal in `state`.
@@ -43,13 +43,18 @@ pub trait Object: Clone {
 
     /// Returns the states other than that from `apply` to which an action with an unknown result
     /// may lead.
-    fn others(&self, _state: &Self::State, _client: u32, _: &Self::Action) -> Vec<Self::State> {
+    fn alternative_states(
+        &self,
+        _state: &Self::State,
+        _client: u32,
+        _: &Self::Action,
+    ) -> Vec<Self::State> {
         Vec::new()
     }
 
     /// Returns the state after an action that may have taken effect several times, with any result.
     /// It must cover the state from `apply`, unless the action had no effect.
-    fn repeat(
+    fn apply_relaxed(
         &self,
         state: &Self::State,
         client: u32,
@@ -59,7 +64,7 @@ pub trait Object: Clone {
     }
 
     /// Returns the action with its result unknown.
-    fn unanswered(action: &Self::Action) -> Self::Action;
+    fn without_result(action: &Self::Action) -> Self::Action;
 
     /// True if the action never changes the object, apart from what is known of its initial state.
     /// This speeds up searches.
@@ -73,13 +78,13 @@ pub trait Object: Clone {
 
     /// Returns the cost, in budget units, of comparing an action with all results passed to
     /// `prepare`: in `state`, or with `None` for `matters`.
-    fn effort(&self, _state: Option<&Self::State>, _action: &Self::Action) -> usize {
+    fn cost(&self, _state: Option<&Self::State>, _action: &Self::Action) -> usize {
         0
     }
 
     /// Returns the model with a guessed initial state, if that is unknown and a guess shortens the
     /// search a lot.
-    fn guess(_history: &History<Self>, _all: &[u32]) -> Option<Self> {
+    fn guess_initial(_history: &History<Self>, _all: &[u32]) -> Option<Self> {
         None
     }
 
@@ -89,7 +94,7 @@ pub trait Object: Clone {
     }
 
     /// Returns the model with its initial state fixed, if these actions determine it.
-    fn begun(&self, _actions: &[Self::Action]) -> Self {
+    fn with_inferred_initial(&self, _actions: &[Self::Action]) -> Self {
         self.clone()
     }
 
@@ -105,12 +110,15 @@ pub trait Object: Clone {
 
     /// Checks the operations on one object without search, if possible. Returns a linearization or
     /// a conflict.
-    fn quick(_history: &History<Self>, _all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
+    fn fast_check(
+        _history: &History<Self>,
+        _all: &[u32],
+    ) -> Option<Result<Vec<u32>, ConflictHint>> {
         None
     }
 
     /// Returns a simple explanation of a minimal conflict, if there is one.
-    fn reason(_history: &History<Self>, _all: &[u32], _conflict: &[u32]) -> Option<Reason> {
+    fn reason(_history: &History<Self>, _all: &[u32], _conflict: &[u32]) -> Option<ConflictReason> {
         None
     }
 }

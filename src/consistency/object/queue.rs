@@ -1,7 +1,7 @@
 //! A first-in, first-out queue.
 
-use super::{Object, Value};
-use crate::conflict::Clash;
+use super::{DataModel, Value};
+use crate::conflict::ConflictHint;
 use crate::{History, queues};
 
 /// An operation on a queue.
@@ -36,18 +36,18 @@ pub struct Queue {
 }
 
 impl Queue {
-    fn place(&self, value: &Value) -> Option<usize> {
+    fn index_of(&self, value: &Value) -> Option<usize> {
         self.named.binary_search_by(|(named, _)| named.cmp(value)).ok()
     }
 }
 
-impl Object for Queue {
+impl DataModel for Queue {
     type Action = QueueAction;
 
     /// The elements as indexes into `named`. Values that no dequeue returns are all `None`.
     type State = Vec<Option<usize>>;
 
-    fn start(&self) -> Self::State {
+    fn initial_state(&self) -> Self::State {
         Vec::new()
     }
 
@@ -56,19 +56,19 @@ impl Object for Queue {
             QueueAction::Enqueue(value) => {
                 let mut after = Vec::with_capacity(state.len() + 1);
                 after.extend_from_slice(state);
-                after.push(self.place(value));
+                after.push(self.index_of(value));
                 Some(after)
             }
             QueueAction::Dequeue(None) => Some(state.get(1..).unwrap_or_default().to_vec()),
             QueueAction::Dequeue(Some(None)) => state.is_empty().then(Vec::new),
             QueueAction::Dequeue(Some(Some(value))) => {
                 let (first, rest) = state.split_first()?;
-                (*first == self.place(value)).then(|| rest.to_vec())
+                (*first == self.index_of(value)).then(|| rest.to_vec())
             }
         }
     }
 
-    fn unanswered(action: &QueueAction) -> QueueAction {
+    fn without_result(action: &QueueAction) -> QueueAction {
         action.unanswered()
     }
 
@@ -92,8 +92,8 @@ impl Object for Queue {
         });
         for action in certain {
             if let QueueAction::Enqueue(value) = action {
-                match self.place(value) {
-                    Some(place) => self.named[place].1 += 1,
+                match self.index_of(value) {
+                    Some(index) => self.named[index].1 += 1,
                     None => self.unnamed += 1,
                 }
             }
@@ -102,23 +102,23 @@ impl Object for Queue {
 
     fn matters(&self, action: &QueueAction) -> bool {
         match action {
-            QueueAction::Enqueue(value) => self.unknown > 0 || self.place(value).is_some(),
+            QueueAction::Enqueue(value) => self.unknown > 0 || self.index_of(value).is_some(),
             QueueAction::Dequeue(_) => true,
         }
     }
 
-    fn quick(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
-        queues::judge(history, all)
+    fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+        queues::check(history, all)
     }
 
     /// An enqueue is useless if there are then more copies of its value than completed operations
     /// on it.
     fn can_help(&self, action: &QueueAction, after: &Self::State) -> bool {
         let QueueAction::Enqueue(value) = action else { return true };
-        let place = self.place(value);
-        let copies = after.iter().filter(|it| **it == place).count();
-        match place {
-            Some(place) => copies <= self.named[place].1 + self.unknown,
+        let index = self.index_of(value);
+        let copies = after.iter().filter(|it| **it == index).count();
+        match index {
+            Some(index) => copies <= self.named[index].1 + self.unknown,
             None => self.unknown > 0 && copies <= self.unnamed + self.unknown,
         }
     }

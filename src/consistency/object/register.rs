@@ -1,9 +1,9 @@
 //! A register, which also models one key of a key-value store.
 
-use super::Object;
-use crate::conflict::Clash;
-use crate::verdict::Reason;
-use crate::{Exclusions, History, eager, stale, zones};
+use super::DataModel;
+use crate::conflict::ConflictHint;
+use crate::verdict::ConflictReason;
+use crate::{History, InitialValueExclusions, greedy, stale, zones};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -98,21 +98,21 @@ pub enum RegisterAction {
 #[derive(Clone, Debug)]
 pub struct Register {
     initial: Option<Value>,
-    /// Restrictions on an unknown initial value. Only [`Object::start_of`] applies them.
-    exclusions: Option<Arc<Exclusions>>,
+    /// Restrictions on an unknown initial value. Only [`DataModel::initial_state_of`] applies them.
+    exclusions: Option<Arc<InitialValueExclusions>>,
     /// The values that results depend on, sorted.
     observed: Vec<Value>,
     /// The total length of these values, in bytes.
     length: usize,
     /// True if a compare-and-set failed. Any value other than the expected one explains that.
-    has_refusal: bool,
+    has_failed_cas: bool,
     /// True if the history has additions. Then any number can become an observed one.
     has_sums: bool,
 }
 
 /// The state of a register, abstracted to what the recorded results can distinguish.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Held {
+pub enum RegisterState {
     /// A prefix of an observed value: (index of the first observed value with this prefix, prefix
     /// length).
     Observed(u32, u32),
@@ -121,64 +121,68 @@ pub enum Held {
     /// A value that is not a prefix of any observed value.
     Other,
     /// The unknown initial value, possibly modified.
-    First(Box<First>),
+    UnknownInitial(Box<SymbolicValue>),
 }
 
 /// The constraints on an unknown initial value, and the modifications applied to it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct First {
+pub struct SymbolicValue {
     /// True if a number was added to it.
     is_number: bool,
     /// The text appended to it.
-    end: String,
+    suffix: String,
     /// Values that it is known not to have now, sorted.
-    not: Vec<Value>,
+    excluded: Vec<Value>,
     /// Texts that the initial value did not contain.
     lacks: Arc<[Arc<str>]>,
 }
 
-impl First {
+impl SymbolicValue {
     fn can_be(&self, value: &Value) -> bool {
         let has_end = match value {
-            Value::Number(_) => self.end.is_empty(),
+            Value::Number(_) => self.suffix.is_empty(),
             Value::Text(text) => {
                 let is_allowed = |first: &str| !self.lacks.iter().any(|it| first.contains(&**it));
-                !self.is_number && text.strip_suffix(&*self.end).is_some_and(is_allowed)
+                !self.is_number && text.strip_suffix(&*self.suffix).is_some_and(is_allowed)
             }
         };
-        has_end && self.not.binary_search(value).is_err()
+        has_end && self.excluded.binary_search(value).is_err()
     }
 
     fn is_not(&self, value: &Value) -> Self {
         let mut other = self.clone();
-        if let Err(place) = other.not.binary_search(value)
+        if let Err(index) = other.excluded.binary_search(value)
             && self.can_be(value)
         {
-            other.not.insert(place, value.clone());
+            other.excluded.insert(index, value.clone());
         }
         other
     }
 
-    fn add(&self, more: i64) -> Held {
-        if !self.end.is_empty() {
-            return Held::Other;
+    fn add(&self, more: i64) -> RegisterState {
+        if !self.suffix.is_empty() {
+            return RegisterState::Other;
         }
-        let not = self.not.iter().filter_map(|value| value.plus(more)).collect();
-        Held::First(Box::new(Self { is_number: true, not, ..Self::default() }))
+        let excluded = self.excluded.iter().filter_map(|value| value.plus(more)).collect();
+        RegisterState::UnknownInitial(Box::new(Self {
+            is_number: true,
+            excluded,
+            ..Self::default()
+        }))
     }
 
-    fn append(&self, end: &str) -> Held {
+    fn append(&self, suffix: &str) -> RegisterState {
         if self.is_number {
-            return Held::Other;
+            return RegisterState::Other;
         }
         let appended = |value: &Value| match value {
-            Value::Text(text) => Some(Value::from(format!("{text}{end}").as_str())),
+            Value::Text(text) => Some(Value::from(format!("{text}{suffix}").as_str())),
             Value::Number(_) => None,
         };
-        let mut not: Vec<Value> = self.not.iter().filter_map(appended).collect();
-        not.sort_unstable();
-        let (end, lacks) = (format!("{}{end}", self.end), self.lacks.clone());
-        Held::First(Box::new(Self { is_number: false, end, not, lacks }))
+        let mut excluded: Vec<Value> = self.excluded.iter().filter_map(appended).collect();
+        excluded.sort_unstable();
+        let (suffix, lacks) = (format!("{}{suffix}", self.suffix), self.lacks.clone());
+        RegisterState::UnknownInitial(Box::new(Self { is_number: false, suffix, excluded, lacks }))
     }
 }
 
@@ -202,13 +206,13 @@ impl Register {
             exclusions: None,
             observed: Vec::new(),
             length: 0,
-            has_refusal: false,
+            has_failed_cas: false,
             has_sums: false,
         }
     }
 
     /// Registers that may start with any value that `exclusions` allows.
-    pub(crate) fn excluding(exclusions: Exclusions) -> Self {
+    pub(crate) fn excluding(exclusions: InitialValueExclusions) -> Self {
         Self { exclusions: Some(Arc::new(exclusions)), ..Self::unknown() }
     }
 
@@ -217,24 +221,24 @@ impl Register {
         self.initial.as_ref()
     }
 
-    fn state_of(&self, value: &Value) -> Held {
+    fn state_of(&self, value: &Value) -> RegisterState {
         match value {
-            Value::Number(number) if self.has_sums => return Held::Number(*number),
+            Value::Number(number) if self.has_sums => return RegisterState::Number(*number),
             _ => {}
         }
-        let place = self.observed.partition_point(|observed| observed < value);
-        match self.observed.get(place) {
+        let index = self.observed.partition_point(|observed| observed < value);
+        match self.observed.get(index) {
             Some(observed) if observed.starts_with(value) => {
-                Held::Observed(place as u32, value.length() as u32)
+                RegisterState::Observed(index as u32, value.length() as u32)
             }
-            _ => Held::Other,
+            _ => RegisterState::Other,
         }
     }
 
-    fn is(&self, state: &Held, value: &Value) -> bool {
+    fn is(&self, state: &RegisterState, value: &Value) -> bool {
         match state {
-            Held::First(first) => first.can_be(value),
-            Held::Other => false,
+            RegisterState::UnknownInitial(first) => first.can_be(value),
+            RegisterState::Other => false,
             _ => *state == self.state_of(value),
         }
     }
@@ -246,50 +250,59 @@ impl Register {
         self.observed.iter().any(has)
     }
 
-    fn append(&self, state: &Held, end: &str) -> Held {
-        let &Held::Observed(place, length) = state else {
+    fn append(&self, state: &RegisterState, end: &str) -> RegisterState {
+        let &RegisterState::Observed(index, length) = state else {
             return match state {
-                Held::First(first) => match first.append(end) {
-                    Held::First(first) if !self.is_part(&first.end) => Held::Other,
+                RegisterState::UnknownInitial(first) => match first.append(end) {
+                    RegisterState::UnknownInitial(first) if !self.is_part(&first.suffix) => {
+                        RegisterState::Other
+                    }
                     after => after,
                 },
-                _ => Held::Other,
+                _ => RegisterState::Other,
             };
         };
-        let later = &self.observed[place as usize..];
-        let Value::Text(text) = &later[0] else { return Held::Other };
+        let later = &self.observed[index as usize..];
+        let Value::Text(text) = &later[0] else { return RegisterState::Other };
         let start = &text[..length as usize];
         let skipped = later.partition_point(|it| it.after(start).is_some_and(|rest| rest < end));
         match later.get(skipped).and_then(|it| it.after(start)) {
             Some(rest) if rest.starts_with(end) => {
-                Held::Observed(place + skipped as u32, length + end.len() as u32)
+                RegisterState::Observed(index + skipped as u32, length + end.len() as u32)
             }
-            _ => Held::Other,
+            _ => RegisterState::Other,
         }
     }
 }
 
-impl Object for Register {
+impl DataModel for Register {
     type Action = RegisterAction;
-    type State = Held;
+    type State = RegisterState;
 
-    fn start(&self) -> Held {
-        self.initial.as_ref().map_or_else(|| Held::First(Box::default()), |it| self.state_of(it))
+    fn initial_state(&self) -> RegisterState {
+        self.initial
+            .as_ref()
+            .map_or_else(|| RegisterState::UnknownInitial(Box::default()), |it| self.state_of(it))
     }
 
-    fn start_of(&self, object: u32) -> Held {
+    fn initial_state_of(&self, object: u32) -> RegisterState {
         match self.exclusions.as_ref().and_then(|all| all.of(object)) {
-            None => self.start(),
+            None => self.initial_state(),
             Some(excluded) if excluded.all => self.state_of(&Value::default()),
-            Some(excluded) => Held::First(Box::new(First {
-                not: excluded.values.iter().cloned().collect(),
+            Some(excluded) => RegisterState::UnknownInitial(Box::new(SymbolicValue {
+                excluded: excluded.values.iter().cloned().collect(),
                 lacks: excluded.parts.iter().cloned().collect(),
-                ..First::default()
+                ..SymbolicValue::default()
             })),
         }
     }
 
-    fn apply(&self, state: &Held, _: u32, action: &RegisterAction) -> Option<Held> {
+    fn apply(
+        &self,
+        state: &RegisterState,
+        _: u32,
+        action: &RegisterAction,
+    ) -> Option<RegisterState> {
         match action {
             RegisterAction::Read(None) => Some(state.clone()),
             RegisterAction::Read(Some(value)) => {
@@ -302,16 +315,20 @@ impl Object for Register {
                 self.is(state, &before).then(|| self.append(&self.state_of(&before), end))
             }
             RegisterAction::Add(more) => Some(match state {
-                Held::Number(number) => number.checked_add(*more).map_or(Held::Other, Held::Number),
-                Held::First(first) => first.add(*more),
-                _ => Held::Other,
+                RegisterState::Number(number) => {
+                    number.checked_add(*more).map_or(RegisterState::Other, RegisterState::Number)
+                }
+                RegisterState::UnknownInitial(first) => first.add(*more),
+                _ => RegisterState::Other,
             }),
             RegisterAction::CompareAndSet { expected, new, was_set } => {
                 match (self.is(state, expected), was_set) {
                     (true, Some(true) | None) => Some(self.state_of(new)),
                     (false, Some(true)) => None,
                     (_, _) => match state {
-                        Held::First(first) => Some(Held::First(Box::new(first.is_not(expected)))),
+                        RegisterState::UnknownInitial(first) => {
+                            Some(RegisterState::UnknownInitial(Box::new(first.is_not(expected))))
+                        }
                         _ => (!self.is(state, expected)).then(|| state.clone()),
                     },
                 }
@@ -320,27 +337,38 @@ impl Object for Register {
     }
 
     /// If the initial value is unknown, a compare-and-set of unknown outcome may also have failed.
-    fn others(&self, state: &Held, _: u32, action: &RegisterAction) -> Vec<Held> {
+    fn alternative_states(
+        &self,
+        state: &RegisterState,
+        _: u32,
+        action: &RegisterAction,
+    ) -> Vec<RegisterState> {
         match (action, state) {
-            (RegisterAction::CompareAndSet { expected, was_set: None, .. }, Held::First(first))
-                if first.can_be(expected) =>
-            {
-                vec![Held::First(Box::new(first.is_not(expected)))]
+            (
+                RegisterAction::CompareAndSet { expected, was_set: None, .. },
+                RegisterState::UnknownInitial(first),
+            ) if first.can_be(expected) => {
+                vec![RegisterState::UnknownInitial(Box::new(first.is_not(expected)))]
             }
             _ => Vec::new(),
         }
     }
 
     /// After any number of additions, the register can hold any number.
-    fn repeat(&self, state: &Held, client: u32, action: &RegisterAction) -> Option<Held> {
+    fn apply_relaxed(
+        &self,
+        state: &RegisterState,
+        client: u32,
+        action: &RegisterAction,
+    ) -> Option<RegisterState> {
         match action {
-            RegisterAction::Add(_) => Some(First::default().add(0)),
+            RegisterAction::Add(_) => Some(SymbolicValue::default().add(0)),
             RegisterAction::CompareAndSet { new, .. } => Some(self.state_of(new)),
             _ => self.apply(state, client, action),
         }
     }
 
-    fn unanswered(action: &RegisterAction) -> RegisterAction {
+    fn without_result(action: &RegisterAction) -> RegisterAction {
         match action.clone() {
             RegisterAction::Read(_) => RegisterAction::Read(None),
             RegisterAction::CompareAndSet { expected, new, .. } => {
@@ -365,7 +393,7 @@ impl Object for Register {
                 }
                 RegisterAction::CompareAndSet { expected, was_set, .. } => {
                     self.observed.push(expected.clone());
-                    self.has_refusal |= *was_set == Some(false);
+                    self.has_failed_cas |= *was_set == Some(false);
                 }
                 RegisterAction::Add(_) => self.has_sums = true,
                 _ => {}
@@ -377,8 +405,8 @@ impl Object for Register {
     }
 
     /// Appending to an unknown initial value requires a scan of the observed texts.
-    fn effort(&self, state: Option<&Held>, action: &RegisterAction) -> usize {
-        let is_searched = matches!(state, None | Some(Held::First(_)));
+    fn cost(&self, state: Option<&RegisterState>, action: &RegisterAction) -> usize {
+        let is_searched = matches!(state, None | Some(RegisterState::UnknownInitial(_)));
         match action {
             RegisterAction::Append { .. } if is_searched => self.length / 64,
             _ => 0,
@@ -386,61 +414,65 @@ impl Object for Register {
     }
 
     /// Guesses the empty text, with which most appended texts start.
-    fn guess(history: &History<Self>, all: &[u32]) -> Option<Self> {
-        let is_append = |place: &u32| {
-            matches!(history.operations[*place as usize].action, RegisterAction::Append { .. })
+    fn guess_initial(history: &History<Self>, all: &[u32]) -> Option<Self> {
+        let is_append = |index: &u32| {
+            matches!(history.operations[*index as usize].action, RegisterAction::Append { .. })
         };
         let is_open = history.object.initial.is_none();
         (is_open && all.iter().any(is_append)).then(Self::default)
     }
 
     fn matters(&self, action: &RegisterAction) -> bool {
-        self.has_refusal
+        self.has_failed_cas
             || match action {
                 RegisterAction::Write(new) | RegisterAction::CompareAndSet { new, .. } => {
-                    self.state_of(new) != Held::Other
+                    self.state_of(new) != RegisterState::Other
                 }
                 RegisterAction::Append { end, .. } => self.is_part(end),
                 RegisterAction::Read(_) | RegisterAction::Add(_) => true,
             }
     }
 
-    fn begun(&self, actions: &[RegisterAction]) -> Self {
-        let mut beginning = Beginning::default();
-        actions.iter().for_each(|action| beginning.hear(action.clone()));
+    fn with_inferred_initial(&self, actions: &[RegisterAction]) -> Self {
+        let mut beginning = InitialValueInference::default();
+        actions.iter().for_each(|action| beginning.record(action.clone()));
         let initial = self.initial.clone().or_else(|| beginning.value(|_| true));
         Self { initial, ..self.clone() }
     }
 
-    fn can_help(&self, _: &RegisterAction, after: &Held) -> bool {
-        *after != Held::Other || self.has_refusal
+    fn can_help(&self, _: &RegisterAction, after: &RegisterState) -> bool {
+        *after != RegisterState::Other || self.has_failed_cas
     }
 
-    fn size(state: &Held) -> usize {
+    fn size(state: &RegisterState) -> usize {
         match state {
-            Held::First(first) => 16 + first.end.len() / 4 + 6 * first.not.len(),
+            RegisterState::UnknownInitial(first) => {
+                16 + first.suffix.len() / 4 + 6 * first.excluded.len()
+            }
             _ => 4,
         }
     }
 
-    fn quick(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
-        let quick = stale::impossible(history, all).map(Err).or_else(|| zones::judge(history, all));
-        quick.or_else(|| eager::order(history, all).map(Ok))
+    fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+        let quick = stale::find_impossible_result(history, all)
+            .map(Err)
+            .or_else(|| zones::check(history, all));
+        quick.or_else(|| greedy::order(history, all).map(Ok))
     }
 
-    fn reason(history: &History<Self>, all: &[u32], conflict: &[u32]) -> Option<Reason> {
+    fn reason(history: &History<Self>, all: &[u32], conflict: &[u32]) -> Option<ConflictReason> {
         stale::reason(history, all, conflict)
     }
 }
 
 /// Returns the (object, initial value) pairs that `order` requires, for objects whose initial value
 /// is unknown and matters.
-pub fn first_values(history: &History<Register>, order: &[usize]) -> Vec<(u32, Value)> {
-    allowed_first_values(history, order, |_, _| true)
+pub fn required_initial_values(history: &History<Register>, order: &[usize]) -> Vec<(u32, Value)> {
+    allowed_initial_values(history, order, |_, _| true)
 }
 
-/// Like [`first_values`], but picks only values that `allows` accepts for their object.
-pub(crate) fn allowed_first_values(
+/// Like [`required_initial_values`], but picks only values that `allows` accepts for their object.
+pub(crate) fn allowed_initial_values(
     history: &History<Register>,
     order: &[usize],
     allows: impl Fn(u32, &Value) -> bool,
@@ -448,22 +480,23 @@ pub(crate) fn allowed_first_values(
     if history.object.initial.is_some() {
         return Vec::new();
     }
-    let mut firsts: BTreeMap<u32, Beginning> = BTreeMap::new();
-    for operation in order.iter().map(|place| &history.operations[*place]) {
+    let mut firsts: BTreeMap<u32, InitialValueInference> = BTreeMap::new();
+    for operation in order.iter().map(|index| &history.operations[*index]) {
         let action = match operation.end {
             Some(_) => operation.action.clone(),
-            None => Register::unanswered(&operation.action),
+            None => Register::without_result(&operation.action),
         };
-        firsts.entry(operation.object).or_default().hear(action);
+        firsts.entry(operation.object).or_default().record(action);
     }
-    let value =
-        |(object, first): (u32, Beginning)| Some((object, first.value(|it| allows(object, it))?));
+    let value = |(object, first): (u32, InitialValueInference)| {
+        Some((object, first.value(|it| allows(object, it))?))
+    };
     firsts.into_iter().filter_map(value).collect()
 }
 
 /// Infers an object's initial value from the operations before it is overwritten or observed.
 #[derive(Default)]
-struct Beginning {
+struct InitialValueInference {
     actions: Vec<RegisterAction>,
     /// The sum added and the text appended so far.
     sum: i64,
@@ -475,8 +508,8 @@ struct Beginning {
     is_over: bool,
 }
 
-impl Beginning {
-    fn hear(&mut self, action: RegisterAction) {
+impl InitialValueInference {
+    fn record(&mut self, action: RegisterAction) {
         if self.is_over {
             return;
         }
@@ -514,8 +547,8 @@ impl Beginning {
         let explains = |first: &&Value| {
             let mut register = Register::new((*first).clone());
             register.prepare(&actions.iter().collect::<Vec<_>>(), &[]);
-            let go_on = |state: Held, action| register.apply(&state, 0, action);
-            actions.iter().try_fold(register.start(), go_on).is_some()
+            let go_on = |state: RegisterState, action| register.apply(&state, 0, action);
+            actions.iter().try_fold(register.initial_state(), go_on).is_some()
         };
         if !is_seen {
             return None;

@@ -1,7 +1,7 @@
 //! A grow-only set.
 
-use super::{Object, Value};
-use crate::conflict::Clash;
+use super::{DataModel, Value};
+use crate::conflict::ConflictHint;
 use crate::{History, sets};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -17,13 +17,13 @@ pub enum SetAction {
 
 /// An initially empty grow-only set.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Set;
+pub struct GrowOnlySet;
 
-impl Object for Set {
+impl DataModel for GrowOnlySet {
     type Action = SetAction;
     type State = BTreeSet<Value>;
 
-    fn start(&self) -> Self::State {
+    fn initial_state(&self) -> Self::State {
         BTreeSet::new()
     }
 
@@ -39,7 +39,7 @@ impl Object for Set {
         }
     }
 
-    fn unanswered(action: &SetAction) -> SetAction {
+    fn without_result(action: &SetAction) -> SetAction {
         match action {
             SetAction::Add(value) => SetAction::Add(value.clone()),
             SetAction::Read(_) => SetAction::Read(None),
@@ -50,8 +50,8 @@ impl Object for Set {
         matches!(action, SetAction::Read(_))
     }
 
-    fn quick(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, Clash>> {
-        Some(sets::judge(history, all))
+    fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+        Some(sets::check(history, all))
     }
 
     fn size(state: &Self::State) -> usize {

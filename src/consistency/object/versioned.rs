@@ -1,6 +1,6 @@
 //! An entry of a key-value store whose writes name the version that they replace, as in the labs of MIT 6.5840.
 
-use super::{Object, Value};
+use super::{DataModel, Value};
 
 /// An operation on a versioned entry.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -15,13 +15,13 @@ pub enum VersionedAction {
         /// The expected version; 0 for a key that does not exist yet.
         version: u64,
         /// The result that the client received.
-        answer: PutAnswer,
+        answer: PutResult,
     },
 }
 
 /// The result of a conditional put.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum PutAnswer {
+pub enum PutResult {
     /// It took effect.
     Done,
     /// The version did not match.
@@ -32,20 +32,20 @@ pub enum PutAnswer {
 
 /// A versioned key-value entry that does not exist initially.
 #[derive(Clone, Debug, Default)]
-pub struct Versioned {
+pub struct VersionedEntry {
     /// The versions that results depend on.
     named: Vec<u64>,
     /// True if a put was refused. Any other version explains that.
     has_refusal: bool,
 }
 
-impl Object for Versioned {
+impl DataModel for VersionedEntry {
     type Action = VersionedAction;
 
     /// Value and version; 0 if there is no entry.
     type State = (Value, u64);
 
-    fn start(&self) -> Self::State {
+    fn initial_state(&self) -> Self::State {
         (Value::default(), 0)
     }
 
@@ -58,8 +58,8 @@ impl Object for Versioned {
                 (value == now && version == current && *version > 0).then(|| state.clone())
             }
             VersionedAction::Put { value, version, answer } => match version == current {
-                true if *answer == PutAnswer::Refused => None,
-                false if *answer == PutAnswer::Done => None,
+                true if *answer == PutResult::Refused => None,
+                false if *answer == PutResult::Done => None,
                 true => Some((value.clone(), version + 1)),
                 false => Some(state.clone()),
             },
@@ -67,7 +67,12 @@ impl Object for Versioned {
     }
 
     /// A relaxed put may have any result, so it can succeed in any version.
-    fn repeat(&self, state: &Self::State, _: u32, action: &VersionedAction) -> Option<Self::State> {
+    fn apply_relaxed(
+        &self,
+        state: &Self::State,
+        _: u32,
+        action: &VersionedAction,
+    ) -> Option<Self::State> {
         match action {
             VersionedAction::Put { value, version, .. } => Some((value.clone(), version + 1)),
             VersionedAction::Get(_) => Some(state.clone()),
@@ -80,7 +85,7 @@ impl Object for Versioned {
                 VersionedAction::Get(Some(Some((_, version)))) => self.named.push(*version),
                 VersionedAction::Put { version, answer, .. } => {
                     self.named.push(*version);
-                    self.has_refusal |= *answer != PutAnswer::Done;
+                    self.has_refusal |= *answer != PutResult::Done;
                 }
                 VersionedAction::Get(_) => {}
             }
@@ -94,17 +99,17 @@ impl Object for Versioned {
         self.has_refusal || self.named.binary_search(&(version + 1)).is_ok()
     }
 
-    fn unanswered(action: &VersionedAction) -> VersionedAction {
+    fn without_result(action: &VersionedAction) -> VersionedAction {
         match action.clone() {
             VersionedAction::Get(_) => VersionedAction::Get(None),
             VersionedAction::Put { value, version, .. } => {
-                VersionedAction::Put { value, version, answer: PutAnswer::Maybe }
+                VersionedAction::Put { value, version, answer: PutResult::Maybe }
             }
         }
     }
 
     fn is_read(action: &VersionedAction) -> bool {
         use VersionedAction::{Get, Put};
-        matches!(action, Get(_) | Put { answer: PutAnswer::Refused, .. })
+        matches!(action, Get(_) | Put { answer: PutResult::Refused, .. })
     }
 }

@@ -1,24 +1,28 @@
 //! Brute-force checkers that follow the definitions directly, for histories of a few operations.
 
 use crate::{
-    Bag, History, Lock, LockAction, Object, Operation, OwnedLock, PutAnswer, Queue, QueueAction,
-    Register, RegisterAction, Set, SetAction, Value, Versioned, VersionedAction,
+    Bag, DataModel, GrowOnlySet, History, Lock, LockAction, Operation, OwnedLock, PutResult, Queue,
+    QueueAction, Register, RegisterAction, SetAction, Value, VersionedAction, VersionedEntry,
 };
 use std::collections::BTreeSet;
 
 /// An independent, minimal implementation of a data model.
-pub trait Plain: Object {
-    type Now: Clone + Ord;
+pub trait ReferenceModel: DataModel {
+    type Concrete: Clone + Ord;
     /// Returns all possible initial states.
-    fn firsts(&self) -> Vec<Self::Now>;
+    fn initial_states(&self) -> Vec<Self::Concrete>;
     /// Returns the states to which an action can lead; empty if its result is not legal.
-    fn act(now: &Self::Now, client: u32, action: &Self::Action) -> Vec<Self::Now>;
+    fn step(now: &Self::Concrete, client: u32, action: &Self::Action) -> Vec<Self::Concrete>;
     /// Like `step`, for an action that may take effect several times.
-    fn again(now: &Self::Now, client: u32, action: &Self::Action) -> Vec<Self::Now> {
-        Self::act(now, client, action)
+    fn step_relaxed(
+        now: &Self::Concrete,
+        client: u32,
+        action: &Self::Action,
+    ) -> Vec<Self::Concrete> {
+        Self::step(now, client, action)
     }
     /// Returns the number of elements in a state. No result in the tests has more than six.
-    fn holds(_: &Self::Now) -> usize {
+    fn element_count(_: &Self::Concrete) -> usize {
         1
     }
 }
@@ -26,10 +30,10 @@ pub trait Plain: Object {
 /// A range that covers the numbers in the tests, with a margin.
 const NUMBERS: std::ops::RangeInclusive<i64> = -8..=12;
 
-impl Plain for Register {
-    type Now = Value;
+impl ReferenceModel for Register {
+    type Concrete = Value;
 
-    fn firsts(&self) -> Vec<Value> {
+    fn initial_states(&self) -> Vec<Value> {
         let texts = ["a", "b"].into_iter().flat_map(|first| {
             let seconds = ["", "a", "b"].into_iter();
             seconds.flat_map(move |second| {
@@ -43,7 +47,7 @@ impl Plain for Register {
         }
     }
 
-    fn act(now: &Value, _: u32, action: &RegisterAction) -> Vec<Value> {
+    fn step(now: &Value, _: u32, action: &RegisterAction) -> Vec<Value> {
         match (action, now) {
             (RegisterAction::Read(Some(value)), _) if value != now => Vec::new(),
             (RegisterAction::Read(_), _) => vec![now.clone()],
@@ -69,27 +73,27 @@ impl Plain for Register {
         }
     }
 
-    fn again(now: &Value, client: u32, action: &RegisterAction) -> Vec<Value> {
+    fn step_relaxed(now: &Value, client: u32, action: &RegisterAction) -> Vec<Value> {
         match (action, now) {
             (RegisterAction::Add(_), _) => NUMBERS.map(Value::from).collect(),
             (RegisterAction::CompareAndSet { new, .. }, _) => vec![new.clone()],
-            _ => Self::act(now, client, action),
+            _ => Self::step(now, client, action),
         }
     }
 
-    fn holds(now: &Value) -> usize {
+    fn element_count(now: &Value) -> usize {
         if let Value::Text(text) = now { text.len() } else { 1 }
     }
 }
 
-impl Plain for Queue {
-    type Now = Vec<Value>;
+impl ReferenceModel for Queue {
+    type Concrete = Vec<Value>;
 
-    fn firsts(&self) -> Vec<Vec<Value>> {
+    fn initial_states(&self) -> Vec<Vec<Value>> {
         vec![Vec::new()]
     }
 
-    fn act(now: &Vec<Value>, _: u32, action: &QueueAction) -> Vec<Vec<Value>> {
+    fn step(now: &Vec<Value>, _: u32, action: &QueueAction) -> Vec<Vec<Value>> {
         let mut now = now.clone();
         match action {
             QueueAction::Enqueue(value) => now.push(value.clone()),
@@ -103,19 +107,19 @@ impl Plain for Queue {
         vec![now]
     }
 
-    fn holds(now: &Vec<Value>) -> usize {
+    fn element_count(now: &Vec<Value>) -> usize {
         now.len()
     }
 }
 
-impl Plain for Bag {
-    type Now = Vec<Value>;
+impl ReferenceModel for Bag {
+    type Concrete = Vec<Value>;
 
-    fn firsts(&self) -> Vec<Vec<Value>> {
+    fn initial_states(&self) -> Vec<Vec<Value>> {
         vec![Vec::new()]
     }
 
-    fn act(now: &Vec<Value>, _: u32, action: &QueueAction) -> Vec<Vec<Value>> {
+    fn step(now: &Vec<Value>, _: u32, action: &QueueAction) -> Vec<Vec<Value>> {
         let without = |at: usize| {
             let mut now = now.clone();
             now.remove(at);
@@ -137,19 +141,19 @@ impl Plain for Bag {
         }
     }
 
-    fn holds(now: &Vec<Value>) -> usize {
+    fn element_count(now: &Vec<Value>) -> usize {
         now.len()
     }
 }
 
-impl Plain for Lock {
-    type Now = u32;
+impl ReferenceModel for Lock {
+    type Concrete = u32;
 
-    fn firsts(&self) -> Vec<u32> {
+    fn initial_states(&self) -> Vec<u32> {
         vec![0]
     }
 
-    fn act(holders: &u32, _: u32, action: &LockAction) -> Vec<u32> {
+    fn step(holders: &u32, _: u32, action: &LockAction) -> Vec<u32> {
         match (action, holders) {
             (LockAction::Acquire, 0) => vec![1],
             (LockAction::Release, 1) => vec![0],
@@ -158,14 +162,14 @@ impl Plain for Lock {
     }
 }
 
-impl Plain for OwnedLock {
-    type Now = Vec<u32>;
+impl ReferenceModel for OwnedLock {
+    type Concrete = Vec<u32>;
 
-    fn firsts(&self) -> Vec<Vec<u32>> {
+    fn initial_states(&self) -> Vec<Vec<u32>> {
         vec![Vec::new()]
     }
 
-    fn act(holders: &Vec<u32>, client: u32, action: &LockAction) -> Vec<Vec<u32>> {
+    fn step(holders: &Vec<u32>, client: u32, action: &LockAction) -> Vec<Vec<u32>> {
         match action {
             LockAction::Acquire if holders.is_empty() => vec![vec![client]],
             LockAction::Release if *holders == [client] => vec![Vec::new()],
@@ -174,14 +178,14 @@ impl Plain for OwnedLock {
     }
 }
 
-impl Plain for Set {
-    type Now = BTreeSet<Value>;
+impl ReferenceModel for GrowOnlySet {
+    type Concrete = BTreeSet<Value>;
 
-    fn firsts(&self) -> Vec<BTreeSet<Value>> {
+    fn initial_states(&self) -> Vec<BTreeSet<Value>> {
         vec![BTreeSet::new()]
     }
 
-    fn act(now: &BTreeSet<Value>, _: u32, action: &SetAction) -> Vec<BTreeSet<Value>> {
+    fn step(now: &BTreeSet<Value>, _: u32, action: &SetAction) -> Vec<BTreeSet<Value>> {
         match action {
             SetAction::Add(value) => vec![now.iter().chain([value]).cloned().collect()],
             SetAction::Read(Some(values)) if **values != *now => Vec::new(),
@@ -190,31 +194,31 @@ impl Plain for Set {
     }
 }
 
-impl Plain for Versioned {
-    type Now = Option<(Value, u64)>;
+impl ReferenceModel for VersionedEntry {
+    type Concrete = Option<(Value, u64)>;
 
-    fn firsts(&self) -> Vec<Self::Now> {
+    fn initial_states(&self) -> Vec<Self::Concrete> {
         vec![None]
     }
 
-    fn again(now: &Self::Now, _: u32, action: &VersionedAction) -> Vec<Self::Now> {
+    fn step_relaxed(now: &Self::Concrete, _: u32, action: &VersionedAction) -> Vec<Self::Concrete> {
         match action {
             VersionedAction::Put { value, version, .. } => vec![Some((value.clone(), version + 1))],
             VersionedAction::Get(_) => vec![now.clone()],
         }
     }
 
-    fn act(now: &Self::Now, _: u32, action: &VersionedAction) -> Vec<Self::Now> {
+    fn step(now: &Self::Concrete, _: u32, action: &VersionedAction) -> Vec<Self::Concrete> {
         match action {
             VersionedAction::Get(Some(answer)) if answer != now => Vec::new(),
             VersionedAction::Get(_) => vec![now.clone()],
             VersionedAction::Put { value, version, answer } => {
                 let current = now.as_ref().map_or(0, |(_, version)| *version);
                 match (current == *version, answer) {
-                    (true, PutAnswer::Done | PutAnswer::Maybe) => {
+                    (true, PutResult::Done | PutResult::Maybe) => {
                         vec![Some((value.clone(), current + 1))]
                     }
-                    (false, PutAnswer::Refused | PutAnswer::Maybe) => vec![now.clone()],
+                    (false, PutResult::Refused | PutResult::Maybe) => vec![now.clone()],
                     _ => Vec::new(),
                 }
             }
@@ -242,29 +246,29 @@ impl Order {
 
 /// True if the operations in `kept` have a legal order when all others may take effect any number
 /// of times: at any point under program order, or within their own intervals under real time.
-pub fn has_order<O: Plain>(history: &History<O>, kept: &[usize], time: Order) -> bool {
+pub fn has_order<O: ReferenceModel>(history: &History<O>, kept: &[usize], time: Order) -> bool {
     let operations = &history.operations;
-    let is_done = |done: u32, place: usize| done >> place & 1 == 1;
-    let firsts = history.object.firsts();
+    let is_done = |done: u32, index: usize| done >> index & 1 == 1;
+    let firsts = history.object.initial_states();
     let mut open = Vec::new();
     for first in &firsts {
         let has_second = operations.iter().any(|one| one.object == 1);
         let seconds = if has_second { &firsts[..] } else { &firsts[..1] };
         open.extend(seconds.iter().map(|second| (0, 0, vec![first.clone(), second.clone()])));
     }
-    let mut seen: BTreeSet<(u32, u64, Vec<O::Now>)> = open.iter().cloned().collect();
+    let mut seen: BTreeSet<(u32, u64, Vec<O::Concrete>)> = open.iter().cloned().collect();
     while let Some((done, now, objects)) = open.pop() {
         let left: Vec<usize> = kept.iter().copied().filter(|it| !is_done(done, *it)).collect();
         if left.iter().all(|it| operations[*it].end.is_none()) {
             return true;
         }
-        for (place, operation) in operations.iter().enumerate() {
-            let is_kept = kept.contains(&place);
+        for (index, operation) in operations.iter().enumerate() {
+            let is_kept = kept.contains(&index);
             let is_early = left.iter().any(|it| time.is_before(&operations[*it], operation));
             let is_real = time == Order::RealTime;
             let is_late = is_real && operation.end.is_some_and(|end| end < now);
             if match is_kept {
-                true => is_early || is_done(done, place),
+                true => is_early || is_done(done, index),
                 false => is_real && (is_early || is_late),
             } {
                 continue;
@@ -272,18 +276,18 @@ pub fn has_order<O: Plain>(history: &History<O>, kept: &[usize], time: Order) ->
             let now = if is_real { now.max(operation.start) } else { 0 };
             let action = match operation.end.filter(|_| is_kept) {
                 Some(_) => operation.action.clone(),
-                None => O::unanswered(&operation.action),
+                None => O::without_result(&operation.action),
             };
             let (at, client) = (operation.object as usize, operation.client);
             let all = match is_kept {
-                true => O::act(&objects[at], client, &action),
-                false => O::again(&objects[at], client, &action),
+                true => O::step(&objects[at], client, &action),
+                false => O::step_relaxed(&objects[at], client, &action),
             };
             for after in all {
-                if !is_kept && O::holds(&after) > 6 {
+                if !is_kept && O::element_count(&after) > 6 {
                     continue;
                 }
-                let mut next = (done | u32::from(is_kept) << place, now, objects.clone());
+                let mut next = (done | u32::from(is_kept) << index, now, objects.clone());
                 next.2[at] = after;
                 if seen.insert(next.clone()) {
                     open.push(next);
@@ -295,7 +299,7 @@ pub fn has_order<O: Plain>(history: &History<O>, kept: &[usize], time: Order) ->
 }
 
 /// True if `order` is a legal order of the history.
-pub fn is_order<O: Plain>(history: &History<O>, order: &[usize], time: Order) -> bool {
+pub fn is_order<O: ReferenceModel>(history: &History<O>, order: &[usize], time: Order) -> bool {
     let operations = &history.operations;
     let is_complete =
         (0..operations.len()).all(|it| operations[it].end.is_none() || order.contains(&it));
@@ -305,11 +309,11 @@ pub fn is_order<O: Plain>(history: &History<O>, order: &[usize], time: Order) ->
             && !later.iter().any(|later| time.is_before(&operations[*later], &operations[*it]))
     });
     let is_legal = (0..2).all(|object| {
-        let mut states = history.object.firsts();
+        let mut states = history.object.initial_states();
         let own = order.iter().map(|it| &operations[*it]).filter(|it| it.object == object);
         for Operation { client, end, action, .. } in own {
-            let action = if end.is_some() { action.clone() } else { O::unanswered(action) };
-            states = states.iter().flat_map(|now| O::act(now, *client, &action)).collect();
+            let action = if end.is_some() { action.clone() } else { O::without_result(action) };
+            states = states.iter().flat_map(|now| O::step(now, *client, &action)).collect();
             states.sort();
             states.dedup();
         }

@@ -1,14 +1,14 @@
 //! Histories with known verdicts, from Herlihy and Wing (1990) and from tests of other checkers.
 
 use crate::{
-    History, Object, Operation, Queue, QueueAction, Reason, Register, RegisterAction, USUAL_LIMIT,
-    Verdict, linearizable, sequential,
+    ConflictReason, ConsistencyVerdict, DEFAULT_LIMIT, DataModel, History, Operation, Queue,
+    QueueAction, Register, RegisterAction, linearizable, sequential,
 };
 
 /// Client, object, start, end, action.
 type Row<A> = (u32, u32, u64, Option<u64>, A);
 
-fn history<O: Object>(object: O, rows: Vec<Row<O::Action>>) -> History<O> {
+fn history<O: DataModel>(object: O, rows: Vec<Row<O::Action>>) -> History<O> {
     let operation =
         |(client, object, start, end, action)| Operation { client, object, start, end, action };
     History { object, operations: rows.into_iter().map(operation).collect() }
@@ -31,10 +31,10 @@ fn read(value: i64) -> RegisterAction {
 }
 
 /// Asserts the expected verdicts: (linearizable, sequentially consistent).
-fn check<O: Object>(name: &str, object: O, rows: Vec<Row<O::Action>>, expected: (bool, bool)) {
+fn check<O: DataModel>(name: &str, object: O, rows: Vec<Row<O::Action>>, expected: (bool, bool)) {
     let history = history(object, rows);
-    let verdicts = (linearizable(&history, USUAL_LIMIT), sequential(&history, USUAL_LIMIT));
-    let is_yes = |verdict: &Verdict| matches!(verdict, Verdict::Yes { .. });
+    let verdicts = (linearizable(&history, DEFAULT_LIMIT), sequential(&history, DEFAULT_LIMIT));
+    let is_yes = |verdict: &ConsistencyVerdict| matches!(verdict, ConsistencyVerdict::Yes { .. });
     assert_eq!((is_yes(&verdicts.0), is_yes(&verdicts.1)), expected, "{name}: {verdicts:?}");
 }
 
@@ -47,7 +47,7 @@ const B: u32 = 1;
 const C: u32 = 2;
 
 #[test]
-fn the_queues_of_herlihy_and_wing() {
+fn herlihy_wing_queue_histories_get_known_verdicts() {
     let check = |name, rows, expected| check(name, Queue::default(), rows, expected);
     check(
         "overlapping enqueues",
@@ -104,7 +104,7 @@ fn the_queues_of_herlihy_and_wing() {
 }
 
 #[test]
-fn the_registers_of_herlihy_and_wing() {
+fn herlihy_wing_register_histories_get_known_verdicts() {
     for (last, expected) in [(0, BOTH), (1, SEQUENTIAL)] {
         let rows = vec![
             (A, 0, 0, Some(1), write(0)),
@@ -118,7 +118,7 @@ fn the_registers_of_herlihy_and_wing() {
 }
 
 #[test]
-fn the_registers_of_porcupine() {
+fn porcupine_register_histories_get_known_verdicts() {
     let check = |name, rows, expected| check(name, Register::new(0.into()), rows, expected);
     check(
         "during a write",
@@ -161,18 +161,18 @@ fn the_registers_of_porcupine() {
 }
 
 #[test]
-fn a_conflict_has_its_reason() {
-    let reason = |rows| match linearizable(&history(Register::new(0.into()), rows), USUAL_LIMIT) {
-        Verdict::No(conflict) => (conflict.operations, conflict.reason),
+fn conflicts_report_their_reason() {
+    let reason = |rows| match linearizable(&history(Register::new(0.into()), rows), DEFAULT_LIMIT) {
+        ConsistencyVerdict::No(conflict) => (conflict.operations, conflict.reason),
         other => panic!("{other:?}"),
     };
     assert_eq!(
         reason(vec![(A, 0, 0, Some(1), write(1)), (B, 0, 2, Some(3), read(7))]),
-        (vec![1], Reason::NeverWritten { read: 1 })
+        (vec![1], ConflictReason::NeverWritten { read: 1 })
     );
     assert_eq!(
         reason(vec![(A, 0, 5, Some(6), write(1)), (B, 0, 2, Some(3), read(1))]),
-        (vec![1], Reason::ReadTooEarly { read: 1, write: 0 })
+        (vec![1], ConflictReason::ReadTooEarly { read: 1, write: 0 })
     );
     assert_eq!(
         reason(vec![
@@ -182,7 +182,7 @@ fn a_conflict_has_its_reason() {
             (A, 0, 10, Some(11), read(1)),
             (C, 0, 12, Some(13), read(2)),
         ]),
-        (vec![2, 3], Reason::Stale { read: 3, known: 2 })
+        (vec![2, 3], ConflictReason::Stale { read: 3, known: 2 })
     );
     assert_eq!(
         reason(vec![
@@ -191,7 +191,7 @@ fn a_conflict_has_its_reason() {
             (A, 0, 8, Some(20), read(1)),
             (B, 0, 15, Some(16), read(2)),
         ]),
-        (vec![2, 3], Reason::BothCurrent { values: [2, 3], from: 4, to: 8 })
+        (vec![2, 3], ConflictReason::BothCurrent { values: [2, 3], from: 4, to: 8 })
     );
 }
 
@@ -210,19 +210,20 @@ fn appended(count: u64, lost: Option<u64>) -> History<Register> {
 }
 
 #[test]
-fn long_texts_are_judged_with_little_work() {
+fn long_append_history_is_checked_within_small_budget() {
     let limit = 2_000_000;
-    assert!(matches!(linearizable(&appended(20_000, None), limit), Verdict::Yes { .. }));
-    let Verdict::No(conflict) = linearizable(&appended(20_000, Some(12_345)), limit) else {
+    assert!(matches!(linearizable(&appended(20_000, None), limit), ConsistencyVerdict::Yes { .. }));
+    let ConsistencyVerdict::No(conflict) = linearizable(&appended(20_000, Some(12_345)), limit)
+    else {
         panic!("a part is missing");
     };
     assert_eq!(conflict.operations, [12_345, 20_000]);
-    assert_eq!(conflict.reason, Reason::Lacks { read: 20_000, append: 12_345 });
+    assert_eq!(conflict.reason, ConflictReason::MissingAppend { read: 20_000, append: 12_345 });
 }
 
 /// Too many writes overlap for a search to try all orders.
 #[test]
-fn where_everything_overlaps_the_last_reads_decide() {
+fn fully_concurrent_writes_are_linearizable_for_any_final_read() {
     let all = 30_000;
     let writes = (0..all)
         .map(|nth: u32| (nth, 0, nth.into(), Some(u64::from(nth + all)), write((nth % 5).into())));
@@ -230,7 +231,7 @@ fn where_everything_overlaps_the_last_reads_decide() {
     let last = |client, value| (client, 0, end, Some(end), read(value));
     for value in 0..5 {
         let rows = writes.clone().chain([last(all, value), last(all + 1, value)]).collect();
-        let verdict = linearizable(&history(Register::new(0.into()), rows), USUAL_LIMIT);
-        assert!(matches!(verdict, Verdict::Yes { .. }), "{value}");
+        let verdict = linearizable(&history(Register::new(0.into()), rows), DEFAULT_LIMIT);
+        assert!(matches!(verdict, ConsistencyVerdict::Yes { .. }), "{value}");
     }
 }

@@ -1,9 +1,9 @@
 //! Compares the incremental checker with checking the whole history.
 
-use super::random::Dice;
+use super::random::TestRng;
 use crate::{
-    History, Incremental, Operation, Order, Register, RegisterAction, USUAL_LIMIT, Value, Verdict,
-    linearizable, sequential,
+    ConsistencyVerdict, DEFAULT_LIMIT, History, IncrementalChecker, Operation, OrderConstraint,
+    Register, RegisterAction, Value, linearizable, sequential,
 };
 
 /// A store that executes each operation atomically at a random time between its invocation and
@@ -16,10 +16,15 @@ struct Store {
 }
 
 impl Store {
-    fn answer(&mut self, object: u32, action: &RegisterAction, dice: &mut Dice) -> RegisterAction {
+    fn answer(
+        &mut self,
+        object: u32,
+        action: &RegisterAction,
+        rng: &mut TestRng,
+    ) -> RegisterAction {
         let content = &mut self.contents[object as usize];
         let before = *content;
-        let told = if dice.below(self.errs) == 0 { before + 1 } else { before };
+        let reported = if rng.below(self.errs) == 0 { before + 1 } else { before };
         let swap = |expected: i64, new: i64| RegisterAction::CompareAndSet {
             expected: expected.into(),
             new: new.into(),
@@ -28,13 +33,13 @@ impl Store {
         match action {
             RegisterAction::Write(Value::Number(new)) => {
                 *content = *new;
-                if dice.below(2) == 0 { swap(told, *new) } else { action.clone() }
+                if rng.below(2) == 0 { swap(reported, *new) } else { action.clone() }
             }
             RegisterAction::Add(more) => {
                 *content += more;
-                swap(told, told + more)
+                swap(reported, reported + more)
             }
-            _ => RegisterAction::Read(Some(told.into())),
+            _ => RegisterAction::Read(Some(reported.into())),
         }
     }
 }
@@ -47,23 +52,23 @@ fn play(
     seed: u64,
     events: u64,
     [errs, loses]: [u64; 2],
-    mut look: impl FnMut(&[Operation<RegisterAction>], Event) -> bool,
+    mut observe: impl FnMut(&[Operation<RegisterAction>], Event) -> bool,
 ) {
-    let mut dice = Dice(seed);
+    let mut rng = TestRng(seed);
     let mut store = Store { contents: [0; 2], errs, loses };
     let (mut all, mut calls): (Vec<Operation<RegisterAction>>, [Call; 4]) =
         (Vec::new(), Default::default());
     for time in 0..events {
-        let client = dice.below(4) as usize;
+        let client = rng.below(4) as usize;
         match calls[client].take() {
             None => {
-                let value = dice.below(3) as i64;
-                let action = match dice.below(4) {
+                let value = rng.below(3) as i64;
+                let action = match rng.below(4) {
                     0 => RegisterAction::Write(value.into()),
                     1 => RegisterAction::Add(value),
                     _ => RegisterAction::Read(None),
                 };
-                let object = dice.below(2) as u32;
+                let object = rng.below(2) as u32;
                 all.push(Operation {
                     client: client as u32,
                     object,
@@ -72,17 +77,17 @@ fn play(
                     action,
                 });
                 calls[client] = Some((all.len() - 1, None));
-                look(&all, Event::Called(all.len() - 1));
+                observe(&all, Event::Called(all.len() - 1));
             }
             // Its outcome stays unknown.
-            Some(_) if dice.below(store.loses) == 0 => {}
-            Some((place, None)) => {
-                let Operation { object, action, .. } = &all[place];
-                calls[client] = Some((place, Some(store.answer(*object, action, &mut dice))));
+            Some(_) if rng.below(store.loses) == 0 => {}
+            Some((index, None)) => {
+                let Operation { object, action, .. } = &all[index];
+                calls[client] = Some((index, Some(store.answer(*object, action, &mut rng))));
             }
-            Some((place, Some(action))) => {
-                all[place] = Operation { end: Some(time), action, ..all[place].clone() };
-                if !look(&all, Event::Returned(place)) {
+            Some((index, Some(action))) => {
+                all[index] = Operation { end: Some(time), action, ..all[index].clone() };
+                if !observe(&all, Event::Returned(index)) {
                     return;
                 }
             }
@@ -96,29 +101,31 @@ enum Event {
 }
 
 #[test]
-fn each_answer_is_judged_as_in_the_whole_history() {
-    for order in [Order::RealTime, Order::Program] {
+fn incremental_verdicts_match_whole_history() {
+    for order in [OrderConstraint::RealTime, OrderConstraint::Program] {
         let (mut yes, mut no) = (0, 0);
         for seed in 0..400 {
-            let mut incremental = Incremental::new(order, 0.into());
+            let mut incremental = IncrementalChecker::new(order, 0.into());
             play(seed, 150, [30, 40], |all, event| {
-                let place = match event {
-                    Event::Called(place) => {
-                        incremental.call(all[place].client, place);
+                let index = match event {
+                    Event::Called(index) => {
+                        incremental.call(all[index].client, index);
                         return true;
                     }
-                    Event::Returned(place) => place,
+                    Event::Returned(index) => index,
                 };
                 let history = History { object: Register::new(0.into()), operations: all.to_vec() };
                 let whole = match order {
-                    Order::RealTime => linearizable(&history, USUAL_LIMIT),
-                    Order::Program => sequential(&history, USUAL_LIMIT),
+                    OrderConstraint::RealTime => linearizable(&history, DEFAULT_LIMIT),
+                    OrderConstraint::Program => sequential(&history, DEFAULT_LIMIT),
                 };
-                match incremental.answer(place, all, USUAL_LIMIT) {
-                    Ok(()) => assert!(matches!(whole, Verdict::Yes { .. }), "{seed}: {all:#?}"),
+                match incremental.respond(index, all, DEFAULT_LIMIT) {
+                    Ok(()) => {
+                        assert!(matches!(whole, ConsistencyVerdict::Yes { .. }), "{seed}: {all:#?}")
+                    }
                     Err(verdict) => assert_eq!(verdict, whole, "{seed}"),
                 }
-                let is_explained = matches!(whole, Verdict::Yes { .. });
+                let is_explained = matches!(whole, ConsistencyVerdict::Yes { .. });
                 *(if is_explained { &mut yes } else { &mut no }) += 1;
                 is_explained
             });
@@ -128,15 +135,15 @@ fn each_answer_is_judged_as_in_the_whole_history() {
 }
 
 #[test]
-fn an_answer_costs_the_same_however_long_the_history_is() {
+fn cost_per_response_is_independent_of_history_length() {
     let searched = |events| {
-        let mut incremental = Incremental::new(Order::RealTime, 0.into());
+        let mut incremental = IncrementalChecker::new(OrderConstraint::RealTime, 0.into());
         play(1, events, [u64::MAX, 500], |all, event| match event {
-            Event::Called(place) => {
-                incremental.call(all[place].client, place);
+            Event::Called(index) => {
+                incremental.call(all[index].client, index);
                 true
             }
-            Event::Returned(place) => incremental.answer(place, all, USUAL_LIMIT).is_ok(),
+            Event::Returned(index) => incremental.respond(index, all, DEFAULT_LIMIT).is_ok(),
         });
         incremental.searched
     };

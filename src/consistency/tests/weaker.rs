@@ -1,7 +1,9 @@
 //! Compares the weak model checker with trying every order that a client could have seen.
 
-use super::random::{Dice, distinct, history};
-use crate::{History, Kept, Operation, Promise, Register, RegisterAction, Value, kept};
+use super::random::{TestRng, distinct, history};
+use crate::{
+    History, Operation, Register, RegisterAction, Value, WeakModel, WeakVerdict, check_weak_model,
+};
 
 type Action = RegisterAction;
 
@@ -21,7 +23,7 @@ fn source(history: &History<Register>, read: usize) -> Option<usize> {
 }
 
 /// Returns the pairs of operations whose order a model preserves in the view of `client`.
-fn pairs(history: &History<Register>, promise: Promise, client: u32) -> Vec<(usize, usize)> {
+fn pairs(history: &History<Register>, model: WeakModel, client: u32) -> Vec<(usize, usize)> {
     let all = &history.operations;
     let program: Vec<(usize, usize)> = (0..all.len())
         .flat_map(|a| (0..all.len()).map(move |b| (a, b)))
@@ -32,21 +34,21 @@ fn pairs(history: &History<Register>, promise: Promise, client: u32) -> Vec<(usi
         let own = |(a, _): &&(usize, usize)| all[*a].client == client;
         program.iter().filter(own).filter(|(a, b)| !is_write(&all[*a]) && !is_write(&all[*b]))
     };
-    match promise {
-        Promise::ReadYourWrites => {
+    match model {
+        WeakModel::ReadYourWrites => {
             program.into_iter().filter(|(a, b)| is_write(&all[*a]) && !is_write(&all[*b])).collect()
         }
-        Promise::MonotonicReads => reads().copied().collect(),
-        Promise::MonotonicWrites => {
+        WeakModel::MonotonicReads => reads().copied().collect(),
+        WeakModel::MonotonicWrites => {
             let writes = program.iter().filter(|(a, b)| is_write(&all[*a]) && is_write(&all[*b]));
             writes.chain(reads()).copied().collect()
         }
-        Promise::WritesFollowReads => {
+        WeakModel::WritesFollowReads => {
             let follow = program.iter().filter(|(a, b)| !is_write(&all[*a]) && is_write(&all[*b]));
             let follow = follow.filter_map(|(a, b)| Some((source(history, *a)?, *b)));
             follow.chain(reads().copied()).collect()
         }
-        Promise::Causal => {
+        WeakModel::Causal => {
             let read = (0..all.len()).filter_map(|it| Some((source(history, it)?, it)));
             let mut causes: Vec<(usize, usize)> = program.iter().copied().chain(read).collect();
             // Transitive closure.
@@ -74,7 +76,7 @@ fn can_see(history: &History<Register>, client: u32, pairs: &[(usize, usize)]) -
     let is_seen =
         |it: &usize| is_write(&all[*it]) || all[*it].client == client && all[*it].end.is_some();
     let seen: Vec<usize> = (0..all.len()).filter(is_seen).collect();
-    fn go_on(
+    fn extend_order(
         history: &History<Register>,
         left: &[usize],
         now: [Option<&Value>; 2],
@@ -97,42 +99,42 @@ fn can_see(history: &History<Register>, client: u32, pairs: &[(usize, usize)]) -
                     _ => {}
                 }
                 let rest: Vec<usize> = left.iter().copied().filter(|it| it != next).collect();
-                go_on(history, &rest, now, pairs)
+                extend_order(history, &rest, now, pairs)
             })
     }
-    go_on(history, &seen, [None; 2], pairs)
+    extend_order(history, &seen, [None; 2], pairs)
 }
 
-fn sees(history: &History<Register>, promise: Promise, client: u32) -> bool {
+fn sees(history: &History<Register>, model: WeakModel, client: u32) -> bool {
     // A client whose only operations are pending reads has observed nothing.
     let mut own = history.operations.iter().filter(|one| one.client == client);
-    let pairs = pairs(history, promise, client);
+    let pairs = pairs(history, model, client);
     !own.any(|one| is_write(one) || one.end.is_some())
         || pairs.iter().all(|(a, b)| a != b) && can_see(history, client, &pairs)
 }
 
 /// True if each client has a legal order that satisfies the model.
-fn is_seen(history: &History<Register>, promise: Promise) -> bool {
-    (0..3).all(|client| sees(history, promise, client))
+fn is_seen(history: &History<Register>, model: WeakModel) -> bool {
+    (0..3).all(|client| sees(history, model, client))
 }
 
-fn is_kept(history: &History<Register>, promise: Promise) -> bool {
-    let needs_more = matches!(promise, Promise::MonotonicWrites | Promise::WritesFollowReads);
-    let is_asked = |client: &u32| !needs_more || sees(history, Promise::MonotonicReads, *client);
-    (0..3).filter(is_asked).all(|client| sees(history, promise, client))
+fn satisfies(history: &History<Register>, model: WeakModel) -> bool {
+    let needs_more = matches!(model, WeakModel::MonotonicWrites | WeakModel::WritesFollowReads);
+    let is_asked = |client: &u32| !needs_more || sees(history, WeakModel::MonotonicReads, *client);
+    (0..3).filter(is_asked).all(|client| sees(history, model, client))
 }
 
 #[test]
-fn weaker_promises_agree_with_brute_force() {
-    let action = |dice: &mut Dice| match dice.below(2) {
+fn weak_models_agree_with_brute_force() {
+    let action = |rng: &mut TestRng| match rng.below(2) {
         0 => Action::Write(Value::default()),
-        _ => Action::Read(Some(Value::from(dice.below(5) as i64 - 1))),
+        _ => Action::Read(Some(Value::from(rng.below(5) as i64 - 1))),
     };
-    for promise in Promise::ALL {
+    for model in WeakModel::ALL {
         let mut broken = 0;
         for seed in 0..60_000 {
             let register = Register::new(Value::from(-1));
-            let history = distinct(history(&mut Dice(seed), register, 1 + seed % 2, action));
+            let history = distinct(history(&mut TestRng(seed), register, 1 + seed % 2, action));
             let written = |it: usize| {
                 let Action::Read(Some(value)) = &history.operations[it].action else { return true };
                 let is_lost = history.operations[it].end.is_none();
@@ -142,20 +144,22 @@ fn weaker_promises_agree_with_brute_force() {
             let mut known = history.clone();
             let mut all = (0..history.operations.len()).map(written);
             known.operations.retain(|_| all.next().unwrap_or(true));
-            match kept(&history, promise) {
-                Kept::NeverWritten(read) => assert!(promise == Promise::Causal && !written(read)),
-                _ if promise == Promise::Causal && !is_known => panic!("nobody wrote: {history:?}"),
-                Kept::Yes => {
-                    assert!(is_kept(&known, promise), "{promise:?} is broken: {history:?}");
+            match check_weak_model(&history, model) {
+                WeakVerdict::NeverWritten(read) => {
+                    assert!(model == WeakModel::Causal && !written(read))
                 }
-                Kept::No(core) => {
-                    assert!(!is_kept(&known, promise), "{promise:?} is kept: {history:?}");
+                _ if model == WeakModel::Causal && !is_known => panic!("nobody wrote: {history:?}"),
+                WeakVerdict::Yes => {
+                    assert!(satisfies(&known, model), "{model:?} is broken: {history:?}");
+                }
+                WeakVerdict::No(core) => {
+                    assert!(!satisfies(&known, model), "{model:?} is kept: {history:?}");
                     broken += u32::from(core.len() > 1);
                 }
-                Kept::Unknown => panic!("it can be told"),
+                WeakVerdict::Unknown => panic!("it can be told"),
             }
         }
-        assert!(broken > 20, "{promise:?} was broken {broken} times");
+        assert!(broken > 20, "{model:?} was broken {broken} times");
     }
 }
 
@@ -179,9 +183,9 @@ fn readings(history: &History<Register>) -> Vec<History<Register>> {
         for chosen in 0..1_u32 << of_first.len() {
             let mut reading = history.clone();
             reading.object = Register::new(Value::from(-1));
-            for (nth, place) in of_first.iter().enumerate() {
-                if chosen >> nth & 1 == 1 || is_unwritten(*place) {
-                    reading.operations[*place].action = Action::Read(Some(Value::from(-1)));
+            for (nth, index) in of_first.iter().enumerate() {
+                if chosen >> nth & 1 == 1 || is_unwritten(*index) {
+                    reading.operations[*index].action = Action::Read(Some(Value::from(-1)));
                 }
             }
             if (0..reading.operations.len()).all(|it| {
@@ -198,51 +202,51 @@ fn readings(history: &History<Register>) -> Vec<History<Register>> {
 }
 
 #[test]
-fn a_first_value_that_was_written_later_can_explain_what_was_read() {
-    let action = |dice: &mut Dice| match dice.below(2) {
+fn initial_value_that_is_also_written_can_explain_reads() {
+    let action = |rng: &mut TestRng| match rng.below(2) {
         0 => Action::Write(Value::default()),
-        _ => Action::Read(Some(Value::from(dice.below(5) as i64))),
+        _ => Action::Read(Some(Value::from(rng.below(5) as i64))),
     };
-    let mut mended = 0;
-    for promise in Promise::ALL {
+    let mut explained = 0;
+    for model in WeakModel::ALL {
         let mut broken = 0;
         for seed in 0..20_000 {
             let register = match seed % 2 {
                 0 => Register::unknown(),
                 _ => Register::new(Value::from(1)),
             };
-            let history = distinct(history(&mut Dice(seed), register, 1, action));
+            let history = distinct(history(&mut TestRng(seed), register, 1, action));
             let readings = readings(&history);
-            match kept(&history, promise) {
-                Kept::Yes => {
-                    let is_explained = readings.iter().any(|it| is_kept(it, promise));
-                    assert!(is_explained || readings.is_empty(), "{promise:?}: {history:?}");
-                    mended += u32::from(readings.last().is_some_and(|it| !is_kept(it, promise)));
+            match check_weak_model(&history, model) {
+                WeakVerdict::Yes => {
+                    let is_explained = readings.iter().any(|it| satisfies(it, model));
+                    assert!(is_explained || readings.is_empty(), "{model:?}: {history:?}");
+                    explained += u32::from(readings.last().is_some_and(|it| !satisfies(it, model)));
                 }
-                Kept::No(_) => {
+                WeakVerdict::No(_) => {
                     assert!(
-                        !readings.iter().any(|it| is_seen(it, promise)),
-                        "{promise:?}: {history:?}"
+                        !readings.iter().any(|it| is_seen(it, model)),
+                        "{model:?}: {history:?}"
                     );
                     broken += 1;
                 }
-                Kept::NeverWritten(_) | Kept::Unknown => {}
+                WeakVerdict::NeverWritten(_) | WeakVerdict::Unknown => {}
             }
         }
-        assert!(broken > 5, "{promise:?} was broken {broken} times");
+        assert!(broken > 5, "{model:?} was broken {broken} times");
     }
-    assert!(mended > 20, "{mended} were explained by a first value");
+    assert!(explained > 20, "{explained} were explained by a first value");
 }
 
 #[test]
-fn each_promise_has_an_anomaly_that_breaks_it_and_not_its_neighbours() {
-    use Promise::{Causal, MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
+fn each_anomaly_violates_only_its_own_models() {
+    use WeakModel::{Causal, MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
     let one = |(client, object, writes, value, start): (u32, u32, bool, i64, u64)| {
         let value = Value::from(value);
         let action = if writes { Action::Write(value) } else { Action::Read(Some(value)) };
         Operation { client, object, start, end: Some(start + 1), action }
     };
-    for (told, operations, breaks) in [
+    for (anomaly, operations, breaks) in [
         (
             "it does not see its own write",
             vec![(0, 0, true, 1, 0), (0, 0, false, 0, 2)],
@@ -284,7 +288,9 @@ fn each_promise_has_an_anomaly_that_breaks_it_and_not_its_neighbours() {
     ] {
         let operations = operations.into_iter().map(one).collect();
         let history = History { object: Register::new(Value::from(0)), operations };
-        let broken = Promise::ALL.into_iter().filter(|it| kept(&history, *it) != Kept::Yes);
-        assert_eq!(broken.collect::<Vec<_>>(), breaks, "{told}");
+        let broken = WeakModel::ALL
+            .into_iter()
+            .filter(|it| check_weak_model(&history, *it) != WeakVerdict::Yes);
+        assert_eq!(broken.collect::<Vec<_>>(), breaks, "{anomaly}");
     }
 }

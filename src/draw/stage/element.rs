@@ -1,23 +1,23 @@
 //! A tree of SVG elements. The page renders it, and an exported page embeds it as data.
 
 use super::geometry::tenths;
-use crate::shape::{Form, Point, lowered, value_form};
-use crate::style::VALUES;
-use crate::words::on_badge;
+use crate::labels::badge_text;
+use crate::shape::{Point, Primitive, baseline_offset, value_shape};
+use crate::style::VALUE_COLOUR_COUNT;
 use std::fmt::Display;
 
 /// An SVG element. Its appearance comes from the style sheet, through its classes.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Element {
+pub struct SvgElement {
     pub name: &'static str,
     /// A key that identifies the element among its siblings from one frame to the next.
     pub key: Option<String>,
     pub attributes: Vec<(&'static str, String)>,
     pub text: String,
-    pub children: Vec<Element>,
+    pub children: Vec<SvgElement>,
 }
 
-impl Element {
+impl SvgElement {
     pub fn new(name: &'static str, class: &str) -> Self {
         Self { name, ..Self::default() }.class(class)
     }
@@ -51,7 +51,7 @@ impl Element {
     }
 
     /// Hides the element from screen readers.
-    pub fn unsaid(self) -> Self {
+    pub fn aria_hidden(self) -> Self {
         self.with("aria-hidden", "true")
     }
 
@@ -60,92 +60,98 @@ impl Element {
         self
     }
 
-    pub fn saying(mut self, text: impl Into<String>) -> Self {
+    pub fn with_text(mut self, text: impl Into<String>) -> Self {
         self.text = text.into();
         self
     }
 
-    pub fn holding(mut self, children: impl IntoIterator<Item = Self>) -> Self {
+    pub fn with_children(mut self, children: impl IntoIterator<Item = Self>) -> Self {
         self.children.extend(children);
         self
     }
 }
 
-pub fn group(class: &str) -> Element {
-    Element::new("g", class)
+pub fn group(class: &str) -> SvgElement {
+    SvgElement::new("g", class)
 }
 
-pub fn path(class: &str, way: impl Display) -> Element {
-    Element::new("path", class).with("d", way)
+pub fn path(class: &str, data: impl Display) -> SvgElement {
+    SvgElement::new("path", class).with("d", data)
 }
 
-pub fn circle(class: &str, radius: f64) -> Element {
-    Element::new("circle", class).with("r", tenths(radius))
+pub fn circle(class: &str, radius: f64) -> SvgElement {
+    SvgElement::new("circle", class).with("r", tenths(radius))
 }
 
-pub fn words(class: &str, (x, y): Point, text: impl Into<String>) -> Element {
-    Element::new("text", class).with("x", tenths(x)).with("y", tenths(y)).saying(text)
+pub fn text_element(class: &str, (x, y): Point, text: impl Into<String>) -> SvgElement {
+    SvgElement::new("text", class).with("x", tenths(x)).with("y", tenths(y)).with_text(text)
 }
 
 /// Creates a tooltip.
-pub fn title(text: impl Into<String>) -> Element {
-    Element::new("title", "").saying(text)
+pub fn title(text: impl Into<String>) -> SvgElement {
+    SvgElement::new("title", "").with_text(text)
 }
 
 /// Creates the hatch pattern for paused processes. A drawing must contain it once.
-pub fn pattern() -> Element {
-    let hatch = Element::new("pattern", "")
+pub fn hatch_pattern() -> SvgElement {
+    let hatch = SvgElement::new("pattern", "")
         .with("id", "hatch")
         .with("width", 6)
         .with("height", 6)
         .with("patternUnits", "userSpaceOnUse")
         .with("patternTransform", "rotate(45)")
-        .holding([path("hatch", "M0 0v6")]);
-    Element::new("defs", "").holding([hatch])
+        .with_children([path("hatch", "M0 0v6")]);
+    SvgElement::new("defs", "").with_children([hatch])
 }
 
 /// Converts a circle or polygon to an element.
-pub fn figure(form: &Form, class: &str) -> Element {
+pub fn shape_element(form: &Primitive, class: &str) -> SvgElement {
     match form {
-        Form::Circle((x, y), radius) => {
+        Primitive::Circle((x, y), radius) => {
             circle(class, *radius).with("cx", tenths(*x)).with("cy", tenths(*y))
         }
-        Form::Polygon(corners) => {
+        Primitive::Polygon(corners) => {
             let corners = corners.iter().map(|(x, y)| format!("{},{}", tenths(*x), tenths(*y)));
-            Element::new("polygon", class).with("points", corners.collect::<Vec<_>>().join(" "))
+            SvgElement::new("polygon", class).with("points", corners.collect::<Vec<_>>().join(" "))
         }
         _ => group(class),
     }
 }
 
 /// Returns the CSS class that gives a value its colour.
-pub fn mark_class(value: u32) -> String {
-    format!("value-{}", value % VALUES)
+pub fn value_class(value: u32) -> String {
+    format!("value-{}", value % VALUE_COLOUR_COUNT)
 }
 
 /// Draws a value's badge, with its number or the first letter of its name. `double` adds the ring
 /// that marks a decision.
-pub fn badge(names: &[String], value: u32, at: Point, radius: f64, double: bool) -> Element {
-    lettered(value, &on_badge(names, value), at, radius, double)
+pub fn badge(names: &[String], value: u32, at: Point, radius: f64, double: bool) -> SvgElement {
+    badge_with_text(value, &badge_text(names, value), at, radius, double)
 }
 
 /// Draws a value's full name on a pill as high as a badge of `radius`. `half` is half its width.
-pub fn plate(value: u32, name: &str, at: Point, half: f64, radius: f64) -> Element {
-    let shape = Element::new("rect", "badge-shape")
+pub fn name_pill(value: u32, name: &str, at: Point, half: f64, radius: f64) -> SvgElement {
+    let shape = SvgElement::new("rect", "badge-shape")
         .with("x", tenths(at.0 - half))
         .with("y", tenths(at.1 - radius))
         .with("width", tenths(2.0 * half))
         .with("height", tenths(2.0 * radius))
         .with("rx", tenths(radius));
     group("badge")
-        .class(&mark_class(value))
-        .holding([shape, words("", (at.0, at.1 + radius * 0.4), name)])
+        .class(&value_class(value))
+        .with_children([shape, text_element("", (at.0, at.1 + radius * 0.4), name)])
 }
 
 /// Draws a badge with a value's colour and shape but another text.
-pub fn lettered(value: u32, letters: &str, at: Point, radius: f64, double: bool) -> Element {
-    let ring = double.then(|| figure(&value_form(value, at, radius + 4.0), "badge-ring"));
-    let number = words("", (at.0, at.1 + lowered(value, radius)), letters);
-    let shape = figure(&value_form(value, at, radius), "badge-shape");
-    group("badge").class(&mark_class(value)).holding(ring).holding([shape, number])
+pub fn badge_with_text(
+    value: u32,
+    letters: &str,
+    at: Point,
+    radius: f64,
+    double: bool,
+) -> SvgElement {
+    let ring = double.then(|| shape_element(&value_shape(value, at, radius + 4.0), "badge-ring"));
+    let number = text_element("", (at.0, at.1 + baseline_offset(value, radius)), letters);
+    let shape = shape_element(&value_shape(value, at, radius), "badge-shape");
+    group("badge").class(&value_class(value)).with_children(ring).with_children([shape, number])
 }

@@ -1,44 +1,44 @@
 //! Geometry of the stage: conversion between the run's coordinates and pixels, and helpers for
 //! lines and polygons.
 
-use crate::ring::turned;
+use crate::ring::unit_circle_point;
 use crate::shape::{Point, length};
-use crate::span;
+use crate::visible_range;
 use bivalent_wire::ProcessView;
 
 /// The side length of the square in which processes are positioned.
-const PLACES: i32 = 1000;
+const WORLD_SIZE: i32 = 1000;
 
 /// The offset of each direction's track from the centre line of a link.
-const ASIDE: f64 = 6.0;
+const TRACK_OFFSET: f64 = 6.0;
 
 /// The minimum distance between the centres of two processes, in radii, so that they do not
 /// overlap.
-const APART: f64 = 3.6;
+const MIN_SEPARATION: f64 = 3.6;
 
 /// The search for a free position: (number of rings around the point, points per ring).
 const RINGS: (u32, u32) = (60, 24);
 
 /// The minimum height at which a narrow panel shows labels at the processes.
-const LEAST_FOR_WORDS: f64 = 300.0;
+const MIN_LABELLED_HEIGHT: f64 = 300.0;
 
 /// Below this height, a narrow panel has space only for the processes.
-const LOW: f64 = 190.0;
+const LOW_PANEL_HEIGHT: f64 = 190.0;
 
 /// (panel width, total label lines): in a narrower panel, more lines than this would overlap the
 /// messages.
 const CRAMPED: (f64, usize) = (560.0, 9);
 
 /// With more label lines than this in total, presentation mode shows only one per process.
-const MANY_LINES: usize = 12;
+const MAX_LABEL_LINES: usize = 12;
 
 /// With more processes than this, a low panel also shows only one line each, to avoid overlaps.
-const FEW: usize = 5;
+const MAX_DETAILED_PROCESSES: usize = 5;
 
 /// The mapping from process coordinates to a panel. Both axes have the same scale, because distance
 /// represents latency.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Frame {
+pub struct StageViewport {
     pub width: f64,
     pub height: f64,
     /// The number of page pixels per drawing pixel. A few processes in a large panel are magnified,
@@ -49,23 +49,25 @@ pub struct Frame {
     top: f64,
     pub radius: f64,
     /// True if there is enough width for labels beside the processes.
-    pub roomy: bool,
+    pub has_side_space: bool,
     /// True if there is space for any labels at the processes.
-    pub worded: bool,
+    pub has_labels: bool,
     /// True if each process shows only its most important line, to be legible from a distance.
     pub brief: bool,
 }
 
-impl Frame {
+impl StageViewport {
     /// Creates a viewport that shows the processes as large as the panel allows.
     pub fn new(panel: (f64, f64), processes: &[ProcessView]) -> Self {
-        let is_full = panel.0 > CRAMPED.0 && panel.1 < LEAST_FOR_WORDS && processes.len() > FEW;
-        Self::with(panel, processes, is_full && is_wordy(processes))
+        let is_full = panel.0 > CRAMPED.0
+            && panel.1 < MIN_LABELLED_HEIGHT
+            && processes.len() > MAX_DETAILED_PROCESSES;
+        Self::with(panel, processes, is_full && has_many_labels(processes))
     }
 
     /// Like `new`, for presentation mode: fewer labels, drawn larger.
-    pub fn presented(panel: (f64, f64), processes: &[ProcessView]) -> Self {
-        Self::with(panel, processes, is_wordy(processes))
+    pub fn for_presentation(panel: (f64, f64), processes: &[ProcessView]) -> Self {
+        Self::with(panel, processes, has_many_labels(processes))
     }
 
     fn with(panel: (f64, f64), processes: &[ProcessView], brief: bool) -> Self {
@@ -75,35 +77,35 @@ impl Frame {
         let lines = processes.iter().map(|process| process.glance.len()).max().unwrap_or(0);
         let cramped = width < narrow && processes.len() * lines > few;
         // In a lesson on a phone, the text takes most of the screen.
-        let is_low = width < narrow && height < LOW;
-        let roomy = width - height > 160.0 && !cramped && !is_low;
-        let worded = roomy || (height >= LEAST_FOR_WORDS && !cramped);
-        let (beside, above, below) = match (roomy, worded) {
+        let is_low = width < narrow && height < LOW_PANEL_HEIGHT;
+        let has_side_space = width - height > 160.0 && !cramped && !is_low;
+        let has_labels = has_side_space || (height >= MIN_LABELLED_HEIGHT && !cramped);
+        let (beside, above, below) = match (has_side_space, has_labels) {
             // The top margin holds messages to self; the bottom margin also holds the stage's
             // buttons.
             (true, _) if width < narrow => (140.0, 48.0, 46.0),
-            (true, _) if height < LEAST_FOR_WORDS => (150.0, 56.0, 56.0),
+            (true, _) if height < MIN_LABELLED_HEIGHT => (150.0, 56.0, 56.0),
             (true, _) => (150.0, 58.0, 76.0),
             (false, true) => (46.0, 48.0, 68.0),
             (false, false) if is_low => (46.0, 34.0, 26.0),
             (false, false) => (46.0, 48.0, 38.0),
         };
-        let (west, east) = span(processes.iter().map(|process| process.x));
-        let (north, south) = span(processes.iter().map(|process| process.y));
+        let (west, east) = visible_range(processes.iter().map(|process| process.x));
+        let (north, south) = visible_range(processes.iter().map(|process| process.y));
         let (across, down) = (width - 2.0 * beside, height - above - below);
         let scale = (across / (east - west)).min(down / (south - north)).max(0.05);
-        let most = if roomy { 28.0 } else { 21.0 };
-        let room = scale * f64::from(PLACES);
+        let most = if has_side_space { 28.0 } else { 21.0 };
+        let room = scale * f64::from(WORLD_SIZE);
         let radius = (room * 0.8 / (processes.len().max(1) as f64 + 4.0)).clamp(9.0, most);
         let left = (width - (east - west) * scale) / 2.0 - west * scale;
         let top = above + (down - (south - north) * scale) / 2.0 - north * scale;
-        Self { width, height, zoom, scale, left, top, radius, roomy, worded, brief }
+        Self { width, height, zoom, scale, left, top, radius, has_side_space, has_labels, brief }
     }
 
     /// True if only some of many messages are drawn in full: in presentation mode, or if no labels
     /// fit.
     pub fn is_tight(&self) -> bool {
-        self.brief || !self.worded
+        self.brief || !self.has_labels
     }
 
     /// Converts process coordinates to pixels.
@@ -112,13 +114,13 @@ impl Frame {
     }
 
     /// Converts pixels to process coordinates, clamped to the square.
-    pub fn place(&self, (x, y): Point) -> (i32, i32) {
-        let place = |value: f64| ((value / self.scale).round() as i32).clamp(0, PLACES);
+    pub fn to_world(&self, (x, y): Point) -> (i32, i32) {
+        let place = |value: f64| ((value / self.scale).round() as i32).clamp(0, WORLD_SIZE);
         (place(x - self.left), place(y - self.top))
     }
 
     /// Returns the position nearest to `at` at which a process overlaps no other, if there is one.
-    pub fn free_place(&self, others: &[Point], at: Point) -> Option<(i32, i32)> {
+    pub fn free_position(&self, others: &[Point], at: Point) -> Option<(i32, i32)> {
         let (rings, points) = RINGS;
         let on_ring = |ring: u32| {
             let far = self.radius * 0.25 * f64::from(ring);
@@ -127,29 +129,29 @@ impl Frame {
                 (at.0 + dx * far, at.1 + dy * far)
             })
         };
-        let places = (0..rings).flat_map(on_ring).map(|point| self.place(point));
+        let positions = (0..rings).flat_map(on_ring).map(|point| self.to_world(point));
         let is_free = |&(x, y): &(i32, i32)| {
             let here = self.point(x, y);
             let apart = |other: &Point| length((here.0 - other.0, here.1 - other.1));
-            others.iter().all(|other| apart(other) >= self.radius * APART)
+            others.iter().all(|other| apart(other) >= self.radius * MIN_SEPARATION)
         };
-        places.into_iter().find(is_free)
+        positions.into_iter().find(is_free)
     }
 
     /// Converts a distance in process coordinates to pixels.
-    pub fn span(&self, places: f64) -> f64 {
-        places * self.scale
+    pub fn to_pixels(&self, positions: f64) -> f64 {
+        positions * self.scale
     }
 
     /// Returns the position of a process, in pixels.
-    pub fn of(&self, process: &ProcessView) -> Point {
+    pub fn point_of(&self, process: &ProcessView) -> Point {
         self.point(process.x, process.y)
     }
 }
 
-fn is_wordy(processes: &[ProcessView]) -> bool {
+fn has_many_labels(processes: &[ProcessView]) -> bool {
     let lines: usize = processes.iter().map(|process| process.glance.len()).sum();
-    lines > MANY_LINES
+    lines > MAX_LABEL_LINES
 }
 
 /// Returns the magnification for a panel with this number of processes.
@@ -163,20 +165,20 @@ fn zoom((width, height): (f64, f64), processes: usize, brief: bool) -> f64 {
 /// The line along which messages travel from one process to another. The opposite direction runs
 /// parallel to it.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Way {
+pub struct Track {
     /// The end at the sender.
     pub from: Point,
     /// The end at the receiver.
     pub to: Point,
 }
 
-impl Way {
+impl Track {
     /// Creates the track between two circles of `radius` at `a` and `b`.
     pub fn new(a: Point, b: Point, radius: f64) -> Self {
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
         let length = length((dx, dy)).max(1.0);
         let (ux, uy) = (dx / length, dy / length);
-        let (gap, aside) = ((radius + 6.0).min(length / 2.0), ASIDE);
+        let (gap, aside) = ((radius + 6.0).min(length / 2.0), TRACK_OFFSET);
         let (sx, sy) = (-uy * aside, ux * aside);
         Self {
             from: (a.0 + ux * gap + sx, a.1 + uy * gap + sy),
@@ -270,7 +272,7 @@ impl std::fmt::Display for Tenths {
 
 /// Returns the point on the unit circle at an angle given in turns, clockwise from the top.
 pub fn around(turn: f64) -> Point {
-    turned((turn.rem_euclid(1.0) * 4_294_967_296.0) as u32)
+    unit_circle_point((turn.rem_euclid(1.0) * 4_294_967_296.0) as u32)
 }
 
 /// Returns the path of a circular arc between two angles, given in turns clockwise from the top.
@@ -289,47 +291,47 @@ pub fn arc((x, y): Point, radius: f64, from: f64, to: f64) -> String {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Rect {
     /// The top left corner.
-    pub least: Point,
+    pub min: Point,
     /// The bottom right corner.
-    pub most: Point,
+    pub max: Point,
 }
 
 impl Rect {
     /// Creates a rectangle from its centre, half width and half height.
     pub fn around((x, y): Point, across: f64, down: f64) -> Self {
-        Self { least: (x - across, y - down), most: (x + across, y + down) }
+        Self { min: (x - across, y - down), max: (x + across, y + down) }
     }
 
     pub fn moved(&self, (dx, dy): Point) -> Self {
-        let Self { least, most } = *self;
-        Self { least: (least.0 + dx, least.1 + dy), most: (most.0 + dx, most.1 + dy) }
+        let Self { min, max } = *self;
+        Self { min: (min.0 + dx, min.1 + dy), max: (max.0 + dx, max.1 + dy) }
     }
 
     /// True if the rectangles overlap.
-    pub fn meets(&self, other: &Self) -> bool {
-        self.least.0 < other.most.0
-            && other.least.0 < self.most.0
-            && self.least.1 < other.most.1
-            && other.least.1 < self.most.1
+    pub fn intersects(&self, other: &Self) -> bool {
+        self.min.0 < other.max.0
+            && other.min.0 < self.max.0
+            && self.min.1 < other.max.1
+            && other.min.1 < self.max.1
     }
 
     /// True if `other` is entirely inside this rectangle.
-    pub fn holds(&self, other: &Self) -> bool {
-        self.least.0 <= other.least.0
-            && self.least.1 <= other.least.1
-            && other.most.0 <= self.most.0
-            && other.most.1 <= self.most.1
+    pub fn contains(&self, other: &Self) -> bool {
+        self.min.0 <= other.min.0
+            && self.min.1 <= other.min.1
+            && other.max.0 <= self.max.0
+            && other.max.1 <= self.max.1
     }
 }
 
 /// Returns a cross product that is positive if `at` is to the right of the line from `from` to
 /// `to`, and negative if it is to the left.
-pub fn side(from: Point, to: Point, at: Point) -> f64 {
+pub fn side_of_line(from: Point, to: Point, at: Point) -> f64 {
     (to.0 - from.0) * (at.1 - from.1) - (to.1 - from.1) * (at.0 - from.0)
 }
 
 /// Extends the line through two points beyond the edges of a panel.
-pub fn across(from: Point, to: Point, (width, height): (f64, f64)) -> (Point, Point) {
+pub fn extend_line(from: Point, to: Point, (width, height): (f64, f64)) -> (Point, Point) {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let length = length((dx, dy)).max(0.1);
     let reach = (width + height) / length;
@@ -337,7 +339,7 @@ pub fn across(from: Point, to: Point, (width, height): (f64, f64)) -> (Point, Po
 }
 
 /// Returns the corners of the convex hull of the points, in order.
-pub fn hull(points: &[Point]) -> Vec<Point> {
+pub fn convex_hull(points: &[Point]) -> Vec<Point> {
     let mut sorted = points.to_vec();
     sorted.sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.total_cmp(&b.1)));
     let mut corners = half_hull(sorted.iter());
@@ -353,7 +355,7 @@ fn half_hull<'a>(points: impl Iterator<Item = &'a Point>) -> Vec<Point> {
     let mut corners: Vec<Point> = Vec::new();
     for &point in points {
         while let [.., a, b] = corners[..] {
-            if side(a, b, point) > 0.0 {
+            if side_of_line(a, b, point) > 0.0 {
                 break;
             }
             corners.pop();
@@ -363,15 +365,15 @@ fn half_hull<'a>(points: impl Iterator<Item = &'a Point>) -> Vec<Point> {
     corners
 }
 
-/// True if a point is inside a convex polygon from [`hull`], or within `near` of its edge.
+/// True if a point is inside a convex polygon from [`convex_hull`], or within `near` of its edge.
 pub fn encloses(corners: &[Point], at: Point, near: f64) -> bool {
     let edges = corners.iter().zip(corners.iter().cycle().skip(1));
-    edges.clone().all(|(&a, &b)| side(a, b, at) >= 0.0) && corners.len() > 2
-        || edges.into_iter().any(|(&a, &b)| off(a, b, at) < near)
+    edges.clone().all(|(&a, &b)| side_of_line(a, b, at) >= 0.0) && corners.len() > 2
+        || edges.into_iter().any(|(&a, &b)| segment_distance(a, b, at) < near)
 }
 
 /// Returns the distance from a point to a line segment.
-pub fn off(a: Point, b: Point, at: Point) -> f64 {
+pub fn segment_distance(a: Point, b: Point, at: Point) -> f64 {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let square = dx * dx + dy * dy;
     let along = if square > 0.0 {
@@ -383,7 +385,7 @@ pub fn off(a: Point, b: Point, at: Point) -> f64 {
 }
 
 /// Returns a minimum spanning tree of the points, as pairs of indexes.
-pub fn tree(points: &[Point]) -> Vec<(usize, usize)> {
+pub fn spanning_tree(points: &[Point]) -> Vec<(usize, usize)> {
     let mut joined = vec![0];
     let mut lines = Vec::new();
     while joined.len() < points.len() {
@@ -405,8 +407,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_process_is_put_beside_others_and_not_on_them() {
-        let frame = Frame {
+    fn free_position_avoids_other_processes() {
+        let frame = StageViewport {
             width: 600.0,
             height: 600.0,
             zoom: 1.0,
@@ -414,14 +416,14 @@ mod tests {
             left: 50.0,
             top: 50.0,
             radius: 20.0,
-            roomy: false,
-            worded: true,
+            has_side_space: false,
+            has_labels: true,
             brief: false,
         };
         let others = [(50.0, 50.0), (300.0, 300.0)];
-        assert_eq!(frame.free_place(&others, (450.0, 300.0)), Some((800, 500)));
+        assert_eq!(frame.free_position(&others, (450.0, 300.0)), Some((800, 500)));
         for at in [(50.0, 50.0), (300.0, 300.0), (310.0, 280.0), (0.0, 0.0)] {
-            let (x, y) = frame.free_place(&others, at).expect("there is much room");
+            let (x, y) = frame.free_position(&others, at).expect("there is much room");
             let here = frame.point(x, y);
             let apart = others.map(|other| length((here.0 - other.0, here.1 - other.1)));
             assert!(apart.iter().all(|apart| *apart >= 72.0), "{at:?}: {apart:?}");
@@ -429,11 +431,11 @@ mod tests {
         }
         let everywhere: Vec<Point> =
             (0..400).map(|n| (f64::from(n % 20) * 30.0, f64::from(n / 20) * 30.0)).collect();
-        assert_eq!(frame.free_place(&everywhere, (300.0, 300.0)), None);
+        assert_eq!(frame.free_position(&everywhere, (300.0, 300.0)), None);
     }
 
     #[test]
-    fn numbers_are_written_to_one_place() {
+    fn tenths_has_one_decimal_place() {
         let cases =
             [(0.0, "0.0"), (-0.04, "0.0"), (-0.25, "-0.3"), (12.34, "12.3"), (99.96, "100.0")];
         for (number, text) in cases {
@@ -442,7 +444,7 @@ mod tests {
     }
 
     #[test]
-    fn what_lies_around_is_where_sine_and_cosine_have_it() {
+    fn circle_points_match_sine_and_cosine() {
         for part in -500..500 {
             let turn = f64::from(part) / 200.0;
             let angle = turn * std::f64::consts::TAU;
@@ -453,35 +455,35 @@ mod tests {
     }
 
     #[test]
-    fn a_hull_leaves_out_what_lies_within_and_encloses_it() {
-        let corners = hull(&[(0.0, 0.0), (4.0, 0.0), (2.0, 1.0), (4.0, 4.0), (0.0, 4.0)]);
+    fn convex_hull_omits_and_encloses_interior_points() {
+        let corners = convex_hull(&[(0.0, 0.0), (4.0, 0.0), (2.0, 1.0), (4.0, 4.0), (0.0, 4.0)]);
         assert_eq!(corners.len(), 4);
         assert!(encloses(&corners, (2.0, 1.0), 0.0));
         assert!(!encloses(&corners, (6.0, 1.0), 1.0));
         assert!(encloses(&corners, (4.5, 1.0), 1.0));
-        assert_eq!(hull(&[(1.0, 1.0)]), [(1.0, 1.0)]);
-        assert_eq!(hull(&[(1.0, 1.0), (2.0, 2.0)]).len(), 2);
+        assert_eq!(convex_hull(&[(1.0, 1.0)]), [(1.0, 1.0)]);
+        assert_eq!(convex_hull(&[(1.0, 1.0), (2.0, 2.0)]).len(), 2);
     }
 
     #[test]
-    fn a_tree_joins_neighbours() {
+    fn spanning_tree_joins_nearest_points() {
         let points = [(0.0, 0.0), (10.0, 0.0), (11.0, 0.0), (1.0, 0.0)];
-        assert_eq!(tree(&points), [(0, 3), (3, 1), (1, 2)]);
-        assert!(tree(&[]).is_empty());
+        assert_eq!(spanning_tree(&points), [(0, 3), (3, 1), (1, 2)]);
+        assert!(spanning_tree(&[]).is_empty());
     }
 
     #[test]
-    fn a_line_has_two_sides() {
+    fn side_of_line_has_opposite_signs() {
         let (from, to) = ((0.0, 0.0), (0.0, 10.0));
-        assert!(side(from, to, (-1.0, 5.0)) > 0.0);
-        assert!(side(from, to, (1.0, 50.0)) < 0.0);
+        assert!(side_of_line(from, to, (-1.0, 5.0)) > 0.0);
+        assert!(side_of_line(from, to, (1.0, 50.0)) < 0.0);
     }
 
     #[test]
-    fn the_ways_there_and_back_lie_beside_each_other() {
+    fn opposite_tracks_do_not_overlap() {
         let (there, back) = ((0.0, 0.0), (100.0, 0.0));
-        let (way, again) = (Way::new(there, back, 10.0), Way::new(back, there, 10.0));
-        assert!((way.at(0.5).1 - again.at(0.5).1).abs() > ASIDE);
-        assert!(way.shortened(8.0).length() < way.length());
+        let (track, again) = (Track::new(there, back, 10.0), Track::new(back, there, 10.0));
+        assert!((track.at(0.5).1 - again.at(0.5).1).abs() > TRACK_OFFSET);
+        assert!(track.shortened(8.0).length() < track.length());
     }
 }

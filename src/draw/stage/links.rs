@@ -1,14 +1,17 @@
 //! Draws the network links with their quality and cuts, and the regions of a partition.
 
-use super::Scene;
-use super::element::{Element, group, path, words};
-use super::geometry::{Frame, Rect, Way, bar, encloses, hull, line, off, tenths, tree};
-use super::picture::{groups, is_parted, text_width};
-use super::process::standing;
-use super::thing::Thing;
+use super::StageScene;
+use super::element::{SvgElement, group, path, text_element};
+use super::geometry::{
+    Rect, StageViewport, Track, bar, convex_hull, encloses, line, segment_distance, spanning_tree,
+    tenths,
+};
+use super::layout::{is_partitioned, partition_groups, text_width};
+use super::process::process_areas;
+use super::selection::Selection;
 use crate::shape::{Point, length};
 use bivalent_wire::words::{Language, Phrase, list, percent};
-use bivalent_wire::{LinkView, QualityView, View};
+use bivalent_wire::{LinkQualityView, NetworkLinkView, RunView};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 
@@ -20,72 +23,73 @@ const CUT: Phrase = phrase!("cut", "已切断");
 const WORKS: Phrase = phrase!("works", "正常");
 
 /// Links with a quality of their own are labelled only if there are at most this many.
-const NAMED: usize = 12;
+const MAX_LABELLED_LINKS: usize = 12;
 
 /// A topology with at most this many links per process is drawn for any number of processes.
-const SPARSE: usize = 2;
+const MAX_SPARSE_DEGREE: usize = 2;
 
 /// The largest partition group whose members are named in its label.
-const MEMBERS: usize = 6;
+const MAX_NAMED_MEMBERS: usize = 6;
 
 /// The font size of link labels.
 const LABEL_SIZE: f64 = 11.0;
 
 /// The candidate positions of a link's label, as fractions of its track, in order of preference.
-const ALONG: [f64; 5] = [0.3, 0.4, 0.22, 0.5, 0.6];
+const LABEL_POSITIONS: [f64; 5] = [0.3, 0.4, 0.22, 0.5, 0.6];
 
 /// The font size of a region's name.
 const NAME_SIZE: f64 = 12.0;
 
 /// In a panel lower than this, a region's name is drawn only where no message passes.
-const HIGH: f64 = 300.0;
+const TALL_PANEL_HEIGHT: f64 = 300.0;
 
 /// The padding of a region around its processes. It encloses their votes but not their labels.
 const MARGIN: f64 = 15.0;
 
 /// The distance to which messages extend sideways from a link.
-const PASSING: f64 = 18.0;
+const MESSAGE_CLEARANCE: f64 = 18.0;
 
 /// The height of the stage's buttons, including their padding.
-const TOOLS: f64 = 52.0;
+const TOOLBAR_HEIGHT: f64 = 52.0;
 
 /// One direction of a link.
 #[derive(Clone, Copy)]
-struct Direction {
+struct DirectedLink {
     from: u32,
     to: u32,
     /// True if the protocol sends messages in this direction.
     used: bool,
     cut: bool,
-    quality: QualityView,
+    quality: LinkQualityView,
     /// True if its quality differs from the default.
-    own: bool,
+    has_own_quality: bool,
 }
 
 /// The data from which the links are drawn.
-struct Drawing<'a> {
-    scene: &'a Scene<'a>,
-    view: &'a View,
+struct LinkPainter<'a> {
+    scene: &'a StageScene<'a>,
+    view: &'a RunView,
     /// The groups of processes into which a partition splits the network.
     groups: Vec<Vec<u32>>,
-    labels: Vec<Label>,
+    labels: Vec<LinkLabel>,
 }
 
 /// Draws all links and the regions of a partition. This is the bottom layer of the stage.
-pub fn links(scene: &Scene<'_>) -> Element {
-    let Scene { picture, language, marks } = *scene;
+pub fn links(scene: &StageScene<'_>) -> SvgElement {
+    let StageScene { picture, language, highlights } = *scene;
     let view = &*picture.view;
-    let groups = groups(view);
+    let groups = partition_groups(view);
     let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
-    let pairs = shown(view, picture.is_mesh(), &groups);
-    let entry = marks.link.filter(|entry| pairs.contains(entry)).or(pairs.first().copied());
+    let pairs = visible_links(view, picture.is_mesh(), &groups);
+    let entry =
+        highlights.focused_link.filter(|entry| pairs.contains(entry)).or(pairs.first().copied());
     // Link labels go where the process labels leave space.
     let is_worded = !view.links.is_empty() || !groups.is_empty();
-    let still = || standing(view, language, &picture.frame, &picture.points);
+    let still = || process_areas(view, language, &picture.viewport, &picture.points);
     let mut taken = if is_worded { still() } else { Vec::new() };
-    let labels = labels((view, language), (&picture.frame, &picture.points), &taken);
-    taken.extend(labels.iter().map(|label| label.cover));
-    let drawing = Drawing { scene, view, groups, labels };
+    let labels = labels((view, language), (&picture.viewport, &picture.points), &taken);
+    taken.extend(labels.iter().map(|label| label.bounds));
+    let drawing = LinkPainter { scene, view, groups, labels };
     let pair = |&(a, b): &(u32, u32)| {
         let there = direction(view, &cuts, a, b);
         let back = direction(view, &cuts, b, a);
@@ -93,51 +97,55 @@ pub fn links(scene: &Scene<'_>) -> Element {
     };
     let regions = (!drawing.groups.is_empty()).then(|| {
         let regions = drawing.groups.iter().map(|group| drawing.region(group, &taken));
-        group("regions").holding(regions)
+        group("regions").with_children(regions)
     });
-    let links = group("links").holding(pairs.iter().filter_map(pair));
-    group("").keyed("links").holding(regions).holding([links])
+    let links = group("links").with_children(pairs.iter().filter_map(pair));
+    group("").keyed("links").with_children(regions).with_children([links])
 }
 
-impl Drawing<'_> {
+impl LinkPainter<'_> {
     /// Draws both directions of a link: one line if they are alike, otherwise two tracks.
-    fn pair(&self, there: Direction, back: Direction, entry: bool) -> Option<Element> {
+    fn pair(&self, there: DirectedLink, back: DirectedLink, entry: bool) -> Option<SvgElement> {
         let picture = self.scene.picture;
         let (from, to) = (picture.at(there.from)?, picture.at(there.to)?);
-        let parted = there.cut && back.cut && is_parted(&self.groups, there.from, there.to);
-        let thing = Thing::Link(there.from, there.to);
+        let parted = there.cut && back.cut && is_partitioned(&self.groups, there.from, there.to);
+        let thing = Selection::Link(there.from, there.to);
         let is_one_way = there.used != back.used;
-        let plain = !is_one_way && !there.cut && !back.cut && !there.own && !back.own;
+        let plain = !is_one_way
+            && !there.cut
+            && !back.cut
+            && !there.has_own_quality
+            && !back.has_own_quality;
         let ways = [there, back].into_iter().filter(|way| way.used || !is_one_way);
         let ways = ways.map(|direction| {
             let ends = if direction.from == there.from { (from, to) } else { (to, from) };
-            lane(direction, &Way::new(ends.0, ends.1, picture.frame.radius))
+            directed_link(direction, &Track::new(ends.0, ends.1, picture.viewport.radius))
         });
         let whole = plain.then(|| path("link", line(from, to)).class(style(&there.quality)));
         let reach = path("link-reach", line(from, to))
             .with("role", "button")
             .with("aria-haspopup", "dialog")
             .with("tabindex", if entry { 0 } else { -1 })
-            .with("aria-label", self.described(there, back));
+            .with("aria-label", self.aria_label(there, back));
         let labels = self.labels.iter().filter(|label| label.is_of(&there, &back));
         let name = format!("{}-{}", there.from, there.to);
         let link = group("link-of")
             .keyed(&name)
             .class_if(parted, "parted")
-            .class_if(self.scene.marks.chosen == Some(thing), "chosen")
+            .class_if(self.scene.highlights.selected == Some(thing), "chosen")
             .with("data-link", name)
-            .holding(whole)
-            .holding(ways.filter(|_| !plain && !parted))
-            .holding([reach])
-            .holding(labels.map(Label::draw));
+            .with_children(whole)
+            .with_children(ways.filter(|_| !plain && !parted))
+            .with_children([reach])
+            .with_children(labels.map(LinkLabel::draw));
         Some(link)
     }
 
-    fn described(&self, there: Direction, back: Direction) -> String {
+    fn aria_label(&self, there: DirectedLink, back: DirectedLink) -> String {
         let language = self.scene.language;
-        let one = |direction: Direction| {
+        let one = |direction: DirectedLink| {
             let (from, to) = (self.view.name(direction.from), self.view.name(direction.to));
-            let quality = quality_words(language, &direction.quality);
+            let quality = describe_quality(language, &direction.quality);
             let state = match (direction.cut, quality.is_empty()) {
                 (true, _) => CUT.say(language),
                 (false, true) => WORKS.say(language),
@@ -152,45 +160,45 @@ impl Drawing<'_> {
     }
 
     /// Draws a labelled, rounded region around a group of processes that can still communicate.
-    fn region(&self, ids: &[u32], taken: &[Rect]) -> Element {
+    fn region(&self, ids: &[u32], taken: &[Rect]) -> SvgElement {
         let picture = self.scene.picture;
         let points = members(&picture.points, ids);
-        let wide = 2.0 * (picture.frame.radius + MARGIN);
+        let wide = 2.0 * (picture.viewport.radius + MARGIN);
         let shape = outline(&picture.points, ids, &points, wide / 2.0);
-        let name = region_words(self.view, self.scene.language, ids);
-        let place = name_place(&picture.frame, &points, &name, taken);
+        let name = region_label(self.view, self.scene.language, ids);
+        let position = name_position(&picture.viewport, &points, &name, taken);
         group("region")
-            .holding([
+            .with_children([
                 path("region-edge", &shape).with("stroke-width", tenths(wide + 2.5)),
                 path("region-inside", &shape).with("stroke-width", tenths(wide)),
             ])
-            .holding(place.map(|place| words("region-name", place, name)))
+            .with_children(position.map(|position| text_element("region-name", position, name)))
     }
 }
 
 /// Draws one direction of a link, showing its quality and whether it is cut.
-fn lane(direction: Direction, way: &Way) -> Element {
+fn directed_link(direction: DirectedLink, way: &Track) -> SvgElement {
     let (from, to) = (way.from, way.to);
     let shape = match direction.cut {
         true => line(from, way.at(0.46)) + &line(way.at(0.54), to),
         false => line(from, to),
     };
     let cut = direction.cut.then(|| path("cut", bar(from, way.at(0.46), 5.5)));
-    let is_plain = !direction.cut && !direction.own;
+    let is_plain = !direction.cut && !direction.has_own_quality;
     group("")
-        .unsaid()
-        .holding([
+        .aria_hidden()
+        .with_children([
             path("link", shape).class(style(&direction.quality)).class_if(!is_plain, "one-way"),
             path("link-head", way.head(6.0)).class_if(is_plain, "plain"),
         ])
-        .holding(cut)
+        .with_children(cut)
 }
 
 /// Returns the links to draw: all faulty ones, and all that the protocol uses if there are few
 /// processes or the topology is sparse.
-pub fn shown(view: &View, mesh: bool, groups: &[Vec<u32>]) -> Vec<(u32, u32)> {
+pub fn visible_links(view: &RunView, mesh: bool, groups: &[Vec<u32>]) -> Vec<(u32, u32)> {
     let count = view.processes.len() as u32;
-    let is_sparse = view.topology.len() <= SPARSE * view.processes.len();
+    let is_sparse = view.topology.len() <= MAX_SPARSE_DEGREE * view.processes.len();
     let used: Vec<(u32, u32)> = match view.topology.as_slice() {
         [] if mesh => (0..count).flat_map(|a| (a + 1..count).map(move |b| (a, b))).collect(),
         used if mesh || is_sparse => used.to_vec(),
@@ -198,23 +206,25 @@ pub fn shown(view: &View, mesh: bool, groups: &[Vec<u32>]) -> Vec<(u32, u32)> {
     };
     let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
     let own = view.links.iter().map(|link| (link.from, link.to));
-    let torn =
-        cuts.iter().copied().filter(|&(a, b)| !(cuts.contains(&(b, a)) && is_parted(groups, a, b)));
+    let torn = cuts
+        .iter()
+        .copied()
+        .filter(|&(a, b)| !(cuts.contains(&(b, a)) && is_partitioned(groups, a, b)));
     let pairs = used.into_iter().chain(own).chain(torn);
     let pairs: BTreeSet<(u32, u32)> = pairs.map(|(a, b)| (a.min(b), a.max(b))).collect();
     pairs.into_iter().collect()
 }
 
-fn direction(view: &View, cuts: &BTreeSet<(u32, u32)>, from: u32, to: u32) -> Direction {
-    let own = view.links.iter().find(|link| (link.from, link.to) == (from, to));
-    let quality = own.map_or(view.quality, |link| link.quality);
-    let own = quality != view.quality;
+fn direction(view: &RunView, cuts: &BTreeSet<(u32, u32)>, from: u32, to: u32) -> DirectedLink {
+    let has_own_quality = view.links.iter().find(|link| (link.from, link.to) == (from, to));
+    let quality = has_own_quality.map_or(view.quality, |link| link.quality);
+    let has_own_quality = quality != view.quality;
     let used = view.topology.is_empty() || view.topology.contains(&(from, to));
-    Direction { from, to, used, cut: cuts.contains(&(from, to)), quality, own }
+    DirectedLink { from, to, used, cut: cuts.contains(&(from, to)), quality, has_own_quality }
 }
 
 /// Returns the CSS classes of a link: dotted if it is lossy, dashed if it is slow.
-fn style(quality: &QualityView) -> &'static str {
+fn style(quality: &LinkQualityView) -> &'static str {
     match (quality.loss > 0, quality.slow > 0) {
         (true, true) => "lossy slow",
         (true, false) => "lossy",
@@ -224,53 +234,57 @@ fn style(quality: &QualityView) -> &'static str {
 }
 
 /// A label that shows the quality of one direction of a link.
-struct Label {
+struct LinkLabel {
     from: u32,
     to: u32,
-    words: String,
+    text: String,
     at: Point,
-    cover: Rect,
+    bounds: Rect,
 }
 
-impl Label {
-    fn is_of(&self, there: &Direction, back: &Direction) -> bool {
+impl LinkLabel {
+    fn is_of(&self, there: &DirectedLink, back: &DirectedLink) -> bool {
         [there, back].iter().any(|way| (way.from, way.to) == (self.from, self.to))
     }
 
-    fn draw(&self) -> Element {
-        words("link-label", self.at, &self.words).with("dy", "0.36em").unsaid()
+    fn draw(&self) -> SvgElement {
+        text_element("link-label", self.at, &self.text).with("dy", "0.36em").aria_hidden()
     }
 }
 
 /// Lays out labels for the links with a quality of their own, if there are few. Each goes near its
 /// sender, avoiding the areas in `taken` if possible.
 fn labels(
-    (view, language): (&View, Language),
-    (frame, points): (&Frame, &[Point]),
+    (view, language): (&RunView, Language),
+    (frame, points): (&StageViewport, &[Point]),
     taken: &[Rect],
-) -> Vec<Label> {
+) -> Vec<LinkLabel> {
     let own = view.links.iter().filter(|link| link.quality != view.quality);
     let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
     let open = own.filter(|link| !cuts.contains(&(link.from, link.to)));
-    let label = |link: &LinkView| {
+    let label = |link: &NetworkLinkView| {
         let at = |id: u32| points.get(id as usize).copied();
-        let way = Way::new(at(link.from)?, at(link.to)?, frame.radius);
-        let words = quality_words(language, &link.quality);
-        let half = text_width(&words, LABEL_SIZE) / 2.0 + 3.0;
+        let way = Track::new(at(link.from)?, at(link.to)?, frame.radius);
+        let text = describe_quality(language, &link.quality);
+        let half = text_width(&text, LABEL_SIZE) / 2.0 + 3.0;
         let (dx, dy) = ((way.to.0 - way.from.0).abs(), (way.to.1 - way.from.1).abs());
         let aside = (half * dy + 8.0 * dx) / length((dx, dy)).max(1.0);
-        let cover = |part: f64| Rect::around(way.beside(part, aside), half, 8.0);
-        let is_free = |part: &f64| !taken.iter().any(|other| other.meets(&cover(*part)));
-        let part = ALONG.into_iter().find(is_free).unwrap_or(ALONG[0]);
-        let (at, cover) = (way.beside(part, aside), cover(part));
-        Some(Label { from: link.from, to: link.to, words, at, cover })
+        let bounds = |part: f64| Rect::around(way.beside(part, aside), half, 8.0);
+        let is_free = |part: &f64| !taken.iter().any(|other| other.intersects(&bounds(*part)));
+        let part = LABEL_POSITIONS.into_iter().find(is_free).unwrap_or(LABEL_POSITIONS[0]);
+        let (at, bounds) = (way.beside(part, aside), bounds(part));
+        Some(LinkLabel { from: link.from, to: link.to, text, at, bounds })
     };
-    if view.links.len() > NAMED { Vec::new() } else { open.filter_map(label).collect() }
+    if view.links.len() > MAX_LABELLED_LINKS {
+        Vec::new()
+    } else {
+        open.filter_map(label).collect()
+    }
 }
 
 /// Describes a link's quality briefly: `10% lost, +20 ms`.
-pub fn quality_words(language: Language, quality: &QualityView) -> String {
-    let QualityView { loss, duplicate, reorder, slow } = *quality;
+pub fn describe_quality(language: Language, quality: &LinkQualityView) -> String {
+    let LinkQualityView { loss, duplicate, reorder, slow } = *quality;
     let mut words = Vec::new();
     if loss > 0 {
         let part = percent(loss);
@@ -299,28 +313,38 @@ fn members(points: &[Point], group: &[u32]) -> Vec<Point> {
 
 /// Returns the areas covered by static content: processes with their labels, link labels and region
 /// names.
-pub fn covered(view: &View, language: Language, frame: &Frame, points: &[Point]) -> Vec<Rect> {
-    let mut taken = standing(view, language, frame, points);
+pub fn occupied_areas(
+    view: &RunView,
+    language: Language,
+    frame: &StageViewport,
+    points: &[Point],
+) -> Vec<Rect> {
+    let mut taken = process_areas(view, language, frame, points);
     let labels = labels((view, language), (frame, points), &taken);
-    taken.extend(labels.iter().map(|label| label.cover));
+    taken.extend(labels.iter().map(|label| label.bounds));
     let name = |group: &Vec<u32>| {
-        let words = region_words(view, language, group);
-        let place = name_place(frame, &members(points, group), &words, &taken)?;
-        Some(name_cover(place, &words))
+        let words = region_label(view, language, group);
+        let position = name_position(frame, &members(points, group), &words, &taken)?;
+        Some(name_bounds(position, &words))
     };
-    let names: Vec<Rect> = groups(view).iter().filter_map(name).collect();
+    let names: Vec<Rect> = partition_groups(view).iter().filter_map(name).collect();
     taken.extend(names);
     taken
 }
 
-fn name_cover((x, y): Point, words: &str) -> Rect {
+fn name_bounds((x, y): Point, words: &str) -> Rect {
     Rect::around((x, y - 4.0), text_width(words, NAME_SIZE) / 2.0, 8.0)
 }
 
 /// Finds a free position for a region's name: below its lowest process, near its centre or above
 /// its highest process, preferably where none of its messages pass. Returns `None` if there is
 /// none; the region's shape still shows its members.
-fn name_place(frame: &Frame, points: &[Point], words: &str, taken: &[Rect]) -> Option<Point> {
+fn name_position(
+    frame: &StageViewport,
+    points: &[Point],
+    words: &str,
+    taken: &[Rect],
+) -> Option<Point> {
     let reach = frame.radius + MARGIN;
     let low = points.iter().copied().max_by(|a, b| a.1.total_cmp(&b.1))?;
     let high = points.iter().copied().min_by(|a, b| a.1.total_cmp(&b.1))?;
@@ -334,14 +358,14 @@ fn name_place(frame: &Frame, points: &[Point], words: &str, taken: &[Rect]) -> O
     });
     let below = (low.0, low.1 + reach - 3.0);
     let above = (high.0, high.1 - reach + 12.0);
-    let places = [below].into_iter().chain(around).chain([above]).chain(between);
-    let bottom = frame.height - if frame.roomy { TOOLS } else { 0.0 };
-    let room = Rect { least: (0.0, 0.0), most: (frame.width, bottom) };
-    let is_free = |place: &Point| {
-        let name = name_cover(*place, words);
-        room.holds(&name) && !taken.iter().any(|other| other.meets(&name))
+    let positions = [below].into_iter().chain(around).chain([above]).chain(between);
+    let bottom = frame.height - if frame.has_side_space { TOOLBAR_HEIGHT } else { 0.0 };
+    let bounds = Rect { min: (0.0, 0.0), max: (frame.width, bottom) };
+    let is_free = |position: &Point| {
+        let name = name_bounds(*position, words);
+        bounds.contains(&name) && !taken.iter().any(|other| other.intersects(&name))
     };
-    let free: Vec<Point> = places.filter(is_free).collect();
+    let free: Vec<Point> = positions.filter(is_free).collect();
     let is_passed = |&&(x, y): &&Point| {
         let part = text_width(words, NAME_SIZE) * 0.35;
         let name = [x - part, x, x + part].map(|x| (x, y - 4.0));
@@ -349,19 +373,19 @@ fn name_place(frame: &Frame, points: &[Point], words: &str, taken: &[Rect]) -> O
             .iter()
             .enumerate()
             .flat_map(|(nth, a)| points[nth + 1..].iter().map(move |b| (*a, *b)));
-        ways.any(|(a, b)| name.iter().any(|at| off(a, b, *at) < PASSING))
+        ways.any(|(a, b)| name.iter().any(|at| segment_distance(a, b, *at) < MESSAGE_CLEARANCE))
     };
-    let passed = free.first().filter(|_| frame.height >= HIGH);
-    free.iter().find(|place| !is_passed(place)).or(passed).copied()
+    let passed = free.first().filter(|_| frame.height >= TALL_PANEL_HEIGHT);
+    free.iter().find(|position| !is_passed(position)).or(passed).copied()
 }
 
 /// Returns the path of a group's region, to be drawn with a wide round stroke: the convex hull if
 /// it encloses no other process, otherwise a spanning tree.
 fn outline(all: &[Point], group: &[u32], points: &[Point], near: f64) -> String {
-    let corners = hull(points);
+    let corners = convex_hull(points);
     let mut others = (0..).zip(all).filter(|(id, _)| !group.contains(id));
     if others.any(|(_, at)| encloses(&corners, *at, near)) {
-        let joined = tree(points).into_iter().map(|(a, b)| line(points[a], points[b]));
+        let joined = spanning_tree(points).into_iter().map(|(a, b)| line(points[a], points[b]));
         return joined.collect();
     }
     let corner = |point: &Point| format!("{} {}", tenths(point.0), tenths(point.1));
@@ -369,8 +393,8 @@ fn outline(all: &[Point], group: &[u32], points: &[Point], near: f64) -> String 
     format!("M{}z", corners.iter().map(corner).collect::<Vec<_>>().join("L"))
 }
 
-fn region_words(view: &View, language: Language, group: &[u32]) -> String {
-    if group.len() > MEMBERS {
+fn region_label(view: &RunView, language: Language, group: &[u32]) -> String {
+    if group.len() > MAX_NAMED_MEMBERS {
         let count = group.len();
         return say!(language, "{count} together", "{count} 个进程自成一组");
     }

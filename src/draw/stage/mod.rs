@@ -3,58 +3,61 @@
 //!
 //! The page adds pointer and keyboard handling. An exported HTML page plays the same drawing.
 
-mod crowd;
+mod batch;
 mod element;
 mod geometry;
+mod layout;
 mod links;
-mod picture;
 mod process;
 mod scale;
+mod selection;
 mod spacing;
-mod thing;
 mod tokens;
 
-pub use crowd::{crowd, points};
-pub use element::{Element, badge, pattern};
-pub use geometry::{Frame, Rect, Tenths, across, line, side, tenths};
-pub use links::{links, quality_words, shown};
-pub use picture::{Drawn, Lane, Motion, Moved, Picture, Token, groups};
-pub use process::{looks_alike, process};
-pub use scale::{latencies, legend, scale};
+pub use batch::{batch_paths, message_batch};
+pub use element::{SvgElement, badge, hatch_pattern};
+pub use geometry::{Rect, StageViewport, Tenths, extend_line, line, side_of_line, tenths};
+pub use layout::{
+    ChannelLayout, DraggedProcess, MessageToken, PreviousFrame, StageLayout, StageMotion,
+    partition_groups,
+};
+pub use links::{describe_quality, links, visible_links};
+pub use process::{process, process_unchanged};
+pub use scale::{latencies, legend, scale_bar};
+pub use selection::Selection;
 pub use spacing::HIT_RADIUS;
-pub use thing::Thing;
-pub use tokens::{Spots, small_token, spots, token, tracks};
+pub use tokens::{LabelSides, choose_label_sides, small_token, token, tracks};
 
 use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
 
 /// The highlights on the stage: selection, hover, evidence and a partition in progress.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Marks {
-    pub chosen: Option<Thing>,
+pub struct StageHighlights {
+    pub selected: Option<Selection>,
     /// The process at which the event under the pointer happened.
-    pub pointed: Option<u32>,
+    pub hovered: Option<u32>,
     /// The processes whose steps are evidence for the highlighted verdict.
-    pub proves: BTreeSet<u32>,
+    pub witnesses: BTreeSet<u32>,
     /// While the user draws a partition line: the processes that it cuts off.
-    pub off: Option<Vec<u32>>,
+    pub cut_off: Option<Vec<u32>>,
     /// The link that is in the keyboard's tab order.
-    pub link: Option<(u32, u32)>,
+    pub focused_link: Option<(u32, u32)>,
 }
 
-impl Marks {
+impl StageHighlights {
     /// Returns the flags of one process: (selected, hovered, witness, cut off).
-    fn of(&self, id: u32) -> (bool, bool, bool, Option<bool>) {
-        let is_off = self.off.as_ref().map(|off| off.contains(&id));
-        let is_chosen = self.chosen == Some(Thing::Process(id));
-        (is_chosen, self.pointed == Some(id), self.proves.contains(&id), is_off)
+    fn of_process(&self, id: u32) -> (bool, bool, bool, Option<bool>) {
+        let is_off = self.cut_off.as_ref().map(|off| off.contains(&id));
+        let is_chosen = self.selected == Some(Selection::Process(id));
+        (is_chosen, self.hovered == Some(id), self.witnesses.contains(&id), is_off)
     }
 }
 
 /// The input for drawing the stage.
 #[derive(Clone, Copy)]
-pub struct Scene<'a> {
-    pub picture: &'a Picture,
+pub struct StageScene<'a> {
+    pub picture: &'a StageLayout,
     pub language: Language,
-    pub marks: &'a Marks,
+    pub highlights: &'a StageHighlights,
 }

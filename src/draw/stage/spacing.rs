@@ -1,7 +1,7 @@
 //! Keeps messages clickable: apart from each other, inside the panel, and clear of processes and buttons.
 
-use super::geometry::{Rect, Way, around};
-use super::picture::{Picture, Token};
+use super::geometry::{Rect, Track, around};
+use super::layout::{MessageToken, StageLayout};
 use crate::shape::{Point, length};
 
 /// The radius of a message's click target.
@@ -16,35 +16,37 @@ const MAX_SIDESTEP: u32 = 40;
 /// The fallback search for a free point: the number of rings, their spacing, and the points on each.
 const RINGS: (u32, f64, u32) = (30, 6.0, 24);
 
-impl Picture {
+impl StageLayout {
     /// Moves each message that could not be clicked to the nearest free point.
     ///
     /// Older messages keep their position. On a crowded stage there is no space for that, so
     /// [`Self::message_at`] picks the message nearest to the pointer.
-    pub(super) fn spread(&self, places: &mut [Point]) {
-        let mut tokens: Vec<(&Way, &Token)> = Vec::with_capacity(places.len());
-        for lane in &self.lanes {
-            let drawn = lane.tokens.iter().filter(|token| token.count > 0);
-            tokens.extend(drawn.map(|token| (&lane.way, token)));
+    pub(super) fn spread(&self, positions: &mut [Point]) {
+        let mut tokens: Vec<(&Track, &MessageToken)> = Vec::with_capacity(positions.len());
+        for channel in &self.channels {
+            let drawn = channel.tokens.iter().filter(|token| token.count > 0);
+            tokens.extend(drawn.map(|token| (&channel.line, token)));
         }
         // Circles that must not contain the centre of a message.
         let mut taken: Vec<(Point, f64)> = Vec::new();
         if !self.is_crowded() {
-            tokens.sort_by_key(|(_, it)| (self.view.messages[it.place].sent_step, it.place));
-            taken.extend(self.points.iter().map(|at| (*at, self.frame.radius + 1.0)));
+            tokens.sort_by_key(|(_, it)| {
+                (self.view.messages[it.message_index].sent_step, it.message_index)
+            });
+            taken.extend(self.points.iter().map(|at| (*at, self.viewport.radius + 1.0)));
         }
         let gap = (2.0 * self.radius).max(HIT_RADIUS + 1.0);
-        let panel = Rect { least: (0.0, 0.0), most: (self.frame.width, self.frame.height) };
-        for (way, token) in tokens {
+        let panel = Rect { min: (0.0, 0.0), max: (self.viewport.width, self.viewport.height) };
+        for (track, token) in tokens {
             let is_free = |at: &Point| {
                 let core = Rect::around(*at, MARGIN, MARGIN);
-                panel.holds(&core)
-                    && !self.buttons.iter().any(|button| button.meets(&core))
+                panel.contains(&core)
+                    && !self.buttons.iter().any(|button| button.intersects(&core))
                     && taken.iter().all(|(centre, radius)| distance(*at, *centre) >= *radius)
             };
-            let wanted = places[token.place];
-            let at = candidates(way, wanted).find(is_free).unwrap_or(wanted);
-            places[token.place] = at;
+            let wanted = positions[token.message_index];
+            let at = candidates(track, wanted).find(is_free).unwrap_or(wanted);
+            positions[token.message_index] = at;
             if !self.is_crowded() {
                 taken.push((at, gap));
             }
@@ -52,10 +54,15 @@ impl Picture {
     }
 
     /// Returns the index of the drawn message nearest to `at`, if `at` is within its click target.
-    pub fn message_at(&self, places: &[Point], at: Point) -> Option<usize> {
-        let drawn = self.lanes.iter().flat_map(|lane| &lane.tokens).filter(|token| token.count > 0);
-        let distances =
-            drawn.filter_map(|it| Some((it.place, distance(at, *places.get(it.place)?))));
+    pub fn message_at(&self, positions: &[Point], at: Point) -> Option<usize> {
+        let drawn = self
+            .channels
+            .iter()
+            .flat_map(|channel| &channel.tokens)
+            .filter(|token| token.count > 0);
+        let distances = drawn.filter_map(|it| {
+            Some((it.message_index, distance(at, *positions.get(it.message_index)?)))
+        });
         let (index, nearest) = distances.min_by(|a, b| a.1.total_cmp(&b.1))?;
         (nearest <= HIT_RADIUS).then_some(index)
     }
@@ -66,9 +73,9 @@ fn distance(a: Point, b: Point) -> f64 {
 }
 
 /// Lists positions for a message, best first. Steps of one pixel across the link keep its motion smooth.
-fn candidates(way: &Way, (x, y): Point) -> impl Iterator<Item = Point> {
-    let size = way.length().max(0.1);
-    let (dx, dy) = ((way.from.1 - way.to.1) / size, (way.to.0 - way.from.0) / size);
+fn candidates(track: &Track, (x, y): Point) -> impl Iterator<Item = Point> {
+    let size = track.length().max(0.1);
+    let (dx, dy) = ((track.from.1 - track.to.1) / size, (track.to.0 - track.from.0) / size);
     let offsets = (0..=MAX_SIDESTEP).map(f64::from).flat_map(|offset| [offset, -offset]);
     let (rings, spacing, points) = RINGS;
     let on_ring = move |nth: u32| {

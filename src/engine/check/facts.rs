@@ -4,9 +4,9 @@
 //! fact) is extracted from each process's state, and a predicate over all facts returns the
 //! processes that violate the property.
 
-use crate::check::{Monitor, Status, Verdict};
+use crate::check::{Monitor, PropertyVerdict, VerdictStatus};
 use crate::sim::{
-    GlobalState, LocalState, Process, ProcessId, ProcessSet, Status as Life, digest_of,
+    GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, digest_of,
 };
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -14,7 +14,7 @@ use std::hash::Hash;
 use std::marker::PhantomData;
 
 /// The verdict on an invariant that was never violated.
-const KEPT: Phrase = phrase!("It has held in every step.", "到目前为止，每一步都成立。");
+const NEVER_VIOLATED: Phrase = phrase!("It has held in every step.", "到目前为止，每一步都成立。");
 
 /// A function that extracts a fact from the state of a process.
 type Fact<P, F> = fn(LocalState<'_, P>) -> F;
@@ -28,14 +28,14 @@ pub fn always<P: Process, F: Clone + Default + Hash + Send + Sync + 'static>(
     name: &'static str,
     title: Phrase,
     fact: Fact<P, F>,
-    breach: fn(&[F]) -> ProcessSet,
+    violation: fn(&[F]) -> ProcessSet,
 ) -> Box<dyn Monitor<P>> {
-    Box::new(Always { name, title, fact, breach, facts: Vec::new(), broken: None })
+    Box::new(Always { name, title, fact, violators: violation, facts: Vec::new(), violation: None })
 }
 
 /// Mutual exclusion: returns the processes whose fact is true, if there is more than one.
 pub fn at_most_one(facts: &[bool]) -> ProcessSet {
-    let such = (0..).zip(facts).filter(|(_, is_so)| **is_so).map(|(p, _)| ProcessId(p));
+    let such = (0..).zip(facts).filter(|(_, predicate)| **predicate).map(|(p, _)| ProcessId(p));
     let such: ProcessSet = such.collect();
     if such.len() > 1 { such } else { ProcessSet::default() }
 }
@@ -44,10 +44,10 @@ struct Always<P: Process, F> {
     name: &'static str,
     title: Phrase,
     fact: Fact<P, F>,
-    breach: fn(&[F]) -> ProcessSet,
+    violators: fn(&[F]) -> ProcessSet,
     facts: Vec<F>,
     /// The first violation: its step, and the processes that caused it.
-    broken: Option<(u32, ProcessSet)>,
+    violation: Option<(u32, ProcessSet)>,
 }
 
 impl<P: Process, F: Clone + Default + Hash + Send + Sync + 'static> Monitor<P> for Always<P, F> {
@@ -59,29 +59,29 @@ impl<P: Process, F: Clone + Default + Hash + Send + Sync + 'static> Monitor<P> f
         self.title
     }
 
-    fn state(&mut self, _: u32, p: ProcessId, slot: LocalState<'_, P>) {
-        let place = p.0 as usize;
-        self.facts.resize_with(self.facts.len().max(place + 1), F::default);
-        self.facts[place] = (self.fact)(slot);
+    fn on_state(&mut self, _: u32, p: ProcessId, slot: LocalState<'_, P>) {
+        let index = p.0 as usize;
+        self.facts.resize_with(self.facts.len().max(index + 1), F::default);
+        self.facts[index] = (self.fact)(slot);
     }
 
-    fn settled(&mut self, engine: &dyn GlobalState<P>) {
-        let who = (self.breach)(&self.facts);
-        if self.broken.is_none() && !who.is_empty() {
-            self.broken = Some((engine.steps(), who));
+    fn on_step_end(&mut self, engine: &dyn GlobalState<P>) {
+        let who = (self.violators)(&self.facts);
+        if self.violation.is_none() && !who.is_empty() {
+            self.violation = Some((engine.steps(), who));
         }
     }
 
-    fn heeds(&self, _: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
+    fn input_digest(&self, _: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
         Some(digest_of(&(self.fact)(slot)))
     }
 
-    fn is_broken(&self) -> Option<bool> {
-        Some(self.broken.is_some() || !(self.breach)(&self.facts).is_empty())
+    fn is_violated(&self) -> Option<bool> {
+        Some(self.violation.is_some() || !(self.violators)(&self.facts).is_empty())
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
-        let (why, witness) = match self.broken {
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
+        let (why, witness) = match self.violation {
             Some((step, who)) => {
                 let who = list(language, who.iter());
                 let why = say!(
@@ -91,16 +91,16 @@ impl<P: Process, F: Clone + Default + Hash + Send + Sync + 'static> Monitor<P> f
                 );
                 (why, vec![step])
             }
-            None => (KEPT.say(language).to_owned(), Vec::new()),
+            None => (NEVER_VIOLATED.say(language).to_owned(), Vec::new()),
         };
-        Verdict { status: self.status(engine), why, witness }
+        PropertyVerdict { status: self.status(engine), why, witness }
     }
 
-    fn memory(&self) -> u128 {
-        digest_of(&(&self.facts, self.broken.is_some()))
+    fn fingerprint(&self) -> u128 {
+        digest_of(&(&self.facts, self.violation.is_some()))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(Self { facts: self.facts.clone(), ..*self })
     }
 }
@@ -111,35 +111,44 @@ pub trait Invariant<P: Process>: Clone + Default + Send + Sync + 'static {
     const NAME: &'static str;
     const TITLE: Phrase;
     /// A violation.
-    type Breach: Clone + Send + Sync;
+    type Violation: Clone + Send + Sync;
 
     /// Checks the state of a process after a step.
-    fn look(&mut self, step: u32, p: ProcessId, state: LocalState<'_, P>) -> Option<Self::Breach>;
+    fn check(
+        &mut self,
+        step: u32,
+        p: ProcessId,
+        state: LocalState<'_, P>,
+    ) -> Option<Self::Violation>;
 
     /// Describes a violation. Returns the text and the steps that are its evidence.
-    fn told(breach: &Self::Breach, language: Language) -> (String, Vec<u32>);
+    fn describe(violation: &Self::Violation, language: Language) -> (String, Vec<u32>);
 
     /// Returns a digest of the part of a process's state that the invariant depends on.
-    fn heeds(state: LocalState<'_, P>) -> u128 {
+    fn input_digest(state: LocalState<'_, P>) -> u128 {
         digest_of(&state)
     }
 
     /// Returns a digest of its own state, as far as that can affect later verdicts.
-    fn memory(&self) -> u128;
+    fn fingerprint(&self) -> u128;
 }
 
 /// The monitor of an [`Invariant`].
 pub fn invariant<P: Process, I: Invariant<P>>() -> Box<dyn Monitor<P>> {
-    Box::new(Kept { invariant: I::default(), breach: None::<I::Breach>, process: PhantomData })
+    Box::new(InvariantMonitor {
+        invariant: I::default(),
+        violation: None::<I::Violation>,
+        process: PhantomData,
+    })
 }
 
-struct Kept<P, I, B> {
+struct InvariantMonitor<P, I, B> {
     invariant: I,
-    breach: Option<B>,
+    violation: Option<B>,
     process: PhantomData<fn() -> P>,
 }
 
-impl<P: Process, I: Invariant<P>> Monitor<P> for Kept<P, I, I::Breach> {
+impl<P: Process, I: Invariant<P>> Monitor<P> for InvariantMonitor<P, I, I::Violation> {
     fn name(&self) -> &'static str {
         I::NAME
     }
@@ -148,34 +157,34 @@ impl<P: Process, I: Invariant<P>> Monitor<P> for Kept<P, I, I::Breach> {
         I::TITLE
     }
 
-    fn state(&mut self, step: u32, p: ProcessId, slot: LocalState<'_, P>) {
-        let breach = self.invariant.look(step, p, slot);
-        self.breach = self.breach.take().or(breach);
+    fn on_state(&mut self, step: u32, p: ProcessId, slot: LocalState<'_, P>) {
+        let violation = self.invariant.check(step, p, slot);
+        self.violation = self.violation.take().or(violation);
     }
 
-    fn heeds(&self, _: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
-        Some(I::heeds(slot))
+    fn input_digest(&self, _: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
+        Some(I::input_digest(slot))
     }
 
-    fn is_broken(&self) -> Option<bool> {
-        Some(self.breach.is_some())
+    fn is_violated(&self) -> Option<bool> {
+        Some(self.violation.is_some())
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
-        let (why, witness) = match &self.breach {
-            Some(breach) => I::told(breach, language),
-            None => (KEPT.say(language).to_owned(), Vec::new()),
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
+        let (why, witness) = match &self.violation {
+            Some(violation) => I::describe(violation, language),
+            None => (NEVER_VIOLATED.say(language).to_owned(), Vec::new()),
         };
-        Verdict { status: self.status(engine), why, witness }
+        PropertyVerdict { status: self.status(engine), why, witness }
     }
 
-    fn memory(&self) -> u128 {
-        digest_of(&(self.invariant.memory(), self.breach.is_some()))
+    fn fingerprint(&self) -> u128 {
+        digest_of(&(self.invariant.fingerprint(), self.violation.is_some()))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
-        let (invariant, breach) = (self.invariant.clone(), self.breach.clone());
-        Box::new(Self { invariant, breach, process: PhantomData })
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
+        let (invariant, violation) = (self.invariant.clone(), self.violation.clone());
+        Box::new(Self { invariant, violation, process: PhantomData })
     }
 }
 
@@ -185,11 +194,18 @@ impl<P: Process, I: Invariant<P>> Monitor<P> for Kept<P, I, I::Breach> {
 pub fn eventually<P: Process>(
     name: &'static str,
     title: Phrase,
-    is_so: Fact<P, bool>,
+    predicate: Fact<P, bool>,
     obstacle: fn(&dyn GlobalState<P>, ProcessId) -> Option<Phrase>,
 ) -> Box<dyn Monitor<P>> {
     let (waiting, done) = (ProcessSet::default(), Some(ProcessSet::default()));
-    Box::new(Eventually { name, title, is_so, obstacles: Obstacles::Each(obstacle), waiting, done })
+    Box::new(Eventually {
+        name,
+        title,
+        predicate,
+        obstacles: Obstacles::Each(obstacle),
+        waiting,
+        done,
+    })
 }
 
 /// Like [`eventually`], for a recurring goal: the property is pending whenever the predicate is
@@ -197,11 +213,11 @@ pub fn eventually<P: Process>(
 pub fn always_eventually<P: Process>(
     name: &'static str,
     title: Phrase,
-    is_so: Fact<P, bool>,
+    predicate: Fact<P, bool>,
     obstacle: fn(&dyn GlobalState<P>, ProcessId) -> Option<Phrase>,
 ) -> Box<dyn Monitor<P>> {
     let (waiting, obstacles) = (ProcessSet::default(), Obstacles::Each(obstacle));
-    Box::new(Eventually { name, title, is_so, obstacles, waiting, done: None })
+    Box::new(Eventually { name, title, predicate, obstacles, waiting, done: None })
 }
 
 /// Like [`always_eventually`], but finds the obstacles of all waiting processes at once, because
@@ -209,11 +225,11 @@ pub fn always_eventually<P: Process>(
 pub fn always_eventually_together<P: Process>(
     name: &'static str,
     title: Phrase,
-    is_so: Fact<P, bool>,
+    predicate: Fact<P, bool>,
     obstacles: ObstaclesOf<P>,
 ) -> Box<dyn Monitor<P>> {
     let (waiting, obstacles) = (ProcessSet::default(), Obstacles::Together(obstacles));
-    Box::new(Eventually { name, title, is_so, obstacles, waiting, done: None })
+    Box::new(Eventually { name, title, predicate, obstacles, waiting, done: None })
 }
 
 /// A function that explains why processes can never reach the goal, per process or for all at once.
@@ -233,7 +249,7 @@ impl<P: Process> Copy for Obstacles<P> {}
 struct Eventually<P: Process> {
     name: &'static str,
     title: Phrase,
-    is_so: Fact<P, bool>,
+    predicate: Fact<P, bool>,
     obstacles: Obstacles<P>,
     waiting: ProcessSet,
     /// The processes at which the predicate has held, if once is enough.
@@ -241,8 +257,8 @@ struct Eventually<P: Process> {
 }
 
 impl<P: Process> Eventually<P> {
-    fn owes(&self, slot: LocalState<'_, P>) -> bool {
-        slot.status != Life::Stopped && !(self.is_so)(slot)
+    fn is_waiting(&self, slot: LocalState<'_, P>) -> bool {
+        slot.status != ProcessStatus::Stopped && !(self.predicate)(slot)
     }
 
     /// Returns the waiting processes that can never reach the goal, with the reasons.
@@ -265,11 +281,11 @@ impl<P: Process> Monitor<P> for Eventually<P> {
         self.title
     }
 
-    fn state(&mut self, _: u32, p: ProcessId, slot: LocalState<'_, P>) {
+    fn on_state(&mut self, _: u32, p: ProcessId, slot: LocalState<'_, P>) {
         let this = ProcessSet::from_iter([p]);
-        let owes = self.owes(slot);
+        let owes = self.is_waiting(slot);
         if let Some(done) = &mut self.done
-            && slot.status != Life::Stopped
+            && slot.status != ProcessStatus::Stopped
             && !owes
         {
             *done = done.or(this);
@@ -278,11 +294,11 @@ impl<P: Process> Monitor<P> for Eventually<P> {
         self.waiting = self.waiting.without(this).or(now).without(self.done.unwrap_or_default());
     }
 
-    fn heeds(&self, _: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
-        Some(u128::from(self.owes(slot)))
+    fn input_digest(&self, _: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
+        Some(u128::from(self.is_waiting(slot)))
     }
 
-    fn has_come(&self) -> Option<bool> {
+    fn is_goal_reached(&self) -> Option<bool> {
         Some(self.waiting.is_empty())
     }
 
@@ -290,15 +306,15 @@ impl<P: Process> Monitor<P> for Eventually<P> {
         self.waiting
     }
 
-    fn status(&self, engine: &dyn GlobalState<P>) -> Status {
+    fn status(&self, engine: &dyn GlobalState<P>) -> VerdictStatus {
         match (self.waiting.is_empty(), self.obstacles(engine).is_empty()) {
-            (true, _) => Status::Holds,
-            (false, true) => Status::Pending,
-            (false, false) => Status::Impossible,
+            (true, _) => VerdictStatus::Holds,
+            (false, true) => VerdictStatus::Pending,
+            (false, false) => VerdictStatus::Impossible,
         }
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let obstacles = self.obstacles(engine);
         let who = list(language, self.waiting.iter());
         let why = match (self.waiting.is_empty(), obstacles.is_empty()) {
@@ -311,14 +327,14 @@ impl<P: Process> Monitor<P> for Eventually<P> {
             ),
             (false, true) => say!(language, "Not yet at {who}.", "{who} 还在等。"),
         };
-        Verdict { status: self.status(engine), why, witness: Vec::new() }
+        PropertyVerdict { status: self.status(engine), why, witness: Vec::new() }
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         digest_of(&(self.waiting, self.done))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(Self { ..*self })
     }
 }

@@ -11,9 +11,9 @@
 //! | 3 | c ≤ N(ε + 1) if a process has one event per tick, and k times that with k events |
 //! | 4 | c ≤ ε/d + 1 if at least d ticks lie between a cause and its effect |
 
-use super::{Monitor, Status, Verdict};
+use super::{Monitor, PropertyVerdict, VerdictStatus};
 use crate::sim::{GlobalState, MessageId, Process, ProcessId};
-use bivalent_wire::Hybrid;
+use bivalent_wire::HybridTimestamp;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
@@ -21,18 +21,18 @@ use std::sync::Arc;
 
 /// The monitors of corollary 1, and of corollaries 2 to 4.
 pub fn hybrid_monitors<P: Process>() -> [Box<dyn Monitor<P>>; 2] {
-    [Part::Reading, Part::Counter].map(|part| -> Box<dyn Monitor<P>> {
-        Box::new(Bounded { part, clocks: Clocks::default(), worst: None })
+    [StampComponent::Reading, StampComponent::Counter].map(|part| -> Box<dyn Monitor<P>> {
+        Box::new(BoundMonitor { part, clocks: HybridClocks::default(), worst: None })
     })
 }
 
 /// The clock data that an event passes on to its causal successors.
 #[derive(Clone, Default)]
-struct Stamped {
-    stamp: Hybrid,
+struct StampedCause {
+    stamp: HybridTimestamp,
     /// For each process, the number of its events in the causal past with the same reading. Empty
     /// at the start.
-    alike: Vec<u32>,
+    same_reading: Vec<u32>,
     /// The reading of the slowest physical clock at the event.
     slowest: u64,
 }
@@ -40,26 +40,26 @@ struct Stamped {
 /// The clock of one process.
 #[derive(Clone, Default)]
 struct Clock {
-    last: Arc<Stamped>,
+    last: Arc<StampedCause>,
     /// The tick of its last event, and how many events it had in it.
     tick: (u64, u64),
 }
 
 /// The hybrid clocks of a run, and what their bounds depend on.
 #[derive(Clone, Default)]
-struct Clocks {
+struct HybridClocks {
     all: Vec<Clock>,
     /// The event that sent each message, by sender and send number. Duplicates share the
     /// original's.
-    sendings: BTreeMap<(ProcessId, u32), Arc<Stamped>>,
+    sendings: BTreeMap<(ProcessId, u32), Arc<StampedCause>>,
     /// The current step's process, received message and sent messages.
     process: Option<ProcessId>,
-    arrived: Option<Arc<Stamped>>,
+    arrived: Option<Arc<StampedCause>>,
     sent: Vec<MessageId>,
     /// The paper's ε, k and d.
-    apart: u64,
-    crowd: u64,
-    gap: Option<u64>,
+    max_skew: u64,
+    max_events_per_tick: u64,
+    min_gap: Option<u64>,
 }
 
 /// A component of a timestamp, with its bound.
@@ -71,47 +71,55 @@ struct Measured {
     bound: u64,
 }
 
-impl Clocks {
+impl HybridClocks {
     /// Gives the event of a process its timestamp. `readings` are those of all physical clocks.
-    fn stamp(&mut self, p: usize, readings: &[u64]) -> Arc<Stamped> {
+    fn stamp(&mut self, p: usize, readings: &[u64]) -> Arc<StampedCause> {
         let slowest = readings.iter().min().copied().unwrap_or_default();
         let (clock, arrived) = (&mut self.all[p], self.arrived.take());
         let causes = || std::iter::once(&clock.last).chain(&arrived);
         let stamp = causes().map(|cause| cause.stamp).max().unwrap_or_default().next(readings[p]);
-        let mut alike = vec![0; readings.len()];
+        let mut same_reading = vec![0; readings.len()];
         for cause in causes().filter(|cause| cause.stamp.reading == stamp.reading) {
-            alike.iter_mut().zip(&cause.alike).for_each(|(own, other)| *own = (*own).max(*other));
+            same_reading
+                .iter_mut()
+                .zip(&cause.same_reading)
+                .for_each(|(own, other)| *own = (*own).max(*other));
         }
-        alike[p] += 1;
+        same_reading[p] += 1;
         let gaps = causes().map(|cause| slowest.saturating_sub(cause.slowest));
-        self.gap = gaps.chain(self.gap).min();
+        self.min_gap = gaps.chain(self.min_gap).min();
         let before = if clock.tick.0 == readings[p] { clock.tick.1 } else { 0 };
         clock.tick = (readings[p], before + 1);
-        self.crowd = self.crowd.max(before + 1);
-        clock.last = Arc::new(Stamped { stamp, alike, slowest });
+        self.max_events_per_tick = self.max_events_per_tick.max(before + 1);
+        clock.last = Arc::new(StampedCause { stamp, same_reading, slowest });
         clock.last.clone()
     }
 
     /// Returns the tightest of the bounds of corollaries 2 to 4.
-    fn most_counted(&self, event: &Stamped) -> u64 {
+    fn counter_bound(&self, event: &StampedCause) -> u64 {
         // The start is an event with the reading 0.
-        let before = event.alike.iter().sum::<u32>() - u32::from(event.stamp.reading > 0);
-        let by_ticks = (self.crowd * self.all.len() as u64).saturating_mul(self.apart + 1);
-        let by_gaps = self.gap.and_then(|gap| self.apart.checked_div(gap));
+        let before = event.same_reading.iter().sum::<u32>() - u32::from(event.stamp.reading > 0);
+        let by_ticks =
+            (self.max_events_per_tick * self.all.len() as u64).saturating_mul(self.max_skew + 1);
+        let by_gaps = self.min_gap.and_then(|gap| self.max_skew.checked_div(gap));
         by_gaps.map_or(u64::MAX, |most| most + 1).min(by_ticks).min(before.into())
     }
 
     /// Ends a step, and measures one component of its timestamp if it has one.
-    fn settle<P: Process>(&mut self, run: &dyn GlobalState<P>, part: Part) -> Option<Measured> {
-        let reading = |p| run.clock(p).reading(run.now()).0 / Hybrid::TICK;
+    fn settle<P: Process>(
+        &mut self,
+        run: &dyn GlobalState<P>,
+        part: StampComponent,
+    ) -> Option<Measured> {
+        let reading = |p| run.clock(p).reading(run.now()).0 / HybridTimestamp::TICK;
         let readings: Vec<u64> = run.ids().map(reading).collect();
-        self.apart = self.apart.max(readings.iter().max()? - readings.iter().min()?);
+        self.max_skew = self.max_skew.max(readings.iter().max()? - readings.iter().min()?);
         self.all.resize_with(readings.len(), Clock::default);
         let event = self.process.map(|p| self.stamp(p.0 as usize, &readings)).unwrap_or_default();
         for id in self.sent.drain(..) {
             self.sendings.entry((id.from, id.nth)).or_insert_with(|| event.clone());
         }
-        if self.sendings.len() > 2 * run.keys() as usize {
+        if self.sendings.len() > 2 * run.key_bound() as usize {
             let keys = run.messages().map(|(_, one)| (one.id.from, one.id.nth));
             let mut kept = BTreeMap::new();
             kept.extend(keys.filter_map(|key| self.sendings.remove_entry(&key)));
@@ -119,62 +127,64 @@ impl Clocks {
         }
         let process = self.process?;
         let (value, bound) = match part {
-            Part::Reading => (event.stamp.reading - readings[process.0 as usize], self.apart),
-            Part::Counter => (event.stamp.count.into(), self.most_counted(&event)),
+            StampComponent::Reading => {
+                (event.stamp.reading - readings[process.0 as usize], self.max_skew)
+            }
+            StampComponent::Counter => (event.stamp.count.into(), self.counter_bound(&event)),
         };
         Some(Measured { step: run.steps(), process, value, bound })
     }
 }
 
 #[derive(Clone, Copy)]
-enum Part {
+enum StampComponent {
     Reading,
     Counter,
 }
 
 /// The monitor that one component of every timestamp stays within its bound.
 #[derive(Clone)]
-struct Bounded {
-    part: Part,
-    clocks: Clocks,
+struct BoundMonitor {
+    part: StampComponent,
+    clocks: HybridClocks,
     /// The first measurement above its bound, or else the highest one above 0.
     worst: Option<Measured>,
 }
 
-impl Bounded {
+impl BoundMonitor {
     fn is_exceeded(&self) -> bool {
         self.worst.is_some_and(|worst| worst.value > worst.bound)
     }
 }
 
-impl<P: Process> Monitor<P> for Bounded {
+impl<P: Process> Monitor<P> for BoundMonitor {
     fn name(&self) -> &'static str {
         match self.part {
-            Part::Reading => "hybrid-reading",
-            Part::Counter => "hybrid-counter",
+            StampComponent::Reading => "hybrid-reading",
+            StampComponent::Counter => "hybrid-counter",
         }
     }
 
     fn title(&self) -> Phrase {
         match self.part {
-            Part::Reading => phrase!("bounded lead", "超前有界"),
-            Part::Counter => phrase!("bounded counter", "计数有界"),
+            StampComponent::Reading => phrase!("bounded lead", "超前有界"),
+            StampComponent::Counter => phrase!("bounded counter", "计数有界"),
         }
     }
 
-    fn began(&mut self, process: Option<ProcessId>) {
+    fn on_step_start(&mut self, process: Option<ProcessId>) {
         self.clocks.process = process;
     }
 
-    fn sent(&mut self, _: u32, id: MessageId) {
+    fn on_send(&mut self, _: u32, id: MessageId) {
         self.clocks.sent.push(id);
     }
 
-    fn delivered(&mut self, _: u32, id: MessageId, _: ProcessId) {
+    fn on_deliver(&mut self, _: u32, id: MessageId, _: ProcessId) {
         self.clocks.arrived = self.clocks.sendings.get(&(id.from, id.nth)).cloned();
     }
 
-    fn settled(&mut self, run: &dyn GlobalState<P>) {
+    fn on_step_end(&mut self, run: &dyn GlobalState<P>) {
         let highest = self.worst.map_or(0, |worst| worst.value);
         if let Some(now) = self.clocks.settle(run, self.part)
             && now.value > highest.min(now.bound)
@@ -184,29 +194,29 @@ impl<P: Process> Monitor<P> for Bounded {
         }
     }
 
-    fn status(&self, _: &dyn GlobalState<P>) -> Status {
-        if self.is_exceeded() { Status::Violated } else { Status::Holds }
+    fn status(&self, _: &dyn GlobalState<P>) -> VerdictStatus {
+        if self.is_exceeded() { VerdictStatus::Violated } else { VerdictStatus::Holds }
     }
 
-    fn verdict(&self, run: &dyn GlobalState<P>, language: Language) -> Verdict {
+    fn verdict(&self, run: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let mut why = match (self.part, self.worst) {
-            (Part::Reading, None) => say!(
+            (StampComponent::Reading, None) => say!(
                 language,
                 "No hybrid timestamp was ahead of the physical clock of its process.",
                 "没有哪个混合时间戳超前于所在进程的物理时钟。"
             ),
-            (Part::Counter, None) => say!(
+            (StampComponent::Counter, None) => say!(
                 language,
                 "No hybrid timestamp has needed its counter.",
                 "还没有哪个混合时间戳用到计数。"
             ),
-            (Part::Reading, Some(Measured { step, process, value, bound })) => say!(
+            (StampComponent::Reading, Some(Measured { step, process, value, bound })) => say!(
                 language,
                 "At step {step} the hybrid clock of {process} was {value} ms ahead of its physical clock. The bound is what \
                  physical clocks had differed by: {bound} ms.",
                 "第 {step} 步时，{process} 的混合时钟比它的物理时钟超前 {value} 毫秒。上界是此前物理时钟之间的最大差：{bound} 毫秒。"
             ),
-            (Part::Counter, Some(Measured { step, process, value, bound })) => say!(
+            (StampComponent::Counter, Some(Measured { step, process, value, bound })) => say!(
                 language,
                 "At step {step} the hybrid clock of {process} counted to {value}. The paper's bounds allow {bound} here.",
                 "第 {step} 步时，{process} 的混合时钟计数到 {value}。按论文的推论，这里的上界是 {bound}。"
@@ -223,19 +233,19 @@ impl<P: Process> Monitor<P> for Bounded {
                 &say!(language, " No timestamp has passed its bound.", "没有哪个时间戳超过上界。");
         }
         let witness = self.worst.iter().map(|worst| worst.step).collect();
-        Verdict { status: self.status(run), why, witness }
+        PropertyVerdict { status: self.status(run), why, witness }
     }
 
-    fn rests_on_rules(&self) -> bool {
+    fn depends_on_algorithm(&self) -> bool {
         false
     }
 
     /// The model checker has no time and does not check this property.
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         0
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(self.clone())
     }
 }

@@ -1,48 +1,54 @@
 //! Consistency of shared registers.
 
-use super::answers::{Answers, Event, named, number};
-use super::consensus::{Obstacle, Value};
-use super::replication::Key;
-use super::verdict::{Claim, Monitor, Verdict, lost_disks};
-use super::waits::Wait;
+use super::consensus::{ProgressObstacle, Value};
+use super::register_history::{RegisterEvent, RegisterHistory, model_names, number};
+use super::replication::StoreKey;
+use super::verdict::{Monitor, PropertyVerdict, VerdictClaim, lost_disks};
+use super::waits::MessageWait;
 use crate::sim::{
-    GlobalState, LocalState, Process, ProcessId, ProcessSet, Recovery, Status as Life, digest_of,
+    GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, Recovery, digest_of,
 };
-use bivalent_consistency::{Order, RegisterAction};
+use bivalent_consistency::{OrderConstraint, RegisterAction};
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list};
-use bivalent_wire::{OperationView, Status};
+use bivalent_wire::{OperationView, VerdictStatus};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// The invocation or the response of an operation. A process has one at a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Moment {
-    Reads,
-    Writes(Value),
-    HasRead(Value),
-    HasWritten(Value),
+pub enum ReadWriteEvent {
+    InvokeRead,
+    InvokeWrite(Value),
+    ReadReturned(Value),
+    WriteReturned(Value),
 }
 
-impl From<Moment> for Event {
-    fn from(moment: Moment) -> Self {
+impl From<ReadWriteEvent> for RegisterEvent {
+    fn from(moment: ReadWriteEvent) -> Self {
         match moment {
-            Moment::Reads => Self::Begins(RegisterAction::Read(None)),
-            Moment::Writes(value) => Self::Begins(RegisterAction::Write(number(value.0))),
-            Moment::HasRead(value) => Self::Ends(RegisterAction::Read(Some(number(value.0)))),
-            Moment::HasWritten(value) => Self::Ends(RegisterAction::Write(number(value.0))),
+            ReadWriteEvent::InvokeRead => Self::Invoke(RegisterAction::Read(None)),
+            ReadWriteEvent::InvokeWrite(value) => {
+                Self::Invoke(RegisterAction::Write(number(value.0)))
+            }
+            ReadWriteEvent::ReadReturned(value) => {
+                Self::Respond(RegisterAction::Read(Some(number(value.0))))
+            }
+            ReadWriteEvent::WriteReturned(value) => {
+                Self::Respond(RegisterAction::Write(number(value.0)))
+            }
         }
     }
 }
 
 /// A protocol whose clients read and write one register, or one per key. Registers start at 0.
-pub trait Registers: Process {
+pub trait RegisterProtocol: Process {
     /// True if the model checker looks for inconsistent responses. False if a stricter monitor
     /// covers that.
     const IS_SEARCHED: bool = true;
 
     /// The register and the event in an output.
-    fn event(output: &Self::Output) -> Option<(Key, Event)>;
+    fn event(output: &Self::Output) -> Option<(StoreKey, RegisterEvent)>;
 
     /// Returns a possible cause of an inconsistency up to `step`, with the steps that are its
     /// evidence.
@@ -56,104 +62,110 @@ pub trait Registers: Process {
 }
 
 /// The problem trait of shared registers in which every operation must return.
-pub trait SharedRegister: Registers {
+pub trait SharedRegister: RegisterProtocol {
     /// True if a process has operations left. A permanently crashed process has none.
-    fn is_busy(slot: LocalState<'_, Self>) -> bool;
+    fn is_busy(state: LocalState<'_, Self>) -> bool;
 
     /// True if a process will start an operation by itself even though none is left, because a
     /// requested operation replaced its last one.
     fn is_due(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool;
 
     /// True if a process with operations left can never finish, regardless of further requests.
-    fn is_hopeless(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool;
+    fn can_never_finish(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool;
 
     /// Explains why it cannot finish.
     fn obstacle(
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
         language: Language,
-    ) -> Obstacle;
+    ) -> ProgressObstacle;
 
     /// The wait-for chain of a process that is up and has a pending operation.
-    fn missing(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Vec<Wait>;
+    fn wait_chain(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Vec<MessageWait>;
 }
 
 /// The monitors of linearizability, sequential consistency and termination.
 pub fn register_monitors<P: SharedRegister>() -> Vec<Box<dyn Monitor<P>>> {
     let [one, other] = consistency_monitors();
-    vec![one, other, Box::new(Returns::default())]
+    vec![one, other, Box::new(RegisterTermination::default())]
 }
 
 /// The monitors of linearizability and sequential consistency.
-pub fn consistency_monitors<P: Registers>() -> [Box<dyn Monitor<P>>; 2] {
-    [Order::RealTime, Order::Program].map(|order| -> Box<dyn Monitor<P>> {
-        let answers = Answers::new(order);
-        Box::new(Explained { answers, traitors: ProcessSet::default(), liar: None })
+pub fn consistency_monitors<P: RegisterProtocol>() -> [Box<dyn Monitor<P>>; 2] {
+    [OrderConstraint::RealTime, OrderConstraint::Program].map(|order| -> Box<dyn Monitor<P>> {
+        let history = RegisterHistory::new(order);
+        Box::new(ConsistencyMonitor {
+            history,
+            byzantine: ProcessSet::default(),
+            byzantine_client: None,
+        })
     })
 }
 
 /// The monitor of a consistency model.
 #[derive(Clone, Debug)]
-struct Explained {
-    answers: Answers,
-    traitors: ProcessSet,
+struct ConsistencyMonitor {
+    history: RegisterHistory,
+    byzantine: ProcessSet,
     /// A Byzantine client. If there is one, the history is unknown.
-    liar: Option<ProcessId>,
+    byzantine_client: Option<ProcessId>,
 }
 
-impl<P: Registers> Monitor<P> for Explained {
+impl<P: RegisterProtocol> Monitor<P> for ConsistencyMonitor {
     fn name(&self) -> &'static str {
-        named(self.answers.order()).0
+        model_names(self.history.order()).0
     }
 
     fn title(&self) -> Phrase {
-        named(self.answers.order()).1
+        model_names(self.history.order()).1
     }
 
-    fn output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
+    fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
         let Some((key, event)) = P::event(output) else { return };
-        if self.traitors.contains(process) {
-            self.liar.get_or_insert(process);
+        if self.byzantine.contains(process) {
+            self.byzantine_client.get_or_insert(process);
         }
-        if self.liar.is_none() {
-            self.answers.hear(step, process, key, event);
-        }
-    }
-
-    fn turned(&mut self, _: u32, process: ProcessId) {
-        self.traitors.insert(process);
-        if self.answers.know(process) {
-            self.liar.get_or_insert(process);
+        if self.byzantine_client.is_none() {
+            self.history.add_event(step, process, key, event);
         }
     }
 
-    fn is_broken(&self) -> Option<bool> {
-        P::IS_SEARCHED.then(|| self.answers.is_broken())
-    }
-
-    fn status(&self, _: &dyn GlobalState<P>) -> Status {
-        match self.liar {
-            Some(_) if !self.answers.is_broken() => Status::Unknown,
-            _ => self.answers.status(),
+    fn on_byzantine(&mut self, _: u32, process: ProcessId) {
+        self.byzantine.insert(process);
+        if self.history.has_client(process) {
+            self.byzantine_client.get_or_insert(process);
         }
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
-        match self.liar {
-            Some(liar) if Monitor::<P>::status(self, engine) == Status::Unknown => {
+    fn is_violated(&self) -> Option<bool> {
+        P::IS_SEARCHED.then(|| self.history.is_violated())
+    }
+
+    fn status(&self, _: &dyn GlobalState<P>) -> VerdictStatus {
+        match self.byzantine_client {
+            Some(_) if !self.history.is_violated() => VerdictStatus::Unknown,
+            _ => self.history.status(),
+        }
+    }
+
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
+        match self.byzantine_client {
+            Some(byzantine_client)
+                if Monitor::<P>::status(self, engine) == VerdictStatus::Unknown =>
+            {
                 let why = say!(
                     language,
-                    "{liar} lies, and may have written anything. So what others read says nothing.",
-                    "{liar} 在说谎，它可能写入过任何值，因此无法根据其他客户端读到的值来判断。"
+                    "{byzantine_client} lies, and may have written anything. So what others read says nothing.",
+                    "{byzantine_client} 在说谎，它可能写入过任何值，因此无法根据其他客户端读到的值来判断。"
                 );
-                Verdict { status: Status::Unknown, why, witness: Vec::new() }
+                PropertyVerdict { status: VerdictStatus::Unknown, why, witness: Vec::new() }
             }
             _ => {
-                let verdict = self.answers.verdict(language);
+                let verdict = self.history.verdict(language);
                 let last = verdict.witness.last().copied().unwrap_or_default();
-                let is_violated = verdict.status == Status::Violated;
+                let is_violated = verdict.status == VerdictStatus::Violated;
                 match P::cause(engine, last, language).filter(|_| is_violated) {
-                    Some(cause) => verdict.because(cause, language),
+                    Some(cause) => verdict.with_cause(cause, language),
                     None => verdict,
                 }
             }
@@ -161,21 +173,21 @@ impl<P: Registers> Monitor<P> for Explained {
     }
 
     fn history(&self) -> Vec<OperationView> {
-        if self.liar.is_none() { self.answers.history() } else { Vec::new() }
+        if self.byzantine_client.is_none() { self.history.history() } else { Vec::new() }
     }
 
-    fn memory(&self) -> u128 {
-        digest_of(&(self.answers.memory(), self.traitors, self.liar))
+    fn fingerprint(&self) -> u128 {
+        digest_of(&(self.history.fingerprint(), self.byzantine, self.byzantine_client))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(self.clone())
     }
 }
 
 /// Termination: every operation returns. A finite run never violates it.
 #[derive(Clone, Debug, Default)]
-struct Returns {
+struct RegisterTermination {
     /// The processes with operations left.
     busy: ProcessSet,
     /// The processes that are about to start an operation. The model checker does not track them.
@@ -184,11 +196,11 @@ struct Returns {
     stopped: BTreeMap<ProcessId, u32>,
 }
 
-impl Returns {
+impl RegisterTermination {
     /// The processes that cannot finish their pending operation. Those that may crash and recover can still abandon
     /// it.
     fn stuck<P: SharedRegister>(&self, engine: &dyn GlobalState<P>) -> ProcessSet {
-        self.busy.iter().filter(|p| P::is_hopeless(engine, *p)).collect()
+        self.busy.iter().filter(|p| P::can_never_finish(engine, *p)).collect()
     }
 
     fn hopeless<P: SharedRegister>(&self, engine: &dyn GlobalState<P>) -> ProcessSet {
@@ -203,23 +215,26 @@ impl Returns {
         language: Language,
     ) -> (String, Vec<u32>) {
         let reasons = obstacles(engine, self.hopeless(engine), language);
-        let told = reasons.iter().map(|(who, Obstacle { why, .. })| {
+        let text = reasons.iter().map(|(who, ProgressObstacle { why, .. })| {
             say!(language, "{who} can never finish: {why}", "{who} 永远无法完成：{why}")
         });
-        let told = told.collect::<Vec<_>>().join(&say!(language, "; ", "；"));
-        let gone = reasons.iter().flat_map(|(_, it)| it.gone.iter());
+        let text = text.collect::<Vec<_>>().join(&say!(language, "; ", "；"));
+        let gone = reasons.iter().flat_map(|(_, it)| it.crashed.iter());
         let mut steps: Vec<u32> = gone.filter_map(|p| self.stopped.get(&p).copied()).collect();
         steps.sort_unstable();
         steps.dedup();
-        (say!(language, "{told}.", "{told}。"), steps)
+        (say!(language, "{text}.", "{text}。"), steps)
     }
 
     /// The wait-for chains of all pending operations.
-    fn waits<P: SharedRegister>(&self, engine: &dyn GlobalState<P>) -> Vec<(ProcessId, Vec<Wait>)> {
+    fn waits<P: SharedRegister>(
+        &self,
+        engine: &dyn GlobalState<P>,
+    ) -> Vec<(ProcessId, Vec<MessageWait>)> {
         let configuration = engine;
         let able = self.busy.without(self.stuck(engine));
-        let up = able.iter().filter(|p| configuration.slot(*p).status == Life::Up);
-        let waits = up.map(|p| (p, P::missing(configuration, p)));
+        let up = able.iter().filter(|p| configuration.state_of(*p).status == ProcessStatus::Up);
+        let waits = up.map(|p| (p, P::wait_chain(configuration, p)));
         waits.filter(|(_, waits)| !waits.is_empty()).collect()
     }
 
@@ -230,9 +245,9 @@ impl Returns {
     ) -> String {
         let waits = self.waits(engine);
         let at_one: ProcessSet = waits.iter().map(|(p, _)| *p).collect();
-        let one = |(_, waits): &(ProcessId, Vec<Wait>)| {
-            let told = waits.iter().map(|wait| wait.told(engine, language));
-            told.collect::<Vec<_>>().join(&say!(language, ", ", "，"))
+        let one = |(_, waits): &(ProcessId, Vec<MessageWait>)| {
+            let text = waits.iter().map(|wait| wait.describe(engine, language));
+            text.collect::<Vec<_>>().join(&say!(language, ", ", "，"))
         };
         let stuck = self.stuck(engine);
         let given_up = obstacles(engine, stuck, language).into_iter().map(|(who, obstacle)| {
@@ -243,16 +258,16 @@ impl Returns {
                 "{who} 只有崩溃并重启、放弃手头的操作，才能完成：{why}",
             )
         });
-        let mut told: Vec<String> = given_up.chain(waits.iter().map(one)).collect();
+        let mut text: Vec<String> = given_up.chain(waits.iter().map(one)).collect();
         let later = self.busy.or(self.due).without(at_one).without(stuck);
         if !later.is_empty() {
             let who = list(language, later.iter());
-            told.push(say!(language, "still to read or write: {who}", "还要读写的进程：{who}"));
+            text.push(say!(language, "still to read or write: {who}", "还要读写的进程：{who}"));
         }
-        let told = told.join(&say!(language, "; ", "；"));
+        let text = text.join(&say!(language, "; ", "；"));
         // A sentence may begin with a name, which is never capitalized.
-        let told = told.strip_prefix("still").map_or(told.clone(), |rest| format!("Still{rest}"));
-        say!(language, "{told}.", "{told}。")
+        let text = text.strip_prefix("still").map_or(text.clone(), |rest| format!("Still{rest}"));
+        say!(language, "{text}.", "{text}。")
     }
 }
 
@@ -261,8 +276,8 @@ fn obstacles<P: SharedRegister>(
     engine: &dyn GlobalState<P>,
     all: ProcessSet,
     language: Language,
-) -> Vec<(String, Obstacle)> {
-    let mut reasons: Vec<(Vec<ProcessId>, Obstacle)> = Vec::new();
+) -> Vec<(String, ProgressObstacle)> {
+    let mut reasons: Vec<(Vec<ProcessId>, ProgressObstacle)> = Vec::new();
     for p in all.iter() {
         let why = P::obstacle(engine, p, language);
         match reasons.iter_mut().find(|(_, known)| *known == why) {
@@ -273,7 +288,7 @@ fn obstacles<P: SharedRegister>(
     reasons.into_iter().map(|(who, why)| (list(language, who), why)).collect()
 }
 
-impl<P: SharedRegister> Monitor<P> for Returns {
+impl<P: SharedRegister> Monitor<P> for RegisterTermination {
     fn name(&self) -> &'static str {
         TERMINATION
     }
@@ -282,41 +297,41 @@ impl<P: SharedRegister> Monitor<P> for Returns {
         phrase!("termination", "可终止性")
     }
 
-    fn state(&mut self, step: u32, process: ProcessId, slot: LocalState<'_, P>) {
-        if slot.status == Life::Stopped {
+    fn on_state(&mut self, step: u32, process: ProcessId, state: LocalState<'_, P>) {
+        if state.status == ProcessStatus::Stopped {
             self.stopped.entry(process).or_insert(step);
         }
         let this = ProcessSet::from_iter([process]);
-        let now = if P::is_busy(slot) { this } else { ProcessSet::default() };
+        let now = if P::is_busy(state) { this } else { ProcessSet::default() };
         self.busy = self.busy.without(this).or(now);
         self.due = self.due.without(this);
     }
 
-    fn settled(&mut self, engine: &dyn GlobalState<P>) {
-        self.due = engine.left().iter().filter(|p| P::is_due(engine, *p)).collect();
+    fn on_step_end(&mut self, engine: &dyn GlobalState<P>) {
+        self.due = engine.surviving().iter().filter(|p| P::is_due(engine, *p)).collect();
     }
 
-    fn heeds(&self, _: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
-        Some(u128::from(P::is_busy(slot)))
+    fn input_digest(&self, _: &[P::Output], state: LocalState<'_, P>) -> Option<u128> {
+        Some(u128::from(P::is_busy(state)))
     }
 
-    fn has_come(&self) -> Option<bool> {
+    fn is_goal_reached(&self) -> Option<bool> {
         Some(self.busy.or(self.due).is_empty())
     }
 
-    fn status(&self, engine: &dyn GlobalState<P>) -> Status {
+    fn status(&self, engine: &dyn GlobalState<P>) -> VerdictStatus {
         match (self.busy.or(self.due).is_empty(), self.hopeless(engine).is_empty()) {
-            (true, _) => Status::Holds,
-            (false, true) => Status::Pending,
-            (false, false) => Status::Impossible,
+            (true, _) => VerdictStatus::Holds,
+            (false, true) => VerdictStatus::Pending,
+            (false, false) => VerdictStatus::Impossible,
         }
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let status = self.status(engine);
         let (why, witness) = match status {
-            Status::Impossible => self.impossible(engine, language),
-            Status::Pending => (self.pending(engine, language), Vec::new()),
+            VerdictStatus::Impossible => self.impossible(engine, language),
+            VerdictStatus::Pending => (self.pending(engine, language), Vec::new()),
             _ => {
                 let why = say!(
                     language,
@@ -326,24 +341,24 @@ impl<P: SharedRegister> Monitor<P> for Returns {
                 (why, Vec::new())
             }
         };
-        Verdict { status, why, witness }
+        PropertyVerdict { status, why, witness }
     }
 
-    fn claims(&self, engine: &dyn GlobalState<P>) -> Vec<Claim> {
+    fn claims(&self, engine: &dyn GlobalState<P>) -> Vec<VerdictClaim> {
         match self.status(engine) {
-            Status::Pending => {
+            VerdictStatus::Pending => {
                 let waits = self.waits(engine);
-                waits.iter().flat_map(|(_, waits)| waits.iter().map(Wait::claim)).collect()
+                waits.iter().flat_map(|(_, waits)| waits.iter().map(MessageWait::claim)).collect()
             }
             _ => Vec::new(),
         }
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         digest_of(&self.busy)
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(self.clone())
     }
 }

@@ -4,12 +4,12 @@ use super::consensus::Value;
 use crate::sim::{GlobalState, LocalState, MessageId, Process, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list};
-use bivalent_wire::{CurveView, OperationView, Status};
+use bivalent_wire::{OperationView, TimeSeriesView, VerdictStatus};
 
 /// The status of a property, with the evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Verdict {
-    pub status: Status,
+pub struct PropertyVerdict {
+    pub status: VerdictStatus,
     /// The reason, in a sentence.
     pub why: String,
     /// The evidence: steps that prove the status, in increasing order.
@@ -18,7 +18,7 @@ pub struct Verdict {
 
 /// A prediction in a verdict's explanation, as data, so that tests can check it against runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Claim {
+pub enum VerdictClaim {
     /// Messages to `who` from `need` of these processes can still arrive, and let it make progress.
     Awaits { who: ProcessId, kind: Phrase, need: u32, from: ProcessSet },
     /// `who` makes progress without help.
@@ -26,12 +26,12 @@ pub enum Claim {
     /// `who` makes no progress without an intervention.
     Stuck { who: ProcessId },
     /// No other value will be decided unless a process loses its stable storage.
-    Binds { value: Value },
+    ValueLocked { value: Value },
 }
 
-impl Verdict {
+impl PropertyVerdict {
     /// Adds a cause with its evidence.
-    pub(super) fn because(self, (cause, steps): (String, Vec<u32>), language: Language) -> Self {
+    pub(super) fn with_cause(self, (cause, steps): (String, Vec<u32>), language: Language) -> Self {
         let Self { status, why, witness } = self;
         let why = say!(language, "{why} {cause}.", "{why}{cause}。");
         let mut witness = [witness, steps].concat();
@@ -50,7 +50,7 @@ pub(super) fn lost_disks<P: Process>(
 ) -> Option<(String, Vec<u32>)> {
     let is_of_them = |(step, p): &&(u32, ProcessId)| *step <= before && who.contains(*p);
     let lost: Vec<(u32, ProcessId)> =
-        engine.forgotten().iter().filter(is_of_them).copied().collect();
+        engine.storage_losses().iter().filter(is_of_them).copied().collect();
     let steps: Vec<u32> = lost.iter().map(|(step, _)| *step).collect();
     let one =
         |(step, p): &(u32, ProcessId)| say!(language, "{p} (step {step})", "{p}（第 {step} 步）");
@@ -74,7 +74,7 @@ pub(super) fn lost_disks<P: Process>(
 /// A runtime monitor of one property.
 ///
 /// It keeps only the state that it needs, which is part of every snapshot. In the model checker,
-/// [`Monitor::memory`] is part of the configuration's fingerprint, so that no violation is lost
+/// [`Monitor::fingerprint`] is part of the configuration's fingerprint, so that no violation is lost
 /// where paths merge.
 pub trait Monitor<P: Process>: Send + Sync {
     /// The property's name in scripts and JSON.
@@ -84,43 +84,43 @@ pub trait Monitor<P: Process>: Send + Sync {
     fn title(&self) -> Phrase;
 
     /// Called when a step begins, with its process if it has one.
-    fn began(&mut self, _process: Option<ProcessId>) {}
+    fn on_step_start(&mut self, _process: Option<ProcessId>) {}
 
     /// Called when a process produces an output.
-    fn output(&mut self, _step: u32, _process: ProcessId, _output: &P::Output) {}
+    fn on_output(&mut self, _step: u32, _process: ProcessId, _output: &P::Output) {}
 
     /// Called when a message or a duplicate is sent.
-    fn sent(&mut self, _step: u32, _id: MessageId) {}
+    fn on_send(&mut self, _step: u32, _id: MessageId) {}
 
     /// Called when a message arrives.
-    fn delivered(&mut self, _step: u32, _id: MessageId, _to: ProcessId) {}
+    fn on_deliver(&mut self, _step: u32, _id: MessageId, _to: ProcessId) {}
 
     /// Called when a process becomes Byzantine or follows its protocol again. It counts as faulty
     /// in either case.
-    fn turned(&mut self, _step: u32, _process: ProcessId) {}
+    fn on_byzantine(&mut self, _step: u32, _process: ProcessId) {}
 
     /// Called with the new state of each process that a step affected.
-    fn state(&mut self, _step: u32, _process: ProcessId, _slot: LocalState<'_, P>) {}
+    fn on_state(&mut self, _step: u32, _process: ProcessId, _slot: LocalState<'_, P>) {}
 
     /// Called with the global state at the end of a step.
-    fn settled(&mut self, _engine: &dyn GlobalState<P>) {}
+    fn on_step_end(&mut self, _engine: &dyn GlobalState<P>) {}
 
     /// Returns a digest of the part of a step that this monitor depends on, given a process's
     /// outputs and new state. `None` if the step cannot affect it. The model checker consults the
     /// monitor only once per digest.
-    fn heeds(&self, told: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
-        Some(digest_of(&(told, slot)))
+    fn input_digest(&self, outputs: &[P::Output], state: LocalState<'_, P>) -> Option<u128> {
+        Some(digest_of(&(outputs, state)))
     }
 
     /// True if the property is violated. `None` if that does not follow from outputs and states
     /// alone, so that the model checker cannot check it.
-    fn is_broken(&self) -> Option<bool> {
+    fn is_violated(&self) -> Option<bool> {
         None
     }
 
     /// True if the goal of a liveness property is reached. `None` if that does not follow from
     /// states alone, so that the model checker cannot look for it.
-    fn has_come(&self) -> Option<bool> {
+    fn is_goal_reached(&self) -> Option<bool> {
         None
     }
 
@@ -132,26 +132,30 @@ pub trait Monitor<P: Process>: Send + Sync {
     /// True if a timing assumption that safety depends on was violated. The model checker has no
     /// time, and discards such runs. `None` if this monitor does not check timing; otherwise the
     /// result must follow from states alone.
-    fn is_untimely(&self) -> Option<bool> {
+    fn violates_timing(&self) -> Option<bool> {
         None
     }
 
     /// The status of the property.
-    fn status(&self, _engine: &dyn GlobalState<P>) -> Status {
-        if self.is_broken() == Some(true) { Status::Violated } else { Status::Holds }
+    fn status(&self, _engine: &dyn GlobalState<P>) -> VerdictStatus {
+        if self.is_violated() == Some(true) {
+            VerdictStatus::Violated
+        } else {
+            VerdictStatus::Holds
+        }
     }
 
     /// The status, with its reason and evidence.
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict;
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict;
 
     /// True if this property depends on the algorithm's rules, so that a seeded bug can be the
     /// cause of a violation.
-    fn rests_on_rules(&self) -> bool {
+    fn depends_on_algorithm(&self) -> bool {
         true
     }
 
     /// Returns the predictions in its verdict's explanation.
-    fn claims(&self, _engine: &dyn GlobalState<P>) -> Vec<Claim> {
+    fn claims(&self, _engine: &dyn GlobalState<P>) -> Vec<VerdictClaim> {
         Vec::new()
     }
 
@@ -161,19 +165,19 @@ pub trait Monitor<P: Process>: Send + Sync {
     }
 
     /// Returns the time series that it checks, if any.
-    fn curve(&self, _: Language) -> Option<CurveView> {
+    fn time_series(&self, _: Language) -> Option<TimeSeriesView> {
         None
     }
 
     /// Returns a digest of the monitor's state, as far as that can affect later verdicts.
-    fn memory(&self) -> u128;
+    fn fingerprint(&self) -> u128;
 
     /// A copy for a snapshot.
-    fn boxed(&self) -> Box<dyn Monitor<P>>;
+    fn clone_box(&self) -> Box<dyn Monitor<P>>;
 }
 
 impl<P: Process> Clone for Box<dyn Monitor<P>> {
     fn clone(&self) -> Self {
-        self.boxed()
+        self.clone_box()
     }
 }

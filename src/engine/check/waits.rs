@@ -1,15 +1,15 @@
 //! Wait-for relations between processes, and the faults that currently block them: crashes, pauses,
 //! cut links.
 
-use super::replication::Sequence;
-use super::verdict::Claim;
-use crate::sim::{GlobalState, PARTS_PER_THOUSAND, Process, ProcessId, ProcessSet, Status as Life};
-use bivalent_wire::words::{Language, Phrase, list, one_of, spaced};
+use super::replication::SequenceNumber;
+use super::verdict::VerdictClaim;
+use crate::sim::{GlobalState, PARTS_PER_THOUSAND, Process, ProcessId, ProcessSet, ProcessStatus};
+use bivalent_wire::words::{Language, Phrase, concat_spaced, list, one_of};
 use bivalent_wire::{phrase, say};
 
 /// The messages that a process is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Wait {
+pub struct MessageWait {
     pub who: ProcessId,
     /// The kind of message: `prepare`, with its measure word in Chinese.
     pub kind: Phrase,
@@ -26,33 +26,33 @@ pub struct Wait {
     /// The view, if it matters.
     pub view: Option<u32>,
     /// The sequence number, if it matters.
-    pub place: Option<Sequence>,
+    pub sequence: Option<SequenceNumber>,
 }
 
-impl Wait {
+impl MessageWait {
     pub fn new(who: ProcessId, kind: Phrase, need: u32, from: ProcessSet) -> Self {
         let nobody = ProcessSet::default;
         let (sent, idle, spent) = (nobody(), nobody(), nobody());
-        Self { who, kind, need, from, sent, idle, spent, view: None, place: None }
+        Self { who, kind, need, from, sent, idle, spent, view: None, sequence: None }
     }
 
-    pub(super) fn claim(&self) -> Claim {
-        Claim::Awaits { who: self.who, kind: self.kind, need: self.need, from: self.from }
+    pub(super) fn claim(&self) -> VerdictClaim {
+        VerdictClaim::Awaits { who: self.who, kind: self.kind, need: self.need, from: self.from }
     }
 
     /// Describes the wait, including the faults that block it.
-    pub(super) fn told<P: Process>(
+    pub(super) fn describe<P: Process>(
         &self,
         engine: &dyn GlobalState<P>,
         language: Language,
     ) -> String {
-        let Wait { who, need, from, sent, idle, spent, view, place, .. } = *self;
+        let MessageWait { who, need, from, sent, idle, spent, view, sequence, .. } = *self;
         let kind = self.kind.say(language);
         let whom = match from.len() > need {
             true => one_of(language, from.iter()),
             false => list(language, from.iter()),
         };
-        let whose = spaced(&whom, "的");
+        let whose = concat_spaced(&whom, "的");
         let article = if kind.starts_with(['a', 'e', 'i', 'o', 'u']) { "an" } else { "a" };
         let what = match need {
             1 => say!(language, "{article} {kind} from {whom}", "{whose} 1 {kind}"),
@@ -64,11 +64,11 @@ impl Wait {
                 say!(language, "{need} {kinds} from {whom}", "{whose} {need} {kind}")
             }
         };
-        let told = match (view, place) {
-            (Some(view), Some(place)) => say!(
+        let text = match (view, sequence) {
+            (Some(view), Some(sequence)) => say!(
                 language,
-                "{who} waits for {what} in view {view}, for sequence number {place}",
-                "{who} 在视图 {view} 的序号 {place} 上还差 {what}",
+                "{who} waits for {what} in view {view}, for sequence number {sequence}",
+                "{who} 在视图 {view} 的序号 {sequence} 上还差 {what}",
             ),
             (Some(view), None) => say!(
                 language,
@@ -77,7 +77,7 @@ impl Wait {
             ),
             _ => say!(language, "{who} waits for {what}", "{who} 还差 {what}"),
         };
-        hindered(engine, told, who, (from, sent, idle, spent), language)
+        with_blockers(engine, text, who, (from, sent, idle, spent), language)
     }
 }
 
@@ -89,10 +89,10 @@ pub(super) fn can_help<P: Process>(
     q: ProcessId,
     is_sent: bool,
 ) -> bool {
-    let is_up = engine.slot(q).status == Life::Up;
+    let is_up = engine.state_of(q).status == ProcessStatus::Up;
     match is_sent {
         true => !engine.network().is_cut(q, p) && !is_held(engine, q, p),
-        false => q == p || is_up && gets(engine, p, q) && gets(engine, q, p),
+        false => q == p || is_up && link_works(engine, p, q) && link_works(engine, q, p),
     }
 }
 
@@ -100,25 +100,25 @@ pub(super) fn can_help<P: Process>(
 fn is_held<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: ProcessId) -> bool {
     let messages = engine.messages();
     let mut between = messages.filter(|(_, it)| it.id.from == from && it.to == to).peekable();
-    between.peek().is_some() && between.all(|(key, _)| engine.flight(key).held)
+    between.peek().is_some() && between.all(|(key, _)| engine.delivery(key).held)
 }
 
 /// Appends the faults that block a wait to a sentence.
-pub(super) fn hindered<P: Process>(
+pub(super) fn with_blockers<P: Process>(
     engine: &dyn GlobalState<P>,
     sentence: String,
     p: ProcessId,
     who: (ProcessSet, ProcessSet, ProcessSet, ProcessSet),
     language: Language,
 ) -> String {
-    match hindrances(engine, p, who, language) {
+    match describe_blockers(engine, p, who, language) {
         Some(why) => say!(language, "{sentence} ({why})", "{sentence}（{why}）"),
         None => sentence,
     }
 }
 
 /// True if a link currently delivers messages.
-fn gets<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: ProcessId) -> bool {
+fn link_works<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: ProcessId) -> bool {
     let network = engine.network();
     !network.is_cut(from, to) && network.quality(from, to).loss < PARTS_PER_THOUSAND
 }
@@ -126,28 +126,28 @@ fn gets<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: ProcessId)
 /// Describes the faults that block each sender, grouped by reason: `p1 down, nothing gets to p2`.
 /// Messages of `sent` are in transit, those of `idle` have to be requested, and those of `spent`
 /// requested again.
-fn hindrances<P: Process>(
+fn describe_blockers<P: Process>(
     engine: &dyn GlobalState<P>,
     p: ProcessId,
     (from, sent, idle, spent): (ProcessSet, ProcessSet, ProcessSet, ProcessSet),
     language: Language,
 ) -> Option<String> {
-    let life = |q: ProcessId| engine.slot(q).status;
+    let life = |q: ProcessId| engine.state_of(q).status;
     let others = from.without(ProcessSet::from_iter([p]));
     let (coming, asked) = (others.and(sent), others.without(sent));
     let of = |all: ProcessSet, is_so: &dyn Fn(ProcessId) -> bool| -> ProcessSet {
         all.iter().filter(|q| is_so(*q)).collect()
     };
     let down = of(asked, &|q| life(q).is_down());
-    let paused = of(asked, &|q| life(q) == Life::Paused);
+    let paused = of(asked, &|q| life(q) == ProcessStatus::Paused);
     let up = asked.without(down).without(paused);
     let unheard =
-        of(up, &|q| !gets(engine, q, p)).or(of(coming, &|q| engine.network().is_cut(q, p)));
+        of(up, &|q| !link_works(engine, q, p)).or(of(coming, &|q| engine.network().is_cut(q, p)));
     let held = of(coming.without(unheard), &|q| is_held(engine, q, p));
-    let unreached = of(up, &|q| !gets(engine, p, q)).without(unheard);
+    let unreached = of(up, &|q| !link_works(engine, p, q)).without(unheard);
     let free = up.without(unheard).without(unreached);
-    let lying = of(up, &|q| engine.slot(q).conduct.is_some());
-    let told = [
+    let lying = of(up, &|q| engine.state_of(q).behaviour.is_some());
+    let text = [
         (down, phrase!("{} down", "{} 已崩溃")),
         (paused, phrase!("{} paused", "{} 已暂停")),
         (lying, phrase!("{} turned traitor", "{} 已叛变")),
@@ -160,9 +160,9 @@ fn hindrances<P: Process>(
             phrase!("{} only if asked to send it again", "{} 要有人要求重发才会再发"),
         ),
     ];
-    let told = told.into_iter().filter(|(who, _)| !who.is_empty());
-    let told =
-        told.map(|(who, phrase)| phrase.say(language).replace("{}", &list(language, who.iter())));
-    let told: Vec<String> = told.collect();
-    (!told.is_empty()).then(|| told.join(&say!(language, ", ", "，")))
+    let text = text.into_iter().filter(|(who, _)| !who.is_empty());
+    let text =
+        text.map(|(who, phrase)| phrase.say(language).replace("{}", &list(language, who.iter())));
+    let text: Vec<String> = text.collect();
+    (!text.is_empty()).then(|| text.join(&say!(language, ", ", "，")))
 }

@@ -1,8 +1,9 @@
 //! Interventions in words.
 
-use super::portrait::Words;
+use super::presentation::ProtocolText;
 use crate::sim::{
-    Action, CrashSemantics, HONEST, Keep, Memory, MessageId, Process, ProcessId, Recovery, Schedule,
+    Action, CrashRetention, CrashSemantics, HONEST, MessageId, Process, ProcessId, RecoveredState,
+    Recovery, Schedule,
 };
 use bivalent_wire::words::{Language, list, percent};
 use bivalent_wire::{phrase, say};
@@ -22,8 +23,8 @@ pub fn describe_crashes(semantics: CrashSemantics, language: Language) -> String
     };
     let recovery = recovery.say(language);
     let kept = |keep| match keep {
-        Keep::Lost => phrase!("lost", "丢失").say(language),
-        Keep::Kept => phrase!("kept", "保留").say(language),
+        CrashRetention::Lost => phrase!("lost", "丢失").say(language),
+        CrashRetention::Kept => phrase!("kept", "保留").say(language),
     };
     let CrashSemantics { inbound, outbound, timers, .. } = semantics;
     let (inbound, outbound, timers) = (kept(inbound), kept(outbound), kept(timers));
@@ -35,7 +36,7 @@ pub fn describe_crashes(semantics: CrashSemantics, language: Language) -> String
 }
 
 /// Describes an intervention. `named` supplies the display names of messages.
-pub fn describe<P: Words>(
+pub fn describe_action<P: ProtocolText>(
     protocol: &P,
     action: &Action<<P::Process as Process>::Input>,
     named: &dyn Fn(MessageId) -> String,
@@ -59,10 +60,10 @@ pub fn describe<P: Words>(
             "{p} 将在下一个事件中完成 {after} 个动作后崩溃",
         ),
         Action::Recover(p, None) => say!(language, "{p} comes back", "{p} 恢复运行"),
-        Action::Recover(p, Some(Memory::Stable)) => {
+        Action::Recover(p, Some(RecoveredState::Stable)) => {
             say!(language, "{p} comes back with its disk", "{p} 重启，磁盘数据还在")
         }
-        Action::Recover(p, Some(Memory::Nothing)) => {
+        Action::Recover(p, Some(RecoveredState::Nothing)) => {
             say!(language, "{p} comes back with an empty disk", "{p} 重启，数据全丢")
         }
         Action::Pause(p) => say!(language, "{p} is paused", "{p} 暂停"),
@@ -82,8 +83,8 @@ pub fn describe<P: Words>(
             let p = id.process;
             say!(language, "{p}'s timer fires now", "{p} 的定时器立即触发")
         }
-        Action::Choose(p, option) => protocol.choice(*p, *option, language),
-        Action::Input(p, input) => protocol.input(*p, input, language),
+        Action::Choose(p, option) => protocol.describe_choice(*p, *option, language),
+        Action::Input(p, input) => protocol.describe_input(*p, input, language),
         Action::Move(p, _) => say!(language, "{p} moves", "{p} 移动"),
         Action::SetClock(p, clock) => {
             let (offset, drift) = (clock.offset / 1000, clock.drift);
@@ -99,7 +100,7 @@ pub fn describe<P: Words>(
         Action::Heal(a, b) => {
             say!(language, "the link from {a} to {b} is healed", "恢复从 {a} 到 {b} 的链路")
         }
-        Action::Split(group) => {
+        Action::Partition(group) => {
             let who = list(language, group);
             say!(language, "{who} cut off from all others", "{who} 与其他进程隔离")
         }
@@ -130,21 +131,26 @@ pub fn describe<P: Words>(
             let meaning = describe_crashes(*semantics, language);
             say!(language, "from now on {meaning}", "从现在起，{meaning}")
         }
-        Action::Turn(group, conduct) => {
+        Action::SetBehaviour(group, behaviour) => {
             let who = list(language, group);
-            match protocol.conduct(conduct) {
-                _ if conduct == HONEST => {
+            match protocol.behaviour_title(behaviour) {
+                _ if behaviour == HONEST => {
                     say!(language, "{who} keeps to the protocol again", "{who} 重新遵守协议",)
                 }
-                Some(conduct) => {
-                    let conduct = conduct.say(language);
-                    say!(language, "{who} turns traitor: {conduct}", "{who} 成为叛徒：{conduct}")
+                Some(behaviour) => {
+                    let behaviour = behaviour.say(language);
+                    say!(
+                        language,
+                        "{who} turns traitor: {behaviour}",
+                        "{who} 成为叛徒：{behaviour}"
+                    )
                 }
-                None => say!(language, "{who} is to be {conduct}", "要求 {who} {conduct}"),
+                None => say!(language, "{who} is to be {behaviour}", "要求 {who} {behaviour}"),
             }
         }
         Action::Forge(_, field, value) => {
-            let name = protocol.field(field).map_or(field.as_str(), |field| field.say(language));
+            let name =
+                protocol.field_title(field).map_or(field.as_str(), |field| field.say(language));
             let named = protocol.field_options(field).get(*value as usize);
             let value =
                 named.map_or_else(|| value.to_string(), |words| words.say(language).to_owned());

@@ -1,11 +1,11 @@
 //! The message for a run that has reached a memory limit.
 
-use crate::sim::{Exceeded, MAX_MEMORY};
+use crate::sim::{MAX_MEMORY, MemoryOverrun};
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, grouped};
+use bivalent_wire::words::{Language, group_digits};
 
 /// Explains which limit ended a run at `step`, and what to change.
-pub(super) fn describe(exceeded: Exceeded, step: u32, language: Language) -> String {
+pub(super) fn describe(exceeded: MemoryOverrun, step: u32, language: Language) -> String {
     let megabytes = MAX_MEMORY / 1_000_000;
     let memory = say!(
         language,
@@ -13,8 +13,8 @@ pub(super) fn describe(exceeded: Exceeded, step: u32, language: Language) -> Str
         "运行在第 {step} 步停止：已达到 {megabytes} MB 的内存上限",
     );
     match exceeded {
-        Exceeded::Effects { in_flight, line } => {
-            let in_flight = grouped(in_flight as u64);
+        MemoryOverrun::Effects { in_flight, line } => {
+            let in_flight = group_digits(in_flight as u64);
             let advice = match line {
                 Some(line) => say!(
                     language,
@@ -33,7 +33,7 @@ pub(super) fn describe(exceeded: Exceeded, step: u32, language: Language) -> Str
                 "{memory}（在途消息：{in_flight}）。{advice}",
             )
         }
-        Exceeded::State => say!(
+        MemoryOverrun::State => say!(
             language,
             "{memory}. The logs and variables of the processes take most of it; use fewer processes or store less.",
             "{memory}。大部分内存被进程的日志和变量占用；请减少进程数或保存的数据。",

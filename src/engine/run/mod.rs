@@ -5,32 +5,36 @@
 //! independent of the page.
 
 mod changes;
-mod drawing;
-mod explain;
+mod errors_zh;
+mod fault_injection;
 mod intervention;
 mod limit;
 mod log;
-mod machine;
+mod manual;
 mod parameter;
-mod portrait;
+mod presentation;
 mod protocol;
 mod scenario;
-mod storm;
+mod time_machine;
 mod tree;
 
 pub use bivalent_wire::intervention::{
-    BadIntervention, Intervention, gesture, letter_of, verb_of, verbs,
+    Intervention, InterventionError, format_actions, letter_of, verb_of, verbs,
 };
-pub use changes::{reset, retitled};
-pub use intervention::{describe, describe_crashes, describe_schedule};
-pub use log::{Happening, Log, Passage, Record};
-pub use machine::{Coming, Lane, MAX_STEPS, Machine, Mismatch, Moment};
+pub use changes::{changed_parameters, title_with_changes};
+pub use fault_injection::random_faults;
+pub use intervention::{describe_action, describe_crashes, describe_schedule};
+pub use log::{LogReader, LoggedEffect, SentMessage, StepRecord};
 pub use parameter::{
-    BadSetting, Choice, FLAG, Kind, Parameter, SEED, Settings, TextError, TextForm, named, options,
-    seed,
+    DEFAULT_SEED, EnumOption, FLAG_OPTIONS, Parameter, ParameterKind, ProtocolSettings,
+    SettingError, TextError, TextSyntax, option_names, option_views, seed_view,
 };
-pub use portrait::{Entry, Portrait, Price, Tariff, Words, gathering};
-pub use protocol::{About, BadInput, BuiltIn, InputForm, Milestone, Protocol};
-pub use scenario::{BadScenario, MAX_INTERVENTIONS, MAX_PROCESSES, Scenario};
-pub use storm::storm;
-pub use tree::{Branch, Departure, RunError, Tree};
+pub use presentation::{
+    MessageComplexity, MessageCount, ProcessSummary, ProtocolText, StateEntry, quorum_progress,
+};
+pub use protocol::{BuiltInScenario, InputError, InputSpec, Milestone, Protocol, ProtocolInfo};
+pub use scenario::{MAX_INTERVENTIONS, MAX_PROCESSES, Scenario, ScenarioError};
+pub use time_machine::{
+    DigestMismatch, MAX_STEPS, MonitoredProperty, RunState, StepPreview, TimeMachine,
+};
+pub use tree::{Branch, BranchCause, RunError, RunTree};

@@ -2,14 +2,14 @@
 
 use super::MAX_PROCESSES;
 use bivalent_wire::words::{Language, Phrase, clip};
-use bivalent_wire::{BrokenRule, Group, ParameterView};
+use bivalent_wire::{ParameterGroup, ParameterView, SeededBug};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The type of a parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum ParameterKind {
     /// A number in an inclusive range.
     Number {
         low: u32,
@@ -18,7 +18,7 @@ pub enum Kind {
     /// A number of processes; larger numbers mean all of them.
     Processes,
     /// A fraction, written in thousandths in links and displayed as a percentage.
-    Share,
+    Fraction,
     /// An enumeration: (name in links, display name).
     Choice(&'static [(&'static str, Phrase)]),
     /// The correct algorithm, followed by its variants with a seeded bug. Each display name
@@ -26,12 +26,12 @@ pub enum Kind {
     Variant(&'static [(&'static str, Phrase)]),
     Flag,
     /// A text with its own syntax, empty by default.
-    Text(TextForm),
+    Text(TextSyntax),
 }
 
 /// The syntax of a text parameter. It may use only characters that a link can hold.
 #[derive(Clone, Copy, Debug)]
-pub struct TextForm {
+pub struct TextSyntax {
     /// A short description of the syntax with an example, such as
     /// `terms of each log, such as 112/11`.
     pub expected: Phrase,
@@ -58,41 +58,42 @@ impl TextError {
     }
 }
 
-impl PartialEq for TextForm {
+impl PartialEq for TextSyntax {
     fn eq(&self, other: &Self) -> bool {
         self.expected == other.expected
     }
 }
 
-impl Eq for TextForm {}
+impl Eq for TextSyntax {}
 
 /// An option of an enumeration: (value, name in links, display name).
-pub type Choice<T> = (T, &'static str, Phrase);
+pub type EnumOption<T> = (T, &'static str, Phrase);
 
 /// Returns the names and display names of options, for [`Parameter::choice`] and
 /// [`Parameter::variant`].
-pub const fn named<T: Copy, const N: usize>(
-    options: [Choice<T>; N],
+pub const fn option_names<T: Copy, const N: usize>(
+    options: [EnumOption<T>; N],
 ) -> [(&'static str, Phrase); N] {
     let mut named = [("", phrase!("", "")); N];
-    let mut place = 0;
-    while place < N {
-        named[place] = (options[place].1, options[place].2);
-        place += 1;
+    let mut index = 0;
+    while index < N {
+        named[index] = (options[index].1, options[index].2);
+        index += 1;
     }
     named
 }
 
-/// The two values of a [`Kind::Flag`]: (name in links, display name).
-pub const FLAG: &[(&str, Phrase)] = &[("off", phrase!("off", "关")), ("on", phrase!("on", "开"))];
+/// The two values of a [`ParameterKind::Flag`]: (name in links, display name).
+pub const FLAG_OPTIONS: &[(&str, Phrase)] =
+    &[("off", phrase!("off", "关")), ("on", phrase!("on", "开"))];
 
-impl Kind {
+impl ParameterKind {
     /// The allowed values of an enumeration; empty for a number.
     pub fn options(self) -> &'static [(&'static str, Phrase)] {
         match self {
-            Self::Number { .. } | Self::Processes | Self::Share | Self::Text(_) => &[],
+            Self::Number { .. } | Self::Processes | Self::Fraction | Self::Text(_) => &[],
             Self::Choice(options) | Self::Variant(options) => options,
-            Self::Flag => FLAG,
+            Self::Flag => FLAG_OPTIONS,
         }
     }
 
@@ -101,7 +102,7 @@ impl Kind {
         match self {
             Self::Number { low, high } => (low, high),
             Self::Processes => (0, MAX_PROCESSES),
-            Self::Share => (0, 1000),
+            Self::Fraction => (0, 1000),
             Self::Choice(_) | Self::Variant(_) | Self::Flag | Self::Text(_) => (0, 0),
         }
     }
@@ -116,16 +117,16 @@ pub struct Parameter {
     pub title: Phrase,
     pub help: Phrase,
     /// The group that it is shown in.
-    pub group: Group,
+    pub group: ParameterGroup,
     /// Its type.
-    pub kind: Kind,
+    pub kind: ParameterKind,
     /// Its default: a number, or the index of an option; 1 is on.
     pub default: u32,
 }
 
 /// An error for an unknown parameter or an invalid value.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum BadSetting {
+pub enum SettingError {
     #[error("there is no parameter `{name}`; there are: {known}", known = .known.join(", "))]
     Unknown {
         name: String,
@@ -138,17 +139,17 @@ pub enum BadSetting {
     /// Not one of the allowed names.
     #[error("`{name}` must be one of {options}, not `{text}`")]
     NotAnOption { name: String, text: String, options: String },
-    /// The text does not have the syntax of its [`Kind::Text`] parameter.
+    /// The text does not have the syntax of its [`ParameterKind::FString`] parameter.
     #[error("`{name}` must be {expected}, not `{text}`", expected = .expected.say(Language::English))]
-    NotOfForm { name: String, text: String, expected: Phrase },
-    /// The text of a [`Kind::Text`] parameter violates a constraint.
+    InvalidSyntax { name: String, text: String, expected: Phrase },
+    /// The text of a [`ParameterKind::FString`] parameter violates a constraint.
     #[error("`{name}`: {en}")]
     BreaksRule { name: &'static str, en: String, zh: String },
 }
 
-impl BadSetting {
+impl SettingError {
     /// Adds parameters to the list of known ones.
-    pub fn besides(self, others: &[&'static str]) -> Self {
+    pub fn with_known(self, others: &[&'static str]) -> Self {
         match self {
             Self::Unknown { name, known } => {
                 Self::Unknown { name, known: [others, &known].concat() }
@@ -167,17 +168,17 @@ impl Parameter {
         (low, high): (u32, u32),
         default: u32,
     ) -> Self {
-        Self::new(name, title, help, Kind::Number { low, high }, default)
+        Self::new(name, title, help, ParameterKind::Number { low, high }, default)
     }
 
     /// A number of processes, from none to all.
     pub const fn processes(name: &'static str, title: Phrase, help: Phrase, default: u32) -> Self {
-        Self::new(name, title, help, Kind::Processes, default)
+        Self::new(name, title, help, ParameterKind::Processes, default)
     }
 
     /// A fraction, in thousandths.
-    pub const fn share(name: &'static str, title: Phrase, help: Phrase, default: u32) -> Self {
-        Self::new(name, title, help, Kind::Share, default)
+    pub const fn fraction(name: &'static str, title: Phrase, help: Phrase, default: u32) -> Self {
+        Self::new(name, title, help, ParameterKind::Fraction, default)
     }
 
     /// An enumeration whose first option is the default.
@@ -187,7 +188,7 @@ impl Parameter {
         help: Phrase,
         options: &'static [(&'static str, Phrase)],
     ) -> Self {
-        Self::new(name, title, help, Kind::Choice(options), 0)
+        Self::new(name, title, help, ParameterKind::Choice(options), 0)
     }
 
     /// A choice between the correct algorithm, which is the default, and variants with a seeded
@@ -198,43 +199,44 @@ impl Parameter {
         help: Phrase,
         options: &'static [(&'static str, Phrase)],
     ) -> Self {
-        Self::new(name, title, help, Kind::Variant(options), 0).of(Group::Basics)
+        Self::new(name, title, help, ParameterKind::Variant(options), 0)
+            .in_group(ParameterGroup::Basics)
     }
 
     /// The standard `bug` parameter: the algorithm as published, or with one seeded bug.
-    pub const fn broken_rule(options: &'static [(&'static str, Phrase)]) -> Self {
+    pub const fn seeded_bug(options: &'static [(&'static str, Phrase)]) -> Self {
         let help = phrase!("Which of its rules is broken.", "违反哪条规则。");
         Self::variant("bug", phrase!("broken rule", "缺陷"), help, options)
     }
 
     /// A text, empty by default.
-    pub const fn text(name: &'static str, title: Phrase, help: Phrase, form: TextForm) -> Self {
-        Self::new(name, title, help, Kind::Text(form), 0)
+    pub const fn text(name: &'static str, title: Phrase, help: Phrase, form: TextSyntax) -> Self {
+        Self::new(name, title, help, ParameterKind::Text(form), 0)
     }
 
     /// A switch that is off by default.
     pub const fn flag(name: &'static str, title: Phrase, help: Phrase) -> Self {
-        Self::new(name, title, help, Kind::Flag, 0)
+        Self::new(name, title, help, ParameterKind::Flag, 0)
     }
 
     const fn new(
         name: &'static str,
         title: Phrase,
         help: Phrase,
-        kind: Kind,
+        kind: ParameterKind,
         default: u32,
     ) -> Self {
-        Self { name, title, help, group: Group::Algorithm, kind, default }
+        Self { name, title, help, group: ParameterGroup::Algorithm, kind, default }
     }
 
     /// The number of operations in the workload of each process.
-    pub const fn operations(usual: u32) -> Self {
+    pub const fn operations(default: u32) -> Self {
         let title = phrase!("operations", "操作数");
         let help = phrase!(
             "After so many operations a process begins none by itself.",
             "每个进程完成这么多次操作后，不再自动读写。"
         );
-        Self::number("operations", title, help, (0, 20), usual).of(Group::Basics)
+        Self::number("operations", title, help, (0, 20), default).in_group(ParameterGroup::Basics)
     }
 
     /// The pause between two operations of the workload.
@@ -248,10 +250,10 @@ impl Parameter {
         (1, 10_000),
         20,
     )
-    .of(Group::Timing);
+    .in_group(ParameterGroup::Timing);
 
     /// Puts the parameter into another group.
-    pub const fn of(self, group: Group) -> Self {
+    pub const fn in_group(self, group: ParameterGroup) -> Self {
         Self { group, ..self }
     }
 
@@ -260,27 +262,27 @@ impl Parameter {
     /// # Errors
     ///
     /// Returns an error that lists the allowed values if it is invalid.
-    pub fn read(&self, text: &str) -> Result<u32, BadSetting> {
+    pub fn parse(&self, text: &str) -> Result<u32, SettingError> {
         let name = self.name.to_owned();
         match self.kind {
-            Kind::Number { .. } | Kind::Processes | Kind::Share => {
+            ParameterKind::Number { .. } | ParameterKind::Processes | ParameterKind::Fraction => {
                 let (low, high) = self.kind.range();
                 let value = text.parse().ok().filter(|value| (low..=high).contains(value));
                 value.ok_or_else(|| {
                     let (text, low, high) = (clip(text), low.into(), high.into());
-                    BadSetting::NotInRange { name, text, low, high }
+                    SettingError::NotInRange { name, text, low, high }
                 })
             }
-            Kind::Text(TextForm { expected, .. }) => {
-                Err(BadSetting::NotOfForm { name, text: clip(text), expected })
+            ParameterKind::Text(TextSyntax { expected, .. }) => {
+                Err(SettingError::InvalidSyntax { name, text: clip(text), expected })
             }
-            Kind::Choice(_) | Kind::Variant(_) | Kind::Flag => {
+            ParameterKind::Choice(_) | ParameterKind::Variant(_) | ParameterKind::Flag => {
                 let options = self.kind.options();
-                options.iter().position(|(o, _)| *o == text).map(|place| place as u32).ok_or_else(
+                options.iter().position(|(o, _)| *o == text).map(|index| index as u32).ok_or_else(
                     || {
                         let names: Vec<&str> = options.iter().map(|(o, _)| *o).collect();
                         let (text, options) = (clip(text), names.join(", "));
-                        BadSetting::NotAnOption { name, text, options }
+                        SettingError::NotAnOption { name, text, options }
                     },
                 )
             }
@@ -290,33 +292,35 @@ impl Parameter {
     /// Returns the view of this parameter with `value`, for a run with this number of processes.
     fn view(&self, value: u32, processes: u32, language: Language) -> ParameterView {
         let (low, mut high) = self.kind.range();
-        let (mut value, mut usual) = (value, self.default);
-        if self.kind == Kind::Processes {
+        let (mut value, mut default) = (value, self.default);
+        if self.kind == ParameterKind::Processes {
             high = processes;
-            (value, usual) = (value.min(high), usual.min(high));
+            (value, default) = (value.min(high), default.min(high));
         }
         ParameterView {
             name: self.name.to_owned(),
             title: self.title.say(language).to_owned(),
             help: self.help.say(language).to_owned(),
             group: self.group,
-            value: self.show(value),
-            usual: self.show(usual),
-            options: options(self.kind.options(), language),
-            flag: self.kind == Kind::Flag,
+            value: self.format(value),
+            usual: self.format(default),
+            options: option_views(self.kind.options(), language),
+            flag: self.kind == ParameterKind::Flag,
             low: low.into(),
             high: high.into(),
-            per_mille: self.kind == Kind::Share,
-            text: matches!(self.kind, Kind::Text(_)),
+            per_mille: self.kind == ParameterKind::Fraction,
+            text: matches!(self.kind, ParameterKind::Text(_)),
         }
     }
 
     /// Formats a value as in a link.
-    pub fn show(&self, value: u32) -> String {
+    pub fn format(&self, value: u32) -> String {
         match self.kind {
-            Kind::Number { .. } | Kind::Processes | Kind::Share => value.to_string(),
-            Kind::Text(_) => String::new(),
-            Kind::Choice(_) | Kind::Variant(_) | Kind::Flag => {
+            ParameterKind::Number { .. } | ParameterKind::Processes | ParameterKind::Fraction => {
+                value.to_string()
+            }
+            ParameterKind::Text(_) => String::new(),
+            ParameterKind::Choice(_) | ParameterKind::Variant(_) | ParameterKind::Flag => {
                 let option = self.kind.options().get(value as usize);
                 option.map_or_else(String::new, |(name, _)| (*name).to_owned())
             }
@@ -325,26 +329,26 @@ impl Parameter {
 }
 
 /// The default seed.
-pub const SEED: u64 = 1;
+pub const DEFAULT_SEED: u64 = 1;
 
 /// Returns the view of the `seed` parameter of a run or an overlay.
-pub fn seed(value: u64, language: Language) -> ParameterView {
+pub fn seed_view(value: u64, language: Language) -> ParameterView {
     ParameterView {
         name: "seed".to_owned(),
         title: phrase!("seed", "随机种子").say(language).to_owned(),
         help: phrase!("Determines everything random.", "一切随机都由它决定。")
             .say(language)
             .to_owned(),
-        group: Group::Basics,
+        group: ParameterGroup::Basics,
         value: value.to_string(),
-        usual: SEED.to_string(),
+        usual: DEFAULT_SEED.to_string(),
         high: u64::MAX,
         ..ParameterView::default()
     }
 }
 
 /// Localizes the options of an enumeration: (name in links, display name).
-pub fn options(all: &[(&str, Phrase)], language: Language) -> Vec<(String, String)> {
+pub fn option_views(all: &[(&str, Phrase)], language: Language) -> Vec<(String, String)> {
     let option =
         |(name, title): &(&str, Phrase)| ((*name).to_owned(), title.say(language).to_owned());
     all.iter().map(option).collect()
@@ -352,40 +356,45 @@ pub fn options(all: &[(&str, Phrase)], language: Language) -> Vec<(String, Strin
 
 /// The values of a protocol's parameters. Missing ones have their defaults.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Settings {
+pub struct ProtocolSettings {
     parameters: &'static [Parameter],
     values: BTreeMap<&'static str, u32>,
-    /// The values of [`Kind::Text`].
+    /// The values of [`ParameterKind::FString`].
     texts: BTreeMap<&'static str, Arc<str>>,
     /// The parameters that the user's program declares.
-    brought: &'static [Parameter],
+    program_parameters: &'static [Parameter],
 }
 
-impl Settings {
+impl ProtocolSettings {
     pub fn new(parameters: &'static [Parameter]) -> Self {
-        Self { parameters, values: BTreeMap::new(), texts: BTreeMap::new(), brought: &[] }
+        Self {
+            parameters,
+            values: BTreeMap::new(),
+            texts: BTreeMap::new(),
+            program_parameters: &[],
+        }
     }
 
     /// The value of a parameter. Several parameters can share a name, with different defaults.
     pub fn get(&self, parameter: &Parameter) -> u32 {
-        let usual = || self.parameter(parameter.name).unwrap_or(parameter).default;
-        self.values.get(parameter.name).copied().unwrap_or_else(usual)
+        let default = || self.parameter(parameter.name).unwrap_or(parameter).default;
+        self.values.get(parameter.name).copied().unwrap_or_else(default)
     }
 
-    /// The value of a [`Kind::Text`].
+    /// The value of a [`ParameterKind::FString`].
     pub fn text(&self, parameter: &Parameter) -> &str {
         self.texts.get(parameter.name).map_or("", |text| text)
     }
 
-    /// True if a [`Kind::Flag`] is on.
+    /// True if a [`ParameterKind::Flag`] is on.
     pub fn is_on(&self, parameter: &Parameter) -> bool {
         self.get(parameter) == 1
     }
 
     /// The selected option of an enumeration.
-    pub fn choice<T: Copy>(&self, parameter: &Parameter, options: &[Choice<T>]) -> T {
-        let place = self.get(parameter) as usize;
-        options.get(place).unwrap_or(&options[0]).0
+    pub fn choice<T: Copy>(&self, parameter: &Parameter, options: &[EnumOption<T>]) -> T {
+        let index = self.get(parameter) as usize;
+        options.get(index).unwrap_or(&options[0]).0
     }
 
     /// Sets a parameter from text.
@@ -393,20 +402,20 @@ impl Settings {
     /// # Errors
     ///
     /// Returns an error that lists the allowed values if the name or value is invalid.
-    pub fn set(&mut self, name: &str, text: &str) -> Result<(), BadSetting> {
+    pub fn set(&mut self, name: &str, text: &str) -> Result<(), SettingError> {
         let Some(parameter) = self.parameter(name) else {
             let known = self.parameters().map(|p| p.name).collect();
-            return Err(BadSetting::Unknown { name: clip(name), known });
+            return Err(SettingError::Unknown { name: clip(name), known });
         };
-        if let Kind::Text(form) = parameter.kind {
+        if let ParameterKind::Text(form) = parameter.kind {
             let parsed = if text.is_empty() { Ok(String::new()) } else { (form.parse)(text) };
             let parsed = parsed.map_err(|error| match error {
                 TextError::Syntax => {
                     let (name, expected) = (name.to_owned(), form.expected);
-                    BadSetting::NotOfForm { name, text: clip(text), expected }
+                    SettingError::InvalidSyntax { name, text: clip(text), expected }
                 }
                 TextError::Rule { en, zh } => {
-                    BadSetting::BreaksRule { name: parameter.name, en, zh }
+                    SettingError::BreaksRule { name: parameter.name, en, zh }
                 }
             })?;
             let text = parsed.as_str();
@@ -415,12 +424,12 @@ impl Settings {
                 _ => drop(self.texts.insert(parameter.name, text.into())),
             }
             if let Some(brought) = form.program {
-                self.brought = brought(text);
-                self.forget_unknown();
+                self.program_parameters = brought(text);
+                self.remove_invalid();
             }
             return Ok(());
         }
-        let value = parameter.read(text)?;
+        let value = parameter.parse(text)?;
         if value == parameter.default {
             self.values.remove(parameter.name);
         } else {
@@ -431,79 +440,80 @@ impl Settings {
 
     /// All parameters with their values, as in a link.
     pub fn all(&self) -> impl Iterator<Item = (&'static Parameter, String)> {
-        self.parameters().map(|p| (p, self.shown(p)))
+        self.parameters().map(|p| (p, self.formatted(p)))
     }
 
     /// Returns the parameters that enable a seeded bug, each with the bug's description.
-    pub fn broken(&self) -> impl Iterator<Item = (&'static Parameter, Phrase)> {
+    pub fn enabled_bugs(&self) -> impl Iterator<Item = (&'static Parameter, Phrase)> {
         self.parameters().filter_map(|p| {
             let value = self.get(p);
             let (_, wrong) = p.kind.options().get(value as usize)?;
-            let is_broken = matches!(p.kind, Kind::Variant(_)) && value != p.default;
+            let is_broken = matches!(p.kind, ParameterKind::Variant(_)) && value != p.default;
             is_broken.then_some((p, *wrong))
         })
     }
 
     /// True if a seeded bug is enabled.
     pub fn has_bug(&self) -> bool {
-        self.broken().next().is_some()
+        self.enabled_bugs().next().is_some()
     }
 
     /// Returns the settings that enable a seeded bug: (name, value), as in a link.
-    pub fn broken_by(&self) -> Vec<(String, String)> {
-        self.broken().map(|(p, _)| (p.name.to_owned(), p.show(self.get(p)))).collect()
+    pub fn bug_settings(&self) -> Vec<(String, String)> {
+        self.enabled_bugs().map(|(p, _)| (p.name.to_owned(), p.format(self.get(p)))).collect()
     }
 
     /// Returns the views of all parameters except a program, for a run with this number of
     /// processes.
     pub fn view(&self, processes: u32, language: Language) -> impl Iterator<Item = ParameterView> {
         let view = move |one: &Parameter| match one.kind {
-            Kind::Text(_) => {
-                ParameterView { value: self.shown(one), ..one.view(0, processes, language) }
+            ParameterKind::Text(_) => {
+                ParameterView { value: self.formatted(one), ..one.view(0, processes, language) }
             }
             _ => one.view(self.get(one), processes, language),
         };
-        let is_program =
-            |one: &Parameter| matches!(one.kind, Kind::Text(TextForm { program: Some(_), .. }));
+        let is_program = |one: &Parameter| {
+            matches!(one.kind, ParameterKind::Text(TextSyntax { program: Some(_), .. }))
+        };
         self.parameters().filter(move |one| !is_program(one)).map(view)
     }
 
     /// Returns the enabled seeded bugs, with the values that disable them.
-    pub fn broken_rules(&self, language: Language) -> Vec<BrokenRule> {
+    pub fn seeded_bugs(&self, language: Language) -> Vec<SeededBug> {
         let rule = |(parameter, wrong): (&Parameter, Phrase)| {
             let wrong = wrong.say(language);
-            BrokenRule {
+            SeededBug {
                 title: say!(language, "Rule broken: {wrong}", "故意引入的缺陷：{wrong}"),
                 parameter: parameter.name.to_owned(),
-                restored: parameter.show(parameter.default),
+                restored: parameter.format(parameter.default),
             }
         };
-        self.broken().map(rule).collect()
+        self.enabled_bugs().map(rule).collect()
     }
 
     /// The default of a parameter, as in a link.
-    pub fn usual(&self, name: &str) -> Option<String> {
-        self.parameter(name).map(|parameter| parameter.show(parameter.default))
+    pub fn default_value(&self, name: &str) -> Option<String> {
+        self.parameter(name).map(|parameter| parameter.format(parameter.default))
     }
 
     /// The parameters that differ from their defaults: (name, value), as in a link.
     pub fn changed(&self) -> impl Iterator<Item = (&'static str, String)> {
         let is_changed = |name| self.values.contains_key(name) || self.texts.contains_key(name);
         let changed = self.parameters().filter(move |p| is_changed(p.name));
-        changed.map(|p| (p.name, self.shown(p)))
+        changed.map(|p| (p.name, self.formatted(p)))
     }
 
     /// The value of a parameter, as in a link.
-    fn shown(&self, parameter: &Parameter) -> String {
+    fn formatted(&self, parameter: &Parameter) -> String {
         match parameter.kind {
-            Kind::Text(_) => self.text(parameter).to_owned(),
-            _ => parameter.show(self.get(parameter)),
+            ParameterKind::Text(_) => self.text(parameter).to_owned(),
+            _ => parameter.format(self.get(parameter)),
         }
     }
 
     /// The parameters of the protocol, and then those of its program.
     fn parameters(&self) -> impl Iterator<Item = &'static Parameter> + use<> {
-        self.parameters.iter().chain(self.brought)
+        self.parameters.iter().chain(self.program_parameters)
     }
 
     fn parameter(&self, name: &str) -> Option<&'static Parameter> {
@@ -511,11 +521,11 @@ impl Settings {
     }
 
     /// Removes the values that are no longer valid for any parameter.
-    fn forget_unknown(&mut self) {
-        let (parameters, brought) = (self.parameters, self.brought);
+    fn remove_invalid(&mut self) {
+        let (parameters, brought) = (self.parameters, self.program_parameters);
         self.values.retain(|name, value| {
             let one = parameters.iter().chain(brought).find(|one| one.name == *name);
-            one.is_some_and(|one| one.read(&one.show(*value)) == Ok(*value))
+            one.is_some_and(|one| one.parse(&one.format(*value)) == Ok(*value))
         });
     }
 }

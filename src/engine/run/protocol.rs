@@ -1,8 +1,8 @@
 //! The `Protocol` trait, which every protocol implements, and its metadata.
 
-use super::parameter::{BadSetting, Parameter, Settings};
+use super::parameter::{Parameter, ProtocolSettings, SettingError};
 use super::scenario::Scenario;
-use crate::check::{Monitor, Status};
+use crate::check::{Monitor, VerdictStatus};
 use crate::sim::{LocalClock, Process, ProcessId};
 use bivalent_wire::intervention::Intervention;
 use bivalent_wire::words::Phrase;
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 /// The metadata of a protocol, for galleries, menus and links.
 #[derive(Clone, Copy, Debug)]
-pub struct About {
+pub struct ProtocolInfo {
     /// Its name in links.
     pub name: &'static str,
     pub title: Phrase,
@@ -21,11 +21,11 @@ pub struct About {
     /// The parameters of its scenarios.
     pub parameters: &'static [Parameter],
     /// The requests that its processes accept.
-    pub inputs: &'static [InputForm],
+    pub inputs: &'static [InputSpec],
     /// The kinds of its messages: (name in code, display name).
     pub kinds: &'static [(&'static str, Phrase)],
     /// True if clients get responses from a store, instead of a decision.
-    pub answers: bool,
+    pub is_store: bool,
     /// The lesson about it: a folder of `www/lessons/`.
     pub lesson: Option<&'static str>,
     /// Its entry in the timeline of the field, if it has one.
@@ -45,24 +45,24 @@ pub struct Milestone {
 
 /// A protocol: a value that describes itself, and creates its processes and monitors.
 ///
-/// To add one, create a folder that implements this trait and [`Words`](super::Words), add a `mod`
+/// To add one, create a folder that implements this trait and [`ProtocolText`](super::ProtocolText), add a `mod`
 /// line, and list it in the registry.
 pub trait Protocol: Clone + Send + Sync + 'static {
     type Process: Process;
 
-    fn about(&self) -> &About;
+    fn info(&self) -> &ProtocolInfo;
 
     /// Creates process `p` of `n`.
-    fn process(&self, p: ProcessId, n: u32, settings: &Settings) -> Self::Process;
+    fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> Self::Process;
 
     /// The requests that its processes accept with these settings.
-    fn inputs(&self, _: &Settings) -> &'static [InputForm] {
-        self.about().inputs
+    fn inputs(&self, _: &ProtocolSettings) -> &'static [InputSpec] {
+        self.info().inputs
     }
 
     /// Returns the other settings that a parameter value needs to have an effect. Choosing the
     /// value also applies them.
-    fn companions(
+    fn implied_settings(
         &self,
         _parameter: &str,
         _value: &str,
@@ -71,7 +71,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     }
 
     /// Returns the local clocks that deviate from virtual time at the start of a run.
-    fn clocks(&self, _n: u32, _: &Settings) -> BTreeMap<ProcessId, LocalClock> {
+    fn clocks(&self, _n: u32, _: &ProtocolSettings) -> BTreeMap<ProcessId, LocalClock> {
         BTreeMap::new()
     }
 
@@ -86,41 +86,41 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     }
 
     /// Returns the kinds of its messages with these settings: (name in code, display name).
-    fn kinds(&self, _: &Settings) -> &'static [(&'static str, Phrase)] {
-        self.about().kinds
+    fn kinds(&self, _: &ProtocolSettings) -> &'static [(&'static str, Phrase)] {
+        self.info().kinds
     }
 
     /// The monitors of its properties.
-    fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Self::Process>>>;
+    fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Self::Process>>>;
 
     /// Parses a request to a process: `propose.7`.
     ///
     /// # Errors
     ///
     /// Returns an error that lists the valid requests if there is no such request.
-    fn parse_input(&self, text: &str) -> Result<<Self::Process as Process>::Input, BadInput> {
-        let (verb, _) = InputForm::read(self.about().inputs, text)?;
-        Err(BadInput::NoNumber(verb))
+    fn parse_input(&self, text: &str) -> Result<<Self::Process as Process>::Input, InputError> {
+        let (verb, _) = InputSpec::parse(self.info().inputs, text)?;
+        Err(InputError::NoNumber(verb))
     }
 
     /// Returns its built-in scenarios, with and without seeded bugs.
-    fn scenarios(&self) -> Vec<BuiltIn>;
+    fn scenarios(&self) -> Vec<BuiltInScenario>;
 
     /// Its scenario with default settings.
-    fn plain(&self) -> Scenario {
-        Scenario::new(self.about().name, self.about().parameters)
+    fn default_scenario(&self) -> Scenario {
+        Scenario::new(self.info().name, self.info().parameters)
     }
 
     /// Builds a scenario from settings and interventions written as in a link. Its verdicts are
     /// checked at step `at`.
-    fn arranged(&self, set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
-        let mut scenario = self.plain();
+    fn scripted_scenario(&self, set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
+        let mut scenario = self.default_scenario();
         for (name, value) in set {
             let done = scenario.set(name, value);
             debug_assert!(done.is_ok(), "{name}={value}: {done:?}");
         }
         let mut step = 0;
-        for act in acts.split(';').filter(|act| !act.is_empty()) {
+        for act in interventions.split(';').filter(|act| !act.is_empty()) {
             // Without a step number, an intervention directly follows the previous one.
             let read = match act.contains(':') {
                 true => act.parse(),
@@ -139,7 +139,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
 
 /// The syntax of a request that a process accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct InputForm {
+pub struct InputSpec {
     /// Its verb in links.
     pub name: &'static str,
     pub title: Phrase,
@@ -151,27 +151,27 @@ pub struct InputForm {
     pub is_process: bool,
 }
 
-impl InputForm {
+impl InputSpec {
     /// Parses `verb` or `verb.number`, using the first entry with that verb.
     ///
     /// # Errors
     ///
     /// Returns an error if the verb is unknown or the number is invalid.
-    pub fn read(forms: &[InputForm], text: &str) -> Result<(&'static str, u32), BadInput> {
+    pub fn parse(forms: &[InputSpec], text: &str) -> Result<(&'static str, u32), InputError> {
         let (verb, number) = text.split_once('.').unwrap_or((text, ""));
         let Some(form) = forms.iter().find(|form| form.name == verb) else {
             let known: Vec<&str> = forms.iter().map(|form| form.name).collect();
-            return Err(BadInput::Unknown { text: text.to_owned(), known: known.join(", ") });
+            return Err(InputError::Unknown { text: text.to_owned(), known: known.join(", ") });
         };
         match (form.number, number) {
             (None, "") => Ok((form.name, 0)),
-            (None, _) => Err(BadInput::NoNumber(form.name)),
+            (None, _) => Err(InputError::NoNumber(form.name)),
             (Some(_), number) => match number.parse() {
                 Ok(value) if value <= form.high => Ok((form.name, value)),
                 _ => {
                     let (name, high) = (form.name.to_owned(), form.high.into());
                     let text = number.to_owned();
-                    Err(BadInput::Number(BadSetting::NotInRange { name, text, low: 0, high }))
+                    Err(InputError::Number(SettingError::NotInRange { name, text, low: 0, high }))
                 }
             },
         }
@@ -180,7 +180,7 @@ impl InputForm {
 
 /// An error from parsing a request to a process.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum BadInput {
+pub enum InputError {
     /// The verb is unknown.
     #[error("`{text}` cannot be asked of a process; known are: {known}")]
     Unknown { text: String, known: String },
@@ -189,12 +189,12 @@ pub enum BadInput {
     NoNumber(&'static str),
     /// The number is out of its range.
     #[error(transparent)]
-    Number(#[from] BadSetting),
+    Number(#[from] SettingError),
 }
 
 /// A built-in scenario with its expected verdicts.
 #[derive(Clone, Debug)]
-pub struct BuiltIn {
+pub struct BuiltInScenario {
     /// Its name in links and scripts.
     pub name: &'static str,
     /// The display name.
@@ -206,18 +206,18 @@ pub struct BuiltIn {
     /// The scenario; `at` is the step at which the verdicts are expected.
     pub scenario: Scenario,
     /// The expected verdicts, by property.
-    pub expect: Vec<(&'static str, Status)>,
+    pub expect: Vec<(&'static str, VerdictStatus)>,
     /// The control experiment: the same run without the cause that the title names. All its
     /// properties hold in the end, except progress at a process that stays partitioned.
     pub control: Option<Scenario>,
     /// The same scenario under another protocol: (protocol, scenario).
-    pub beside: Option<(&'static str, &'static str)>,
+    pub counterpart: Option<(&'static str, &'static str)>,
     /// The steps at which the two are compared, each with a caption. If empty, they are compared at
     /// the end.
     pub scenes: &'static [(u32, Phrase)],
 }
 
-impl BuiltIn {
+impl BuiltInScenario {
     /// Creates a scenario without a control.
     pub fn new(
         name: &'static str,
@@ -225,7 +225,7 @@ impl BuiltIn {
         about: Phrase,
         idea: Phrase,
         scenario: Scenario,
-        expect: Vec<(&'static str, Status)>,
+        expect: Vec<(&'static str, VerdictStatus)>,
     ) -> Self {
         Self {
             name,
@@ -235,19 +235,19 @@ impl BuiltIn {
             scenario,
             expect,
             control: None,
-            beside: None,
+            counterpart: None,
             scenes: &[],
         }
     }
 
     /// Returns a constructor of scenarios that takes the expected statuses of the first `N` of
     /// these properties. The others are expected to hold.
-    pub fn judged_by<const N: usize>(
-        lanes: &'static [&'static str],
-    ) -> impl Fn(&'static str, Phrase, Phrase, Phrase, Scenario, [Status; N]) -> Self {
-        |name, title, about, idea, scenario, told| {
-            let told = told.into_iter().chain(std::iter::repeat(Status::Holds));
-            let expect = lanes.iter().copied().zip(told).collect();
+    pub fn with_properties<const N: usize>(
+        properties: &'static [&'static str],
+    ) -> impl Fn(&'static str, Phrase, Phrase, Phrase, Scenario, [VerdictStatus; N]) -> Self {
+        |name, title, about, idea, scenario, statuses| {
+            let statuses = statuses.into_iter().chain(std::iter::repeat(VerdictStatus::Holds));
+            let expect = properties.iter().copied().zip(statuses).collect();
             Self::new(name, title, about, idea, scenario, expect)
         }
     }

@@ -1,11 +1,11 @@
 //! A scenario: everything that determines a run.
 
-use super::parameter::{BadSetting, Parameter, SEED, Settings};
+use super::parameter::{DEFAULT_SEED, Parameter, ProtocolSettings, SettingError};
 use crate::sim::{
-    Action, CrashSemantics, EngineSettings, LinkQuality, Network, PARTS_PER_THOUSAND, Place,
-    ProcessId, Schedule, Time,
+    Action, CanvasPosition, CrashSemantics, EngineSettings, LinkQuality, Network,
+    PARTS_PER_THOUSAND, ProcessId, Schedule, Time,
 };
-use bivalent_wire::Clocks;
+use bivalent_wire::ShownClocks;
 use bivalent_wire::intervention::{self, Intervention};
 use bivalent_wire::words::clip;
 use std::collections::BTreeMap;
@@ -26,7 +26,7 @@ pub struct Scenario {
     pub processes: u32,
     /// The seed of all random choices.
     pub seed: u64,
-    pub settings: Settings,
+    pub settings: ProtocolSettings,
     /// The initial quality of all links.
     pub quality: LinkQuality,
     /// The maximum random latency, in milliseconds.
@@ -43,24 +43,24 @@ pub struct Scenario {
     pub interventions: Vec<Intervention>,
     pub notes: BTreeMap<u32, String>,
     /// The clocks whose timestamps are shown at events.
-    pub clocks: Clocks,
+    pub clocks: ShownClocks,
     /// The step at which the run is opened.
     pub at: u32,
 }
 
 /// An error for an invalid scenario parameter.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum BadScenario {
+pub enum ScenarioError {
     /// A parameter has an invalid value.
     #[error(transparent)]
-    Setting(#[from] BadSetting),
+    Setting(#[from] SettingError),
     /// Not a schedule.
     #[error("`schedule` must be timed, async or gst.MILLISECONDS, not `{0}`")]
     Schedule(String),
     /// Not a list of clocks.
     #[error(
         "`{field}` must be lamport, vector, hybrid or hidden, or several with dots between them, not `{0}`",
-        field = Clocks::FIELD
+        field = ShownClocks::FIELD
     )]
     Clocks(String),
     /// Not crash semantics.
@@ -72,14 +72,14 @@ pub enum BadScenario {
 }
 
 /// The default jitter, in milliseconds.
-const JITTER: u32 = 5;
+const DEFAULT_JITTER: u32 = 5;
 /// The maximum jitter: ten seconds.
 const MAX_JITTER: u32 = 10_000;
 /// The maximum number of injected faults.
-const MAX_STORM: u32 = 1000;
+const MAX_RANDOM_FAULTS: u32 = 1000;
 
 /// The parameters that all protocols share, in the order of links.
-pub(super) const COMMON: [&str; 11] = [
+pub(super) const COMMON_PARAMETERS: [&str; 11] = [
     "n",
     "seed",
     "schedule",
@@ -90,7 +90,7 @@ pub(super) const COMMON: [&str; 11] = [
     "jitter",
     "fifo",
     "storm",
-    Clocks::FIELD,
+    ShownClocks::FIELD,
 ];
 
 impl Scenario {
@@ -100,17 +100,17 @@ impl Scenario {
             protocol,
             name: None,
             processes: 5,
-            seed: SEED,
-            settings: Settings::new(parameters),
+            seed: DEFAULT_SEED,
+            settings: ProtocolSettings::new(parameters),
             quality: LinkQuality::default(),
-            jitter: JITTER,
+            jitter: DEFAULT_JITTER,
             fifo: false,
             schedule: Schedule::default(),
             crashes: CrashSemantics::default(),
             storm: 0,
             interventions: Vec::new(),
             notes: BTreeMap::new(),
-            clocks: Clocks::default(),
+            clocks: ShownClocks::default(),
             at: 0,
         }
     }
@@ -120,30 +120,33 @@ impl Scenario {
     /// # Errors
     ///
     /// Returns an error that lists the allowed values if the name or value is invalid.
-    pub fn set(&mut self, name: &str, text: &str) -> Result<(), BadScenario> {
+    pub fn set(&mut self, name: &str, text: &str) -> Result<(), ScenarioError> {
         let chance = i64::from(PARTS_PER_THOUSAND) as u64;
         match name {
             "n" => self.processes = number(name, text, 1, MAX_PROCESSES.into())? as u32,
             "seed" => self.seed = number(name, text, 0, u64::MAX)?,
             "schedule" => {
-                let bad = || BadScenario::Schedule(clip(text));
-                self.schedule = intervention::read_schedule(text).ok_or_else(bad)?;
+                let bad = || ScenarioError::Schedule(clip(text));
+                self.schedule = intervention::parse_schedule(text).ok_or_else(bad)?;
             }
             "crashes" => {
-                let bad = || BadScenario::Crashes(clip(text));
-                self.crashes = intervention::read_crashes(text).ok_or_else(bad)?;
+                let bad = || ScenarioError::Crashes(clip(text));
+                self.crashes = intervention::parse_crashes(text).ok_or_else(bad)?;
             }
             "loss" => self.quality.loss = number(name, text, 0, chance)? as u16,
             "dup" => self.quality.duplicate = number(name, text, 0, chance)? as u16,
             "reorder" => self.quality.reorder = number(name, text, 0, chance)? as u16,
             "jitter" => self.jitter = number(name, text, 0, MAX_JITTER.into())? as u32,
             "fifo" => self.fifo = number(name, text, 0, 1)? == 1,
-            "storm" => self.storm = number(name, text, 0, MAX_STORM.into())? as u32,
-            Clocks::FIELD => {
-                let bad = || BadScenario::Clocks(clip(text));
-                self.clocks = Clocks::read(text).ok_or_else(bad)?;
+            "storm" => self.storm = number(name, text, 0, MAX_RANDOM_FAULTS.into())? as u32,
+            ShownClocks::FIELD => {
+                let bad = || ScenarioError::Clocks(clip(text));
+                self.clocks = ShownClocks::read(text).ok_or_else(bad)?;
             }
-            _ => self.settings.set(name, text).map_err(|error| error.besides(&COMMON))?,
+            _ => self
+                .settings
+                .set(name, text)
+                .map_err(|error| error.with_known(&COMMON_PARAMETERS))?,
         }
         Ok(())
     }
@@ -151,7 +154,7 @@ impl Scenario {
     /// The parameters that differ from their defaults, as in a link.
     pub fn changed(&self) -> Vec<(&'static str, String)> {
         let plain = Self { settings: self.settings.clone(), ..Self::new(self.protocol, &[]) };
-        let common = COMMON.iter().map(|name| (*name, self.common(name)));
+        let common = COMMON_PARAMETERS.iter().map(|name| (*name, self.common(name)));
         let common = common.filter(|(name, value)| *value != plain.common(name));
         common.chain(self.settings.changed()).collect()
     }
@@ -169,7 +172,7 @@ impl Scenario {
             "jitter" => self.jitter.to_string(),
             "fifo" => u32::from(self.fifo).to_string(),
             "storm" => self.storm.to_string(),
-            Clocks::FIELD => self.clocks.to_string(),
+            ShownClocks::FIELD => self.clocks.to_string(),
             _ => String::new(),
         }
     }
@@ -178,8 +181,8 @@ impl Scenario {
     pub fn intervene(&mut self, step: u32, action: Action<String>) {
         let one = Intervention { step, action };
         match self.interventions.binary_search_by_key(&step, |i| i.step) {
-            Ok(place) => self.interventions[place] = one,
-            Err(place) => self.interventions.insert(place, one),
+            Ok(position) => self.interventions[position] = one,
+            Err(position) => self.interventions.insert(position, one),
         }
     }
 
@@ -190,7 +193,7 @@ impl Scenario {
             name: None,
             interventions: Vec::new(),
             notes: BTreeMap::new(),
-            clocks: Clocks::default(),
+            clocks: ShownClocks::default(),
             at: 0,
             ..scenario.clone()
         };
@@ -207,7 +210,7 @@ impl Scenario {
     pub fn surroundings(&self) -> EngineSettings {
         EngineSettings {
             seed: self.seed,
-            places: circle(self.processes),
+            positions: circle(self.processes),
             clocks: BTreeMap::new(),
             network: Network {
                 jitter: Time::millis(self.jitter.into()),
@@ -226,23 +229,23 @@ impl Scenario {
     }
 }
 
-fn number(name: &str, text: &str, low: u64, high: u64) -> Result<u64, BadSetting> {
+fn number(name: &str, text: &str, low: u64, high: u64) -> Result<u64, SettingError> {
     match text.parse() {
         Ok(value) if (low..=high).contains(&value) => Ok(value),
-        _ => Err(BadSetting::NotInRange { name: name.to_owned(), text: clip(text), low, high }),
+        _ => Err(SettingError::NotInRange { name: name.to_owned(), text: clip(text), low, high }),
     }
 }
 
 /// Positions on a circle, clockwise from the top.
-fn circle(n: u32) -> Vec<Place> {
-    let centre = Place::SIZE / 2;
-    let radius = Place::SIZE * 2 / 5;
-    let place = |i: u32| {
+fn circle(n: u32) -> Vec<CanvasPosition> {
+    let centre = CanvasPosition::SIZE / 2;
+    let radius = CanvasPosition::SIZE * 2 / 5;
+    let position = |i: u32| {
         let angle = (360 * i / n.max(1)) as i32;
         let (sin, cos) = (sine(angle), sine(angle + 90));
-        Place { x: centre + radius * sin / 1000, y: centre - radius * cos / 1000 }
+        CanvasPosition { x: centre + radius * sin / 1000, y: centre - radius * cos / 1000 }
     };
-    (0..n).map(place).collect()
+    (0..n).map(position).collect()
 }
 
 /// The sine of an angle in degrees, times 1000, by Bhaskara's formula: integers only, so that every platform gets the

@@ -1,12 +1,12 @@
 //! The tree of runs: branches, undo and redo.
 
-use super::drawing::Drawing;
-use super::machine::{MAX_STEPS, Machine};
-use super::protocol::{BadInput, Protocol};
-use super::scenario::{BadScenario, MAX_INTERVENTIONS, Scenario};
-use crate::sim::{Action, Event, MessageId, Process, ProcessId, Refusal};
-use bivalent_wire::Clocks;
-use bivalent_wire::intervention::{BadIntervention, Intervention};
+use super::manual::ManualRun;
+use super::protocol::{InputError, Protocol};
+use super::scenario::{MAX_INTERVENTIONS, Scenario, ScenarioError};
+use super::time_machine::{MAX_STEPS, TimeMachine};
+use crate::sim::{Action, Event, InterventionRefusal, MessageId, Process, ProcessId};
+use bivalent_wire::ShownClocks;
+use bivalent_wire::intervention::{Intervention, InterventionError};
 use std::fmt;
 
 /// The maximum number of branches. The oldest one that is neither shown nor an ancestor is dropped first.
@@ -17,16 +17,16 @@ const MAX_BRANCHES: usize = 500;
 pub enum RunError {
     /// Not an intervention.
     #[error(transparent)]
-    Text(#[from] BadIntervention),
+    Text(#[from] InterventionError),
     /// Not a request that a process accepts.
     #[error(transparent)]
-    Input(#[from] BadInput),
+    Input(#[from] InputError),
     /// Not possible at this step.
     #[error(transparent)]
-    Refused(#[from] Refusal),
+    Refused(#[from] InterventionRefusal),
     /// An invalid scenario.
     #[error(transparent)]
-    Scenario(#[from] BadScenario),
+    Scenario(#[from] ScenarioError),
     /// Not a message ID.
     #[error("`{0}` is not a message; expected a name such as 2-4")]
     NotAMessage(String),
@@ -63,11 +63,11 @@ pub enum RunError {
 /// The change by which a branch forked from its parent. As text it is the intervention, or `n=4`
 /// for a parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Departure {
+pub enum BranchCause {
     /// The first branch has none.
     None,
     /// An intervention, as in a link.
-    Act(String),
+    Intervention(String),
     /// Another value of a parameter, from the start.
     Set {
         /// The parameter's name in a link.
@@ -76,24 +76,24 @@ pub enum Departure {
     },
 }
 
-impl fmt::Display for Departure {
+impl fmt::Display for BranchCause {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Departure::None => Ok(()),
-            Departure::Act(act) => write!(f, "{act}"),
-            Departure::Set { parameter, value } => write!(f, "{parameter}={value}"),
+            BranchCause::None => Ok(()),
+            BranchCause::Intervention(act) => write!(f, "{act}"),
+            BranchCause::Set { parameter, value } => write!(f, "{parameter}={value}"),
         }
     }
 }
 
-impl Departure {
-    pub fn read(text: &str) -> Self {
+impl BranchCause {
+    pub fn parse(text: &str) -> Self {
         match text.split_once('=') {
             Some((parameter, value)) => {
-                Departure::Set { parameter: parameter.to_owned(), value: value.to_owned() }
+                BranchCause::Set { parameter: parameter.to_owned(), value: value.to_owned() }
             }
-            None if text.is_empty() => Departure::None,
-            None => Departure::Act(text.to_owned()),
+            None if text.is_empty() => BranchCause::None,
+            None => BranchCause::Intervention(text.to_owned()),
         }
     }
 }
@@ -108,11 +108,11 @@ pub struct Branch {
     /// The step at which it forked from its parent.
     pub at: u32,
     /// The change that created it.
-    pub departure: Departure,
+    pub cause: BranchCause,
     /// Its scenario, interventions included.
     pub scenario: Scenario,
     /// The number of its steps that have been computed.
-    pub known: u32,
+    pub known_steps: u32,
     /// The check digests from the link that was opened, for the steps that the branch shares with
     /// that link.
     pub checks: Vec<(u32, u16)>,
@@ -124,17 +124,17 @@ impl Branch {
     /// # Errors
     ///
     /// Returns an error if the scenario contains an invalid request to a process.
-    pub fn machine<P: Protocol>(&self, protocol: P) -> Result<Machine<P>, BadInput> {
-        let mut machine = Machine::new(protocol, &self.scenario)?;
-        machine.check(self.checks.iter().copied());
-        machine.seek(self.known);
+    pub fn machine<P: Protocol>(&self, protocol: P) -> Result<TimeMachine<P>, InputError> {
+        let mut machine = TimeMachine::new(protocol, &self.scenario)?;
+        machine.add_check_digests(self.checks.iter().copied());
+        machine.seek(self.known_steps);
         Ok(machine)
     }
 }
 
 /// A position in the tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Position {
+struct TreePosition {
     branch: u32,
     step: u32,
 }
@@ -142,29 +142,33 @@ struct Position {
 /// An undo entry: a position, and the note there if that was changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct UndoEntry {
-    position: Position,
+    position: TreePosition,
     note: Option<String>,
 }
 
 /// The tree of all runs that branched off one scenario, with the current branch and the undo
 /// history.
-pub struct Tree<P: Protocol> {
+pub struct RunTree<P: Protocol> {
     branches: Vec<Branch>,
     current: u32,
     next_id: u32,
-    machine: Machine<P>,
+    machine: TimeMachine<P>,
     undo: Vec<UndoEntry>,
     redo: Vec<UndoEntry>,
 }
 
-impl<P: Protocol> Tree<P> {
+impl<P: Protocol> RunTree<P> {
     /// Creates a tree with one branch, at step 0. Its run is compared with the digests in `checks`.
     ///
     /// # Errors
     ///
     /// Returns an error if the scenario contains an invalid request to a process.
-    pub fn new(protocol: P, scenario: Scenario, checks: Vec<(u32, u16)>) -> Result<Self, BadInput> {
-        Self::with_gestures(protocol, scenario, checks, &[])
+    pub fn new(
+        protocol: P,
+        scenario: Scenario,
+        checks: Vec<(u32, u16)>,
+    ) -> Result<Self, InputError> {
+        Self::with_undo_history(protocol, scenario, checks, &[])
     }
 
     /// Like `new`, with an undo history: the interventions at the given steps can be undone.
@@ -172,25 +176,25 @@ impl<P: Protocol> Tree<P> {
     /// # Errors
     ///
     /// Returns an error if the scenario contains an invalid request to a process.
-    pub fn with_gestures(
+    pub fn with_undo_history(
         protocol: P,
         scenario: Scenario,
         checks: Vec<(u32, u16)>,
-        gestures: &[u32],
-    ) -> Result<Self, BadInput> {
+        undo_steps: &[u32],
+    ) -> Result<Self, InputError> {
         let mut branches: Vec<Branch> = Vec::new();
-        let (mut at, mut departure) = (0, Departure::None);
-        let is_gesture = |done: &&Intervention| gestures.contains(&done.step);
-        for done in scenario.interventions.iter().filter(is_gesture) {
-            let known = done.step - 1;
-            let (id, parent) = next(&branches);
-            let (scenario, checks) = until(&scenario, &checks, known);
-            branches.push(Branch { id, parent, at, departure, scenario, known, checks });
-            (at, departure) = (known, Departure::Act(done.action.to_string()));
+        let (mut at, mut cause) = (0, BranchCause::None);
+        let is_undoable = |done: &&Intervention| undo_steps.contains(&done.step);
+        for done in scenario.interventions.iter().filter(is_undoable) {
+            let known_steps = done.step - 1;
+            let (id, parent) = next_in_chain(&branches);
+            let (scenario, checks) = truncated(&scenario, &checks, known_steps);
+            branches.push(Branch { id, parent, at, cause, scenario, known_steps, checks });
+            (at, cause) = (known_steps, BranchCause::Intervention(done.action.to_string()));
         }
-        let (id, parent) = next(&branches);
-        branches.push(Branch { id, parent, at, departure, scenario, known: 0, checks });
-        Self::grown(protocol, branches, id)
+        let (id, parent) = next_in_chain(&branches);
+        branches.push(Branch { id, parent, at, cause, scenario, known_steps: 0, checks });
+        Self::from_branches(protocol, branches, id)
     }
 
     /// Restores a tree from its branches, with branch `current` at its last known step. The
@@ -203,7 +207,11 @@ impl<P: Protocol> Tree<P> {
     /// # Panics
     ///
     /// Panics if `current` is not among the branches.
-    pub fn grown(protocol: P, branches: Vec<Branch>, current: u32) -> Result<Self, BadInput> {
+    pub fn from_branches(
+        protocol: P,
+        branches: Vec<Branch>,
+        current: u32,
+    ) -> Result<Self, InputError> {
         let shown = branches.iter().find(|branch| branch.id == current);
         let machine = shown.expect("the branch that is shown is among them").machine(protocol)?;
         let next_id = branches.iter().map(|branch| branch.id + 1).max().unwrap_or_default();
@@ -216,12 +224,12 @@ impl<P: Protocol> Tree<P> {
     }
 
     /// The run of the current branch.
-    pub fn machine(&self) -> &Machine<P> {
+    pub fn machine(&self) -> &TimeMachine<P> {
         &self.machine
     }
 
     /// The run of the current branch, for stepping and seeking.
-    pub fn machine_mut(&mut self) -> &mut Machine<P> {
+    pub fn machine_mut(&mut self) -> &mut TimeMachine<P> {
         &mut self.machine
     }
 
@@ -232,11 +240,11 @@ impl<P: Protocol> Tree<P> {
 
     /// Returns the branches that a user would count: those with steps that no child shares. The
     /// others only mark where an intervention was made at the end of a run.
-    pub fn futures(&self) -> impl Iterator<Item = &Branch> {
+    pub fn distinct_branches(&self) -> impl Iterator<Item = &Branch> {
         self.branches.iter().filter(|branch| {
             let children = self.branches.iter().filter(|b| b.parent == Some(branch.id));
             let last_left = children.map(|child| child.at).max();
-            branch.id == self.current || last_left.is_none_or(|at| self.known(branch) > at)
+            branch.id == self.current || last_left.is_none_or(|at| self.known_steps(branch) > at)
         })
     }
 
@@ -251,12 +259,12 @@ impl<P: Protocol> Tree<P> {
     }
 
     /// Returns the number of a branch's steps that have been computed.
-    pub fn known(&self, branch: &Branch) -> u32 {
-        if branch.id == self.current { self.machine.log().last() } else { branch.known }
+    pub fn known_steps(&self, branch: &Branch) -> u32 {
+        if branch.id == self.current { self.machine.log().last() } else { branch.known_steps }
     }
 
     /// Parses an intervention for this protocol.
-    pub fn read(&self, text: &str) -> Option<Action<<P::Process as Process>::Input>> {
+    pub fn parse_action(&self, text: &str) -> Option<Action<<P::Process as Process>::Input>> {
         text.parse::<Action>().ok()?.try_map(|input| self.protocol().parse_input(&input)).ok()
     }
 
@@ -265,9 +273,9 @@ impl<P: Protocol> Tree<P> {
     /// # Errors
     ///
     /// If it is not possible, with the reason.
-    pub fn possible(&self, action: &Action) -> Result<(), RunError> {
+    pub fn check_intervention(&self, action: &Action) -> Result<(), RunError> {
         let typed = action.clone().try_map(|input| self.protocol().parse_input(&input))?;
-        self.machine.engine().possible(&typed)?;
+        self.machine.engine().check_action(&typed)?;
         Ok(())
     }
 
@@ -278,18 +286,18 @@ impl<P: Protocol> Tree<P> {
     ///
     /// If one of them is not possible. Then nothing changes.
     pub fn intervene(&mut self, actions: &[Action]) -> Result<(), RunError> {
-        self.gesture(|tree| actions.iter().try_for_each(|action| tree.leave_by(action)))
+        self.undo_group(|tree| actions.iter().try_for_each(|action| tree.branch_with(action)))
     }
 
     /// Runs a transaction that is one undo entry. Rolls back if it fails.
-    fn gesture(
+    fn undo_group(
         &mut self,
         act: impl FnOnce(&mut Self) -> Result<(), RunError>,
     ) -> Result<(), RunError> {
         let (here, next_id) = (self.here(), self.next_id);
         let done = act(self);
         match done {
-            Ok(()) => self.remember(here),
+            Ok(()) => self.push_undo(here),
             Err(_) => {
                 self.go(here);
                 self.branches.retain(|branch| branch.id < next_id);
@@ -306,7 +314,7 @@ impl<P: Protocol> Tree<P> {
     /// Returns an error and changes nothing if that is not possible.
     pub fn redeliver(&mut self, message: MessageId, step: u32) -> Result<(), RunError> {
         let log = self.machine.log();
-        let sent = log.sent(message).ok_or(Refusal::NoSuchMessage(message))?;
+        let sent = log.sent(message).ok_or(InterventionRefusal::NoSuchMessage(message))?;
         if step <= sent {
             return Err(RunError::BeforeSent { message, sent });
         }
@@ -314,27 +322,27 @@ impl<P: Protocol> Tree<P> {
         if arrival == Some(step) {
             return Ok(());
         }
-        if let Some(mut drawing) = self.drawing() {
+        if let Some(mut drawing) = self.manual_run() {
             drawing.deliver(message, step);
-            return self.redraw(drawing, &Action::Deliver(message));
+            return self.branch_with_manual_run(drawing, &Action::Deliver(message));
         }
-        self.in_order(message, step)?;
-        self.gesture(|tree| tree.move_arrival(message, arrival, step))
+        self.check_fifo(message, step)?;
+        self.undo_group(|tree| tree.move_arrival(message, arrival, step))
     }
 
-    /// True for a manual run: no event happens by itself, so [`Tree::send`] can insert a message
+    /// True for a manual run: no event happens by itself, so [`RunTree::send`] can insert a message
     /// anywhere.
-    pub fn is_drawing(&self) -> bool {
-        Drawing::of(&self.machine, &self.current().scenario, self.machine.step()).is_some()
+    pub fn is_manual(&self) -> bool {
+        ManualRun::of(&self.machine, &self.current().scenario, self.machine.step()).is_some()
     }
 
     /// Returns the whole run as a manual run, if it is one.
-    fn drawing(&mut self) -> Option<Drawing> {
+    fn manual_run(&mut self) -> Option<ManualRun> {
         let (here, scenario) = (self.machine.step(), &self.current().scenario);
         let last = scenario.interventions.last().map_or(0, |last| last.step);
         self.machine.seek(last.max(self.machine.log().last()));
         let last = self.machine.log().last();
-        let drawing = Drawing::of(&self.machine, &self.current().scenario, last);
+        let drawing = ManualRun::of(&self.machine, &self.current().scenario, last);
         self.machine.seek(here);
         drawing
     }
@@ -354,29 +362,38 @@ impl<P: Protocol> Tree<P> {
         arrival: u32,
     ) -> Result<(), RunError> {
         let request = Action::Input(ProcessId(from), format!("send.{to}"));
-        let Some(mut drawing) = self.drawing() else { return self.intervene(&[request]) };
-        self.possible(&request)?;
+        let Some(mut drawing) = self.manual_run() else { return self.intervene(&[request]) };
+        self.check_intervention(&request)?;
         drawing.send(ProcessId(from), request.clone(), sent, arrival);
-        self.redraw(drawing, &request)
+        self.branch_with_manual_run(drawing, &request)
     }
 
     /// Switches to a new branch with an edited manual run, at its last step.
-    fn redraw(&mut self, drawing: Drawing, gesture: &Action) -> Result<(), RunError> {
-        let before = self.drawing().map(Drawing::actions).unwrap_or_default();
+    fn branch_with_manual_run(
+        &mut self,
+        drawing: ManualRun,
+        intervention: &Action,
+    ) -> Result<(), RunError> {
+        let before = self.manual_run().map(ManualRun::actions).unwrap_or_default();
         let actions = drawing.actions();
         let same = before.iter().zip(&actions).take_while(|(before, now)| before == now).count();
         let now = self.current();
-        let (_, checks) = until(&now.scenario, &now.checks, same as u32);
+        let (_, checks) = truncated(&now.scenario, &now.checks, same as u32);
         let steps = (1..).zip(actions);
         let scenario = Scenario {
             interventions: steps.map(|(step, action)| Intervention { step, action }).collect(),
             ..now.scenario.clone()
         };
-        let mut machine = Machine::new(self.protocol().clone(), &scenario)?;
+        let mut machine = TimeMachine::new(self.protocol().clone(), &scenario)?;
         machine.seek(scenario.interventions.len() as u32);
-        self.remember(self.here());
-        self.leave();
-        self.branch_off(same as u32, Departure::Act(gesture.to_string()), scenario, checks);
+        self.push_undo(self.here());
+        self.save_known_steps();
+        self.branch_off(
+            same as u32,
+            BranchCause::Intervention(intervention.to_string()),
+            scenario,
+            checks,
+        );
         self.machine = machine;
         Ok(())
     }
@@ -389,14 +406,14 @@ impl<P: Protocol> Tree<P> {
     ) -> Result<(), RunError> {
         if let Some(arrival) = arrival.filter(|arrival| *arrival < step) {
             self.machine.seek(arrival - 1);
-            self.leave_by(&Action::Hold(message))?;
+            self.branch_with(&Action::Hold(message))?;
         }
         self.machine.seek(step - 1);
-        self.leave_by(&Action::Deliver(message))
+        self.branch_with(&Action::Deliver(message))
     }
 
     /// Checks that links stay FIFO if `message` arrives as step `step`.
-    fn in_order(&self, message: MessageId, step: u32) -> Result<(), RunError> {
+    fn check_fifo(&self, message: MessageId, step: u32) -> Result<(), RunError> {
         if !self.machine.engine().network().fifo {
             return Ok(());
         }
@@ -423,51 +440,52 @@ impl<P: Protocol> Tree<P> {
     pub fn set(&mut self, parameter: &str, value: &str) -> Result<(), RunError> {
         let mut scenario = self.current().scenario.clone();
         scenario.set(parameter, value)?;
-        if parameter == Clocks::FIELD {
+        if parameter == ShownClocks::FIELD {
             let changes_monitors = scenario.clocks.hybrid != self.current().scenario.clocks.hybrid;
             // Timestamps are derived from the run, so the setting applies to every branch.
             self.branches.iter_mut().for_each(|branch| branch.scenario.clocks = scenario.clocks);
             if changes_monitors {
                 let step = self.machine.step();
-                self.leave();
+                self.save_known_steps();
                 self.machine = self.current().machine(self.protocol().clone())?;
                 self.machine.seek(step);
             }
             return Ok(());
         }
-        for (name, value) in self.protocol().companions(parameter, value) {
+        for (name, value) in self.protocol().implied_settings(parameter, value) {
             scenario.set(name, value)?;
         }
         scenario.at = 0;
         let scenario = without_refused(self.protocol(), scenario)?;
-        let machine = Machine::new(self.protocol().clone(), &scenario)?;
-        self.remember(self.here());
-        self.leave();
-        let departure = Departure::Set { parameter: parameter.to_owned(), value: value.to_owned() };
+        let machine = TimeMachine::new(self.protocol().clone(), &scenario)?;
+        self.push_undo(self.here());
+        self.save_known_steps();
+        let departure =
+            BranchCause::Set { parameter: parameter.to_owned(), value: value.to_owned() };
         self.branch_off(0, departure, scenario, Vec::new());
         self.machine = machine;
         Ok(())
     }
 
     /// Starts a branch with an intervention at the current step.
-    fn leave_by(&mut self, action: &Action) -> Result<(), RunError> {
-        self.possible(action)?;
+    fn branch_with(&mut self, action: &Action) -> Result<(), RunError> {
+        self.check_intervention(action)?;
         let at = self.machine.step();
         if at >= MAX_STEPS {
             return Err(RunError::TooLong);
         }
-        if self.machine.engine().exceeded().is_some() {
+        if self.machine.engine().memory_overrun().is_some() {
             return Err(RunError::MemoryLimit);
         }
         let typed = action.clone().try_map(|input| self.protocol().parse_input(&input))?;
         let now = self.current();
-        let (mut scenario, checks) = until(&now.scenario, &now.checks, at);
+        let (mut scenario, checks) = truncated(&now.scenario, &now.checks, at);
         if scenario.interventions.len() >= MAX_INTERVENTIONS {
             return Err(RunError::TooMuch);
         }
         scenario.intervene(at + 1, action.clone());
-        self.leave();
-        self.branch_off(at, Departure::Act(action.to_string()), scenario, checks);
+        self.save_known_steps();
+        self.branch_off(at, BranchCause::Intervention(action.to_string()), scenario, checks);
         self.machine.diverge(typed);
         self.machine.advance();
         Ok(())
@@ -477,22 +495,22 @@ impl<P: Protocol> Tree<P> {
     fn branch_off(
         &mut self,
         at: u32,
-        departure: Departure,
+        cause: BranchCause,
         scenario: Scenario,
         checks: Vec<(u32, u16)>,
     ) {
         let (id, parent) = (self.next_id, Some(self.current));
         self.next_id += 1;
-        self.branches.push(Branch { id, parent, at, departure, scenario, known: at, checks });
+        self.branches.push(Branch { id, parent, at, cause, scenario, known_steps: at, checks });
         self.current = id;
         self.prune();
     }
 
     /// Saves the known length of the current branch before switching to another.
-    fn leave(&mut self) {
+    fn save_known_steps(&mut self) {
         let (current, known) = (self.current, self.machine.log().last());
         if let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == current) {
-            branch.known = known;
+            branch.known_steps = known;
         }
     }
 
@@ -512,13 +530,13 @@ impl<P: Protocol> Tree<P> {
     /// # Errors
     ///
     /// Returns an error if there is no such branch.
-    pub fn show(&mut self, id: u32) -> Result<(), RunError> {
+    pub fn switch_to(&mut self, id: u32) -> Result<(), RunError> {
         let Some(branch) = self.branches.iter().find(|branch| branch.id == id) else {
             return Err(RunError::NoSuchBranch(id));
         };
-        let step = branch.known;
-        self.remember(self.here());
-        self.go(Position { branch: id, step });
+        let step = branch.known_steps;
+        self.push_undo(self.here());
+        self.go(TreePosition { branch: id, step });
         Ok(())
     }
 
@@ -556,26 +574,26 @@ impl<P: Protocol> Tree<P> {
             return now;
         };
         self.go(before.position);
-        let note = Some(self.write(&note));
+        let note = Some(self.replace_note(&note));
         UndoEntry { position: before.position, note }
     }
 
-    fn here(&self) -> Position {
-        Position { branch: self.current, step: self.machine.step() }
+    fn here(&self) -> TreePosition {
+        TreePosition { branch: self.current, step: self.machine.step() }
     }
 
     /// Adds an undo entry for `position`.
-    fn remember(&mut self, position: Position) {
+    fn push_undo(&mut self, position: TreePosition) {
         self.undo.push(UndoEntry { position, note: None });
         self.redo.clear();
     }
 
-    fn go(&mut self, Position { branch, step }: Position) {
+    fn go(&mut self, TreePosition { branch, step }: TreePosition) {
         if branch != self.current
             && let Some(target) = self.branches.iter().find(|b| b.id == branch)
             && let Ok(machine) = target.machine(self.protocol().clone())
         {
-            self.leave();
+            self.save_known_steps();
             self.current = branch;
             self.machine = machine;
         }
@@ -583,14 +601,14 @@ impl<P: Protocol> Tree<P> {
     }
 
     /// Sets the note at the current step. An empty text removes it.
-    pub fn note(&mut self, text: &str) {
-        let before = self.write(text);
+    pub fn set_note(&mut self, text: &str) {
+        let before = self.replace_note(text);
         self.undo.push(UndoEntry { position: self.here(), note: Some(before) });
         self.redo.clear();
     }
 
     /// Sets the note at the current step, and returns the old one.
-    fn write(&mut self, text: &str) -> String {
+    fn replace_note(&mut self, text: &str) -> String {
         let (step, current) = (self.machine.step(), self.current);
         let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == current) else {
             return String::new();
@@ -605,13 +623,13 @@ impl<P: Protocol> Tree<P> {
 }
 
 /// Returns the ID and parent of the next branch in a linear chain.
-fn next(line: &[Branch]) -> (u32, Option<u32>) {
+fn next_in_chain(line: &[Branch]) -> (u32, Option<u32>) {
     let id = line.len() as u32;
     (id, id.checked_sub(1))
 }
 
 /// The part of a scenario and of its check digests up to `step`.
-fn until(scenario: &Scenario, checks: &[(u32, u16)], step: u32) -> (Scenario, Vec<(u32, u16)>) {
+fn truncated(scenario: &Scenario, checks: &[(u32, u16)], step: u32) -> (Scenario, Vec<(u32, u16)>) {
     let mut scenario = scenario.clone();
     scenario.interventions.retain(|done| done.step <= step);
     scenario.notes.retain(|noted, _| *noted <= step);
@@ -625,14 +643,14 @@ fn undo_history(branches: &[Branch], current: u32) -> Vec<UndoEntry> {
     let left = |branch: &Branch| {
         let parent = find(branch.parent?)?;
         // A parameter change applies from the start, regardless of the step at which it was made.
-        let step = match branch.departure {
-            Departure::Set { .. } => parent.known,
+        let step = match branch.cause {
+            BranchCause::Set { .. } => parent.known_steps,
             _ => branch.at,
         };
-        Some(UndoEntry { position: Position { branch: parent.id, step }, note: None })
+        Some(UndoEntry { position: TreePosition { branch: parent.id, step }, note: None })
     };
-    let way = std::iter::successors(find(current), |branch| find(branch.parent?));
-    let mut undo: Vec<UndoEntry> = way.filter_map(left).collect();
+    let ancestors = std::iter::successors(find(current), |branch| find(branch.parent?));
+    let mut undo: Vec<UndoEntry> = ancestors.filter_map(left).collect();
     undo.reverse();
     undo
 }
@@ -644,7 +662,7 @@ fn without_refused<P: Protocol>(
 ) -> Result<Scenario, RunError> {
     let mut taken = 0;
     while let Some(last) = scenario.interventions.last().map(|last| last.step) {
-        let mut machine = Machine::new(protocol.clone(), &scenario)?;
+        let mut machine = TimeMachine::new(protocol.clone(), &scenario)?;
         taken += machine.seek(last);
         let is_refused = |step| {
             let record = machine.log().record(step);

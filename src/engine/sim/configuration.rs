@@ -2,8 +2,8 @@
 
 use super::digest::digest_of;
 use super::process::{Context, Effects, Process, ProcessSet};
-use super::slot::{PendingTimer, Slot};
-use super::{Memory, MessageId, ProcessId};
+use super::process_state::{PendingTimer, ProcessState};
+use super::{MessageId, ProcessId, RecoveredState};
 use std::sync::Arc;
 
 /// A message in transit. Its ID is simulator metadata and is ignored when configurations are
@@ -27,18 +27,18 @@ impl<M> Envelope<M> {
 
 /// The messages in transit: a slab whose keys stay valid until the message is removed.
 #[derive(Clone, Debug)]
-pub struct Buffer<M> {
+pub struct MessageBuffer<M> {
     slots: Vec<Option<Envelope<M>>>,
     free: Vec<u32>,
 }
 
-impl<M> Default for Buffer<M> {
+impl<M> Default for MessageBuffer<M> {
     fn default() -> Self {
         Self { slots: Vec::new(), free: Vec::new() }
     }
 }
 
-impl<M> Buffer<M> {
+impl<M> MessageBuffer<M> {
     /// Adds a message. Returns its key.
     pub fn insert(&mut self, envelope: Envelope<M>) -> u32 {
         match self.free.pop() {
@@ -76,7 +76,7 @@ impl<M> Buffer<M> {
     }
 
     /// Returns an exclusive upper bound of the keys.
-    pub fn keys(&self) -> u32 {
+    pub fn key_bound(&self) -> u32 {
         self.slots.len() as u32
     }
 
@@ -97,26 +97,26 @@ impl<M> Buffer<M> {
 /// messages in transit, regardless of the path that led there.
 #[derive(Clone, Debug)]
 pub struct Configuration<P: Process> {
-    slots: Vec<Arc<Slot<P>>>,
+    states: Vec<Arc<ProcessState<P>>>,
     /// The processes whose state may have changed since the last `take_touched`. It is not
     /// compared.
     touched: ProcessSet,
     /// The messages in transit.
-    pub buffer: Buffer<P::Message>,
+    pub buffer: MessageBuffer<P::Message>,
 }
 
 impl<P: Process> Configuration<P> {
     /// The initial configuration: no process has started, no message is in transit.
     pub fn new(processes: impl IntoIterator<Item = P>) -> Self {
-        let slot = |process| Arc::new(Slot::new(process));
-        let slots: Vec<_> = processes.into_iter().map(slot).collect();
-        let touched = ProcessSet::first(slots.len() as u32);
-        Self { slots, touched, buffer: Buffer::default() }
+        let slot = |process| Arc::new(ProcessState::new(process));
+        let states: Vec<_> = processes.into_iter().map(slot).collect();
+        let touched = ProcessSet::first(states.len() as u32);
+        Self { states, touched, buffer: MessageBuffer::default() }
     }
 
     /// The number of processes.
     pub fn processes(&self) -> u32 {
-        self.slots.len() as u32
+        self.states.len() as u32
     }
 
     /// The ids of all processes.
@@ -125,8 +125,8 @@ impl<P: Process> Configuration<P> {
     }
 
     /// Returns the names of the Byzantine behaviours that its processes support.
-    pub fn conducts(&self) -> &'static [&'static str] {
-        self.slots.first().map_or(&[], |slot| slot.process.conducts())
+    pub fn behaviours(&self) -> &'static [&'static str] {
+        self.states.first().map_or(&[], |slot| slot.process.behaviours())
     }
 
     /// Returns a process with its state and storage.
@@ -134,21 +134,21 @@ impl<P: Process> Configuration<P> {
     /// # Panics
     ///
     /// Panics if there is no such process. Callers validate external IDs first.
-    pub fn slot(&self, p: ProcessId) -> &Slot<P> {
-        &self.slots[p.0 as usize]
+    pub fn state_of(&self, p: ProcessId) -> &ProcessState<P> {
+        &self.states[p.0 as usize]
     }
 
     /// A process with its state and storage, if it exists.
-    pub fn get(&self, p: ProcessId) -> Option<&Slot<P>> {
-        self.slots.get(p.0 as usize).map(|slot| &**slot)
+    pub fn get(&self, p: ProcessId) -> Option<&ProcessState<P>> {
+        self.states.get(p.0 as usize).map(|slot| &**slot)
     }
 
-    pub(super) fn slot_mut(&mut self, p: ProcessId) -> &mut Slot<P> {
+    pub(super) fn state_mut(&mut self, p: ProcessId) -> &mut ProcessState<P> {
         // A run never has more processes than a `ProcessSet` holds, but a standalone engine may.
         if p.0 < ProcessSet::CAPACITY {
             self.touched.insert(p);
         }
-        Arc::make_mut(&mut self.slots[p.0 as usize])
+        Arc::make_mut(&mut self.states[p.0 as usize])
     }
 
     /// Takes the set of processes whose state may have changed.
@@ -169,41 +169,41 @@ impl<P: Process> Configuration<P> {
         stimulus: impl FnOnce(&mut P, Context, &mut Effects<P>),
     ) {
         let cx = self.context(p);
-        stimulus(&mut self.slot_mut(p).process, cx, fx);
+        stimulus(&mut self.state_mut(p).process, cx, fx);
     }
 
     /// Removes a pending timer.
-    pub(super) fn disarm(
+    pub(super) fn remove_timer(
         &mut self,
         p: ProcessId,
         timer: P::Timer,
     ) -> Option<PendingTimer<P::Timer>> {
-        let is_pending = self.slot(p).timers.iter().any(|t| t.timer == timer);
-        is_pending.then(|| self.slot_mut(p).disarm(timer)).flatten()
+        let is_pending = self.state_of(p).timers.iter().any(|t| t.timer == timer);
+        is_pending.then(|| self.state_mut(p).remove_timer(timer)).flatten()
     }
 
     /// Recovers a process, with or without its stable storage.
-    pub(super) fn recover(&mut self, p: ProcessId, memory: Memory, fx: &mut Effects<P>) {
+    pub(super) fn recover(&mut self, p: ProcessId, memory: RecoveredState, fx: &mut Effects<P>) {
         let cx = self.context(p);
-        self.slot_mut(p).recover(cx, memory, fx);
+        self.state_mut(p).recover(cx, memory, fx);
     }
 
     /// Makes `p` Byzantine, or with `None` lets it follow its protocol again. It still counts as
     /// faulty then.
-    pub(super) fn turn(
+    pub(super) fn set_behaviour(
         &mut self,
         p: ProcessId,
-        conduct: Option<u8>,
+        behaviour: Option<u8>,
         accomplices: ProcessSet,
         fx: &mut Effects<P>,
     ) {
         let cx = self.context(p);
-        self.slot_mut(p).turn(cx, conduct, accomplices, fx);
+        self.state_mut(p).set_behaviour(cx, behaviour, accomplices, fx);
     }
 
     /// Returns the first Byzantine process that can replay this message, and the message.
-    pub(super) fn recall(&self, id: MessageId) -> Option<(ProcessId, &P::Message)> {
-        self.ids().find_map(|p| Some((p, self.slot(p).treason.as_ref()?.recall(id)?)))
+    pub(super) fn find_replayable(&self, id: MessageId) -> Option<(ProcessId, &P::Message)> {
+        self.ids().find_map(|p| Some((p, self.state_of(p).byzantine.as_ref()?.recall(id)?)))
     }
 
     /// A 128-bit fingerprint, equal for equal configurations. Collisions are negligible.
@@ -213,7 +213,7 @@ impl<P: Process> Configuration<P> {
             .buffer
             .iter()
             .fold(0u128, |sum, (_, e)| sum.wrapping_add(digest_of(&(e.id.from, e.to, &e.message))));
-        let slots: Vec<&Slot<P>> = self.slots.iter().map(|slot| &**slot).collect();
+        let slots: Vec<&ProcessState<P>> = self.states.iter().map(|slot| &**slot).collect();
         digest_of(&(slots, under_way))
     }
 }

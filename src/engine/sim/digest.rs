@@ -112,14 +112,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_known_value_has_its_known_digest_on_every_target() {
+    fn digest_is_the_same_on_every_target() {
         // This value was printed natively; the browsers run the same test.
         let value = (vec![Some(1u32), None], "p0", -3i64, [1u8, 2, 3].as_slice());
         assert_eq!(format!("{:032x}", digest_of(&value)), "47d3cc82c923ca3ab691bbff84649fb7");
     }
 
     #[test]
-    fn lengths_and_places_matter() {
+    fn digest_depends_on_lengths_and_nesting() {
         let all = [
             digest_of(&(vec![0u32], vec![0u32, 0])),
             digest_of(&(vec![0u32, 0], vec![0u32])),

@@ -1,9 +1,9 @@
 //! Events, their effects, and the observers that receive them.
 
 use super::Action;
-use super::network::Loss;
+use super::network::LossReason;
 use super::process::Process;
-use super::refusal::Refusal;
+use super::refusal::InterventionRefusal;
 use super::{MessageId, ProcessId, Time, TimerId};
 
 /// The event of a step. Rare and large ones are boxed, since logs have many events.
@@ -26,11 +26,11 @@ pub enum Event<P: Process> {
     /// The outcome of a random choice.
     Choose { process: ProcessId, option: u32 },
     /// An intervention by the user, an adversary or a counterexample.
-    Act(Box<Action<P::Input>>),
+    Intervention(Box<Action<P::Input>>),
     /// Nothing was pending: the run waits for an intervention.
     Idle,
     /// An intervention that was not possible. Nothing happened.
-    Refused(Box<(Action<P::Input>, Refusal)>),
+    Refused(Box<(Action<P::Input>, InterventionRefusal)>),
 }
 
 impl<P: Process> Event<P> {
@@ -40,7 +40,7 @@ impl<P: Process> Event<P> {
             Event::Deliver { to, .. } => Some(*to),
             Event::Fire { id, .. } => Some(id.process),
             Event::Choose { process, .. } => Some(*process),
-            Event::Act(action) => match **action {
+            Event::Intervention(action) => match **action {
                 Action::Crash(p)
                 | Action::CrashDuring(p, _)
                 | Action::Recover(p, _)
@@ -58,7 +58,7 @@ impl<P: Process> Event<P> {
 
 /// An effect that a step had, as reported to observers.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Performed<'a, P: Process> {
+pub enum ObservedEffect<'a, P: Process> {
     /// A message was sent or duplicated. Duplicates have a copy number above 0.
     Sent {
         id: MessageId,
@@ -77,7 +77,7 @@ pub enum Performed<'a, P: Process> {
         /// Its receiver.
         to: ProcessId,
         message: &'a P::Message,
-        why: Loss,
+        why: LossReason,
         /// The number of the effect that sent it; `None` if it was lost while being sent.
         origin: Option<u32>,
     },
@@ -101,21 +101,21 @@ pub enum Performed<'a, P: Process> {
     /// A process rejected a request.
     Rejected(ProcessId, &'a P::Reason),
     /// A process crashed in the middle of the step. Its remaining effects are lost.
-    CrashedHere(ProcessId),
+    CrashedMidStep(ProcessId),
 }
 
 /// An observer of a run: the log, the monitors, a test.
 pub trait Observer<P: Process> {
     fn event(&mut self, time: Time, event: &Event<P>);
     /// Reports one effect of the step. Returns the number by which later events name it as their cause (`origin`).
-    fn performed(&mut self, what: Performed<'_, P>) -> u32;
+    fn effect(&mut self, what: ObservedEffect<'_, P>) -> u32;
 }
 
-pub struct Nothing;
+pub struct NullObserver;
 
-impl<P: Process> Observer<P> for Nothing {
+impl<P: Process> Observer<P> for NullObserver {
     fn event(&mut self, _: Time, _: &Event<P>) {}
-    fn performed(&mut self, _: Performed<'_, P>) -> u32 {
+    fn effect(&mut self, _: ObservedEffect<'_, P>) -> u32 {
         0
     }
 }

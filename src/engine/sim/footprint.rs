@@ -34,7 +34,7 @@ pub struct StateSize {
 
 /// The statement of a user's program that caused an effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Source {
+pub struct EffectSource {
     pub line: u32,
     /// The estimated size of the effect's payload.
     pub bytes: u64,
@@ -42,7 +42,7 @@ pub struct Source {
 
 /// The main consumer of memory in a run that has exceeded [`MAX_MEMORY`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Exceeded {
+pub enum MemoryOverrun {
     /// The effects in the event log. `line` is the program line whose effects take the most memory.
     Effects { in_flight: usize, line: Option<u32> },
     /// The state of the processes.
@@ -51,7 +51,7 @@ pub enum Exceeded {
 
 /// The estimated memory use of a run.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Footprint {
+pub(super) struct MemoryFootprint {
     effects: u64,
     effects_by_line: BTreeMap<u32, u64>,
     /// The total ever appended to logs, since snapshots retain truncated entries.
@@ -60,7 +60,7 @@ pub(super) struct Footprint {
     variables: u64,
 }
 
-impl Footprint {
+impl MemoryFootprint {
     /// Counts an effect with a payload of `bytes`.
     pub fn add_effect(&mut self, bytes: u64, line: Option<u32>) {
         self.effects += EFFECT_BYTES + bytes;
@@ -82,7 +82,7 @@ impl Footprint {
     }
 
     /// Returns the main consumer if the memory budget is exceeded with `in_flight` messages.
-    pub fn exceeded(&self, in_flight: usize) -> Option<Exceeded> {
+    pub fn exceeded(&self, in_flight: usize) -> Option<MemoryOverrun> {
         let effects = self.effects + WORKING_COPIES * PENDING_BYTES * in_flight as u64;
         let state = self.logs + MONITORED_LOGS * self.longest_log + self.variables;
         if effects + state <= MAX_MEMORY {
@@ -90,7 +90,11 @@ impl Footprint {
         }
         let line = self.effects_by_line.iter().max_by_key(|(_, bytes)| **bytes);
         let line = line.map(|(line, _)| *line);
-        Some(if state > effects { Exceeded::State } else { Exceeded::Effects { in_flight, line } })
+        Some(if state > effects {
+            MemoryOverrun::State
+        } else {
+            MemoryOverrun::Effects { in_flight, line }
+        })
     }
 }
 

@@ -1,11 +1,11 @@
 //! Read access to the state of a run, for monitors and protocols.
 
 use super::configuration::Envelope;
-use super::engine::{Engine, Surroundings};
+use super::engine::{Engine, SimEnvironment};
 use super::process::{Process, ProcessSet};
-use super::slot::Slot;
+use super::process_state::ProcessState;
 use super::{ProcessId, Recovery, Time};
-use bivalent_wire::{FailureModel, ProcessStatus as Status};
+use bivalent_wire::{FailureModel, ProcessStatus};
 use std::collections::BTreeSet;
 use std::ops::Deref;
 
@@ -14,11 +14,11 @@ use std::ops::Deref;
 pub struct LocalState<'a, P: Process> {
     pub process: &'a P,
     pub stable: &'a P::Stable,
-    pub status: Status,
+    pub status: ProcessStatus,
     /// True if it is or was Byzantine.
-    pub is_traitor: bool,
+    pub is_byzantine: bool,
     /// Its current Byzantine behaviour, as an index into its protocol's list.
-    pub conduct: Option<u8>,
+    pub behaviour: Option<u8>,
 }
 
 impl<P: Process> Clone for LocalState<'_, P> {
@@ -32,16 +32,16 @@ impl<P: Process> Copy for LocalState<'_, P> {}
 impl<'a, P: Process> LocalState<'a, P> {
     /// Returns the persistent part of the state: the in-memory copy while the process is up, and
     /// the copy in stable storage while it is down.
-    pub fn known(self, memory: impl Fn(&'a P) -> &'a P::Stable) -> &'a P::Stable {
+    pub fn persistent(self, memory: impl Fn(&'a P) -> &'a P::Stable) -> &'a P::Stable {
         if self.status.is_down() { self.stable } else { memory(self.process) }
     }
 }
 
-impl<P: Process> Slot<P> {
-    pub fn state(&self) -> LocalState<'_, P> {
+impl<P: Process> ProcessState<P> {
+    pub fn local_state(&self) -> LocalState<'_, P> {
         let Self { process, stable, status, .. } = self;
-        let (is_traitor, conduct) = (self.treason.is_some(), self.conduct());
-        LocalState { process, stable, status: *status, is_traitor, conduct }
+        let (is_byzantine, behaviour) = (self.byzantine.is_some(), self.behaviour());
+        LocalState { process, stable, status: *status, is_byzantine, behaviour }
     }
 }
 
@@ -53,65 +53,65 @@ pub trait GlobalState<P: Process> {
     ///
     /// # Panics
     /// Panics if there is no such process. Callers validate external IDs first.
-    fn slot(&self, p: ProcessId) -> LocalState<'_, P>;
+    fn state_of(&self, p: ProcessId) -> LocalState<'_, P>;
 
     /// Returns the processes that have not crashed permanently.
-    fn left(&self) -> ProcessSet;
+    fn surviving(&self) -> ProcessSet;
 
     /// True if this timer is pending.
-    fn is_set(&self, p: ProcessId, timer: P::Timer) -> bool;
+    fn is_timer_set(&self, p: ProcessId, timer: P::Timer) -> bool;
 
     /// The message in transit with this key.
     fn message(&self, key: u32) -> Option<Envelope<&P::Message>>;
 
     /// Returns an exclusive upper bound of the message keys.
-    fn keys(&self) -> u32;
+    fn key_bound(&self) -> u32;
 
-    fn surroundings(&self) -> &Surroundings;
+    fn environment(&self) -> &SimEnvironment;
 
     /// True if nothing more happens without an intervention.
     fn is_quiescent(&self) -> bool;
 
     /// Returns the processes that may still recover without their stable storage. An intervention
     /// can make any recoverable process do so, unless its failure model excludes amnesia.
-    fn forgetful(&self) -> ProcessSet {
+    fn may_lose_storage(&self) -> ProcessSet {
         let can = |p: &ProcessId| {
-            let comes_back = match self.slot(*p).status {
-                Status::Stopped => false,
-                Status::Crashed => true,
-                _ => self.surroundings().crashes_of(*p).recovery != Recovery::Never,
+            let comes_back = match self.state_of(*p).status {
+                ProcessStatus::Stopped => false,
+                ProcessStatus::Crashed => true,
+                _ => self.environment().crashes_of(*p).recovery != Recovery::Never,
             };
-            comes_back && self.surroundings().failures(*p) <= FailureModel::Amnesia
+            comes_back && self.environment().failures(*p) <= FailureModel::Amnesia
         };
         (0..self.processes()).map(ProcessId).filter(can).collect()
     }
 
     /// True if any process may still recover without its stable storage.
-    fn can_forget(&self) -> bool {
-        !self.forgetful().is_empty()
+    fn any_may_lose_storage(&self) -> bool {
+        !self.may_lose_storage().is_empty()
     }
 
     /// Returns the links (from, to) on which messages are lost, held, or take longer than `span`.
-    fn untimely(&self, span: Time) -> BTreeSet<(ProcessId, ProcessId)> {
-        let around = self.surroundings();
+    fn untimely_links(&self, span: Time) -> BTreeSet<(ProcessId, ProcessId)> {
+        let around = self.environment();
         let network = around.network();
         let is_late = |&(from, to): &(ProcessId, ProcessId)| {
-            let distance = around.place(from).distance(around.place(to));
+            let distance = around.position(from).distance(around.position(to));
             from != to
                 && (network.is_cut(from, to)
                     || network.quality(from, to).loss > 0
-                    || network.longest(from, to, distance) > span)
+                    || network.max_latency(from, to, distance) > span)
         };
         let mut late: BTreeSet<_> = match network.is_timely(span) {
-            true => network.exceptions().filter(is_late).collect(),
+            true => network.customized_links().filter(is_late).collect(),
             false => {
                 let all = || (0..self.processes()).map(ProcessId);
                 all().flat_map(|from| all().map(move |to| (from, to))).filter(is_late).collect()
             }
         };
-        let under_way = (0..self.keys()).filter(|_| around.is_arranged());
+        let under_way = (0..self.key_bound()).filter(|_| around.has_rescheduled());
         let delayed = under_way.filter(|key| {
-            let flight = around.flight(*key);
+            let flight = around.delivery(*key);
             flight.held || flight.due.since(flight.sent) > span
         });
         late.extend(delayed.filter_map(|key| self.message(key)).map(|it| (it.id.from, it.to)));
@@ -127,20 +127,20 @@ impl<'a, P: Process> dyn GlobalState<P> + 'a {
 
     /// The state of a process, if it exists.
     pub fn get(&self, p: ProcessId) -> Option<LocalState<'_, P>> {
-        (p.0 < self.processes()).then(|| self.slot(p))
+        (p.0 < self.processes()).then(|| self.state_of(p))
     }
 
     /// All messages in transit by key.
     pub fn messages(&self) -> impl Iterator<Item = (u32, Envelope<&P::Message>)> {
-        (0..self.keys()).filter_map(|key| Some((key, self.message(key)?)))
+        (0..self.key_bound()).filter_map(|key| Some((key, self.message(key)?)))
     }
 }
 
 impl<'a, P: Process> Deref for dyn GlobalState<P> + 'a {
-    type Target = Surroundings;
+    type Target = SimEnvironment;
 
-    fn deref(&self) -> &Surroundings {
-        self.surroundings()
+    fn deref(&self) -> &SimEnvironment {
+        self.environment()
     }
 }
 
@@ -149,29 +149,29 @@ impl<P: Process> GlobalState<P> for Engine<P> {
         self.configuration().processes()
     }
 
-    fn slot(&self, p: ProcessId) -> LocalState<'_, P> {
-        self.configuration().slot(p).state()
+    fn state_of(&self, p: ProcessId) -> LocalState<'_, P> {
+        self.configuration().state_of(p).local_state()
     }
 
-    fn left(&self) -> ProcessSet {
+    fn surviving(&self) -> ProcessSet {
         let configuration = self.configuration();
-        let is_left = |p: &ProcessId| configuration.slot(*p).status != Status::Stopped;
+        let is_left = |p: &ProcessId| configuration.state_of(*p).status != ProcessStatus::Stopped;
         configuration.ids().filter(is_left).collect()
     }
 
-    fn is_set(&self, p: ProcessId, timer: P::Timer) -> bool {
-        self.configuration().slot(p).timers.iter().any(|pending| pending.timer == timer)
+    fn is_timer_set(&self, p: ProcessId, timer: P::Timer) -> bool {
+        self.configuration().state_of(p).timers.iter().any(|pending| pending.timer == timer)
     }
 
     fn message(&self, key: u32) -> Option<Envelope<&P::Message>> {
         self.configuration().buffer.get(key).map(Envelope::as_ref)
     }
 
-    fn keys(&self) -> u32 {
-        self.configuration().buffer.keys()
+    fn key_bound(&self) -> u32 {
+        self.configuration().buffer.key_bound()
     }
 
-    fn surroundings(&self) -> &Surroundings {
+    fn environment(&self) -> &SimEnvironment {
         self
     }
 

@@ -10,11 +10,11 @@
 //! * An [`Engine`] adds the environment of a run: virtual time, the network that delays or loses
 //!   messages, the schedule, local clocks and random numbers.
 //!
-//! All arithmetic is on integers, and every random draw is keyed by its purpose (see [`Dice`]), so
+//! All arithmetic is on integers, and every random draw is keyed by its purpose (see [`KeyedRng`]), so
 //! a scenario gives the same run natively and in every browser.
 
+mod byzantine;
 mod configuration;
-mod dice;
 mod digest;
 mod engine;
 mod event;
@@ -22,26 +22,26 @@ mod footprint;
 mod global_state;
 mod network;
 mod process;
+mod process_state;
 mod refusal;
+mod rng;
 mod signature;
-mod slot;
-mod traitor;
 
 pub use bivalent_wire::intervention::{
-    Action, CrashSemantics, Keep, LinkQuality, LocalClock, Memory, MessageId, Place, ProcessId,
-    Recovery, Schedule, Time, TimerId,
+    Action, CanvasPosition, CrashRetention, CrashSemantics, LinkQuality, LocalClock, MessageId,
+    ProcessId, RecoveredState, Recovery, Schedule, Time, TimerId,
 };
-pub use bivalent_wire::{FailureModel, ProcessStatus as Status};
-pub use configuration::{Buffer, Configuration, Envelope};
-pub use dice::{Dice, Part};
+pub use bivalent_wire::{FailureModel, ProcessStatus};
+pub use byzantine::{ByzantineState, ForgeError, HONEST, MessageField};
+pub use configuration::{Configuration, Envelope, MessageBuffer};
 pub use digest::{Digest, digest_of};
-pub use engine::{Engine, EngineSettings, Flight, Surroundings};
-pub use event::{Event, Nothing, Observer, Performed};
-pub use footprint::{Exceeded, MAX_MEMORY, Source, StateSize};
+pub use engine::{DeliveryState, Engine, EngineSettings, SimEnvironment};
+pub use event::{Event, NullObserver, ObservedEffect, Observer};
+pub use footprint::{EffectSource, MAX_MEMORY, MemoryOverrun, StateSize};
 pub use global_state::{GlobalState, LocalState};
-pub use network::{Fate, Loss, Network, PARTS_PER_THOUSAND};
+pub use network::{LossReason, Network, PARTS_PER_THOUSAND, SendOutcome};
 pub use process::{Context, Effect, Effects, Process, ProcessSet};
-pub use refusal::Refusal;
+pub use process_state::{LocalEvent, PendingTimer, ProcessState};
+pub use refusal::InterventionRefusal;
+pub use rng::{KeyedRng, RngStream};
 pub use signature::Signed;
-pub use slot::{PendingTimer, Slot, Stimulus};
-pub use traitor::{Editable, HONEST, Treason, Unforgeable};

@@ -1,18 +1,18 @@
 //! The network: positions, latencies and losses.
 
-use super::dice::Dice;
-use super::{LinkQuality, Place, ProcessId, Time};
+use super::rng::KeyedRng;
+use super::{CanvasPosition, LinkQuality, ProcessId, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The denominator of probabilities.
 pub const PARTS_PER_THOUSAND: u16 = 1000;
 
 /// The maximum factor by which reordering multiplies a message's latency.
-const MOST_TIMES: u64 = 4;
+const MAX_REORDER_FACTOR: u64 = 4;
 
 /// The reason why a message was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Loss {
+pub enum LossReason {
     /// The link is lossy.
     Link,
     /// The link is cut.
@@ -29,13 +29,13 @@ pub enum Loss {
 
 /// The network's decision about a message when it is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Fate {
+pub enum SendOutcome {
     /// It will arrive at this time.
     Arrives(Time),
     /// It will arrive at both of these times.
     ArrivesTwice(Time, Time),
     /// It will not arrive.
-    Lost(Loss),
+    Lost(LossReason),
 }
 
 /// Latencies, qualities and cuts of all links.
@@ -54,9 +54,9 @@ pub struct Network {
     /// The qualities of single links, (from, to).
     pub links: BTreeMap<(ProcessId, ProcessId), LinkQuality>,
     /// The default extra latency, added to that of the distance.
-    pub slow: Time,
+    pub extra_latency: Time,
     /// The extra latency of individual links, (from, to).
-    pub slow_links: BTreeMap<(ProcessId, ProcessId), Time>,
+    pub link_extra_latency: BTreeMap<(ProcessId, ProcessId), Time>,
     /// The links that are cut, (from, to).
     pub cuts: BTreeSet<(ProcessId, ProcessId)>,
     /// On FIFO links, the arrival time of the last message.
@@ -73,8 +73,8 @@ impl Default for Network {
             fifo: false,
             quality: LinkQuality::default(),
             links: BTreeMap::new(),
-            slow: Time(0),
-            slow_links: BTreeMap::new(),
+            extra_latency: Time(0),
+            link_extra_latency: BTreeMap::new(),
             cuts: BTreeSet::new(),
             last_arrival: BTreeMap::new(),
         }
@@ -96,72 +96,74 @@ impl Network {
     }
 
     /// Returns the extra latency of a link.
-    pub fn slow(&self, from: ProcessId, to: ProcessId) -> Time {
-        if self.slow_links.is_empty() {
-            return self.slow;
+    pub fn extra_latency(&self, from: ProcessId, to: ProcessId) -> Time {
+        if self.link_extra_latency.is_empty() {
+            return self.extra_latency;
         }
-        self.slow_links.get(&(from, to)).copied().unwrap_or(self.slow)
+        self.link_extra_latency.get(&(from, to)).copied().unwrap_or(self.extra_latency)
     }
 
     /// The latency of a message over `distance`, with random jitter.
-    fn latency(&self, distance: u64, dice: &mut Dice) -> Time {
+    fn latency(&self, distance: u64, rng: &mut KeyedRng) -> Time {
         let travel = self.per_unit.0.saturating_mul(distance);
-        self.base + Time(travel) + Time(dice.between(0, self.jitter.0))
+        self.base + Time(travel) + Time(rng.between(0, self.jitter.0))
     }
 
     /// The maximum latency of a message that is not lost.
-    pub fn longest(&self, from: ProcessId, to: ProcessId, distance: u64) -> Time {
-        self.longest_by(self.quality(from, to), distance) + self.slow(from, to)
+    pub fn max_latency(&self, from: ProcessId, to: ProcessId, distance: u64) -> Time {
+        self.max_latency_with(self.quality(from, to), distance) + self.extra_latency(from, to)
     }
 
-    fn longest_by(&self, quality: LinkQuality, distance: u64) -> Time {
+    fn max_latency_with(&self, quality: LinkQuality, distance: u64) -> Time {
         let travel = self.base + Time(self.per_unit.0.saturating_mul(distance)) + self.jitter;
-        let times = if quality.reorder > 0 { MOST_TIMES } else { 1 };
+        let times = if quality.reorder > 0 { MAX_REORDER_FACTOR } else { 1 };
         Time(travel.0.saturating_mul(times))
     }
 
     /// True if every link with default settings delivers within `span`, at any distance.
     pub fn is_timely(&self, span: Time) -> bool {
-        let furthest = Place { x: Place::SIZE, y: Place::SIZE }.distance(Place::default());
-        self.quality.loss == 0 && self.longest_by(self.quality, furthest) + self.slow <= span
+        let furthest = CanvasPosition { x: CanvasPosition::SIZE, y: CanvasPosition::SIZE }
+            .distance(CanvasPosition::default());
+        self.quality.loss == 0
+            && self.max_latency_with(self.quality, furthest) + self.extra_latency <= span
     }
 
     /// Returns the links whose settings differ from the default.
-    pub fn exceptions(&self) -> impl Iterator<Item = (ProcessId, ProcessId)> {
-        let (links, slow) = (self.links.keys(), self.slow_links.keys());
+    pub fn customized_links(&self) -> impl Iterator<Item = (ProcessId, ProcessId)> {
+        let (links, slow) = (self.links.keys(), self.link_extra_latency.keys());
         links.chain(slow).chain(&self.cuts).copied()
     }
 
     /// Decides whether and when a message that is sent `now` arrives. Messages from a process to
     /// itself bypass the network and arrive at once.
-    pub fn fate(
+    pub fn transmit(
         &mut self,
         (from, to): (ProcessId, ProcessId),
         distance: u64,
         now: Time,
-        dice: &mut Dice,
-    ) -> Fate {
+        rng: &mut KeyedRng,
+    ) -> SendOutcome {
         if from == to {
-            return Fate::Arrives(now);
+            return SendOutcome::Arrives(now);
         }
         if self.is_cut(from, to) {
-            return Fate::Lost(Loss::Cut);
+            return SendOutcome::Lost(LossReason::Cut);
         }
         let quality = self.quality(from, to);
-        if dice.chance(quality.loss) {
-            return Fate::Lost(Loss::Link);
+        if rng.chance(quality.loss) {
+            return SendOutcome::Lost(LossReason::Link);
         }
-        let mut latency = self.latency(distance, dice);
-        if dice.chance(quality.reorder) {
-            latency = Time(latency.0.saturating_mul(2 + u64::from(dice.below(3))));
+        let mut latency = self.latency(distance, rng);
+        if rng.chance(quality.reorder) {
+            latency = Time(latency.0.saturating_mul(2 + u64::from(rng.below(3))));
         }
-        let sent = now + self.slow(from, to);
+        let sent = now + self.extra_latency(from, to);
         let first = self.in_order((from, to), sent + latency);
-        if dice.chance(quality.duplicate) {
-            let second = sent + self.latency(distance, dice);
-            return Fate::ArrivesTwice(first, self.in_order((from, to), second));
+        if rng.chance(quality.duplicate) {
+            let second = sent + self.latency(distance, rng);
+            return SendOutcome::ArrivesTwice(first, self.in_order((from, to), second));
         }
-        Fate::Arrives(first)
+        SendOutcome::Arrives(first)
     }
 
     /// On a FIFO link, delays the arrival until after that of earlier messages.

@@ -1,7 +1,7 @@
 //! The interface between protocol and simulator: a deterministic state machine whose effects are data.
 
-use super::footprint::{Source, StateSize};
-use super::traitor::{Editable, Unforgeable};
+use super::byzantine::{ForgeError, MessageField};
+use super::footprint::{EffectSource, StateSize};
 use super::{ProcessId, Time};
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -133,7 +133,7 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
     type Message: Clone + Debug + PartialEq + Eq + Hash + Send + Sync;
     /// The kinds of timers; at most one of each kind is pending at a process.
     type Timer: Copy + Debug + Ord + Hash + Send + Sync;
-    /// The state that survives a crash. Its `Default` is the empty disk, unless [`Process::blank`]
+    /// The state that survives a crash. Its `Default` is the empty disk, unless [`Process::empty_storage`]
     /// is overridden.
     type Stable: Clone + Debug + Default + PartialEq + Eq + Hash + Send + Sync;
     /// The requests that users and workloads make to a process.
@@ -158,13 +158,13 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
 
     /// True for a timer that is part of normal operation, such as the next request of a workload.
     /// False for a timeout.
-    fn is_ordinary(_: Self::Timer) -> bool {
+    fn is_routine_timer(_: Self::Timer) -> bool {
         false
     }
 
     /// True if the process can make progress in this state only through this timeout, so that
     /// firing it does not count as a fault.
-    fn needs(&self, _: Self::Timer) -> bool {
+    fn needs_timeout(&self, _: Self::Timer) -> bool {
         false
     }
 
@@ -198,7 +198,7 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
     fn rebooted(&self) -> Self;
 
     /// Returns the contents of an empty disk.
-    fn blank(&self) -> Self::Stable {
+    fn empty_storage(&self) -> Self::Stable {
         Self::Stable::default()
     }
 
@@ -208,18 +208,18 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
     /// Returns the names (as in links) of the Byzantine behaviours; empty if the protocol has no
     /// Byzantine faults. With the first one, the process follows its protocol and the user forges
     /// its messages.
-    fn conducts(&self) -> &'static [&'static str] {
+    fn behaviours(&self) -> &'static [&'static str] {
         &[]
     }
 
     /// True if this process supports the given Byzantine behaviour.
-    fn can_turn(&self, _conduct: u8) -> bool {
+    fn supports_behaviour(&self, _conduct: u8) -> bool {
         true
     }
 
     /// Makes the process Byzantine, or with `None` lets it follow its protocol again. Processes
     /// that become Byzantine in the same step collude.
-    fn turn(
+    fn set_behaviour(
         &mut self,
         _cx: Context,
         _conduct: Option<u8>,
@@ -229,7 +229,7 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
     }
 
     /// Returns the fields of a message from `sender` that can be forged.
-    fn editable(_sender: ProcessId, _message: &Self::Message) -> Vec<Editable> {
+    fn forgeable_fields(_sender: ProcessId, _message: &Self::Message) -> Vec<MessageField> {
         Vec::new()
     }
 
@@ -244,8 +244,8 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
         _message: &Self::Message,
         _field: &str,
         _value: u32,
-    ) -> Result<Self::Message, Unforgeable> {
-        Err(Unforgeable::NoSuchField)
+    ) -> Result<Self::Message, ForgeError> {
+        Err(ForgeError::NoSuchField)
     }
 }
 
@@ -285,7 +285,7 @@ pub enum Effect<P: Process> {
 pub struct Effects<P: Process> {
     pub(super) list: Vec<Effect<P>>,
     /// The sources of the effects, by index. Empty unless the process runs a user's program.
-    pub(super) sources: Vec<Option<Source>>,
+    pub(super) sources: Vec<Option<EffectSource>>,
 }
 
 impl<P: Process> Default for Effects<P> {
@@ -341,15 +341,15 @@ impl<P: Process> Effects<P> {
 
     /// Lets `filter` drop or change each message among the effects from index `first` on. Changed
     /// messages are marked as forged.
-    pub fn censor(
+    pub fn tamper(
         &mut self,
         first: usize,
-        mut judge: impl FnMut(ProcessId, P::Message) -> Option<P::Message>,
+        mut filter: impl FnMut(ProcessId, P::Message) -> Option<P::Message>,
     ) {
         for effect in self.list.split_off(first) {
             match effect {
                 Effect::Send { to, message: meant, forged } => {
-                    let judged = judge(to, meant.clone());
+                    let judged = filter(to, meant.clone());
                     self.list.extend(judged.map(|message| {
                         let forged = forged || message != meant;
                         Effect::Send { to, message, forged }
@@ -382,13 +382,13 @@ impl<P: Process> Effects<P> {
     }
 
     /// Records the statement of a user's program that caused the last effect.
-    pub fn attribute(&mut self, source: Source) {
+    pub fn attribute(&mut self, source: EffectSource) {
         self.sources.resize(self.list.len().saturating_sub(1), None);
         self.sources.push(Some(source));
     }
 
     /// Appends the effects of a process of another type, converted by `adapt`.
-    pub fn take_over<Q: Process>(
+    pub fn append_mapped<Q: Process>(
         &mut self,
         other: &mut Effects<Q>,
         adapt: impl Fn(Effect<Q>) -> Effect<P>,

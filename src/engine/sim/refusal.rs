@@ -5,7 +5,7 @@ use super::{MessageId, ProcessId, TimerId};
 
 /// The reason why an intervention is not possible at the current step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
-pub enum Refusal {
+pub enum InterventionRefusal {
     /// The process does not exist.
     #[error("there is no process {process}; the processes are p0 to p{}", .processes.saturating_sub(1))]
     NoSuchProcess {
@@ -28,7 +28,7 @@ pub enum Refusal {
     NotDown(ProcessId),
     /// A crash-stop process does not recover.
     #[error("{0} crashed for good: under crash-stop a process does not come back")]
-    DownForEver(ProcessId),
+    PermanentlyDown(ProcessId),
     /// The process is paused already.
     #[error("{0} is paused")]
     Paused(ProcessId),
@@ -56,10 +56,10 @@ pub enum Refusal {
     /// The protocol or this process does not support the Byzantine behaviour. Holds the supported
     /// ones.
     #[error("{0} cannot be made to do that; there are: {known}, honest", known = .1.join(", "))]
-    NoSuchConduct(ProcessId, &'static [&'static str]),
+    NoSuchBehaviour(ProcessId, &'static [&'static str]),
     /// The process is correct: only a Byzantine sender's messages can be forged.
     #[error("{0} keeps to its protocol: only what a traitor sends can be forged")]
-    NotATraitor(ProcessId),
+    NotByzantine(ProcessId),
     /// The message has no such field.
     #[error("the message has no such field")]
     NoSuchField(MessageId),
@@ -72,13 +72,13 @@ pub enum Refusal {
     },
     /// The number does not denote a value that the sender knows.
     #[error("the sender knows of nothing that this number could mean here")]
-    MeansNothing(MessageId),
+    UnknownValue(MessageId),
     /// No Byzantine process remembers the message.
     #[error("no traitor remembers the message")]
     NotRemembered(MessageId),
     /// On a FIFO link, the second message has to arrive before the first.
     #[error("an earlier message has to arrive first: links deliver in order here")]
-    Behind(MessageId, MessageId),
+    FifoViolation(MessageId, MessageId),
     /// A number out of range.
     #[error("{field} must be between {low} and {high}")]
     OutOfRange {
@@ -92,7 +92,7 @@ pub enum Refusal {
     NothingToChoose(ProcessId),
     /// The process's failure model does not allow this fault.
     #[error("{0} does not fail like this. Its model is {model}", model = .1.title().en)]
-    FailsOtherwise(ProcessId, FailureModel),
+    OutsideFailureModel(ProcessId, FailureModel),
     /// The failure model can be set only before the first failure.
     #[error("{0} has failed already: how it may fail is set before that")]
     HasFailed(ProcessId),

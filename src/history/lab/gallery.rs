@@ -1,21 +1,22 @@
 //! The built-in example histories. Most have a verdict that people often dispute.
 
-use super::{INITIAL, NAME, Sheet, operation};
-use crate::Question;
+use super::{DEFAULT_INITIAL, DrawnHistory, NAME, parse_operation};
+use crate::ConsistencyModel;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
-    Expectation, MilestoneView, OperationView, Play, ProtocolView, ScenarioView, Status,
+    ExpectedVerdict, MilestoneTarget, MilestoneView, OperationView, ProtocolView, ScenarioView,
+    VerdictStatus,
 };
 
-pub struct BuiltIn {
+pub struct BuiltInHistory {
     /// The name used in links.
     pub name: &'static str,
     pub title: Phrase,
     pub about: Phrase,
     operations: &'static str,
     /// The expected verdicts: `[linearizable, sequentially consistent]`.
-    is: [bool; 2],
+    expected: [bool; 2],
 }
 
 const TITLE: Phrase = phrase!("Consistency", "一致性模型");
@@ -27,8 +28,8 @@ const PAPER: &str =
     "Lamport, How to Make a Multiprocessor Computer, 1979; Herlihy, Wing, Linearizability, 1990";
 const IDEA: Phrase = phrase!("Is it consistent?", "一致吗？");
 
-pub static BUILT_IN: [BuiltIn; 19] = [
-    BuiltIn {
+pub static BUILT_IN: [BuiltInHistory; 19] = [
+    BuiltInHistory {
         name: "stale-read",
         title: phrase!("A stale read", "读到旧值"),
         about: phrase!(
@@ -36,9 +37,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "写入已经返回，客户端 1 却仍读到旧状态。有一种顺序能解释它，但与真实时间不符。"
         ),
         operations: "0.w1.0-10;1.r0.15-25",
-        is: [false, true],
+        expected: [false, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "either",
         title: phrase!("While a write is under way", "写入进行之中"),
         about: phrase!(
@@ -46,9 +47,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "写入期间的读取可以得到旧值，也可以得到新值。这里两种都出现了。"
         ),
         operations: "0.w1.0-30;1.r0.4-12;2.r1.8-22",
-        is: [true, true],
+        expected: [true, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "in-between",
         title: phrase!("A long read sees more", "较长的读取看到更新的值"),
         about: phrase!(
@@ -56,9 +57,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "客户端 1 比客户端 2 更早开始读，得到的却是更晚写入的值。有一种顺序能解释两者。"
         ),
         operations: "0.w1.0-10;0.w2.14-24;1.r2.4-20;2.r1.8-17",
-        is: [true, true],
+        expected: [true, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "other-way-round",
         title: phrase!("The first writer comes last", "先开始写的后生效"),
         about: phrase!(
@@ -66,9 +67,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "写入 1 的开始和结束都早于写入 2。但两者有重叠，所以 2 可以先生效，而事实正是如此。"
         ),
         operations: "0.w0.0-8;0.w1.14-26;1.w2.16-28;2.r2.10-20;2.r1.22-32",
-        is: [true, true],
+        expected: [true, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "new-then-old",
         title: phrase!("First the new value, then the old", "先读到新值，再读到旧值"),
         about: phrase!(
@@ -76,9 +77,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "写入仍在进行，两个值都允许。但只要有人读到了新值，之后就不允许再有人读到旧值。"
         ),
         operations: "0.w1.0-40;1.r1.5-12;2.r0.18-30",
-        is: [false, true],
+        expected: [false, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "backwards",
         title: phrase!("One client sees time go backwards", "一个客户端看到时间倒流"),
         about: phrase!(
@@ -86,9 +87,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "客户端 0 先写入 1，再写入 2；客户端 1 读到的顺序却相反。无论是否考虑真实时间，都没有顺序能解释它。"
         ),
         operations: "0.w1.0-8;0.w2.12-20;1.r2.16-24;1.r1.28-36",
-        is: [false, false],
+        expected: [false, false],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "two-orders",
         title: phrase!("Two readers, two orders", "两个读者，两种顺序"),
         about: phrase!(
@@ -96,9 +97,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "两个值同时写入，哪个在先都可以；但不能在客户端 2 看来是一个在先，在客户端 3 看来是另一个在先。"
         ),
         operations: "0.w1.0-10;1.w2.0-10;2.r1.14-20;2.r2.24-30;3.r2.14-20;3.r1.24-30",
-        is: [false, false],
+        expected: [false, false],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "timeout",
         title: phrase!("A write that timed out", "超时的写入"),
         about: phrase!(
@@ -106,9 +107,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "没有人知道这次写入的结果。它可能在任何时刻生效，甚至在客户端放弃之后。"
         ),
         operations: "0.w1.0-;1.r0.6-14;1.r1.20-28",
-        is: [true, true],
+        expected: [true, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "value-returns",
         title: phrase!("A value comes back", "旧值又回来了"),
         about: phrase!(
@@ -116,9 +117,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "三次写入都超时了。每一次仍可能生效，所以先读到 0，再读到 4，又读到 0，都是可能的。有人曾以为这是检查工具的错误。"
         ),
         operations: "0.w4.0-6;0.w4.8-;1.w0.10-;2.w0.14-;3.r0.18-22;3.r4.26-30;3.r0.34-38",
-        is: [true, true],
+        expected: [true, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "overtaken",
         title: phrase!("A long write is overtaken", "被超越的长写入"),
         about: phrase!(
@@ -126,9 +127,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "客户端 0 从仍在进行的写入中读到了 1。之后客户端 2 写入 0，留下的就是 0。"
         ),
         operations: "0.w0.0-5;1.w1.8-32;0.r1.12-17;2.w0.20-26;1.r0.36-42",
-        is: [true, true],
+        expected: [true, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "not-overtaken",
         title: phrase!("The same, but the other value stays", "同样的操作，留下的却是另一个值"),
         about: phrase!(
@@ -136,9 +137,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "与前一个相同，但最后读到的是 1。写入 1 在写入 0 之前已经生效，所以 1 不可能再回来。"
         ),
         operations: "0.w0.0-5;1.w1.8-32;0.r1.12-17;2.w0.20-26;1.r1.36-42",
-        is: [false, true],
+        expected: [false, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "whose-fault",
         title: phrase!("Which answer is wrong?", "哪个结果错了？"),
         about: phrase!(
@@ -146,9 +147,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "客户端 0 已读到 4，之后客户端 2 读到 2。单看哪个结果都不算错：如果客户端 0 得到的是另一个值，一切就都说得通。"
         ),
         operations: "0.w2.0-8;1.c2-4.10-26;0.r4.13-18;2.r2.21-30",
-        is: [false, true],
+        expected: [false, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "compare-and-set",
         title: phrase!("Compare-and-set: both succeed", "比较并交换（CAS）：两个都成功"),
         about: phrase!(
@@ -156,9 +157,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "两个客户端都把 0 改成自己的值，并且都被告知成功。但第一个成功之后，0 已经不在了。"
         ),
         operations: "0.c0-1.0-12;1.c0-2.4-16",
-        is: [false, false],
+        expected: [false, false],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "queue",
         title: phrase!("A queue: first in, first out", "队列：先进先出"),
         about: phrase!(
@@ -166,9 +167,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "两个值同时入队，哪个在前都可以。"
         ),
         operations: "0.e1.0-12;1.e2.4-16;1.d1.20-26;0.d2.22-30",
-        is: [true, true],
+        expected: [true, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "queue-pending",
         title: phrase!("A queue: taken before the answer came", "队列：应答未到就已取出"),
         about: phrase!(
@@ -176,9 +177,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "客户端 0 还在等待 1 入队的应答，客户端 1 就已把它取走。"
         ),
         operations: "0.e1.0-;1.d1.10-18",
-        is: [true, true],
+        expected: [true, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "queue-overtaken",
         title: phrase!("A queue: the second comes out first", "队列：后进的先出来"),
         about: phrase!(
@@ -186,9 +187,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "2 入队之前 1 已经在队列里，出来的却是 2。如果不看时钟，2 也可能在前。"
         ),
         operations: "0.e1.0-8;1.e2.12-20;1.d2.24-32",
-        is: [false, true],
+        expected: [false, true],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "queue-twice",
         title: phrase!("A queue: taken twice", "队列：取出了两次"),
         about: phrase!(
@@ -196,9 +197,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "2 只入队一次，却被两个客户端取出。"
         ),
         operations: "0.e1.0-12;1.e2.4-16;0.d2.20-28;2.d2.22-30",
-        is: [false, false],
+        expected: [false, false],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "two-queues",
         title: phrase!("Two queues, each in order", "两个队列，各自都正常"),
         about: phrase!(
@@ -206,9 +207,9 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "单看每个队列都是顺序一致的，合在一起却不是。所以要把多个对象组合起来，需要线性一致性。"
         ),
         operations: "0.e1_a.0-4;1.e2_b.6-10;1.e2_a.12-16;0.e1_b.18-22;0.d2_a.24-28;1.d1_b.30-34",
-        is: [false, false],
+        expected: [false, false],
     },
-    BuiltIn {
+    BuiltInHistory {
         name: "lock",
         title: phrase!("Two hold the same lock", "两个客户端同时持有一把锁"),
         about: phrase!(
@@ -216,34 +217,36 @@ pub static BUILT_IN: [BuiltIn; 19] = [
             "客户端 0 还没有归还锁，客户端 1 就已获得它。"
         ),
         operations: "0.l.0-6;1.l.8-16;0.u.20-26;1.u.24-32",
-        is: [false, true],
+        expected: [false, true],
     },
 ];
 
 /// Returns the built-in history with this name.
-pub fn built_in(name: &str) -> Option<&'static BuiltIn> {
+pub fn built_in(name: &str) -> Option<&'static BuiltInHistory> {
     BUILT_IN.iter().find(|one| one.name == name)
 }
 
-impl BuiltIn {
+impl BuiltInHistory {
     pub fn operations(&self) -> Vec<OperationView> {
-        self.operations.split(';').filter_map(|text| operation(text).ok()).collect()
+        self.operations.split(';').filter_map(|text| parse_operation(text).ok()).collect()
     }
 
-    pub(super) fn sheet(&self) -> Sheet {
-        let sheet = Sheet::of(self.operations(), INITIAL);
-        Sheet { name: Some(self.name.to_owned()), ..sheet }
+    pub(super) fn to_drawn(&self) -> DrawnHistory {
+        let history = DrawnHistory::of(self.operations(), DEFAULT_INITIAL);
+        DrawnHistory { name: Some(self.name.to_owned()), ..history }
     }
 }
 
 /// Returns the gallery entry that lists all built-in histories.
 pub fn gallery(language: Language) -> ProtocolView {
-    let scenario = |one: &BuiltIn| {
+    let scenario = |one: &BuiltInHistory| {
         let expect =
-            Question::STRONG.into_iter().zip(one.is).map(|(question, holds)| Expectation {
-                lane: question.name().to_owned(),
-                title: question.title().say(language).to_owned(),
-                verdict: if holds { Status::Holds } else { Status::Violated },
+            ConsistencyModel::STRONG.into_iter().zip(one.expected).map(|(question, holds)| {
+                ExpectedVerdict {
+                    lane: question.name().to_owned(),
+                    title: question.title().say(language).to_owned(),
+                    verdict: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
+                }
             });
         ScenarioView {
             name: one.name.to_owned(),
@@ -269,7 +272,7 @@ pub fn gallery(language: Language) -> ProtocolView {
 
 /// Returns the landmark papers on consistency models.
 fn milestones(language: Language) -> Vec<MilestoneView> {
-    let link = |link: &str| Play::Link(link.to_owned());
+    let link = |link: &str| MilestoneTarget::Link(link.to_owned());
     let milestone = |year, paper: &str, idea: Phrase, play| MilestoneView {
         year,
         idea: idea.say(language).to_owned(),
@@ -295,7 +298,7 @@ fn milestones(language: Language) -> Vec<MilestoneView> {
                 "Linearizability: as if there were one copy, used by one client at a time.",
                 "线性一致性：仿佛只有一份副本，而且每次只有一个客户端在使用。"
             ),
-            Play::Lesson("registers".to_owned()),
+            MilestoneTarget::Lesson("registers".to_owned()),
         ),
         milestone(
             1994,

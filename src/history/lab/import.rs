@@ -1,35 +1,37 @@
 //! Converts a history file into one that can be drawn: all of it, a prefix, or the conflicting
 //! operations. The verdicts always cover the whole file.
 
-use super::{INITIAL, MOST_OPERATIONS, Sheet};
-use crate::{Evidence, Operations, Question, Record, Verdict};
+use super::{DEFAULT_INITIAL, DrawnHistory, MAX_OPERATIONS};
+use crate::{ConsistencyModel, ConsistencyVerdict, Evidence, RecordedHistory, TypedHistory};
 use bivalent_consistency::{LockAction, Operation, QueueAction, RegisterAction, Value};
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, grouped};
-use bivalent_wire::{Deed, Item, MOST_CLIENTS, MOST_OBJECTS, OperationView, OrderView};
+use bivalent_wire::words::{Language, group_digits};
+use bivalent_wire::{
+    ConsistencyVerdictView, HistoryValue, MAX_CLIENTS, MAX_OBJECTS, OperationKind, OperationView,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The maximum number of states searched for a verdict on a whole file, which takes a second or
 /// two.
-const PATIENCE: usize = 10_000_000;
+const MAX_STATES: usize = 10_000_000;
 
 /// An imported history with its verdicts, which cover all operations even if few are drawn.
 #[derive(Clone, Debug)]
-pub struct Imported {
-    record: Arc<Record>,
-    verdicts: [Verdict; 2],
+pub struct ImportedHistory {
+    record: Arc<RecordedHistory>,
+    verdicts: [ConsistencyVerdict; 2],
     /// The drawn operations, as indices into the file's history.
     drawn: Vec<usize>,
 }
 
-impl Imported {
+impl ImportedHistory {
     pub fn title(&self, language: Language) -> String {
         say!(language, "A history from a file", "来自文件的历史")
     }
 
     pub fn about(&self, language: Language) -> String {
-        let (all, shown) = (grouped(self.record.len() as u64), self.drawn.len());
+        let (all, shown) = (group_digits(self.record.len() as u64), self.drawn.len());
         match &self.verdicts[0] {
             _ if self.drawn.len() == self.record.len() => {
                 say!(language, "All {all} operations of the file.", "文件中的全部 {all} 个操作。")
@@ -39,7 +41,7 @@ impl Imported {
                 "The file has {all} operations. All of them are judged, and none are drawn.",
                 "文件有 {all} 个操作。全部都已判断，但没有画出。"
             ),
-            Verdict::No(_) => say!(
+            ConsistencyVerdict::No(_) => say!(
                 language,
                 "The file has {all} operations, and all are judged. These {shown} show what contradicts itself.",
                 "文件有 {all} 个操作，全部都已判断。这里的 {shown} 个说明了矛盾所在。"
@@ -53,15 +55,15 @@ impl Imported {
     }
 
     /// Returns the verdicts on the whole history, with indices translated to the drawn operations.
-    pub fn lanes(&self, language: Language) -> Vec<OrderView> {
-        let drawn = |places: &[u32]| {
-            let place = |it: &u32| self.drawn.iter().position(|drawn| *drawn == *it as usize);
-            places.iter().filter_map(place).map(|place| place as u32).collect()
+    pub fn verdict_views(&self, language: Language) -> Vec<ConsistencyVerdictView> {
+        let drawn = |indices: &[u32]| {
+            let index = |it: &u32| self.drawn.iter().position(|drawn| *drawn == *it as usize);
+            indices.iter().filter_map(index).map(|index| index as u32).collect()
         };
-        let answers = Question::STRONG.iter().zip(&self.verdicts);
+        let answers = ConsistencyModel::STRONG.iter().zip(&self.verdicts);
         let answers = answers.map(|(question, it)| self.record.answer(*question, it, language));
         answers
-            .map(|answer| OrderView {
+            .map(|answer| ConsistencyVerdictView {
                 order: drawn(&answer.order),
                 conflict: drawn(&answer.conflict),
                 ..answer
@@ -71,13 +73,13 @@ impl Imported {
 
     /// Returns the verdicts for causal consistency and the session guarantees. Empty unless the
     /// objects are registers.
-    pub fn weaker(&self, language: Language) -> Vec<OrderView> {
-        let is_asked = matches!(self.record.operations, Operations::Register(_));
-        let questions = Question::WEAK.into_iter().filter(|_| is_asked);
-        let answers = questions.map(|question| self.record.judge(question, PATIENCE, language));
-        let without_places =
-            |answer| OrderView { order: Vec::new(), conflict: Vec::new(), ..answer };
-        answers.map(without_places).collect()
+    pub fn weak_verdicts(&self, language: Language) -> Vec<ConsistencyVerdictView> {
+        let is_asked = matches!(self.record.operations, TypedHistory::Register(_));
+        let questions = ConsistencyModel::WEAK.into_iter().filter(|_| is_asked);
+        let answers = questions.map(|question| self.record.judge(question, MAX_STATES, language));
+        let without_indices =
+            |answer| ConsistencyVerdictView { order: Vec::new(), conflict: Vec::new(), ..answer };
+        answers.map(without_indices).collect()
     }
 
     pub fn is_drawn(&self) -> bool {
@@ -87,22 +89,22 @@ impl Imported {
     /// The names of the clients that are drawn.
     pub fn clients(&self) -> Vec<String> {
         let clients: BTreeSet<u32> =
-            self.drawn.iter().map(|place| self.record.client_number(*place)).collect();
+            self.drawn.iter().map(|index| self.record.client_number(*index)).collect();
         clients.into_iter().map(|client| self.record.client_name(client)).collect()
     }
 
     /// Describes the `nth` drawn operation.
-    pub fn told(&self, nth: usize, language: Language) -> Option<String> {
-        self.drawn.get(nth).map(|place| self.record.told(*place, language))
+    pub fn describe(&self, nth: usize, language: Language) -> Option<String> {
+        self.drawn.get(nth).map(|index| self.record.told(*index, language))
     }
 
     /// Describes the conflicting operations, if none are drawn.
-    pub fn listed(&self, language: Language) -> Vec<String> {
-        let Verdict::No(conflict) = &self.verdicts[0] else { return Vec::new() };
+    pub fn conflict_descriptions(&self, language: Language) -> Vec<String> {
+        let ConsistencyVerdict::No(conflict) = &self.verdicts[0] else { return Vec::new() };
         if self.is_drawn() {
             return Vec::new();
         }
-        let told = |row: Evidence| {
+        let describe = |row: Evidence| {
             let position = row.position(language).unwrap_or_default();
             let Evidence { client, action, key, .. } = row;
             match key.as_str() {
@@ -117,79 +119,84 @@ impl Imported {
             }
         };
         let rows = self.record.evidence(&conflict.operations, language);
-        rows.into_iter().take(MOST_OPERATIONS).map(told).collect()
+        rows.into_iter().take(MAX_OPERATIONS).map(describe).collect()
     }
 }
 
 /// An operation of the file, before its values and times are renamed for drawing.
-struct Recorded {
+struct ImportedOperation {
     client: u32,
     object: u32,
     start: u64,
     end: Option<u64>,
-    deed: Deed,
+    kind: OperationKind,
     value: Value,
     expected: Value,
 }
 
-impl Recorded {
-    fn of<A>(one: &Operation<A>, (deed, value, expected): (Deed, Value, Value)) -> Self {
+impl ImportedOperation {
+    fn of<A>(one: &Operation<A>, (kind, value, expected): (OperationKind, Value, Value)) -> Self {
         let Operation { client, object, start, end, .. } = *one;
-        Self { client, object, start, end, deed, value, expected }
+        Self { client, object, start, end, kind, value, expected }
     }
 
     /// True if this operation may have written all or part of the value that `other` observed.
-    fn wrote_for(&self, other: &Self) -> bool {
-        let told = if other.deed.has_expected() { &other.expected } else { &other.value };
-        let is_told = other.deed.asks() || other.deed.has_expected();
-        let writes = !self.deed.asks() && self.deed != Deed::Miss && self.deed.has_value();
-        let is_part = match (told, &self.value) {
-            (Value::Text(told), Value::Text(part)) if self.deed == Deed::Append => {
-                told.contains(&**part)
+    fn may_have_written(&self, other: &Self) -> bool {
+        let observed = if other.kind.has_expected() { &other.expected } else { &other.value };
+        let observes = other.kind.asks() || other.kind.has_expected();
+        let writes = !self.kind.asks() && self.kind != OperationKind::Miss && self.kind.has_value();
+        let is_part = match (observed, &self.value) {
+            (Value::Text(observed), Value::Text(part)) if self.kind == OperationKind::Append => {
+                observed.contains(&**part)
             }
-            (told, value) => told == value,
+            (observed, value) => observed == value,
         };
-        is_told && writes && self.object == other.object && is_part
+        observes && writes && self.object == other.object && is_part
     }
 }
 
 /// Checks a file's history and draws as much as fits: all of it, a prefix of its linearization, or
 /// its conflict.
-pub fn sheet(record: Record) -> (Sheet, Imported) {
-    let verdicts = [record.linearizable(PATIENCE), record.sequential(PATIENCE)];
-    let all = recorded(&record);
+pub fn check_and_draw(record: RecordedHistory) -> (DrawnHistory, ImportedHistory) {
+    let verdicts = [record.linearizable(MAX_STATES), record.sequential(MAX_STATES)];
+    let all = imported_operations(&record);
     let parts: Vec<BTreeSet<usize>> = match &verdicts[0] {
         _ if all.is_empty() => Vec::new(),
         // A prefix of a linearization is itself linearizable.
-        Verdict::Yes { order } => {
+        ConsistencyVerdict::Yes { order } => {
             let first = |count: usize| order.iter().copied().take(count).collect();
-            [all.len(), MOST_OPERATIONS, 30, 15, 8].map(first).to_vec()
+            [all.len(), MAX_OPERATIONS, 30, 15, 8].map(first).to_vec()
         }
         // A conflict is self-explanatory together with the writes of its values.
-        Verdict::No(conflict) => {
-            let core: Vec<&Recorded> = conflict.operations.iter().map(|it| &all[*it]).collect();
-            let writes = |place: &usize| core.iter().any(|one| all[*place].wrote_for(one));
+        ConsistencyVerdict::No(conflict) => {
+            let core: Vec<&ImportedOperation> =
+                conflict.operations.iter().map(|it| &all[*it]).collect();
+            let writes = |index: &usize| core.iter().any(|one| all[*index].may_have_written(one));
             let writers = (0..all.len()).filter(writes);
             let core = conflict.operations.iter().copied();
             let part = writers.chain(core.clone()).collect();
             let nearest = record.with_sources(&conflict.operations);
             vec![(0..all.len()).collect(), part, nearest, core.collect()]
         }
-        Verdict::Unknown { .. } => vec![(0..all.len()).collect()],
+        ConsistencyVerdict::Unknown { .. } => vec![(0..all.len()).collect()],
     };
-    let initial = first_value(&record, &verdicts[0]);
-    let drawn = parts.into_iter().find_map(|part| Some((drawn(&all, &part, &initial)?, part)));
-    let (sheet, drawn) = drawn.unwrap_or_else(|| (Sheet::of(Vec::new(), INITIAL), BTreeSet::new()));
+    let initial = initial_value(&record, &verdicts[0]);
+    let drawn =
+        parts.into_iter().find_map(|part| Some((draw_subset(&all, &part, &initial)?, part)));
+    let (history, drawn) =
+        drawn.unwrap_or_else(|| (DrawnHistory::of(Vec::new(), DEFAULT_INITIAL), BTreeSet::new()));
     let drawn = drawn.into_iter().collect();
-    (sheet, Imported { record: Arc::new(record), verdicts, drawn })
+    (history, ImportedHistory { record: Arc::new(record), verdicts, drawn })
 }
 
 /// Returns the initial value of the registers: the known one, the one that the linearization
 /// assumes, or the default.
-fn first_value(record: &Record, verdict: &Verdict) -> Value {
-    let Operations::Register(history) = &record.operations else { return Value::default() };
+fn initial_value(record: &RecordedHistory, verdict: &ConsistencyVerdict) -> Value {
+    let TypedHistory::Register(history) = &record.operations else { return Value::default() };
     let assumed = || match verdict {
-        Verdict::Yes { order } => record.exclusions.assumed(history, order).into_iter().next(),
+        ConsistencyVerdict::Yes { order } => {
+            record.exclusions.assumed(history, order).into_iter().next()
+        }
         _ => None,
     };
     let initial = history.object.initial().cloned();
@@ -198,82 +205,90 @@ fn first_value(record: &Record, verdict: &Verdict) -> Value {
 
 /// Converts the operations to the editor's kinds. Empty if the editor does not support the data
 /// model.
-fn recorded(record: &Record) -> Vec<Recorded> {
+fn imported_operations(record: &RecordedHistory) -> Vec<ImportedOperation> {
     let nothing = Value::default;
     match &record.operations {
-        Operations::Register(history) => {
+        TypedHistory::Register(history) => {
             let of = |one: &Operation<RegisterAction>| {
-                let deed = match one.action.clone() {
+                let kind = match one.action.clone() {
                     RegisterAction::Read(value) => {
-                        (Deed::Read, value.unwrap_or_default(), nothing())
+                        (OperationKind::Read, value.unwrap_or_default(), nothing())
                     }
-                    RegisterAction::Write(value) => (Deed::Write, value, nothing()),
+                    RegisterAction::Write(value) => (OperationKind::Write, value, nothing()),
                     RegisterAction::Append { end, .. } => {
-                        (Deed::Append, Value::Text(end), nothing())
+                        (OperationKind::Append, Value::Text(end), nothing())
                     }
-                    RegisterAction::Add(more) => (Deed::Add, more.into(), nothing()),
+                    RegisterAction::Add(more) => (OperationKind::Add, more.into(), nothing()),
                     RegisterAction::CompareAndSet { expected, new, was_set } => {
-                        let deed = if was_set == Some(false) { Deed::Miss } else { Deed::Swap };
-                        (deed, new, expected)
+                        let kind = if was_set == Some(false) {
+                            OperationKind::Miss
+                        } else {
+                            OperationKind::Swap
+                        };
+                        (kind, new, expected)
                     }
                 };
-                Recorded::of(one, deed)
+                ImportedOperation::of(one, kind)
             };
             history.operations.iter().map(of).collect()
         }
-        Operations::Queue(history) => {
+        TypedHistory::Queue(history) => {
             let of = |one: &Operation<QueueAction>| {
-                let (deed, value) = match one.action.clone() {
-                    QueueAction::Enqueue(value) => (Deed::Enqueue, value),
+                let (kind, value) = match one.action.clone() {
+                    QueueAction::Enqueue(value) => (OperationKind::Enqueue, value),
                     QueueAction::Dequeue(value) => {
-                        (Deed::Dequeue, value.flatten().unwrap_or_default())
+                        (OperationKind::Dequeue, value.flatten().unwrap_or_default())
                     }
                 };
-                Recorded::of(one, (deed, value, nothing()))
+                ImportedOperation::of(one, (kind, value, nothing()))
             };
             history.operations.iter().map(of).collect()
         }
-        Operations::Lock(history) => {
+        TypedHistory::Lock(history) => {
             let of = |one: &Operation<LockAction>| {
                 let is_first = one.action == LockAction::Acquire;
-                let deed = if is_first { Deed::Acquire } else { Deed::Release };
-                Recorded::of(one, (deed, nothing(), nothing()))
+                let kind = if is_first { OperationKind::Acquire } else { OperationKind::Release };
+                ImportedOperation::of(one, (kind, nothing(), nothing()))
             };
             history.operations.iter().map(of).collect()
         }
-        Operations::Versioned(_)
-        | Operations::Set(_)
-        | Operations::Bag(_)
-        | Operations::OwnedLock(_) => Vec::new(),
+        TypedHistory::Versioned(_)
+        | TypedHistory::Set(_)
+        | TypedHistory::Bag(_)
+        | TypedHistory::OwnedLock(_) => Vec::new(),
     }
 }
 
 /// Draws the selected operations, with clients, objects, times and values renamed to small
 /// equivalents. Returns `None` if there are too many of any.
-fn drawn(all: &[Recorded], places: &BTreeSet<usize>, initial: &Value) -> Option<Sheet> {
-    if places.is_empty() || places.len() > MOST_OPERATIONS {
+fn draw_subset(
+    all: &[ImportedOperation],
+    indices: &BTreeSet<usize>,
+    initial: &Value,
+) -> Option<DrawnHistory> {
+    if indices.is_empty() || indices.len() > MAX_OPERATIONS {
         return None;
     }
-    let some = || places.iter().map(|place| &all[*place]);
+    let some = || indices.iter().map(|index| &all[*index]);
     let clients = ranks(some().map(|one| one.client));
     let objects = ranks(some().map(|one| one.object));
-    if clients.len() > MOST_CLIENTS as usize || objects.len() > MOST_OBJECTS as usize {
+    if clients.len() > MAX_CLIENTS as usize || objects.len() > MAX_OBJECTS as usize {
         return None;
     }
     let times = ranks(some().flat_map(|one| [Some(one.start), one.end]).flatten());
     let values = some().flat_map(|one| [&one.value, &one.expected]).chain([initial]);
-    let items = Items::of(values, some().filter(|one| one.deed == Deed::Append))?;
+    let items = ValueMapping::of(values, some().filter(|one| one.kind == OperationKind::Append))?;
     // Additions are correct only if numbers keep their values.
-    if !matches!(items, Items::Numbers) && some().any(|one| one.deed == Deed::Add) {
+    if !matches!(items, ValueMapping::Numbers) && some().any(|one| one.kind == OperationKind::Add) {
         return None;
     }
-    let view = |one: &Recorded| {
+    let view = |one: &ImportedOperation| {
         let view = OperationView {
             client: clients[&one.client],
             start: times[&one.start] * 4,
             end: one.end.map(|end| times[&end] * 4),
             of: objects[&one.object],
-            deed: one.deed,
+            deed: one.kind,
             value: items.item(&one.value)?,
             expected: items.item(&one.expected)?,
             ..OperationView::default()
@@ -281,7 +296,7 @@ fn drawn(all: &[Recorded], places: &BTreeSet<usize>, initial: &Value) -> Option<
         OperationView::read(&view.text())
     };
     let operations: Option<Vec<_>> = some().map(view).collect();
-    Some(Sheet::of(operations?, items.item(initial)?))
+    Some(DrawnHistory::of(operations?, items.item(initial)?))
 }
 
 /// Maps each distinct item to its rank in increasing order.
@@ -291,19 +306,19 @@ fn ranks<T: Ord>(all: impl Iterator<Item = T>) -> BTreeMap<T, u32> {
 }
 
 /// The mapping from a file's values to drawn values.
-enum Items {
+enum ValueMapping {
     /// Small numbers are drawn unchanged.
     Numbers,
     /// Other values are drawn as their rank.
-    Places(Vec<Value>),
+    Ranks(Vec<Value>),
     /// Strings built by appends are drawn with one letter per appended part.
     Parts(Vec<Value>),
 }
 
-impl Items {
+impl ValueMapping {
     fn of<'a>(
         values: impl Iterator<Item = &'a Value>,
-        appended: impl Iterator<Item = &'a Recorded>,
+        appended: impl Iterator<Item = &'a ImportedOperation>,
     ) -> Option<Self> {
         let mut parts: Vec<Value> = appended.map(|one| one.value.clone()).collect();
         let values: BTreeSet<&Value> = values.collect();
@@ -313,7 +328,7 @@ impl Items {
             return Some(if is_small {
                 Self::Numbers
             } else {
-                Self::Places(others.cloned().collect())
+                Self::Ranks(others.cloned().collect())
             });
         }
         parts.sort();
@@ -321,14 +336,14 @@ impl Items {
         (parts.len() <= 26).then_some(Self::Parts(parts))
     }
 
-    fn item(&self, value: &Value) -> Option<Item> {
+    fn item(&self, value: &Value) -> Option<HistoryValue> {
         if *value == Value::default() {
-            return Some(Item::Nothing);
+            return Some(HistoryValue::Nothing);
         }
         match self {
             Self::Numbers => small(value),
-            Self::Places(all) => {
-                all.iter().position(|it| it == value).map(|at| Item::Number(at as u32 + 1))
+            Self::Ranks(all) => {
+                all.iter().position(|it| it == value).map(|at| HistoryValue::Number(at as u32 + 1))
             }
             Self::Parts(parts) => {
                 let Value::Text(text) = value else { return None };
@@ -341,17 +356,17 @@ impl Items {
                     letters.push(char::from(b'a' + at as u8));
                     rest = &rest[part.len()..];
                 }
-                Some(Item::Text(letters))
+                Some(HistoryValue::Text(letters))
             }
         }
     }
 }
 
 /// Returns the value as an item if it can be drawn unchanged.
-fn small(value: &Value) -> Option<Item> {
+fn small(value: &Value) -> Option<HistoryValue> {
     let text = match value {
         Value::Number(number) => number.to_string(),
         Value::Text(text) => text.to_string(),
     };
-    Item::read(&text).filter(|item| !matches!(item, Item::Text(_)))
+    HistoryValue::read(&text).filter(|item| !matches!(item, HistoryValue::Text(_)))
 }

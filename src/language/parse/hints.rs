@@ -4,7 +4,7 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 /// Advice for unsupported statements, by their first word.
-pub const FOREIGN: [(&[&str], Phrase); 13] = [
+pub const UNSUPPORTED_STATEMENTS: [(&[&str], Phrase); 13] = [
     (
         &["import", "from"],
         phrase!(
@@ -93,7 +93,7 @@ pub const FOREIGN: [(&[&str], Phrase); 13] = [
 ];
 
 /// Advice for unsupported names.
-pub const NAMES: [(&[&str], Phrase); 16] = [
+pub const UNSUPPORTED_NAMES: [(&[&str], Phrase); 16] = [
     (
         &["true", "false", "TRUE", "FALSE"],
         phrase!(
@@ -194,8 +194,8 @@ pub fn is_reserved(word: &str) -> bool {
 }
 
 /// True if there is advice for this word.
-pub fn is_foreign(word: &str) -> bool {
-    advice(&NAMES, word).or_else(|| advice(&FOREIGN, word)).is_some()
+pub fn has_advice(word: &str) -> bool {
+    advice(&UNSUPPORTED_NAMES, word).or_else(|| advice(&UNSUPPORTED_STATEMENTS, word)).is_some()
 }
 
 /// Looks up the advice for `word` in `table`.
@@ -205,7 +205,7 @@ pub fn advice(table: &[(&[&str], Phrase)], word: &str) -> Option<Phrase> {
 
 /// Returns a known name of which `name` is probably a misspelling: it differs in one letter, or in
 /// two adjacent ones.
-pub fn similar<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub fn similar_name<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let letters = |text: &str| text.chars().flat_map(char::to_lowercase).collect::<Vec<_>>();
     let name = letters(name);
     known.into_iter().find(|known| {

@@ -5,28 +5,29 @@ mod expression;
 mod hints;
 mod statement;
 
-use crate::mistake::{Hint, Mistake, Spot, mistake};
-use crate::token::{MOST_MISTAKES, Placed, Token, tokens};
-use crate::tree::{Action, Builtin, Expression, Function, Kind, Statement};
+use crate::ast::{Builtin, Expression, ExpressionKind, Function, Statement, StatementKind};
+use crate::diagnostic::{Diagnostic, SourceLocation, Suggestion, diagnostic};
+use crate::lexer::{LocatedToken, MAX_DIAGNOSTICS, Token, tokenize};
 use crate::value::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-pub use hints::similar;
+pub use hints::similar_name;
 
-type Read<T> = Result<T, Mistake>;
+type ParseResult<T> = Result<T, Diagnostic>;
 
 /// The maximum source length, in bytes.
-pub const MOST_SOURCE: usize = 64 << 10;
+pub const MAX_SOURCE_BYTES: usize = 64 << 10;
 
 /// The maximum nesting depth of brackets and blocks.
-const MOST_NESTING: u32 = 30;
+const MAX_NESTING: u32 = 30;
 
 /// The maximum height of an expression's tree: `a + b + c` has three levels.
-const MOST_HEIGHT: u32 = 60;
+const MAX_EXPRESSION_HEIGHT: u32 = 60;
 
 /// The variables predefined in every process. `decided` and `proposed` are in stable storage.
-pub const GIVEN: [&str; 7] = ["me", "n", "everyone", "others", "majority", "decided", "proposed"];
+pub const PREDEFINED: [&str; 7] =
+    ["me", "n", "everyone", "others", "majority", "decided", "proposed"];
 
 /// The storage class of a variable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,41 +44,41 @@ pub enum Storage {
 #[derive(Clone, Debug)]
 pub struct Variable {
     pub name: String,
-    pub at: Spot,
+    pub at: SourceLocation,
     pub storage: Storage,
     /// True if any function mutates it.
-    pub changes: bool,
+    pub is_mutated: bool,
     /// The function that computes the initial value.
-    pub(crate) initial: Function,
+    pub(crate) initializer: Function,
     is_defined: bool,
 }
 
 /// A reference to a variable, function, message or timer, recorded for the whole-program checks.
 #[derive(Clone, Debug)]
-pub struct Use {
-    pub by: User,
-    pub at: Spot,
-    pub what: Used,
+pub struct Reference {
+    pub source: ReferenceSource,
+    pub at: SourceLocation,
+    pub kind: ReferenceKind,
 }
 
 /// The code that contains a reference: a function, or a variable's initializer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum User {
+pub enum ReferenceSource {
     Function(usize),
     Variable(usize),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Used {
+pub enum ReferenceKind {
     /// A message is sent: its kind, and the number of fields.
     Message(Arc<str>, usize),
     Timer(Arc<str>),
     /// A function is called: its index, and the number of arguments.
     Call(usize, usize),
     Read(u16),
-    Change(u16),
+    Write(u16),
     /// The sender of a message is added to a variable.
-    Answer(u16),
+    AddSender(u16),
     /// A property reads `p.name`.
     Attribute(String),
     /// A call of `decide`, `deliver` or `stamp`, which select the checked properties, or of
@@ -97,24 +98,24 @@ pub struct Threshold {
 /// A local variable. Its name is cleared when it goes out of scope.
 struct Local {
     name: String,
-    at: Spot,
+    at: SourceLocation,
     /// False if the variable is only assigned, which suggests a misspelling.
     is_read: bool,
 }
 
 /// The output of the parser.
 #[derive(Default)]
-pub struct Parsed {
+pub struct ParsedProgram {
     pub variables: Vec<Variable>,
     pub functions: Vec<Function>,
-    pub uses: Vec<Use>,
+    pub references: Vec<Reference>,
     pub thresholds: Vec<Threshold>,
-    pub mistakes: Vec<Mistake>,
+    pub diagnostics: Vec<Diagnostic>,
 }
 
 #[derive(Default)]
 struct Parser<'a> {
-    tokens: Vec<Placed<'a>>,
+    tokens: Vec<LocatedToken<'a>>,
     next: usize,
     /// The current nesting depth of brackets and blocks.
     nesting: u32,
@@ -126,65 +127,65 @@ struct Parser<'a> {
     /// The indexes of the tokens at which functions start.
     starts: Vec<usize>,
     /// The function or initializer being parsed.
-    by: Option<User>,
+    current: Option<ReferenceSource>,
     height: u32,
     /// The indexes of variables and functions, by name.
     variables: BTreeMap<&'a str, usize>,
     functions: BTreeMap<&'a str, usize>,
     /// Identifiers from lines with errors. They cause no follow-on errors.
-    doubtful: BTreeSet<&'a str>,
+    poisoned: BTreeSet<&'a str>,
     /// True after a function with an unindented body, whose lines cause no follow-on errors.
-    is_flat: bool,
-    found: Parsed,
+    in_unindented_body: bool,
+    output: ParsedProgram,
 }
 
 /// Parses a program. If there are errors, the rest of the output is incomplete.
-pub fn parse(source: &str) -> Parsed {
-    let (tokens, mistakes) = tokens(source);
+pub fn parse(source: &str) -> ParsedProgram {
+    let (tokens, diagnostics) = tokenize(source);
     let mut parser = Parser { tokens, ..Parser::default() };
-    parser.found.mistakes = mistakes;
+    parser.output.diagnostics = diagnostics;
     parser.declare();
-    while !parser.is_over() {
+    while !parser.is_at_end() {
         parser.definition();
     }
-    parser.found
+    parser.output
 }
 
 impl<'a> Parser<'a> {
     /// Collects the names of all variables and functions, so that they can be used before their
     /// definition.
     fn declare(&mut self) {
-        for (place, name) in GIVEN.into_iter().enumerate() {
-            let storage = if place < 5 { Storage::Memory } else { Storage::Disk };
-            self.declare_variable(name, Spot::default(), storage);
+        for (index, name) in PREDEFINED.into_iter().enumerate() {
+            let storage = if index < 5 { Storage::Memory } else { Storage::Disk };
+            self.declare_variable(name, SourceLocation::default(), storage);
         }
         let (mut depth, mut is_first) = (0, true);
-        for place in 0..self.tokens.len() {
-            let (token, at) = self.tokens[place];
-            let after = self.tokens.get(place + 1).map(|(token, _)| *token);
+        for index in 0..self.tokens.len() {
+            let (token, at) = self.tokens[index];
+            let after = self.tokens.get(index + 1).map(|(token, _)| *token);
             match (token, after) {
                 (Token::Indent, _) => depth += 1,
                 (Token::Dedent, _) => depth -= 1,
                 (Token::Word("def"), Some(Token::Word(name))) if is_first && depth == 0 => {
-                    self.starts.push(place);
-                    self.functions.entry(name).or_insert(self.found.functions.len());
+                    self.starts.push(index);
+                    self.functions.entry(name).or_insert(self.output.functions.len());
                     let function = Function { name: name.to_owned(), at, ..Function::default() };
-                    self.found.functions.push(function);
+                    self.output.functions.push(function);
                 }
-                (Token::Word(name), Some(Token::Sign("=" | ":")))
+                (Token::Word(name), Some(Token::Symbol("=" | ":")))
                     if is_first && depth == 0 && !self.variables.contains_key(name) =>
                 {
                     self.declare_variable(name, at, Storage::Memory);
                 }
                 _ => {}
             }
-            is_first = matches!(token, Token::End | Token::Indent | Token::Dedent);
+            is_first = matches!(token, Token::Newline | Token::Indent | Token::Dedent);
         }
     }
 
-    fn declare_variable(&mut self, name: &'a str, at: Spot, storage: Storage) {
-        self.variables.insert(name, self.found.variables.len());
-        self.found.variables.push(Variable::new(name, at, storage));
+    fn declare_variable(&mut self, name: &'a str, at: SourceLocation, storage: Storage) {
+        self.variables.insert(name, self.output.variables.len());
+        self.output.variables.push(Variable::new(name, at, storage));
     }
 
     /// Parses a top-level variable or function.
@@ -192,63 +193,65 @@ impl<'a> Parser<'a> {
         let start = self.next;
         self.locals.clear();
         self.height = 0;
-        self.by = self.starts.binary_search(&start).ok().map(User::Function);
+        self.current = self.starts.binary_search(&start).ok().map(ReferenceSource::Function);
         let at = self.at();
         let result = match self.token() {
             Token::Indent => {
-                let why = mistake!(
+                let why = diagnostic!(
                     at,
                     "This line is indented, but no line above it begins a block.",
                     "这一行有缩进，但上面没有哪一行开始一个代码块。"
                 );
-                self.found.mistakes.push(why);
+                self.output.diagnostics.push(why);
                 self.body();
                 return;
             }
-            Token::Dedent | Token::End => {
+            Token::Dedent | Token::Newline => {
                 self.next += 1;
                 return;
             }
             Token::Word("def") => return self.function(at),
-            _ => self.definition_of_variable(at),
+            _ => self.variable_definition(at),
         };
         if let Err(why) = result.and_then(|()| self.end()) {
-            if self.is_flat {
+            if self.in_unindented_body {
                 self.skip_line(start);
             } else {
-                self.give_up(start, why);
+                self.recover(start, why);
             }
             self.skip_body();
         }
     }
 
-    fn function(&mut self, at: Spot) {
+    fn function(&mut self, at: SourceLocation) {
         self.next += 1;
-        self.is_flat = false;
+        self.in_unindented_body = false;
         let head = self.head("def", Self::signature);
         let parameters = self.locals.iter().map(|local| local.name.clone()).collect();
         let body = self.block("def", at, head.is_some());
-        let (Some(name), Some(User::Function(place))) = (head, self.by) else { return };
-        if self.functions.get(name) != Some(&place) {
-            let why = mistake!(
+        let (Some(name), Some(ReferenceSource::Function(index))) = (head, self.current) else {
+            return;
+        };
+        if self.functions.get(name) != Some(&index) {
+            let why = diagnostic!(
                 at,
                 "There is a function `{name}` already, further up.",
                 "上面已经有函数 `{name}` 了。"
             );
-            self.found.mistakes.push(why);
+            self.output.diagnostics.push(why);
         }
-        self.refuse_misspelt();
+        self.reject_misspelt();
         let (locals, height) = (self.locals.len(), self.height);
         let name = name.to_owned();
-        self.found.functions[place] = Function { name, at, parameters, locals, body, height };
+        self.output.functions[index] = Function { name, at, parameters, locals, body, height };
     }
 
     /// Reports an unread local whose name resembles a process variable, as in `balot = 1`.
-    fn refuse_misspelt(&mut self) {
+    fn reject_misspelt(&mut self) {
         for local in self.locals.iter().filter(|local| !local.is_read) {
-            if let Some(other) = similar(&local.name, self.variables.keys().copied()) {
-                let (name, hint) = (&local.name, Hint(Some(other)));
-                self.found.mistakes.push(mistake!(
+            if let Some(other) = similar_name(&local.name, self.variables.keys().copied()) {
+                let (name, hint) = (&local.name, Suggestion(Some(other)));
+                self.output.diagnostics.push(diagnostic!(
                     local.at,
                     "Nobody reads `{name}`.{hint}",
                     "没有地方用到 `{name}`。{hint}",
@@ -259,11 +262,11 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses a function's name and parameters.
-    fn signature(&mut self) -> Read<&'a str> {
+    fn signature(&mut self) -> ParseResult<&'a str> {
         let name = self.name("the name of the function", "函数名")?;
         let at = self.at();
         self.expect("(", || {
-            mistake!(
+            diagnostic!(
                 at,
                 "After the name of a function stand its parameters in brackets, or empty ones: `()`.",
                 "函数名后面要有括号，里面写参数；没有参数就写 `()`。"
@@ -276,7 +279,7 @@ impl<'a> Parser<'a> {
             let at = self.at();
             if !self.is(")") {
                 self.expect(",", || {
-                    mistake!(
+                    diagnostic!(
                         at,
                         "Between two parameters stands a comma. They have neither types nor defaults here.",
                         "两个参数之间要有逗号。这里的参数不写类型，也没有默认值。"
@@ -288,38 +291,38 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses `name = value`, `name: disk = value` or `name: setting = value`.
-    fn definition_of_variable(&mut self, at: Spot) -> Read<()> {
-        self.refuse_python(at)?;
+    fn variable_definition(&mut self, at: SourceLocation) -> ParseResult<()> {
+        self.reject_unsupported_statement(at)?;
         let name = self.name("a name or `def`", "名字或 `def`")?;
         let storage = self.storage()?;
         self.expect("=", || {
-            mistake!(
+            diagnostic!(
                 at,
                 "Here stand only variables, `name = value`, and functions, `def name():`. What is to be done stands in a function.",
                 "这里只能写变量 `name = value` 和函数 `def name():`。要执行的内容请写在函数里。"
             )
         })?;
-        let place = self.place_of_variable(name, at)?;
-        self.by = Some(User::Variable(place));
+        let index = self.variable_index(name, at)?;
+        self.current = Some(ReferenceSource::Variable(index));
         let value = self.tuple()?;
-        if storage == Storage::Setting && !is_number(&value) {
-            return Err(mistake!(
+        if storage == Storage::Setting && !is_setting_value(&value) {
+            return Err(diagnostic!(
                 value.at,
                 "A setting begins with a whole number from 0, or with True or False.",
                 "设置项的初始值是从 0 开始的整数，或者 True、False。"
             ));
         }
-        let body = vec![Statement { at, kind: Action::Return(value) }];
+        let body = vec![Statement { at, kind: StatementKind::Return(value) }];
         let (locals, height) = (self.locals.len(), self.height);
-        let initial = Function { at, locals, body, height, ..Function::default() };
+        let initializer = Function { at, locals, body, height, ..Function::default() };
         let name = name.to_owned();
-        self.found.variables[place] =
-            Variable { name, at, storage, changes: false, initial, is_defined: true };
+        self.output.variables[index] =
+            Variable { name, at, storage, is_mutated: false, initializer, is_defined: true };
         Ok(())
     }
 
     /// Parses an optional `: disk` or `: setting`.
-    fn storage(&mut self) -> Read<Storage> {
+    fn storage(&mut self) -> ParseResult<Storage> {
         let at = self.at();
         if !self.take(":") {
             return Ok(Storage::Memory);
@@ -327,7 +330,7 @@ impl<'a> Parser<'a> {
         match self.name("`disk` or `setting`", "`disk` 或 `setting`")? {
             "disk" => Ok(Storage::Disk),
             "setting" => Ok(Storage::Setting),
-            _ => Err(mistake!(
+            _ => Err(diagnostic!(
                 at,
                 "After the colon stands `disk`, for what survives a crash, or `setting`, for what can be set on the page.",
                 "冒号后面写 `disk`（崩溃后仍保留）或 `setting`（可以在页面上设置）。"
@@ -335,33 +338,33 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn place_of_variable(&self, name: &str, at: Spot) -> Read<usize> {
-        let place = self.variables.get(name).copied().unwrap_or_default();
-        if place < GIVEN.len() {
-            return Err(mistake!(
+    fn variable_index(&self, name: &str, at: SourceLocation) -> ParseResult<usize> {
+        let index = self.variables.get(name).copied().unwrap_or_default();
+        if index < PREDEFINED.len() {
+            return Err(diagnostic!(
                 at,
                 "Every process is given `{name}`. Take another name.",
                 "每个进程都已经有 `{name}` 了。请换一个名字。"
             ));
         }
-        if self.found.variables[place].is_defined {
-            return Err(mistake!(
+        if self.output.variables[index].is_defined {
+            return Err(diagnostic!(
                 at,
                 "`{name}` has a value already. To change it, do so in a function.",
                 "`{name}` 已经有值了。要改变它，请在函数里进行。"
             ));
         }
-        Ok(place)
+        Ok(index)
     }
 
-    fn note(&mut self, at: Spot, what: Used) {
-        self.found.uses.extend(self.by.map(|by| Use { by, at, what }));
+    fn record_reference(&mut self, at: SourceLocation, kind: ReferenceKind) {
+        self.output.references.extend(self.current.map(|source| Reference { source, at, kind }));
     }
 
     /// Records an error and skips to the end of the line.
-    fn give_up(&mut self, start: usize, why: Mistake) {
-        self.found.mistakes.push(why);
-        if self.found.mistakes.len() >= MOST_MISTAKES {
+    fn recover(&mut self, start: usize, why: Diagnostic) {
+        self.output.diagnostics.push(why);
+        if self.output.diagnostics.len() >= MAX_DIAGNOSTICS {
             self.next = self.tokens.len();
         }
         self.skip_line(start);
@@ -369,34 +372,37 @@ impl<'a> Parser<'a> {
 
     /// Skips to the end of a line with an error, and poisons its identifiers.
     fn skip_line(&mut self, start: usize) {
-        while !self.is_over() && self.token() != Token::End {
+        while !self.is_at_end() && self.token() != Token::Newline {
             self.next += 1;
         }
         for (token, _) in self.tokens.get(start..self.next).unwrap_or_default() {
             if let Token::Word(word) = token
-                && !hints::is_foreign(word)
+                && !hints::has_advice(word)
             {
-                self.doubtful.insert(word);
+                self.poisoned.insert(word);
             }
         }
     }
 
-    fn is_over(&self) -> bool {
+    fn is_at_end(&self) -> bool {
         self.next >= self.tokens.len()
     }
 
-    fn at(&self) -> Spot {
-        self.tokens.get(self.next).or(self.tokens.last()).map_or(Spot::default(), |(_, at)| *at)
+    fn at(&self) -> SourceLocation {
+        self.tokens
+            .get(self.next)
+            .or(self.tokens.last())
+            .map_or(SourceLocation::default(), |(_, at)| *at)
     }
 
     fn token(&self) -> Token<'a> {
-        self.tokens.get(self.next).map_or(Token::End, |(token, _)| *token)
+        self.tokens.get(self.next).map_or(Token::Newline, |(token, _)| *token)
     }
 
     /// True if the next token is the symbol or word `text`.
     fn is(&self, text: &str) -> bool {
         match self.token() {
-            Token::Sign(sign) => sign == text,
+            Token::Symbol(symbol) => symbol == text,
             Token::Word(word) => word == text,
             _ => false,
         }
@@ -409,17 +415,17 @@ impl<'a> Parser<'a> {
         is
     }
 
-    fn expect(&mut self, text: &str, why: impl FnOnce() -> Mistake) -> Read<()> {
+    fn expect(&mut self, text: &str, why: impl FnOnce() -> Diagnostic) -> ParseResult<()> {
         if self.take(text) { Ok(()) } else { Err(why()) }
     }
 
     /// Parses an identifier. `what` and `chinese` describe it in the error if it is missing.
-    fn name(&mut self, what: &str, chinese: &str) -> Read<&'a str> {
+    fn name(&mut self, what: &str, chinese: &str) -> ParseResult<&'a str> {
         let Token::Word(word) = self.token() else {
-            return Err(mistake!(self.at(), "Here {what} is missing.", "这里缺少{chinese}。"));
+            return Err(diagnostic!(self.at(), "Here {what} is missing.", "这里缺少{chinese}。"));
         };
         if hints::is_reserved(word) {
-            return Err(mistake!(
+            return Err(diagnostic!(
                 self.at(),
                 "`{word}` has a meaning of its own in Python. Take another name.",
                 "`{word}` 在 Python 中另有含义。请换一个名字。"
@@ -430,9 +436,9 @@ impl<'a> Parser<'a> {
     }
 
     /// Calls `read` one nesting level deeper, enforcing the nesting limit.
-    fn nested<T>(&mut self, read: impl FnOnce(&mut Self) -> Read<T>) -> Read<T> {
-        if self.nesting == MOST_NESTING {
-            return Err(mistake!(
+    fn nested<T>(&mut self, read: impl FnOnce(&mut Self) -> ParseResult<T>) -> ParseResult<T> {
+        if self.nesting == MAX_NESTING {
+            return Err(diagnostic!(
                 self.at(),
                 "This is nested too deeply. Give a part of it a name of its own.",
                 "这里嵌套得太深了。请把其中一部分单独取个名字。"
@@ -445,10 +451,15 @@ impl<'a> Parser<'a> {
     }
 
     /// Builds an expression node, enforcing the height limit.
-    fn node(&mut self, at: Spot, kind: Kind, parts: Vec<Expression>) -> Read<Expression> {
+    fn node(
+        &mut self,
+        at: SourceLocation,
+        kind: ExpressionKind,
+        parts: Vec<Expression>,
+    ) -> ParseResult<Expression> {
         let height = parts.iter().map(|part| part.height).max().unwrap_or(0) + 1;
-        if height > MOST_HEIGHT {
-            return Err(mistake!(
+        if height > MAX_EXPRESSION_HEIGHT {
+            return Err(diagnostic!(
                 at,
                 "This is too long for one line. Give a part of it a name of its own.",
                 "这一行太长了。请把其中一部分单独取个名字。"
@@ -460,26 +471,28 @@ impl<'a> Parser<'a> {
 }
 
 impl Variable {
-    fn new(name: &str, at: Spot, storage: Storage) -> Self {
-        let initial = Function::default();
+    fn new(name: &str, at: SourceLocation, storage: Storage) -> Self {
+        let initializer = Function::default();
         let name = name.to_owned();
-        Self { name, at, storage, changes: false, initial, is_defined: false }
+        Self { name, at, storage, is_mutated: false, initializer, is_defined: false }
     }
 
     /// Returns the initial value if it is a literal constant.
     pub(crate) fn constant(&self) -> Option<Value> {
-        match &self.initial.body.first()?.kind {
-            Action::Return(Expression { kind: Kind::Constant(value), .. }) => Some(value.clone()),
+        match &self.initializer.body.first()?.kind {
+            StatementKind::Return(Expression { kind: ExpressionKind::Constant(value), .. }) => {
+                Some(value.clone())
+            }
             _ => None,
         }
     }
 }
 
 /// True if `value` is valid for a setting: a `u32` or boolean literal.
-fn is_number(value: &Expression) -> bool {
+fn is_setting_value(value: &Expression) -> bool {
     match value.kind {
-        Kind::Constant(Value::Int(number)) => u32::try_from(number).is_ok(),
-        Kind::Constant(Value::Bool(_)) => true,
+        ExpressionKind::Constant(Value::Int(number)) => u32::try_from(number).is_ok(),
+        ExpressionKind::Constant(Value::Bool(_)) => true,
         _ => false,
     }
 }

@@ -1,10 +1,12 @@
 //! Parses blocks and statements.
 
-use super::hints::{FOREIGN, advice};
-use super::{GIVEN, Parser, Read, Used};
-use crate::mistake::{Mistake, Spot, mistake};
-use crate::token::Token;
-use crate::tree::{Action, Block, Collection, Expression, Kind, Method, Operator, Statement};
+use super::hints::{UNSUPPORTED_STATEMENTS, advice};
+use super::{PREDEFINED, ParseResult, Parser, ReferenceKind};
+use crate::ast::{
+    Block, Collection, Expression, ExpressionKind, Method, Operator, Statement, StatementKind,
+};
+use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
+use crate::lexer::Token;
 use crate::value::Value;
 
 /// The augmented assignment operators.
@@ -22,20 +24,20 @@ impl<'a> Parser<'a> {
     pub(super) fn head<T>(
         &mut self,
         word: &str,
-        read: impl FnOnce(&mut Self) -> Read<T>,
+        read: impl FnOnce(&mut Self) -> ParseResult<T>,
     ) -> Option<T> {
         let start = self.next;
         let head = read(self).and_then(|head| self.colon(word).map(|()| head));
-        head.map_err(|why| self.give_up(start, why)).ok()
+        head.map_err(|why| self.recover(start, why)).ok()
     }
 
-    fn colon(&mut self, word: &str) -> Read<()> {
+    fn colon(&mut self, word: &str) -> ParseResult<()> {
         if self.is("=") {
             return self.end();
         }
         let at = self.at();
         self.expect(":", || {
-            mistake!(
+            diagnostic!(
                 at,
                 "A line that begins with `{word}` ends with a colon.",
                 "以 `{word}` 开头的行要以冒号 `:` 结尾。"
@@ -44,31 +46,31 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses the block after a header: a statement on the same line, or an indented block.
-    pub(super) fn block(&mut self, word: &str, head: Spot, is_head_right: bool) -> Block {
-        if self.token() != Token::End {
+    pub(super) fn block(&mut self, word: &str, head: SourceLocation, is_head_valid: bool) -> Block {
+        if self.token() != Token::Newline {
             return self.line(Self::simple).into_iter().collect();
         }
         self.next += 1;
         if self.token() == Token::Indent {
             return self.body();
         }
-        if is_head_right {
-            self.refuse_flat(word, head.line);
+        if is_head_valid {
+            self.reject_unindented(word, head.line);
         }
         Block::new()
     }
 
     /// Reports an unindented block, and parses the lines that probably belong to it.
-    fn refuse_flat(&mut self, word: &str, line: u32) {
-        self.found.mistakes.push(mistake!(
+    fn reject_unindented(&mut self, word: &str, line: u32) {
+        self.output.diagnostics.push(diagnostic!(
             self.at(),
             "What belongs to the `{word}` in line {line} has to be indented: put four spaces before it. Where nothing is to be done, write `pass`.",
             "属于第 {line} 行 `{word}` 的内容要缩进：在前面加四个空格。如果什么都不做，就写 `pass`。"
         ));
-        self.is_flat = word == "def";
-        if !self.is_flat && self.has_flat_else() {
+        self.in_unindented_body = word == "def";
+        if !self.in_unindented_body && self.has_else_at_same_level() {
             // After too many errors, the parser reaches the end before the `else`.
-            while !self.is("elif") && !self.is("else") && !self.is_over() {
+            while !self.is("elif") && !self.is("else") && !self.is_at_end() {
                 self.line(Self::statement);
             }
         }
@@ -76,7 +78,7 @@ impl<'a> Parser<'a> {
 
     /// True if an `else` follows at the same indentation, so that the lines before it were meant as
     /// a block.
-    fn has_flat_else(&self) -> bool {
+    fn has_else_at_same_level(&self) -> bool {
         let (mut depth, mut is_first) = (0, true);
         for (token, _) in self.tokens.iter().skip(self.next) {
             match token {
@@ -86,7 +88,7 @@ impl<'a> Parser<'a> {
                 Token::Word("elif" | "else") if depth == 0 && is_first => return true,
                 _ => {}
             }
-            is_first = matches!(token, Token::End | Token::Indent | Token::Dedent);
+            is_first = matches!(token, Token::Newline | Token::Indent | Token::Dedent);
         }
         false
     }
@@ -96,13 +98,13 @@ impl<'a> Parser<'a> {
         self.next += 1;
         let mut all = Block::new();
         let nested = self.nested(|parser| {
-            while !parser.is_over() && parser.token() != Token::Dedent {
+            while !parser.is_at_end() && parser.token() != Token::Dedent {
                 all.extend(parser.line(Self::statement));
             }
             Ok(())
         });
         if let Err(why) = nested {
-            self.found.mistakes.push(why);
+            self.output.diagnostics.push(why);
             self.next = self.tokens.len();
         }
         self.next += 1;
@@ -118,39 +120,42 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses one line. Returns `None` after an error.
-    fn line(&mut self, read: impl FnOnce(&mut Self) -> Read<Statement>) -> Option<Statement> {
+    fn line(
+        &mut self,
+        read: impl FnOnce(&mut Self) -> ParseResult<Statement>,
+    ) -> Option<Statement> {
         let start = self.next;
         match read(self) {
             Ok(statement) => Some(statement),
             Err(why) => {
-                self.give_up(start, why);
+                self.recover(start, why);
                 self.skip_body();
                 None
             }
         }
     }
 
-    fn statement(&mut self) -> Read<Statement> {
+    fn statement(&mut self) -> ParseResult<Statement> {
         let at = self.at();
         let kind = match self.token() {
             Token::Indent => {
-                self.found.mistakes.push(mistake!(
+                self.output.diagnostics.push(diagnostic!(
                     at,
                     "This line is indented further than the one above it, which begins no block.",
                     "这一行比上一行缩进得更深，但上一行并没有开始代码块。"
                 ));
                 self.body();
-                Action::Pass
+                StatementKind::Pass
             }
             Token::Word("if") => self.branches(),
-            Token::Word("for") => self.iteration(at),
+            Token::Word("for") => self.for_loop(at),
             _ => return self.simple(),
         };
         Ok(Statement { at, kind })
     }
 
     /// Parses an `if` with its `elif` and `else` branches.
-    fn branches(&mut self) -> Action {
+    fn branches(&mut self) -> StatementKind {
         let (mut branches, mut word) = (Vec::new(), "if");
         while self.is(word) {
             let at = self.at();
@@ -166,50 +171,52 @@ impl<'a> Parser<'a> {
             let head = self.head("else", Self::no_condition);
             otherwise = self.block("else", at, head.is_some());
         }
-        Action::If(branches, otherwise)
+        StatementKind::If(branches, otherwise)
     }
 
-    fn no_condition(&mut self) -> Read<()> {
+    fn no_condition(&mut self) -> ParseResult<()> {
         if !self.is("if") {
             return Ok(());
         }
-        Err(mistake!(
+        Err(diagnostic!(
             self.at(),
             "In Python `else if` is one word: `elif`.",
             "在 Python 中，`else if` 要写成一个词：`elif`。"
         ))
     }
 
-    fn iteration(&mut self, at: Spot) -> Action {
+    fn for_loop(&mut self, at: SourceLocation) -> StatementKind {
         self.next += 1;
         let head = self.head("for", |parser| {
             let variables = parser.loop_variables(false)?;
             Ok((variables, parser.tuple()?))
         });
         let body = self.block("for", at, head.is_some());
-        head.map_or(Action::Pass, |(variables, items)| Action::For(variables, items, body))
+        head.map_or(StatementKind::Pass, |(variables, items)| {
+            StatementKind::For(variables, items, body)
+        })
     }
 
     /// Parses a simple statement, up to the end of its line.
-    fn simple(&mut self) -> Read<Statement> {
+    fn simple(&mut self) -> ParseResult<Statement> {
         let at = self.at();
-        self.refuse_python(at)?;
+        self.reject_unsupported_statement(at)?;
         let kind = match self.token() {
             Token::Word("pass") => {
                 self.next += 1;
-                Action::Pass
+                StatementKind::Pass
             }
             Token::Word("return") => {
                 self.next += 1;
-                let is_bare = self.token() == Token::End;
+                let is_bare = self.token() == Token::Newline;
                 let nothing = Expression::constant(at, Value::None);
-                Action::Return(if is_bare { nothing } else { self.tuple()? })
+                StatementKind::Return(if is_bare { nothing } else { self.tuple()? })
             }
             Token::Word("assert") => {
                 self.next += 1;
                 let condition = self.expression()?;
                 let text = if self.take(",") { Some(self.expression()?) } else { None };
-                Action::Assert(condition, text)
+                StatementKind::Assert(condition, text)
             }
             _ => self.assignment()?,
         };
@@ -218,51 +225,53 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses an assignment, an augmented assignment or an expression statement.
-    fn assignment(&mut self) -> Read<Action> {
+    fn assignment(&mut self) -> ParseResult<StatementKind> {
         let start = self.next;
         if let Some(equals) = self.find_equals() {
             // Parse the right side first, so that `count = count + 1` requires an existing `count`.
             self.next = equals + 1;
-            self.refuse_second_equals()?;
+            self.reject_second_equals()?;
             let value = self.tuple()?;
-            self.refuse_changed_in_place(&value)?;
+            self.reject_assigned_mutation(&value)?;
             let end = std::mem::replace(&mut self.next, start);
             self.equals = equals;
-            let place = self.tuple();
+            let target = self.tuple();
             self.equals = 0;
-            let place = place?;
+            let target = target?;
             if self.next != equals {
-                return Err(self.no_place());
+                return Err(self.invalid_target());
             }
             self.next = end;
-            self.check_place(&place)?;
-            return Ok(Action::Assign(place, value));
+            self.check_target(&target)?;
+            return Ok(StatementKind::Assign(target, value));
         }
-        let place = self.tuple()?;
-        let Some((_, operator)) = UPDATES.iter().find(|(sign, _)| self.is(sign)) else {
-            return self.check_effect(&place).map(|()| Action::Evaluate(place));
+        let target = self.tuple()?;
+        let Some((_, operator)) = UPDATES.iter().find(|(symbol, _)| self.is(symbol)) else {
+            return self.check_effect(&target).map(|()| StatementKind::Evaluate(target));
         };
         self.next += 1;
-        self.check_place(&place)?;
-        Ok(Action::Update(place, *operator, self.tuple()?))
+        self.check_target(&target)?;
+        Ok(StatementKind::Update(target, *operator, self.tuple()?))
     }
 
     /// Rejects an expression statement without effect, such as `count + 1`.
-    fn check_effect(&self, value: &Expression) -> Read<()> {
+    fn check_effect(&self, value: &Expression) -> ParseResult<()> {
         let at = value.at;
         match value.kind {
-            _ if self.token() != Token::End => Ok(()),
-            Kind::Call(_) | Kind::Builtin(_) | Kind::Method(_) | Kind::Send(_) | Kind::Choice => {
-                Ok(())
-            }
+            _ if self.token() != Token::Newline => Ok(()),
+            ExpressionKind::Call(_)
+            | ExpressionKind::Builtin(_)
+            | ExpressionKind::Method(_)
+            | ExpressionKind::Send(_)
+            | ExpressionKind::Conditional => Ok(()),
             // A placeholder for the call of a function whose definition had an error.
-            Kind::Constant(Value::None) => Ok(()),
-            Kind::Operation(Operator::Equal) => Err(mistake!(
+            ExpressionKind::Constant(Value::None) => Ok(()),
+            ExpressionKind::Operation(Operator::Equal) => Err(diagnostic!(
                 at,
                 "`==` compares. To give a variable a value, write `=`.",
                 "`==` 用来比较。要给变量赋值，请写 `=`。"
             )),
-            _ => Err(mistake!(
+            _ => Err(diagnostic!(
                 at,
                 "Nothing comes of this line. To keep the value, give it a name: `x = ...`.",
                 "这一行没有任何作用。要保留这个值，请给它一个名字：`x = ...`。"
@@ -270,25 +279,25 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn no_place(&self) -> Mistake {
+    fn invalid_target(&self) -> Diagnostic {
         let at = self.at();
         if self.is(":") {
-            return mistake!(
+            return diagnostic!(
                 at,
                 "Variables have no types here: write `count = 0`.",
                 "这里的变量不写类型：直接写 `count = 0`。"
             );
         }
-        mistake!(
+        diagnostic!(
             at,
             "On the left of `=` stands a variable, or a part of one.",
             "`=` 左边只能是变量，或者变量的一部分。"
         )
     }
 
-    fn refuse_second_equals(&self) -> Read<()> {
+    fn reject_second_equals(&self) -> ParseResult<()> {
         let Some(second) = self.find_equals() else { return Ok(()) };
-        Err(mistake!(
+        Err(diagnostic!(
             self.tokens[second].1,
             "One line has one `=`. To compare, write `==`.",
             "一行只写一个 `=`。要比较是否相等，请写 `==`。"
@@ -299,22 +308,22 @@ impl<'a> Parser<'a> {
     fn find_equals(&self) -> Option<usize> {
         let mut depth = 0;
         let rest = self.tokens[self.next.min(self.tokens.len())..].iter();
-        let place = rest.map(|(token, _)| *token).position(|token| {
-            depth += super::expression::turn(token);
-            depth == 0 && token == Token::Sign("=") || token == Token::End
+        let index = rest.map(|(token, _)| *token).position(|token| {
+            depth += super::expression::depth_change(token);
+            depth == 0 && token == Token::Symbol("=") || token == Token::Newline
         });
-        place.map(|place| self.next + place).filter(|place| self.tokens[*place].0 != Token::End)
+        index.map(|index| self.next + index).filter(|index| self.tokens[*index].0 != Token::Newline)
     }
 
     /// Rejects `heard = heard.add(p)`, which would set `heard` to None.
-    fn refuse_changed_in_place(&self, value: &Expression) -> Read<()> {
+    fn reject_assigned_mutation(&self, value: &Expression) -> ParseResult<()> {
         if !matches!(
             value.kind,
-            Kind::Method(Method::Append | Method::Add | Method::Remove | Method::Discard)
+            ExpressionKind::Method(Method::Append | Method::Add | Method::Remove | Method::Discard)
         ) {
             return Ok(());
         }
-        Err(mistake!(
+        Err(diagnostic!(
             value.at,
             "This changes a list or set in its place and gives nothing back. Leave out what stands before it, and the `=`.",
             "它直接修改列表或集合，没有返回值。请去掉前面的变量名和 `=`。"
@@ -322,25 +331,25 @@ impl<'a> Parser<'a> {
     }
 
     /// Checks that `target` can be assigned to, and records which process variables it writes.
-    fn check_place(&mut self, place: &Expression) -> Read<()> {
-        if let Kind::Collection(Collection::Tuple) = place.kind {
-            return place.parts.iter().try_for_each(|part| self.check_place(part));
+    fn check_target(&mut self, target: &Expression) -> ParseResult<()> {
+        if let ExpressionKind::Collection(Collection::Tuple) = target.kind {
+            return target.parts.iter().try_for_each(|part| self.check_target(part));
         }
-        if let Kind::Item = place.kind {
-            self.note_answer(&place.parts[0], &place.parts[1], place.at);
+        if let ExpressionKind::Subscript = target.kind {
+            self.record_reply(&target.parts[0], &target.parts[1], target.at);
         }
-        match place.place() {
-            Some((Kind::Own(variable), _)) => self.change(*variable, place.at),
+        match target.as_target() {
+            Some((ExpressionKind::Global(variable), _)) => self.record_write(*variable, target.at),
             Some(_) => Ok(()),
-            None if matches!(place.kind, Kind::Slice) => Err(mistake!(
-                place.at,
+            None if matches!(target.kind, ExpressionKind::Slice) => Err(diagnostic!(
+                target.at,
                 "A part of a list cannot be replaced at once. Put it together anew: `log = log[:2] + entries`.",
                 "不能一次替换列表的一段。请重新拼接：`log = log[:2] + entries`。"
             )),
             // A placeholder for a name from a line with an error.
-            None if !self.doubtful.is_empty() => Ok(()),
-            None => Err(mistake!(
-                place.at,
+            None if !self.poisoned.is_empty() => Ok(()),
+            None => Err(diagnostic!(
+                target.at,
                 "On the left of `=` stands a variable, or a part of one.",
                 "`=` 左边只能是变量，或者变量的一部分。"
             )),
@@ -348,49 +357,49 @@ impl<'a> Parser<'a> {
     }
 
     /// Records a write to a process variable. Predefined variables are read-only.
-    pub(super) fn change(&mut self, variable: u16, at: Spot) -> Read<()> {
-        let place = usize::from(variable);
-        match GIVEN.get(place).copied() {
+    pub(super) fn record_write(&mut self, variable: u16, at: SourceLocation) -> ParseResult<()> {
+        let index = usize::from(variable);
+        match PREDEFINED.get(index).copied() {
             None => {}
             Some(name @ ("decided" | "proposed")) => {
                 let verb = if name == "decided" { "decide" } else { "propose" };
-                return Err(mistake!(
+                return Err(diagnostic!(
                     at,
                     "`{name}` changes by itself when you call `{verb}(value)`.",
                     "调用 `{verb}(value)` 后，`{name}` 会自动改变。"
                 ));
             }
             Some(name) => {
-                return Err(mistake!(
+                return Err(diagnostic!(
                     at,
                     "`{name}` is given and stays as it is. Take another name.",
                     "`{name}` 是系统给出的，不能修改。请换一个名字。"
                 ));
             }
         }
-        self.note(at, Used::Change(variable));
+        self.record_reference(at, ReferenceKind::Write(variable));
         Ok(())
     }
 
     /// Consumes the end of a line.
-    pub(super) fn end(&mut self) -> Read<()> {
+    pub(super) fn end(&mut self) -> ParseResult<()> {
         let at = self.at();
         Err(match self.token() {
-            Token::End => {
+            Token::Newline => {
                 self.next += 1;
                 return Ok(());
             }
-            Token::Sign("=") => mistake!(
+            Token::Symbol("=") => diagnostic!(
                 at,
                 "`=` gives a variable a value. To compare, write `==`.",
                 "`=` 是给变量赋值。要比较是否相等，请写 `==`。"
             ),
-            Token::Sign(":") => mistake!(
+            Token::Symbol(":") => diagnostic!(
                 at,
                 "No block begins here, so that the colon has to go.",
                 "这里不开始代码块，请去掉冒号。"
             ),
-            _ => mistake!(
+            _ => diagnostic!(
                 at,
                 "The line should end here. One line does one thing.",
                 "这一行应该在这里结束。一行只做一件事。"
@@ -399,15 +408,15 @@ impl<'a> Parser<'a> {
     }
 
     /// Rejects a Python statement that this language does not support.
-    pub(super) fn refuse_python(&self, at: Spot) -> Read<()> {
+    pub(super) fn reject_unsupported_statement(&self, at: SourceLocation) -> ParseResult<()> {
         let Token::Word(word) = self.token() else { return Ok(()) };
         // The word may still name a variable, unless Python reserves it.
         let is_variable = self.tokens.get(self.next + 1).is_some_and(|(token, _)| {
-            matches!(token, Token::Sign("=" | ":" | "+=" | "-=" | "." | "["))
+            matches!(token, Token::Symbol("=" | ":" | "+=" | "-=" | "." | "["))
         });
-        match advice(&FOREIGN, word) {
+        match advice(&UNSUPPORTED_STATEMENTS, word) {
             Some(why) if !is_variable || super::hints::is_reserved(word) => {
-                Err(mistake!(at, "{why}", "{why}", why = why))
+                Err(diagnostic!(at, "{why}", "{why}", why = why))
             }
             _ => Ok(()),
         }

@@ -1,8 +1,8 @@
 //! The tests of the language.
 
-mod hostile;
-mod meaning;
-mod mistakes;
+mod diagnostics;
+mod fuzz;
+mod harness;
 mod programs;
+mod semantics;
 mod warnings;
-mod world;

@@ -1,94 +1,98 @@
 //! Tests that the built-in examples are correct and that their exercises are not.
 
-use crate::world::{World, exercise, source};
+use crate::harness::{Simulator, exercise, source};
 use bivalent_language::{EXAMPLES, Process, Quorum, Stimulus};
 use bivalent_wire::words::Language;
 
 #[test]
-fn paxos_agrees_whatever_happens_unless_it_forgets_its_promises() {
+fn paxos_agrees_under_faults_only_if_promises_are_persisted() {
     let paxos = source("paxos");
     for seed in 0..300 {
-        let mut world = World::new(&paxos, 3, seed);
-        world.loss = 5;
-        world.storm(15);
-        world.loss = usize::MAX;
-        world.run(500);
-        assert!(world.decisions.len() >= 3 && world.agrees(), "seed {seed}: {:?}", world.decisions);
+        let mut simulator = Simulator::new(&paxos, 3, seed);
+        simulator.loss = 5;
+        simulator.run_with_crashes(15);
+        simulator.loss = usize::MAX;
+        simulator.run(500);
+        assert!(
+            simulator.decisions.len() >= 3 && simulator.agrees(),
+            "seed {seed}: {:?}",
+            simulator.decisions
+        );
     }
     let forgetful = paxos.replace("promised: disk", "promised");
     assert!((0..300).any(|seed| {
-        let mut world = World::new(&forgetful, 3, seed);
-        world.storm(30);
-        !world.agrees()
+        let mut simulator = Simulator::new(&forgetful, 3, seed);
+        simulator.run_with_crashes(30);
+        !simulator.agrees()
     }));
 }
 
 #[test]
-fn raft_has_one_leader_a_term_and_gathers_votes() {
+fn raft_elects_at_most_one_leader_per_term_and_reports_its_quorum() {
     for seed in 0..100 {
-        let mut world = World::new(&source("raft_election"), 5, seed);
+        let mut simulator = Simulator::new(&source("raft_election"), 5, seed);
         for _ in 0..40 {
-            world.storm(1);
-            assert!(world.holds(), "seed {seed}");
+            simulator.run_with_crashes(1);
+            assert!(simulator.holds(), "seed {seed}");
         }
         let is_full = |one: &Quorum| *one.name == *"vote" && one.have.len() >= 3 && one.need == 3;
         assert!((0..500).any(|_| {
-            world.run(1);
-            world.processes.iter().flat_map(Process::quorums).any(|one| is_full(&one))
+            simulator.run(1);
+            simulator.processes.iter().flat_map(Process::quorums).any(|one| is_full(&one))
         }));
     }
 }
 
 #[test]
-fn two_phase_commit_does_what_everybody_votes() {
-    let mut commit = World::new(&source("two_phase_commit"), 4, 1);
+fn two_phase_commit_commits_only_if_all_vote_yes() {
+    let mut commit = Simulator::new(&source("two_phase_commit"), 4, 1);
     commit.run(100);
     assert_eq!(commit.decisions, [1; 4]);
-    let mut abort = World::new(&source("two_phase_commit").replace("= 0    ", "= 1    "), 4, 1);
+    let mut abort = Simulator::new(&source("two_phase_commit").replace("= 0    ", "= 1    "), 4, 1);
     abort.run(100);
     assert_eq!(abort.decisions, [0; 4]);
 }
 
 #[test]
-fn lamport_clocks_run() {
-    let mut clocks = World::new(&source("lamport_clocks"), 3, 5);
+fn lamport_clocks_satisfy_the_clock_condition() {
+    let mut clocks = Simulator::new(&source("lamport_clocks"), 3, 5);
     clocks.run(200);
     assert!((0..3).all(|p| clocks.show(p, "clock").parse::<u32>().is_ok_and(|clock| clock > 50)));
-    assert!(clocks.clocks_are_right());
+    assert!(clocks.clock_condition_holds());
 }
 
 #[test]
-fn a_broadcast_survives_losses_and_crashes() {
+fn broadcast_survives_message_loss_and_crashes() {
     for seed in 0..50 {
-        let mut news = World::new(&source("broadcast"), 4, seed);
+        let mut news = Simulator::new(&source("broadcast"), 4, seed);
         news.loss = 2;
         news.react(0, Stimulus::Input("tell".into(), Some(7)));
-        news.storm(5);
+        news.run_with_crashes(5);
         news.run(400);
         assert!((0..4).all(|p| news.show(p, "known") == "{7}") && news.holds(), "seed {seed}");
     }
 }
 
 #[test]
-fn a_failure_detector_stops_making_mistakes() {
-    let mut detector = World::new(&source("failure_detector"), 3, 1);
+fn failure_detector_is_eventually_accurate() {
+    let mut detector = Simulator::new(&source("failure_detector"), 3, 1);
     detector.run(500);
     assert_eq!(detector.show(0, "suspected"), "set()");
 }
 
 #[test]
-fn the_highest_number_wins_in_a_ring() {
+fn ring_election_elects_the_highest_id() {
     for seed in 0..20 {
-        let mut ring = World::new(&source("ring_election"), 5, seed);
+        let mut ring = Simulator::new(&source("ring_election"), 5, seed);
         ring.run(100);
         assert!((0..5).all(|p| ring.show(p, "leader") == "4") && ring.holds());
     }
 }
 
 #[test]
-fn messages_are_delivered_in_one_order() {
+fn total_order_broadcast_delivers_in_one_order() {
     for seed in 0..50 {
-        let mut order = World::new(&source("total_order"), 4, seed);
+        let mut order = Simulator::new(&source("total_order"), 4, seed);
         for value in 0..20 {
             order.react(value % 4, Stimulus::Input("say".into(), Some(value)));
             order.run(3);
@@ -102,10 +106,10 @@ fn messages_are_delivered_in_one_order() {
 /// committed entries to `committed`.
 fn commits_one_log(source: &str, committed: &mut usize) -> bool {
     (0..200).all(|seed| {
-        let mut raft = World::new(source, 3, seed);
+        let mut raft = Simulator::new(source, 3, seed);
         let is_right = (0..60).all(|value| {
             // Odd seeds crash a process after every few steps.
-            raft.storm(if seed % 2 == 0 { value % 3 / 2 } else { 1 });
+            raft.run_with_crashes(if seed % 2 == 0 { value % 3 / 2 } else { 1 });
             raft.run(if seed % 2 == 0 { 10 } else { 0 });
             raft.react(value % 3, Stimulus::Input("command".into(), Some(value)));
             raft.delivers_in_order() && raft.holds()
@@ -116,7 +120,7 @@ fn commits_one_log(source: &str, committed: &mut usize) -> bool {
 }
 
 #[test]
-fn raft_commits_one_log_whatever_crashes_unless_it_forgets_its_votes() {
+fn raft_log_is_safe_only_with_persistence_and_the_election_restriction() {
     let (raft, mut committed) = (source("raft_log"), 0);
     assert!(commits_one_log(&raft, &mut committed) && committed > 1000, "{committed}");
     for rule in ["voted_for: disk", "term: disk", "log: disk", " and theirs >= newest()"] {
@@ -127,28 +131,28 @@ fn raft_commits_one_log_whatever_crashes_unless_it_forgets_its_votes() {
 }
 
 #[test]
-fn exercises_run_and_lack_what_the_examples_have() {
+fn exercises_violate_the_properties_that_the_examples_satisfy() {
     let disagrees = |source: &str, crashes| {
         (0..300).any(|seed| {
-            let mut world = World::new(source, 3, seed);
-            world.storm(crashes);
-            world.run(100);
-            !world.agrees()
+            let mut simulator = Simulator::new(source, 3, seed);
+            simulator.run_with_crashes(crashes);
+            simulator.run(100);
+            !simulator.agrees()
         })
     };
     let two_leaders = |source: &str| {
         (0..300).any(|seed| {
-            let mut world = World::new(source, 3, seed);
+            let mut simulator = Simulator::new(source, 3, seed);
             (0..30).any(|_| {
-                world.storm(1);
-                !world.holds()
+                simulator.run_with_crashes(1);
+                !simulator.holds()
             })
         })
     };
     let wrong_clocks = |source: &str| {
-        let mut world = World::new(source, 3, 5);
-        world.run(200);
-        !world.clocks_are_right()
+        let mut simulator = Simulator::new(source, 3, 5);
+        simulator.run(200);
+        !simulator.clock_condition_holds()
     };
     for (name, crashes) in [("two_phase_commit", 0), ("paxos", 10)] {
         let opposed = |text: String| text.replace("against: setting = 0", "against: setting = 1");
@@ -160,7 +164,7 @@ fn exercises_run_and_lack_what_the_examples_have() {
 }
 
 #[test]
-fn comments_are_in_one_language() {
+fn example_comments_are_in_the_requested_language() {
     for example in EXAMPLES {
         let both = [Language::English, Language::Chinese].map(|language| {
             let exercise = example.exercise(language).unwrap_or_default();

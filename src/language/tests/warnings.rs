@@ -1,10 +1,10 @@
 //! Tests the warnings about properties that check nothing.
 
-use bivalent_language::{EXAMPLES, read};
+use bivalent_language::{EXAMPLES, compile};
 use bivalent_wire::words::Language;
 
 fn warnings(source: &str) -> String {
-    let program = read(source).expect("a warning does not reject the program");
+    let program = compile(source).expect("a warning does not reject the program");
     program.warnings.iter().map(ToString::to_string).collect()
 }
 
@@ -21,8 +21,8 @@ fn ineffective_properties_are_reported_with_their_line() {
         ("Never_x(nodes):\n    return False".to_owned(), "`Never_x` is never called"),
     ] {
         let rest = "def always_fine(processes):\n    return True\n";
-        let told = warnings(&format!("x = 0\ndef {function}\n{rest}"));
-        assert!(told.starts_with("line 2,") && told.contains(expected), "{function}: {told}");
+        let output = warnings(&format!("x = 0\ndef {function}\n{rest}"));
+        assert!(output.starts_with("line 2,") && output.contains(expected), "{function}: {output}");
     }
 }
 

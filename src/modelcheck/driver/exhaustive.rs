@@ -4,8 +4,8 @@ use super::Driver;
 use super::query::Query;
 use super::report::REPLAY_FAILED;
 #[cfg(feature = "cli")]
-use crate::explore::Plan;
-use crate::explore::{Budget, Found, Progress, Reductions, Search};
+use crate::explore::SearchStrategy;
+use crate::explore::{CounterexampleTrace, FaultCounts, ModelChecker, Reductions, SearchStatus};
 use bivalent_protocols::AnyProtocol;
 #[cfg(feature = "cli")]
 use bivalent_wire::widening::tuning::MAX_PLANNED_REDUCTION_CALLS;
@@ -14,7 +14,7 @@ use bivalent_wire::widening::tuning::{
     MAX_STANDALONE_BYTES, REDUCTION_ATTEMPTS, REDUCTION_BYTES_PER_STATE,
 };
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Faults, Sought};
+use bivalent_wire::{FaultBudget, SearchTarget};
 
 /// The search order, reductions and memory limit of an exhaustive search.
 #[derive(Clone, Copy)]
@@ -24,7 +24,7 @@ pub(super) enum Strategy {
     Adaptive,
     /// A standalone search with the user's choice of order and reductions.
     #[cfg(feature = "cli")]
-    Planned(Plan),
+    Planned(SearchStrategy),
     /// A round of the portfolio: breadth first, and reduced from the start if that is cheap for its size.
     Round { max_states: usize },
 }
@@ -41,7 +41,7 @@ pub(super) enum Outcome {
     Running,
     Found {
         /// The shortest so far.
-        counterexample: Found,
+        counterexample: CounterexampleTrace,
         /// A lower bound on the steps of any counterexample, if one is proven.
         min_steps: Option<u32>,
         /// False if advancing further may find a shorter one.
@@ -57,13 +57,13 @@ pub struct ExhaustiveSearch {
     query: Query,
     strategy: Strategy,
     /// The search since the last restart.
-    current: Search<AnyProtocol>,
+    current: ModelChecker<AnyProtocol>,
     /// The states visited before the last restart.
     earlier_states: usize,
     /// The remaining entries of [`REDUCTION_ATTEMPTS`].
     reduction_attempts: &'static [(usize, usize)],
     /// The shortest counterexample so far, while the search looks for a shorter one.
-    shortest: Option<Found>,
+    shortest: Option<CounterexampleTrace>,
 }
 
 impl ExhaustiveSearch {
@@ -81,7 +81,7 @@ impl ExhaustiveSearch {
         self.query
     }
 
-    pub(super) fn current(&self) -> &Search<AnyProtocol> {
+    pub(super) fn current(&self) -> &ModelChecker<AnyProtocol> {
         &self.current
     }
 
@@ -91,15 +91,15 @@ impl ExhaustiveSearch {
     }
 
     /// The fault budget that the search covers, with `u8::MAX` for faults that have no effect.
-    pub(super) fn covered_faults(&self) -> Faults {
-        let Budget { crashes, timeouts, duplicates, lies } =
+    pub(super) fn covered_faults(&self) -> FaultBudget {
+        let FaultCounts { crashes, timeouts, duplicates, byzantine } =
             self.current.covered(self.query.budget());
-        Faults { crashes, timeouts, duplicates, lies }
+        FaultBudget { crashes, timeouts, duplicates, lies: byzantine }
     }
 
     /// Visits about `more` states.
     pub(super) fn advance(&mut self, driver: &Driver, more: usize) -> Result<Snapshot, Phrase> {
-        let progress = self.current.go_on(more);
+        let progress = self.current.advance(more);
         // Read before a restart resets them.
         let states = self.states();
         let depth = self.current.depth();
@@ -114,31 +114,31 @@ impl ExhaustiveSearch {
     }
 
     /// Handles `progress` while no counterexample is known.
-    fn find_first(&mut self, driver: &Driver, progress: Progress) -> Result<Outcome, Phrase> {
+    fn find_first(&mut self, driver: &Driver, progress: SearchStatus) -> Result<Outcome, Phrase> {
         Ok(match progress {
-            Progress::Broken(state) => {
-                let min_steps = self.current.is_whole().then_some(self.current.depth() + 1);
-                let counterexample = self.current.way(state).ok_or(REPLAY_FAILED)?;
-                let is_final = min_steps.is_some() || self.query.sought != Sought::Violation;
+            SearchStatus::Violation(state) => {
+                let min_steps = self.current.finds_shortest().then_some(self.current.depth() + 1);
+                let counterexample = self.current.counterexample_to(state).ok_or(REPLAY_FAILED)?;
+                let is_final = min_steps.is_some() || self.query.sought != SearchTarget::Violation;
                 if !is_final {
                     self.restart_for_shorter(driver)?;
                 }
                 Outcome::Found { counterexample, min_steps, is_final }
             }
             // A proof must include the runs that were skipped.
-            Progress::Exhausted if self.current.left_out() => {
+            SearchStatus::Exhausted if self.current.omits_runs() => {
                 let mut search = standalone(driver, self.query, false)?;
                 search.reduce(Reductions::MERGING, MAX_REDUCTION_CALLS);
                 self.restart(search, &[]);
                 Outcome::Running
             }
-            Progress::Exhausted => Outcome::Exhausted,
-            Progress::Going if self.try_reduction(driver)? => {
-                self.current.deepen();
+            SearchStatus::Exhausted => Outcome::Exhausted,
+            SearchStatus::InProgress if self.try_reduction(driver)? => {
+                self.current.switch_to_depth_first();
                 Outcome::Running
             }
-            Progress::Going if self.is_out_of_memory() => Outcome::OutOfMemory,
-            Progress::Going => Outcome::Running,
+            SearchStatus::InProgress if self.is_out_of_memory() => Outcome::OutOfMemory,
+            SearchStatus::InProgress => Outcome::Running,
         })
     }
 
@@ -146,18 +146,19 @@ impl ExhaustiveSearch {
     fn find_shorter(
         &mut self,
         driver: &Driver,
-        progress: Progress,
-        mut shortest: Found,
+        progress: SearchStatus,
+        mut shortest: CounterexampleTrace,
     ) -> Result<Outcome, Phrase> {
         let next_depth = self.current.depth() + 1;
-        if let Progress::Broken(state) = progress {
-            let other = self.current.way(state).ok_or(REPLAY_FAILED)?;
-            if other.way.len() < shortest.way.len() {
+        if let SearchStatus::Violation(state) = progress {
+            let other = self.current.counterexample_to(state).ok_or(REPLAY_FAILED)?;
+            if other.trace.len() < shortest.trace.len() {
                 shortest = other;
             }
         }
-        let has_ended = progress != Progress::Going || next_depth as usize >= shortest.way.len();
-        let min_steps = (has_ended && self.current.is_whole()).then_some(next_depth);
+        let has_ended =
+            progress != SearchStatus::InProgress || next_depth as usize >= shortest.trace.len();
+        let min_steps = (has_ended && self.current.finds_shortest()).then_some(next_depth);
         let is_final = min_steps.is_some() || self.is_out_of_memory();
         if !is_final {
             if has_ended {
@@ -171,12 +172,12 @@ impl ExhaustiveSearch {
 
     fn is_out_of_memory(&self) -> bool {
         match self.strategy {
-            Strategy::Round { .. } => self.current.footprint() >= MAX_ROUND_BYTES,
+            Strategy::Round { .. } => self.current.total_bytes() >= MAX_ROUND_BYTES,
             _ => self.current.bytes() > MAX_STANDALONE_BYTES,
         }
     }
 
-    fn restart(&mut self, search: Search<AnyProtocol>, attempts: &'static [(usize, usize)]) {
+    fn restart(&mut self, search: ModelChecker<AnyProtocol>, attempts: &'static [(usize, usize)]) {
         self.earlier_states += self.current.visited();
         self.current = search;
         self.reduction_attempts = attempts;
@@ -184,7 +185,7 @@ impl ExhaustiveSearch {
 
     /// Restarts with one shortcut fewer: depth first becomes breadth first, and then no runs are skipped.
     fn restart_for_shorter(&mut self, driver: &Driver) -> Result<(), Phrase> {
-        let search = standalone(driver, self.query, self.current.is_deep())?;
+        let search = standalone(driver, self.query, self.current.is_depth_first())?;
         self.restart(search, &REDUCTION_ATTEMPTS);
         Ok(())
     }
@@ -213,31 +214,41 @@ fn standalone(
     driver: &Driver,
     query: Query,
     own_first: bool,
-) -> Result<Search<AnyProtocol>, Phrase> {
-    Ok(driver.new_search(query, own_first)?.pressing(driver.buttons(), MAX_EXHAUSTIVE_PRESSES))
+) -> Result<ModelChecker<AnyProtocol>, Phrase> {
+    Ok(driver
+        .new_search(query, own_first)?
+        .with_button_presses(driver.buttons(), MAX_EXHAUSTIVE_PRESSES))
 }
 
 #[cfg(feature = "cli")]
-fn planned(driver: &Driver, query: Query, plan: Plan) -> Result<Search<AnyProtocol>, Phrase> {
+fn planned(
+    driver: &Driver,
+    query: Query,
+    plan: SearchStrategy,
+) -> Result<ModelChecker<AnyProtocol>, Phrase> {
     let mut search = standalone(driver, query, false)?;
     if plan.reductions != Reductions::NONE {
         search.reduce(plan.reductions, MAX_PLANNED_REDUCTION_CALLS);
     }
     if plan.is_deep {
-        search.deepen();
+        search.switch_to_depth_first();
     }
     Ok(search)
 }
 
-fn round(driver: &Driver, query: Query, max_states: usize) -> Result<Search<AnyProtocol>, Phrase> {
+fn round(
+    driver: &Driver,
+    query: Query,
+    max_states: usize,
+) -> Result<ModelChecker<AnyProtocol>, Phrase> {
     let max_bytes = (REDUCTION_BYTES_PER_STATE * max_states as u64).min(MAX_REDUCTION_BYTES);
-    let mut search = driver.new_search(query, false)?.within(max_bytes);
+    let mut search = driver.new_search(query, false)?.with_memory_limit(max_bytes);
     search.reduce(Reductions::MERGING, max_states);
     if !search.reductions().merging {
         // Frees the tables that the failed reduction filled.
         search = driver.new_search(query, false)?;
     }
-    Ok(search.within(MAX_ROUND_BYTES))
+    Ok(search.with_memory_limit(MAX_ROUND_BYTES))
 }
 
 #[cfg(feature = "cluster")]
@@ -246,8 +257,11 @@ impl Driver<'_> {
     ///
     /// # Errors
     /// No search can start here, or the protocol has too many local states to enumerate beforehand.
-    pub fn share(&self, faults: Faults) -> Result<Box<dyn crate::explore::Shared>, Phrase> {
-        let mut search = standalone(self, self.query(Sought::Violation, faults), false)?;
+    pub fn share(
+        &self,
+        faults: FaultBudget,
+    ) -> Result<Box<dyn crate::explore::DistributedSearch>, Phrase> {
+        let mut search = standalone(self, self.query(SearchTarget::Violation, faults), false)?;
         search.reduce(Reductions::MERGING, MAX_REDUCTION_CALLS);
         if !search.reductions().merging {
             return Err(super::report::TOO_MANY_LOCAL_STATES);

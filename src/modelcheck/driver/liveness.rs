@@ -2,8 +2,8 @@
 
 use super::Driver;
 use super::query::Query;
-use crate::explore::{End, Found, Progress, Reductions, Search};
-use bivalent_wire::Sought;
+use crate::explore::{CounterexampleTrace, LivenessResult, ModelChecker, Reductions, SearchStatus};
+use bivalent_wire::SearchTarget;
 use bivalent_wire::widening::tuning::{LIVENESS_CALLS_PER_STATE, MAX_LIVENESS_BYTES};
 
 /// The verdict on the pending liveness properties.
@@ -11,9 +11,9 @@ pub(super) enum Liveness {
     Unknown,
     /// No run satisfies them, so safety may hold only vacuously.
     Unreachable,
-    Deadlock(Found),
+    Deadlock(CounterexampleTrace),
     Livelock {
-        trace: Found,
+        trace: CounterexampleTrace,
         cycle_steps: usize,
     },
     /// A deadlock or livelock was found, but the simulator does not reproduce it.
@@ -28,7 +28,9 @@ impl Liveness {
     /// The interventions that lead to the deadlock or livelock.
     pub fn trace(&self) -> Option<String> {
         match self {
-            Self::Deadlock(trace) | Self::Livelock { trace, .. } => Some(trace.acts()),
+            Self::Deadlock(trace) | Self::Livelock { trace, .. } => {
+                Some(trace.interventions_text())
+            }
             _ => None,
         }
     }
@@ -42,7 +44,7 @@ impl Driver<'_> {
         max_presses: u8,
         max_states: usize,
     ) -> Liveness {
-        if query.sought != Sought::Violation {
+        if query.sought != SearchTarget::Violation {
             return Liveness::Unknown;
         }
         if self.is_progress_unreachable(query, max_presses, max_states) {
@@ -50,30 +52,36 @@ impl Driver<'_> {
         }
         // A counterexample without crashes is the stronger result, so look for one first.
         let mut crashes = 0;
-        let mut end = Search::ends(self.start(), crashes, max_states);
-        if query.faults.crashes > 0 && !matches!(end, Some((End::Stuck(_) | End::Circle(..), _))) {
+        let mut end = ModelChecker::check_termination(self.start(), crashes, max_states);
+        if query.faults.crashes > 0
+            && !matches!(end, Some((LivenessResult::Deadlock(_) | LivenessResult::Livelock(..), _)))
+        {
             crashes = query.faults.crashes;
-            end = Search::ends(self.start(), crashes, max_states);
+            end = ModelChecker::check_termination(self.start(), crashes, max_states);
         }
         match end {
-            Some((End::Stuck(_), Some(trace))) => Liveness::Deadlock(trace),
-            Some((End::Circle(_, cycle_steps), Some(trace))) => {
+            Some((LivenessResult::Deadlock(_), Some(trace))) => Liveness::Deadlock(trace),
+            Some((LivenessResult::Livelock(_, cycle_steps), Some(trace))) => {
                 Liveness::Livelock { trace, cycle_steps }
             }
-            Some((End::Stuck(_) | End::Circle(..), None)) => Liveness::ReplayFailed,
-            Some((End::Always, _)) => Liveness::Holds { crashes },
-            Some((End::Unknown, _)) | None => Liveness::Unknown,
+            Some((LivenessResult::Deadlock(_) | LivenessResult::Livelock(..), None)) => {
+                Liveness::ReplayFailed
+            }
+            Some((LivenessResult::Always, _)) => Liveness::Holds { crashes },
+            Some((LivenessResult::Unknown, _)) | None => Liveness::Unknown,
         }
     }
 
     /// True if a search of `max_states` states proves that no run satisfies a pending liveness property.
     fn is_progress_unreachable(&self, query: Query, max_presses: u8, max_states: usize) -> bool {
-        let Some(search) = Search::for_arrival(self.start(), query.budget(), false) else {
+        let Some(search) = ModelChecker::for_liveness_goal(self.start(), query.budget(), false)
+        else {
             return false;
         };
-        let search = self.apply_assumptions(search).pressing(self.buttons(), max_presses);
-        let mut search = search.within(MAX_LIVENESS_BYTES);
+        let search =
+            self.apply_assumptions(search).with_button_presses(self.buttons(), max_presses);
+        let mut search = search.with_memory_limit(MAX_LIVENESS_BYTES);
         search.reduce(Reductions::MERGING, max_states * LIVENESS_CALLS_PER_STATE);
-        search.go_on(max_states) == Progress::Exhausted
+        search.advance(max_states) == SearchStatus::Exhausted
     }
 }

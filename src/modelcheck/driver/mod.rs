@@ -23,34 +23,36 @@ mod scope;
 pub use exhaustive::ExhaustiveSearch;
 
 #[cfg(feature = "cli")]
-use crate::explore::{Plan, Reductions};
-use bivalent_engine::run::Moment;
+use crate::explore::{Reductions, SearchStrategy};
+use bivalent_engine::run::RunState;
 use bivalent_protocols::AnyProtocol;
-use bivalent_session::Session;
+use bivalent_session::OpenRun;
 use bivalent_wire::widening::tuning::{
     MAX_EXHAUSTIVE_PRESSES, MAX_LIVENESS_STATES, ROUND_STATES_PER_LIVENESS_STATE,
     STATES_PER_MEMORY_CHECK,
 };
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Assumed, Explored, Faults, Round, Searched, Sought};
+use bivalent_wire::{
+    ExplorationStatus, FaultBudget, RoundResult, SearchAssumptions, SearchRound, SearchTarget,
+};
 use exhaustive::{Outcome, Strategy};
 use query::Query;
 
 /// The starting point of searches: an open run and the assumptions that restrict them.
 #[derive(Clone, Copy)]
 pub struct Driver<'a> {
-    run: &'a Session,
-    assumed: Assumed,
+    run: &'a OpenRun,
+    assumed: SearchAssumptions,
 }
 
 impl<'a> Driver<'a> {
-    pub fn new(run: &'a Session, assumed: Assumed) -> Self {
+    pub fn new(run: &'a OpenRun, assumed: SearchAssumptions) -> Self {
         Self { run, assumed }
     }
 
     /// The state from which searches start.
-    fn start(&self) -> &'a Moment<AnyProtocol> {
-        self.run.tree().machine().moment()
+    fn start(&self) -> &'a RunState<AnyProtocol> {
+        self.run.tree().machine().state()
     }
 
     /// Visits about `more` states of a standalone exhaustive search. Resumes `paused` if it answers the
@@ -61,27 +63,27 @@ impl<'a> Driver<'a> {
     pub fn explore(
         &self,
         paused: &mut Option<ExhaustiveSearch>,
-        sought: Sought,
-        faults: Faults,
+        sought: SearchTarget,
+        faults: FaultBudget,
         more: u32,
         language: Language,
-    ) -> Result<Explored, Phrase> {
+    ) -> Result<ExplorationStatus, Phrase> {
         let query = self.query(sought, faults);
         let mut search = match paused.take().filter(|search| search.query() == query) {
             Some(search) => search,
             None => ExhaustiveSearch::new(self, query, Strategy::Adaptive)?,
         };
         let progress = search.advance(self, more as usize)?;
-        let mut explored = Explored {
+        let mut explored = ExplorationStatus {
             configurations: progress.states,
             steps: progress.depth,
             told: self.describe_progress(&search, &progress, language),
-            ..Explored::default()
+            ..ExplorationStatus::default()
         };
         match progress.outcome {
             Outcome::Running => *paused = Some(search),
             Outcome::Found { counterexample, is_final, .. } => {
-                explored.way = Some(counterexample.acts());
+                explored.way = Some(counterexample.interventions_text());
                 explored.goes_on = !is_final;
                 *paused = explored.goes_on.then_some(search);
             }
@@ -103,19 +105,19 @@ impl<'a> Driver<'a> {
     /// No search can start here, or its counterexample does not replay.
     pub fn search(
         &self,
-        sought: Sought,
-        round: Round,
+        sought: SearchTarget,
+        round: SearchRound,
         language: Language,
-    ) -> Result<Searched, Phrase> {
+    ) -> Result<RoundResult, Phrase> {
         let searched = match round {
-            Round::Exhaustive { faults, most } => {
+            SearchRound::Exhaustive { faults, most } => {
                 self.exhaustive_round(self.query(sought, faults), most as usize, language)?
             }
-            Round::Random { method, limits, from, work } => {
+            SearchRound::Random { method, limits, from, work } => {
                 self.random_round(self.query(sought, limits), method, from, work, language)?
             }
         };
-        Ok(Searched { scope: self.scope(language), ..searched })
+        Ok(RoundResult { scope: self.scope(language), ..searched })
     }
 
     fn exhaustive_round(
@@ -123,7 +125,7 @@ impl<'a> Driver<'a> {
         query: Query,
         max_states: usize,
         language: Language,
-    ) -> Result<Searched, Phrase> {
+    ) -> Result<RoundResult, Phrase> {
         let mut search = ExhaustiveSearch::new(self, query, Strategy::Round { max_states })?;
         let mut outcome = Outcome::Running;
         for _ in 0..max_states.div_ceil(STATES_PER_MEMORY_CHECK) {
@@ -132,11 +134,11 @@ impl<'a> Driver<'a> {
                 break;
             }
         }
-        let mut searched = Searched {
+        let mut searched = RoundResult {
             configurations: search.states(),
             properties: report::property_list(search.current(), language),
             unreached: self.unreached_handlers(&search.current().reached_handlers()),
-            ..Searched::default()
+            ..RoundResult::default()
         };
         match outcome {
             Outcome::Found { counterexample, .. } if counterexample.is_timely => {
@@ -165,9 +167,9 @@ impl<'a> Driver<'a> {
     #[cfg(feature = "cli")]
     pub fn plan(
         &self,
-        sought: Sought,
-        faults: Faults,
-        plan: Plan,
+        sought: SearchTarget,
+        faults: FaultBudget,
+        plan: SearchStrategy,
     ) -> Result<(ExhaustiveSearch, Reductions), Phrase> {
         let query = self.query(sought, faults);
         let search = ExhaustiveSearch::new(self, query, Strategy::Planned(plan))?;

@@ -2,57 +2,61 @@
 
 use super::Driver;
 use super::report::{NO_PROPERTY, TOO_MANY_MESSAGES};
-use crate::explore::{Budget, Search};
-use bivalent_engine::check::{Monitor, Verdict};
-use bivalent_engine::run::{Moment, Words};
+use crate::explore::{FaultCounts, ModelChecker};
+use bivalent_engine::check::{Monitor, PropertyVerdict};
+use bivalent_engine::run::{ProtocolText, RunState};
 use bivalent_engine::sim::{GlobalState, Process, ProcessId};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_wire::widening::tuning::MAX_MESSAGES_IN_FLIGHT;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Faults, Sought, Status, phrase};
+use bivalent_wire::{FaultBudget, SearchTarget, VerdictStatus, phrase};
 
 /// Identifies a search. A paused search resumes only for an equal query.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Query {
     branch: u32,
     step: u32,
-    pub sought: Sought,
-    pub faults: Faults,
+    pub sought: SearchTarget,
+    pub faults: FaultBudget,
 }
 
 impl Query {
-    pub fn budget(self) -> Budget {
-        let Faults { crashes, timeouts, duplicates, lies } = self.faults;
-        Budget { crashes, timeouts, duplicates, lies }
+    pub fn budget(self) -> FaultCounts {
+        let FaultBudget { crashes, timeouts, duplicates, lies: byzantine } = self.faults;
+        FaultCounts { crashes, timeouts, duplicates, byzantine }
     }
 }
 
 impl Driver<'_> {
     /// Returns the query for a search from the current step.
-    pub(super) fn query(&self, sought: Sought, faults: Faults) -> Query {
+    pub(super) fn query(&self, sought: SearchTarget, faults: FaultBudget) -> Query {
         let tree = self.run.tree();
         Query { branch: tree.current().id, step: tree.machine().step(), sought, faults }
     }
 
     /// Returns the start state, unless it has too many messages in flight.
-    pub(super) fn searchable_start(&self) -> Result<&Moment<AnyProtocol>, Phrase> {
+    pub(super) fn searchable_start(&self) -> Result<&RunState<AnyProtocol>, Phrase> {
         let in_flight = self.start().engine().configuration().buffer.len();
         if in_flight <= MAX_MESSAGES_IN_FLIGHT { Ok(self.start()) } else { Err(TOO_MANY_MESSAGES) }
     }
 
-    /// Creates the search for `query`. See [`Search::new`] for `own_first`.
+    /// Creates the search for `query`. See [`ModelChecker::new`] for `own_first`.
     pub(super) fn new_search(
         &self,
         query: Query,
         own_first: bool,
-    ) -> Result<Search<AnyProtocol>, Phrase> {
+    ) -> Result<ModelChecker<AnyProtocol>, Phrase> {
         let start = self.searchable_start()?;
         let search = match query.sought {
-            Sought::Violation => Search::new(start, query.budget(), own_first),
-            Sought::DecisionOtherThan(value) => {
+            SearchTarget::Violation => ModelChecker::new(start, query.budget(), own_first),
+            SearchTarget::DecisionOtherThan(value) => {
                 let monitor =
                     OtherDecision { protocol: *start.protocol(), value, is_reached: false };
-                Search::for_arrival(&start.judged_by(Box::new(monitor)), query.budget(), own_first)
+                ModelChecker::for_liveness_goal(
+                    &start.with_only_monitor(Box::new(monitor)),
+                    query.budget(),
+                    own_first,
+                )
             }
         };
         search.map(|search| self.apply_assumptions(search)).ok_or(NO_PROPERTY)
@@ -76,26 +80,26 @@ impl Monitor<AnyProcess> for OtherDecision {
         phrase!("another decision", "另一个决定")
     }
 
-    fn output(&mut self, _: u32, _: ProcessId, output: &<AnyProcess as Process>::Output) {
+    fn on_output(&mut self, _: u32, _: ProcessId, output: &<AnyProcess as Process>::Output) {
         self.is_reached |=
             self.protocol.values(output).0.is_some_and(|value| value.0 != self.value);
     }
 
-    fn has_come(&self) -> Option<bool> {
+    fn is_goal_reached(&self) -> Option<bool> {
         Some(self.is_reached)
     }
 
-    fn verdict(&self, _: &dyn GlobalState<AnyProcess>, language: Language) -> Verdict {
-        let status = if self.is_reached { Status::Holds } else { Status::Pending };
+    fn verdict(&self, _: &dyn GlobalState<AnyProcess>, language: Language) -> PropertyVerdict {
+        let status = if self.is_reached { VerdictStatus::Holds } else { VerdictStatus::Pending };
         let title = Monitor::<AnyProcess>::title(self);
-        Verdict { status, why: title.say(language).to_owned(), witness: Vec::new() }
+        PropertyVerdict { status, why: title.say(language).to_owned(), witness: Vec::new() }
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         u128::from(self.is_reached)
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<AnyProcess>> {
+    fn clone_box(&self) -> Box<dyn Monitor<AnyProcess>> {
         Box::new(self.clone())
     }
 }

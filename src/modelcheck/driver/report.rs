@@ -3,15 +3,15 @@
 use super::Driver;
 use super::exhaustive::{ExhaustiveSearch, Outcome, Snapshot};
 use super::liveness::Liveness;
-use crate::explore::{Found, Reductions, Search};
-use bivalent_engine::check::Status;
+use crate::explore::{CounterexampleTrace, ModelChecker, Reductions};
+use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::sim::{Action, Event, FailureModel, Process};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
-use bivalent_session::{Link, Session, tell};
+use bivalent_session::{Link, OpenRun, describe};
 use bivalent_wire::property::ASSUMPTIONS;
-use bivalent_wire::widening::{scope_notes, unchecked, unreached};
-use bivalent_wire::words::{Language, Phrase, grouped, list};
-use bivalent_wire::{Finding, Sought, phrase, say};
+use bivalent_wire::widening::{describe_unchecked, describe_unreached, scope_notes};
+use bivalent_wire::words::{Language, Phrase, group_digits, list};
+use bivalent_wire::{Counterexample, SearchTarget, phrase, say};
 
 /// The faults of a counterexample that are described one by one.
 const MAX_DESCRIBED_FAULTS: usize = 3;
@@ -37,14 +37,14 @@ pub(super) const TOO_MANY_LOCAL_STATES: Phrase = phrase!(
 impl Driver<'_> {
     /// Names the properties that are already violated here, with the reasons. A search ignores them.
     pub fn already_violated(&self, language: Language) -> Option<String> {
-        let moment = self.start();
+        let run_state = self.start();
         let step = self.run.at();
-        let all = moment.monitors().iter();
+        let all = run_state.monitors().iter();
         let violated: Vec<_> =
-            all.filter(|it| it.status(moment.engine()) == Status::Violated).collect();
+            all.filter(|it| it.status(run_state.engine()) == VerdictStatus::Violated).collect();
         let sentences = violated.iter().map(|monitor| {
             let title = monitor.title().say(language);
-            let why = monitor.verdict(moment.engine(), language).why;
+            let why = monitor.verdict(run_state.engine(), language).why;
             say!(
                 language,
                 "At the start of the search (step {step}), {title} is already violated. {why}",
@@ -70,7 +70,7 @@ impl Driver<'_> {
             Outcome::Exhausted => self.describe_exhausted(search, language),
             Outcome::OutOfMemory => self.describe_out_of_memory(search, progress, language),
         };
-        Some(match self.already_violated(language).filter(|_| sought == Sought::Violation) {
+        Some(match self.already_violated(language).filter(|_| sought == SearchTarget::Violation) {
             Some(violated) => violated + language.gap() + &text,
             None => text,
         })
@@ -78,18 +78,18 @@ impl Driver<'_> {
 
     fn describe_exhausted(&self, search: &ExhaustiveSearch, language: Language) -> String {
         // The states before a restart are among these, so they are not added.
-        let configurations = grouped(search.current().visited() as u64);
+        let configurations = group_digits(search.current().visited() as u64);
         let loss = if self.is_lossless() {
             ""
         } else {
             phrase!(", or get lost", "或丢失").say(language)
         };
         let result = match search.query().sought {
-            Sought::Violation => {
+            SearchTarget::Violation => {
                 let titles = property_list(search.current(), language);
                 say!(language, "Nothing breaks {titles}.", "没有什么能破坏{titles}。")
             }
-            Sought::DecisionOtherThan(value) => {
+            SearchTarget::DecisionOtherThan(value) => {
                 say!(language, "Only {value} can be decided now.", "现在只可能决定 {value}。")
             }
         };
@@ -110,7 +110,7 @@ impl Driver<'_> {
         progress: &Snapshot,
         language: Language,
     ) -> String {
-        let configurations = grouped(progress.states);
+        let configurations = group_digits(progress.states);
         let covered = self.describe_bounds(search, language);
         let mut text = say!(
             language,
@@ -118,7 +118,7 @@ impl Driver<'_> {
             "在 {configurations} 个配置中没有发现问题{covered}。但这不是全部。",
         );
         text += &describe_reductions(search.current().reductions(), language);
-        if !search.current().is_deep() {
+        if !search.current().is_depth_first() {
             let steps = progress.depth;
             text += &say!(
                 language,
@@ -156,20 +156,21 @@ impl Driver<'_> {
     }
 
     /// Names the runs, properties and handlers that a search left out. Each sentence starts with a gap.
-    fn describe_omissions(&self, search: &Search<AnyProtocol>, language: Language) -> String {
+    fn describe_omissions(&self, search: &ModelChecker<AnyProtocol>, language: Language) -> String {
         let scope = self.scope(language);
         let handlers = self.unreached_handlers(&search.reached_handlers());
         let notes = [
             scope_notes(&scope, language),
-            unreached(&handlers, language),
-            unchecked(&scope, language),
+            describe_unreached(&handlers, language),
+            describe_unchecked(&scope, language),
         ];
         notes.iter().filter(|it| !it.is_empty()).flat_map(|it| [language.gap(), it]).collect()
     }
 
     /// Describes a liveness verdict, as a sentence to append to the safety verdict.
     pub(super) fn describe_liveness(&self, liveness: &Liveness, language: Language) -> String {
-        let pending = self.start().monitors().iter().filter(|it| it.has_come() == Some(false));
+        let pending =
+            self.start().monitors().iter().filter(|it| it.is_goal_reached() == Some(false));
         let titles = list(language, pending.map(|it| it.title().say(language)));
         let is_program = self.program().is_some();
         match liveness {
@@ -185,7 +186,7 @@ impl Driver<'_> {
                 "但没有一个能达到{titles}，所以这次检验说明不了多少问题。",
             ),
             Liveness::Deadlock(trace) => {
-                let steps = trace.way.len();
+                let steps = trace.trace.len();
                 let title = trace.property.1.say(language);
                 say!(
                     language,
@@ -224,17 +225,17 @@ impl Driver<'_> {
     /// Explains a counterexample: the violation, the faults it needs, and whether a seeded bug causes it.
     pub(super) fn explain(
         &self,
-        sought: Sought,
-        counterexample: &Found,
+        sought: SearchTarget,
+        counterexample: &CounterexampleTrace,
         language: Language,
-    ) -> Finding {
-        let steps = counterexample.way.len() as u32;
+    ) -> Counterexample {
+        let steps = counterexample.trace.len() as u32;
         let mut link = self.run.link();
         let start = link.scenario.at;
         link.scenario.interventions.retain(|one| one.step <= start);
-        link.scenario.interventions.extend(counterexample.way.iter().cloned());
+        link.scenario.interventions.extend(counterexample.trace.iter().cloned());
         let replay = |link: Link| {
-            let mut run = Session::new(*self.run.protocol(), link, None).ok()?;
+            let mut run = OpenRun::new(*self.run.protocol(), link, None).ok()?;
             run.seek(start + steps);
             Some(run)
         };
@@ -243,7 +244,7 @@ impl Driver<'_> {
         let verdicts = replayed.iter().flat_map(|run| run.verdicts(language));
         let reasons = verdicts.filter(|(name, verdict)| {
             *name == counterexample.property.0
-                || (*name, verdict.status) == (ASSUMPTIONS, Status::Impossible)
+                || (*name, verdict.status) == (ASSUMPTIONS, VerdictStatus::Impossible)
         });
         let why = reasons.map(|(_, verdict)| verdict.why).collect::<Vec<_>>().join(language.gap());
         let faults = replayed
@@ -251,34 +252,45 @@ impl Driver<'_> {
             .flat_map(|run| describe_faults(run, start + 1, start + steps, language))
             .collect();
 
-        let bugs = link.scenario.settings.broken_rules(language);
+        let bugs = link.scenario.settings.seeded_bugs(language);
         let is_fixed =
             bugs.iter().all(|bug| link.scenario.set(&bug.parameter, &bug.restored).is_ok());
-        let is_safe = |run: Session| {
-            run.tree().machine().moment().statuses().all(|(_, status)| status != Status::Violated)
+        let is_safe = |run: OpenRun| {
+            run.tree()
+                .machine()
+                .state()
+                .statuses()
+                .all(|(_, status)| status != VerdictStatus::Violated)
         };
         let is_rule_at_fault = !bugs.is_empty() && is_fixed && replay(link).is_some_and(is_safe);
-        let told = describe_counterexample(sought, counterexample, None, language);
-        Finding { told, way: counterexample.acts(), steps, why, faults, is_rule_at_fault }
+        let text = describe_counterexample(sought, counterexample, None, language);
+        Counterexample {
+            told: text,
+            way: counterexample.interventions_text(),
+            steps,
+            why,
+            faults,
+            is_rule_at_fault,
+        }
     }
 }
 
 /// Lists the properties that a search checks.
-pub(super) fn property_list(search: &Search<AnyProtocol>, language: Language) -> String {
+pub(super) fn property_list(search: &ModelChecker<AnyProtocol>, language: Language) -> String {
     list(language, search.properties().iter().map(|title| title.say(language)))
 }
 
 /// Describes a counterexample, and the lower bound on its length if one is known.
 fn describe_counterexample(
-    sought: Sought,
-    counterexample: &Found,
+    sought: SearchTarget,
+    counterexample: &CounterexampleTrace,
     min_steps: Option<u32>,
     language: Language,
 ) -> String {
-    let steps = counterexample.way.len();
+    let steps = counterexample.trace.len();
     let text = match sought {
-        Sought::Violation => counterexample.told(language),
-        Sought::DecisionOtherThan(value) => say!(
+        SearchTarget::Violation => counterexample.describe(language),
+        SearchTarget::DecisionOtherThan(value) => say!(
             language,
             "Found: another value than {value} is decided {steps} steps from here.",
             "找到了：再走 {steps} 步，决定的就不是 {value}。"
@@ -301,12 +313,12 @@ fn describe_counterexample(
 }
 
 /// Describes the faults, requests and timeouts in the steps `first..=last`. Of many, it picks the most unusual.
-fn describe_faults(run: &Session, first: u32, last: u32, language: Language) -> Vec<String> {
+fn describe_faults(run: &OpenRun, first: u32, last: u32, language: Language) -> Vec<String> {
     let log = run.tree().machine().log();
     // Faults rank first, then requests, then timeouts and random choices.
     let rank = |step: u32| match &log.record(step)?.event {
-        Event::Act(action) => Some(u8::from(matches!(**action, Action::Input(..)))),
-        Event::Fire { timer, .. } if !AnyProcess::is_ordinary(*timer) => Some(2),
+        Event::Intervention(action) => Some(u8::from(matches!(**action, Action::Input(..)))),
+        Event::Fire { timer, .. } if !AnyProcess::is_routine_timer(*timer) => Some(2),
         Event::Choose { .. } => Some(2),
         _ => None,
     };
@@ -318,7 +330,7 @@ fn describe_faults(run: &Session, first: u32, last: u32, language: Language) -> 
     let rest = omitted.map(|more| {
         say!(language, "The run has {more} more such steps.", "这样的步骤还有 {more} 个。")
     });
-    let describe = |step| Some(tell::event(log, step, language)?.text);
+    let describe = |step| Some(describe::event(log, step, language)?.text);
     steps.into_iter().filter_map(describe).chain(rest).collect()
 }
 

@@ -1,21 +1,21 @@
 //! The scope of a search from here: its assumptions, and what it leaves out.
 
 use super::Driver;
-use crate::explore::Search;
-use bivalent_engine::run::{InputForm, Protocol};
+use crate::explore::ModelChecker;
+use bivalent_engine::run::{InputSpec, Protocol};
 use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::words::{Language, list};
-use bivalent_wire::{MistakeView, Scope};
+use bivalent_wire::{DiagnosticView, SearchScope};
 use std::collections::BTreeSet;
 
 impl Driver<'_> {
     /// True if a search from the current step can make any process Byzantine.
     pub fn can_lie(&self) -> bool {
-        Search::can_lie(self.start())
+        ModelChecker::has_byzantine_candidate(self.start())
     }
 
     /// Returns the warnings about the user's program, if the run has one.
-    pub fn program_warnings(&self, language: Language) -> Vec<MistakeView> {
+    pub fn program_warnings(&self, language: Language) -> Vec<DiagnosticView> {
         self.program().map(|code| own::warnings(code, language)).unwrap_or_default()
     }
 
@@ -26,12 +26,12 @@ impl Driver<'_> {
     }
 
     /// The requests that clients can make.
-    pub(super) fn inputs(&self) -> &'static [InputForm] {
+    pub(super) fn inputs(&self) -> &'static [InputSpec] {
         self.run.protocol().inputs(&self.run.tree().current().scenario.settings)
     }
 
     /// The buttons of a user's program.
-    pub(super) fn buttons(&self) -> &'static [InputForm] {
+    pub(super) fn buttons(&self) -> &'static [InputSpec] {
         if self.program().is_some() { self.inputs() } else { &[] }
     }
 
@@ -42,15 +42,19 @@ impl Driver<'_> {
     }
 
     /// Applies the assumptions of this run to a search that has not begun.
-    pub(super) fn apply_assumptions(&self, search: Search<AnyProtocol>) -> Search<AnyProtocol> {
+    pub(super) fn apply_assumptions(
+        &self,
+        search: ModelChecker<AnyProtocol>,
+    ) -> ModelChecker<AnyProtocol> {
         if self.is_lossless() { search.lossless() } else { search }
     }
 
-    pub(super) fn scope(&self, language: Language) -> Scope {
+    pub(super) fn scope(&self, language: Language) -> SearchScope {
         let is_program = self.program().is_some();
         let monitors = self.start().monitors().iter().filter(|_| is_program);
-        let unchecked = monitors.filter(|it| it.is_broken().is_none() || it.has_come().is_some());
-        Scope {
+        let unchecked =
+            monitors.filter(|it| it.is_violated().is_none() || it.is_goal_reached().is_some());
+        SearchScope {
             is_program,
             has_buttons: !self.buttons().is_empty(),
             is_lossless: self.is_lossless(),

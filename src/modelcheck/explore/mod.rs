@@ -2,7 +2,7 @@
 //!
 //! Every message may be next, or late for ever, so that losses and slow links need no transitions of their own.
 //! On a FIFO link, a message that arrives early drops those before it.
-//! Within a [`Budget`], processes also crash and recover, even in the middle of a step, timers fire, messages are
+//! Within a [`FaultCounts`], processes also crash and recover, even in the middle of a step, timers fire, messages are
 //! duplicated, and one process lies. 'Nothing found' counts only together with what was covered.
 //!
 //! | file | what it holds |
@@ -20,54 +20,56 @@
 //! | `counterexample` | turns that into interventions that an ordinary run can replay |
 #![deny(clippy::float_arithmetic)]
 
-mod blocs;
 mod counterexample;
+mod environment;
 mod episodes;
-mod lies;
+mod forgery;
+mod interner;
+mod model;
 mod moves;
-mod numbered;
-mod outline;
+mod process_groups;
 mod requests;
-mod setting;
-mod shortening;
-mod trial;
-mod world;
+mod rollout;
+mod shape;
+mod shrinking;
 
-pub use bivalent_statespace::{Beam, Budget, End, Progress, Step, Wandered};
+pub use bivalent_statespace::{
+    BeamConfig, FaultCounts, LivenessResult, SearchStatus, TraceStep, WalkResult,
+};
 #[cfg(feature = "cluster")]
-pub use bivalent_statespace::{Seen, Visit};
-pub use episodes::{Episodes, Guide};
+pub use bivalent_statespace::{VisitedSet, WorkItem};
+pub use episodes::{EpisodeConfig, Guidance};
 
-use bivalent_engine::check::{Monitor, Status};
-use bivalent_engine::run::{InputForm, Intervention, Moment, Protocol, gesture};
+use bivalent_engine::check::{Monitor, VerdictStatus};
+use bivalent_engine::run::{InputSpec, Intervention, Protocol, RunState, format_actions};
 use bivalent_engine::sim::{Action, Process, ProcessId};
 use bivalent_protocols::own;
-use bivalent_statespace::{Beginning, Tables, Walk};
+use bivalent_statespace::{Explorer, InitialState, TransitionTables};
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
 use bivalent_wire::widening::tuning::{
     BYTES_PER_WORK, MAX_PROGRAM_OPERATIONS, WORK_PER_CALL, WORK_PER_EPISODE_STEP,
 };
 use bivalent_wire::words::{Language, Phrase};
-use blocs::Blocs;
+use environment::Environment;
+use model::ProtocolModel;
 use moves::Move;
-use requests::Requests;
-use setting::Setting;
+use process_groups::ProcessGroups;
+use requests::ClientRequests;
+use rollout::Rollout;
 use std::collections::BTreeSet;
-use trial::Trial;
-use world::World;
 
 /// A model-checking search from one state of a run. It can be paused and resumed.
-pub struct Search<P: Protocol> {
-    start: Moment<P>,
-    beginning: Beginning,
-    budget: Budget,
+pub struct ModelChecker<P: Protocol> {
+    start: RunState<P>,
+    initial_state: InitialState,
+    budget: FaultCounts,
     own_first: bool,
-    is_deep: bool,
+    is_depth_first: bool,
     reductions: Reductions,
-    world: World<P::Process>,
-    tables: Tables,
-    walk: Walk,
+    model: ProtocolModel<P::Process>,
+    tables: TransitionTables,
+    explorer: Explorer,
 }
 
 /// The state-space reductions to apply. None of them can hide a violation.
@@ -90,7 +92,7 @@ impl Reductions {
 
 /// An explicit choice of reductions and search order that overrides the default strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Plan {
+pub struct SearchStrategy {
     pub reductions: Reductions,
     /// True for depth-first search, false for breadth-first search.
     pub is_deep: bool,
@@ -98,27 +100,27 @@ pub struct Plan {
 
 /// The target of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Aim {
+enum TargetKind {
     /// A violation of a property that holds at the start.
     Violation,
     /// The event that a liveness property awaits.
-    Arrival,
+    LivenessGoal,
     /// A deadlock or livelock before that event.
-    End,
+    Nontermination,
 }
 
-impl Aim {
+impl TargetKind {
     /// True if the monitor has reached the target; `None` if the model checker cannot evaluate its
     /// property.
     fn is_reached<P: Process>(self, monitor: &dyn Monitor<P>) -> Option<bool> {
         match self {
-            Aim::Violation => monitor.is_broken(),
-            Aim::Arrival | Aim::End => monitor.has_come(),
+            TargetKind::Violation => monitor.is_violated(),
+            TargetKind::LivenessGoal | TargetKind::Nontermination => monitor.is_goal_reached(),
         }
     }
 
     /// Returns the monitors of `run` that have not reached the target yet.
-    fn monitors<P: Protocol>(self, run: &Moment<P>) -> Vec<Box<dyn Monitor<P::Process>>> {
+    fn monitors<P: Protocol>(self, run: &RunState<P>) -> Vec<Box<dyn Monitor<P::Process>>> {
         let all = run.monitors().iter();
         all.filter(|one| self.is_reached(one.as_ref()) == Some(false)).cloned().collect()
     }
@@ -126,9 +128,9 @@ impl Aim {
 
 /// A replayable trace that reaches the target of a search, usually a property violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct CounterexampleTrace {
     /// The interventions, counted from the start of the search.
-    pub way: Vec<Intervention>,
+    pub trace: Vec<Intervention>,
     /// The identifier and the display name of the violated property.
     pub property: (&'static str, Phrase),
     /// False if the trace breaks a timing assumption on which the protocol's safety depends.
@@ -136,25 +138,25 @@ pub struct Found {
 }
 
 /// The result of a random search.
-pub struct Sampled {
+pub struct RandomSearchResult {
     pub steps: u64,
     /// A machine-independent measure of the time taken.
     pub work: u64,
     /// `None` if the target was not reached; `Some(None)` if it was, but the trace does not replay
     /// in an ordinary run.
-    pub found: Option<Option<Found>>,
+    pub counterexample: Option<Option<CounterexampleTrace>>,
 }
 
-impl Found {
+impl CounterexampleTrace {
     /// Returns the interventions as the text of one undo group.
-    pub fn acts(&self) -> String {
-        let actions: Vec<_> = self.way.iter().map(|one| one.action.clone()).collect();
-        gesture(&actions)
+    pub fn interventions_text(&self) -> String {
+        let actions: Vec<_> = self.trace.iter().map(|one| one.action.clone()).collect();
+        format_actions(&actions)
     }
 
     /// Returns a sentence that names the violated property and the length of the trace.
-    pub fn told(&self, language: Language) -> String {
-        let (title, steps) = (self.property.1.say(language), self.way.len());
+    pub fn describe(&self, language: Language) -> String {
+        let (title, steps) = (self.property.1.say(language), self.trace.len());
         match steps {
             1 => say!(
                 language,
@@ -170,167 +172,193 @@ impl Found {
     }
 }
 
-impl<P: Protocol> Search<P> {
+impl<P: Protocol> ModelChecker<P> {
     /// Creates a search from `start` for a violation of a property that holds there. Returns `None`
     /// if the protocol has no property that the model checker can evaluate.
     ///
     /// With `own_first`, a process receives the messages it sent to itself before any other. This
     /// omits the runs in which those are delayed and lets the search go much deeper.
-    pub fn new(start: &Moment<P>, budget: Budget, own_first: bool) -> Option<Self> {
-        Self::begin(start, budget, Aim::Violation, own_first, None)
+    pub fn new(start: &RunState<P>, budget: FaultCounts, own_first: bool) -> Option<Self> {
+        Self::with_target(start, budget, TargetKind::Violation, own_first, None)
     }
 
     /// Creates a reachability search from `start` for the event that a liveness property awaits. If
     /// an exhaustive search does not find it, the event is impossible.
-    pub fn for_arrival(start: &Moment<P>, budget: Budget, own_first: bool) -> Option<Self> {
-        Self::begin(start, budget, Aim::Arrival, own_first, None)
+    pub fn for_liveness_goal(
+        start: &RunState<P>,
+        budget: FaultCounts,
+        own_first: bool,
+    ) -> Option<Self> {
+        Self::with_target(start, budget, TargetKind::LivenessGoal, own_first, None)
     }
 
     /// Creates a random search from `start`, for state spaces that are too large to explore
     /// exhaustively.
-    pub fn at_random(start: &Moment<P>, budget: Budget, seed: u64) -> Option<Self> {
-        Self::begin(start, budget, Aim::Violation, false, Some(seed))
+    pub fn randomized(start: &RunState<P>, budget: FaultCounts, seed: u64) -> Option<Self> {
+        Self::with_target(start, budget, TargetKind::Violation, false, Some(seed))
     }
 
     /// Restricts the search to a random sample of the possible forgeries. The full set would crowd
     /// out every other fault in a random search.
-    pub fn seeded(mut self, seed: u64) -> Self {
-        self.world.seed = Some(seed);
+    pub fn with_seed(mut self, seed: u64) -> Self {
+        self.model.seed = Some(seed);
         self
     }
 
     /// Restarts the search with most processes grouped behind two others (see `ProcessGroups`). The
     /// search is then incomplete: it can find violations but not rule them out.
-    pub fn form_blocs(&mut self, seed: u64) {
+    pub fn group_processes(&mut self, seed: u64) {
         let engine = self.start.engine();
-        let begun = engine.configuration().buffer.iter().map(|(_, one)| one.id.from).collect();
-        let mut world = World::new(self.world.setting.clone(), self.budget, self.world.seed);
-        world.blocs = Blocs::drawn(engine.configuration().processes(), begun, seed);
-        let mut tables = Tables::default();
-        if let Some(beginning) = world.begin(&mut tables, &self.start) {
-            self.walk = Walk::new(&tables, beginning.clone(), self.budget, self.own_first);
-            (self.world, self.tables, self.beginning) = (world, tables, beginning);
+        let senders = engine.configuration().buffer.iter().map(|(_, one)| one.id.from).collect();
+        let mut model =
+            ProtocolModel::new(self.model.environment.clone(), self.budget, self.model.seed);
+        model.groups = ProcessGroups::random(engine.configuration().processes(), senders, seed);
+        let mut tables = TransitionTables::default();
+        if let Some(initial_state) = model.initial_state(&mut tables, &self.start) {
+            self.explorer =
+                Explorer::new(&tables, initial_state.clone(), self.budget, self.own_first);
+            (self.model, self.tables, self.initial_state) = (model, tables, initial_state);
         }
     }
 
     /// Stops searching, or computing reductions, once its states and messages take about so many bytes, or once a
     /// user's program has executed `MAX_PROGRAM_OPERATIONS` more.
-    pub fn within(mut self, room: u64) -> Self {
-        self.world.room = room;
-        self.world.setting.max_operations = own::operations() + MAX_PROGRAM_OPERATIONS;
+    pub fn with_memory_limit(mut self, max_bytes: u64) -> Self {
+        self.model.max_bytes = max_bytes;
+        self.model.environment.max_operations = own::operations() + MAX_PROGRAM_OPERATIONS;
         self
     }
 
     /// Assumes that FIFO links lose no message.
     pub fn lossless(mut self) -> Self {
-        self.world.setting.drops = false;
+        self.model.environment.is_lossy_fifo = false;
         self.tables.set_lossy(false);
         self
     }
 
     /// Lets the search press the buttons of a user's program at any time, up to `max_presses` times at each process.
     /// Episodes have their own limit.
-    pub fn pressing(mut self, buttons: &[InputForm], max_presses: u8) -> Self {
+    pub fn with_button_presses(mut self, buttons: &[InputSpec], max_presses: u8) -> Self {
         let n = self.start.engine().configuration().processes();
-        self.world.requests = Requests::buttons(self.start.protocol(), buttons, n);
-        self.world.max_requests = max_presses;
+        self.model.requests = ClientRequests::buttons(self.start.protocol(), buttons, n);
+        self.model.max_requests = max_presses;
         self
     }
 
     /// Returns the first line numbers of the handlers of a user's program that the search has
     /// executed.
     pub fn reached_handlers(&self) -> BTreeSet<u32> {
-        self.world.setting.reached().clone()
+        self.model.environment.reached_handlers().clone()
     }
 
     /// True if a search from `start` can make any process Byzantine.
-    pub fn can_lie(start: &Moment<P>) -> bool {
-        let candidates = Setting::of(start.engine(), Aim::Violation).may_lie;
-        candidates.iter().any(|p| stands_liar(start, p))
+    pub fn has_byzantine_candidate(start: &RunState<P>) -> bool {
+        let candidates = Environment::of(start.engine(), TargetKind::Violation).may_be_byzantine;
+        candidates.iter().any(|p| tolerates_byzantine(start, p))
     }
 
     /// Enables client requests at any time, which only random searches support. With `is_sample`,
     /// only a sample of the request kinds is used; that works better for most searches.
-    pub fn asking(mut self, is_sample: bool) -> Self {
+    pub fn with_client_requests(mut self, is_sample: bool) -> Self {
         let (protocol, n) =
             (self.start.protocol(), self.start.engine().configuration().processes());
-        let (all, seed) = (Requests::of(protocol, n), self.world.seed.unwrap_or_default());
-        self.world.requests = if is_sample { all.sampled(seed) } else { all };
+        let (all, seed) = (ClientRequests::of(protocol, n), self.model.seed.unwrap_or_default());
+        self.model.requests = if is_sample { all.sampled(seed) } else { all };
         self
     }
 
     /// Searches for deadlocks and livelocks among the runs from `start` in which every message is
     /// delivered, visiting at most `max_states` states. Up to `crashes` processes may crash
     /// permanently. Returns `None` if no liveness property is pending.
-    pub fn ends(start: &Moment<P>, crashes: u8, most: usize) -> Option<(End, Option<Found>)> {
-        let budget = Budget { crashes, ..Budget::NONE };
-        let mut search = Self::begin(start, budget, Aim::End, false, None)?;
-        let ending = search.walk.ends(&mut search.world, &mut search.tables, most);
-        let end = |steps, is_circle| {
-            counterexample::end(start, Aim::End, &search.world.moves(steps), is_circle)
+    pub fn check_termination(
+        start: &RunState<P>,
+        crashes: u8,
+        max_states: usize,
+    ) -> Option<(LivenessResult, Option<CounterexampleTrace>)> {
+        let budget = FaultCounts { crashes, ..FaultCounts::NONE };
+        let mut search = Self::with_target(start, budget, TargetKind::Nontermination, false, None)?;
+        let ending =
+            search.explorer.check_termination(&mut search.model, &mut search.tables, max_states);
+        let end = |steps, is_livelock| {
+            counterexample::replay_nontermination(
+                start,
+                TargetKind::Nontermination,
+                &search.model.moves(steps),
+                is_livelock,
+            )
         };
         let found = match &ending {
-            End::Stuck(steps) => end(steps, false),
-            End::Circle(steps, _) => end(steps, true),
+            LivenessResult::Deadlock(steps) => end(steps, false),
+            LivenessResult::Livelock(steps, _) => end(steps, true),
             _ => None,
         };
         Some((ending, found))
     }
 
-    fn begin(
-        start: &Moment<P>,
-        budget: Budget,
-        aim: Aim,
+    fn with_target(
+        start: &RunState<P>,
+        budget: FaultCounts,
+        target: TargetKind,
         own_first: bool,
         seed: Option<u64>,
     ) -> Option<Self> {
-        let mut tables = Tables::default();
-        let mut setting = Setting::of(start.engine(), aim);
-        if budget.lies > 0 {
-            setting.may_lie = setting.may_lie.iter().filter(|p| stands_liar(start, *p)).collect();
+        let mut tables = TransitionTables::default();
+        let mut environment = Environment::of(start.engine(), target);
+        if budget.byzantine > 0 {
+            environment.may_be_byzantine = environment
+                .may_be_byzantine
+                .iter()
+                .filter(|p| tolerates_byzantine(start, *p))
+                .collect();
         }
-        let mut world = World::new(setting, budget, seed);
-        let beginning = world.begin(&mut tables, start)?;
-        let budget = world.possible(budget);
-        let walk = Walk::new(&tables, beginning.clone(), budget, own_first);
+        let mut model = ProtocolModel::new(environment, budget, seed);
+        let initial_state = model.initial_state(&mut tables, start)?;
+        let budget = model.effective_budget(budget);
+        let explorer = Explorer::new(&tables, initial_state.clone(), budget, own_first);
         Some(Self {
             start: start.clone(),
-            beginning,
+            initial_state,
             budget,
             own_first,
-            is_deep: false,
+            is_depth_first: false,
             reductions: Reductions::NONE,
-            world,
+            model,
             tables,
-            walk,
+            explorer,
         })
     }
 
     /// Restarts the search with these reductions. Does nothing if computing them would take more
     /// than `max_calls` calls of the protocol.
-    pub fn reduce(&mut self, reductions: Reductions, most: usize) {
-        let (world, tables) = (&mut self.world, &mut self.tables);
-        let Some(closure) = tables.close(world, &self.beginning, self.budget, most) else { return };
+    pub fn reduce(&mut self, reductions: Reductions, max_calls: usize) {
+        let (model, tables) = (&mut self.model, &mut self.tables);
+        let Some(closure) =
+            tables.reachable_set(model, &self.initial_state, self.budget, max_calls)
+        else {
+            return;
+        };
         if reductions.merging {
-            tables.merge(world, &closure);
+            tables.merge_bisimilar(model, &closure);
         }
         #[cfg(feature = "cli")]
         if reductions.symmetry {
-            tables.find_symmetry(world, &self.beginning, &closure);
+            tables.find_symmetry(model, &self.initial_state, &closure);
         }
         #[cfg(feature = "cli")]
         if reductions.order {
-            tables.find_dependencies(world, &closure);
+            tables.find_dependencies(model, &closure);
         }
         let symmetry = reductions.symmetry && tables.is_symmetric();
         self.reductions = Reductions { symmetry, ..reductions };
-        self.walk = Walk::new(&self.tables, self.beginning.clone(), self.budget, self.own_first);
+        self.explorer =
+            Explorer::new(&self.tables, self.initial_state.clone(), self.budget, self.own_first);
     }
 
     /// Restarts the search as a depth-first search.
-    pub fn deepen(&mut self) {
-        let walk = Walk::new(&self.tables, self.beginning.clone(), self.budget, self.own_first);
-        (self.walk, self.is_deep) = (walk.depth_first(), true);
+    pub fn switch_to_depth_first(&mut self) {
+        let explorer =
+            Explorer::new(&self.tables, self.initial_state.clone(), self.budget, self.own_first);
+        (self.explorer, self.is_depth_first) = (explorer.depth_first(), true);
     }
 
     /// True if processes receive the messages they sent to themselves first.
@@ -338,8 +366,8 @@ impl<P: Protocol> Search<P> {
         self.own_first
     }
 
-    pub fn is_deep(&self) -> bool {
-        self.is_deep
+    pub fn is_depth_first(&self) -> bool {
+        self.is_depth_first
     }
 
     /// The reductions in use.
@@ -348,159 +376,174 @@ impl<P: Protocol> Search<P> {
     }
 
     /// Resumes the search for up to `more` further states.
-    pub fn go_on(&mut self, more: usize) -> Progress {
-        self.walk.go_on(&mut self.world, &mut self.tables, more)
+    pub fn advance(&mut self, more: usize) -> SearchStatus {
+        self.explorer.advance(&mut self.model, &mut self.tables, more)
     }
 
     /// Takes up to `steps` steps of random walks, stopping at a violation. Deterministic for the
     /// seed of the search.
-    pub fn wander(&mut self, steps: u64) -> Wandered {
-        let seed = self.world.seed.unwrap_or_default();
-        self.walk.wander(&mut self.world, &mut self.tables, seed, steps)
+    pub fn random_walk(&mut self, steps: u64) -> WalkResult {
+        let seed = self.model.seed.unwrap_or_default();
+        self.explorer.random_walk(&mut self.model, &mut self.tables, seed, steps)
     }
 
     /// Runs rollouts of a few random episodes each until one reaches the target or the step limit.
     /// Deterministic for the seed of the search.
-    pub fn episodes(&self, episodes: Episodes) -> Sampled {
-        let seed = self.world.seed.unwrap_or_default();
-        let played = episodes.play(self.trial(), &self.world.requests, seed);
-        let found = played.way.map(|way| self.replay(way));
-        Sampled { steps: played.steps, work: WORK_PER_EPISODE_STEP * played.effort, found }
+    pub fn search_episodes(&self, episodes: EpisodeConfig) -> RandomSearchResult {
+        let seed = self.model.seed.unwrap_or_default();
+        let played = episodes.search(self.rollout(), &self.model.requests, seed);
+        let counterexample = played.trace.map(|trace| self.shrink_and_replay(trace));
+        RandomSearchResult {
+            steps: played.steps,
+            work: WORK_PER_EPISODE_STEP * played.effort,
+            counterexample,
+        }
     }
 
     /// Converts the result of random walks or of a beam search: computes its work and replays its
     /// trace.
-    pub fn sampled(&self, Wandered { steps, way }: Wandered) -> Sampled {
-        let work = (steps + WORK_PER_CALL * self.tables.answers())
-            .max(self.world.bytes() / BYTES_PER_WORK);
-        Sampled { steps, work, found: way.map(|way| self.repeat(&way)) }
+    pub fn finish_random_search(
+        &self,
+        WalkResult { steps, trace }: WalkResult,
+    ) -> RandomSearchResult {
+        let work = (steps + WORK_PER_CALL * self.tables.evaluations())
+            .max(self.model.bytes() / BYTES_PER_WORK);
+        RandomSearchResult {
+            steps,
+            work,
+            counterexample: trace.map(|trace| self.counterexample_from_steps(&trace)),
+        }
     }
 
     /// Runs a beam search. Deterministic for its seed.
-    pub fn beam(&mut self, beam: Beam) -> Wandered {
-        self.walk.beam(&mut self.world, &mut self.tables, beam)
+    pub fn beam_search(&mut self, beam: BeamConfig) -> WalkResult {
+        self.explorer.beam_search(&mut self.model, &mut self.tables, beam)
     }
 
     /// Returns the largest fault budget covered by an exhaustive search within `budget` that found
     /// no violation. Kinds of faults that have no effect here are reported as `u8::MAX`.
-    pub fn covered(&self, budget: Budget) -> Budget {
-        self.world.covered(budget)
+    pub fn covered(&self, budget: FaultCounts) -> FaultCounts {
+        self.model.covered(budget)
     }
 
     /// The number of visited states.
     pub fn visited(&self) -> usize {
-        self.walk.visited()
+        self.explorer.visited()
     }
 
     /// True if the search has omitted runs, because of `own_first` or because processes are
     /// grouped.
-    pub fn left_out(&self) -> bool {
-        self.walk.left_out() || self.world.blocs.restrict()
+    pub fn omits_runs(&self) -> bool {
+        self.explorer.omits_runs() || self.model.groups.omits_runs()
     }
 
     /// True if the first counterexample found is guaranteed to be a shortest one.
-    pub fn is_whole(&self) -> bool {
-        !self.is_deep && !self.reductions.order && !self.left_out()
+    pub fn finds_shortest(&self) -> bool {
+        !self.is_depth_first && !self.reductions.order && !self.omits_runs()
     }
 
     /// The depth of the current frontier.
     pub fn depth(&self) -> u32 {
-        self.walk.depth()
+        self.explorer.depth()
     }
 
     /// The approximate total memory use in bytes, including interned local states and messages.
-    pub fn footprint(&self) -> u64 {
-        self.bytes() as u64 + self.world.bytes()
+    pub fn total_bytes(&self) -> u64 {
+        self.bytes() as u64 + self.model.bytes()
     }
 
     /// The memory used by the visited set and the frontier, in bytes.
     pub fn bytes(&self) -> usize {
-        self.walk.bytes()
+        self.explorer.bytes()
     }
 
     /// The display names of the checked properties.
     pub fn properties(&self) -> Vec<Phrase> {
-        self.world.properties()
+        self.model.properties()
     }
 
     /// Returns the counterexample that ends in the visited state with index `to`. `None` if it does
     /// not replay in an ordinary run, which would be a bug in the model checker.
-    pub fn way(&mut self, to: u32) -> Option<Found> {
-        let steps = self.walk.way(&mut self.world, &mut self.tables, to);
-        self.repeat(&steps)
+    pub fn counterexample_to(&mut self, to: u32) -> Option<CounterexampleTrace> {
+        let steps = self.explorer.trace_to(&mut self.model, &mut self.tables, to);
+        self.counterexample_from_steps(&steps)
     }
 
     /// Returns the counterexample for a trace of transitions. `None` if it does not replay in an
     /// ordinary run.
-    pub fn repeat(&self, steps: &[Step]) -> Option<Found> {
-        self.replay(self.world.moves(steps))
+    pub fn counterexample_from_steps(&self, steps: &[TraceStep]) -> Option<CounterexampleTrace> {
+        self.shrink_and_replay(self.model.moves(steps))
     }
 
-    fn replay(&self, mut way: Vec<Move<P::Process>>) -> Option<Found> {
-        let mut setting = self.world.setting.clone();
-        setting.max_operations = own::operations() + MAX_PROGRAM_OPERATIONS;
+    fn shrink_and_replay(&self, mut trace: Vec<Move<P::Process>>) -> Option<CounterexampleTrace> {
+        let mut environment = self.model.environment.clone();
+        environment.max_operations = own::operations() + MAX_PROGRAM_OPERATIONS;
         // A counterexample drops messages only if it needs to.
-        if setting.drops {
-            setting.drops = false;
-            match shortening::without_loss(Trial::of(&self.start, &setting, self.budget), &way) {
-                Some(lossless) => way = lossless,
-                None => setting.drops = true,
+        if environment.is_lossy_fifo {
+            environment.is_lossy_fifo = false;
+            match shrinking::without_loss(
+                Rollout::of(&self.start, &environment, self.budget),
+                &trace,
+            ) {
+                Some(lossless) => trace = lossless,
+                None => environment.is_lossy_fifo = true,
             }
         }
-        let way = shortening::shorten(&Trial::of(&self.start, &setting, self.budget), way);
-        counterexample::replay(&self.start, self.world.setting.aim, &way)
+        let trace = shrinking::shrink(&Rollout::of(&self.start, &environment, self.budget), trace);
+        counterexample::replay(&self.start, self.model.environment.target, &trace)
     }
 
-    fn trial(&self) -> Trial<'_, P::Process> {
-        Trial::of(&self.start, &self.world.setting, self.budget)
+    fn rollout(&self) -> Rollout<'_, P::Process> {
+        Rollout::of(&self.start, &self.model.environment, self.budget)
     }
 }
 
 /// True if the protocol's fault assumptions still hold with this process Byzantine, or are already
 /// violated. A counterexample that needs more Byzantine processes than the protocol tolerates says
 /// nothing about it.
-fn stands_liar<P: Protocol>(start: &Moment<P>, liar: ProcessId) -> bool {
-    let is_off = |run: &Moment<P>| run.statuses().any(|it| it == (ASSUMPTIONS, Status::Impossible));
-    let Some(conduct) = start.engine().configuration().conducts().first() else { return true };
-    let turn = Action::Turn(vec![liar], (*conduct).to_owned());
-    if is_off(start) || start.engine().possible(&turn).is_err() {
+fn tolerates_byzantine<P: Protocol>(start: &RunState<P>, process: ProcessId) -> bool {
+    let is_off =
+        |run: &RunState<P>| run.statuses().any(|it| it == (ASSUMPTIONS, VerdictStatus::Impossible));
+    let Some(behaviour) = start.engine().configuration().behaviours().first() else { return true };
+    let turn = Action::SetBehaviour(vec![process], (*behaviour).to_owned());
+    if is_off(start) || start.engine().check_action(&turn).is_err() {
         return true;
     }
     let mut run = start.clone();
-    run.act(turn);
+    run.intervene(turn);
     !is_off(&run)
 }
 
 /// A worker's part of a distributed search. Every worker computes the same tables and visits the
 /// states assigned to it.
 #[cfg(feature = "cluster")]
-pub trait Shared {
+pub trait DistributedSearch {
     /// Returns the initial state.
-    fn first(&self) -> Visit;
+    fn first(&self) -> WorkItem;
     /// True if a property is violated in this state.
-    fn is_broken(&self, visit: &Visit) -> bool;
+    fn is_broken(&self, visit: &WorkItem) -> bool;
     /// Passes every successor state to `emit`.
-    fn expand(&mut self, visit: &Visit, hand_on: &mut dyn FnMut(Visit));
+    fn expand(&mut self, visit: &WorkItem, emit: &mut dyn FnMut(WorkItem));
     /// Returns the counterexample that consists of these moves.
-    fn follow(&mut self, moves: &[u32]) -> Option<Found>;
+    fn follow(&mut self, moves: &[u32]) -> Option<CounterexampleTrace>;
 }
 
 #[cfg(feature = "cluster")]
-impl<P: Protocol> Shared for Search<P> {
-    fn first(&self) -> Visit {
-        self.walk.first(&self.tables)
+impl<P: Protocol> DistributedSearch for ModelChecker<P> {
+    fn first(&self) -> WorkItem {
+        self.explorer.initial_item(&self.tables)
     }
 
-    fn is_broken(&self, visit: &Visit) -> bool {
-        self.walk.is_broken(&self.tables, visit)
+    fn is_broken(&self, visit: &WorkItem) -> bool {
+        self.explorer.is_violation(&self.tables, visit)
     }
 
-    fn expand(&mut self, visit: &Visit, hand_on: &mut dyn FnMut(Visit)) {
-        self.walk.expand(&mut self.world, &mut self.tables, visit, hand_on);
+    fn expand(&mut self, visit: &WorkItem, emit: &mut dyn FnMut(WorkItem)) {
+        self.explorer.expand(&mut self.model, &mut self.tables, visit, emit);
     }
 
-    fn follow(&mut self, moves: &[u32]) -> Option<Found> {
-        let steps = self.walk.follow(&mut self.world, &mut self.tables, moves, false);
-        self.repeat(&steps)
+    fn follow(&mut self, moves: &[u32]) -> Option<CounterexampleTrace> {
+        let steps = self.explorer.replay_moves(&mut self.model, &mut self.tables, moves, false);
+        self.counterexample_from_steps(&steps)
     }
 }

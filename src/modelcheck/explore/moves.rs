@@ -1,28 +1,28 @@
 //! The moves of a trace. They are identified by content, because message and timer ids change when
 //! the trace is shrunk.
 
-use super::lies::Lie;
+use super::forgery::Forgery;
 use super::requests::Request;
 use bivalent_engine::sim::{Engine, MessageId, Process, ProcessId};
 use std::rc::Rc;
 
 /// A message with its sender and receiver.
 #[derive(Clone, PartialEq, Hash)]
-pub(super) struct Letter<M> {
+pub(super) struct LinkMessage<M> {
     pub from: ProcessId,
     pub to: ProcessId,
     pub message: M,
 }
 
-impl<M: Clone> Letter<M> {
+impl<M: Clone> LinkMessage<M> {
     /// Returns the messages in transit, each sender's in the order in which it sent them.
     pub fn in_transit<P: Process<Message = M>>(engine: &Engine<P>) -> Vec<Self> {
         let all: Vec<_> = engine.configuration().buffer.iter().map(|(_, one)| one).collect();
         // Sort by message id, so that message types need not implement `Ord`.
         let mut order: Vec<(MessageId, usize)> =
-            all.iter().enumerate().map(|(place, one)| (one.id, place)).collect();
+            all.iter().enumerate().map(|(index, one)| (one.id, index)).collect();
         order.sort_unstable();
-        let ordered = order.into_iter().map(|(_, place)| all[place]);
+        let ordered = order.into_iter().map(|(_, index)| all[index]);
         ordered
             .map(|it| Self { from: it.id.from, to: it.to, message: it.message.clone() })
             .collect()
@@ -33,17 +33,17 @@ impl<M: Clone> Letter<M> {
 #[derive(Clone)]
 pub(super) struct Move<P: Process> {
     pub process: ProcessId,
-    pub what: What<P>,
+    pub kind: MoveKind<P>,
     /// `Some(n)` if the process crashed after `n` effects of the move and then recovered.
     pub crashed_after: Option<u32>,
 }
 
 #[derive(Clone)]
-pub(super) enum What<P: Process> {
+pub(super) enum MoveKind<P: Process> {
     Receive {
-        letter: Rc<Letter<P::Message>>,
+        envelope: Rc<LinkMessage<P::Message>>,
         /// True if the network duplicated the message, so that a copy stays in transit.
-        is_copy: bool,
+        is_duplicate: bool,
     },
     Fire(P::Timer),
     Choose(u32),
@@ -54,15 +54,15 @@ pub(super) enum What<P: Process> {
     Recover,
     Resume,
     /// The process becomes Byzantine, with the protocol's behaviour of this index.
-    Turn(u8),
+    BecomeByzantine(u8),
     /// A client request.
-    Ask(Request<P>),
+    ClientRequest(Request<P>),
     /// The process forges messages that it has sent.
-    Lie(Rc<Lie<P::Message>>),
+    Forge(Rc<Forgery<P::Message>>),
 }
 
 impl<P: Process> Move<P> {
-    pub fn new(process: ProcessId, what: What<P>) -> Self {
-        Self { process, what, crashed_after: None }
+    pub fn new(process: ProcessId, move_kind: MoveKind<P>) -> Self {
+        Self { process, kind: move_kind, crashed_after: None }
     }
 }

@@ -1,42 +1,46 @@
 //! The client requests that a random search may issue.
 
-use bivalent_engine::run::{InputForm, Protocol};
+use bivalent_engine::run::{InputSpec, Protocol};
 use bivalent_engine::sim::{Process, ProcessId, digest_of};
 use std::sync::Arc;
 
 /// The number of request kinds drawn for a sample. More would crowd out the other moves in most
 /// searches.
-const DRAWN: usize = 2;
+const SAMPLED_KINDS: usize = 2;
 
 /// A client request, as text for links and as parsed input for the process.
 pub(super) type Request<P> = Arc<(String, <P as Process>::Input)>;
 
 /// The requests that a search may make. By default there are none.
-pub(super) struct Requests<P: Process> {
+pub(super) struct ClientRequests<P: Process> {
     /// The requests, indexed by process, kind of request and argument.
     kinds: Vec<Vec<Vec<Request<P>>>>,
     /// True if they are the buttons of a user's program.
     pub are_buttons: bool,
 }
 
-impl<P: Process> Default for Requests<P> {
+impl<P: Process> Default for ClientRequests<P> {
     fn default() -> Self {
         Self { kinds: Vec::new(), are_buttons: false }
     }
 }
 
-impl<P: Process> Requests<P> {
+impl<P: Process> ClientRequests<P> {
     pub fn of<Q: Protocol<Process = P>>(protocol: &Q, n: u32) -> Self {
-        let kinds = (0..n).map(|p| all(protocol, protocol.about().inputs, ProcessId(p), n));
+        let kinds =
+            (0..n).map(|p| parse_requests(protocol, protocol.info().inputs, ProcessId(p), n));
         Self { kinds: kinds.collect(), are_buttons: false }
     }
 
     /// Creates the requests for the buttons of a user's program. An argument may be a value or a
     /// process id, so each button is tried with all numbers below `n`.
-    pub fn buttons<Q: Protocol<Process = P>>(protocol: &Q, buttons: &[InputForm], n: u32) -> Self {
+    pub fn buttons<Q: Protocol<Process = P>>(protocol: &Q, buttons: &[InputSpec], n: u32) -> Self {
         let forms: Vec<_> =
-            buttons.iter().map(|it| InputForm { is_process: true, ..*it }).collect();
-        Self { kinds: vec![all(protocol, &forms, ProcessId(0), n); n as usize], are_buttons: true }
+            buttons.iter().map(|it| InputSpec { is_process: true, ..*it }).collect();
+        Self {
+            kinds: vec![parse_requests(protocol, &forms, ProcessId(0), n); n as usize],
+            are_buttons: true,
+        }
     }
 
     /// Keeps only a random sample of the kinds, the same for each process.
@@ -45,14 +49,14 @@ impl<P: Process> Requests<P> {
     }
 
     /// Returns the requests that can be sent to `p`, grouped by kind.
-    pub fn to(&self, p: ProcessId) -> &[Vec<Request<P>>] {
+    pub fn for_process(&self, p: ProcessId) -> &[Vec<Request<P>>] {
         self.kinds.get(p.0 as usize).map_or(&[], Vec::as_slice)
     }
 }
 
-fn all<Q: Protocol>(
+fn parse_requests<Q: Protocol>(
     protocol: &Q,
-    forms: &[InputForm],
+    forms: &[InputSpec],
     p: ProcessId,
     n: u32,
 ) -> Vec<Vec<Request<Q::Process>>> {
@@ -76,9 +80,10 @@ fn all<Q: Protocol>(
 /// Samples request kinds. Always includes the first kind (a command or a put) and the first one
 /// without an argument (a get).
 fn sample<I>(kinds: Vec<Vec<Arc<(String, I)>>>, seed: u64) -> Vec<Vec<Arc<(String, I)>>> {
-    let looks = kinds.iter().position(|kind| !kind[0].0.contains('.'));
+    let read_kind = kinds.iter().position(|kind| !kind[0].0.contains('.'));
     let count = kinds.len() as u64;
-    let is_drawn = |kind| (0..DRAWN).any(|nth| digest_of(&(seed, nth)) as u64 % count == kind);
-    let is_taken = |kind: usize| kind == 0 || Some(kind) == looks || is_drawn(kind as u64);
+    let is_drawn =
+        |kind| (0..SAMPLED_KINDS).any(|nth| digest_of(&(seed, nth)) as u64 % count == kind);
+    let is_taken = |kind: usize| kind == 0 || Some(kind) == read_kind || is_drawn(kind as u64);
     kinds.into_iter().enumerate().filter(|(kind, _)| is_taken(*kind)).map(|(_, it)| it).collect()
 }

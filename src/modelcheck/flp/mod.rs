@@ -7,44 +7,46 @@
 #![deny(clippy::float_arithmetic)]
 
 mod foresee;
-mod outlook;
 mod proof;
 #[cfg(feature = "cli")]
 mod resist;
+mod valence;
 
 pub use foresee::foresee;
-pub use outlook::{Future, Outlook, Silent, advice, go_on, silence};
-pub use proof::{Ending, Game, Loop, Proof};
+pub use proof::{FlpAdversary, GameRecord, GameStatus, MoveCycle};
 #[cfg(feature = "cli")]
 pub use resist::resist;
+pub use valence::{
+    Continuation, SilentProcess, Valence, pause_only, run_to_critical_step, suggest_silent_process,
+};
 
 use bivalent_engine::check::Value;
-use bivalent_engine::run::Words;
-use bivalent_engine::sim::{Event, Observer, Performed, Time};
+use bivalent_engine::run::ProtocolText;
+use bivalent_engine::sim::{Event, ObservedEffect, Observer, Time};
 
 /// An observer that records the first decided value (or the first reply of a store) and numbers the
 /// performed actions.
 #[derive(Clone)]
-struct Watch<P> {
+struct DecisionObserver<P> {
     protocol: P,
     decided: Option<Value>,
-    next: u32,
+    next_number: u32,
 }
 
-impl<P: Words> Watch<P> {
-    fn new(protocol: &P, next: u32) -> Self {
-        Self { protocol: protocol.clone(), decided: None, next }
+impl<P: ProtocolText> DecisionObserver<P> {
+    fn new(protocol: &P, next_number: u32) -> Self {
+        Self { protocol: protocol.clone(), decided: None, next_number }
     }
 }
 
-impl<P: Words> Observer<P::Process> for Watch<P> {
+impl<P: ProtocolText> Observer<P::Process> for DecisionObserver<P> {
     fn event(&mut self, _: Time, _: &Event<P::Process>) {}
 
-    fn performed(&mut self, what: Performed<'_, P::Process>) -> u32 {
-        if let Performed::Output(_, output) = what {
-            self.decided = self.decided.or(self.protocol.settles(output));
+    fn effect(&mut self, what: ObservedEffect<'_, P::Process>) -> u32 {
+        if let ObservedEffect::Output(_, output) = what {
+            self.decided = self.decided.or(self.protocol.final_value(output));
         }
-        self.next += 1;
-        self.next - 1
+        self.next_number += 1;
+        self.next_number - 1
     }
 }

@@ -1,16 +1,16 @@
 //! Plays the FLP adversary against an open run, and describes the result.
 
 use super::foresee::has_decided;
-use super::{Ending, Game, Loop, Outlook, Proof};
-use bivalent_engine::run::{Protocol, gesture};
+use super::{FlpAdversary, GameRecord, GameStatus, MoveCycle, Valence};
+use bivalent_engine::run::{Protocol, format_actions};
 use bivalent_engine::sim::Action;
-use bivalent_session::Session;
-use bivalent_wire::Resisted;
+use bivalent_session::OpenRun;
+use bivalent_wire::AdversaryResult;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 
 /// The maximum number of the adversary's actions that are written into a link.
-const MOST_TOLD: usize = 300;
+const MAX_LINK_ACTIONS: usize = 300;
 
 const DECIDED: Phrase = phrase!(
     "There is nothing to keep open: a process has already decided.",
@@ -32,69 +32,69 @@ const COINS: Phrase = phrase!(
 ///
 /// # Errors
 /// Returns the reason if there is no decision left to prevent.
-pub fn resist(run: &Session, stages: u32, language: Language) -> Result<Resisted, Phrase> {
+pub fn resist(run: &OpenRun, stages: u32, language: Language) -> Result<AdversaryResult, Phrase> {
     if has_decided(run) {
         return Err(DECIDED);
     }
     let (protocol, engine) = (run.protocol(), run.tree().machine().engine());
-    if protocol.about().answers
-        && Outlook::of(protocol, engine).0.iter().all(|future| future.value.is_none())
+    if protocol.info().is_store
+        && Valence::of(protocol, engine).0.iter().all(|future| future.value.is_none())
     {
         return Err(NO_ANSWERS);
     }
     let processes = engine.configuration().processes() as usize;
-    let (ending, game) = match Proof::new(protocol, engine) {
-        Err(ending) => (ending, Game::new(processes)),
-        Ok(mut proof) => {
-            let mut endings = (0..stages).map(|_| proof.stage());
-            let ending = endings.find(|ending| *ending != Ending::Open);
-            (ending.unwrap_or(Ending::Open), proof.game)
+    let (status, game) = match FlpAdversary::new(protocol, engine) {
+        Err(status) => (status, GameRecord::new(processes)),
+        Ok(mut adversary) => {
+            let mut statuses = (0..stages).map(|_| adversary.play_stage());
+            let status = statuses.find(|status| *status != GameStatus::Bivalent);
+            (status.unwrap_or(GameStatus::Bivalent), adversary.game)
         }
     };
-    let found = game.ends_in().filter(|_| ending == Ending::Open);
-    let Game { stages, way, steps, longest_wait, .. } = game;
-    let mut told = if protocol.about().answers {
-        answered(ending, stages, language)
+    let found = game.final_cycle().filter(|_| status == GameStatus::Bivalent);
+    let GameRecord { stages, trace, steps, longest_wait, .. } = game;
+    let mut text = if protocol.info().is_store {
+        describe_store_result(status, stages, language)
     } else {
-        told(ending, stages, language)
+        describe_consensus_result(status, stages, language)
     };
-    if let Some(Loop { length, times }) = found {
-        told += &say!(
+    if let Some(MoveCycle { length, times }) = found {
+        text += &say!(
             language,
             " In the end it goes round in a loop: the same {length} actions, {times} times. Only the numbers of \
              rounds grow.",
             "到最后它一直在转圈：同样的 {length} 个动作重复了 {times} 次，只有轮次编号在增长。"
         );
     }
-    if way.iter().any(|act| matches!(act, Action::Choose(..))) {
-        told += COINS.say(language);
+    if trace.iter().any(|act| matches!(act, Action::Choose(..))) {
+        text += COINS.say(language);
     }
     let acts: Result<Vec<Action<String>>, ()> =
-        way.into_iter().take(MOST_TOLD).map(|act| act.try_map(|_| Err(()))).collect();
-    let way = acts.map(|acts| gesture(&acts)).unwrap_or_default();
-    Ok(Resisted { stages, steps, longest_wait, told, way })
+        trace.into_iter().take(MAX_LINK_ACTIONS).map(|act| act.try_map(|_| Err(()))).collect();
+    let trace = acts.map(|acts| format_actions(&acts)).unwrap_or_default();
+    Ok(AdversaryResult { stages, steps, longest_wait, told: text, way: trace })
 }
 
 /// Describes the game's result for a store. It decides nothing, so the FLP theorem does not apply
 /// to it.
-fn answered(ending: Ending, stages: u32, language: Language) -> String {
-    match ending {
-        Ending::Open => say!(
+fn describe_store_result(status: GameStatus, stages: u32, language: Language) -> String {
+    match status {
+        GameStatus::Bivalent => say!(
             language,
             "No client has had an answer after {stages} stages, though nobody crashed and every message arrived in its turn.",
             "经过 {stages} 个阶段，仍然没有客户端得到返回值；其间没有进程崩溃，每条消息也都按时到达。"
         ),
-        Ending::Blocked(p) => say!(
+        GameStatus::Blocked(p) => say!(
             language,
             "{p} can keep everybody waiting: no run was found in which a client gets an answer while it is silent.",
             "{p} 能让所有客户端一直等待：在它沉默期间，没有找到任何客户端能得到返回值的运行。"
         ),
-        Ending::Split => say!(
+        GameStatus::Disagreement => say!(
             language,
             "After {stages} stages a client had its answer. Here delays alone do not keep the store from answering.",
             "经过 {stages} 个阶段，一个客户端得到了返回值。在这里，仅靠延迟无法阻止存储应答。"
         ),
-        Ending::Settled(value) => say!(
+        GameStatus::Univalent(value) => say!(
             language,
             "Delays change nothing: in every run that was tried from here, the next answer is {value}.",
             "延迟改变不了什么：从这里起尝试过的每次运行，下一个返回值都是 {value}。"
@@ -102,24 +102,24 @@ fn answered(ending: Ending, stages: u32, language: Language) -> String {
     }
 }
 
-fn told(ending: Ending, stages: u32, language: Language) -> String {
-    match ending {
-        Ending::Open => say!(
+fn describe_consensus_result(status: GameStatus, stages: u32, language: Language) -> String {
+    match status {
+        GameStatus::Bivalent => say!(
             language,
             "Nobody has decided after {stages} stages, though nobody crashed and every message arrived in its turn. Both values are still possible.",
             "经过 {stages} 个阶段，仍然没有进程做出决定；其间没有进程崩溃，每条消息也都按时到达。两个值都仍有可能。"
         ),
-        Ending::Blocked(p) => say!(
+        GameStatus::Blocked(p) => say!(
             language,
             "{p} can block everybody: no run was found in which the others decide while it is silent.",
             "{p} 能阻塞所有进程：在它沉默期间，没有找到其他进程能做出决定的运行。"
         ),
-        Ending::Split => say!(
+        GameStatus::Disagreement => say!(
             language,
             "A process has decided while another value was still possible. So two processes can decide differently: the protocol violates agreement.",
             "一个进程已做出决定，而另一个值仍有可能。因此两个进程可能决定不同的值：该协议违反一致性。"
         ),
-        Ending::Settled(value) => say!(
+        GameStatus::Univalent(value) => say!(
             language,
             "There is nothing to keep open: in every run that was tried from here, {value} is decided.",
             "没有什么可以拖延的：从这里起尝试过的每次运行都决定 {value}。"

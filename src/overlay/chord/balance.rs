@@ -1,7 +1,7 @@
 //! How evenly keys fall on nodes, with and without virtual nodes.
 
 use crate::id::Id;
-use bivalent_engine::sim::Dice;
+use bivalent_engine::sim::KeyedRng;
 
 /// Keys per node: mean, extremes and percentiles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ impl Balance {
 }
 
 /// Puts so many random keys on so many nodes, each of which stands at `places` places of the ring.
-pub fn keys_per_node(nodes: u32, places: u32, keys: u32, dice: &mut Dice) -> Vec<u32> {
+pub fn keys_per_node(nodes: u32, places: u32, keys: u32, dice: &mut KeyedRng) -> Vec<u32> {
     let mut ring: Vec<(Id, u32)> =
         (0..nodes * places).map(|place| (Id::draw(dice), place / places)).collect();
     ring.sort_unstable();
@@ -51,7 +51,7 @@ mod tests {
 
     #[test]
     fn every_key_is_somewhere_and_the_summary_is_that_of_the_loads() {
-        let loads = keys_per_node(50, 3, 4000, &mut Dice::new(1, 1));
+        let loads = keys_per_node(50, 3, 4000, &mut KeyedRng::new(1, 1));
         assert_eq!(loads.iter().sum::<u32>(), 4000);
         let balance = Balance::of((0..=100).rev().collect());
         assert_eq!(balance, Balance { mean: 50_000, p1: 1, p99: 99, max: 100, empty: 1 });
@@ -60,7 +60,7 @@ mod tests {
     #[test]
     fn a_node_is_without_keys_as_often_as_a_bin_without_balls_would_be_or_more() {
         // As many keys as nodes: arcs differ, so that more are empty than (1 - 1/N)^N = 0.368.
-        let balance = Balance::of(keys_per_node(10_000, 1, 10_000, &mut Dice::new(1, 2)));
+        let balance = Balance::of(keys_per_node(10_000, 1, 10_000, &mut KeyedRng::new(1, 2)));
         assert!((4800..5200).contains(&balance.empty), "{} of 10,000 are empty", balance.empty);
     }
 }

@@ -12,7 +12,7 @@ use crate::measure::Findings;
 use crate::plane::Spot;
 use crate::population::Population;
 use crate::post::{HEADER, NAMED};
-use bivalent_engine::sim::{Dice, Part, Time};
+use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 
 /// A node that has not answered after this time is taken for dead.
 const TIMEOUT: Time = Time::millis(500);
@@ -210,7 +210,7 @@ pub struct Live {
     churn: Churn,
     agenda: Agenda<Do>,
     now: Time,
-    dice: Dice,
+    dice: KeyedRng,
     counts: Counts,
 }
 
@@ -223,7 +223,7 @@ impl Live {
             Time::NEVER => Churn::none(),
             session => Churn::new(settings.seed, &up, session, session),
         };
-        let dice = Dice::keyed(settings.seed, Part::Workload, NONE, 3);
+        let dice = KeyedRng::keyed(settings.seed, RngStream::Workload, NONE, 3);
         let mut live = Self {
             agenda: Agenda::default(),
             now: Time(0),

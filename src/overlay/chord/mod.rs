@@ -209,10 +209,10 @@ fn at_or_after(ids: &[Id], place: Id) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_engine::sim::Dice;
+    use bivalent_engine::sim::KeyedRng;
 
-    fn ring(nodes: u32, seed: u64) -> (Ring, Dice) {
-        let mut dice = Dice::new(seed, 1);
+    fn ring(nodes: u32, seed: u64) -> (Ring, KeyedRng) {
+        let mut dice = KeyedRng::new(seed, 1);
         let ids = (0..nodes).map(|_| Id::draw(&mut dice)).collect();
         (Ring::new(ids, 4, Variant::AsDescribed), dice)
     }

@@ -7,7 +7,7 @@ use crate::open::digits::entry;
 use crate::open::link::OverlayLink;
 use crate::open::overlay::Place;
 use crate::open::static_overlay::StaticTables;
-use bivalent_wire::overlay::{EntryView, PublishedView, TableRowView, TableView};
+use bivalent_wire::overlay::{EntryView, PaperFigureView, TableRowView, TableView};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -108,10 +108,10 @@ impl StaticTables for Ring {
         Some(link.settings.get(&parameters::LIST))
     }
 
-    fn published(link: &OverlayLink, language: Language) -> Option<PublishedView> {
+    fn published(link: &OverlayLink, language: Language) -> Option<PaperFigureView> {
         let own = [parameters::NODES, parameters::VARIANT].map(|one| link.settings.get(&one))
             == [4096, 0];
-        own.then(|| PublishedView {
+        own.then(|| PaperFigureView {
             source: say!(
                 language,
                 "figure 10(b) of the paper, plus the last step, which the paper does not count",

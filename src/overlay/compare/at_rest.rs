@@ -7,7 +7,7 @@ use crate::measure::Finding;
 use crate::pastry::{self, End, Ideal, Job, Pastry};
 use crate::population::Population;
 use crate::{Node, Progress};
-use bivalent_engine::sim::{Dice, Part};
+use bivalent_engine::sim::{KeyedRng, RngStream};
 
 /// What one lookup did.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -158,7 +158,7 @@ impl AtRest for Ring {
 #[derive(Clone, Debug)]
 pub struct KademliaAtRest {
     forest: Forest,
-    dice: Dice,
+    dice: KeyedRng,
 }
 
 impl KademliaAtRest {
@@ -169,7 +169,7 @@ impl KademliaAtRest {
 
     /// These nodes, with buckets of `k`, asked `alpha` at a time.
     pub fn of(ids: Vec<Id>, k: u32, alpha: u32, seed: u64) -> Self {
-        let dice = Dice::keyed(seed, Part::Workload, ids.len() as u32, 60);
+        let dice = KeyedRng::keyed(seed, RngStream::Workload, ids.len() as u32, 60);
         Self { forest: Forest::without_contacts(ids, k, alpha), dice }
     }
 

@@ -7,7 +7,7 @@ use crate::id::Id;
 use crate::measure::{ratio, table_sizes};
 use crate::population::NodeSet;
 use crate::{Node, Progress, Work};
-use bivalent_engine::sim::{Dice, Part, Time};
+use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 
 /// Overlays alive, on one pool of nodes that come and go.
 pub(super) struct Moving {
@@ -100,7 +100,7 @@ impl Moving {
     }
 
     fn kill_some(&mut self) {
-        let mut dice = Dice::keyed(self.plan.seed, Part::Workload, self.up.len(), 61);
+        let mut dice = KeyedRng::keyed(self.plan.seed, RngStream::Workload, self.up.len(), 61);
         let dead: Vec<Node> = self.up.iter().filter(|_| dice.chance(self.plan.dead)).collect();
         for node in dead {
             self.up.remove(node);
@@ -110,7 +110,7 @@ impl Moving {
 
     /// The same node looks the same key up in all of them: one that has found its place in each.
     fn ask(&mut self) {
-        let mut dice = Dice::keyed(self.plan.seed, Part::Choice, 1, self.step);
+        let mut dice = KeyedRng::keyed(self.plan.seed, RngStream::Choice, 1, self.step);
         let key = Id::draw(&mut dice);
         let mut drawn = (0..TRIES).filter_map(|_| self.up.draw(&mut dice));
         let is_member = |node: &Node| self.overlays.iter().all(|overlay| overlay.is_member(*node));

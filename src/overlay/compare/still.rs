@@ -7,7 +7,7 @@ use crate::id::Id;
 use crate::measure::table_sizes;
 use crate::population::{NodeSet, Population};
 use crate::{Node, Progress, Work};
-use bivalent_engine::sim::{Dice, Part};
+use bivalent_engine::sim::{KeyedRng, RngStream};
 
 /// Overlays at rest, on one population.
 pub(super) struct Still {
@@ -67,7 +67,7 @@ impl Still {
     }
 
     fn ask(&mut self) {
-        let mut dice = Dice::keyed(self.plan.seed, Part::Choice, 0, self.asked);
+        let mut dice = KeyedRng::keyed(self.plan.seed, RngStream::Choice, 0, self.asked);
         let Some(from) = self.live.draw(&mut dice) else { return };
         let key = Id::draw(&mut dice);
         for (overlay, summary) in self.overlays.iter_mut().zip(&mut self.summaries) {
@@ -79,7 +79,7 @@ impl Still {
 
 /// Those who survive, of so many.
 fn survivors(plan: &Plan, count: u32) -> NodeSet {
-    let mut dice = Dice::keyed(plan.seed, Part::Workload, count, 61);
+    let mut dice = KeyedRng::keyed(plan.seed, RngStream::Workload, count, 61);
     let mut live = NodeSet::nobody(count);
     (0..count).filter(|_| !dice.chance(plan.dead)).for_each(|node| live.insert(node));
     live

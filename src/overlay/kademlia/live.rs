@@ -11,7 +11,7 @@ use crate::plane::Spot;
 use crate::population::Population;
 use crate::post::{Arrival, HEADER, Letter, NAMED, Post, Traffic};
 use crate::{NOBODY, Node, Progress};
-use bivalent_engine::sim::{Dice, Part, Time};
+use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use std::collections::BTreeMap;
 
 /// Who has not answered after this time is taken for silent.
@@ -267,7 +267,7 @@ pub struct Live {
     post: Post<Mail>,
     lookup_at: Time,
     now: Time,
-    dice: Dice,
+    dice: KeyedRng,
     counts: Counts,
 }
 
@@ -282,7 +282,7 @@ impl Live {
         };
         let mut live = Self {
             live: up.iter().filter(|&&up| up).count() as u32,
-            dice: Dice::keyed(settings.seed, Part::Workload, NOBODY, 4),
+            dice: KeyedRng::keyed(settings.seed, RngStream::Workload, NOBODY, 4),
             searches: Vec::new(),
             free: Vec::new(),
             post: Post::new(PATIENCE),

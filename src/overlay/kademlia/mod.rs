@@ -22,7 +22,7 @@ pub use live::{Counts, Live, Settings};
 
 use super::id::Id;
 use super::tables::Tables;
-use bivalent_engine::sim::Dice;
+use bivalent_engine::sim::KeyedRng;
 use std::ops::Range;
 
 /// The bucket of `own` in which `other` belongs: its distance lies between two to this power and the
@@ -66,7 +66,7 @@ pub struct Buckets {
 
 impl Forest {
     /// The tables of these nodes, of buckets of `k`, asked `alpha` at a time.
-    pub fn new(ids: Vec<Id>, k: u32, alpha: u32, dice: &mut Dice) -> Self {
+    pub fn new(ids: Vec<Id>, k: u32, alpha: u32, dice: &mut KeyedRng) -> Self {
         let mut forest = Self::without_contacts(ids, k, alpha);
         forest.grow(u64::MAX, dice);
         forest
@@ -78,7 +78,7 @@ impl Forest {
     }
 
     /// Fills the buckets of so many more nodes; how many have theirs.
-    pub fn grow(&mut self, budget: u64, dice: &mut Dice) -> u32 {
+    pub fn grow(&mut self, budget: u64, dice: &mut KeyedRng) -> u32 {
         let k = self.kind.k;
         self.fill_rows(budget, |ids, node, contacts| fill(ids, node, k, dice, contacts))
     }
@@ -235,7 +235,7 @@ impl Shortlist {
 }
 
 /// Fills the buckets of a node, the farthest first, each with up to `k` of those that belong there.
-fn fill(ids: &[Id], node: u32, k: u32, dice: &mut Dice, contacts: &mut Vec<u32>) {
+fn fill(ids: &[Id], node: u32, k: u32, dice: &mut KeyedRng, contacts: &mut Vec<u32>) {
     let own = ids[node as usize];
     let mut range = 0..ids.len() as u32;
     for level in 0..Id::BITS {
@@ -259,7 +259,7 @@ fn halves(ids: &[Id], range: Range<u32>, level: u32, like: Id) -> (Range<u32>, R
 }
 
 /// Up to `k` of a range, at random.
-fn choose(range: Range<u32>, k: u32, dice: &mut Dice, chosen: &mut Vec<u32>) {
+fn choose(range: Range<u32>, k: u32, dice: &mut KeyedRng, chosen: &mut Vec<u32>) {
     let size = range.end - range.start;
     if size <= k {
         chosen.extend(range);
@@ -294,8 +294,8 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    fn forest(nodes: u32, k: u32, seed: u64) -> (Forest, Dice) {
-        let mut dice = Dice::new(seed, 1);
+    fn forest(nodes: u32, k: u32, seed: u64) -> (Forest, KeyedRng) {
+        let mut dice = KeyedRng::new(seed, 1);
         let ids = (0..nodes).map(|_| Id::draw(&mut dice)).collect();
         (Forest::new(ids, k, 3, &mut dice), dice)
     }

@@ -2,7 +2,7 @@
 
 pub use crate::open::parameters::NODES;
 use bivalent_engine::run::Parameter;
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 
 /// All of them, in the order in which they are shown.
@@ -26,4 +26,4 @@ pub const ALPHA: Parameter = Parameter::number(
     (1, 16),
     3,
 )
-.of(Group::Lookups);
+.in_group(ParameterGroup::Lookups);

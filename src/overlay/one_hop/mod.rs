@@ -57,7 +57,7 @@ use super::churn::{Churn, half};
 use super::id::Id;
 use super::plane::Spot;
 use super::population::Population;
-use bivalent_engine::sim::{Dice, Part, Time};
+use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use slice::Slice;
 use std::collections::BTreeSet;
 use unit::Unit;
@@ -239,7 +239,7 @@ pub struct OneHop {
     churn: Churn,
     agenda: Agenda<Do>,
     now: Time,
-    dice: Dice,
+    dice: KeyedRng,
     tally: Tally,
     tallied: Time,
     /// How many units are led, how many slices, and how many by one node together.
@@ -304,7 +304,7 @@ impl OneHop {
             missed: BTreeSet::new(),
             agenda: Agenda::default(),
             now: Time(0),
-            dice: Dice::keyed(settings.seed, Part::Workload, NONE, 2),
+            dice: KeyedRng::keyed(settings.seed, RngStream::Workload, NONE, 2),
             tally: Tally::default(),
             tallied: Time(0),
             led: [0; 3],
@@ -332,7 +332,7 @@ impl OneHop {
             });
             self.name_representatives(slice, NONE);
             let latest = self.turn_length().0.saturating_sub(1);
-            let mut dice = Dice::keyed(self.settings.seed, Part::Timer, slice, 0);
+            let mut dice = KeyedRng::keyed(self.settings.seed, RngStream::Timer, slice, 0);
             self.plan(Time(dice.between(0, latest)), Do::Turn(slice));
         }
         if self.settings.lookups > 0 {

@@ -2,7 +2,7 @@
 
 use crate::open::parameters::MOST_NODES;
 use bivalent_engine::run::Parameter;
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 
 /// All of them, in the order in which they are shown.
@@ -32,7 +32,7 @@ pub const NODES: Parameter = Parameter::number(
     (1, MOST_NODES / 2),
     64,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 pub const SLICES: Parameter = Parameter::number(
     "slices",
@@ -66,7 +66,7 @@ pub const T_BIG: Parameter = Parameter::number(
     (1, 10_000),
     23,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
 pub const T_WAIT: Parameter = Parameter::number(
     "t_wait",
@@ -78,7 +78,7 @@ pub const T_WAIT: Parameter = Parameter::number(
     (0, 10_000),
     5,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
 pub const T_SMALL: Parameter = Parameter::number(
     "t_small",
@@ -87,7 +87,7 @@ pub const T_SMALL: Parameter = Parameter::number(
     (1, 1000),
     1,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
 pub const MISSES: Parameter = Parameter::number(
     "misses",
@@ -99,7 +99,7 @@ pub const MISSES: Parameter = Parameter::number(
     (1, 20),
     3,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
 pub const SESSION: Parameter = Parameter::number(
     "session",
@@ -111,7 +111,7 @@ pub const SESSION: Parameter = Parameter::number(
     (0, 10_000_000),
     10_440,
 )
-.of(Group::Churn);
+.in_group(ParameterGroup::Churn);
 
 pub const RATE: Parameter = Parameter::number(
     "rate",
@@ -123,7 +123,7 @@ pub const RATE: Parameter = Parameter::number(
     (0, 10_000),
     10,
 )
-.of(Group::Churn);
+.in_group(ParameterGroup::Churn);
 
 pub const REPAIR: Parameter = Parameter::choice(
     "repair",

@@ -5,7 +5,7 @@ use crate::id::Id;
 use crate::open::Kind;
 use crate::{Node, Progress, Work};
 use bivalent_engine::sim::Time;
-use bivalent_wire::overlay::{ComparedView, OverlayAnswer, WorkView};
+use bivalent_wire::overlay::{JobProgressView, OverlayAnswer, OverlayStatsView};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Language;
 
@@ -110,7 +110,7 @@ impl Compared {
     pub fn answer(&mut self, route: Option<(Node, Id)>, language: Language) -> OverlayAnswer {
         self.follow(route);
         let Progress { done, total } = self.progress;
-        let work = self.is_under_way().then(|| WorkView {
+        let work = self.is_under_way().then(|| JobProgressView {
             what: phrase!("comparing four overlays", "正在比较四种覆盖网络")
                 .say(language)
                 .to_owned(),
@@ -128,9 +128,9 @@ impl Compared {
     }
 }
 
-fn compared(summary: &Summary, path: Vec<Node>, language: Language) -> ComparedView {
+fn compared(summary: &Summary, path: Vec<Node>, language: Language) -> OverlayStatsView {
     let (kind, found) = (Kind::named(summary.name), &summary.found);
-    ComparedView {
+    OverlayStatsView {
         name: summary.name.to_owned(),
         title: kind.map_or(summary.name, |kind| kind.title().say(language)).to_owned(),
         hops: found.hops.counts().to_vec(),

@@ -2,9 +2,9 @@
 
 use crate::open::act::BadAct;
 use crate::open::link::{MOST_ACTS, OverlayError};
-use bivalent_wire::words::Explain;
+use bivalent_wire::words::LocalizedError;
 
-impl Explain for BadAct {
+impl LocalizedError for BadAct {
     fn chinese(&self) -> String {
         match self {
             BadAct::Verb(verb, known) => {
@@ -30,7 +30,7 @@ impl Explain for BadAct {
     }
 }
 
-impl Explain for OverlayError {
+impl LocalizedError for OverlayError {
     fn chinese(&self) -> String {
         match self {
             OverlayError::Fragment(error) => error.chinese(),

@@ -3,11 +3,13 @@
 use crate::open::link::OverlayLink;
 use crate::open::parameters::{self, Kind};
 use crate::open::properties;
-use bivalent_engine::run::{reset, retitled};
+use bivalent_engine::run::{changed_parameters, title_with_changes};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Expectation, MilestoneView, Play, ProtocolView, ScenarioView, Status};
+use bivalent_wire::{
+    ExpectedVerdict, MilestoneTarget, MilestoneView, ProtocolView, ScenarioView, VerdictStatus,
+};
 
 /// A scenario that an overlay comes with.
 struct BuiltIn {
@@ -20,7 +22,7 @@ struct BuiltIn {
     /// What stands after the `?` of its link, its name aside.
     fields: &'static str,
     /// How its lanes stand once everything is done.
-    expect: &'static [(&'static str, Status)],
+    expect: &'static [(&'static str, VerdictStatus)],
 }
 
 const FINDING: Phrase = phrase!("Finding a key", "查找键");
@@ -40,7 +42,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: FINDING,
         fields: "nodes=200&b=2&l=8&do=route.15.a42c",
-        expect: &[("owner", Status::Holds)],
+        expect: &[("owner", VerdictStatus::Holds)],
     },
     BuiltIn {
         kind: Kind::Pastry,
@@ -52,7 +54,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: FINDING,
         fields: "nodes=200&build=joins&do=lookups.2000",
-        expect: &[("owner", Status::Holds)],
+        expect: &[("owner", VerdictStatus::Holds)],
     },
     BuiltIn {
         kind: Kind::Pastry,
@@ -64,7 +66,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: FINDING,
         fields: "nodes=100000&keys=nodes&do=lookups.20000",
-        expect: &[("owner", Status::Holds)],
+        expect: &[("owner", VerdictStatus::Holds)],
     },
     BuiltIn {
         kind: Kind::Pastry,
@@ -76,7 +78,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: BREAKING,
         fields: "l=8&do=kill.30.3;lookups.2000",
-        expect: &[("owner", Status::Holds)],
+        expect: &[("owner", VerdictStatus::Holds)],
     },
     BuiltIn {
         kind: Kind::Pastry,
@@ -88,7 +90,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: BREAKING,
         fields: "l=8&do=kill.30.4;lookups.2000",
-        expect: &[("owner", Status::Violated)],
+        expect: &[("owner", VerdictStatus::Violated)],
     },
     BuiltIn {
         kind: Kind::Pastry,
@@ -124,7 +126,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: MISTAKES,
         fields: "variant=leaf-set-on-a-line&do=lookups.2000",
-        expect: &[("owner", Status::Violated)],
+        expect: &[("owner", VerdictStatus::Violated)],
     },
     BuiltIn {
         kind: Kind::Pastry,
@@ -136,7 +138,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: MISTAKES,
         fields: "nodes=1000&variant=careless-rare-case&do=lookups.5000",
-        expect: &[("owner", Status::Violated)],
+        expect: &[("owner", VerdictStatus::Violated)],
     },
     BuiltIn {
         kind: Kind::OneHop,
@@ -148,7 +150,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: TELLING,
         fields: "nodes=128&slices=4&units=3&session=0&do=kill.20;live.60",
-        expect: &[("once", Status::Holds)],
+        expect: &[("once", VerdictStatus::Holds)],
     },
     BuiltIn {
         kind: Kind::OneHop,
@@ -160,7 +162,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: TELLING,
         fields: "nodes=1000&session=3600&do=live.300",
-        expect: &[("owner", Status::Holds)],
+        expect: &[("owner", VerdictStatus::Holds)],
     },
     BuiltIn {
         kind: Kind::OneHop,
@@ -184,7 +186,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: BREAKING,
         fields: "session=0&do=kill.20.10;lookups.2000",
-        expect: &[("owner", Status::Violated)],
+        expect: &[("owner", VerdictStatus::Violated)],
     },
     BuiltIn {
         kind: Kind::OneHop,
@@ -196,7 +198,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: MISTAKES,
         fields: "nodes=128&slices=4&units=3&session=0&variant=crosses-units&do=kill.20;live.90",
-        expect: &[("once", Status::Violated)],
+        expect: &[("once", VerdictStatus::Violated)],
     },
     BuiltIn {
         kind: Kind::Chord,
@@ -208,7 +210,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: FINDING,
         fields: "do=route.3.9f2c",
-        expect: &[("owner", Status::Holds)],
+        expect: &[("owner", VerdictStatus::Holds)],
     },
     BuiltIn {
         kind: Kind::Chord,
@@ -220,7 +222,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: BREAKING,
         fields: "nodes=1000&do=fail.500;lookups.2000",
-        expect: &[("owner", Status::Holds)],
+        expect: &[("owner", VerdictStatus::Holds)],
     },
     BuiltIn {
         kind: Kind::Chord,
@@ -232,7 +234,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: BREAKING,
         fields: "nodes=1000&list=4&do=fail.500;lookups.2000",
-        expect: &[("owner", Status::Violated)],
+        expect: &[("owner", VerdictStatus::Violated)],
     },
     BuiltIn {
         kind: Kind::Chord,
@@ -244,7 +246,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: MISTAKES,
         fields: "variant=returns-finger&do=lookups.500",
-        expect: &[("owner", Status::Violated)],
+        expect: &[("owner", VerdictStatus::Violated)],
     },
     BuiltIn {
         kind: Kind::Kademlia,
@@ -256,7 +258,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: FINDING,
         fields: "nodes=1000&do=route.3.9f2c",
-        expect: &[("owner", Status::Holds)],
+        expect: &[("owner", VerdictStatus::Holds)],
     },
     BuiltIn {
         kind: Kind::Kademlia,
@@ -268,7 +270,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: BREAKING,
         fields: "nodes=1000&do=fail.500;lookups.2000",
-        expect: &[("owner", Status::Holds)],
+        expect: &[("owner", VerdictStatus::Holds)],
     },
     BuiltIn {
         kind: Kind::Kademlia,
@@ -280,7 +282,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         ),
         idea: BREAKING,
         fields: "nodes=1000&k=1&do=fail.500;lookups.2000",
-        expect: &[("owner", Status::Violated)],
+        expect: &[("owner", VerdictStatus::Violated)],
     },
 ];
 
@@ -312,21 +314,21 @@ pub fn overlays(language: Language) -> Vec<ProtocolView> {
 
 fn milestone(kind: Kind, language: Language) -> MilestoneView {
     let (year, idea) = kind.milestone();
-    let link = || Play::Link(format!("#v1/{}", kind.name()));
+    let link = || MilestoneTarget::Link(format!("#v1/{}", kind.name()));
     MilestoneView {
         year,
         idea: idea.say(language).to_owned(),
         paper: kind.paper().to_owned(),
-        play: kind.lesson().map_or_else(link, |lesson| Play::Lesson(lesson.to_owned())),
+        play: kind.lesson().map_or_else(link, |lesson| MilestoneTarget::Lesson(lesson.to_owned())),
     }
 }
 
 fn scenario(built_in: &BuiltIn, language: Language) -> ScenarioView {
     let promised = properties::of(built_in.kind);
     let link = built_in.read();
-    let expectation = |(lane, verdict): &(&str, Status)| {
+    let expectation = |(lane, verdict): &(&str, VerdictStatus)| {
         let title = promised.iter().find(|(name, _)| name == lane).map(|(_, title)| *title);
-        Expectation {
+        ExpectedVerdict {
             lane: (*lane).to_owned(),
             title: title.map_or(*lane, |title| title.say(language)).to_owned(),
             verdict: *verdict,
@@ -340,7 +342,7 @@ fn scenario(built_in: &BuiltIn, language: Language) -> ScenarioView {
         link: link.as_ref().map_or_else(String::new, OverlayLink::text),
         until: 0,
         expect: built_in.expect.iter().map(expectation).collect(),
-        broken: link.map_or_else(Vec::new, |link| link.settings.broken_by()),
+        broken: link.map_or_else(Vec::new, |link| link.settings.bug_settings()),
     }
 }
 
@@ -352,7 +354,11 @@ pub fn words(link: &OverlayLink, language: Language) -> (String, String) {
     let (title, about) = match built_in {
         Some(built_in) => match built_in.read().filter(|original| original != link) {
             Some(original) => {
-                return retitled(built_in.title, &changes(&original, link, language), language);
+                return title_with_changes(
+                    built_in.title,
+                    &changes(&original, link, language),
+                    language,
+                );
             }
             None => (built_in.title, built_in.about),
         },
@@ -377,5 +383,5 @@ fn changes(original: &OverlayLink, now: &OverlayLink, language: Language) -> Vec
         ),
     );
     let done = count(done, say!(language, "operations added: {done}", "新增 {done} 项操作"));
-    reset(&before, &after, language).into_iter().chain(undone).chain(done).collect()
+    changed_parameters(&before, &after, language).into_iter().chain(undone).chain(done).collect()
 }

@@ -10,8 +10,8 @@
 
 use crate::open::act::{Act, BadAct};
 use crate::open::parameters::{self, Kind, NODES};
-use bivalent_engine::run::{BadSetting, SEED, Settings};
-use bivalent_wire::fragment::{self, BadFragment, Form, Fragment};
+use bivalent_engine::run::{DEFAULT_SEED, ProtocolSettings, SettingError};
+use bivalent_wire::fragment::{self, FragmentError, LinkEncoding, LinkFragment};
 use bivalent_wire::words::clip;
 
 /// The most acts of a link.
@@ -25,7 +25,7 @@ pub struct OverlayLink {
     pub name: Option<String>,
     /// The seed of everything that is drawn.
     pub seed: u64,
-    pub settings: Settings,
+    pub settings: ProtocolSettings,
     pub acts: Vec<Act>,
 }
 
@@ -33,10 +33,10 @@ pub struct OverlayLink {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum OverlayError {
     #[error(transparent)]
-    Fragment(#[from] BadFragment),
+    Fragment(#[from] FragmentError),
     /// A parameter is unknown or out of its range.
     #[error(transparent)]
-    Setting(#[from] BadSetting),
+    Setting(#[from] SettingError),
     /// The tables would take too much memory.
     #[error(
         "the tables of {nodes} nodes with these parameters would take about {need} MiB, and {most} are allowed: choose fewer nodes or smaller tables"
@@ -73,8 +73,8 @@ impl OverlayLink {
 
     /// An overlay with its usual parameters, to which nothing was done.
     pub fn plain(kind: Kind) -> Self {
-        let settings = Settings::new(parameters::of(kind));
-        Self { kind, name: None, seed: SEED, settings, acts: Vec::new() }
+        let settings = ProtocolSettings::new(parameters::of(kind));
+        Self { kind, name: None, seed: DEFAULT_SEED, settings, acts: Vec::new() }
     }
 
     /// Reads a link: a whole URL or its fragment.
@@ -82,15 +82,15 @@ impl OverlayLink {
     /// # Errors
     /// What is wrong, and what is expected.
     pub fn read(text: &str) -> Result<Self, OverlayError> {
-        Self::of_fragment(&Fragment::read(text)?)
+        Self::of_fragment(&LinkFragment::read(text)?)
     }
 
     /// Reads the text of a link.
     ///
     /// # Errors
     /// What is wrong, and what is expected.
-    pub fn of_fragment(fragment: &Fragment) -> Result<Self, OverlayError> {
-        let mut link = Self::plain(Kind::named(fragment.name()).ok_or(BadFragment::NotALink)?);
+    pub fn of_fragment(fragment: &LinkFragment) -> Result<Self, OverlayError> {
+        let mut link = Self::plain(Kind::named(fragment.name()).ok_or(FragmentError::NotALink)?);
         for (key, value) in fragment.fields() {
             link.set(key, value)?;
         }
@@ -100,7 +100,7 @@ impl OverlayLink {
 
     /// What can be read of a link: the rest is left out.
     pub fn mend(text: &str) -> Option<Self> {
-        let fragment = Fragment::mend(text)?;
+        let fragment = LinkFragment::mend(text)?;
         let mut link = Self::plain(Kind::named(fragment.name())?);
         for (key, value) in fragment.fields() {
             let before = link.clone();
@@ -121,7 +121,7 @@ impl OverlayLink {
     fn set(&mut self, key: &str, value: &str) -> Result<(), OverlayError> {
         match key {
             "seed" => {
-                let bad = || BadSetting::NotInRange {
+                let bad = || SettingError::NotInRange {
                     name: key.to_owned(),
                     text: clip(value),
                     low: 0,
@@ -143,8 +143,8 @@ impl OverlayLink {
     }
 
     /// Sets one of the overlay's own parameters.
-    fn set_own(&mut self, name: &str, value: &str) -> Result<(), BadSetting> {
-        self.settings.set(name, value).map_err(|error| error.besides(&["seed"]))
+    fn set_own(&mut self, name: &str, value: &str) -> Result<(), SettingError> {
+        self.settings.set(name, value).map_err(|error| error.with_known(&["seed"]))
     }
 
     /// Whether there can be such an overlay, and all of this can be done in it.
@@ -192,16 +192,16 @@ impl OverlayLink {
 
     /// The form to give to somebody: readable, unless that is long.
     pub fn text(&self) -> String {
-        fragment::offer(|form| self.write_as(form))
+        fragment::shareable_link(|form| self.write_as(form))
     }
 
     /// The readable form: the fragment, `#` included.
     pub fn write(&self) -> String {
-        self.write_as(Form::Readable)
+        self.write_as(LinkEncoding::Readable)
     }
 
     /// The fragment in one form, `#` included.
-    pub fn write_as(&self, form: Form) -> String {
+    pub fn write_as(&self, form: LinkEncoding) -> String {
         let mut fields: Vec<String> =
             self.settings.changed().map(|(name, value)| format!("{name}={value}")).collect();
         if self.seed != 1 {

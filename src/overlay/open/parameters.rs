@@ -2,11 +2,11 @@
 
 use crate::open::link::{OverlayError, OverlayLink};
 use crate::{chord, kademlia, one_hop, pastry};
-use bivalent_engine::run::{Parameter, seed};
-use bivalent_wire::fragment::Fragment;
+use bivalent_engine::run::{Parameter, seed_view};
+use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Group, ParameterView};
+use bivalent_wire::{ParameterGroup, ParameterView};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -28,7 +28,7 @@ impl Kind {
 
     /// The overlay that a link leads to, if it leads to one.
     pub fn of_link(link: &str) -> Option<Self> {
-        Self::named(Fragment::read(link).ok()?.name())
+        Self::named(LinkFragment::read(link).ok()?.name())
     }
 
     /// Its name in links.
@@ -141,7 +141,7 @@ pub const NODES: Parameter = Parameter::number(
     (1, MOST_NODES),
     64,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 pub const SESSION: Parameter = Parameter::number(
     "session",
     phrase!("session (s)", "在线时长（秒）"),
@@ -149,7 +149,7 @@ pub const SESSION: Parameter = Parameter::number(
     (1, 10_000_000),
     3600,
 )
-.of(Group::Churn);
+.in_group(ParameterGroup::Churn);
 pub const ABSENCE: Parameter = Parameter::number(
     "absence",
     phrase!("absence (s)", "离线时长（秒）"),
@@ -160,7 +160,7 @@ pub const ABSENCE: Parameter = Parameter::number(
     (1, 10_000_000),
     600,
 )
-.of(Group::Churn);
+.in_group(ParameterGroup::Churn);
 pub const RATE: Parameter = Parameter::number(
     "rate",
     phrase!("lookups per second", "每秒查找数"),
@@ -171,7 +171,7 @@ pub const RATE: Parameter = Parameter::number(
     (1, 10_000),
     10,
 )
-.of(Group::Churn);
+.in_group(ParameterGroup::Churn);
 
 /// The parameters of an overlay, the seed aside.
 pub fn of(kind: Kind) -> &'static [Parameter] {
@@ -237,5 +237,5 @@ fn bytes_per_node(link: &OverlayLink) -> u64 {
 
 /// The parameters with their words and what they are set to.
 pub fn view(link: &OverlayLink, language: Language) -> Vec<ParameterView> {
-    link.settings.view(0, language).chain([seed(link.seed, language)]).collect()
+    link.settings.view(0, language).chain([seed_view(link.seed, language)]).collect()
 }

@@ -1,11 +1,11 @@
 //! The properties that each overlay guarantees. The page shows each as a lane with a verdict.
 
 use crate::open::parameters::Kind;
-use bivalent_wire::Status;
-use bivalent_wire::overlay::LaneView;
+use bivalent_wire::VerdictStatus;
+use bivalent_wire::overlay::OverlayPropertyStatus;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase, grouped};
+use bivalent_wire::words::{Language, Phrase, group_digits};
 
 /// The properties of an overlay: the name in code, and the sentence.
 pub fn of(kind: Kind) -> &'static [(&'static str, Phrase)] {
@@ -55,12 +55,17 @@ pub fn of(kind: Kind) -> &'static [(&'static str, Phrase)] {
 }
 
 /// The status in code (`holds`, `violated`, `pending`), and the reason.
-pub type Verdict = (Status, String);
+pub type Verdict = (VerdictStatus, String);
 
 /// The lane of the `nth` property.
-pub fn lane(kind: Kind, nth: usize, (status, why): Verdict, language: Language) -> LaneView {
+pub fn lane(
+    kind: Kind,
+    nth: usize,
+    (status, why): Verdict,
+    language: Language,
+) -> OverlayPropertyStatus {
     let (name, title) = of(kind)[nth];
-    LaneView {
+    OverlayPropertyStatus {
         name: name.to_owned(),
         title: title.say(language).to_owned(),
         status,
@@ -71,19 +76,19 @@ pub fn lane(kind: Kind, nth: usize, (status, why): Verdict, language: Language) 
 
 pub fn no_lookup_yet(language: Language) -> Verdict {
     let why = say!(language, "no lookup was made since the last change", "上次变动之后还没有查找");
-    (Status::Pending, why)
+    (VerdictStatus::Pending, why)
 }
 
 /// The verdict on `all` lookups. If some went wrong, `wrong` describes one of them.
 pub fn verdict(right: u64, all: u64, wrong: Option<String>, language: Language) -> Verdict {
     if let Some(why) = wrong {
-        return (Status::Violated, why);
+        return (VerdictStatus::Violated, why);
     }
     let why = match (right, all) {
         (_, 0) => return no_lookup_yet(language),
         (1, 1) => say!(language, "the lookup ended at the right node", "这次查找到达了正确的节点"),
         _ => {
-            let (right, all) = (grouped(right), grouped(all));
+            let (right, all) = (group_digits(right), group_digits(all));
             say!(
                 language,
                 "{right} of {all} lookups ended at the right node",
@@ -91,5 +96,5 @@ pub fn verdict(right: u64, all: u64, wrong: Option<String>, language: Language) 
             )
         }
     };
-    (Status::Holds, why)
+    (VerdictStatus::Holds, why)
 }

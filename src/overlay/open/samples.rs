@@ -2,7 +2,7 @@
 //! limited.
 
 use crate::measure::ratio;
-use bivalent_wire::overlay::SampleView;
+use bivalent_wire::overlay::IntervalStatsView;
 
 /// The measurements of one interval.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -69,8 +69,8 @@ impl Samples {
         }
     }
 
-    pub fn view(&self) -> Vec<SampleView> {
-        let sample = |sample: &Sample| SampleView {
+    pub fn view(&self) -> Vec<IntervalStatsView> {
+        let sample = |sample: &Sample| IntervalStatsView {
             until: sample.until,
             lookups: sample.lookups,
             failed: sample.failed,

@@ -17,8 +17,10 @@ use crate::open::parameters::{self, Kind};
 use crate::open::simulation::Simulation;
 use crate::open::static_overlay::StaticOverlay;
 use crate::{Node, one_hop, pastry};
-use bivalent_wire::fragment::{self, BadFragment, without_end};
-use bivalent_wire::overlay::{OutlineView, OverlayAnswer, OverlayCommand, OverlayView, WorkView};
+use bivalent_wire::fragment::{self, FragmentError, without_last_part};
+use bivalent_wire::overlay::{
+    JobProgressView, NodePositionsView, OverlayAnswer, OverlayCommand, OverlayView,
+};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -65,7 +67,9 @@ impl OverlaySession {
     pub fn mend(text: &str) -> Result<Self, OverlayError> {
         let error = match OverlayLink::read(text) {
             Ok(link) => return Ok(Self::of(link)),
-            Err(_) if OverlayLink::read(without_end(text)).is_ok() => BadFragment::CutOff.into(),
+            Err(_) if OverlayLink::read(without_last_part(text)).is_ok() => {
+                FragmentError::CutOff.into()
+            }
             Err(error) => error,
         };
         let Some(link) = OverlayLink::mend(text) else { return Err(error) };
@@ -294,11 +298,11 @@ impl OverlaySession {
     }
 
     /// The identifiers and places of all nodes.
-    pub fn outline(&self) -> OutlineView {
+    pub fn outline(&self) -> NodePositionsView {
         let population = self.simulation.overlay.population();
         let ids = population.ids().iter().map(|id| (id.0 >> 96) as u32);
         let (xs, ys) = population.spots().iter().map(|spot| (spot.x, spot.y)).unzip();
-        OutlineView { ids: ids.collect(), xs, ys }
+        NodePositionsView { ids: ids.collect(), xs, ys }
     }
 
     pub fn link(&self) -> &OverlayLink {
@@ -312,7 +316,7 @@ impl OverlaySession {
             name: kind.name().to_owned(),
             title,
             about,
-            broken_rules: self.link.settings.broken_rules(language),
+            broken_rules: self.link.settings.seeded_bugs(language),
             paper: kind.paper().to_owned(),
             link: self.link.text(),
             parameters: parameters::view(&self.link, language),
@@ -328,13 +332,13 @@ impl OverlaySession {
         view
     }
 
-    fn work(&self, language: Language) -> Option<WorkView> {
+    fn work(&self, language: Language) -> Option<JobProgressView> {
         let (nth, all) = (self.begun, self.link.acts.len());
         let Some(mut work) = self.simulation.work(language) else {
             let what = phrase!("replaying what the link says", "正在重放链接中的操作");
             let what = what.say(language).to_owned();
             let (done, total) = (nth as u64, all as u64);
-            return (nth < all).then_some(WorkView { what, done, total, can_cancel: false });
+            return (nth < all).then_some(JobProgressView { what, done, total, can_cancel: false });
         };
         if nth < all {
             let what = &work.what;
@@ -350,8 +354,8 @@ impl OverlaySession {
 
 fn unread(damage: &OverlayError, language: Language) -> String {
     let told = match damage {
-        OverlayError::Fragment(BadFragment::Version(_)) => fragment::FROM_LATER,
-        _ => fragment::READ_IN_PART,
+        OverlayError::Fragment(FragmentError::Version(_)) => fragment::NEWER_VERSION_WARNING,
+        _ => fragment::PARTIAL_LINK_WARNING,
     };
     told.say(language).to_owned()
 }

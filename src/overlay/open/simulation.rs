@@ -8,8 +8,8 @@ use crate::open::overlay::Overlay;
 use crate::open::samples::Samples;
 use crate::population::NodeSet;
 use crate::{Node, Progress};
-use bivalent_engine::sim::{Dice, Part, Time};
-use bivalent_wire::overlay::{NodeView, OverlayView, WorkView};
+use bivalent_engine::sim::{KeyedRng, RngStream, Time};
+use bivalent_wire::overlay::{JobProgressView, NodeView, OverlayView};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Language;
 
@@ -168,7 +168,7 @@ impl Simulation {
     }
 
     /// The job in words.
-    pub fn work(&self, language: Language) -> Option<WorkView> {
+    pub fn work(&self, language: Language) -> Option<JobProgressView> {
         let job = self.job.as_ref()?;
         let what = match job.act {
             None if job.joining.is_empty() => phrase!("building the tables", "正在建立各节点的表"),
@@ -188,7 +188,7 @@ impl Simulation {
             total => (job.begun.min(total - 1), total),
         };
         let what = what.say(language).to_owned();
-        Some(WorkView { what, done, total, can_cancel: job.can_cancel() })
+        Some(JobProgressView { what, done, total, can_cancel: job.can_cancel() })
     }
 
     /// Fills in what the view says of the overlay.
@@ -247,7 +247,7 @@ fn down(overlay: &dyn Overlay, first: Node, count: u32) -> Vec<Node> {
 
 /// Draws `permille` of a thousand nodes of a set, for the `nth` act of the link.
 pub fn draw_share(set: &NodeSet, permille: u16, seed: u64, nth: u32) -> Vec<Node> {
-    let mut dice = Dice::keyed(seed, Part::Workload, nth, SHARE);
+    let mut dice = KeyedRng::keyed(seed, RngStream::Workload, nth, SHARE);
     let mut left = set.len();
     let mut due = (u64::from(left) * u64::from(permille) / 1000) as u32;
     let mut drawn = Vec::with_capacity(due as usize);

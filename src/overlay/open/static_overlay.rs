@@ -10,13 +10,14 @@ use crate::open::overlay::{self, Overlay, Place};
 use crate::open::properties;
 use crate::population::{NodeSet, Population};
 use crate::{Node, Progress};
-use bivalent_engine::sim::{Dice, Part};
+use bivalent_engine::sim::{KeyedRng, RngStream};
 use bivalent_wire::overlay::{
-    HopView, LaneView, MeasureView, OverlayView, PublishedView, RouteView, TableView,
+    HopView, LookupStatsView, OverlayPropertyStatus, OverlayView, PaperFigureView, RouteView,
+    TableView,
 };
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase, grouped};
+use bivalent_wire::words::{Language, Phrase, group_digits};
 
 /// What Chord and Kademlia each supply.
 pub trait StaticTables: AtRest + Clone + 'static {
@@ -47,7 +48,7 @@ pub trait StaticTables: AtRest + Clone + 'static {
     }
 
     /// A figure of the paper, if the link has its parameters.
-    fn published(_link: &OverlayLink, _language: Language) -> Option<PublishedView> {
+    fn published(_link: &OverlayLink, _language: Language) -> Option<PaperFigureView> {
         None
     }
 }
@@ -115,12 +116,12 @@ impl<T: StaticTables> StaticOverlay<T> {
     }
 
     /// Whether lookups name the node that owns the key.
-    fn lane(&self, language: Language) -> LaneView {
+    fn lane(&self, language: Language) -> OverlayPropertyStatus {
         let Lookups { findings, witness, .. } = &self.lookups;
         let (all, bad) = (findings.total(), findings.failed);
         let wrong = witness.map(|(from, key, named, owner)| {
             let key = format!("{key:.8}");
-            let (all, bad) = (grouped(all), grouped(bad));
+            let (all, bad) = (group_digits(all), group_digits(bad));
             match named {
                 Some(at) => say!(
                     language,
@@ -136,7 +137,7 @@ impl<T: StaticTables> StaticOverlay<T> {
         });
         let verdict = properties::verdict(all - bad, all, wrong, language);
         let witness = witness.map(|(from, key, ..)| Act::Route(from, key, None).to_string());
-        LaneView { witness, ..properties::lane(self.link.kind, 0, verdict, language) }
+        OverlayPropertyStatus { witness, ..properties::lane(self.link.kind, 0, verdict, language) }
     }
 
     fn route_view(&self, route: &Route, language: Language) -> RouteView {
@@ -168,13 +169,13 @@ impl<T: StaticTables> StaticOverlay<T> {
         }
     }
 
-    fn measured(&self, language: Language) -> MeasureView {
+    fn measured(&self, language: Language) -> LookupStatsView {
         let Lookups { findings, wrong, timeouts, .. } = &self.lookups;
         let state = match self.is_built {
             true => table_sizes(&self.up, 64, |node| self.tables.state(node)).mean(),
             false => 0,
         };
-        MeasureView {
+        LookupStatsView {
             lookups: findings.total(),
             right: findings.hops.total(),
             wrong: *wrong,
@@ -185,7 +186,7 @@ impl<T: StaticTables> StaticOverlay<T> {
             stretch: findings.stretch(),
             timeouts: *timeouts,
             state,
-            ..MeasureView::default()
+            ..LookupStatsView::default()
         }
     }
 }
@@ -254,7 +255,7 @@ impl<T: StaticTables> Overlay for StaticOverlay<T> {
     }
 
     fn look_up(&mut self, number: u64) {
-        let mut dice = Dice::keyed(self.link.seed, Part::Workload, 0, LOOKUP | number);
+        let mut dice = KeyedRng::keyed(self.link.seed, RngStream::Workload, 0, LOOKUP | number);
         if let Some(from) = self.up.draw(&mut dice) {
             self.trace(from, Id::draw(&mut dice));
         }

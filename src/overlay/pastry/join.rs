@@ -18,7 +18,7 @@ use super::{Job, Pastry};
 use crate::population::NodeSet;
 use crate::post::Letter;
 use crate::{Node, Progress};
-use bivalent_engine::sim::{Dice, Part, Time};
+use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -123,7 +123,8 @@ impl Pastry {
     /// Somebody who is in, for a newcomer to ask.
     fn contact(&self, node: Node, attempt: u32) -> Option<Node> {
         let far = |other: &Node| (self.population.distance(node, *other), *other);
-        let mut dice = Dice::keyed(self.settings.seed, Part::Choice, node, u64::from(attempt));
+        let mut dice =
+            KeyedRng::keyed(self.settings.seed, RngStream::Choice, node, u64::from(attempt));
         match self.settings.contact {
             Contact::NearestOf(few) => {
                 (0..few.max(1)).filter_map(|_| self.joined.draw(&mut dice)).min_by_key(far)
@@ -430,7 +431,7 @@ impl Pastry {
     pub fn join_order(&self) -> Vec<Node> {
         let all = 0..self.population.len();
         let mut nodes: Vec<Node> = all.filter(|node| !self.up.contains(*node)).collect();
-        let mut dice = Dice::keyed(self.settings.seed, Part::Workload, 0, ORDER);
+        let mut dice = KeyedRng::keyed(self.settings.seed, RngStream::Workload, 0, ORDER);
         for last in (1..nodes.len()).rev() {
             nodes.swap(last, dice.below(last as u32 + 1) as usize);
         }

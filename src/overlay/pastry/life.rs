@@ -6,7 +6,7 @@ use super::{Job, Pastry};
 use crate::churn::{Churn, exponential};
 use crate::id::Id;
 use crate::{Node, Progress};
-use bivalent_engine::sim::{Dice, Part, Time};
+use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LifeSettings {
@@ -122,7 +122,8 @@ impl Life {
     }
 
     fn look_up(&mut self, pastry: &mut Pastry) {
-        let mut dice = Dice::keyed(pastry.settings.seed, Part::Workload, 0, LOOKUP | self.number);
+        let mut dice =
+            KeyedRng::keyed(pastry.settings.seed, RngStream::Workload, 0, LOOKUP | self.number);
         self.lookup_at += exponential(&mut dice, self.settings.lookups) + Time(1);
         let key = Id::draw(&mut dice);
         if let Some(source) = pastry.joined.draw(&mut dice) {

@@ -5,7 +5,7 @@ use super::{Job, Pastry};
 use crate::id::Id;
 use crate::measure::{Histogram, ratio};
 use crate::{Node, Progress};
-use bivalent_engine::sim::{Dice, Part};
+use bivalent_engine::sim::{KeyedRng, RngStream};
 use std::collections::VecDeque;
 
 /// Which keys are looked up.
@@ -147,8 +147,9 @@ impl Lookups {
 
     /// Makes one lookup. Its number keys everything that is drawn for it.
     pub fn look_up(&mut self, pastry: &mut Pastry, number: u64) {
-        let dice =
-            |what, number: u64| Dice::keyed(pastry.settings.seed, Part::Workload, 0, what | number);
+        let dice = |what, number: u64| {
+            KeyedRng::keyed(pastry.settings.seed, RngStream::Workload, 0, what | number)
+        };
         let Some(source) = pastry.joined.draw(&mut dice(SOURCE, number)) else { return };
         let mut drawn = dice(KEY, number / self.per_key);
         let key = match self.keys {

@@ -2,7 +2,7 @@
 
 pub use crate::open::parameters::{ABSENCE, NODES, RATE, SESSION};
 use bivalent_engine::run::Parameter;
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 
 /// All of them, in the order in which they are shown.
@@ -116,7 +116,7 @@ pub const FALLBACK: Parameter = Parameter::choice(
     ),
     &[("closest", phrase!("the closest", "最接近者")), ("any", phrase!("any of them", "任意一个"))],
 )
-.of(Group::Lookups);
+.in_group(ParameterGroup::Lookups);
 
 pub const KEYS: Parameter = Parameter::choice(
         "keys",
@@ -127,7 +127,7 @@ pub const KEYS: Parameter = Parameter::choice(
         ),
         &[("any", phrase!("any", "任意")), ("nodes", phrase!("of nodes", "节点的标识符"))],
     )
-.of(Group::Lookups);
+.in_group(ParameterGroup::Lookups);
 
 pub const COPIES: Parameter = Parameter::number(
         "copies",
@@ -139,7 +139,7 @@ pub const COPIES: Parameter = Parameter::number(
         (1, 32),
         1,
     )
-.of(Group::Lookups);
+.in_group(ParameterGroup::Lookups);
 
 pub const HEURISTIC: Parameter = Parameter::choice(
     "heuristic",
@@ -152,9 +152,9 @@ pub const HEURISTIC: Parameter = Parameter::choice(
         ("perfect", phrase!("by perfect knowledge", "按完全信息")),
     ],
 )
-.of(Group::Lookups);
+.in_group(ParameterGroup::Lookups);
 
-pub const BEST: Parameter = Parameter::share(
+pub const BEST: Parameter = Parameter::fraction(
         "best",
         phrase!("best hop", "取最佳下一跳"),
         phrase!(
@@ -163,7 +163,7 @@ pub const BEST: Parameter = Parameter::share(
         ),
         1000,
     )
-.of(Group::Lookups);
+.in_group(ParameterGroup::Lookups);
 
 pub const ATTEMPTS: Parameter = Parameter::number(
     "attempts",
@@ -172,7 +172,7 @@ pub const ATTEMPTS: Parameter = Parameter::number(
     (1, 100),
     1,
 )
-.of(Group::Lookups);
+.in_group(ParameterGroup::Lookups);
 
 pub const KEEPALIVE: Parameter = Parameter::number(
     "keepalive",
@@ -184,4 +184,4 @@ pub const KEEPALIVE: Parameter = Parameter::number(
     (1, 100_000),
     30,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);

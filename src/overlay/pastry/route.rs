@@ -4,7 +4,7 @@ use super::Pastry;
 use super::tables::Side;
 use crate::Node;
 use crate::id::Id;
-use bivalent_engine::sim::{Dice, Part};
+use bivalent_engine::sim::{KeyedRng, RngStream};
 
 /// By which rule a message went on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -124,7 +124,7 @@ impl Pastry {
         at: Node,
         key: Id,
         silent: &[Node],
-        dice: Option<&mut Dice>,
+        dice: Option<&mut KeyedRng>,
     ) -> Choice {
         let sound = self.settings.variant != Variant::TableFirst;
         let leaf = || self.by_leaf_set(at, key, silent);
@@ -189,7 +189,7 @@ impl Pastry {
         at: Node,
         key: Id,
         silent: &[Node],
-        dice: Option<&mut Dice>,
+        dice: Option<&mut KeyedRng>,
     ) -> Option<Choice> {
         if self.settings.variant == Variant::NoRareCase {
             return None;
@@ -235,7 +235,7 @@ impl Pastry {
         key: Id,
         best: Node,
         silent: &[Node],
-        dice: &mut Dice,
+        dice: &mut KeyedRng,
     ) -> Option<Choice> {
         let id = self.population.id(at);
         let covered = self.leaf_set_covers(at, key, silent);
@@ -321,7 +321,7 @@ pub struct Walk {
     pub near: bool,
     /// How it ended, if it has.
     pub end: Option<End>,
-    dice: Dice,
+    dice: KeyedRng,
     /// Where it may end, if at more than one node.
     replicas: Vec<Node>,
 }
@@ -407,7 +407,7 @@ impl Pastry {
             rare: 0,
             near: false,
             end: None,
-            dice: Dice::keyed(self.settings.seed, Part::Choice, source, ROUTE | number),
+            dice: KeyedRng::keyed(self.settings.seed, RngStream::Choice, source, ROUTE | number),
             replicas,
         }
     }

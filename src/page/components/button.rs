@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct ToolProps {
+pub struct IconButtonProps {
     pub icon: Html,
     /// The tooltip and accessible name.
     pub label: AttrValue,
@@ -22,7 +22,7 @@ pub struct ToolProps {
 
 /// A button with an icon and a tooltip.
 #[component]
-pub fn Tool(props: &ToolProps) -> Html {
+pub fn IconButton(props: &IconButtonProps) -> Html {
     let onclick = props.onclick.reform(|_: MouseEvent| ());
     let title = match &props.key_hint {
         Some(key) => format!("{} ({key})", props.label),

@@ -8,7 +8,7 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 const COPIED: Phrase = phrase!("Copied.", "已复制。");
-const COPY_BY_HAND: Phrase = phrase!(
+const COPY_BLOCKED: Phrase = phrase!(
     "Your browser blocked copying. The text is selected: copy it yourself.",
     "浏览器不允许自动复制。内容已选中，请手动复制。"
 );
@@ -41,7 +41,7 @@ pub fn CopyField(props: &CopyFieldProps) -> Html {
             select(&field);
             let outcome = outcome.clone();
             browser::copy(&text, move |copied| {
-                outcome.set(Some(if copied { COPIED } else { COPY_BY_HAND }));
+                outcome.set(Some(if copied { COPIED } else { COPY_BLOCKED }));
             });
         })
     };

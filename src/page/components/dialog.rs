@@ -1,6 +1,6 @@
 //! A modal dialog.
 
-use super::button::Tool;
+use super::button::IconButton;
 use super::icons;
 use crate::context::use_page;
 use crate::texts;
@@ -51,7 +51,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
             <div class="sheet-body">
                 <header class="sheet-head">
                     <h2>{ &props.title }</h2>
-                    <Tool icon={icons::close()} label={texts::CLOSE.say(page.language)}
+                    <IconButton icon={icons::close()} label={texts::CLOSE.say(page.language)}
                         key_hint="Esc" onclick={props.onclose.clone()} />
                 </header>
                 { props.children.clone() }

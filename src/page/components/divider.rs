@@ -6,7 +6,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The distance that an arrow key moves the divider, in percent. Shift multiplies it by ten.
-const NUDGE: i32 = 1;
+const KEY_STEP_PERCENT: i32 = 1;
 
 #[derive(PartialEq, Properties)]
 pub struct DividerProps {
@@ -29,38 +29,40 @@ pub struct DividerProps {
 #[component]
 pub fn Divider(props: &DividerProps) -> Html {
     let (name, usual, low, high) = (props.name, props.usual, props.low, props.high);
-    let place = use_state_eq(|| kept(name).unwrap_or(usual).clamp(low, high));
-    let held = use_mut_ref(|| false);
-    use_effect_with((props.room.clone(), *place), move |(room, place)| {
+    let position = use_state_eq(|| saved_position(name).unwrap_or(usual).clamp(low, high));
+    let is_dragging = use_mut_ref(|| false);
+    use_effect_with((props.room.clone(), *position), move |(room, position)| {
         if let Some(room) = room.cast::<HtmlElement>() {
-            browser::style(&room, &format!("--split-{name}"), &place.to_string());
+            browser::set_style(&room, &format!("--split-{name}"), &position.to_string());
         }
     });
     let put = {
-        let place = place.setter();
-        move |at: i32, keeping: bool| {
+        let position = position.setter();
+        move |at: i32, should_save: bool| {
             let at = at.clamp(low, high);
-            place.set(at);
-            if keeping {
-                browser::keep(&key(name), &at.to_string());
+            position.set(at);
+            if should_save {
+                browser::save_local(&key(name), &at.to_string());
             }
         }
     };
     let upright = props.upright;
     let onpointerdown = {
-        let held = held.clone();
+        let is_dragging = is_dragging.clone();
         Callback::from(move |event: PointerEvent| {
             if let Some(line) = event.target_dyn_into::<Element>() {
                 // If the capture fails, dragging only stops when the pointer outruns the divider.
                 let _ = line.set_pointer_capture(event.pointer_id());
-                *held.borrow_mut() = true;
+                *is_dragging.borrow_mut() = true;
             }
         })
     };
     let onpointermove = {
-        let (held, room, put) = (held.clone(), props.room.clone(), put.clone());
+        let (is_dragging, room, put) = (is_dragging.clone(), props.room.clone(), put.clone());
         Callback::from(move |event: PointerEvent| {
-            if let (true, Some(at)) = (*held.borrow(), under(&room, &event, upright)) {
+            if let (true, Some(at)) =
+                (*is_dragging.borrow(), pointer_percent(&room, &event, upright))
+            {
                 put(at, false);
             }
         })
@@ -68,7 +70,9 @@ pub fn Divider(props: &DividerProps) -> Html {
     let onpointerup = {
         let (room, put) = (props.room.clone(), put.clone());
         Callback::from(move |event: PointerEvent| {
-            if let (true, Some(at)) = (held.replace(false), under(&room, &event, upright)) {
+            if let (true, Some(at)) =
+                (is_dragging.replace(false), pointer_percent(&room, &event, upright))
+            {
                 put(at, true);
             }
         })
@@ -77,14 +81,14 @@ pub fn Divider(props: &DividerProps) -> Html {
         let put = put.clone();
         Callback::from(move |_: MouseEvent| put(usual, true))
     };
-    let (at, onkeydown) = (*place, put);
+    let (at, onkeydown) = (*position, put);
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        let far = if event.shift_key() { 10 * NUDGE } else { NUDGE };
+        let distance = if event.shift_key() { 10 * KEY_STEP_PERCENT } else { KEY_STEP_PERCENT };
         let to = match event.key().as_str() {
-            "ArrowLeft" if upright => at - far,
-            "ArrowRight" if upright => at + far,
-            "ArrowUp" if !upright => at - far,
-            "ArrowDown" if !upright => at + far,
+            "ArrowLeft" if upright => at - distance,
+            "ArrowRight" if upright => at + distance,
+            "ArrowUp" if !upright => at - distance,
+            "ArrowDown" if !upright => at + distance,
             "Home" => low,
             "End" => high,
             "Enter" => usual,
@@ -107,12 +111,12 @@ fn key(name: &str) -> String {
     format!("bivalent.split.{name}")
 }
 
-fn kept(name: &str) -> Option<i32> {
-    browser::kept(&key(name))?.parse().ok()
+fn saved_position(name: &str) -> Option<i32> {
+    browser::load_local(&key(name))?.parse().ok()
 }
 
 /// Returns the pointer's position in percent of the container.
-fn under(room: &NodeRef, event: &PointerEvent, upright: bool) -> Option<i32> {
+fn pointer_percent(room: &NodeRef, event: &PointerEvent, upright: bool) -> Option<i32> {
     let rect = room.get()?.dyn_into::<Element>().ok()?.get_bounding_client_rect();
     let (at, size) = match upright {
         true => (f64::from(event.client_x()) - rect.left(), rect.width()),

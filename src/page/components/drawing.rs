@@ -1,12 +1,12 @@
 //! Converts drawing elements to Yew nodes.
 
-use bivalent_draw::stage::{self, Element};
+use bivalent_draw::stage::{self, SvgElement};
 use yew::prelude::*;
 use yew::virtual_dom::{Key, VNode, VTag, VText};
 
 #[derive(PartialEq, Properties)]
 pub struct DrawingProps {
-    pub element: Element,
+    pub element: SvgElement,
 }
 
 /// An SVG element of a drawing. It re-renders only when the element changes.
@@ -15,7 +15,7 @@ pub fn Drawing(props: &DrawingProps) -> Html {
     drawing(&props.element)
 }
 
-pub fn drawing(element: &Element) -> Html {
+pub fn drawing(element: &SvgElement) -> Html {
     let mut tag = VTag::new(element.name);
     tag.key = element.key.as_deref().map(Key::from);
     for (name, value) in &element.attributes {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// as soon as the run advances. And `selected` does not reselect an option that the user has
 /// changed.
 #[hook]
-pub fn use_entry(value: impl Into<AttrValue>) -> NodeRef {
+pub fn use_field_value(value: impl Into<AttrValue>) -> NodeRef {
     let (field, value) = (use_node_ref(), value.into());
     let filled = use_mut_ref(|| None::<(Node, AttrValue)>);
     use_effect({
@@ -18,7 +18,7 @@ pub fn use_entry(value: impl Into<AttrValue>) -> NodeRef {
             let now = field.get().map(|node| (node, value));
             if *filled.borrow() != now {
                 if let Some((_, value)) = &now {
-                    fill(&field, value);
+                    set_field_value(&field, value);
                 }
                 *filled.borrow_mut() = now;
             }
@@ -28,7 +28,7 @@ pub fn use_entry(value: impl Into<AttrValue>) -> NodeRef {
 }
 
 /// Sets the value of an input, textarea or select element.
-pub fn fill(field: &NodeRef, value: &str) {
+pub fn set_field_value(field: &NodeRef, value: &str) {
     if let Some(field) = field.cast::<HtmlInputElement>() {
         field.set_value(value);
     } else if let Some(field) = field.cast::<HtmlTextAreaElement>() {

@@ -1,9 +1,9 @@
 //! Labelled values.
 
-use super::mark::Mark;
+use super::mark::ValueBadge;
 use crate::context::use_page;
 use crate::texts;
-use bivalent_wire::Field;
+use bivalent_wire::StateField;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
@@ -13,7 +13,7 @@ const NOW: Phrase = phrase!("now:", "现在：");
 
 #[derive(PartialEq, Properties)]
 pub struct FieldsProps {
-    pub fields: Vec<Field>,
+    pub fields: Vec<StateField>,
 }
 
 /// Labelled values in two columns. Values that changed in this step are marked and show their
@@ -31,7 +31,7 @@ pub fn Fields(props: &FieldsProps) -> Html {
     }
 }
 
-fn row(field: &Field, language: Language) -> Html {
+fn row(field: &StateField, language: Language) -> Html {
     html! {
         <div class={classes!("field", field.changed.then_some("changed"))}>
             <dt>{ &field.name }</dt>
@@ -42,7 +42,7 @@ fn row(field: &Field, language: Language) -> Html {
                     <span aria-hidden="true">{ " → " }</span>
                     <span class="hidden">{ NOW.say(language) }</span>
                 }
-                if let Some(value) = field.mark { <Mark {value} /> }
+                if let Some(value) = field.mark { <ValueBadge {value} /> }
                 <span>{ &field.value }</span>
                 if field.changed && field.was.is_none() {
                     <span class="changed-word">{ texts::CHANGED.say(language) }</span>

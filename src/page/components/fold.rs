@@ -5,7 +5,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct FoldProps {
+pub struct CollapsibleProps {
     pub title: AttrValue,
     /// The content, which is rendered only while the section is open.
     pub children: Html,
@@ -13,7 +13,7 @@ pub struct FoldProps {
 
 /// A `<details>` element with lazily rendered content.
 #[component]
-pub fn Fold(props: &FoldProps) -> Html {
+pub fn Collapsible(props: &CollapsibleProps) -> Html {
     let is_open = use_state_eq(|| false);
     let ontoggle = {
         let is_open = is_open.setter();

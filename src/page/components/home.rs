@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 /// The product name, as a link to the default run.
 #[component]
-pub fn Home() -> Html {
+pub fn HomeLink() -> Html {
     let session = use_page().session;
     let onclick = Callback::from(move |event: MouseEvent| {
         // With a modifier key, let the browser open the link in a new tab or window.

@@ -1,10 +1,10 @@
 //! Icons on a 20 by 20 grid, all with the same stroke width.
 
-use bivalent_wire::Status;
+use bivalent_wire::VerdictStatus;
 use yew::prelude::*;
 
 /// An icon that consists of one stroked path.
-fn drawn(path: &'static str) -> Html {
+fn stroked_icon(path: &'static str) -> Html {
     html! {
         <svg class="icon" viewBox="0 0 20 20" aria-hidden="true" focusable="false">
             <path d={path} />
@@ -13,149 +13,151 @@ fn drawn(path: &'static str) -> Html {
 }
 
 pub fn lesson() -> Html {
-    drawn(
+    stroked_icon(
         "M10 5.5C8 4 5.5 3.8 3 4v11.5c2.5-.2 5 0 7 1.5 2-1.5 4.5-1.7 7-1.5V4c-2.5-.2-5 0-7 1.5zM10 5.5V17",
     )
 }
 
 pub fn done() -> Html {
-    drawn("M3.5 10.5l4.5 4.5 8.5-10")
+    stroked_icon("M3.5 10.5l4.5 4.5 8.5-10")
 }
 
 /// A padlock, for signed content.
-pub fn seal() -> Html {
-    drawn("M5 9h10v8H5zM7 9V6a3 3 0 0 1 6 0v3M10 12v2")
+pub fn padlock() -> Html {
+    stroked_icon("M5 9h10v8H5zM7 9V6a3 3 0 0 1 6 0v3M10 12v2")
 }
 
 /// The jagged outline of a Byzantine process.
-pub fn traitor() -> Html {
-    drawn(
+pub fn byzantine() -> Html {
+    stroked_icon(
         "M10 1l2.2 2.4 3.1-.7.6 3.1 2.7 1.2L17 10l1.6 2.9-2.7 1.2-.6 3.1-3.1-.7L10 19l-2.2-2.5-3.1.7-.6-3.1-2.7-1.2L3 10 1.400 7.100l2.700-1.300.6-3.100 3.100.7z",
     )
 }
 
 /// A client process.
 pub fn client() -> Html {
-    drawn("M4 4h12v12H4z")
+    stroked_icon("M4 4h12v12H4z")
 }
 
-pub fn leads() -> Html {
-    drawn("M10 3a7 7 0 1 0 0 14a7 7 0 0 0 0-14M10 6a4 4 0 1 0 0 8a4 4 0 0 0 0-8")
+pub fn leader() -> Html {
+    stroked_icon("M10 3a7 7 0 1 0 0 14a7 7 0 0 0 0-14M10 6a4 4 0 1 0 0 8a4 4 0 0 0 0-8")
 }
 
 /// A quorum whose replies are still being collected.
-pub fn gathering() -> Html {
-    drawn("M11 3a7 7 0 0 1 6 6M17 11a7 7 0 0 1-6 6M9 17a7 7 0 0 1-6-6")
+pub fn quorum() -> Html {
+    stroked_icon("M11 3a7 7 0 0 1 6 6M17 11a7 7 0 0 1-6 6M9 17a7 7 0 0 1-6-6")
 }
 
 pub fn timer() -> Html {
-    drawn("M10 3a7 7 0 1 0 0 14a7 7 0 0 0 0-14M10 6v4h3")
+    stroked_icon("M10 3a7 7 0 1 0 0 14a7 7 0 0 0 0-14M10 6v4h3")
 }
 
 /// A held message, between brackets.
 pub fn held() -> Html {
-    drawn("M6 4H3v12h3M14 4h3v12h-3M10 7a3 3 0 1 0 0 6a3 3 0 0 0 0-6")
+    stroked_icon("M6 4H3v12h3M14 4h3v12h-3M10 7a3 3 0 1 0 0 6a3 3 0 0 0 0-6")
 }
 
 pub fn play() -> Html {
-    drawn("M6 4v12l10-6z")
+    stroked_icon("M6 4v12l10-6z")
 }
 
 pub fn pause() -> Html {
-    drawn("M7 4v12M13 4v12")
+    stroked_icon("M7 4v12M13 4v12")
 }
 
 pub fn step() -> Html {
-    drawn("M7 4l6 6-6 6")
+    stroked_icon("M7 4l6 6-6 6")
 }
 
 pub fn back() -> Html {
-    drawn("M13 4l-6 6 6 6")
+    stroked_icon("M13 4l-6 6 6 6")
 }
 
 pub fn start() -> Html {
-    drawn("M5 4v12M15 4l-6 6 6 6")
+    stroked_icon("M5 4v12M15 4l-6 6 6 6")
 }
 
 pub fn end() -> Html {
-    drawn("M15 4v12M5 4l6 6-6 6")
+    stroked_icon("M15 4v12M5 4l6 6-6 6")
 }
 
 pub fn undo() -> Html {
-    drawn("M7 4L3 8l4 4M3 8h8a5 5 0 0 1 0 9H8")
+    stroked_icon("M7 4L3 8l4 4M3 8h8a5 5 0 0 1 0 9H8")
 }
 
 pub fn redo() -> Html {
-    drawn("M13 4l4 4-4 4M17 8H9a5 5 0 0 0 0 9h3")
+    stroked_icon("M13 4l4 4-4 4M17 8H9a5 5 0 0 0 0 9h3")
 }
 
 pub fn branches() -> Html {
-    drawn("M5 3v14M5 13c0-4 10-3 10-8M12.5 7L15 4.5 17.5 7")
+    stroked_icon("M5 3v14M5 13c0-4 10-3 10-8M12.5 7L15 4.5 17.5 7")
 }
 
 /// The "Run until" command.
 pub fn until() -> Html {
-    drawn("M3 5v10l7-5zM15.5 4v12M12.5 4h6")
+    stroked_icon("M3 5v10l7-5zM15.5 4v12M12.5 4h6")
 }
 
 /// The search for a counterexample.
 pub fn explore() -> Html {
-    drawn("M8.5 3a5.5 5.5 0 1 0 0 11a5.5 5.5 0 1 0 0-11M12.5 12.5L17 17M6.5 6.5l4 4M10.5 6.5l-4 4")
+    stroked_icon(
+        "M8.5 3a5.5 5.5 0 1 0 0 11a5.5 5.5 0 1 0 0-11M12.5 12.5L17 17M6.5 6.5l4 4M10.5 6.5l-4 4",
+    )
 }
 
 /// A note on a step.
 pub fn note() -> Html {
-    drawn("M4 3h12v14H4zM7 7h6M7 10h6M7 13h3")
+    stroked_icon("M4 3h12v14H4zM7 7h6M7 10h6M7 13h3")
 }
 
-pub fn alone() -> Html {
-    drawn("M4 8V4h4M16 8V4h-4M4 12v4h4M16 12v4h-4")
+pub fn maximize() -> Html {
+    stroked_icon("M4 8V4h4M16 8V4h-4M4 12v4h4M16 12v4h-4")
 }
 
 /// Restores a maximized view.
-pub fn together() -> Html {
-    drawn("M8 4v4H4M12 4v4h4M8 16v-4H4M12 16v-4h4")
+pub fn restore() -> Html {
+    stroked_icon("M8 4v4H4M12 4v4h4M8 16v-4H4M12 16v-4h4")
 }
 
-pub fn nearer() -> Html {
-    drawn("M10 4v12M4 10h12")
+pub fn zoom_in() -> Html {
+    stroked_icon("M10 4v12M4 10h12")
 }
 
-pub fn farther() -> Html {
-    drawn("M4 10h12")
+pub fn zoom_out() -> Html {
+    stroked_icon("M4 10h12")
 }
 
 pub fn fit() -> Html {
-    drawn("M3 5v10M17 5v10M5.5 10h9M8 7.5L5.5 10 8 12.5M12 7.5l2.5 2.5-2.5 2.5")
+    stroked_icon("M3 5v10M17 5v10M5.5 10h9M8 7.5L5.5 10 8 12.5M12 7.5l2.5 2.5-2.5 2.5")
 }
 
 pub fn close() -> Html {
-    drawn("M5 5l10 10M15 5L5 15")
+    stroked_icon("M5 5l10 10M15 5L5 15")
 }
 
 pub fn gallery() -> Html {
-    drawn("M3 4h5v5H3zM12 4h5v5h-5zM3 12h5v5H3zM12 12h5v5h-5z")
+    stroked_icon("M3 4h5v5H3zM12 4h5v5h-5zM3 12h5v5H3zM12 12h5v5h-5z")
 }
 
 pub fn setup() -> Html {
-    drawn("M3 6h8M15 6h2M13 4v4M3 14h2M9 14h8M7 12v4")
+    stroked_icon("M3 6h8M15 6h2M13 4v4M3 14h2M9 14h8M7 12v4")
 }
 
 pub fn share() -> Html {
-    drawn("M10 12V3M6.5 6.5L10 3l3.5 3.5M4 10v7h12v-7")
+    stroked_icon("M10 12V3M6.5 6.5L10 3l3.5 3.5M4 10v7h12v-7")
 }
 
 pub fn network() -> Html {
-    drawn("M10 3v6M10 9l-5 6M10 9l5 6M8.5 3h3M3.5 15.5h3M13.5 15.5h3")
+    stroked_icon("M10 3v6M10 9l-5 6M10 9l5 6M8.5 3h3M3.5 15.5h3M13.5 15.5h3")
 }
 
 /// A cut link or a network partition.
 pub fn cut() -> Html {
-    drawn("M4 16L16 4M3 6h4M4 3v2M13 17h4M16 13v2")
+    stroked_icon("M4 16L16 4M3 6h4M4 3v2M13 17h4M16 13v2")
 }
 
 pub fn help() -> Html {
-    drawn("M7 7.5a3 3 0 1 1 4.5 2.5c-1 .6-1.5 1.2-1.5 2.5M10 15.5v.5")
+    stroked_icon("M7 7.5a3 3 0 1 1 4.5 2.5c-1 .6-1.5 1.2-1.5 2.5M10 15.5v.5")
 }
 
 pub fn theme() -> Html {
@@ -168,13 +170,13 @@ pub fn theme() -> Html {
 }
 
 /// The icon of a verdict. It is decorative: the verdict's name is shown beside it.
-pub fn verdict(status: Status) -> Html {
+pub fn verdict(status: VerdictStatus) -> Html {
     let path = match status {
-        Status::Holds => "M4 10.5l4 4 8-9",
-        Status::Pending => "M5 3h10M5 17h10M6 3c0 5 8 9 8 14M14 3c0 5-8 9-8 14",
-        Status::Violated => "M4.5 4.5l11 11M15.5 4.5l-11 11",
-        Status::Impossible => "M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M5 5l10 10",
-        Status::Unknown => "M7 7a3 3 0 1 1 4.5 2.6c-1 .6-1.5 1.3-1.5 2.6M10 15.5v.5",
+        VerdictStatus::Holds => "M4 10.5l4 4 8-9",
+        VerdictStatus::Pending => "M5 3h10M5 17h10M6 3c0 5 8 9 8 14M14 3c0 5-8 9-8 14",
+        VerdictStatus::Violated => "M4.5 4.5l11 11M15.5 4.5l-11 11",
+        VerdictStatus::Impossible => "M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M5 5l10 10",
+        VerdictStatus::Unknown => "M7 7a3 3 0 1 1 4.5 2.6c-1 .6-1.5 1.3-1.5 2.6M10 15.5v.5",
     };
     html! {
         <svg class={classes!("icon", "sign", format!("verdict-{status}"))} viewBox="0 0 20 20"

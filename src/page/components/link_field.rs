@@ -9,7 +9,7 @@ use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
 const COPY: Phrase = phrase!("Copy the link", "复制链接");
-const HAND_OVER: Phrase = phrase!("Share…", "分享…");
+const SHARE_LINK: Phrase = phrase!("Share…", "分享…");
 
 #[derive(PartialEq, Properties)]
 pub struct LinkFieldProps {
@@ -26,12 +26,12 @@ pub fn LinkField(props: &LinkFieldProps) -> Html {
     let language = use_page().language;
     let hand_over = {
         let (title, address) = (title.clone(), address.clone());
-        Callback::from(move |_: MouseEvent| browser::hand_over(&title, &address))
+        Callback::from(move |_: MouseEvent| browser::share_url(&title, &address))
     };
     html! {
         <CopyField label={texts::LINK.say(language)} text={address.clone()} copy={COPY}>
-            if browser::can_hand_over() {
-                <button type="button" class="deed" onclick={hand_over}>{ HAND_OVER.say(language) }</button>
+            if browser::can_share() {
+                <button type="button" class="deed" onclick={hand_over}>{ SHARE_LINK.say(language) }</button>
             }
         </CopyField>
     }

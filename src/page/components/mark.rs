@@ -6,7 +6,7 @@ use bivalent_draw::stage::badge;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct MarkProps {
+pub struct ValueBadgeProps {
     pub value: u32,
     /// True for a decided value, which gets a double outline.
     #[prop_or_default]
@@ -15,7 +15,7 @@ pub struct MarkProps {
 
 /// A value's badge for use in a line of text, next to the value's name.
 #[component]
-pub fn Mark(props: &MarkProps) -> Html {
+pub fn ValueBadge(props: &ValueBadgeProps) -> Html {
     let page = use_page();
     html! {
         <svg class="mark" viewBox="-16 -16 32 32" aria-hidden="true" focusable="false">

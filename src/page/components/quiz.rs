@@ -5,7 +5,7 @@ use crate::context::use_page;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Answer, Command, Judgement, Status};
+use bivalent_wire::{Answer, Command, ConditionResult, VerdictStatus};
 use yew::prelude::*;
 
 const RIGHT: Phrase = phrase!("Correct", "正确");
@@ -13,7 +13,7 @@ const WRONG: Phrase = phrase!("Not quite", "不太对");
 const MET: Phrase = phrase!("Done!", "做到了！");
 
 #[derive(PartialEq, Properties)]
-pub struct AnswersProps {
+pub struct AnswerChoicesProps {
     /// Each option, and whether it is correct.
     pub answers: Vec<(Html, bool)>,
     /// The index of the chosen option.
@@ -23,17 +23,17 @@ pub struct AnswersProps {
 
 /// Single-choice answer buttons. The correct answer is marked once one is chosen.
 #[component]
-pub fn Answers(props: &AnswersProps) -> Html {
+pub fn AnswerChoices(props: &AnswerChoicesProps) -> Html {
     let language = use_page().language;
     let is_answered = props.chosen.is_some();
-    let answer = |(place, (text, right)): (usize, &(Html, bool))| {
-        let chosen = props.chosen == Some(place);
+    let answer = |(index, (text, right)): (usize, &(Html, bool))| {
+        let chosen = props.chosen == Some(index);
         let mark = match (is_answered, *right, chosen) {
-            (true, true, _) => Some((Status::Holds, RIGHT)),
-            (true, false, true) => Some((Status::Violated, WRONG)),
+            (true, true, _) => Some((VerdictStatus::Holds, RIGHT)),
+            (true, false, true) => Some((VerdictStatus::Violated, WRONG)),
             _ => None,
         };
-        let onclick = props.onchoose.reform(move |_: MouseEvent| place);
+        let onclick = props.onchoose.reform(move |_: MouseEvent| index);
         html! {
             <button type="button" class="answer" aria-pressed={chosen.to_string()}
                 disabled={is_answered} {onclick}>
@@ -52,15 +52,18 @@ pub fn Answers(props: &AnswersProps) -> Html {
 /// Evaluates `conditions` on the open document whenever `link`, its link, changes. `None` suspends
 /// the evaluation.
 #[hook]
-pub fn use_judged(conditions: Vec<String>, link: Option<AttrValue>) -> Vec<Judgement> {
+pub fn use_condition_results(
+    conditions: Vec<String>,
+    link: Option<AttrValue>,
+) -> Vec<ConditionResult> {
     let page = use_page();
-    let judged = use_state_eq(Vec::<Judgement>::new);
+    let judged = use_state_eq(Vec::<ConditionResult>::new);
     use_effect_with((link, conditions), {
         let (session, judged) = (page.session, judged.setter());
         move |(link, conditions)| {
             if link.is_some() && !conditions.is_empty() {
                 let conditions = conditions.clone();
-                session.ask_for(Command::Judge { conditions }, move |answer| {
+                session.request_then(Command::Judge { conditions }, move |answer| {
                     if let Answer::Judged(judgements) = answer {
                         judged.set(judgements.clone());
                     }
@@ -72,9 +75,9 @@ pub fn use_judged(conditions: Vec<String>, link: Option<AttrValue>) -> Vec<Judge
 }
 
 /// A list item that shows a goal and the progress towards it.
-pub fn goal(language: Language, text: Html, judgement: Judgement) -> Html {
-    let Judgement { met, progress } = judgement;
-    let verdict = if met { Status::Holds } else { Status::Pending };
+pub fn goal(language: Language, text: Html, judgement: ConditionResult) -> Html {
+    let ConditionResult { met, progress } = judgement;
+    let verdict = if met { VerdictStatus::Holds } else { VerdictStatus::Pending };
     html! {
         <li class={classes!("goal", format!("verdict-{verdict}"))}>
             { icons::verdict(verdict) }
@@ -87,15 +90,15 @@ pub fn goal(language: Language, text: Html, judgement: Judgement) -> Html {
 }
 
 /// The status line that reports success once all goals are met.
-pub fn met(language: Language, won: bool) -> Html {
+pub fn success_status(language: Language, won: bool) -> Html {
     html! {
         <p role="status" class="met">
-            if won { { done(language) } }
+            if won { { done_label(language) } }
         </p>
     }
 }
 
 /// A check mark with the text "Done!".
-pub fn done(language: Language) -> Html {
-    html! { <>{ icons::verdict(Status::Holds) }{ MET.say(language) }</> }
+pub fn done_label(language: Language) -> Html {
+    html! { <>{ icons::verdict(VerdictStatus::Holds) }{ MET.say(language) }</> }
 }

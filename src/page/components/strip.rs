@@ -1,22 +1,22 @@
 //! A thin strip that shows a property's verdict over the steps of a run.
 
 use super::drawing::tenths;
-use bivalent_wire::{Lane, Status};
+use bivalent_wire::{PropertyStatus, VerdictStatus};
 use yew::prelude::*;
 
 /// The height of a strip, including the gap to the next one.
 pub const HEIGHT: f64 = 6.0;
 
 /// Renders a property's strip in row `row`, with `steps` steps scaled to a width of 1000.
-pub fn strip(row: usize, lane: &Lane, steps: u32) -> Html {
+pub fn verdict_strip(row: usize, lane: &PropertyStatus, steps: u32) -> Html {
     let scale = 1000.0 / f64::from(steps.max(1));
     let ends = lane.strip.iter().skip(1).map(|(step, _)| *step).chain([steps]);
-    let piece = |((from, verdict), to): (&(u32, Status), u32)| {
+    let piece = |((from, verdict), to): (&(u32, VerdictStatus), u32)| {
         // The height encodes the verdict too, so that it does not depend on colour alone.
         let (top, height) = match verdict {
-            Status::Violated => (0.0, 5.0),
-            Status::Holds => (1.5, 3.0),
-            Status::Impossible => (0.5, 4.0),
+            VerdictStatus::Violated => (0.0, 5.0),
+            VerdictStatus::Holds => (1.5, 3.0),
+            VerdictStatus::Impossible => (0.5, 4.0),
             _ => (2.5, 1.0),
         };
         let x = f64::from(*from) * scale;
@@ -31,8 +31,8 @@ pub fn strip(row: usize, lane: &Lane, steps: u32) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct StripProps {
-    pub lane: Lane,
+pub struct VerdictStripProps {
+    pub lane: PropertyStatus,
     /// The number of steps that the full width represents.
     pub steps: u32,
 }
@@ -40,10 +40,10 @@ pub struct StripProps {
 /// One property's strip as a standalone SVG. It is decorative: the verdict is shown as text beside
 /// it.
 #[component]
-pub fn Strip(props: &StripProps) -> Html {
+pub fn VerdictStrip(props: &VerdictStripProps) -> Html {
     html! {
         <svg class="strips alone" viewBox="0 0 1000 6" preserveAspectRatio="none" aria-hidden="true">
-            { strip(0, &props.lane, props.steps) }
+            { verdict_strip(0, &props.lane, props.steps) }
         </svg>
     }
 }

@@ -39,10 +39,10 @@ pub fn Tabs(props: &TabsProps) -> Html {
             }
         })
     };
-    let tab = |(place, word): (usize, &AttrValue)| {
+    let tab = |(index, word): (usize, &AttrValue)| {
         let onopen = props.onopen.clone();
-        let onclick = Callback::from(move |_: MouseEvent| onopen.emit(place));
-        let open = place == props.open;
+        let onclick = Callback::from(move |_: MouseEvent| onopen.emit(index));
+        let open = index == props.open;
         html! {
             <button type="button" role="tab" class="tab" aria-selected={open.to_string()}
                 tabindex={if open { "0" } else { "-1" }} {onclick}>{ word }</button>

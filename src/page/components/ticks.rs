@@ -4,10 +4,14 @@ use std::collections::BTreeSet;
 use yew::prelude::*;
 
 /// The ids of the checked processes.
-pub type Ticked = BTreeSet<u32>;
+pub type CheckedProcesses = BTreeSet<u32>;
 
 /// A checkbox that toggles `process` in the set.
-pub fn tick(ticked: &UseStateHandle<Ticked>, process: u32, name: &str) -> Html {
+pub fn process_checkbox(
+    ticked: &UseStateHandle<CheckedProcesses>,
+    process: u32,
+    name: &str,
+) -> Html {
     let (checked, ticked) = (ticked.contains(&process), ticked.clone());
     let onchange = Callback::from(move |_: Event| {
         let mut now = (*ticked).clone();

@@ -1,32 +1,37 @@
 //! Playback controls shared by the page and embeds: play button, speed selector and scrubber.
 
-use super::button::Tool;
+use super::button::IconButton;
 use super::icons;
-use crate::session::Handle;
+use crate::session::SessionHandle;
 use crate::state::PlaybackAction;
 use crate::state::pacing::SPEEDS;
 use crate::texts;
-use bivalent_wire::View;
+use bivalent_wire::RunView;
 use bivalent_wire::words::{Language, Phrase};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// The play/pause button.
-pub fn play(session: &Handle, language: Language, view: &View, playing: bool) -> Html {
+pub fn play_button(
+    session: &SessionHandle,
+    language: Language,
+    view: &RunView,
+    playing: bool,
+) -> Html {
     let session = session.clone();
-    let onclick = Callback::from(move |()| session.toggle());
+    let onclick = Callback::from(move |()| session.toggle_playback());
     let (icon, word) = match playing {
         true => (icons::pause(), texts::PAUSE),
         false => (icons::play(), texts::PLAY),
     };
     html! {
-        <Tool class="primary" {icon} label={word.say(language)} key_hint={texts::KEY_SPACE.say(language)}
+        <IconButton class="primary" {icon} label={word.say(language)} key_hint={texts::KEY_SPACE.say(language)}
             disabled={view.quiescent && view.step == 0} {onclick} />
     }
 }
 
 /// The speed selector. `speed` is an index into [`SPEEDS`].
-pub fn speed(session: &Handle, language: Language, speed: usize) -> Html {
+pub fn speed_select(session: &SessionHandle, language: Language, speed: usize) -> Html {
     let session = session.clone();
     let onchange = Callback::from(move |event: Event| {
         let chosen = event.target_dyn_into::<HtmlSelectElement>();
@@ -34,9 +39,9 @@ pub fn speed(session: &Handle, language: Language, speed: usize) -> Html {
             session.dispatch(PlaybackAction::Speed(speed));
         }
     });
-    let option = |(place, (name, _)): (usize, &(Phrase, f64))| {
+    let option = |(index, (name, _)): (usize, &(Phrase, f64))| {
         html! {
-            <option value={place.to_string()} selected={place == speed}>{ name.say(language) }</option>
+            <option value={index.to_string()} selected={index == speed}>{ name.say(language) }</option>
         }
     };
     html! {
@@ -50,7 +55,7 @@ pub fn speed(session: &Handle, language: Language, speed: usize) -> Html {
 }
 
 /// The slider that seeks to any step.
-pub fn scrubber(session: &Handle, language: Language, view: &View) -> Html {
+pub fn scrubber(session: &SessionHandle, language: Language, view: &RunView) -> Html {
     let session = session.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         let range = event.target_dyn_into::<HtmlInputElement>();

@@ -1,11 +1,12 @@
 //! The printable version of a worksheet: each task with its diagram, its answers and a QR code.
 
-use crate::context::{Page, use_page};
+use crate::context::{PageContext, use_page};
 use crate::platform::{browser, files};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{
-    Answer, Asks, Choice, Command, Exercises, Figure, Question, Worksheet, without_question,
+    Answer, AnswerOption, Command, ExerciseList, FigureOptions, Question, QuestionKind, Worksheet,
+    without_question,
 };
 use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::*;
@@ -30,36 +31,36 @@ const QUIET_ZONE: i32 = 4;
 /// The maximum length of a worksheet URL that gets a QR code. The code is then at most 45 mm wide.
 const MAX_SHEET_ADDRESS: usize = 640;
 /// The prefix of history links.
-const HISTORY: &str = "#v1/history";
+const HISTORY_PREFIX: &str = "#v1/history";
 const ANSWER: Phrase = phrase!("Answer:", "答案：");
 
 #[derive(PartialEq, Properties)]
-pub struct PaperProps {
+pub struct PrintableWorksheetProps {
     pub title: String,
     /// The links of the tasks.
     pub tasks: Vec<String>,
     /// The URL of the whole worksheet.
     pub address: String,
     /// The built-in exercises, which have short URLs.
-    pub all: Exercises,
+    pub all: ExerciseList,
 }
 
 #[component]
-pub fn Paper(props: &PaperProps) -> Html {
+pub fn PrintableWorksheet(props: &PrintableWorksheetProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    let PaperProps { title, tasks, address, all } = props;
-    let sheet_code = (address.len() <= MAX_SHEET_ADDRESS).then(|| code(address)).flatten();
+    let PrintableWorksheetProps { title, tasks, address, all } = props;
+    let sheet_code = (address.len() <= MAX_SHEET_ADDRESS).then(|| qr_code(address)).flatten();
     let onprint = Callback::from(|_: MouseEvent| browser::print());
     let task = |task: &String| {
         let Ok(Some(question)) = Question::of_link(task) else { return html! {} };
         let short = short_address(all, std::slice::from_ref(task), "");
-        let code = code(&short.clone().unwrap_or_else(|| browser::address() + task));
+        let code = qr_code(&short.clone().unwrap_or_else(|| browser::page_url() + task));
         html! {
             <li key={task.clone()}>
                 { code.clone() }
                 <p>{ &question.text }</p>
-                if shows_something(task) { <Picture link={without_question(task).to_owned()} /> }
+                if has_diagram(task) { <TaskDiagram link={without_question(task).to_owned()} /> }
                 { answers(page, &question) }
                 if let Some(short) = short { <p class="paper-address">{ short }</p> }
                 if code.is_none() { <p>{ TOO_LONG.say(language) }</p> }
@@ -86,31 +87,33 @@ pub fn Paper(props: &PaperProps) -> Html {
 }
 
 /// Returns the `?exercise=a,b` URL of these tasks, if all of them are built-in exercises.
-pub fn short_address(all: &Exercises, tasks: &[String], title: &str) -> Option<String> {
+pub fn short_address(all: &ExerciseList, tasks: &[String], title: &str) -> Option<String> {
     let name = |task: &String| Some(all.with_link(task)?.name.as_str());
     let names: Vec<&str> = tasks.iter().map(name).collect::<Option<_>>()?;
-    Some(browser::address() + &Worksheet::query(&names, title))
+    Some(browser::page_url() + &Worksheet::query(&names, title))
 }
 
 /// Returns true if the task starts with a history or a run past step 0, which is worth drawing.
-fn shows_something(link: &str) -> bool {
+fn has_diagram(link: &str) -> bool {
     let link = without_question(link);
-    link.starts_with(HISTORY) || link.contains("at=") && !link.ends_with("at=0")
+    link.starts_with(HISTORY_PREFIX) || link.contains("at=") && !link.ends_with("at=0")
 }
 
-fn answers(page: &Page, question: &Question) -> Html {
+fn answers(page: &PageContext, question: &Question) -> Html {
     match &question.asks {
-        Asks::Answers(answers) if !answers.is_typed => {
-            let option = |Choice { text, .. }: &Choice| html! { <li>{ text }</li> };
+        QuestionKind::Answers(answers) if !answers.is_typed => {
+            let option = |AnswerOption { text, .. }: &AnswerOption| html! { <li>{ text }</li> };
             html! { <ol class="paper-answers">{ for answers.options.iter().map(option) }</ol> }
         }
-        Asks::Answers(_) => html! { <p class="paper-line">{ ANSWER.say(page.language) }</p> },
-        Asks::Task(_) => html! {},
+        QuestionKind::Answers(_) => {
+            html! { <p class="paper-line">{ ANSWER.say(page.language) }</p> }
+        }
+        QuestionKind::Task(_) => html! {},
     }
 }
 
 /// Renders a URL as a QR code. Returns `None` if it is too long.
-fn code(address: &str) -> Option<Html> {
+fn qr_code(address: &str) -> Option<Html> {
     let code = QrCode::encode_text(address, QrCodeEcc::Low).ok()?;
     let size = code.size();
     let dark = |(x, y): (i32, i32)| code.get_module(x, y).then(|| format!("M{x} {y}h1v1h-1z"));
@@ -126,25 +129,25 @@ fn code(address: &str) -> Option<Html> {
 }
 
 #[derive(PartialEq, Properties)]
-struct PictureProps {
+struct TaskDiagramProps {
     link: String,
 }
 
 /// The diagram of the run at the start of the task.
 #[component]
-fn Picture(props: &PictureProps) -> Html {
+fn TaskDiagram(props: &TaskDiagramProps) -> Html {
     let page = use_page();
     let source = use_state_eq(|| None::<AttrValue>);
     use_effect_with(props.link.clone(), {
         let (session, source) = (page.session, source.setter());
         move |link| {
             // The full drawing of a history lists its verdicts, which may give away the answer.
-            let small = link.starts_with(HISTORY);
-            let figure = Figure { small, ..Figure::default() };
+            let small = link.starts_with(HISTORY_PREFIX);
+            let figure = FigureOptions { small, ..FigureOptions::default() };
             let command = Command::Draw { link: Some(link.clone()), step: None, figure };
-            session.ask_for(command, move |answer| {
+            session.request_then(command, move |answer| {
                 if let Answer::Drawing(picture) = answer {
-                    source.set(Some(files::drawing(picture).into()));
+                    source.set(Some(files::svg_data_url(picture).into()));
                 }
             });
         }

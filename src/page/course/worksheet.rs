@@ -1,10 +1,10 @@
 //! The navigation of a worksheet: its tasks, their completion and the link to submit.
 
-use crate::components::{CopyField, Fold};
+use crate::components::{Collapsible, CopyField};
 use crate::context::use_page;
 use crate::platform::browser;
-use crate::state::worksheet::Working;
-use crate::state::{CourseAction, State, progress};
+use crate::state::worksheet::OpenWorksheet;
+use crate::state::{CourseAction, PageState, progress};
 use bivalent_wire::Question;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -30,18 +30,18 @@ const UNSAVED: Phrase = phrase!(
 );
 
 /// The navigation bar of the open worksheet, if any.
-pub fn steps(state: &State) -> Html {
-    let Some(working) = state.course.working.clone() else { return html! {} };
-    html! { <Steps {working} /> }
+pub fn worksheet_nav(state: &PageState) -> Html {
+    let Some(working) = state.course.open_worksheet.clone() else { return html! {} };
+    html! { <WorksheetNav {working} /> }
 }
 
 #[derive(PartialEq, Properties)]
-struct StepsProps {
-    working: Working,
+struct WorksheetNavProps {
+    working: OpenWorksheet,
 }
 
 #[component]
-fn Steps(props: &StepsProps) -> Html {
+fn WorksheetNav(props: &WorksheetNavProps) -> Html {
     let page = &use_page();
     let (language, working) = (page.language, &props.working);
     use_effect_with(page.session.clone(), |session| {
@@ -49,45 +49,45 @@ fn Steps(props: &StepsProps) -> Html {
         browser::listen("storage", move |_| session.dispatch(CourseAction::ReloadProgress))
     });
     let is_saved = *use_memo(working.clone(), |_| browser::is_embedded() || progress::is_saved());
-    let turn = |place: usize| {
+    let turn = |index: usize| {
         let (session, working) = (page.session.clone(), working.clone());
         Callback::from(move |_: MouseEvent| {
             let mut working = working.clone();
-            working.turn_to(place);
-            session.dispatch(CourseAction::Work(Some(working.clone())));
-            session.open_one(working.task(), false);
+            working.go_to(index);
+            session.dispatch(CourseAction::SetWorksheet(Some(working.clone())));
+            session.open_single(working.task(), false);
         })
     };
-    let (count, done) = (working.sheet.tasks.len(), working.done.len());
-    let step = |place: usize| {
-        let number = place + 1;
-        let is_done = working.done.contains_key(&place);
+    let (count, done) = (working.worksheet.tasks.len(), working.solutions.len());
+    let step = |index: usize| {
+        let number = index + 1;
+        let is_done = working.solutions.contains_key(&index);
         let label = match is_done {
             true => say!(language, "Exercise {number}, done", "第 {number} 题，已完成"),
             false => say!(language, "Exercise {number}", "第 {number} 题"),
         };
-        let current = (place == working.place).then_some("step");
+        let current = (index == working.task_index).then_some("step");
         html! {
             <button type="button" class={classes!("worksheet-step", is_done.then_some("done"))}
-                aria-label={label} aria-current={current} onclick={turn(place)}>
+                aria-label={label} aria-current={current} onclick={turn(index)}>
                 { number }{ if is_done { " ✓" } else { "" } }
             </button>
         }
     };
-    let next = working.next().filter(|next| *next != working.place);
+    let next = working.next_unsolved().filter(|next| *next != working.task_index);
     html! {
         <div class="worksheet">
-            <strong>{ &working.sheet.title }</strong>
+            <strong>{ &working.worksheet.title }</strong>
             <nav aria-label={TASKS.say(language)}>{ for (0..count).map(step) }</nav>
             <span class="quiet">{ say!(language, "{done} of {count} done", "已完成 {done} / {count}") }</span>
-            if let Some(by) = working.handed_in_by.as_ref().filter(|by| !by.is_empty()) {
+            if let Some(by) = working.submitted_by.as_ref().filter(|by| !by.is_empty()) {
                 <span class="quiet">{ say!(language, "Signed: {by}", "署名：{by}") }</span>
             }
-            if let Some(next) = next.filter(|_| working.done.contains_key(&working.place)) {
+            if let Some(next) = next.filter(|_| working.solutions.contains_key(&working.task_index)) {
                 <button type="button" class="deed primary" onclick={turn(next)}>{ NEXT.say(language) }</button>
             }
             if done > 0 {
-                <Fold title={HAND_IN.say(language)}><HandInAll working={working.clone()} /></Fold>
+                <Collapsible title={HAND_IN.say(language)}><WorksheetSubmission working={working.clone()} /></Collapsible>
             }
             if !is_saved { <p class="warning" role="alert">{ UNSAVED.say(language) }</p> }
         </div>
@@ -95,26 +95,27 @@ fn Steps(props: &StepsProps) -> Html {
 }
 
 #[component]
-fn HandInAll(props: &StepsProps) -> Html {
+fn WorksheetSubmission(props: &WorksheetNavProps) -> Html {
     let language = use_page().language;
     let working = &props.working;
-    let signed = working.sheet.tasks.iter().find_map(|task| Question::of_link(task).ok()??.signed);
+    let signed =
+        working.worksheet.tasks.iter().find_map(|task| Question::of_link(task).ok()??.signed);
     let by = use_state_eq(|| {
-        let kept = || browser::kept(browser::SIGNATURE);
-        working.handed_in_by.clone().or_else(kept).unwrap_or_default()
+        let saved = || browser::load_local(browser::SIGNATURE_KEY);
+        working.submitted_by.clone().or_else(saved).unwrap_or_default()
     });
     let oninput = {
         let by = by.clone();
         Callback::from(move |event: InputEvent| {
             if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-                browser::keep(browser::SIGNATURE, &field.value());
+                browser::save_local(browser::SIGNATURE_KEY, &field.value());
                 by.set(field.value());
             }
         })
     };
     let is_signed = signed.is_none() || !by.trim().is_empty();
     let label = signed.unwrap_or_else(|| SIGNATURE.say(language).to_owned());
-    let solution = working.solution(by.trim()).filter(|_| is_signed);
+    let solution = working.submission_link(by.trim()).filter(|_| is_signed);
     html! {
         <div class="hand-in">
             <label class="ask-text">
@@ -122,7 +123,7 @@ fn HandInAll(props: &StepsProps) -> Html {
                 <input type="text" maxlength="100" value={(*by).clone()} {oninput} />
             </label>
             if let Some(solution) = solution {
-                <CopyField label={SOLUTIONS.say(language)} text={browser::address() + &solution} copy={COPY} />
+                <CopyField label={SOLUTIONS.say(language)} text={browser::page_url() + &solution} copy={COPY} />
                 <p class="quiet">{ KEEP_LINK.say(language) }</p>
             } else {
                 <p class="quiet">{ SIGN_FIRST.say(language) }</p>

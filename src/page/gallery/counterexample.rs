@@ -1,13 +1,13 @@
 //! The scenario that exposes a seeded bug, and the button that opens it.
 
 use super::scenarios;
-use crate::context::Page;
+use crate::context::PageContext;
 use bivalent_wire::say;
-use bivalent_wire::{Gallery, ParameterView, ScenarioView, Status};
+use bivalent_wire::{Gallery, ParameterView, ScenarioView, VerdictStatus};
 use yew::prelude::*;
 
 /// Returns a scenario in which the seeded bug that `parameter` enables makes a property fail.
-pub fn conviction<'a>(
+pub fn bug_scenario<'a>(
     gallery: &'a Gallery,
     protocol: &str,
     parameter: &ParameterView,
@@ -16,14 +16,14 @@ pub fn conviction<'a>(
     protocol.scenarios.iter().find(|scenario| {
         let mut broken = scenario.broken.iter();
         broken.any(|(name, value)| (name, value) == (&parameter.name, &parameter.value))
-            && scenario.expect.iter().any(|expected| expected.verdict != Status::Holds)
+            && scenario.expect.iter().any(|expected| expected.verdict != VerdictStatus::Holds)
     })
 }
 
 /// Describes what triggers a seeded bug, with a button that opens its scenario.
-pub fn provoked(page: &Page, scenario: &ScenarioView) -> Html {
+pub fn bug_scenario_hint(page: &PageContext, scenario: &ScenarioView) -> Html {
     let (session, link) = (page.session.clone(), scenario.link.clone());
-    let onclick = Callback::from(move |_: MouseEvent| scenarios::show(&session, &link));
+    let onclick = Callback::from(move |_: MouseEvent| scenarios::open_scenario(&session, &link));
     let ScenarioView { title, about, .. } = scenario;
     html! {
         <div class="provoked">

@@ -1,16 +1,16 @@
 //! The table of which protocol tolerates which failure model. It is computed row by row, and each
 //! cell links to a run.
 
-use super::scenarios::{Plate, show};
+use super::scenarios::{Thumbnail, open_scenario};
 use crate::components::icons;
-use crate::context::{Page, use_page};
+use crate::context::{PageContext, use_page};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use crate::platform::viewport::use_shade;
+use crate::platform::viewport::use_resolved_theme;
 use crate::state::{Dialog, LayoutAction};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Answer, Command, FailureCell, FailureRow, Shade, Status};
+use bivalent_wire::{Answer, ColourTheme, Command, FailureCell, FailureRow, VerdictStatus};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -29,56 +29,56 @@ const SOURCE: Phrase = phrase!(
     "Needed: how many processes there have to be in theory, if one fails so and messages are in time in the end (Dwork, Lynch, Stockmeyer 1988). A process that forgets may say the opposite of what it said before: whoever reckons with lies survives that too.",
     "至少需要：如果有一个进程这样失效，而消息最终能及时到达，理论上需要多少个进程（Dwork、Lynch、Stockmeyer，1988）。忘了一切的进程可能说出与之前相反的话：能对付说谎的协议，也能对付它。"
 );
-const WELL: Phrase = phrase!("survives", "能容忍");
+const SURVIVES: Phrase = phrase!("survives", "能容忍");
 const WAITS: Phrase = phrase!("the others may wait for ever", "其余进程可能永远等待");
 const BREAKS: Phrase = phrase!("a promise can be broken", "可能违反承诺");
-const UNMADE: Phrase = phrase!("not made for it", "不考虑这种故障");
+const NOT_APPLICABLE: Phrase = phrase!("not made for it", "不考虑这种故障");
 
 /// Requests the rows one by one until the table is complete or closed.
 #[derive(Clone)]
-struct Survey {
-    page: Page,
+struct RowLoader {
+    page: PageContext,
     is_wanted: Rc<Cell<bool>>,
     rows: UseStateSetter<Vec<FailureRow>>,
 }
 
-impl Survey {
-    fn go_on(self, mut known: Vec<FailureRow>) {
+impl RowLoader {
+    fn load_next(self, mut known: Vec<FailureRow>) {
         self.rows.set(known.clone());
         let fail = Command::Fail { row: known.len() as u32 };
-        self.page.session.clone().ask_for(fail, move |answer| {
+        self.page.session.clone().request_then(fail, move |answer| {
             if let Answer::Failures(Some(row)) = answer
                 && self.is_wanted.get()
             {
                 known.push(row.clone());
-                self.go_on(known);
+                self.load_next(known);
             }
         });
     }
 }
 
 /// The number of steps shown in each run's thumbnail.
-const STEPS: u32 = 30;
+const THUMBNAIL_STEPS: u32 = 30;
 
 #[derive(PartialEq, Properties)]
-pub struct FailuresProps {
+pub struct FailureTableProps {
     pub theme: Theme,
 }
 
 /// The failure table, which grows as rows are computed.
 #[component]
-pub fn Failures(props: &FailuresProps) -> Html {
+pub fn FailureTable(props: &FailureTableProps) -> Html {
     let page = &use_page();
-    let shade = use_shade(props.theme);
+    let shade = use_resolved_theme(props.theme);
     let language = page.language;
     let rows = use_state_eq(Vec::new);
     let chosen = use_state_eq(|| None::<usize>);
     use_effect_with((), {
         let is_wanted = Rc::new(Cell::new(true));
-        let survey =
-            Survey { page: page.clone(), is_wanted: is_wanted.clone(), rows: rows.setter() };
+        let loader =
+            RowLoader { page: page.clone(), is_wanted: is_wanted.clone(), rows: rows.setter() };
         move |()| {
-            survey.go_on(Vec::new());
+            loader.load_next(Vec::new());
             move || is_wanted.set(false)
         }
     });
@@ -94,7 +94,7 @@ pub fn Failures(props: &FailuresProps) -> Html {
 }
 
 /// A button that opens the failure table.
-pub fn entry(page: &Page) -> Html {
+pub fn entry(page: &PageContext) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(LayoutAction::OpenDialog(Dialog::FaultTolerance));
@@ -107,14 +107,14 @@ pub fn entry(page: &Page) -> Html {
     }
 }
 
-fn table(page: &Page, rows: &[FailureRow], chosen: &UseStateHandle<Option<usize>>) -> Html {
+fn table(page: &PageContext, rows: &[FailureRow], chosen: &UseStateHandle<Option<usize>>) -> Html {
     let names = rows.first().map(|row| row.cells.as_slice()).unwrap_or_default();
     let name = |(column, cell): (usize, &FailureCell)| {
         let is_chosen = **chosen == Some(column);
         let setter = chosen.setter();
         let onclick = Callback::from(move |_: MouseEvent| {
             setter.set((!is_chosen).then_some(column));
-            browser::next_frame(|_| browser::reveal_part(".side-by-side", ".sheet"));
+            browser::next_frame(|_| browser::reveal_selector(".side-by-side", ".sheet"));
         });
         html! {
             <th scope="col">
@@ -139,17 +139,21 @@ fn table(page: &Page, rows: &[FailureRow], chosen: &UseStateHandle<Option<usize>
 }
 
 /// Thumbnails of one protocol's runs, one per failure model.
-fn side_by_side((page, shade): (&Page, Shade), rows: &[FailureRow], column: usize) -> Html {
+fn side_by_side(
+    (page, shade): (&PageContext, ColourTheme),
+    rows: &[FailureRow],
+    column: usize,
+) -> Html {
     let run = |row: &FailureRow| {
         let cell = &row.cells[column];
-        let fate = cell.fate?;
+        let verdict = cell.fate?;
         let (session, link) = (page.session.clone(), cell.link.clone());
-        let onclick = Callback::from(move |_: MouseEvent| show(&session, &link));
+        let onclick = Callback::from(move |_: MouseEvent| open_scenario(&session, &link));
         Some(html! {
             <li key={cell.link.clone()}>
                 <button type="button" class="scenario" {onclick}>
-                    <Plate {shade} link={cell.link.clone()} step={STEPS} />
-                    <span class="scenario-title">{ icons::verdict(fate) }{ " " }{ &row.title }</span>
+                    <Thumbnail {shade} link={cell.link.clone()} step={THUMBNAIL_STEPS} />
+                    <span class="scenario-title">{ icons::verdict(verdict) }{ " " }{ &row.title }</span>
                     <span class="scenario-about">{ &cell.told }</span>
                 </button>
             </li>
@@ -164,41 +168,45 @@ fn side_by_side((page, shade): (&Page, Shade), rows: &[FailureRow], column: usiz
     }
 }
 
-fn line(page: &Page, row: &FailureRow) -> Html {
+fn line(page: &PageContext, row: &FailureRow) -> Html {
     html! {
         <tr key={row.title.clone()}>
             <th scope="row">
                 { &row.title }
                 <span class="quiet">{ &row.about }</span>
             </th>
-            { for row.cells.iter().map(|cell| html! { <td>{ sign(page, cell) }</td> }) }
+            { for row.cells.iter().map(|cell| html! { <td>{ verdict_button(page, cell) }</td> }) }
             <td class="quiet">{ if row.needed.is_empty() { "–" } else { &row.needed } }</td>
         </tr>
     }
 }
 
-fn sign(page: &Page, cell: &FailureCell) -> Html {
-    let Some(fate) = cell.fate else {
+fn verdict_button(page: &PageContext, cell: &FailureCell) -> Html {
+    let Some(verdict) = cell.fate else {
         return html! { <span class="quiet" title={cell.told.clone()}>{ "–" }</span> };
     };
     let (session, link) = (page.session.clone(), cell.link.clone());
-    let onclick = Callback::from(move |_: MouseEvent| show(&session, &link));
+    let onclick = Callback::from(move |_: MouseEvent| open_scenario(&session, &link));
     let label = format!("{}: {}", cell.protocol, cell.told);
     html! {
         <button type="button" class="tool" aria-label={label} title={cell.told.clone()} {onclick}>
-            { icons::verdict(fate) }
+            { icons::verdict(verdict) }
         </button>
     }
 }
 
-fn legend(page: &Page) -> Html {
-    let signs = [(Status::Holds, WELL), (Status::Pending, WAITS), (Status::Violated, BREAKS)];
+fn legend(page: &PageContext) -> Html {
+    let signs = [
+        (VerdictStatus::Holds, SURVIVES),
+        (VerdictStatus::Pending, WAITS),
+        (VerdictStatus::Violated, BREAKS),
+    ];
     html! {
         <p class="legend">
             { for signs.map(|(status, words)| html! {
                 <span>{ icons::verdict(status) }{ " " }{ words.say(page.language) }</span>
             }) }
-            <span>{ "– " }{ UNMADE.say(page.language) }</span>
+            <span>{ "– " }{ NOT_APPLICABLE.say(page.language) }</span>
         </p>
     }
 }

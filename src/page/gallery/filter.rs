@@ -1,9 +1,9 @@
 //! Keyword search in the gallery. It uses no browser APIs.
 
-use bivalent_wire::{Gallery, LessonEntry, ProtocolView, ScenarioView, Subject};
+use bivalent_wire::{Gallery, LessonEntry, ProtocolView, ScenarioView, SearchTopic};
 
 #[derive(Debug, Default, PartialEq)]
-pub struct Found<'a> {
+pub struct GalleryMatches<'a> {
     /// A notice that the gallery lacks the subject and that the results are only related to it.
     pub missing: Option<&'a str>,
     pub lessons: Vec<&'a LessonEntry>,
@@ -16,20 +16,20 @@ pub struct Found<'a> {
 pub fn find<'a>(
     gallery: &'a Gallery,
     lessons: &'a [LessonEntry],
-    sought: &str,
-) -> Option<Found<'a>> {
-    let sought = plain(sought);
-    if sought.is_empty() {
+    query: &str,
+) -> Option<GalleryMatches<'a>> {
+    let query = normalize(query);
+    if query.is_empty() {
         return None;
     }
-    let occurs = |said: &[&str]| {
-        let said = plain(&said.join(" "));
-        sought.split(' ').all(|word| said.contains(word))
+    let occurs = |texts: &[&str]| {
+        let texts = normalize(&texts.join(" "));
+        query.split(' ').all(|word| texts.contains(word))
     };
-    let subjects: Vec<&Subject> = gallery
+    let subjects: Vec<&SearchTopic> = gallery
         .subjects
         .iter()
-        .filter(|subject| subject.names.iter().any(|name| is_called(&plain(name), &sought)))
+        .filter(|subject| subject.names.iter().any(|name| matches_name(&normalize(name), &query)))
         .collect();
     let leads_to = |protocol: &ProtocolView, scenario: &ScenarioView| {
         let run = format!("{}/{}", protocol.name, scenario.name);
@@ -48,7 +48,7 @@ pub fn find<'a>(
         occurs(&[&lesson.title, &lesson.about])
             || subjects.iter().any(|subject| subject.lessons.contains(&lesson.id))
     };
-    Some(Found {
+    Some(GalleryMatches {
         missing: subjects.iter().find_map(|subject| subject.missing.as_deref()),
         lessons: lessons.iter().filter(is_read).collect(),
         runs: gallery.all().filter_map(of).collect(),
@@ -56,21 +56,21 @@ pub fn find<'a>(
 }
 
 /// Converts to lower case, replaces hyphens with spaces and collapses whitespace.
-fn plain(text: &str) -> String {
+fn normalize(text: &str) -> String {
     let text = text.to_lowercase().replace(['-', '‑'], " ");
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Returns true if the query equals `name`, is a prefix of it, or contains it as whole words.
 /// Chinese has no spaces, so it is matched by substring.
-fn is_called(name: &str, sought: &str) -> bool {
-    const FEWEST_LETTERS: usize = 3;
+fn matches_name(name: &str, sought: &str) -> bool {
+    const MIN_PREFIX_LEN: usize = 3;
     if !name.is_ascii() {
         let is_part = sought.chars().count() > 1 && name.contains(sought);
         return is_part || sought.contains(name);
     }
     let has = || format!(" {sought} ").contains(&format!(" {name} "));
-    name == sought || has() || (sought.len() >= FEWEST_LETTERS && name.starts_with(sought))
+    name == sought || has() || (sought.len() >= MIN_PREFIX_LEN && name.starts_with(sought))
 }
 
 #[cfg(test)]
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn the_words_of_a_syllabus_lead_to_lessons_and_runs_in_both_languages() {
+    fn syllabus_terms_find_lessons_and_runs_in_both_languages() {
         for (sought, lesson, run) in [
             ("2pc", "adversary", "commit/blocked"),
             ("Two-phase commit", "adversary", "commit/blocked"),
@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_missing_is_said_to_be_and_what_comes_closest_is_shown() {
+    fn missing_subject_is_reported_with_closest_matches() {
         for (sought, closest) in
             [("Redis", "primary-backup"), ("哨兵", "primary-backup"), ("gossip", "primary-backup")]
         {
@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn all_words_have_to_occur() {
+    fn search_requires_all_words() {
         assert_eq!(found(English, "forgotten VOTE").1, found(English, "vote forgotten").1);
         assert!(!found(English, "forgotten vote").1.is_empty());
         assert_eq!(found(English, "vote xyzzy"), (false, Vec::new()));

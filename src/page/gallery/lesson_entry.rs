@@ -1,30 +1,30 @@
 //! A lesson as a list item, and the hook that fetches the list.
 
-use crate::context::Page;
+use crate::context::PageContext;
 use crate::platform::browser;
-use crate::session::lesson::{self, Progress};
+use crate::session::lesson::{self, LessonProgress};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{LessonEntry, Lessons};
+use bivalent_wire::{LessonEntry, LessonList};
 use yew::prelude::*;
 
 /// Loads the list of lessons. Returns `None` while loading and `Some(None)` on failure.
 #[hook]
-pub fn use_lessons(language: Language) -> Option<Option<Lessons>> {
-    let heard = use_state(|| None);
-    let setter = heard.setter();
+pub fn use_lessons(language: Language) -> Option<Option<LessonList>> {
+    let loaded = use_state(|| None);
+    let setter = loaded.setter();
     use_effect_with(language, move |language| {
         lesson::list(*language, move |lessons| setter.set(Some(lessons)));
     });
-    (*heard).clone()
+    (*loaded).clone()
 }
 
 /// A button that opens a lesson and shows the progress in it.
-pub fn lesson_entry(page: &Page, lesson: &LessonEntry) -> Html {
+pub fn lesson_entry(page: &PageContext, lesson: &LessonEntry) -> Html {
     let language = page.language;
-    let Progress { at, done, .. } = Progress::of(&lesson.id);
+    let LessonProgress { last_beat, done, .. } = LessonProgress::load(&lesson.id);
     let (minutes, beats, done) = (lesson.minutes, lesson.beats, done.len());
-    let length = match at {
+    let length = match last_beat {
         None => {
             say!(language, "{beats} parts, {minutes} minutes", "{beats} 小节，约 {minutes} 分钟")
         }
@@ -37,7 +37,7 @@ pub fn lesson_entry(page: &Page, lesson: &LessonEntry) -> Html {
     let (session, id) = (page.session.clone(), lesson.id.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         browser::leave_dialog();
-        lesson::begin(&session, &id, at.unwrap_or(0));
+        lesson::open_lesson(&session, &id, last_beat.unwrap_or(0));
     });
     html! {
         <li key={lesson.id.clone()}>

@@ -2,9 +2,9 @@
 
 use super::fault_tolerance;
 use super::lesson_entry::{lesson_entry, use_lessons};
-use super::papers::Tour;
-use crate::context::{Page, use_page};
-use crate::state::{Dialog, LayoutAction, Shared};
+use super::papers::PaperList;
+use crate::context::{PageContext, use_page};
+use crate::state::{Dialog, IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::Gallery;
 use bivalent_wire::phrase;
@@ -12,7 +12,7 @@ use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
 const LOADING: Phrase = phrase!("Loading the lessons", "正在加载课程");
-const NONE: Phrase = phrase!(
+const LOAD_FAILED: Phrase = phrase!(
     "The lessons could not be loaded. Check the connection and try again.",
     "无法加载课程。请检查网络连接后重试。"
 );
@@ -26,19 +26,19 @@ const ABOUT: Phrase = phrase!(
 );
 
 #[derive(PartialEq, Properties)]
-pub struct LessonListProps {
+pub struct LessonIndexProps {
     /// The gallery, whose papers the tour lists. `None` until it is loaded.
-    pub gallery: Option<Shared<Gallery>>,
+    pub gallery: Option<IdentityRc<Gallery>>,
 }
 
 /// The lessons in their recommended order.
 #[component]
-pub fn LessonList(props: &LessonListProps) -> Html {
+pub fn LessonIndex(props: &LessonIndexProps) -> Html {
     let page = &use_page();
     let language = page.language;
     let list = match use_lessons(language) {
         None => html! { <p role="status">{ LOADING.say(language) }</p> },
-        Some(None) => html! { <p role="alert">{ NONE.say(language) }</p> },
+        Some(None) => html! { <p role="alert">{ LOAD_FAILED.say(language) }</p> },
         Some(Some(lessons)) => {
             let entries = lessons.lessons.iter().map(|lesson| lesson_entry(page, lesson));
             html! { <ol class="plain lesson-list">{ for entries }</ol> }
@@ -50,13 +50,13 @@ pub fn LessonList(props: &LessonListProps) -> Html {
             { fault_tolerance::entry(page) }
             { exercises_entry(page) }
             { list }
-            if let Some(gallery) = &props.gallery { <Tour gallery={gallery.clone()} /> }
+            if let Some(gallery) = &props.gallery { <PaperList gallery={gallery.clone()} /> }
         </>
     }
 }
 
 /// The button that opens the list of exercises.
-fn exercises_entry(page: &Page) -> Html {
+fn exercises_entry(page: &PageContext) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(LayoutAction::OpenDialog(Dialog::Exercises))

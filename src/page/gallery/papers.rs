@@ -1,25 +1,25 @@
 //! A chronological list of the papers behind the protocols, each with a lesson or a run.
 
-use super::scenarios::show;
-use crate::context::{Page, use_page};
+use super::scenarios::open_scenario;
+use crate::context::{PageContext, use_page};
 use crate::platform::browser;
 use crate::session::lesson;
-use crate::state::Shared;
+use crate::state::IdentityRc;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Gallery, MilestoneView, Play};
+use bivalent_wire::{Gallery, MilestoneTarget, MilestoneView};
 use yew::prelude::*;
 
 const TITLE: Phrase = phrase!("The field, paper by paper", "从论文看这个领域的历史");
 
 #[derive(PartialEq, Properties)]
-pub struct TourProps {
-    pub gallery: Shared<Gallery>,
+pub struct PaperListProps {
+    pub gallery: IdentityRc<Gallery>,
 }
 
 /// The papers by year. Each opens a lesson or a run.
 #[component]
-pub fn Tour(props: &TourProps) -> Html {
+pub fn PaperList(props: &PaperListProps) -> Html {
     let page = &use_page();
     let mut stops: Vec<_> = props.gallery.all().flat_map(|one| &one.milestones).collect();
     stops.sort_by_key(|stop| stop.year);
@@ -31,15 +31,15 @@ pub fn Tour(props: &TourProps) -> Html {
     }
 }
 
-fn entry(page: &Page, stop: &MilestoneView) -> Html {
+fn entry(page: &PageContext, stop: &MilestoneView) -> Html {
     let MilestoneView { year, idea, paper, play } = stop.clone();
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| match &play {
-        Play::Lesson(name) => {
+        MilestoneTarget::Lesson(name) => {
             browser::leave_dialog();
-            lesson::begin(&session, name, 0);
+            lesson::open_lesson(&session, name, 0);
         }
-        Play::Link(link) => show(&session, link),
+        MilestoneTarget::Link(link) => open_scenario(&session, link),
     });
     html! {
         <li key={paper.clone()}>

@@ -1,22 +1,23 @@
 //! The gallery dialog: recommended scenarios, each algorithm's scenarios by topic, and a search
 //! field.
 
-use super::filter::{Found, find};
+use super::filter::{GalleryMatches, find};
 use super::lesson_entry::{lesson_entry, use_lessons};
 use crate::components::{Tabs, icons};
-use crate::context::{Page, use_page};
+use crate::context::{PageContext, use_page};
 use crate::platform::theme::Theme;
-use crate::platform::viewport::{use_seen, use_shade};
+use crate::platform::viewport::{use_resolved_theme, use_seen};
 use crate::platform::{browser, files};
-use crate::session::Handle;
-use crate::state::{LayoutAction, Shared};
+use crate::session::SessionHandle;
+use crate::state::{IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
 use bivalent_wire::words::{Phrase, list};
 use bivalent_wire::{
-    Answer, Command, Expectation, Figure, Gallery, ProtocolView, ScenarioView, Shade, Status,
+    Answer, ColourTheme, Command, ExpectedVerdict, FigureOptions, Gallery, ProtocolView,
+    ScenarioView, VerdictStatus,
 };
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -29,7 +30,7 @@ const ALGORITHMS: Phrase = phrase!("All scenarios by algorithm", "按算法浏�
 #[derive(PartialEq, Properties)]
 pub struct GalleryProps {
     pub theme: Theme,
-    pub gallery: Shared<Gallery>,
+    pub gallery: IdentityRc<Gallery>,
     /// The protocol of the open document.
     pub protocol: AttrValue,
     /// The name of the open scenario.
@@ -40,7 +41,7 @@ pub struct GalleryProps {
 #[component]
 pub fn GalleryList(props: &GalleryProps) -> Html {
     let page = &use_page();
-    let list = &List { page, props, shade: use_shade(props.theme) };
+    let list = &GallerySections { page, props, shade: use_resolved_theme(props.theme) };
     let sought = use_state_eq(String::new);
     let chosen = use_state_eq(|| {
         let open = props.gallery.all().position(|protocol| *protocol.name == *props.protocol);
@@ -64,7 +65,7 @@ pub fn GalleryList(props: &GalleryProps) -> Html {
             <input type="search" class="gallery-search" aria-label={label} placeholder={label}
                 maxlength="100" {oninput} />
             <p class="quiet found" role="status">
-                if let Some(found) = &found { { how_many(page, &sought, found) } }
+                if let Some(found) = &found { { result_summary(page, &sought, found) } }
             </p>
             if let Some(found) = found {
                 if !found.lessons.is_empty() {
@@ -80,14 +81,14 @@ pub fn GalleryList(props: &GalleryProps) -> Html {
                     </section>
                 }) }
             } else {
-                { list.start() }
+                { list.recommended() }
                 { list.algorithms(*chosen, &chosen.setter()) }
             }
         </div>
     }
 }
 
-fn how_many(page: &Page, sought: &str, found: &Found<'_>) -> String {
+fn result_summary(page: &PageContext, sought: &str, found: &GalleryMatches<'_>) -> String {
     let (language, sought) = (page.language, sought.trim());
     let runs = match found.runs.iter().map(|(_, scenarios)| scenarios.len()).sum::<usize>() {
         0 => None,
@@ -115,15 +116,15 @@ fn how_many(page: &Page, sought: &str, found: &Found<'_>) -> String {
 }
 
 /// The context shared by the gallery's sections.
-struct List<'a> {
-    page: &'a Page,
+struct GallerySections<'a> {
+    page: &'a PageContext,
     props: &'a GalleryProps,
-    shade: Shade,
+    shade: ColourTheme,
 }
 
-impl List<'_> {
+impl GallerySections<'_> {
     /// The scenarios recommended to newcomers.
-    fn start(&self) -> Html {
+    fn recommended(&self) -> Html {
         let gallery = &self.props.gallery;
         let find = |(protocol, name): &(String, String)| {
             let protocol = gallery.all().find(|one| one.name == *protocol)?;
@@ -143,7 +144,7 @@ impl List<'_> {
         let all: Vec<&ProtocolView> = self.props.gallery.all().collect();
         let Some(protocol) = all.get(chosen) else { return html! {} };
         let choose = choose.clone();
-        let onopen = Callback::from(move |place| choose.set(place));
+        let onopen = Callback::from(move |index| choose.set(index));
         let names: Vec<AttrValue> = all.iter().map(|one| one.title.clone().into()).collect();
         let mut ideas: Vec<&str> = Vec::new();
         for scenario in &protocol.scenarios {
@@ -162,7 +163,7 @@ impl List<'_> {
                 <Tabs {label} words={names} open={chosen} {onopen} />
                 <div role="tabpanel" aria-label={protocol.title.clone()} key={protocol.name.clone()}>
                     <p class="quiet">{ &protocol.about }{ " " }<cite>{ &protocol.paper }</cite></p>
-                    { exercise(self.page, protocol) }
+                    { exercise_button(self.page, protocol) }
                     { for ideas.iter().map(group) }
                 </div>
             </section>
@@ -175,17 +176,17 @@ impl List<'_> {
     }
 
     /// A scenario's card. With `show_protocol`, it also names the algorithm.
-    fn entry(&self, protocol: &ProtocolView, scenario: &ScenarioView, alone: bool) -> Html {
+    fn entry(&self, protocol: &ProtocolView, scenario: &ScenarioView, show_protocol: bool) -> Html {
         let (session, link) = (self.page.session.clone(), scenario.link.clone());
-        let onclick = Callback::from(move |_: MouseEvent| show(&session, &link));
+        let onclick = Callback::from(move |_: MouseEvent| open_scenario(&session, &link));
         let open = *protocol.name == *self.props.protocol
             && self.props.scenario.as_deref() == Some(&*scenario.name);
         html! {
             <li key={scenario.link.clone()}>
                 <button type="button" class="scenario" {onclick} aria-current={open.then_some("true")}>
-                    <Plate shade={self.shade} link={scenario.link.clone()} step={scenario.until} />
+                    <Thumbnail shade={self.shade} link={scenario.link.clone()} step={scenario.until} />
                     <span class="scenario-title">{ &scenario.title }</span>
-                    if alone { <span class="scenario-of">{ &protocol.title }</span> }
+                    if show_protocol { <span class="scenario-of">{ &protocol.title }</span> }
                     <span class="scenario-about">{ &scenario.about }</span>
                     <span class="scenario-expect">{ expectations(self.page, scenario) }</span>
                 </button>
@@ -195,37 +196,40 @@ impl List<'_> {
 }
 
 /// A button that opens the protocol's programming exercise, if it has one.
-pub fn exercise(page: &Page, protocol: &ProtocolView) -> Html {
+pub fn exercise_button(page: &PageContext, protocol: &ProtocolView) -> Html {
     let Some(link) = protocol.exercise.clone() else { return html! {} };
     let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| show(&session, &link));
+    let onclick = Callback::from(move |_: MouseEvent| open_scenario(&session, &link));
     html! {
         <p><button type="button" class="deed" {onclick}>{ WRITE.say(page.language) }</button></p>
     }
 }
 
 /// Closes the open dialog and plays a scenario.
-pub fn show(session: &Handle, link: &str) {
+pub fn open_scenario(session: &SessionHandle, link: &str) {
     browser::leave_dialog();
     session.dispatch(LayoutAction::Close);
-    session.go_to(link, true);
+    session.navigate_to(link, true);
 }
 
 /// The expected verdicts of a scenario. Properties that hold are not listed individually.
-fn expectations(page: &Page, scenario: &ScenarioView) -> Html {
+fn expectations(page: &PageContext, scenario: &ScenarioView) -> Html {
     let language = page.language;
-    let tag = |verdict: Status, words: String| {
+    let tag = |verdict: VerdictStatus, words: String| {
         html! { <span class="expected">{ icons::verdict(verdict) }{ words }</span> }
     };
-    let mut news =
-        scenario.expect.iter().filter(|expected| expected.verdict != Status::Holds).peekable();
+    let mut news = scenario
+        .expect
+        .iter()
+        .filter(|expected| expected.verdict != VerdictStatus::Holds)
+        .peekable();
     if news.peek().is_none() {
-        return tag(Status::Holds, texts::EVERYTHING_HOLDS.say(language).to_owned());
+        return tag(VerdictStatus::Holds, texts::EVERYTHING_HOLDS.say(language).to_owned());
     }
-    let named = |Expectation { lane, title, verdict }: &Expectation| {
+    let named = |ExpectedVerdict { lane, title, verdict }: &ExpectedVerdict| {
         let word = verdict.title_on(lane).say(language);
         let said = match verdict {
-            Status::Impossible if lane != ASSUMPTIONS => {
+            VerdictStatus::Impossible if lane != ASSUMPTIONS => {
                 say!(language, "{title}: {word}", "{title}：已无法实现")
             }
             _ => say!(language, "{title}: {word}", "{title}：{word}"),
@@ -236,8 +240,8 @@ fn expectations(page: &Page, scenario: &ScenarioView) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct PlateProps {
-    pub shade: Shade,
+pub struct ThumbnailProps {
+    pub shade: ColourTheme,
     pub link: AttrValue,
     pub step: u32,
 }
@@ -245,21 +249,21 @@ pub struct PlateProps {
 /// A scenario's thumbnail, drawn once it scrolls into view. It is decorative: the title is shown
 /// beside it.
 #[component]
-pub fn Plate(props: &PlateProps) -> Html {
+pub fn Thumbnail(props: &ThumbnailProps) -> Html {
     let page = &use_page();
     let node = use_node_ref();
     let seen = use_seen(&node);
     let source = use_state_eq(|| None::<AttrValue>);
-    let told = source.setter();
+    let set_source = source.setter();
     use_effect_with((seen, props.shade, page.language), {
         let (session, link, step) = (page.session.clone(), props.link.to_string(), props.step);
         move |(seen, shade, _)| {
-            let figure = Figure { shade: *shade, small: true, ..Figure::default() };
+            let figure = FigureOptions { shade: *shade, small: true, ..FigureOptions::default() };
             let command = Command::Draw { link: Some(link), step: Some(step), figure };
             if *seen {
-                session.ask_for(command, move |answer| {
+                session.request_then(command, move |answer| {
                     if let Answer::Drawing(picture) = answer {
-                        told.set(Some(files::drawing(picture).into()));
+                        set_source.set(Some(files::svg_data_url(picture).into()));
                     }
                 });
             }

@@ -1,74 +1,79 @@
 //! The bars of the history editor. They can be dragged whole or by either end, moved by keys and
 //! clicked into an order.
 
-use super::form::name;
-use crate::components::Mark;
-use crate::context::Page;
-use bivalent_wire::{Item, MOST_CLIENTS, OperationView, OrderView, object_name};
+use super::form::short_label;
+use crate::components::ValueBadge;
+use crate::context::PageContext;
+use bivalent_wire::{
+    ConsistencyVerdictView, HistoryValue, MAX_CLIENTS, OperationView, object_name,
+};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// The width of the resize handle at each end of a bar, in pixels.
-const END: f64 = 12.0;
+const HANDLE_WIDTH: f64 = 12.0;
 
 /// The part of a bar that is dragged.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Part {
+pub enum BarPart {
     Start,
     Whole,
     End,
 }
 
 /// The state of a bar drag.
-pub struct Held {
-    place: usize,
-    part: Part,
+pub struct BarDrag {
+    index: usize,
+    part: BarPart,
     /// The pointer position at the start of the drag.
     at: (f64, f64),
     /// The width of a time unit and the height of a client's line, in pixels.
     unit: (f64, f64),
-    was: OperationView,
+    original: OperationView,
     /// The text of the operation as last sent to the engine.
     sent: String,
 }
 
 /// The end of the time axis, and a setter that freezes it during a drag.
-pub struct Latest {
+pub struct AxisEnd {
     pub now: u32,
-    pub keep: UseStateSetter<Option<u32>>,
+    pub freeze: UseStateSetter<Option<u32>>,
 }
 
 /// The context for rendering operation bars.
-pub struct Line<'a> {
-    pub page: &'a Page,
-    pub latest: &'a Latest,
-    pub held: &'a Rc<RefCell<Option<Held>>>,
-    pub chosen: &'a UseStateSetter<Option<usize>>,
+pub struct BarContext<'a> {
+    pub page: &'a PageContext,
+    pub axis_end: &'a AxisEnd,
+    pub drag: &'a Rc<RefCell<Option<BarDrag>>>,
+    pub set_selected: &'a UseStateSetter<Option<usize>>,
     /// The consistency check whose order or conflict is displayed.
-    pub lane: Option<&'a OrderView>,
+    pub check: Option<&'a ConsistencyVerdictView>,
     /// The order that the user is proposing, if in that mode.
     pub proposed: Option<&'a Vec<u32>>,
     /// True if there are several objects, so that each bar must name its object.
     pub has_objects: bool,
 }
 
-impl Line<'_> {
+impl BarContext<'_> {
     pub fn bar(&self, place: usize, operation: &OperationView, is_chosen: bool) -> Html {
         let language = self.page.language;
         let OperationView { end, deed, value, expected, told, of, .. } = operation;
-        let nth = |lane: &OrderView| lane.order.iter().position(|it| *it as usize == place);
-        let nth = self.lane.and_then(nth);
-        let is_guilty = self.lane.is_some_and(|lane| lane.conflict.contains(&(place as u32)));
+        let nth = |check: &ConsistencyVerdictView| {
+            check.order.iter().position(|it| *it as usize == place)
+        };
+        let nth = self.check.and_then(nth);
+        let is_in_conflict =
+            self.check.is_some_and(|check| check.conflict.contains(&(place as u32)));
         let class = classes!(
             "lab-bar",
             end.is_none().then_some("endless"),
-            is_guilty.then_some("guilty"),
+            is_in_conflict.then_some("guilty"),
             is_chosen.then_some("chosen")
         );
         let may_return =
-            self.lane.filter(|_| self.proposed.is_none()).map(|_| &operation.may_return);
+            self.check.filter(|_| self.proposed.is_none()).map(|_| &operation.may_return);
         let is_pressed = if self.proposed.is_some() { nth.is_some() } else { is_chosen };
         html! {
             <button type="button" key={place} data-place={place.to_string()} {class}
@@ -78,7 +83,7 @@ impl Line<'_> {
                 <span class="hidden">{ told }</span>
                 <span class="unsaid" aria-hidden="true">
                     if let Some(nth) = nth { <span class="lab-nth">{ nth + 1 }</span> }
-                    <span class="lab-deed">{ name(*deed).say(language) }
+                    <span class="lab-deed">{ short_label(*deed).say(language) }
                         if self.has_objects { { " " }<i>{ object_name(*of) }</i> }
                     </span>
                     if deed.has_expected() { { item(expected) }{ "→" } }
@@ -95,7 +100,7 @@ impl Line<'_> {
     /// and all later ones.
     fn onclick(&self, place: usize) -> Callback<MouseEvent> {
         let Some(proposed) = self.proposed else {
-            let chosen = self.chosen.clone();
+            let chosen = self.set_selected.clone();
             return Callback::from(move |_| chosen.set(Some(place)));
         };
         let is_other = |it: &&u32| **it as usize != place;
@@ -105,59 +110,60 @@ impl Line<'_> {
             order.push(place.to_string());
         }
         let (session, act) = (self.page.session.clone(), format!("order.{}", order.join("-")));
-        Callback::from(move |_| session.act(act.clone()))
+        Callback::from(move |_| session.intervene(act.clone()))
     }
 
-    fn ondown(&self, place: usize, operation: &OperationView) -> Callback<PointerEvent> {
-        let (held, was, latest) = (self.held.clone(), operation.clone(), self.latest.now);
-        let keep = self.latest.keep.clone();
+    fn ondown(&self, index: usize, operation: &OperationView) -> Callback<PointerEvent> {
+        let (drag, was, latest) = (self.drag.clone(), operation.clone(), self.axis_end.now);
+        let keep = self.axis_end.freeze.clone();
         Callback::from(move |event: PointerEvent| {
             let Some(bar) = bar_of(&event) else { return };
             let Ok(Some(track)) = bar.closest(".lab-track") else { return };
             let (room, itself) = (track.get_bounding_client_rect(), bar.get_bounding_client_rect());
             let x = f64::from(event.client_x());
-            let is_long = itself.width() > 3.0 * END;
+            let is_long = itself.width() > 3.0 * HANDLE_WIDTH;
             let part = match (x - itself.left(), itself.right() - x) {
-                (before, _) if is_long && before < END => Part::Start,
-                (_, after) if is_long && after < END && was.end.is_some() => Part::End,
-                _ => Part::Whole,
+                (before, _) if is_long && before < HANDLE_WIDTH => BarPart::Start,
+                (_, after) if is_long && after < HANDLE_WIDTH && was.end.is_some() => BarPart::End,
+                _ => BarPart::Whole,
             };
             // If the capture fails, dragging still works while the pointer is on the bar.
             let _ = bar.set_pointer_capture(event.pointer_id());
             keep.set(Some(latest));
-            *held.borrow_mut() = Some(Held {
-                place,
+            *drag.borrow_mut() = Some(BarDrag {
+                index,
                 part,
                 at: (x, f64::from(event.client_y())),
                 unit: (room.width() / f64::from(latest), room.height()),
-                was: was.clone(),
+                original: was.clone(),
                 sent: was.text(),
             });
         })
     }
 
     fn onmove(&self) -> Callback<PointerEvent> {
-        let (held, session) = (self.held.clone(), self.page.session.clone());
+        let (drag, session) = (self.drag.clone(), self.page.session.clone());
         Callback::from(move |event: PointerEvent| {
-            if let Some(held) = held.borrow_mut().as_mut() {
+            if let Some(drag) = drag.borrow_mut().as_mut() {
                 let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-                let by = ((x - held.at.0) / held.unit.0, (y - held.at.1) / held.unit.1);
-                let now = dragged(&held.was, held.part, (by.0.round() as i32, by.1.round() as i32));
+                let by = ((x - drag.at.0) / drag.unit.0, (y - drag.at.1) / drag.unit.1);
+                let now =
+                    dragged(&drag.original, drag.part, (by.0.round() as i32, by.1.round() as i32));
                 let text = now.text();
-                if text != held.sent {
+                if text != drag.sent {
                     // The prefix `~` makes the whole drag one undo group.
-                    let goes_on = if held.sent == held.was.text() { "" } else { "~" };
-                    session.act(format!("{goes_on}set.{}.{text}", held.place));
-                    held.sent = text;
+                    let goes_on = if drag.sent == drag.original.text() { "" } else { "~" };
+                    session.intervene(format!("{goes_on}set.{}.{text}", drag.index));
+                    drag.sent = text;
                 }
             }
         })
     }
 
     fn onup(&self) -> Callback<PointerEvent> {
-        let (held, keep) = (self.held.clone(), self.latest.keep.clone());
+        let (drag, keep) = (self.drag.clone(), self.axis_end.freeze.clone());
         Callback::from(move |_| {
-            *held.borrow_mut() = None;
+            *drag.borrow_mut() = None;
             keep.set(None);
         })
     }
@@ -165,9 +171,9 @@ impl Line<'_> {
     /// The arrow keys move an operation, or with Shift its end. Delete removes it.
     fn onkey(&self, place: usize, operation: &OperationView) -> Callback<KeyboardEvent> {
         let (session, operation) = (self.page.session.clone(), operation.clone());
-        let chosen = self.chosen.clone();
+        let chosen = self.set_selected.clone();
         Callback::from(move |event: KeyboardEvent| {
-            let part = if event.shift_key() { Part::End } else { Part::Whole };
+            let part = if event.shift_key() { BarPart::End } else { BarPart::Whole };
             let by = match event.key().as_str() {
                 "ArrowLeft" => (-1, 0),
                 "ArrowRight" => (1, 0),
@@ -176,25 +182,25 @@ impl Line<'_> {
                 "Delete" | "Backspace" => {
                     event.prevent_default();
                     chosen.set(None);
-                    return session.act(format!("remove.{place}"));
+                    return session.intervene(format!("remove.{place}"));
                 }
                 _ => return,
             };
             event.prevent_default();
             let now = dragged(&operation, part, by);
             if now != operation {
-                session.act(format!("set.{place}.{}", now.text()));
+                session.intervene(format!("set.{place}.{}", now.text()));
             }
         })
     }
 }
 
 /// Renders a value, as a badge if it is a number.
-pub fn item(value: &Item) -> Html {
+pub fn item(value: &HistoryValue) -> Html {
     match value {
-        Item::Nothing => html! { <span>{ "–" }</span> },
-        Item::Number(number) => html! { <Mark value={*number} /> },
-        Item::Text(text) => html! { <b>{ text }</b> },
+        HistoryValue::Nothing => html! { <span>{ "–" }</span> },
+        HistoryValue::Number(number) => html! { <ValueBadge value={*number} /> },
+        HistoryValue::Text(text) => html! { <b>{ text }</b> },
     }
 }
 
@@ -203,19 +209,19 @@ fn bar_of(event: &PointerEvent) -> Option<Element> {
 }
 
 /// Returns an operation after `part` of it was moved by `time` units and `clients` lines.
-fn dragged(was: &OperationView, part: Part, (time, clients): (i32, i32)) -> OperationView {
+fn dragged(was: &OperationView, part: BarPart, (time, clients): (i32, i32)) -> OperationView {
     let mut now = was.clone();
     let moved = |time: u32, by: i32| time.saturating_add_signed(by);
     match part {
-        Part::Start => {
+        BarPart::Start => {
             now.start = moved(was.start, time).min(was.end.unwrap_or(u32::MAX));
         }
-        Part::End => now.end = was.end.map(|end| moved(end, time).max(was.start)),
-        Part::Whole => {
+        BarPart::End => now.end = was.end.map(|end| moved(end, time).max(was.start)),
+        BarPart::Whole => {
             let by = time.max(-(was.start as i32));
             now.start = moved(was.start, by);
             now.end = was.end.map(|end| moved(end, by));
-            now.client = moved(was.client, clients).min(MOST_CLIENTS - 1);
+            now.client = moved(was.client, clients).min(MAX_CLIENTS - 1);
         }
     }
     now

@@ -1,11 +1,13 @@
 //! The forms of the history editor, which add and change operations.
 
-use crate::components::use_entry;
-use crate::context::{Page, use_page};
-use crate::session::Handle;
+use crate::components::use_field_value;
+use crate::context::{PageContext, use_page};
+use crate::session::SessionHandle;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Deed, Item, LabView, MOST_OBJECTS, Object, OperationView, object_name};
+use bivalent_wire::{
+    HistoryValue, HistoryView, MAX_OBJECTS, ObjectType, OperationKind, OperationView, object_name,
+};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -24,46 +26,46 @@ const TO: Phrase = phrase!("until", "结束");
 const UNKNOWN: Phrase = phrase!("unknown", "未知");
 
 /// Returns the short label of an operation kind, as shown on its bar.
-pub fn name(deed: Deed) -> Phrase {
-    match deed {
-        Deed::Read => phrase!("read", "读"),
-        Deed::Write => phrase!("write", "写"),
-        Deed::Append => phrase!("append", "追加"),
-        Deed::Add => phrase!("add", "加"),
-        Deed::Swap => phrase!("set", "改"),
-        Deed::Miss => phrase!("refused", "未改"),
-        Deed::Enqueue => phrase!("enq", "入队"),
-        Deed::Dequeue => phrase!("deq", "出队"),
-        Deed::Acquire => phrase!("lock", "加锁"),
-        Deed::Release => phrase!("unlock", "解锁"),
+pub fn short_label(op_kind: OperationKind) -> Phrase {
+    match op_kind {
+        OperationKind::Read => phrase!("read", "读"),
+        OperationKind::Write => phrase!("write", "写"),
+        OperationKind::Append => phrase!("append", "追加"),
+        OperationKind::Add => phrase!("add", "加"),
+        OperationKind::Swap => phrase!("set", "改"),
+        OperationKind::Miss => phrase!("refused", "未改"),
+        OperationKind::Enqueue => phrase!("enq", "入队"),
+        OperationKind::Dequeue => phrase!("deq", "出队"),
+        OperationKind::Acquire => phrase!("lock", "加锁"),
+        OperationKind::Release => phrase!("unlock", "解锁"),
     }
 }
 
 /// Returns the full label of an operation kind.
-fn title(deed: Deed) -> Phrase {
-    match deed {
-        Deed::Swap => phrase!("compare-and-set, successful", "比较并交换（CAS），成功"),
-        Deed::Miss => phrase!("compare-and-set, refused", "比较并交换（CAS），被拒绝"),
-        Deed::Enqueue => phrase!("enqueue", "入队"),
-        Deed::Dequeue => phrase!("dequeue", "出队"),
-        other => name(other),
+fn full_label(op_kind: OperationKind) -> Phrase {
+    match op_kind {
+        OperationKind::Swap => phrase!("compare-and-set, successful", "比较并交换（CAS），成功"),
+        OperationKind::Miss => phrase!("compare-and-set, refused", "比较并交换（CAS），被拒绝"),
+        OperationKind::Enqueue => phrase!("enqueue", "入队"),
+        OperationKind::Dequeue => phrase!("dequeue", "出队"),
+        other => short_label(other),
     }
 }
 
 /// Returns the label of the button that adds an operation of this kind.
-fn added(deed: Deed) -> Phrase {
-    match deed {
-        Deed::Write => phrase!("Add a write", "添加写入"),
-        Deed::Enqueue => phrase!("Add an enqueue", "添加入队"),
-        Deed::Dequeue => phrase!("Add a dequeue", "添加出队"),
-        Deed::Acquire => phrase!("Add a lock", "添加加锁"),
-        Deed::Release => phrase!("Add an unlock", "添加解锁"),
+fn add_label(op_kind: OperationKind) -> Phrase {
+    match op_kind {
+        OperationKind::Write => phrase!("Add a write", "添加写入"),
+        OperationKind::Enqueue => phrase!("Add an enqueue", "添加入队"),
+        OperationKind::Dequeue => phrase!("Add a dequeue", "添加出队"),
+        OperationKind::Acquire => phrase!("Add a lock", "添加加锁"),
+        OperationKind::Release => phrase!("Add an unlock", "添加解锁"),
         _ => phrase!("Add a read", "添加读取"),
     }
 }
 
 /// The selector for the type of the shared object. It is hidden while the history is empty.
-pub fn sharing(page: &Page, view: &LabView) -> Html {
+pub fn object_select(page: &PageContext, view: &HistoryView) -> Html {
     if view.operations.is_empty() {
         return Html::default();
     }
@@ -72,25 +74,25 @@ pub fn sharing(page: &Page, view: &LabView) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct ObjectProps {
-    object: Object,
+    object: ObjectType,
     label: AttrValue,
 }
 
-const OBJECTS: [(Object, &str, Phrase); 3] = [
-    (Object::Register, "register", REGISTER),
-    (Object::Queue, "queue", QUEUE),
-    (Object::Lock, "lock", LOCK),
+const OBJECTS: [(ObjectType, &str, Phrase); 3] = [
+    (ObjectType::Register, "register", REGISTER),
+    (ObjectType::Queue, "queue", QUEUE),
+    (ObjectType::Lock, "lock", LOCK),
 ];
 
 #[component]
 fn ObjectSelect(props: &ObjectProps) -> Html {
     let page = &use_page();
     let now = OBJECTS.iter().find(|(object, ..)| *object == props.object).map_or("", |it| it.1);
-    let field = use_entry(now);
+    let field = use_field_value(now);
     let session = page.session.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(choice) = event.target_dyn_into::<HtmlSelectElement>() {
-            session.act(format!("share.{}", choice.value()));
+            session.intervene(format!("share.{}", choice.value()));
         }
     });
     html! {
@@ -103,30 +105,31 @@ fn ObjectSelect(props: &ObjectProps) -> Html {
 }
 
 /// A button that appends an operation after all others.
-pub fn adding(
-    page: &Page,
-    view: &LabView,
+pub fn add_button(
+    page: &PageContext,
+    view: &HistoryView,
     choose: &UseStateSetter<Option<usize>>,
-    deed: Deed,
+    op_kind: OperationKind,
 ) -> Html {
     let latest = view.operations.iter().map(|it| it.end.unwrap_or(it.start)).max();
     let start = latest.map_or(0, |latest| latest + 2);
     let written = view.operations.iter().filter(|it| !it.deed.asks());
     let last = written.filter_map(|it| it.value.number()).max().unwrap_or(0);
     let client = view.operations.last().map_or(0, |it| it.client);
-    let value = match deed {
-        Deed::Acquire | Deed::Release => Item::Nothing,
-        _ if deed.asks() => Item::Number(last),
-        _ => Item::Number(last + 1),
+    let value = match op_kind {
+        OperationKind::Acquire | OperationKind::Release => HistoryValue::Nothing,
+        _ if op_kind.asks() => HistoryValue::Number(last),
+        _ => HistoryValue::Number(last + 1),
     };
     let end = Some(start + 8);
-    let operation = OperationView { client, start, end, deed, value, ..OperationView::default() };
+    let operation =
+        OperationView { client, start, end, deed: op_kind, value, ..OperationView::default() };
     let (session, choose, place) = (page.session.clone(), choose.clone(), view.operations.len());
     let onclick = Callback::from(move |_: MouseEvent| {
-        session.act(format!("add.{}", operation.text()));
+        session.intervene(format!("add.{}", operation.text()));
         choose.set(Some(place));
     });
-    html! { <button type="button" class="deed" {onclick}>{ added(deed).say(page.language) }</button> }
+    html! { <button type="button" class="deed" {onclick}>{ add_label(op_kind).say(page.language) }</button> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -141,21 +144,25 @@ pub struct OperationProps {
 pub fn OperationForm(props: &OperationProps) -> Html {
     let page = &use_page();
     let (language, operation) = (page.language, &props.operation);
-    let deeds = operation.deed.object().deeds();
-    let nth = deeds.iter().position(|deed| *deed == operation.deed).unwrap_or_default();
-    let client = use_entry(operation.client.to_string());
-    let does = use_entry(nth.to_string());
-    let of = use_entry(operation.of.to_string());
-    let expected = use_entry(operation.expected.to_string());
-    let value = use_entry(operation.value.to_string());
-    let start = use_entry(operation.start.to_string());
-    let end = use_entry(operation.end.map_or_else(String::new, |end| end.to_string()));
-    let field = |word: Phrase, field: NodeRef, change: Change| {
-        let onchange = change.of(&page.session, props.place, operation);
-        let placeholder = if matches!(change, Change::End) { UNKNOWN.say(language) } else { "" };
+    let op_kinds = operation.deed.object().deeds();
+    let nth = op_kinds.iter().position(|op_kind| *op_kind == operation.deed).unwrap_or_default();
+    let client = use_field_value(operation.client.to_string());
+    let does = use_field_value(nth.to_string());
+    let of = use_field_value(operation.of.to_string());
+    let expected = use_field_value(operation.expected.to_string());
+    let value = use_field_value(operation.value.to_string());
+    let start = use_field_value(operation.start.to_string());
+    let end = use_field_value(operation.end.map_or_else(String::new, |end| end.to_string()));
+    let field = |word: Phrase, field: NodeRef, change: OperationField| {
+        let onchange = change.on_change(&page.session, props.place, operation);
+        let placeholder =
+            if matches!(change, OperationField::End) { UNKNOWN.say(language) } else { "" };
         // A value may also be text or empty.
-        let kind =
-            if matches!(change, Change::Value | Change::Expected) { "text" } else { "number" };
+        let kind = if matches!(change, OperationField::Value | OperationField::Expected) {
+            "text"
+        } else {
+            "number"
+        };
         html! {
             <label>{ word.say(language) }{ " " }
                 <input ref={field} type={kind} min="0" max="9999" inputmode="numeric" {placeholder} {onchange} />
@@ -164,33 +171,34 @@ pub fn OperationForm(props: &OperationProps) -> Html {
     };
     let (session, place, removed) = (page.session.clone(), props.place, props.onremove.clone());
     let onremove = Callback::from(move |_: MouseEvent| {
-        session.act(format!("remove.{place}"));
+        session.intervene(format!("remove.{place}"));
         removed.emit(());
     });
-    let deed = |(nth, deed): (usize, &Deed)| {
-        html! { <option value={nth.to_string()}>{ title(*deed).say(language) }</option> }
+    let op_kind = |(nth, op_kind): (usize, &OperationKind)| {
+        html! { <option value={nth.to_string()}>{ full_label(*op_kind).say(language) }</option> }
     };
     // Append operations come only from imported files.
-    let is_offered =
-        |(_, deed): &(usize, &Deed)| **deed != Deed::Append || operation.deed == Deed::Append;
+    let is_offered = |(_, op_kind): &(usize, &OperationKind)| {
+        **op_kind != OperationKind::Append || operation.deed == OperationKind::Append
+    };
     let object = |of: u32| html! { <option value={of.to_string()}>{ object_name(of) }</option> };
     html! {
         <div class="lab-form" role="group" aria-label={operation.told.clone()}>
-            { field(CLIENT, client, Change::Client) }
+            { field(CLIENT, client, OperationField::Client) }
             <label>{ DOES.say(language) }{ " " }
-                <select ref={does} onchange={Change::Does.of(&page.session, place, operation)}>
-                    { for deeds.iter().enumerate().filter(is_offered).map(deed) }
+                <select ref={does} onchange={OperationField::Kind.on_change(&page.session, place, operation)}>
+                    { for op_kinds.iter().enumerate().filter(is_offered).map(op_kind) }
                 </select>
             </label>
-            if operation.deed.has_expected() { { field(EXPECTED, expected, Change::Expected) } }
-            if operation.deed.has_value() { { field(VALUE, value, Change::Value) } }
+            if operation.deed.has_expected() { { field(EXPECTED, expected, OperationField::Expected) } }
+            if operation.deed.has_value() { { field(VALUE, value, OperationField::Value) } }
             <label>{ OBJECT.say(language) }{ " " }
-                <select ref={of} onchange={Change::Of.of(&page.session, place, operation)}>
-                    { for (0..MOST_OBJECTS).map(object) }
+                <select ref={of} onchange={OperationField::Object.on_change(&page.session, place, operation)}>
+                    { for (0..MAX_OBJECTS).map(object) }
                 </select>
             </label>
-            { field(FROM, start, Change::Start) }
-            { field(TO, end, Change::End) }
+            { field(FROM, start, OperationField::Start) }
+            { field(TO, end, OperationField::End) }
             <button type="button" class="deed" onclick={onremove}>{ REMOVE.say(language) }</button>
         </div>
     }
@@ -198,36 +206,43 @@ pub fn OperationForm(props: &OperationProps) -> Html {
 
 /// A field of the operation form.
 #[derive(Clone, Copy)]
-enum Change {
+enum OperationField {
     Client,
-    Does,
-    Of,
+    Kind,
+    Object,
     Expected,
     Value,
     Start,
     End,
 }
 
-impl Change {
-    fn of(self, session: &Handle, place: usize, operation: &OperationView) -> Callback<Event> {
+impl OperationField {
+    fn on_change(
+        self,
+        session: &SessionHandle,
+        place: usize,
+        operation: &OperationView,
+    ) -> Callback<Event> {
         let (session, operation) = (session.clone(), operation.clone());
         Callback::from(move |event: Event| {
             let mut now = operation.clone();
             let field = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
             let choice = event.target_dyn_into::<HtmlSelectElement>().map(|choice| choice.value());
             let text = field.or(choice).unwrap_or_default();
-            let (number, item) = (text.trim().parse::<u32>().ok(), Item::read(text.trim()));
+            let (number, item) = (text.trim().parse::<u32>().ok(), HistoryValue::read(text.trim()));
             match self {
                 Self::Client => now.client = number.unwrap_or(now.client),
-                Self::Does => {
-                    let deeds = now.deed.object().deeds();
-                    now.deed =
-                        number.and_then(|nth| deeds.get(nth as usize)).copied().unwrap_or(now.deed);
-                    if now.deed.has_expected() && now.expected == Item::Nothing {
-                        now.expected = Item::Number(0);
+                Self::Kind => {
+                    let op_kinds = now.deed.object().deeds();
+                    now.deed = number
+                        .and_then(|nth| op_kinds.get(nth as usize))
+                        .copied()
+                        .unwrap_or(now.deed);
+                    if now.deed.has_expected() && now.expected == HistoryValue::Nothing {
+                        now.expected = HistoryValue::Number(0);
                     }
                 }
-                Self::Of => now.of = number.unwrap_or(now.of),
+                Self::Object => now.of = number.unwrap_or(now.of),
                 Self::Expected => now.expected = item.unwrap_or(now.expected),
                 Self::Value => now.value = item.unwrap_or(now.value),
                 Self::Start => {
@@ -236,7 +251,7 @@ impl Change {
                 }
                 Self::End => now.end = number.map(|end| end.max(now.start)),
             }
-            session.act(format!("set.{place}.{}", now.text()));
+            session.intervene(format!("set.{place}.{}", now.text()));
         })
     }
 }

@@ -4,15 +4,18 @@
 mod bars;
 mod form;
 
-use self::bars::{Held, Latest, Line, item};
-use self::form::{OperationForm, adding, sharing};
-use crate::components::{Tool, icons};
-use crate::context::{Page, use_page};
+use self::bars::{AxisEnd, BarContext, BarDrag, item};
+use self::form::{OperationForm, add_button, object_select};
+use crate::components::{IconButton, icons};
+use crate::context::{PageContext, use_page};
 use crate::platform::browser;
-use crate::state::Shared;
+use crate::state::IdentityRc;
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Command, Item, LabView, Object, OperationView, OrderView, Status, ZoneView};
+use bivalent_wire::{
+    Command, ConsistencyVerdictView, HistoryValue, HistoryView, ObjectType, OperationView,
+    VerdictStatus, ZoneView,
+};
 use bivalent_wire::{phrase, say};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -27,11 +30,11 @@ const WEAKER: Phrase = phrase!(
 );
 const CURRENT: Phrase = phrase!("must be", "此时的值必为");
 const PROPOSE: Phrase = phrase!("Propose an order", "自己排一个顺序");
-const HANDS: Phrase = phrase!(
+const DRAG_HINT: Phrase = phrase!(
     "Drag an operation, or one of its ends. Press it to change it.",
     "拖动一个操作或它的一端；点一下可以修改它。"
 );
-const PICK: Phrase = phrase!(
+const ORDER_HINT: Phrase = phrase!(
     "Press the operations in the order in which you think they took effect.",
     "按你认为的生效顺序依次点击各个操作。"
 );
@@ -40,15 +43,15 @@ const ANSWERS: Phrase = phrase!(
     "The numbers are such an order. Below an answer are those that are linearizable.",
     "编号就是这样一种顺序。返回值的下方，是符合线性一致性的返回值。"
 );
-const GUILTY: Phrase =
+const CONFLICT_LEGEND: Phrase =
     phrase!("The marked operations contradict each other.", "标出的操作互相矛盾。");
 
 /// The name of the check for the order that the user proposes.
 const PROPOSED: &str = "proposed";
 
 #[derive(PartialEq, Properties)]
-pub struct LabProps {
-    pub view: Shared<LabView>,
+pub struct HistoryEditorProps {
+    pub view: IdentityRc<HistoryView>,
     /// True while a question is unanswered. The verdicts are hidden, since they would give away the
     /// answer.
     pub waits: bool,
@@ -56,23 +59,23 @@ pub struct LabProps {
 
 /// The editable history and its verdicts.
 #[component]
-pub fn Lab(props: &LabProps) -> Html {
+pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
     let page = &use_page();
     let (language, view) = (page.language, &props.view);
     let chosen = use_state_eq(|| None::<usize>);
     let asked = use_state_eq(|| None::<String>);
     let picks = use_state_eq(|| !props.view.proposed.is_empty());
-    let held = use_mut_ref(|| None::<Held>);
+    let held = use_mut_ref(|| None::<BarDrag>);
     let (room, latest) = use_time_axis(view);
     let is_picking = *picks || !view.proposed.is_empty();
-    let lane = explained_verdict(view, asked.as_deref(), is_picking).filter(|_| !props.waits);
+    let check = explained_verdict(view, asked.as_deref(), is_picking).filter(|_| !props.waits);
     let choose = chosen.setter();
-    let line = Line {
+    let line = BarContext {
         page,
-        latest: &latest,
-        held: &held,
-        chosen: &choose,
-        lane,
+        axis_end: &latest,
+        drag: &held,
+        set_selected: &choose,
+        check,
         proposed: is_picking.then_some(&view.proposed),
         has_objects: view.operations.iter().any(|it| it.of > 0),
     };
@@ -81,13 +84,13 @@ pub fn Lab(props: &LabProps) -> Html {
             (page.session.clone(), picks.setter(), !view.proposed.is_empty());
         Callback::from(move |_: MouseEvent| {
             if has_order {
-                session.act("order.".to_owned());
+                session.intervene("order.".to_owned());
             }
             picks.set(!is_picking);
         })
     };
     let judged = html! {
-        if !props.waits { { verdicts(page, view, lane, &asked) } }
+        if !props.waits { { verdicts(page, view, check, &asked) } }
     };
     if !view.is_drawn {
         return html! {
@@ -104,8 +107,8 @@ pub fn Lab(props: &LabProps) -> Html {
                 { rows(view, &line, *chosen, !props.waits) }
             </section>
             <div class="lab-tools">
-                { sharing(page, view) }
-                { for view.object.deeds()[..2].iter().map(|deed| adding(page, view, &choose, *deed)) }
+                { object_select(page, view) }
+                { for view.object.deeds()[..2].iter().map(|deed| add_button(page, view, &choose, *deed)) }
                 <button type="button" class="deed" aria-pressed={is_picking.to_string()} onclick={propose}>
                     { PROPOSE.say(language) }
                 </button>
@@ -118,7 +121,7 @@ pub fn Lab(props: &LabProps) -> Html {
                 <OperationForm {place} {operation} onremove={move |()| choose.set(None)} />
             } else {
                 <p class="quiet lab-about">
-                    if is_picking { { PICK.say(language) } } else { { at_first(view, language) }{ HANDS.say(language) } }
+                    if is_picking { { ORDER_HINT.say(language) } } else { { initial_state_text(view, language) }{ DRAG_HINT.say(language) } }
                 </p>
             }
             { judged }
@@ -128,10 +131,10 @@ pub fn Lab(props: &LabProps) -> Html {
 
 /// Positions the bars after each render. Returns their container and the end of the time axis.
 #[hook]
-fn use_time_axis(view: &Shared<LabView>) -> (NodeRef, Latest) {
+fn use_time_axis(view: &IdentityRc<HistoryView>) -> (NodeRef, AxisEnd) {
     let latest = use_state_eq(|| None::<u32>);
     // Freeze the time scale during a drag, or the operation would move away from the pointer.
-    let latest = Latest { now: latest.unwrap_or_else(|| latest_of(view)), keep: latest.setter() };
+    let latest = AxisEnd { now: latest.unwrap_or_else(|| axis_end(view)), freeze: latest.setter() };
     let room = use_node_ref();
     use_effect_with((view.clone(), latest.now), {
         let room = room.clone();
@@ -143,13 +146,13 @@ fn use_time_axis(view: &Shared<LabView>) -> (NodeRef, Latest) {
 /// Returns the verdict whose explanation is drawn on the bars: that of the user's own order while
 /// one is proposed, else the one named `asked`, else the first violation, else the first.
 fn explained_verdict<'a>(
-    view: &'a LabView,
+    view: &'a HistoryView,
     asked: Option<&str>,
     is_picking: bool,
-) -> Option<&'a OrderView> {
+) -> Option<&'a ConsistencyVerdictView> {
     let all = || view.lanes.iter().chain(&view.weaker);
     let named = |name: &str| all().find(|lane| lane.name == name);
-    let violated = || all().find(|lane| lane.status == Status::Violated);
+    let violated = || all().find(|lane| lane.status == VerdictStatus::Violated);
     match is_picking {
         true => named(PROPOSED),
         false => asked.and_then(named).or_else(violated).or(view.lanes.first()),
@@ -157,7 +160,12 @@ fn explained_verdict<'a>(
 }
 
 /// A row of bars for each client, and a row of the zones if `shows_zones` is true.
-fn rows(view: &LabView, line: &Line<'_>, chosen: Option<usize>, shows_zones: bool) -> Html {
+fn rows(
+    view: &HistoryView,
+    line: &BarContext<'_>,
+    chosen: Option<usize>,
+    shows_zones: bool,
+) -> Html {
     let language = line.page.language;
     let clients = view.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
     let bar = |(place, operation): (usize, &OperationView)| {
@@ -196,13 +204,13 @@ fn rows(view: &LabView, line: &Line<'_>, chosen: Option<usize>, shows_zones: boo
 
 /// A card for each consistency model. `lane` is the explained verdict; a click sets `asked`.
 fn verdicts(
-    page: &Page,
-    view: &LabView,
-    lane: Option<&OrderView>,
+    page: &PageContext,
+    view: &HistoryView,
+    lane: Option<&ConsistencyVerdictView>,
     asked: &UseStateHandle<Option<String>>,
 ) -> Html {
     let language = page.language;
-    let card = |one: &OrderView| {
+    let card = |one: &ConsistencyVerdictView| {
         let (asked, name) = (asked.setter(), one.name.clone());
         let onclick = Callback::from(move |_: MouseEvent| asked.set(Some(name.clone())));
         verdict(page, view, one, lane.is_some_and(|lane| lane.name == one.name), onclick)
@@ -221,30 +229,30 @@ fn verdicts(
 }
 
 /// Describes the initial state of the shared object.
-fn at_first(view: &LabView, language: Language) -> String {
+fn initial_state_text(view: &HistoryView, language: Language) -> String {
     match (view.object, &view.initial) {
         // Imported files rarely state the initial value.
-        (Object::Register, Item::Nothing) if !view.clients.is_empty() => String::new(),
-        (Object::Register, Item::Nothing) => {
+        (ObjectType::Register, HistoryValue::Nothing) if !view.clients.is_empty() => String::new(),
+        (ObjectType::Register, HistoryValue::Nothing) => {
             say!(language, "The register is empty at first. ", "寄存器最初为空。")
         }
-        (Object::Register, value) => {
+        (ObjectType::Register, value) => {
             say!(language, "The register holds {value} at first. ", "寄存器最初是 {value}。")
         }
-        (Object::Queue, _) => say!(language, "The queue is empty at first. ", "队列最初为空。"),
-        (Object::Lock, _) => say!(language, "The lock is free at first. ", "锁最初是空闲的。"),
+        (ObjectType::Queue, _) => say!(language, "The queue is empty at first. ", "队列最初为空。"),
+        (ObjectType::Lock, _) => say!(language, "The lock is free at first. ", "锁最初是空闲的。"),
     }
 }
 
 /// Positions each bar by its times. The content security policy forbids `style` attributes.
-fn lay_out(room: &NodeRef, view: &LabView, latest: u32) {
+fn lay_out(room: &NodeRef, view: &HistoryView, latest: u32) {
     let Some(room) = room.cast::<Element>() else { return };
     let part = |time: u32| format!("{:.2}%", f64::from(time) * 100.0 / f64::from(latest));
     let place = |what: &str, nth: usize, start: u32, end: u32| {
         let bar = room.query_selector(&format!("[data-{what}=\"{nth}\"]"));
         if let Some(bar) = bar.ok().flatten().and_then(|bar| bar.dyn_into::<HtmlElement>().ok()) {
-            browser::style(&bar, "left", &part(start));
-            browser::style(&bar, "width", &part(end.saturating_sub(start)));
+            browser::set_style(&bar, "left", &part(start));
+            browser::set_style(&bar, "width", &part(end.saturating_sub(start)));
         }
     };
     for (nth, OperationView { start, end, .. }) in view.operations.iter().enumerate() {
@@ -255,7 +263,7 @@ fn lay_out(room: &NodeRef, view: &LabView, latest: u32) {
     }
 }
 
-fn latest_of(view: &LabView) -> u32 {
+fn axis_end(view: &HistoryView) -> u32 {
     let times = view.operations.iter().map(|it| it.end.unwrap_or(it.start));
     let latest = times.max().unwrap_or(0);
     // Leave space after the last operation, also for operations that never return.
@@ -263,21 +271,21 @@ fn latest_of(view: &LabView) -> u32 {
 }
 
 fn verdict(
-    page: &Page,
-    view: &LabView,
-    lane: &OrderView,
+    page: &PageContext,
+    view: &HistoryView,
+    lane: &ConsistencyVerdictView,
     is_shown: bool,
     onclick: Callback<MouseEvent>,
 ) -> Html {
     let language = page.language;
     let has_answers = view.operations.iter().any(|it| !it.may_return.is_empty());
     let (word, legend) = match lane.status {
-        Status::Holds if lane.name == PROPOSED => (YES, None),
-        Status::Violated if lane.name == PROPOSED => (NO, None),
-        Status::Holds if lane.order.is_empty() => (YES, None),
-        Status::Holds => (YES, Some(if has_answers { ANSWERS } else { NUMBERS })),
+        VerdictStatus::Holds if lane.name == PROPOSED => (YES, None),
+        VerdictStatus::Violated if lane.name == PROPOSED => (NO, None),
+        VerdictStatus::Holds if lane.order.is_empty() => (YES, None),
+        VerdictStatus::Holds => (YES, Some(if has_answers { ANSWERS } else { NUMBERS })),
         // A single operation has no other operation to conflict with.
-        Status::Violated => (NO, (lane.conflict.len() > 1).then_some(GUILTY)),
+        VerdictStatus::Violated => (NO, (lane.conflict.len() > 1).then_some(CONFLICT_LEGEND)),
         status => (status.title(), None),
     };
     html! {
@@ -296,8 +304,8 @@ fn verdict(
     }
 }
 
-fn tool(page: &Page, icon: Html, word: Phrase, command: Command, is_possible: bool) -> Html {
+fn tool(page: &PageContext, icon: Html, word: Phrase, command: Command, is_possible: bool) -> Html {
     let session = page.session.clone();
-    let onclick = Callback::from(move |()| session.carry_out(command.clone()));
-    html! { <Tool {icon} label={word.say(page.language)} disabled={!is_possible} {onclick} /> }
+    let onclick = Callback::from(move |()| session.execute(command.clone()));
+    html! { <IconButton {icon} label={word.say(page.language)} disabled={!is_possible} {onclick} /> }
 }

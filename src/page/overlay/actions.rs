@@ -1,7 +1,7 @@
 //! Interventions on a whole overlay: lookups, failures, malicious nodes, repair and advancing time.
 
 use crate::context::use_page;
-use crate::state::Shared;
+use crate::state::IdentityRc;
 use bivalent_wire::overlay::OverlayView;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -9,7 +9,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// An intervention with a numeric argument, which is set with a slider.
-struct Deed {
+struct SliderAction {
     verb: &'static str,
     title: Phrase,
     about: Phrase,
@@ -20,8 +20,8 @@ struct Deed {
     unit: Phrase,
 }
 
-const DEEDS: [Deed; 4] = [
-    Deed {
+const SLIDER_ACTIONS: [SliderAction; 4] = [
+    SliderAction {
         verb: "lookups",
         title: phrase!("Lookups", "查找"),
         about: phrase!(
@@ -32,7 +32,7 @@ const DEEDS: [Deed; 4] = [
         range: (100, 200_000, 100, 2_000),
         unit: phrase!("", ""),
     },
-    Deed {
+    SliderAction {
         verb: "fail",
         title: phrase!("Failures", "故障"),
         about: phrase!(
@@ -43,7 +43,7 @@ const DEEDS: [Deed; 4] = [
         range: (1, 900, 1, 100),
         unit: phrase!("‰", "‰"),
     },
-    Deed {
+    SliderAction {
         verb: "traitors",
         title: phrase!("Malice", "恶意"),
         about: phrase!(
@@ -54,7 +54,7 @@ const DEEDS: [Deed; 4] = [
         range: (0, 500, 5, 100),
         unit: phrase!("‰", "‰"),
     },
-    Deed {
+    SliderAction {
         verb: "live",
         title: phrase!("Time", "时间"),
         about: phrase!(
@@ -72,30 +72,30 @@ const REPAIR: Phrase =
 const REVIVE: Phrase = phrase!("Bring all nodes back", "让所有节点恢复");
 
 #[derive(PartialEq, Properties)]
-pub struct DeedsProps {
-    pub view: Shared<OverlayView>,
+pub struct ActionsPanelProps {
+    pub view: IdentityRc<OverlayView>,
 }
 
 /// The interventions that the open overlay supports.
 #[component]
-pub fn DeedsPanel(props: &DeedsProps) -> Html {
+pub fn ActionsPanel(props: &ActionsPanelProps) -> Html {
     let page = &use_page();
     let (language, view) = (page.language, &props.view);
-    let knows = |verb: &str| view.verbs.iter().any(|known| known == verb);
-    let all_back = view.live < view.nodes && knows("revive");
+    let supports = |verb: &str| view.verbs.iter().any(|known| known == verb);
+    let all_back = view.live < view.nodes && supports("revive");
     let plain = |word: Phrase, act: &'static str| {
         let session = page.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.act(act));
+        let onclick = Callback::from(move |_: MouseEvent| session.intervene(act));
         html! { <button type="button" class="chip" {onclick}>{ word.say(language) }</button> }
     };
     let busy = view.work.is_some();
     html! {
         <section class="overlay-deeds">
-            { for DEEDS.iter().enumerate().filter(|(_, deed)| knows(deed.verb)).map(|(nth, _)| html! {
+            { for SLIDER_ACTIONS.iter().enumerate().filter(|(_, action)| supports(action.verb)).map(|(nth, _)| html! {
                 <Slider {nth} {busy} key={nth} />
             }) }
             <p class="jumps">
-                if knows("repair") { { plain(REPAIR, "repair") } }
+                if supports("repair") { { plain(REPAIR, "repair") } }
                 if all_back { { plain(REVIVE, "revive") } }
             </p>
         </section>
@@ -112,8 +112,8 @@ struct SliderProps {
 #[component]
 fn Slider(props: &SliderProps) -> Html {
     let page = &use_page();
-    let (language, deed) = (page.language, &DEEDS[props.nth]);
-    let (low, high, step, usual) = deed.range;
+    let (language, action) = (page.language, &SLIDER_ACTIONS[props.nth]);
+    let (low, high, step, usual) = action.range;
     let value = use_state_eq(|| usual);
     let oninput = {
         let value = value.setter();
@@ -125,10 +125,10 @@ fn Slider(props: &SliderProps) -> Html {
         })
     };
     let onsubmit = {
-        let (session, verb, value) = (page.session.clone(), deed.verb, *value);
+        let (session, verb, value) = (page.session.clone(), action.verb, *value);
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            session.act(format!("{verb}.{}", value.clamp(low, high)));
+            session.intervene(format!("{verb}.{}", value.clamp(low, high)));
         })
     };
     // The slider moves in coarse steps, but a typed number is used exactly.
@@ -136,19 +136,19 @@ fn Slider(props: &SliderProps) -> Html {
         html! {
             <input type={kind} min={low.to_string()} max={high.to_string()} step={step.to_string()}
                 value={value.to_string()} oninput={oninput.clone()} required={kind == "number"}
-                aria-label={deed.title.say(language)} />
+                aria-label={action.title.say(language)} />
         }
     };
     html! {
         <form class="overlay-deed" {onsubmit}>
-            <h3>{ deed.title.say(language) }</h3>
-            <p class="quiet">{ deed.about.say(language) }</p>
+            <h3>{ action.title.say(language) }</h3>
+            <p class="quiet">{ action.about.say(language) }</p>
             <div class="overlay-slider">
                 { field("range", step) }
                 { field("number", 1) }
-                <span class="quiet">{ deed.unit.say(language) }</span>
+                <span class="quiet">{ action.unit.say(language) }</span>
                 <button type="submit" class="chip" disabled={props.busy}>
-                    { deed.button.say(language) }
+                    { action.button.say(language) }
                 </button>
             </div>
         </form>

@@ -1,10 +1,10 @@
 //! A time slider that replays the dissemination of an event to all nodes.
 
-use super::units::time;
-use crate::components::{Tool, icons};
+use super::units::format_duration;
+use crate::components::{IconButton, icons};
 use crate::context::use_page;
 use crate::platform::browser;
-use crate::state::Shared;
+use crate::state::IdentityRc;
 use crate::texts;
 use bivalent_wire::overlay::OverlayView;
 use bivalent_wire::phrase;
@@ -18,11 +18,11 @@ use yew::prelude::*;
 const TITLE: Phrase = phrase!("An event on its way", "一个事件的传播");
 
 /// The duration of the replay, in milliseconds.
-const WHOLE_MS: f64 = 6_000.0;
+const REPLAY_MS: f64 = 6_000.0;
 
 #[derive(PartialEq, Properties)]
-pub struct WaveProps {
-    pub view: Shared<OverlayView>,
+pub struct DisseminationSliderProps {
+    pub view: IdentityRc<OverlayView>,
     /// The virtual time up to which messages are shown, in microseconds.
     pub moment: Option<u64>,
     /// Called with a new time to show.
@@ -31,7 +31,7 @@ pub struct WaveProps {
 
 /// The slider, with a play button.
 #[component]
-pub fn WaveLine(props: &WaveProps) -> Html {
+pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
     let page = &use_page();
     let language = page.language;
     let wave = &props.view.wave;
@@ -51,17 +51,17 @@ pub fn WaveLine(props: &WaveProps) -> Html {
         let (onmoment, playing) = (props.onmoment.clone(), (*playing).clone());
         Callback::from(move |()| {
             playing.set(playing.get() + 1);
-            if browser::still() {
+            if browser::prefers_reduced_motion() {
                 return onmoment.emit(Some(last));
             }
             play(onmoment.clone(), playing.clone(), (first, last));
         })
     };
     let told = wave.iter().filter(|step| step.arrived <= now).count();
-    let (after, all) = (time(language, now - first), wave.len());
+    let (after, all) = (format_duration(language, now - first), wave.len());
     html! {
         <div class="wave-line">
-            <Tool icon={icons::play()} label={texts::PLAY.say(language)} {onclick} />
+            <IconButton icon={icons::play()} label={texts::PLAY.say(language)} {onclick} />
             <label>
                 <span>{ TITLE.say(language) }{ " " }<span class="quiet">{ say!(
                     language,
@@ -89,7 +89,7 @@ fn play(onmoment: Callback<Option<u64>>, playing: Rc<Cell<u32>>, (first, last): 
             if playing.get() != turn {
                 return;
             }
-            let part = ((browser::now() - begun) / WHOLE_MS).min(1.0);
+            let part = ((browser::now() - begun) / REPLAY_MS).min(1.0);
             let moment = span.0 + ((span.1 - span.0) as f64 * part) as u64;
             onmoment.emit(Some(moment));
             if part < 1.0 {

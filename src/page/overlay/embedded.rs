@@ -1,18 +1,18 @@
 //! The embedded form of an overlay: the ring with the latest lookup, the verdicts and a few
 //! controls.
 
-use super::hooks::use_hops;
-use super::picture::{Gesture, Picture};
-use super::scene::Kind;
-use super::status_bar::{progress_of, told};
-use super::{WAITING, hex};
+use super::hooks::use_visible_hops;
+use super::picture::{OverlayPicture, PictureInput};
+use super::scene::PictureKind;
+use super::status_bar::{liveness_summary, progress_bar};
+use super::{LOADING, hex};
 use crate::components::icons;
-use crate::context::{Page, use_page};
+use crate::context::{PageContext, use_page};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use crate::platform::viewport::use_shade;
-use crate::state::overlay::Overlay;
-use bivalent_wire::overlay::{LaneView, OverlayView};
+use crate::platform::viewport::use_resolved_theme;
+use crate::state::overlay::OverlayState;
+use bivalent_wire::overlay::{OverlayPropertyStatus, OverlayView};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
@@ -20,46 +20,48 @@ use yew::prelude::*;
 const ANOTHER: Phrase = phrase!("Look up another key", "查找另一个键");
 
 #[derive(PartialEq, Properties)]
-pub struct StillRingProps {
+pub struct StaticRingProps {
     pub theme: Theme,
-    pub overlay: Overlay,
+    pub overlay: OverlayState,
 }
 
 /// A non-interactive ring, so that scrolling over it scrolls the host page.
 #[component]
-pub fn StillRing(props: &StillRingProps) -> Html {
+pub fn StaticRing(props: &StaticRingProps) -> Html {
     let language = use_page().language;
     let overlay = &props.overlay;
     let view = &overlay.view;
-    let shade = use_shade(props.theme);
-    let hops = use_hops(view.route.as_ref(), view.hand.is_some());
-    let ongesture = Callback::from(|_: Gesture| ());
+    let shade = use_resolved_theme(props.theme);
+    let hops = use_visible_hops(view.route.as_ref(), view.hand.is_some());
+    let ongesture = Callback::from(|_: PictureInput| ());
     html! {
         <div class="embed-overlay" inert=true>
             if overlay.outline.is_none() {
-                <p class="waiting" role="status">{ WAITING.say(language) }</p>
+                <p class="waiting" role="status">{ LOADING.say(language) }</p>
             } else {
-                <Picture kind={Kind::Ring} {shade} overlay={overlay.clone()}
-                    chosen={None::<u32>} pointed={None::<u32>} hops={Some(*hops)}
-                    moment={None::<u64>} aiming=false told={told(language, view)} {ongesture} />
+                <OverlayPicture kind={PictureKind::Ring} {shade} overlay={overlay.clone()}
+                    selected={None::<u32>} hovered={None::<u32>} hops={Some(*hops)}
+                    moment={None::<u64>} aiming=false summary={liveness_summary(language, view)} {ongesture} />
             }
         </div>
     }
 }
 
 /// Returns the outcome of the latest lookup, or else the number of nodes that are up.
-pub fn happened(language: Language, view: &OverlayView) -> String {
-    view.route.as_ref().map_or_else(|| told(language, view), |route| route.outcome.clone())
+pub fn status_text(language: Language, view: &OverlayView) -> String {
+    view.route
+        .as_ref()
+        .map_or_else(|| liveness_summary(language, view), |route| route.outcome.clone())
 }
 
 /// All properties with their verdict icons, on one line.
-pub fn lane_signs(language: Language, view: &OverlayView) -> Html {
-    let sign = |lane: &LaneView| {
+pub fn verdict_line(language: Language, view: &OverlayView) -> Html {
+    let sign = |property: &OverlayPropertyStatus| {
         html! {
-            <span class="lane-sign" title={lane.why.clone()}>
-                { icons::verdict(lane.status) }
-                <span>{ &lane.title }</span>
-                <span class="hidden">{ lane.status.title().say(language) }</span>
+            <span class="lane-sign" title={property.why.clone()}>
+                { icons::verdict(property.status) }
+                <span>{ &property.title }</span>
+                <span class="hidden">{ property.status.title().say(language) }</span>
             </span>
         }
     };
@@ -68,9 +70,9 @@ pub fn lane_signs(language: Language, view: &OverlayView) -> Html {
 
 /// The progress of a running computation, or else a button that looks up a random key from the
 /// first node that is up.
-pub fn controls(page: &Page, overlay: &Overlay, readonly: bool) -> Html {
+pub fn controls(page: &PageContext, overlay: &OverlayState, readonly: bool) -> Html {
     if let Some(work) = &overlay.view.work {
-        return progress_of(&page.session, page.language, work);
+        return progress_bar(&page.session, page.language, work);
     }
     if readonly {
         return html! {};
@@ -78,8 +80,8 @@ pub fn controls(page: &Page, overlay: &Overlay, readonly: bool) -> Html {
     let (session, overlay) = (page.session.clone(), overlay.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         let from = (0..overlay.view.nodes).find(|node| overlay.is_up(*node));
-        if let (Some(from), Some(key)) = (from, browser::seed()) {
-            session.act(format!("route.{from}.{}", hex(key)));
+        if let (Some(from), Some(key)) = (from, browser::random_seed()) {
+            session.intervene(format!("route.{from}.{}", hex(key)));
         }
     });
     html! {

@@ -1,13 +1,13 @@
 //! Hooks that update the overlay page in response to the engine: the selected node, the active tab,
 //! the route animation and screen reader announcements.
 
-use super::status_bar::told;
+use super::status_bar::liveness_summary;
 use super::tabs::{MEASURES, NODE, ROUTE};
 use crate::platform::browser;
-use crate::session::Handle;
-use crate::state::Shared;
-use crate::state::overlay::Overlay;
-use bivalent_wire::overlay::{LaneView, OverlayCommand, OverlayView, RouteView};
+use crate::session::SessionHandle;
+use crate::state::IdentityRc;
+use crate::state::overlay::OverlayState;
+use bivalent_wire::overlay::{OverlayCommand, OverlayPropertyStatus, OverlayView, RouteView};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::rc::Rc;
@@ -18,24 +18,24 @@ const HOP_MS: i32 = 550;
 
 /// Selects the node that holds a hand-routed lookup, so that its routing entries are shown.
 #[hook]
-pub fn use_held(held: Option<u32>, chosen: UseStateSetter<Option<u32>>) {
+pub fn use_select_holder(held: Option<u32>, selected: UseStateSetter<Option<u32>>) {
     use_effect_with(held, move |held| {
         if held.is_some() {
-            chosen.set(*held);
+            selected.set(*held);
         }
     });
 }
 
 /// Selects the node that a lesson's beat names, once the lesson is loaded.
 #[hook]
-pub fn use_begun(
-    looked: Option<u32>,
-    chosen: UseStateSetter<Option<u32>>,
+pub fn use_select_lesson_node(
+    lesson_node: Option<u32>,
+    selected: UseStateSetter<Option<u32>>,
     tab: UseStateSetter<usize>,
 ) {
-    use_effect_with(looked, move |looked| {
-        if looked.is_some() {
-            chosen.set(*looked);
+    use_effect_with(lesson_node, move |lesson_node| {
+        if lesson_node.is_some() {
+            selected.set(*lesson_node);
             tab.set(NODE);
         }
     });
@@ -43,26 +43,26 @@ pub fn use_begun(
 
 /// Clears the selection if the node does not exist, as after opening a smaller overlay.
 #[hook]
-pub fn use_present(nodes: u32, chosen: &UseStateHandle<Option<u32>>) {
-    let chosen = chosen.clone();
-    use_effect_with((nodes, *chosen), move |(nodes, node)| {
+pub fn use_valid_selection(nodes: u32, selected: &UseStateHandle<Option<u32>>) {
+    let selected = selected.clone();
+    use_effect_with((nodes, *selected), move |(nodes, node)| {
         if node.is_some_and(|node| node >= *nodes) {
-            chosen.set(None);
+            selected.set(None);
         }
     });
 }
 
 /// Fetches the selected node's state whenever it may have changed.
 #[hook]
-pub fn use_look(session: &Handle, overlay: &Overlay, chosen: Option<u32>) {
+pub fn use_fetch_node(session: &SessionHandle, overlay: &OverlayState, selected: Option<u32>) {
     let view = &overlay.view;
-    let rests = view.work.is_none();
-    let chosen = chosen.filter(|node| *node < view.nodes);
-    use_effect_with((chosen, view.link.clone(), view.now, rests), {
+    let is_idle = view.work.is_none();
+    let selected = selected.filter(|node| *node < view.nodes);
+    use_effect_with((selected, view.link.clone(), view.now, is_idle), {
         let session = session.clone();
-        move |(chosen, _, _, rests)| {
-            if let Some(node) = chosen.filter(|_| *rests) {
-                session.overlay(OverlayCommand::Look { node });
+        move |(selected, _, _, is_idle)| {
+            if let Some(node) = selected.filter(|_| *is_idle) {
+                session.send_overlay(OverlayCommand::Look { node });
             }
         }
     });
@@ -71,7 +71,7 @@ pub fn use_look(session: &Handle, overlay: &Overlay, chosen: Option<u32>) {
 /// Opens the route tab for a new route, and the measurements tab after several lookups or new
 /// samples.
 #[hook]
-pub fn use_tab(view: &Shared<OverlayView>, tab: UseStateSetter<usize>) {
+pub fn use_auto_tab(view: &IdentityRc<OverlayView>, tab: UseStateSetter<usize>) {
     let before = use_mut_ref(|| (0_u64, 0_usize));
     let route = view.route.as_ref().map(|route| (route.from, route.key.clone()));
     use_effect_with((view.measured.lookups, view.samples.len()), {
@@ -92,43 +92,50 @@ pub fn use_tab(view: &Shared<OverlayView>, tab: UseStateSetter<usize>) {
 
 /// Returns the verdicts as a screen reader announcement, updated when no computation is running.
 #[hook]
-pub fn use_tidings(language: Language, view: &Shared<OverlayView>) -> UseStateHandle<String> {
-    let tidings = use_state_eq(String::new);
+pub fn use_announcement(
+    language: Language,
+    view: &IdentityRc<OverlayView>,
+) -> UseStateHandle<String> {
+    let announcement = use_state_eq(String::new);
     use_effect_with((language, view.link.clone(), view.work.is_none()), {
-        let (tidings, view) = (tidings.setter(), view.clone());
-        move |(language, _, rests)| {
-            let verdict = |lane: &LaneView| {
-                let stands = lane.status.title().say(*language);
-                let LaneView { title, why, .. } = lane;
+        let (announcement, view) = (announcement.setter(), view.clone());
+        move |(language, _, is_idle)| {
+            let verdict = |property: &OverlayPropertyStatus| {
+                let stands = property.status.title().say(*language);
+                let OverlayPropertyStatus { title, why, .. } = property;
                 say!(*language, "{title}: {stands}, {why}.", "{title}：{stands}，{why}。")
             };
-            if *rests {
+            if *is_idle {
                 let all: Vec<String> = view.lanes.iter().map(verdict).collect();
-                tidings.set(format!("{} {}", told(*language, &view), all.join(" ")));
+                announcement.set(format!(
+                    "{} {}",
+                    liveness_summary(*language, &view),
+                    all.join(" ")
+                ));
             }
         }
     });
-    tidings
+    announcement
 }
 
 /// Returns the number of visible hops, which grows one by one for a new route. All hops show at
 /// once with reduced motion or a hand-routed lookup.
 #[hook]
-pub fn use_hops(route: Option<&RouteView>, is_by_hand: bool) -> UseStateHandle<usize> {
+pub fn use_visible_hops(route: Option<&RouteView>, is_by_hand: bool) -> UseStateHandle<usize> {
     let hops = use_state_eq(|| 0_usize);
-    let turn = use_mut_ref(|| 0_u32);
+    let generation = use_mut_ref(|| 0_u32);
     let known = route.map(|route| (route.from, route.key.clone(), route.hops.len(), route.end));
     use_effect_with(known, {
         let hops = hops.setter();
         move |known| {
             let count = known.as_ref().map_or(0, |(_, _, count, _)| *count);
-            *turn.borrow_mut() += 1;
-            if browser::still() || is_by_hand {
+            *generation.borrow_mut() += 1;
+            if browser::prefers_reduced_motion() || is_by_hand {
                 hops.set(count);
             } else {
                 hops.set(0);
-                let now = *turn.borrow();
-                walk_on(hops, turn, now, (1, count));
+                let now = *generation.borrow();
+                schedule_next_hop(hops, generation, now, (1, count));
             }
         }
     });
@@ -136,19 +143,19 @@ pub fn use_hops(route: Option<&RouteView>, is_by_hand: bool) -> UseStateHandle<u
 }
 
 /// Shows the next hop after a delay, unless the route has changed.
-fn walk_on(
+fn schedule_next_hop(
     hops: UseStateSetter<usize>,
-    turn: Rc<std::cell::RefCell<u32>>,
+    generation: Rc<std::cell::RefCell<u32>>,
     now: u32,
     (next, count): (usize, usize),
 ) {
     if next > count {
         return;
     }
-    browser::after(HOP_MS, move || {
-        if *turn.borrow() == now {
+    browser::set_timeout(HOP_MS, move || {
+        if *generation.borrow() == now {
             hops.set(next);
-            walk_on(hops, turn, now, (next + 1, count));
+            schedule_next_hop(hops, generation, now, (next + 1, count));
         }
     });
 }

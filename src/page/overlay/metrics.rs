@@ -2,17 +2,18 @@
 
 use super::chart::{histogram, series};
 use super::status_bar::CANCEL;
-use super::units::{bytes, percent, thousandths, time};
-use crate::components::use_entry;
+use super::units::{format_bytes, format_duration, format_percent, format_thousandths};
+use crate::components::use_field_value;
 use crate::context::use_page;
-use crate::state::Shared;
-use crate::state::overlay::Compared;
+use crate::state::IdentityRc;
+use crate::state::overlay::OverlayComparison;
 use bivalent_wire::overlay::{
-    ComparedView, MeasureView, OverlayCommand, OverlayView, RateView, SampleView, TrafficView,
+    BandwidthView, IntervalStatsView, LookupStatsView, OverlayCommand, OverlayStatsView,
+    OverlayView, TrafficView,
 };
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase, grouped};
+use bivalent_wire::words::{Language, Phrase, group_digits};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -34,43 +35,43 @@ const COMPARE_ABOUT: Phrase = phrase!(
 const AT_REST: Phrase = phrase!("at rest", "静止");
 const SESSION: Phrase = phrase!("a node stays", "节点平均在线");
 const LENGTH: Phrase = phrase!("minutes", "持续分钟数");
-const DEAD: Phrase = phrase!("failed nodes per thousand", "每一千个节点中失效的个数");
-const HOW_MANY: Phrase = phrase!("lookups", "查找次数");
+const FAILED_NODES: Phrase = phrase!("failed nodes per thousand", "每一千个节点中失效的个数");
+const LOOKUP_COUNT: Phrase = phrase!("lookups", "查找次数");
 
 #[derive(PartialEq, Properties)]
-pub struct MeasuresProps {
-    pub view: Shared<OverlayView>,
+pub struct MeasurementsProps {
+    pub view: IdentityRc<OverlayView>,
 }
 
 /// The measurements since the last change to the overlay.
 #[component]
-pub fn MeasuresPanel(props: &MeasuresProps) -> Html {
+pub fn MeasurementsPanel(props: &MeasurementsProps) -> Html {
     let page = &use_page();
     let (language, measured) = (page.language, &props.view.measured);
     if measured.lookups == 0 && props.view.samples.is_empty() {
         return html! {
             <>
                 <p class="quiet">{ NONE_YET.say(language) }</p>
-                { state(language, &props.view) }
+                { table_sizes(language, &props.view) }
             </>
         };
     }
     html! {
         <section class="measures">
             if measured.lookups > 0 { { lookups(language, measured) } }
-            { while_time_goes(language, &props.view.samples) }
+            { time_series(language, &props.view.samples) }
             { traffic(language, &measured.traffic) }
             { rates(language, &measured.rates) }
-            { state(language, &props.view) }
+            { table_sizes(language, &props.view) }
         </section>
     }
 }
 
-fn lookups(language: Language, measured: &MeasureView) -> Html {
-    let (all, mean) = (grouped(measured.lookups), thousandths(measured.mean));
-    let right = percent(measured.right, measured.lookups);
-    let stretch = thousandths(measured.stretch);
-    let (wrong, failed) = (grouped(measured.wrong), grouped(measured.failed));
+fn lookups(language: Language, measured: &LookupStatsView) -> Html {
+    let (all, mean) = (group_digits(measured.lookups), format_thousandths(measured.mean));
+    let right = format_percent(measured.right, measured.lookups);
+    let stretch = format_thousandths(measured.stretch);
+    let (wrong, failed) = (group_digits(measured.wrong), group_digits(measured.failed));
     html! {
         <>
             <h3>{ HOPS.say(language) }</h3>
@@ -87,10 +88,10 @@ fn lookups(language: Language, measured: &MeasureView) -> Html {
     }
 }
 
-fn while_time_goes(language: Language, samples: &[SampleView]) -> Html {
+fn time_series(language: Language, samples: &[IntervalStatsView]) -> Html {
     let Some(last) = samples.last() else { return html! {} };
-    let until = time(language, last.until);
-    let chart = |word: Phrase, of: fn(&SampleView) -> f64, now: String| {
+    let until = format_duration(language, last.until);
+    let chart = |word: Phrase, of: fn(&IntervalStatsView) -> f64, now: String| {
         html! {
             <>
                 <h3>{ word.say(language) }{ " " }<span class="quiet">{ now }</span></h3>
@@ -101,9 +102,9 @@ fn while_time_goes(language: Language, samples: &[SampleView]) -> Html {
     html! {
         <>
             { chart(FAILED, |sample| sample.failed as f64 / sample.lookups.max(1) as f64,
-                percent(last.failed, last.lookups)) }
-            { chart(BYTES, |sample| sample.bytes as f64, bytes(last.bytes)) }
-            { chart(LIVE, |sample| f64::from(sample.live), grouped(last.live.into())) }
+                format_percent(last.failed, last.lookups)) }
+            { chart(BYTES, |sample| sample.bytes as f64, format_bytes(last.bytes)) }
+            { chart(LIVE, |sample| f64::from(sample.live), group_digits(last.live.into())) }
             <p class="quiet">{ say!(language, "until {until}", "直到 {until}") }</p>
         </>
     }
@@ -117,8 +118,8 @@ fn traffic(language: Language, kinds: &[TrafficView]) -> Html {
         html! {
             <tr>
                 <th scope="row">{ &kind.kind }</th>
-                <td>{ grouped(kind.messages) }</td>
-                <td>{ bytes(kind.bytes) }</td>
+                <td>{ group_digits(kind.messages) }</td>
+                <td>{ format_bytes(kind.bytes) }</td>
             </tr>
         }
     };
@@ -130,16 +131,16 @@ fn traffic(language: Language, kinds: &[TrafficView]) -> Html {
     }
 }
 
-fn rates(language: Language, roles: &[RateView]) -> Html {
+fn rates(language: Language, roles: &[BandwidthView]) -> Html {
     if roles.is_empty() {
         return html! {};
     }
-    let row = |rate: &RateView| {
+    let row = |rate: &BandwidthView| {
         html! {
             <tr>
                 <th scope="row">{ &rate.role }<code class="quiet">{ " " }{ &rate.text }</code></th>
-                <td>{ thousandths(rate.measured) }</td>
-                <td>{ thousandths(rate.formula) }</td>
+                <td>{ format_thousandths(rate.measured) }</td>
+                <td>{ format_thousandths(rate.formula) }</td>
             </tr>
         }
     };
@@ -158,16 +159,17 @@ fn rates(language: Language, roles: &[RateView]) -> Html {
 }
 
 /// The size of the routing tables, and the number of simulated events.
-fn state(language: Language, view: &OverlayView) -> Html {
-    let (all, each) = (bytes(view.bytes), bytes(view.bytes / u64::from(view.nodes.max(1))));
-    let entries = thousandths(view.measured.state);
+fn table_sizes(language: Language, view: &OverlayView) -> Html {
+    let (all, each) =
+        (format_bytes(view.bytes), format_bytes(view.bytes / u64::from(view.nodes.max(1))));
+    let entries = format_thousandths(view.measured.state);
     let mut told = say!(
         language,
         "Tables: {all}, {each} per node, with {entries} entries each.",
         "表共 {all}，每个节点 {each}，平均 {entries} 项。",
     );
     if view.events > 0 {
-        let (events, now) = (grouped(view.events), time(language, view.now));
+        let (events, now) = (group_digits(view.events), format_duration(language, view.now));
         told += &say!(
             language,
             " {events} messages and timers in {now} of virtual time.",
@@ -180,7 +182,7 @@ fn state(language: Language, view: &OverlayView) -> Html {
 #[derive(PartialEq, Properties)]
 pub struct CompareProps {
     /// The results so far.
-    pub compared: Option<Shared<Compared>>,
+    pub compared: Option<IdentityRc<OverlayComparison>>,
 }
 
 /// Compares the four overlays on the same nodes.
@@ -188,7 +190,8 @@ pub struct CompareProps {
 pub fn ComparePanel(props: &CompareProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    let (dead, many, length) = (use_entry("100"), use_entry("2000"), use_entry("20"));
+    let (dead, many, length) =
+        (use_field_value("100"), use_field_value("2000"), use_field_value("20"));
     let stay = use_state(|| 0_u32);
     let onstay = {
         let stay = stay.clone();
@@ -205,7 +208,7 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
             let number = |field: &NodeRef| {
                 field.cast::<HtmlInputElement>().and_then(|field| field.value().parse::<u32>().ok())
             };
-            session.overlay(OverlayCommand::Compare {
+            session.send_overlay(OverlayCommand::Compare {
                 dead: number(&dead).unwrap_or(0).min(999) as u16,
                 lookups: number(&many).unwrap_or(1000).clamp(1, 1_000_000),
                 session: stay * 60,
@@ -215,21 +218,21 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
     };
     let oncancel = {
         let session = page.session.clone();
-        Callback::from(move |_: MouseEvent| session.overlay(OverlayCommand::Cancel))
+        Callback::from(move |_: MouseEvent| session.send_overlay(OverlayCommand::Cancel))
     };
     html! {
         <section class="compare-overlays">
             <p class="quiet">{ COMPARE_ABOUT.say(language) }</p>
             <form class="overlay-form" {onsubmit}>
-                <label>{ DEAD.say(language) }{ " " }
+                <label>{ FAILED_NODES.say(language) }{ " " }
                     <input ref={dead} type="number" min="0" max="999" /></label>
-                <label>{ HOW_MANY.say(language) }{ " " }
+                <label>{ LOOKUP_COUNT.say(language) }{ " " }
                     <input ref={many} type="number" min="1" max="1000000" /></label>
                 <label>{ SESSION.say(language) }{ " " }
                     <select onchange={onstay}>
-                        { for STAYS.iter().map(|&minutes| html! {
+                        { for SESSION_MINUTES.iter().map(|&minutes| html! {
                             <option value={minutes.to_string()} selected={*stay == minutes}>
-                                { stays(language, minutes) }
+                                { session_label(language, minutes) }
                             </option>
                         }) }
                     </select></label>
@@ -245,51 +248,59 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
 }
 
 /// Formats one measurement of an overlay.
-type Measure = fn(&ComparedView) -> String;
+type MeasurementFormatter = fn(&OverlayStatsView) -> String;
 
 /// Returns `measure`, or a dash if there are no lookups yet because the tables are still being
 /// built.
-fn of_lookups(one: &ComparedView, measure: String) -> String {
+fn or_dash_without_lookups(one: &OverlayStatsView, measure: String) -> String {
     if one.lookups == 0 { "–".to_owned() } else { measure }
 }
 
 /// The choices for a node's session time under churn, in minutes. 0 means no churn.
-const STAYS: [u32; 6] = [0, 10, 30, 60, 174, 720];
+const SESSION_MINUTES: [u32; 6] = [0, 10, 30, 60, 174, 720];
 
-fn stays(language: Language, minutes: u32) -> String {
+fn session_label(language: Language, minutes: u32) -> String {
     match minutes {
         0 => AT_REST.say(language).to_owned(),
-        minutes => time(language, u64::from(minutes) * 60_000_000),
+        minutes => format_duration(language, u64::from(minutes) * 60_000_000),
     }
 }
 
-fn side_by_side(language: Language, compared: &Compared, oncancel: Callback<MouseEvent>) -> Html {
-    let rows: [(Phrase, Measure); 6] = [
-        (phrase!("hops", "跳数"), |one| of_lookups(one, thousandths(one.mean))),
-        (phrase!("times the direct distance", "路程倍数"), |one| {
-            of_lookups(one, thousandths(one.stretch))
+fn side_by_side(
+    language: Language,
+    compared: &OverlayComparison,
+    oncancel: Callback<MouseEvent>,
+) -> Html {
+    let rows: [(Phrase, MeasurementFormatter); 6] = [
+        (phrase!("hops", "跳数"), |one| {
+            or_dash_without_lookups(one, format_thousandths(one.mean))
         }),
-        (phrase!("entries per node", "每节点表项"), |one| thousandths(one.state)),
+        (phrase!("times the direct distance", "路程倍数"), |one| {
+            or_dash_without_lookups(one, format_thousandths(one.stretch))
+        }),
+        (phrase!("entries per node", "每节点表项"), |one| format_thousandths(one.state)),
         (phrase!("messages per lookup", "每次查找消息数"), |one| {
-            of_lookups(one, thousandths(one.messages))
+            or_dash_without_lookups(one, format_thousandths(one.messages))
         }),
         (phrase!("hit a failed node", "遇到失效节点"), |one| {
-            of_lookups(one, percent(one.delayed, one.lookups))
+            or_dash_without_lookups(one, format_percent(one.delayed, one.lookups))
         }),
-        (phrase!("failed", "失败"), |one| of_lookups(one, percent(one.failed, one.lookups))),
+        (phrase!("failed", "失败"), |one| {
+            or_dash_without_lookups(one, format_percent(one.failed, one.lookups))
+        }),
     ];
-    let sent: [(Phrase, Measure); 2] = [
+    let sent: [(Phrase, MeasurementFormatter); 2] = [
         (phrase!("upkeep, B/s per node", "维护（字节/秒，每节点）"), |one| {
-            thousandths(one.upkeep)
+            format_thousandths(one.upkeep)
         }),
         (phrase!("lookups, B/s per node", "查找（字节/秒，每节点）"), |one| {
-            thousandths(one.looking)
+            format_thousandths(one.looking)
         }),
     ];
     // Without churn there is no maintenance traffic.
     let is_alive = compared.overlays.iter().any(|one| one.upkeep > 0);
     let sent = sent.iter().filter(|_| is_alive);
-    let row = |(word, value): &(Phrase, Measure)| {
+    let row = |(word, value): &(Phrase, MeasurementFormatter)| {
         html! {
             <tr>
                 <th scope="row">{ word.say(language) }</th>
@@ -308,7 +319,7 @@ fn side_by_side(language: Language, compared: &Compared, oncancel: Callback<Mous
                     </button>
                 </div>
             }
-            <p class="quiet" role="status">{ on_how_many(language, compared) }</p>
+            <p class="quiet" role="status">{ sample_size_text(language, compared) }</p>
             <div class="node-table-room">
                 <table class="numbers">
                     <thead><tr><td />
@@ -330,9 +341,9 @@ fn side_by_side(language: Language, compared: &Compared, oncancel: Callback<Mous
 }
 
 /// Describes the number of nodes and lookups.
-fn on_how_many(language: Language, compared: &Compared) -> String {
-    let nodes = grouped(compared.nodes.into());
-    let lookups = grouped(compared.overlays.iter().map(|one| one.lookups).max().unwrap_or(0));
+fn sample_size_text(language: Language, compared: &OverlayComparison) -> String {
+    let nodes = group_digits(compared.nodes.into());
+    let lookups = group_digits(compared.overlays.iter().map(|one| one.lookups).max().unwrap_or(0));
     say!(
         language,
         "Nodes: {nodes}; lookups in each overlay: {lookups}.",

@@ -21,93 +21,96 @@ mod status_bar;
 mod tabs;
 mod units;
 
-use self::actions::DeedsPanel;
-use self::dissemination::WaveLine;
-use self::hooks::{use_begun, use_held, use_hops, use_look, use_present, use_tab, use_tidings};
-use self::manual_lookup::HandPanel;
-use self::metrics::{ComparePanel, MeasuresPanel};
+use self::actions::ActionsPanel;
+use self::dissemination::DisseminationSlider;
+use self::hooks::{
+    use_announcement, use_auto_tab, use_fetch_node, use_select_holder, use_select_lesson_node,
+    use_valid_selection, use_visible_hops,
+};
+use self::manual_lookup::ManualRoutePanel;
+use self::metrics::{ComparePanel, MeasurementsPanel};
 use self::node::NodePanel;
-use self::picture::{Gesture, Picture};
+use self::picture::{OverlayPicture, PictureInput};
 use self::route::RoutePanel;
-use self::scene::Kind;
-use self::status_bar::{bar, told};
-use self::tabs::{COMPARE, MEASURES, NODE, PANELS, ROUTE, TABS, chooser, show_panel};
+use self::scene::PictureKind;
+use self::status_bar::{liveness_summary, status_bar};
+use self::tabs::{COMPARE, MEASURES, NODE, PANELS, ROUTE, TABS, drawer_tabs, show_panel};
 use crate::components::{Tabs, icons};
-use crate::context::{Page, use_page};
-use crate::course::lesson::{Beside, LessonPanel};
+use crate::context::{PageContext, use_page};
+use crate::course::lesson::{LessonPanel, LessonSubject};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use crate::platform::viewport::{use_narrow, use_shade};
-use crate::session::Handle;
-use crate::state::Reading;
-use crate::state::overlay::{Overlay, is_set};
+use crate::platform::viewport::{use_narrow, use_resolved_theme};
+use crate::session::SessionHandle;
+use crate::state::OpenLesson;
+use crate::state::overlay::{OverlayState, is_set};
 use crate::texts;
-use bivalent_wire::overlay::{LaneView, OverlayView};
+use bivalent_wire::overlay::{OverlayPropertyStatus, OverlayView};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
-const AIM: Phrase = phrase!("Look up a key", "查找一个键");
-const AIMING: Phrase =
+const PICK_KEY: Phrase = phrase!("Look up a key", "查找一个键");
+const PICK_KEY_HINT: Phrase =
     phrase!("Choose a point on the ring as the key.", "点一下环上的某处，作为要查找的键。");
 const RING: Phrase = phrase!("Ring", "环");
 const PLANE: Phrase = phrase!("Plane", "平面");
 const PICTURES: Phrase = phrase!("Which picture", "显示哪幅图");
 const SHOW: Phrase = phrase!("Show the witness", "显示证据");
-const WAITING: Phrase = phrase!("Opening the overlay", "正在打开覆盖网络");
+const LOADING: Phrase = phrase!("Opening the overlay", "正在打开覆盖网络");
 
 #[derive(PartialEq, Properties)]
-pub struct RingProps {
+pub struct OverlayPageProps {
     pub theme: Theme,
-    pub overlay: Overlay,
+    pub overlay: OverlayState,
     /// The open lesson, if any.
-    pub reading: Option<Reading>,
+    pub reading: Option<OpenLesson>,
 }
 
 /// The ring and the plane, the side panels and the status bar.
 #[component]
-pub fn RingPage(props: &RingProps) -> Html {
+pub fn OverlayPage(props: &OverlayPageProps) -> Html {
     let page = &use_page();
-    let Page { session, language, .. } = page;
+    let PageContext { session, language, .. } = page;
     let overlay = &props.overlay;
     let (language, view) = (*language, &overlay.view);
-    let (narrow, shade) = (use_narrow(), use_shade(props.theme));
+    let (narrow, shade) = (use_narrow(), use_resolved_theme(props.theme));
     let open = use_state_eq(|| false);
-    let kind = use_state_eq(|| Kind::Ring);
+    let kind = use_state_eq(|| PictureKind::Ring);
     let moment = use_state_eq(|| None::<u64>);
-    let hops = use_hops(view.route.as_ref(), view.hand.is_some());
-    let tidings = use_tidings(language, view);
+    let hops = use_visible_hops(view.route.as_ref(), view.hand.is_some());
+    let announcement = use_announcement(language, view);
     let held = view.hand.as_ref().filter(|hand| !hand.over).map(|hand| hand.at);
-    let desk = use_selection(props, held);
-    let Desk { chosen, pointed, aiming, tab } = &desk;
+    let selection = use_selection(props, held);
+    let OverlaySelection { selected, hovered, is_picking_key, tab } = &selection;
     let ongesture = {
-        let (desk, session, overlay) = (desk.clone(), session.clone(), overlay.clone());
-        Callback::from(move |gesture| desk.obey(&session, &overlay, held, gesture))
+        let (selection, session, overlay) = (selection.clone(), session.clone(), overlay.clone());
+        Callback::from(move |gesture| selection.handle_input(&session, &overlay, held, gesture))
     };
     // While a node's tab is open, show its routing entries instead of the route, unless a lookup is
     // routed by hand.
-    let routed = **tab != NODE || chosen.is_none() || view.hand.is_some();
-    let picture = |kind: Kind| {
+    let routed = **tab != NODE || selected.is_none() || view.hand.is_some();
+    let picture = |kind: PictureKind| {
         html! {
-            <Picture {kind} {shade} overlay={overlay.clone()} chosen={**chosen} pointed={**pointed}
-                hops={routed.then_some(*hops)} moment={*moment} aiming={**aiming}
-                told={told(language, view)} ongesture={ongesture.clone()} />
+            <OverlayPicture {kind} {shade} overlay={overlay.clone()} selected={**selected} hovered={**hovered}
+                hops={routed.then_some(*hops)} moment={*moment} aiming={**is_picking_key}
+                summary={liveness_summary(language, view)} ongesture={ongesture.clone()} />
         }
     };
     let words: Vec<AttrValue> = TABS.iter().map(|word| word.say(language).into()).collect();
     // Beside a lesson the list scrolls and may have no focusable content, so it must be focusable
     // itself.
     let reached = props.reading.is_some().then_some("0");
-    let lanes = html! {
-        <section class="panel lanes" aria-label={texts::LANES.say(language)} tabindex={reached}>
-            <p class="hidden narration" aria-live="polite">{ (*tidings).clone() }</p>
-            <ul class="plain">{ for view.lanes.iter().map(|lane| lane_of(page, lane, tab)) }</ul>
+    let properties = html! {
+        <section class="panel lanes" aria-label={texts::PROPERTIES.say(language)} tabindex={reached}>
+            <p class="hidden narration" aria-live="polite">{ (*announcement).clone() }</p>
+            <ul class="plain">{ for view.lanes.iter().map(|property| property_row(page, property, tab)) }</ul>
         </section>
     };
     let panel = html! {
         <div class="panel overlay-panel" role="tabpanel" aria-label={TABS[**tab].say(language)}
             tabindex="0">
-            { active_panel(session, overlay, &desk, &hops) }
+            { active_panel(session, overlay, &selection, &hops) }
         </div>
     };
     let tabs = html! {
@@ -116,18 +119,18 @@ pub fn RingPage(props: &RingProps) -> Html {
     };
     let line = html! {
         <>
-            { lookup_line(language, overlay, &desk, routed) }
+            { lookup_line(language, overlay, &selection, routed) }
             { for view.warnings.iter().map(|warning| html! {
                 <p class="warning overlay-warning" role="alert">{ warning }</p>
             }) }
             if !view.wave.is_empty() {
-                <WaveLine view={view.clone()} moment={*moment} onmoment={set(&moment)} />
+                <DisseminationSlider view={view.clone()} moment={*moment} onmoment={set(&moment)} />
             }
         </>
     };
     if let Some(reading) = &props.reading {
         let lesson = html! {
-            <LessonPanel reading={reading.clone()} beside={Beside::overlay(view)} />
+            <LessonPanel reading={reading.clone()} beside={LessonSubject::overlay(view)} />
         };
         return html! {
             <>
@@ -137,19 +140,19 @@ pub fn RingPage(props: &RingProps) -> Html {
                         { line }
                     </div>
                     if narrow {
-                        <div class="lane-strip">{ lanes }</div>
+                        <div class="lane-strip">{ properties }</div>
                         <div class="drawer">
                             if *open { { panel } }
                             // Hide the lesson instead of unmounting it, so that it keeps its state.
                             <div class="under" hidden={*open}>{ lesson }</div>
                         </div>
-                        { chooser(language, tab, &open) }
+                        { drawer_tabs(language, tab, &open) }
                     } else {
-                        <div class="overlay-beside">{ tabs }{ panel }{ lanes }</div>
+                        <div class="overlay-beside">{ tabs }{ panel }{ properties }</div>
                         <div class="overlay-side reading">{ lesson }</div>
                     }
                 </main>
-                { bar(session, language, view) }
+                { status_bar(session, language, view) }
             </>
         };
     }
@@ -158,22 +161,22 @@ pub fn RingPage(props: &RingProps) -> Html {
             <main class="overlay-places">
                 <div class="overlay-pictures">
                     if overlay.outline.is_none() {
-                        <p class="waiting" role="status">{ WAITING.say(language) }</p>
+                        <p class="waiting" role="status">{ LOADING.say(language) }</p>
                     } else if narrow {
-                        { switch(language, &kind) }
+                        { picture_switch(language, &kind) }
                         { picture(*kind) }
                     } else {
-                        { picture(Kind::Ring) }
-                        { picture(Kind::Plane) }
+                        { picture(PictureKind::Ring) }
+                        { picture(PictureKind::Plane) }
                     }
                     { line }
                 </div>
                 <div class="overlay-side">
-                    { lanes }
+                    { properties }
                     <div class="overlay-panels">{ tabs }{ panel }</div>
                 </div>
             </main>
-            { bar(session, language, view) }
+            { status_bar(session, language, view) }
         </>
     }
 }
@@ -181,56 +184,56 @@ pub fn RingPage(props: &RingProps) -> Html {
 /// Creates the selection and keeps it in step with the overlay. `held` is the node that holds a
 /// manually routed lookup.
 #[hook]
-fn use_selection(props: &RingProps, held: Option<u32>) -> Desk {
+fn use_selection(props: &OverlayPageProps, held: Option<u32>) -> OverlaySelection {
     let session = &use_page().session;
     let overlay = &props.overlay;
     let view = &overlay.view;
-    let looked = looked_at(props);
-    let chosen = use_state_eq(|| looked);
-    let pointed = use_state_eq(|| None::<u32>);
-    let aiming = use_state_eq(|| false);
+    let looked = lesson_node(props);
+    let selected = use_state_eq(|| looked);
+    let hovered = use_state_eq(|| None::<u32>);
+    let is_picking_key = use_state_eq(|| false);
     let tab = use_state_eq(|| if looked.is_some() { NODE } else { ROUTE });
-    use_held(held, chosen.setter());
-    use_begun(looked, chosen.setter(), tab.setter());
-    use_present(view.nodes, &chosen);
-    use_look(session, overlay, *chosen);
-    use_tab(view, tab.setter());
-    Desk { chosen, pointed, aiming, tab }
+    use_select_holder(held, selected.setter());
+    use_select_lesson_node(looked, selected.setter(), tab.setter());
+    use_valid_selection(view.nodes, &selected);
+    use_fetch_node(session, overlay, *selected);
+    use_auto_tab(view, tab.setter());
+    OverlaySelection { selected, hovered, is_picking_key, tab }
 }
 
 /// The content of the active tab.
 fn active_panel(
-    session: &Handle,
-    overlay: &Overlay,
-    desk: &Desk,
+    session: &SessionHandle,
+    overlay: &OverlayState,
+    selection: &OverlaySelection,
     hops: &UseStateHandle<usize>,
 ) -> Html {
     let view = &overlay.view;
-    let Desk { chosen, tab, .. } = desk;
+    let OverlaySelection { selected, tab, .. } = selection;
     let choose = {
-        let desk = desk.clone();
-        Callback::from(move |node| desk.choose(node))
+        let selection = selection.clone();
+        Callback::from(move |node| selection.select(node))
     };
     // Selecting a hop's node keeps the route tab open.
     let look_at = {
-        let chosen = chosen.setter();
-        Callback::from(move |node| chosen.set(Some(node)))
+        let selected = selected.setter();
+        Callback::from(move |node| selected.set(Some(node)))
     };
     let onpass = {
         let session = session.clone();
-        Callback::from(move |node: u32| session.act(format!("pass.{node}")))
+        Callback::from(move |node: u32| session.intervene(format!("pass.{node}")))
     };
     let onrandom = {
         let session = session.clone();
         Callback::from(move |node: u32| {
-            if let Some(key) = browser::seed() {
-                session.act(format!("route.{node}.{}", hex(key)));
+            if let Some(key) = browser::random_seed() {
+                session.intervene(format!("route.{node}.{}", hex(key)));
             }
         })
     };
     match (**tab, &view.hand, &view.route) {
         (ROUTE, Some(hand), Some(route)) => html! {
-            <HandPanel hand={hand.clone()} route={route.clone()}
+            <ManualRoutePanel hand={hand.clone()} route={route.clone()}
                 node={overlay.node.clone().filter(|node| node.node == hand.at)} {onpass} />
         },
         (ROUTE, ..) => html! {
@@ -239,37 +242,42 @@ fn active_panel(
         },
         (NODE, ..) => html! {
             <NodePanel view={view.clone()}
-                node={overlay.node.clone().filter(|node| Some(node.node) == **chosen)}
+                node={overlay.node.clone().filter(|node| Some(node.node) == **selected)}
                 onnode={choose} {onrandom} />
         },
-        (MEASURES, ..) => html! { <MeasuresPanel view={view.clone()} /> },
+        (MEASURES, ..) => html! { <MeasurementsPanel view={view.clone()} /> },
         (COMPARE, ..) => html! {
-            <ComparePanel compared={overlay.compared.clone()} />
+            <ComparePanel compared={overlay.comparison.clone()} />
         },
-        _ => html! { <DeedsPanel view={view.clone()} /> },
+        _ => html! { <ActionsPanel view={view.clone()} /> },
     }
 }
 
 /// The button that starts a lookup, and the caption beside it.
-fn lookup_line(language: Language, overlay: &Overlay, desk: &Desk, routed: bool) -> Html {
+fn lookup_line(
+    language: Language,
+    overlay: &OverlayState,
+    selection: &OverlaySelection,
+    routed: bool,
+) -> Html {
     let view = &overlay.view;
-    let Desk { chosen, aiming, .. } = desk;
+    let OverlaySelection { selected, is_picking_key, .. } = selection;
     let onaim = {
-        let aiming = aiming.clone();
-        Callback::from(move |_: MouseEvent| aiming.set(!*aiming))
+        let is_picking_key = is_picking_key.clone();
+        Callback::from(move |_: MouseEvent| is_picking_key.set(!*is_picking_key))
     };
-    let can_aim = chosen.is_some_and(|node| overlay.is_up(node));
+    let can_aim = selected.is_some_and(|node| overlay.is_up(node));
     html! {
         <div class="overlay-line">
-            <button type="button" class="chip aim" aria-pressed={aiming.to_string()}
+            <button type="button" class="chip aim" aria-pressed={is_picking_key.to_string()}
                 disabled={!can_aim} onclick={onaim}>
-                { AIM.say(language) }
+                { PICK_KEY.say(language) }
             </button>
             <p class="overlay-caption" aria-live="polite">
-                if **aiming {
-                    { AIMING.say(language) }
+                if **is_picking_key {
+                    { PICK_KEY_HINT.say(language) }
                 } else {
-                    { caption(language, view, **chosen, routed) }
+                    { caption(language, view, **selected, routed) }
                 }
             </p>
         </div>
@@ -278,60 +286,66 @@ fn lookup_line(language: Language, overlay: &Overlay, desk: &Desk, routed: bool)
 
 /// The selection state that the pictures and panels share.
 #[derive(Clone)]
-struct Desk {
-    chosen: UseStateHandle<Option<u32>>,
-    pointed: UseStateHandle<Option<u32>>,
+struct OverlaySelection {
+    selected: UseStateHandle<Option<u32>>,
+    hovered: UseStateHandle<Option<u32>>,
     /// True if the next click picks the key to look up.
-    aiming: UseStateHandle<bool>,
+    is_picking_key: UseStateHandle<bool>,
     tab: UseStateHandle<usize>,
 }
 
-impl Desk {
-    fn choose(&self, node: u32) {
-        self.chosen.set(Some(node));
+impl OverlaySelection {
+    fn select(&self, node: u32) {
+        self.selected.set(Some(node));
         self.tab.set(NODE);
     }
 
     /// Handles input from a picture. `held` is the node that holds a lookup which is routed by
     /// hand.
-    fn obey(&self, session: &Handle, overlay: &Overlay, held: Option<u32>, gesture: Gesture) {
+    fn handle_input(
+        &self,
+        session: &SessionHandle,
+        overlay: &OverlayState,
+        held: Option<u32>,
+        gesture: PictureInput,
+    ) {
         match gesture {
-            Gesture::Point(node) => self.pointed.set(node),
-            Gesture::Node(node) if *self.aiming => {
-                self.look_up(session, overlay, id(overlay, node))
+            PictureInput::Hover(node) => self.hovered.set(node),
+            PictureInput::ClickNode(node) if *self.is_picking_key => {
+                self.look_up(session, overlay, id_prefix(overlay, node))
             }
-            Gesture::Node(node) if held.is_some_and(|at| at != node) => {
-                session.act(format!("pass.{node}"));
+            PictureInput::ClickNode(node) if held.is_some_and(|at| at != node) => {
+                session.intervene(format!("pass.{node}"));
             }
-            Gesture::Node(node) => self.choose(node),
-            Gesture::Place(top) => self.look_up(session, overlay, top),
-            Gesture::LookUp(node) => self.look_up(session, overlay, id(overlay, node)),
-            Gesture::Move(node, x, y) => session.act(format!("move.{node}.{x}.{y}")),
-            Gesture::Toggle(node) => {
+            PictureInput::ClickNode(node) => self.select(node),
+            PictureInput::ClickRing(top) => self.look_up(session, overlay, top),
+            PictureInput::LookUp(node) => self.look_up(session, overlay, id_prefix(overlay, node)),
+            PictureInput::Move(node, x, y) => session.intervene(format!("move.{node}.{x}.{y}")),
+            PictureInput::Toggle(node) => {
                 let verb = if overlay.is_up(node) { "kill" } else { "revive" };
-                session.act(format!("{verb}.{node}"));
+                session.intervene(format!("{verb}.{node}"));
             }
         }
     }
 
     /// Looks up `key` from the selected node, if that node is up.
-    fn look_up(&self, session: &Handle, overlay: &Overlay, key: u32) {
-        if let Some(from) = self.chosen.filter(|node| overlay.is_up(*node)) {
-            self.aiming.set(false);
+    fn look_up(&self, session: &SessionHandle, overlay: &OverlayState, key: u32) {
+        if let Some(from) = self.selected.filter(|node| overlay.is_up(*node)) {
+            self.is_picking_key.set(false);
             self.tab.set(ROUTE);
-            session.act(format!("route.{from}.{}", hex(key)));
+            session.intervene(format!("route.{from}.{}", hex(key)));
         }
     }
 }
 
 /// Returns the top 32 bits of a node's identifier.
-fn id(overlay: &Overlay, node: u32) -> u32 {
+fn id_prefix(overlay: &OverlayState, node: u32) -> u32 {
     let ids = overlay.outline.as_ref().map(|outline| &outline.ids);
     ids.and_then(|ids| ids.get(node as usize)).copied().unwrap_or_default()
 }
 
 /// Returns the node that the current lesson beat selects initially.
-fn looked_at(props: &RingProps) -> Option<u32> {
+fn lesson_node(props: &OverlayPageProps) -> Option<u32> {
     let reading = props.reading.as_ref()?;
     reading.lesson.as_ref()?.beats.get(reading.beat)?.look
 }
@@ -340,13 +354,13 @@ fn looked_at(props: &RingProps) -> Option<u32> {
 fn one_picture(
     is_there: bool,
     language: Language,
-    kind: &UseStateHandle<Kind>,
-    picture: &impl Fn(Kind) -> Html,
+    kind: &UseStateHandle<PictureKind>,
+    picture: &impl Fn(PictureKind) -> Html,
 ) -> Html {
     if !is_there {
-        return html! { <p class="waiting" role="status">{ WAITING.say(language) }</p> };
+        return html! { <p class="waiting" role="status">{ LOADING.say(language) }</p> };
     }
-    html! { <>{ switch(language, kind) }{ picture(**kind) }</> }
+    html! { <>{ picture_switch(language, kind) }{ picture(**kind) }</> }
 }
 
 /// Formats an identifier's top 32 bits for an intervention.
@@ -360,8 +374,8 @@ fn set<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
 }
 
 /// The switch between ring and plane, for layouts with one picture.
-fn switch(language: Language, kind: &UseStateHandle<Kind>) -> Html {
-    let button = |word: Phrase, to: Kind| {
+fn picture_switch(language: Language, kind: &UseStateHandle<PictureKind>) -> Html {
+    let button = |word: Phrase, to: PictureKind| {
         let (pressed, kind) = (**kind == to, kind.setter());
         let onclick = Callback::from(move |_: MouseEvent| kind.set(to));
         html! {
@@ -372,8 +386,8 @@ fn switch(language: Language, kind: &UseStateHandle<Kind>) -> Html {
     };
     html! {
         <div class="overlay-switch" role="group" aria-label={PICTURES.say(language)}>
-            { button(RING, Kind::Ring) }
-            { button(PLANE, Kind::Plane) }
+            { button(RING, PictureKind::Ring) }
+            { button(PLANE, PictureKind::Plane) }
         </div>
     }
 }
@@ -410,28 +424,32 @@ fn caption(language: Language, view: &OverlayView, chosen: Option<u32>, routed: 
     }
 }
 
-fn lane_of(page: &Page, lane: &LaneView, tab: &UseStateHandle<usize>) -> Html {
+fn property_row(
+    page: &PageContext,
+    property: &OverlayPropertyStatus,
+    tab: &UseStateHandle<usize>,
+) -> Html {
     let language = page.language;
-    let witness = lane.witness.clone().map(|act| {
+    let witness = property.witness.clone().map(|act| {
         let (session, tab) = (page.session.clone(), tab.setter());
         let onclick = Callback::from(move |_: MouseEvent| {
             // Open the route tab even if the witness is the latest lookup, which the node tab would
             // hide.
             tab.set(ROUTE);
-            session.act(act.clone());
+            session.intervene(act.clone());
         });
         html! { <button type="button" class="chip" {onclick}>{ SHOW.say(language) }</button> }
     });
     html! {
-        <li class="lane" key={lane.name.clone()}>
+        <li class="lane" key={property.name.clone()}>
             <div class="lane-head">
-                { icons::verdict(lane.status) }
-                <span class="lane-title">{ &lane.title }</span>
-                <span class={classes!("verdict-word", format!("verdict-{}", lane.status))}>
-                    { lane.status.title().say(language) }
+                { icons::verdict(property.status) }
+                <span class="lane-title">{ &property.title }</span>
+                <span class={classes!("verdict-word", format!("verdict-{}", property.status))}>
+                    { property.status.title().say(language) }
                 </span>
             </div>
-            <p class="lane-why">{ &lane.why }</p>
+            <p class="lane-why">{ &property.why }</p>
             if let Some(witness) = witness { <p class="lane-witness">{ witness }</p> }
         </li>
     }

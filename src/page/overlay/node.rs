@@ -1,9 +1,9 @@
 //! The node panel: a node's routing tables, laid out as in the overlay's paper, and its
 //! interventions.
 
-use crate::components::use_entry;
-use crate::context::{Page, use_page};
-use crate::state::Shared;
+use crate::components::use_field_value;
+use crate::context::{PageContext, use_page};
+use crate::state::IdentityRc;
 use bivalent_wire::overlay::{EntryView, NodeView, OverlayView, TableView};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -19,18 +19,18 @@ const DROP: Phrase = phrase!("Make it drop what it should forward", "让它丢�
 const CORRECT: Phrase = phrase!("Let it forward again", "让它重新转发");
 const ARC: Phrase =
     phrase!("Take it down with the nodes after it, in all:", "使它和其后的节点失效，共");
-const DO: Phrase = phrase!("Take down the arc", "使这段弧失效");
+const KILL_ARC: Phrase = phrase!("Take down the arc", "使这段弧失效");
 const RANDOM: Phrase = phrase!("Look up a random key from it", "从它查找一个随机键");
-const MORE: Phrase = phrase!("empty", "空");
+const EMPTY_ENTRY: Phrase = phrase!("empty", "空");
 
 /// The maximum number of rows shown per table. Empty rows are skipped.
-const ROWS: usize = 64;
+const MAX_ROWS: usize = 64;
 
 #[derive(PartialEq, Properties)]
 pub struct NodeProps {
-    pub view: Shared<OverlayView>,
+    pub view: IdentityRc<OverlayView>,
     /// The state of the selected node, once fetched.
-    pub node: Option<Shared<NodeView>>,
+    pub node: Option<IdentityRc<NodeView>>,
     /// Called to select a node.
     pub onnode: Callback<u32>,
     /// Called to look up a random key from a node.
@@ -50,19 +50,19 @@ pub fn NodePanel(props: &NodeProps) -> Html {
             <h3>{ say!(language, "node #{number}", "节点 #{number}") }
                 <span class="quiet">{ " " }{ node.roles.join(", ") }</span></h3>
             <p><code class="node-id">{ &node.id }</code></p>
-            { deeds(page, props, node) }
-            { tables_of(language, node, &props.onnode) }
+            { action_buttons(page, props, node) }
+            { routing_tables(language, node, &props.onnode) }
         </section>
     }
 }
 
-fn deeds(page: &Page, props: &NodeProps, node: &NodeView) -> Html {
+fn action_buttons(page: &PageContext, props: &NodeProps, node: &NodeView) -> Html {
     let language = page.language;
     let knows = |verb: &str| props.view.verbs.iter().any(|known| known == verb);
     let number = node.node;
-    let deed = |word: Phrase, act: String| {
+    let action_button = |word: Phrase, act: String| {
         let session = page.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.act(act.clone()));
+        let onclick = Callback::from(move |_: MouseEvent| session.intervene(act.clone()));
         html! { <button type="button" class="chip" {onclick}>{ word.say(language) }</button> }
     };
     let drops = props.view.droppers.binary_search(&number).is_ok();
@@ -74,39 +74,39 @@ fn deeds(page: &Page, props: &NodeProps, node: &NodeView) -> Html {
         <div class="node-deeds">
             if node.up {
                 <button type="button" class="chip" onclick={random}>{ RANDOM.say(language) }</button>
-                if knows("kill") { { deed(KILL, format!("kill.{number}")) } }
+                if knows("kill") { { action_button(KILL, format!("kill.{number}")) } }
             } else if knows("revive") {
-                { deed(REVIVE, format!("revive.{number}")) }
+                { action_button(REVIVE, format!("revive.{number}")) }
             }
             if knows("turn") {
                 if drops {
-                    { deed(CORRECT, format!("turn.{number}.correct")) }
+                    { action_button(CORRECT, format!("turn.{number}.correct")) }
                 } else {
-                    { deed(DROP, format!("turn.{number}.drop")) }
+                    { action_button(DROP, format!("turn.{number}.drop")) }
                 }
             }
-            if knows("kill") { <Arc node={number} usual={props.view.breaking.unwrap_or(8)} /> }
+            if knows("kill") { <KillArcForm node={number} usual={props.view.breaking.unwrap_or(8)} /> }
         </div>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct ArcProps {
+struct KillArcProps {
     node: u32,
     usual: u32,
 }
 
 /// A form that takes down a number of adjacent nodes.
 #[component]
-fn Arc(props: &ArcProps) -> Html {
+fn KillArcForm(props: &KillArcProps) -> Html {
     let page = &use_page();
-    let field = use_entry(props.usual.to_string());
+    let field = use_field_value(props.usual.to_string());
     let onsubmit = {
         let (session, node, field) = (page.session.clone(), props.node, field.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let count = field.cast::<HtmlInputElement>().map(|field| field.value());
-            session.act(format!("kill.{node}.{}", count.unwrap_or_default()));
+            session.intervene(format!("kill.{node}.{}", count.unwrap_or_default()));
         })
     };
     html! {
@@ -114,24 +114,24 @@ fn Arc(props: &ArcProps) -> Html {
             <label>{ ARC.say(page.language) }{ " " }
                 <input ref={field} type="number" min="1" max="100000" />
             </label>
-            <button type="submit" class="chip">{ DO.say(page.language) }</button>
+            <button type="submit" class="chip">{ KILL_ARC.say(page.language) }</button>
         </form>
     }
 }
 
 /// A node's routing tables, with a button for each entry.
-pub fn tables_of(language: Language, node: &NodeView, onnode: &Callback<u32>) -> Html {
-    html! { { for node.tables.iter().map(|table| table_of((language, onnode), table)) } }
+pub fn routing_tables(language: Language, node: &NodeView, onnode: &Callback<u32>) -> Html {
+    html! { { for node.tables.iter().map(|table| routing_table((language, onnode), table)) } }
 }
 
 /// The language, and the callback for a click on an entry.
-type Hearing<'a> = (Language, &'a Callback<u32>);
+type TableContext<'a> = (Language, &'a Callback<u32>);
 
-fn table_of(props: Hearing<'_>, table: &TableView) -> Html {
+fn routing_table(props: TableContext<'_>, table: &TableView) -> Html {
     let filled = |row: &&bivalent_wire::overlay::TableRowView| {
         row.entries.iter().any(|entry| entry.node.is_some())
     };
-    let rows = table.rows.iter().filter(filled).take(ROWS);
+    let rows = table.rows.iter().filter(filled).take(MAX_ROWS);
     let row = |row: &bivalent_wire::overlay::TableRowView| {
         html! {
             <tr>
@@ -158,12 +158,12 @@ fn table_of(props: Hearing<'_>, table: &TableView) -> Html {
     }
 }
 
-fn cell((language, onnode): Hearing<'_>, entry: &EntryView) -> Html {
+fn cell((language, onnode): TableContext<'_>, entry: &EntryView) -> Html {
     let Some(node) = entry.node else {
         let word = if entry.own { entry.digit.clone() } else { String::new() };
         return html! {
             <td class={classes!("no-entry", entry.own.then_some("own"))}>
-                { word }<span class="hidden">{ MORE.say(language) }</span>
+                { word }<span class="hidden">{ EMPTY_ENTRY.say(language) }</span>
             </td>
         };
     };

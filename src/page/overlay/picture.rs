@@ -3,18 +3,18 @@
 //! It has two stacked canvases. The lower one shows all nodes and is repainted only when the camera
 //! or the nodes change. The upper one shows everything that follows the pointer.
 
-use super::background::Ground;
-use super::bitmap::Dots;
-use super::brush::Brush;
-use super::camera::{Lens, Look, turn_of};
-use super::scene::{Kind, Scene, left_to_right};
-use crate::components::{Tool, icons};
+use super::background::BaseLayer;
+use super::bitmap::PixelBuffer;
+use super::brush::CanvasPainter;
+use super::camera::{OverlayCamera, OverlayViewport, turn_of};
+use super::scene::{OverlayScene, PictureKind, sort_by_x};
+use crate::components::{IconButton, icons};
 use crate::context::use_page;
 use crate::platform::browser;
 use crate::platform::viewport::use_size;
-use crate::state::overlay::Overlay;
+use crate::state::overlay::OverlayState;
 use bivalent_draw::Point;
-use bivalent_wire::Shade;
+use bivalent_wire::ColourTheme;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use std::cell::RefCell;
@@ -25,41 +25,41 @@ use yew::prelude::*;
 
 const RING: Phrase = phrase!("The ring: identifiers", "环：标识符");
 const PLANE: Phrase = phrase!("The plane: locations", "平面：位置");
-const RING_HOW: Phrase = phrase!(
+const RING_KEY_HELP: Phrase = phrase!(
     "Arrow keys move around the ring, Page Up and Page Down in large steps, Enter chooses, K looks up the key at this node from the chosen one, Delete takes the node down, plus, minus and 0 zoom.",
     "方向键沿环移动，Page Up 与 Page Down 大步移动，回车键选择，K 键从所选节点查找此处的键，Delete 键使节点失效，加号、减号和 0 缩放。"
 );
-const PLANE_HOW: Phrase = phrase!(
+const PLANE_KEY_HELP: Phrase = phrase!(
     "Enter chooses, with Shift the arrow keys move the chosen node, plus, minus and 0 zoom.",
     "回车键选择，按住 Shift 时方向键移动所选节点，加号、减号和 0 缩放。"
 );
-const NEARER: Phrase = phrase!("Zoom in", "放大");
-const FARTHER: Phrase = phrase!("Zoom out", "缩小");
+const ZOOM_IN: Phrase = phrase!("Zoom in", "放大");
+const ZOOM_OUT: Phrase = phrase!("Zoom out", "缩小");
 const FIT: Phrase = phrase!("Show all", "显示全部");
 
 /// The distance in pixels at which a press becomes a drag: (mouse, touch).
-const SLACK: (f64, f64) = (4.0, 9.0);
+const DRAG_THRESHOLD: (f64, f64) = (4.0, 9.0);
 
 /// The hit-test tolerance for nodes, in pixels: (mouse, touch).
-const REACH: (f64, f64) = (16.0, 28.0);
+const HIT_RADIUS: (f64, f64) = (16.0, 28.0);
 
 /// The zoom rate per pixel of wheel movement, and the zoom factor of a key or button.
-const WHEEL: f64 = 0.002;
-const ZOOM: f64 = 1.6;
+const WHEEL_ZOOM_RATE: f64 = 0.002;
+const ZOOM_STEP: f64 = 1.6;
 
 /// The maximum overlay size at which any node in the plane can be dragged without zooming in or
 /// selecting it.
-const GRASPABLE: usize = 2_000;
+const MAX_DRAGGABLE_NODES: usize = 2_000;
 
 /// An input event of an overlay picture.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Gesture {
+pub enum PictureInput {
     /// The hovered node changed.
-    Point(Option<u32>),
+    Hover(Option<u32>),
     /// A node was clicked, or chosen with the keyboard.
-    Node(u32),
+    ClickNode(u32),
     /// The ring was clicked at the identifier with these top 32 bits.
-    Place(u32),
+    ClickRing(u32),
     /// A node was moved to (x, y), in millionths of the plane's side.
     Move(u32, u32, u32),
     /// Look up this node's identifier as a key.
@@ -69,16 +69,16 @@ pub enum Gesture {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct PictureProps {
+pub struct OverlayPictureProps {
     /// The ring or the plane.
-    pub kind: Kind,
+    pub kind: PictureKind,
     /// The light or dark theme.
-    pub shade: Shade,
-    pub overlay: Overlay,
+    pub shade: ColourTheme,
+    pub overlay: OverlayState,
     /// The selected node.
-    pub chosen: Option<u32>,
+    pub selected: Option<u32>,
     /// The node that is hovered in either picture.
-    pub pointed: Option<u32>,
+    pub hovered: Option<u32>,
     /// The number of hops of the route to show. `None` hides the route.
     pub hops: Option<usize>,
     /// The virtual time up to which the disseminated event's messages are shown, in microseconds.
@@ -86,29 +86,29 @@ pub struct PictureProps {
     /// True if a click on the ring picks a key, even near a node.
     pub aiming: bool,
     /// A summary of the overlay for screen readers.
-    pub told: AttrValue,
+    pub summary: AttrValue,
     /// Called for each input event.
-    pub ongesture: Callback<Gesture>,
+    pub ongesture: Callback<PictureInput>,
 }
 
 /// The state that persists between frames.
-struct Hand {
-    lens: Lens,
+struct PictureState {
+    camera: OverlayCamera,
     size: Point,
-    scene: Option<Scene>,
-    dots: Dots,
-    pressed: Option<Press>,
-    fingers: BTreeMap<i32, Point>,
-    waits: bool,
-    stale: bool,
+    scene: Option<OverlayScene>,
+    buffer: PixelBuffer,
+    pressed: Option<PointerPress>,
+    pointers: BTreeMap<i32, Point>,
+    is_frame_requested: bool,
+    is_base_stale: bool,
     /// True if the upper canvas is empty.
-    bare: bool,
-    aiming: bool,
+    is_foreground_empty: bool,
+    is_picking_key: bool,
 }
 
 /// The state of a pressed pointer.
 #[derive(Clone, Copy)]
-struct Press {
+struct PointerPress {
     start: Point,
     last: Point,
     node: Option<u32>,
@@ -118,106 +118,106 @@ struct Press {
 
 /// Handles the input events and the painting of one picture.
 #[derive(Clone)]
-struct Board {
-    kind: Kind,
+struct PictureController {
+    kind: PictureKind,
     base: NodeRef,
-    over: NodeRef,
-    hand: Rc<RefCell<Hand>>,
-    ongesture: Rc<RefCell<Callback<Gesture>>>,
+    foreground: NodeRef,
+    state: Rc<RefCell<PictureState>>,
+    ongesture: Rc<RefCell<Callback<PictureInput>>>,
 }
 
-impl PartialEq for Board {
+impl PartialEq for PictureController {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.hand, &other.hand)
+        Rc::ptr_eq(&self.state, &other.state)
     }
 }
 
 /// The ring or the plane, with zoom buttons.
 #[component]
-pub fn Picture(props: &PictureProps) -> Html {
+pub fn OverlayPicture(props: &OverlayPictureProps) -> Html {
     let page = &use_page();
     let (language, kind) = (page.language, props.kind);
     let (room, base, over) = (use_node_ref(), use_node_ref(), use_node_ref());
     let size = use_size(&room);
-    let board = use_memo((), |()| Board::new(kind, base.clone(), over.clone()));
-    let board = (*board).clone();
-    *board.ongesture.borrow_mut() = props.ongesture.clone();
+    let controller = use_memo((), |()| PictureController::new(kind, base.clone(), over.clone()));
+    let controller = (*controller).clone();
+    *controller.ongesture.borrow_mut() = props.ongesture.clone();
     use_effect_with((props.clone(), size), {
-        let board = board.clone();
-        move |(props, size)| board.show(props, *size)
+        let controller = controller.clone();
+        move |(props, size)| controller.show(props, *size)
     });
-    let zoom = |icon: Html, word: Phrase, times: Option<f64>| {
-        let board = board.clone();
-        let onclick = Callback::from(move |()| board.zoom(times));
-        html! { <Tool {icon} label={word.say(language)} {onclick} /> }
+    let zoom = |icon: Html, word: Phrase, factor: Option<f64>| {
+        let controller = controller.clone();
+        let onclick = Callback::from(move |()| controller.zoom(factor));
+        html! { <IconButton {icon} label={word.say(language)} {onclick} /> }
     };
     let (title, how) = match kind {
-        Kind::Ring => (RING, RING_HOW),
-        Kind::Plane => (PLANE, PLANE_HOW),
+        PictureKind::Ring => (RING, RING_KEY_HELP),
+        PictureKind::Plane => (PLANE, PLANE_KEY_HELP),
     };
-    let told = format!("{}. {} {}", title.say(language), props.told, how.say(language));
+    let told = format!("{}. {} {}", title.say(language), props.summary, how.say(language));
     html! {
         <section class="panel overlay-picture" aria-label={title.say(language)}>
             <div class="panel-head">
                 <h2>{ title.say(language) }</h2>
                 <span class="lens-tools">
-                    { zoom(icons::farther(), FARTHER, Some(1.0 / ZOOM)) }
+                    { zoom(icons::zoom_out(), ZOOM_OUT, Some(1.0 / ZOOM_STEP)) }
                     { zoom(icons::fit(), FIT, None) }
-                    { zoom(icons::nearer(), NEARER, Some(ZOOM)) }
+                    { zoom(icons::zoom_in(), ZOOM_IN, Some(ZOOM_STEP)) }
                 </span>
             </div>
             <div ref={room} class="overlay-room">
                 <canvas ref={base} aria-hidden="true" />
-                <canvas ref={over} class={classes!("over", (kind == Kind::Ring).then_some("ring"))} tabindex="0" role="application" aria-label={told}
-                    onpointerdown={board.on(Board::press)} onpointermove={board.on(Board::drag)}
-                    onpointerup={board.on(Board::release)} onpointercancel={board.on(Board::cancel)}
-                    onpointerleave={board.on(Board::leave)} onwheel={board.on(Board::wheel)}
-                    onkeydown={board.on(Board::key)} />
+                <canvas ref={over} class={classes!("over", (kind == PictureKind::Ring).then_some("ring"))} tabindex="0" role="application" aria-label={told}
+                    onpointerdown={controller.on(PictureController::press)} onpointermove={controller.on(PictureController::drag)}
+                    onpointerup={controller.on(PictureController::release)} onpointercancel={controller.on(PictureController::cancel)}
+                    onpointerleave={controller.on(PictureController::leave)} onwheel={controller.on(PictureController::wheel)}
+                    onkeydown={controller.on(PictureController::key)} />
             </div>
         </section>
     }
 }
 
-impl Board {
-    fn new(kind: Kind, base: NodeRef, over: NodeRef) -> Self {
-        let hand = Hand {
-            lens: Lens::around(kind.middle()),
+impl PictureController {
+    fn new(kind: PictureKind, base: NodeRef, foreground: NodeRef) -> Self {
+        let state = PictureState {
+            camera: OverlayCamera::centred_on(kind.centre()),
             size: (0.0, 0.0),
             scene: None,
-            dots: Dots::default(),
+            buffer: PixelBuffer::default(),
             pressed: None,
-            fingers: BTreeMap::new(),
-            waits: false,
-            stale: true,
-            bare: true,
-            aiming: false,
+            pointers: BTreeMap::new(),
+            is_frame_requested: false,
+            is_base_stale: true,
+            is_foreground_empty: true,
+            is_picking_key: false,
         };
         let ongesture = Rc::new(RefCell::new(Callback::noop()));
-        Self { kind, base, over, hand: Rc::new(RefCell::new(hand)), ongesture }
+        Self { kind, base, foreground, state: Rc::new(RefCell::new(state)), ongesture }
     }
 
-    fn on<E: 'static>(&self, hear: impl Fn(&Self, E) + 'static) -> Callback<E> {
-        let board = self.clone();
-        Callback::from(move |event| hear(&board, event))
+    fn on<E: 'static>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let controller = self.clone();
+        Callback::from(move |event| handler(&controller, event))
     }
 
-    fn tell(&self, gesture: Gesture) {
-        if let Gesture::Point(node) = gesture
-            && let Some(scene) = &mut self.hand.borrow_mut().scene
+    fn emit(&self, input: PictureInput) {
+        if let PictureInput::Hover(node) = input
+            && let Some(scene) = &mut self.state.borrow_mut().scene
         {
             // The next key press may come before the page re-renders.
-            scene.pointed = node;
+            scene.hovered = node;
         }
-        let tell = self.ongesture.borrow().clone();
-        tell.emit(gesture);
+        let callback = self.ongesture.borrow().clone();
+        callback.emit(input);
     }
 
     /// Updates the scene from the props. The lower canvas is repainted only if the nodes, the theme
     /// or the size changed.
-    fn show(&self, props: &PictureProps, size: Point) {
+    fn show(&self, props: &OverlayPictureProps, size: Point) {
         let Some(outline) = props.overlay.outline.clone() else { return };
-        let mut hand = self.hand.borrow_mut();
-        let same = hand.scene.as_ref().is_some_and(|scene| {
+        let mut state = self.state.borrow_mut();
+        let same = state.scene.as_ref().is_some_and(|scene| {
             scene.outline == outline
                 && scene.shade == props.shade
                 && (scene.view == props.overlay.view
@@ -225,236 +225,249 @@ impl Board {
                         && scene.view.droppers == props.overlay.view.droppers
                         && scene.view.arcs == props.overlay.view.arcs))
         });
-        hand.stale |= !same || hand.size != size;
-        (hand.size, hand.aiming) = (size, props.aiming);
-        let moving = hand.scene.as_ref().and_then(|scene| scene.moving).filter(|_| same);
-        let columns = match &hand.scene {
-            Some(scene) if scene.outline == outline => scene.columns.clone(),
-            _ if self.kind == Kind::Plane => left_to_right(&outline),
+        state.is_base_stale |= !same || state.size != size;
+        (state.size, state.is_picking_key) = (size, props.aiming);
+        let dragged = state.scene.as_ref().and_then(|scene| scene.dragged).filter(|_| same);
+        let nodes_by_x = match &state.scene {
+            Some(scene) if scene.outline == outline => scene.nodes_by_x.clone(),
+            _ if self.kind == PictureKind::Plane => sort_by_x(&outline),
             _ => [].into(),
         };
-        hand.scene = Some(Scene {
+        state.scene = Some(OverlayScene {
             view: props.overlay.view.clone(),
             outline,
-            columns,
+            nodes_by_x,
             shade: props.shade,
-            pointed: props.pointed,
-            chosen: props.chosen,
-            known: props.overlay.node.clone(),
+            hovered: props.hovered,
+            selected: props.selected,
+            node_state: props.overlay.node.clone(),
             hops: props.hops,
             moment: props.moment,
-            moving,
+            dragged,
         });
-        drop(hand);
-        self.paint_soon();
+        drop(state);
+        self.request_paint();
     }
 
     /// Requests a frame unless one is pending.
-    fn paint_soon(&self) {
-        if std::mem::replace(&mut self.hand.borrow_mut().waits, true) {
+    fn request_paint(&self) {
+        if std::mem::replace(&mut self.state.borrow_mut().is_frame_requested, true) {
             return;
         }
-        let board = self.clone();
-        browser::next_frame(move |_| board.paint());
+        let controller = self.clone();
+        browser::next_frame(move |_| controller.paint());
     }
 
     fn paint(&self) {
-        let mut hand = self.hand.borrow_mut();
-        let look = self.look(&hand);
-        let Hand { scene, dots, size, waits, stale, bare, .. } = &mut *hand;
-        *waits = false;
+        let mut state = self.state.borrow_mut();
+        let viewport = self.viewport(&state);
+        let PictureState {
+            scene,
+            buffer,
+            size,
+            is_frame_requested,
+            is_base_stale,
+            is_foreground_empty,
+            ..
+        } = &mut *state;
+        *is_frame_requested = false;
         let Some(scene) = scene.as_ref().filter(|_| size.0 >= 1.0 && size.1 >= 1.0) else { return };
-        if std::mem::take(stale)
-            && let Some(brush) = &Brush::new(&self.base, scene.shade, *size)
+        if std::mem::take(is_base_stale)
+            && let Some(painter) = &CanvasPainter::new(&self.base, scene.shade, *size)
         {
-            Ground { scene, brush, look: &look, dots }.paint(self.kind);
+            BaseLayer { scene, painter, viewport: &viewport, buffer }.paint(self.kind);
         }
-        let was_bare = std::mem::replace(bare, scene.is_bare());
-        if !(was_bare && *bare)
-            && let Some(brush) = Brush::new(&self.over, scene.shade, *size)
+        let was_bare = std::mem::replace(is_foreground_empty, scene.has_no_foreground());
+        if !(was_bare && *is_foreground_empty)
+            && let Some(painter) = CanvasPainter::new(&self.foreground, scene.shade, *size)
         {
-            scene.paint_over(&brush, self.kind, &look);
+            scene.paint_foreground(&painter, self.kind, &viewport);
         }
     }
 
-    fn look(&self, hand: &Hand) -> Look {
-        hand.lens.over(hand.size, self.kind.span())
+    fn viewport(&self, state: &PictureState) -> OverlayViewport {
+        state.camera.viewport(state.size, self.kind.span())
     }
 
-    fn set_lens(&self, lens: Lens) {
-        let mut hand = self.hand.borrow_mut();
+    fn set_camera(&self, camera: OverlayCamera) {
+        let mut state = self.state.borrow_mut();
         // Recentre when fully zoomed out.
-        hand.lens = if lens.zoom <= 1.0 { Lens::around(self.kind.middle()) } else { lens };
-        hand.stale = true;
-        if let Some(over) = self.over.cast::<HtmlElement>() {
+        state.camera =
+            if camera.zoom <= 1.0 { OverlayCamera::centred_on(self.kind.centre()) } else { camera };
+        state.is_base_stale = true;
+        if let Some(over) = self.foreground.cast::<HtmlElement>() {
             // When zoomed in, a touch drag pans the picture. Otherwise it scrolls the page.
-            let is_near = hand.lens.zoom > 1.0;
-            browser::style(&over, "touch-action", if is_near { "none" } else { "" });
+            let is_near = state.camera.zoom > 1.0;
+            browser::set_style(&over, "touch-action", if is_near { "none" } else { "" });
         }
-        drop(hand);
-        self.paint_soon();
+        drop(state);
+        self.request_paint();
     }
 
     /// Zooms by a factor around the selected node if it is visible, or else around a default point.
     /// `None` resets the zoom.
-    fn zoom(&self, times: Option<f64>) {
-        let lens = {
-            let hand = self.hand.borrow();
-            let look = self.look(&hand);
-            let chosen = hand.scene.as_ref().and_then(|scene| {
-                let node = scene.chosen.or(scene.pointed)?;
-                Some(look.at(scene.place(self.kind, node))).filter(|at| look.shows(*at, 0.0))
+    fn zoom(&self, factor: Option<f64>) {
+        let camera = {
+            let state = self.state.borrow();
+            let viewport = self.viewport(&state);
+            let chosen = state.scene.as_ref().and_then(|scene| {
+                let node = scene.selected.or(scene.hovered)?;
+                Some(viewport.to_screen(scene.position(self.kind, node)))
+                    .filter(|at| viewport.is_visible(*at, 0.0))
             });
-            let top = (hand.size.0 / 2.0, look.at((0.0, -1.0)).1);
+            let top = (state.size.0 / 2.0, viewport.to_screen((0.0, -1.0)).1);
             let usual = match self.kind {
-                Kind::Ring if hand.lens.zoom <= 1.0 => top,
-                _ => (hand.size.0 / 2.0, hand.size.1 / 2.0),
+                PictureKind::Ring if state.camera.zoom <= 1.0 => top,
+                _ => (state.size.0 / 2.0, state.size.1 / 2.0),
             };
-            match times {
-                Some(times) => look.nearer(times, chosen.unwrap_or(usual)),
-                None => Lens::around(self.kind.middle()),
+            match factor {
+                Some(factor) => viewport.zoomed(factor, chosen.unwrap_or(usual)),
+                None => OverlayCamera::centred_on(self.kind.centre()),
             }
         };
-        self.set_lens(lens);
+        self.set_camera(camera);
     }
 
     fn wheel(&self, event: WheelEvent) {
         event.prevent_default();
         let at = (f64::from(event.offset_x()), f64::from(event.offset_y()));
         let pixels = if event.delta_mode() == 0 { event.delta_y() } else { event.delta_y() * 16.0 };
-        let lens = self.look(&self.hand.borrow()).nearer((-pixels * WHEEL).exp(), at);
-        self.set_lens(lens);
+        let camera =
+            self.viewport(&self.state.borrow()).zoomed((-pixels * WHEEL_ZOOM_RATE).exp(), at);
+        self.set_camera(camera);
     }
 
     /// Returns the nearest node within the pointer's hit radius.
     fn node_at(&self, at: Point, touch: bool) -> Option<u32> {
-        let hand = self.hand.borrow();
-        let reach = if touch { REACH.1 } else { REACH.0 };
-        let look = self.look(&hand);
-        hand.scene.as_ref()?.nearest(self.kind, &look, at, reach)
+        let state = self.state.borrow();
+        let reach = if touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 };
+        let viewport = self.viewport(&state);
+        state.scene.as_ref()?.nearest(self.kind, &viewport, at, reach)
     }
 
     fn press(&self, event: PointerEvent) {
-        let (at, touch) = (place(&event), event.pointer_type() == "touch");
-        if let Some(canvas) = self.over.cast::<Element>() {
+        let (at, touch) = (pointer_position(&event), event.pointer_type() == "touch");
+        if let Some(canvas) = self.foreground.cast::<Element>() {
             // Capturing a pointer that is down cannot fail.
             let _ = canvas.set_pointer_capture(event.pointer_id());
         }
         let node = self.node_at(at, touch);
-        let mut hand = self.hand.borrow_mut();
-        hand.fingers.insert(event.pointer_id(), at);
-        hand.pressed = Some(Press { start: at, last: at, node, moved: false, touch });
+        let mut state = self.state.borrow_mut();
+        state.pointers.insert(event.pointer_id(), at);
+        state.pressed = Some(PointerPress { start: at, last: at, node, moved: false, touch });
     }
 
     fn drag(&self, event: PointerEvent) {
-        let at = place(&event);
-        let pressed = self.hand.borrow().pressed;
+        let at = pointer_position(&event);
+        let pressed = self.state.borrow().pressed;
         let Some(press) = pressed else {
             let node = self.node_at(at, false);
-            return self.point(node);
+            return self.set_hovered(node);
         };
-        if let Some(lens) = self.pinch(event.pointer_id(), at) {
-            return self.set_lens(lens);
+        if let Some(camera) = self.pinch(event.pointer_id(), at) {
+            return self.set_camera(camera);
         }
-        let slack = if press.touch { SLACK.1 } else { SLACK.0 };
-        let moved = press.moved || far(press.start, at) > slack;
+        let slack = if press.touch { DRAG_THRESHOLD.1 } else { DRAG_THRESHOLD.0 };
+        let moved = press.moved || distance(press.start, at) > slack;
         let by = (at.0 - press.last.0, at.1 - press.last.1);
-        self.hand.borrow_mut().pressed = Some(Press { last: at, moved, ..press });
+        self.state.borrow_mut().pressed = Some(PointerPress { last: at, moved, ..press });
         if !moved {
             return;
         }
         match press.node.filter(|node| self.can_move(*node)) {
-            Some(node) => self.carry(node, at),
+            Some(node) => self.drag_node(node, at),
             None => {
-                let lens = self.look(&self.hand.borrow()).moved(by);
-                self.set_lens(lens);
+                let camera = self.viewport(&self.state.borrow()).panned(by);
+                self.set_camera(camera);
             }
         }
     }
 
     /// Returns true if a drag moves this node instead of panning.
     fn can_move(&self, node: u32) -> bool {
-        let hand = self.hand.borrow();
-        let few = |scene: &Scene| {
-            scene.chosen == Some(node)
-                || scene.outline.ids.len() <= GRASPABLE
-                || hand.lens.zoom > 8.0
+        let state = self.state.borrow();
+        let few = |scene: &OverlayScene| {
+            scene.selected == Some(node)
+                || scene.outline.ids.len() <= MAX_DRAGGABLE_NODES
+                || state.camera.zoom > 8.0
         };
-        self.kind == Kind::Plane
-            && hand.scene.as_ref().is_some_and(|scene| {
+        self.kind == PictureKind::Plane
+            && state.scene.as_ref().is_some_and(|scene| {
                 few(scene) && scene.view.verbs.iter().any(|verb| verb == "move")
             })
     }
 
     /// Returns the camera after a pinch movement, if two pointers are down.
-    fn pinch(&self, finger: i32, at: Point) -> Option<Lens> {
-        let mut hand = self.hand.borrow_mut();
-        let before = hand.fingers.insert(finger, at)?;
-        let other = hand.fingers.iter().find(|(id, _)| **id != finger).map(|(_, at)| *at)?;
-        if let Some(press) = &mut hand.pressed {
+    fn pinch(&self, finger: i32, at: Point) -> Option<OverlayCamera> {
+        let mut state = self.state.borrow_mut();
+        let before = state.pointers.insert(finger, at)?;
+        let other = state.pointers.iter().find(|(id, _)| **id != finger).map(|(_, at)| *at)?;
+        if let Some(press) = &mut state.pressed {
             press.moved = true;
             press.node = None;
         }
-        let times = far(other, at) / far(other, before).max(1.0);
+        let factor = distance(other, at) / distance(other, before).max(1.0);
         let middle = (f64::midpoint(other.0, at.0), f64::midpoint(other.1, at.1));
-        Some(self.look(&hand).nearer(times, middle))
+        Some(self.viewport(&state).zoomed(factor, middle))
     }
 
-    fn carry(&self, node: u32, at: Point) {
-        let mut hand = self.hand.borrow_mut();
-        let (x, y) = self.look(&hand).under(at);
-        if let Some(scene) = &mut hand.scene {
-            scene.moving = Some((node, (x.clamp(0.0, 1.0), y.clamp(0.0, 1.0))));
+    fn drag_node(&self, node: u32, at: Point) {
+        let mut state = self.state.borrow_mut();
+        let (x, y) = self.viewport(&state).to_world(at);
+        if let Some(scene) = &mut state.scene {
+            scene.dragged = Some((node, (x.clamp(0.0, 1.0), y.clamp(0.0, 1.0))));
         }
-        drop(hand);
-        self.paint_soon();
+        drop(state);
+        self.request_paint();
     }
 
     fn release(&self, event: PointerEvent) {
-        let at = place(&event);
-        let (press, look, moving, aiming) = {
-            let mut hand = self.hand.borrow_mut();
-            hand.fingers.remove(&event.pointer_id());
-            let moving = hand.scene.as_ref().and_then(|scene| scene.moving);
-            (hand.pressed.take(), self.look(&hand), moving, hand.aiming)
+        let at = pointer_position(&event);
+        let (press, viewport, moving, aiming) = {
+            let mut state = self.state.borrow_mut();
+            state.pointers.remove(&event.pointer_id());
+            let moving = state.scene.as_ref().and_then(|scene| scene.dragged);
+            (state.pressed.take(), self.viewport(&state), moving, state.is_picking_key)
         };
         let Some(press) = press else { return };
         if let Some((node, (x, y))) = moving {
-            return self.tell(Gesture::Move(node, thousandths(x), thousandths(y)));
+            return self.emit(PictureInput::Move(node, millionths(x), millionths(y)));
         }
         if press.moved {
             return;
         }
         match (press.node, self.kind) {
-            (Some(node), kind) if !(aiming && kind == Kind::Ring) => {
-                self.tell(Gesture::Node(node));
+            (Some(node), kind) if !(aiming && kind == PictureKind::Ring) => {
+                self.emit(PictureInput::ClickNode(node));
             }
-            (_, Kind::Ring) => {
-                self.tell(Gesture::Place(super::camera::top_of(turn_of(look.under(at)))));
+            (_, PictureKind::Ring) => {
+                self.emit(PictureInput::ClickRing(super::camera::id_prefix_at(turn_of(
+                    viewport.to_world(at),
+                ))));
             }
-            (_, Kind::Plane) => {}
+            (_, PictureKind::Plane) => {}
         }
     }
 
     fn cancel(&self, event: PointerEvent) {
-        let mut hand = self.hand.borrow_mut();
-        hand.fingers.remove(&event.pointer_id());
-        hand.pressed = None;
-        if let Some(scene) = &mut hand.scene {
-            scene.moving = None;
+        let mut state = self.state.borrow_mut();
+        state.pointers.remove(&event.pointer_id());
+        state.pressed = None;
+        if let Some(scene) = &mut state.scene {
+            scene.dragged = None;
         }
-        drop(hand);
-        self.paint_soon();
+        drop(state);
+        self.request_paint();
     }
 
     fn leave(&self, _: PointerEvent) {
-        self.point(None);
+        self.set_hovered(None);
     }
 
-    fn point(&self, node: Option<u32>) {
-        let before = self.hand.borrow().scene.as_ref().and_then(|scene| scene.pointed);
+    fn set_hovered(&self, node: Option<u32>) {
+        let before = self.state.borrow().scene.as_ref().and_then(|scene| scene.hovered);
         if before != node {
-            self.tell(Gesture::Point(node));
+            self.emit(PictureInput::Hover(node));
         }
     }
 
@@ -462,46 +475,46 @@ impl Board {
         if event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
         }
-        let Some((count, here, chosen)) = self.focus() else { return };
+        let Some((count, here, chosen)) = self.keyboard_cursor() else { return };
         let far = (count / 64).max(1);
-        let around = |by: u32| Some(Gesture::Point(Some((here + by) % count)));
-        let gesture = match event.key().as_str() {
+        let around = |by: u32| Some(PictureInput::Hover(Some((here + by) % count)));
+        let input = match event.key().as_str() {
             "ArrowRight" | "ArrowDown" if !event.shift_key() => around(1),
             "ArrowLeft" | "ArrowUp" if !event.shift_key() => around(count - 1),
             "PageDown" => around(far),
             "PageUp" => around(count - far),
-            "Enter" | " " => Some(Gesture::Node(here)),
-            "k" | "K" => Some(Gesture::LookUp(here)),
-            "Delete" | "Backspace" => Some(Gesture::Toggle(here)),
-            "+" | "=" => return self.zoomed(&event, Some(ZOOM)),
-            "-" => return self.zoomed(&event, Some(1.0 / ZOOM)),
+            "Enter" | " " => Some(PictureInput::ClickNode(here)),
+            "k" | "K" => Some(PictureInput::LookUp(here)),
+            "Delete" | "Backspace" => Some(PictureInput::Toggle(here)),
+            "+" | "=" => return self.zoomed(&event, Some(ZOOM_STEP)),
+            "-" => return self.zoomed(&event, Some(1.0 / ZOOM_STEP)),
             "0" => return self.zoomed(&event, None),
             key => chosen.and_then(|node| self.nudged(node, key)),
         };
-        if let Some(gesture) = gesture {
+        if let Some(input) = input {
             event.prevent_default();
             event.stop_propagation();
-            self.tell(gesture);
+            self.emit(input);
         }
     }
 
-    fn zoomed(&self, event: &KeyboardEvent, times: Option<f64>) {
+    fn zoomed(&self, event: &KeyboardEvent, factor: Option<f64>) {
         event.prevent_default();
         event.stop_propagation();
-        self.zoom(times);
+        self.zoom(factor);
     }
 
     /// Returns the node count, the node at the keyboard cursor and the selected node.
-    fn focus(&self) -> Option<(u32, u32, Option<u32>)> {
-        let hand = self.hand.borrow();
-        let scene = hand.scene.as_ref()?;
+    fn keyboard_cursor(&self) -> Option<(u32, u32, Option<u32>)> {
+        let state = self.state.borrow();
+        let scene = state.scene.as_ref()?;
         let count = scene.outline.ids.len() as u32;
-        let here = scene.pointed.or(scene.chosen).unwrap_or(0);
-        (count > 0).then_some((count, here.min(count - 1), scene.chosen))
+        let here = scene.hovered.or(scene.selected).unwrap_or(0);
+        (count > 0).then_some((count, here.min(count - 1), scene.selected))
     }
 
     /// Returns the move of `node` by one step in the direction of an arrow key.
-    fn nudged(&self, node: u32, key: &str) -> Option<Gesture> {
+    fn nudged(&self, node: u32, key: &str) -> Option<PictureInput> {
         let (dx, dy) = match key {
             "ArrowRight" => (0.02, 0.0),
             "ArrowLeft" => (-0.02, 0.0),
@@ -512,21 +525,21 @@ impl Board {
         if !self.can_move(node) {
             return None;
         }
-        let hand = self.hand.borrow();
-        let (x, y) = hand.scene.as_ref()?.place(Kind::Plane, node);
-        Some(Gesture::Move(node, thousandths(x + dx), thousandths(y + dy)))
+        let state = self.state.borrow();
+        let (x, y) = state.scene.as_ref()?.position(PictureKind::Plane, node);
+        Some(PictureInput::Move(node, millionths(x + dx), millionths(y + dy)))
     }
 }
 
-fn place(event: &PointerEvent) -> Point {
+fn pointer_position(event: &PointerEvent) -> Point {
     (f64::from(event.offset_x()), f64::from(event.offset_y()))
 }
 
-fn far(a: Point, b: Point) -> f64 {
+fn distance(a: Point, b: Point) -> f64 {
     (a.0 - b.0).hypot(a.1 - b.1)
 }
 
 /// Converts a plane coordinate from 0..=1 to the millionths that interventions use.
-fn thousandths(part: f64) -> u32 {
+fn millionths(part: f64) -> u32 {
     (part.clamp(0.0, 1.0) * 1e6).round() as u32
 }

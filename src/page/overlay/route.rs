@@ -1,9 +1,9 @@
 //! The route panel: each hop of a lookup, the rule that chose it, and the matched prefix of the
 //! key.
 
-use super::units::{compared, thousandths};
-use crate::context::{Page, use_page};
-use crate::state::Shared;
+use super::units::{format_thousandths, split_key_digits};
+use crate::context::{PageContext, use_page};
+use crate::state::IdentityRc;
 use bivalent_wire::overlay::{HopView, OverlayView, RouteView};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -14,14 +14,14 @@ const NONE_YET: Phrase = phrase!(
     "Choose a node, then a point on the ring as the key: the lookup goes from the node to the key, hop by hop.",
     "先点一个节点，再点环上的某处作为键：查找会从该节点一跳一跳地走向这个键。"
 );
-const AGAIN: Phrase = phrase!("From the start", "从头看");
+const RESTART: Phrase = phrase!("From the start", "从头看");
 const NEXT: Phrase = phrase!("Next hop", "下一跳");
 const ALL: Phrase = phrase!("All hops", "所有跳");
-const WHY: Phrase = phrase!("The hops", "每一跳");
+const HOPS: Phrase = phrase!("The hops", "每一跳");
 
 #[derive(PartialEq, Properties)]
 pub struct RouteProps {
-    pub view: Shared<OverlayView>,
+    pub view: IdentityRc<OverlayView>,
     /// The number of hops shown.
     pub hops: usize,
     /// Called with the number of hops to show.
@@ -47,11 +47,11 @@ pub fn RoutePanel(props: &RouteProps) -> Html {
         }
     };
     html! {
-        <section class="route" aria-label={WHY.say(language)}>
-            <p class="route-head">{ asked(language, route) }</p>
+        <section class="route" aria-label={HOPS.say(language)}>
+            <p class="route-head">{ route_title(language, route) }</p>
             <p class={if route.right { "quiet" } else { "warning" }}>{ &route.outcome }</p>
             <p class="jumps">
-                { button(AGAIN, 0, shown > 0) }
+                { button(RESTART, 0, shown > 0) }
                 { button(NEXT, shown + 1, shown < route.hops.len()) }
                 { button(ALL, route.hops.len(), shown < route.hops.len()) }
             </p>
@@ -63,11 +63,11 @@ pub fn RoutePanel(props: &RouteProps) -> Html {
     }
 }
 
-pub(super) fn asked(language: Language, route: &RouteView) -> String {
-    let (from, key) = (route.from, short(&route.key));
+pub(super) fn route_title(language: Language, route: &RouteView) -> String {
+    let (from, key) = (route.from, short_id(&route.key));
     // The overlay routes by digits that are not hexadecimal, so show the key in that base too.
     if let Some(bits) = route.bits.filter(|bits| *bits != 4) {
-        let [_, next, rest] = compared(&route.key, bits, 0);
+        let [_, next, rest] = split_key_digits(&route.key, bits, 0);
         let digits: String = (next + &rest).chars().take(8).collect();
         let base = 1_u32 << bits;
         return say!(
@@ -80,12 +80,18 @@ pub(super) fn asked(language: Language, route: &RouteView) -> String {
 }
 
 /// Abbreviates an identifier to its first eight digits.
-fn short(id: &str) -> String {
+fn short_id(id: &str) -> String {
     let first: String = id.chars().take(8).collect();
     if id.chars().count() > 8 { first + "…" } else { first }
 }
 
-fn row(page: &Page, props: &RouteProps, route: &RouteView, nth: usize, hop: &HopView) -> Html {
+fn row(
+    page: &PageContext,
+    props: &RouteProps,
+    route: &RouteView,
+    nth: usize,
+    hop: &HopView,
+) -> Html {
     let language = page.language;
     let (onhops, onnode, to) = (props.onhops.clone(), props.onnode.clone(), hop.to);
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -96,10 +102,10 @@ fn row(page: &Page, props: &RouteProps, route: &RouteView, nth: usize, hop: &Hop
     // An overlay that does not route by digits shows the plain key.
     let digits = match route.bits {
         Some(bits) => {
-            let [matched, next, rest] = compared(&route.key, bits, hop.shared);
+            let [matched, next, rest] = split_key_digits(&route.key, bits, hop.shared);
             html! { <><b>{ matched }</b>{ next }{ rest }</> }
         }
-        None => html! { short(&route.key) },
+        None => html! { short_id(&route.key) },
     };
     html! {
         <li class={classes!("hop", shown.then_some("shown"))} key={nth}>
@@ -114,7 +120,8 @@ fn row(page: &Page, props: &RouteProps, route: &RouteView, nth: usize, hop: &Hop
 }
 
 fn distances(language: Language, route: &RouteView) -> String {
-    let (travelled, direct) = (thousandths(route.travelled), thousandths(route.direct));
+    let (travelled, direct) =
+        (format_thousandths(route.travelled), format_thousandths(route.direct));
     let (messages, timeouts) = (route.messages, route.timeouts);
     let sent = if messages == 1 { "message" } else { "messages" };
     let waits = match timeouts {

@@ -1,48 +1,48 @@
 //! The data of an overlay picture, with node positions and spatial queries.
 
-use super::camera::{Look, TURN, on_ring, top_of, turn_of};
-use crate::state::Shared;
+use super::camera::{FULL_TURN, OverlayViewport, id_prefix_at, on_ring, turn_of};
+use crate::state::IdentityRc;
 use crate::state::overlay::is_set;
 use bivalent_draw::Point;
-use bivalent_wire::Shade;
-use bivalent_wire::overlay::{NodeView, OutlineView, OverlayView, RouteView};
+use bivalent_wire::ColourTheme;
+use bivalent_wire::overlay::{NodePositionsView, NodeView, OverlayView, RouteView};
 use std::ops::Range;
 use std::rc::Rc;
 
 /// The margin around the canvas within which a node may still be partly visible, in pixels.
-pub const EDGE: f64 = 12.0;
+pub const CULL_MARGIN: f64 = 12.0;
 
 /// The data that an overlay picture paints.
-pub struct Scene {
-    pub view: Shared<OverlayView>,
-    pub outline: Shared<OutlineView>,
+pub struct OverlayScene {
+    pub view: IdentityRc<OverlayView>,
+    pub outline: IdentityRc<NodePositionsView>,
     /// All nodes, sorted by their x coordinate in the plane.
-    pub columns: Rc<[u32]>,
-    pub shade: Shade,
+    pub nodes_by_x: Rc<[u32]>,
+    pub shade: ColourTheme,
     /// The hovered node.
-    pub pointed: Option<u32>,
+    pub hovered: Option<u32>,
     /// The selected node, and its routing state once fetched.
-    pub chosen: Option<u32>,
-    pub known: Option<Shared<NodeView>>,
+    pub selected: Option<u32>,
+    pub node_state: Option<IdentityRc<NodeView>>,
     /// The number of hops of the route to show. `None` hides the route.
     pub hops: Option<usize>,
     /// The virtual time up to which the disseminated event's messages are shown, in microseconds.
     /// `None` hides them.
     pub moment: Option<u64>,
     /// The node being dragged and its current position in the plane.
-    pub moving: Option<(u32, Point)>,
+    pub dragged: Option<(u32, Point)>,
 }
 
 /// The two pictures of an overlay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum PictureKind {
     /// The identifier space, as a circle.
     Ring,
     /// The nodes' locations in the plane.
     Plane,
 }
 
-impl Kind {
+impl PictureKind {
     /// Returns the number of world units that must fit on the canvas.
     pub fn span(self) -> f64 {
         match self {
@@ -52,7 +52,7 @@ impl Kind {
     }
 
     /// Returns the centre of the picture, in world coordinates.
-    pub fn middle(self) -> Point {
+    pub fn centre(self) -> Point {
         match self {
             Self::Ring => (0.0, 0.0),
             Self::Plane => (0.5, 0.5),
@@ -60,20 +60,20 @@ impl Kind {
     }
 }
 
-impl Scene {
+impl OverlayScene {
     /// Returns a node's position in world coordinates.
-    pub fn place(&self, kind: Kind, node: u32) -> Point {
-        match (kind, self.moving) {
-            (Kind::Ring, _) => {
+    pub fn position(&self, kind: PictureKind, node: u32) -> Point {
+        match (kind, self.dragged) {
+            (PictureKind::Ring, _) => {
                 on_ring(self.outline.ids.get(node as usize).copied().unwrap_or_default())
             }
-            (Kind::Plane, Some((moving, at))) if moving == node => at,
-            (Kind::Plane, _) => self.home(node),
+            (PictureKind::Plane, Some((moving, at))) if moving == node => at,
+            (PictureKind::Plane, _) => self.plane_position(node),
         }
     }
 
     /// Returns a node's position in the plane, ignoring a drag in progress.
-    pub fn home(&self, node: u32) -> Point {
+    pub fn plane_position(&self, node: u32) -> Point {
         let unit = |all: &[u32]| f64::from(all.get(node as usize).copied().unwrap_or(0)) / 1e6;
         (unit(&self.outline.xs), unit(&self.outline.ys))
     }
@@ -89,9 +89,9 @@ impl Scene {
     }
 
     /// Returns true if the upper canvas has nothing to show.
-    pub fn is_bare(&self) -> bool {
-        let nobody = self.chosen.is_none() && self.pointed.is_none() && self.moving.is_none();
-        nobody && self.route().is_none() && self.moment.is_none()
+    pub fn has_no_foreground(&self) -> bool {
+        let no_node = self.selected.is_none() && self.hovered.is_none() && self.dragged.is_none();
+        no_node && self.route().is_none() && self.moment.is_none()
     }
 
     /// Returns the displayed route and the number of its hops to show.
@@ -100,20 +100,27 @@ impl Scene {
     }
 
     /// Returns the node nearest to a screen point, if it is within `reach` pixels.
-    pub fn nearest(&self, kind: Kind, look: &Look, at: Point, reach: f64) -> Option<u32> {
-        let far = |node: u32| {
-            let (x, y) = look.at(self.place(kind, node));
+    pub fn nearest(
+        &self,
+        kind: PictureKind,
+        viewport: &OverlayViewport,
+        at: Point,
+        reach: f64,
+    ) -> Option<u32> {
+        let distance = |node: u32| {
+            let (x, y) = viewport.to_screen(self.position(kind, node));
             (x - at.0).hypot(y - at.1)
         };
         let near: Box<dyn Iterator<Item = u32>> = match kind {
-            Kind::Ring => Box::new(self.around(turn_of(look.under(at)))),
-            Kind::Plane => {
-                let across = look.under((at.0 - reach, 0.0)).0..look.under((at.0 + reach, 0.0)).0;
+            PictureKind::Ring => Box::new(self.around(turn_of(viewport.to_world(at)))),
+            PictureKind::Plane => {
+                let across = viewport.to_world((at.0 - reach, 0.0)).0
+                    ..viewport.to_world((at.0 + reach, 0.0)).0;
                 Box::new(self.between(across).iter().copied())
             }
         };
-        near.map(|node| (far(node), node))
-            .filter(|(far, _)| *far <= reach)
+        near.map(|node| (distance(node), node))
+            .filter(|(distance, _)| *distance <= reach)
             .min_by(|a, b| a.0.total_cmp(&b.0))
             .map(|(_, node)| node)
     }
@@ -121,7 +128,7 @@ impl Scene {
     /// Returns up to eight nodes around an angle of the ring.
     fn around(&self, turn: f64) -> impl Iterator<Item = u32> {
         let count = self.outline.ids.len();
-        let top = top_of(turn);
+        let top = id_prefix_at(turn);
         let first = self.outline.ids.partition_point(|id| *id < top);
         let few = count.min(8);
         (0..few).map(move |step| ((first + count + step - few / 2) % count) as u32)
@@ -130,15 +137,16 @@ impl Scene {
     /// Returns the nodes whose x coordinate is in the range, from left to right.
     fn between(&self, across: Range<f64>) -> &[u32] {
         let xs = &self.outline.xs;
-        let before = |end: f64| self.columns.partition_point(|n| f64::from(xs[*n as usize]) < end);
+        let before =
+            |end: f64| self.nodes_by_x.partition_point(|n| f64::from(xs[*n as usize]) < end);
         let (from, to) = (before(across.start * 1e6), before(across.end * 1e6));
-        &self.columns[from..to.max(from)]
+        &self.nodes_by_x[from..to.max(from)]
     }
 
     /// Returns the visible nodes in the plane.
-    pub fn in_frame(&self, look: &Look, size: Point) -> Vec<u32> {
-        let (left, top) = look.under((-EDGE, -EDGE));
-        let (right, bottom) = look.under((size.0 + EDGE, size.1 + EDGE));
+    pub fn visible_in_plane(&self, viewport: &OverlayViewport, size: Point) -> Vec<u32> {
+        let (left, top) = viewport.to_world((-CULL_MARGIN, -CULL_MARGIN));
+        let (right, bottom) = viewport.to_world((size.0 + CULL_MARGIN, size.1 + CULL_MARGIN));
         let ys = &self.outline.ys;
         let is_seen = |node: &u32| (top..bottom).contains(&(f64::from(ys[*node as usize]) / 1e6));
         self.between(left..right).iter().copied().filter(is_seen).collect()
@@ -146,11 +154,11 @@ impl Scene {
 
     /// Returns the visible nodes on the ring: one range of the sorted identifiers, or two if the
     /// arc wraps around.
-    pub fn in_view(&self, look: &Look) -> Vec<u32> {
-        let Some((from, long)) = look.arc() else { return Vec::new() };
+    pub fn visible_on_ring(&self, viewport: &OverlayViewport) -> Vec<u32> {
+        let Some((from, length)) = viewport.visible_arc() else { return Vec::new() };
         let ids = &self.outline.ids;
-        let part = |turn: f64| ids.partition_point(|id| f64::from(*id) < turn * TURN) as u32;
-        let to = from + long;
+        let part = |turn: f64| ids.partition_point(|id| f64::from(*id) < turn * FULL_TURN) as u32;
+        let to = from + length;
         if to <= 1.0 {
             return (part(from)..part(to)).collect();
         }
@@ -159,13 +167,13 @@ impl Scene {
 }
 
 /// Returns all nodes sorted by their x coordinate.
-pub fn left_to_right(outline: &OutlineView) -> Rc<[u32]> {
+pub fn sort_by_x(outline: &NodePositionsView) -> Rc<[u32]> {
     let mut nodes: Vec<u32> = (0..outline.xs.len() as u32).collect();
     nodes.sort_unstable_by_key(|node| outline.xs[*node as usize]);
     nodes.into()
 }
 
 /// Returns a node's label: the first four hexadecimal digits of its identifier.
-pub fn name(top: u32) -> String {
+pub fn id_label(top: u32) -> String {
     format!("{:04x}", top >> 16)
 }

@@ -1,40 +1,40 @@
 //! The overlay's status bar: undo and redo, and the node count or the progress of a computation.
 
-use crate::components::{Tool, icons};
-use crate::session::Handle;
+use crate::components::{IconButton, icons};
+use crate::session::SessionHandle;
 use crate::texts;
 use bivalent_wire::Command;
-use bivalent_wire::overlay::{OverlayCommand, OverlayView, WorkView};
-use bivalent_wire::words::{Language, Phrase, grouped};
+use bivalent_wire::overlay::{JobProgressView, OverlayCommand, OverlayView};
+use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
 pub const CANCEL: Phrase = phrase!("Stop", "停止");
 
-pub fn bar(session: &Handle, language: Language, view: &OverlayView) -> Html {
+pub fn status_bar(session: &SessionHandle, language: Language, view: &OverlayView) -> Html {
     let tool = |icon: Html, word: Phrase, possible: bool, command: Command| {
         let session = session.clone();
-        let onclick = Callback::from(move |()| session.carry_out(command.clone()));
-        html! { <Tool {icon} label={word.say(language)} disabled={!possible} {onclick} /> }
+        let onclick = Callback::from(move |()| session.execute(command.clone()));
+        html! { <IconButton {icon} label={word.say(language)} disabled={!possible} {onclick} /> }
     };
     html! {
         <footer class="timeline overlay-bar">
             { tool(icons::undo(), texts::UNDO, view.can_undo, Command::Undo) }
             { tool(icons::redo(), texts::REDO, view.can_redo, Command::Redo) }
             if let Some(work) = &view.work {
-                { progress_of(session, language, work) }
+                { progress_bar(session, language, work) }
             } else {
-                <p class="overlay-told">{ told(language, view) }</p>
+                <p class="overlay-told">{ liveness_summary(language, view) }</p>
             }
         </footer>
     }
 }
 
 /// A progress bar, with a cancel button if the computation can be cancelled.
-pub fn progress_of(session: &Handle, language: Language, work: &WorkView) -> Html {
+pub fn progress_bar(session: &SessionHandle, language: Language, work: &JobProgressView) -> Html {
     let part = work.done * 100 / work.total.max(1);
     let session = session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| session.overlay(OverlayCommand::Cancel));
+    let onclick = Callback::from(move |_: MouseEvent| session.send_overlay(OverlayCommand::Cancel));
     html! {
         <>
             <label class="overlay-work">
@@ -49,8 +49,8 @@ pub fn progress_of(session: &Handle, language: Language, work: &WorkView) -> Htm
 }
 
 /// Returns a sentence that says how many nodes are up.
-pub fn told(language: Language, view: &OverlayView) -> String {
-    let (nodes, live) = (grouped(view.nodes.into()), grouped(view.live.into()));
+pub fn liveness_summary(language: Language, view: &OverlayView) -> String {
+    let (nodes, live) = (group_digits(view.nodes.into()), group_digits(view.live.into()));
     match view.nodes == view.live {
         true if view.nodes == 1 => say!(language, "The only node answers.", "唯一的节点有响应。"),
         true => say!(language, "All {nodes} nodes answer.", "{nodes} 个节点全部有响应。"),

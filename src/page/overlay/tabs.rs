@@ -22,11 +22,11 @@ pub const COMPARE: usize = 4;
 /// Opens a tab, and scrolls to it if it is below the pictures.
 pub fn show_panel(tab: &UseStateSetter<usize>, to: usize) {
     tab.set(to);
-    browser::next_frame(|_| browser::reveal_part(".overlay-panels", ".overlay-places"));
+    browser::next_frame(|_| browser::reveal_selector(".overlay-panels", ".overlay-places"));
 }
 
 /// The tab bar that opens a panel over the lesson in the narrow layout.
-pub fn chooser(
+pub fn drawer_tabs(
     language: Language,
     tab: &UseStateHandle<usize>,
     open: &UseStateHandle<bool>,

@@ -4,12 +4,12 @@ use bivalent_wire::say;
 use bivalent_wire::words::Language;
 
 /// Formats a value given in thousandths, truncated to two decimals.
-pub fn thousandths(value: u64) -> String {
+pub fn format_thousandths(value: u64) -> String {
     format!("{}.{:02}", value / 1000, value % 1000 / 10)
 }
 
 /// Formats a byte count in B, kB or MB.
-pub fn bytes(value: u64) -> String {
+pub fn format_bytes(value: u64) -> String {
     match value {
         0..1_000 => format!("{value} B"),
         1_000..1_000_000 => format!("{}.{} kB", value / 1_000, value % 1_000 / 100),
@@ -18,7 +18,7 @@ pub fn bytes(value: u64) -> String {
 }
 
 /// Formats a duration of virtual time in seconds, minutes or hours.
-pub fn time(language: Language, micros: u64) -> String {
+pub fn format_duration(language: Language, micros: u64) -> String {
     let seconds = micros / 1_000_000;
     let tenth = micros % 1_000_000 / 100_000;
     match seconds {
@@ -36,7 +36,7 @@ pub fn time(language: Language, micros: u64) -> String {
 
 /// Splits a hexadecimal key into digits of `bits` bits: the first `matching` digits, the next
 /// digit, and some of the rest.
-pub fn compared(key: &str, bits: u32, matching: u32) -> [String; 3] {
+pub fn split_key_digits(key: &str, bits: u32, matching: u32) -> [String; 3] {
     let bit = |place: u32| {
         let digit = key.chars().nth((place / 4) as usize).and_then(|digit| digit.to_digit(16));
         digit.unwrap_or(0) >> (3 - place % 4) & 1
@@ -54,7 +54,7 @@ pub fn compared(key: &str, bits: u32, matching: u32) -> [String; 3] {
 }
 
 /// Formats `part / all` as a percentage with two decimals.
-pub fn percent(part: u64, all: u64) -> String {
+pub fn format_percent(part: u64, all: u64) -> String {
     let hundredths = (u128::from(part) * 10_000 / u128::from(all.max(1))) as u64;
     format!("{}.{:02}%", hundredths / 100, hundredths % 100)
 }
@@ -64,19 +64,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_read_as_they_are() {
-        assert_eq!(thousandths(4_096), "4.09");
-        assert_eq!(percent(1, 3), "33.33%");
-        assert_eq!(bytes(123_456_789), "123.4 MB");
-        assert_eq!(time(Language::English, 90_500_000), "90.5 s");
+    fn numbers_are_formatted_with_units() {
+        assert_eq!(format_thousandths(4_096), "4.09");
+        assert_eq!(format_percent(1, 3), "33.33%");
+        assert_eq!(format_bytes(123_456_789), "123.4 MB");
+        assert_eq!(format_duration(Language::English, 90_500_000), "90.5 s");
     }
 
     #[test]
-    fn a_key_is_read_in_the_digits_that_are_compared() {
-        assert_eq!(compared("9f2c", 4, 2), ["9f", "2", "c0000"]);
-        assert_eq!(compared("9f2c", 2, 3), ["213", "3", "023000000000"]);
-        assert_eq!(compared("9f2c", 1, 5), ["10011", "1", "1100101100"]);
-        assert_eq!(compared("9f2c", 8, 1), ["9f", "2c", "0000"]);
-        assert_eq!(compared("ff", 4, 99)[0].len(), 32);
+    fn key_is_split_into_digits_of_the_overlay_base() {
+        assert_eq!(split_key_digits("9f2c", 4, 2), ["9f", "2", "c0000"]);
+        assert_eq!(split_key_digits("9f2c", 2, 3), ["213", "3", "023000000000"]);
+        assert_eq!(split_key_digits("9f2c", 1, 5), ["10011", "1", "1100101100"]);
+        assert_eq!(split_key_digits("9f2c", 8, 1), ["9f", "2c", "0000"]);
+        assert_eq!(split_key_digits("ff", 4, 99)[0].len(), 32);
     }
 }

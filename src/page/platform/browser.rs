@@ -24,18 +24,18 @@ pub fn root() -> Option<Element> {
 }
 
 thread_local! {
-    static FIRST_PICTURE: OnceCell<String> = const { OnceCell::new() };
+    static PLACEHOLDER: OnceCell<String> = const { OnceCell::new() };
 }
 
 /// Saves the loading placeholder in `container`, then empties the element.
-pub fn keep_first_picture(place: &Element) {
-    FIRST_PICTURE.with(|picture| picture.get_or_init(|| place.inner_html()).len());
-    place.set_inner_html("");
+pub fn save_placeholder(container: &Element) {
+    PLACEHOLDER.with(|picture| picture.get_or_init(|| container.inner_html()).len());
+    container.set_inner_html("");
 }
 
 /// Returns the HTML that was shown before the program started.
-pub fn first_picture() -> String {
-    FIRST_PICTURE.with(|picture| picture.get().cloned().unwrap_or_default())
+pub fn placeholder_html() -> String {
+    PLACEHOLDER.with(|picture| picture.get().cloned().unwrap_or_default())
 }
 
 /// Returns true if the page is embedded in a host page.
@@ -45,7 +45,7 @@ pub fn is_embedded() -> bool {
 }
 
 /// Returns `localStorage`. An embed has none, so that only its host page configures it.
-fn storage() -> Option<Storage> {
+fn local_storage() -> Option<Storage> {
     if is_embedded() {
         return None;
     }
@@ -53,12 +53,12 @@ fn storage() -> Option<Storage> {
 }
 
 /// Reads `key` from `localStorage`. Returns `None` if it is missing or storage is unavailable.
-pub fn kept(key: &str) -> Option<String> {
-    storage()?.get_item(key).ok()?
+pub fn load_local(key: &str) -> Option<String> {
+    local_storage()?.get_item(key).ok()?
 }
 
 /// The storage key of the name that solutions were last signed with.
-pub const SIGNATURE: &str = "bivalent.signature";
+pub const SIGNATURE_KEY: &str = "bivalent.signature";
 
 /// Opens the browser's print dialog.
 pub fn print() {
@@ -69,30 +69,30 @@ pub fn print() {
 }
 
 /// Writes `value` to `localStorage`, ignoring failure.
-pub fn keep(key: &str, value: &str) {
+pub fn save_local(key: &str, value: &str) {
     // Full or blocked storage loses only a preference.
-    try_keep(key, value);
+    try_save_local(key, value);
 }
 
 /// Stores `value` under `key`. Returns false if storage is full or unavailable.
-pub fn try_keep(key: &str, value: &str) -> bool {
-    storage().is_some_and(|storage| storage.set_item(key, value).is_ok())
+pub fn try_save_local(key: &str, value: &str) -> bool {
+    local_storage().is_some_and(|storage| storage.set_item(key, value).is_ok())
 }
 
 /// Removes the value stored under `key`.
-pub fn forget(key: &str) {
-    if let Some(storage) = storage() {
+pub fn remove_local(key: &str) {
+    if let Some(storage) = local_storage() {
         let _ = storage.remove_item(key);
     }
 }
 
 /// Returns true if storage is available and not full.
-pub fn can_keep() -> bool {
+pub fn can_save_local() -> bool {
     // The key is not removed: writing the same value again sends no event to other tabs.
-    try_keep("bivalent.storage", "available")
+    try_save_local("bivalent.storage", "available")
 }
 
-fn storage_here() -> Option<Storage> {
+fn session_storage() -> Option<Storage> {
     if is_embedded() {
         return None;
     }
@@ -100,13 +100,13 @@ fn storage_here() -> Option<Storage> {
 }
 
 /// Reads `key` from this tab's `sessionStorage`.
-pub fn kept_here(key: &str) -> Option<String> {
-    storage_here()?.get_item(key).ok()?
+pub fn load_session(key: &str) -> Option<String> {
+    session_storage()?.get_item(key).ok()?
 }
 
 /// Writes `value` to this tab's `sessionStorage`, ignoring failure.
-pub fn keep_here(key: &str, value: &str) {
-    if let Some(storage) = storage_here() {
+pub fn save_session(key: &str, value: &str) {
+    if let Some(storage) = session_storage() {
         // Full or blocked storage loses only the state that a reload would restore.
         let _ = storage.set_item(key, value);
     }
@@ -122,7 +122,7 @@ pub fn next_frame(then: impl FnOnce(f64) + 'static) {
 }
 
 /// Dispatches a plain event on the window.
-pub fn tell(event: &str) {
+pub fn emit(event: &str) {
     if let (Some(window), Ok(event)) = (window(), web_sys::Event::new(event)) {
         // The event cannot be cancelled, so the result carries no information.
         let _ = window.dispatch_event(&event);
@@ -130,30 +130,31 @@ pub fn tell(event: &str) {
 }
 
 /// Adds a window event listener for the lifetime of the page.
-pub fn on<E: FromWasmAbi + 'static>(name: &str, hear: impl Fn(E) + 'static) {
-    let hear = Closure::<dyn Fn(E)>::new(hear);
+pub fn on<E: FromWasmAbi + 'static>(name: &str, listener: impl Fn(E) + 'static) {
+    let listener = Closure::<dyn Fn(E)>::new(listener);
     if let Some(window) = window() {
         // Adding a function as a listener cannot fail.
-        let _ = window.add_event_listener_with_callback(name, hear.as_ref().unchecked_ref());
-        hear.forget();
+        let _ = window.add_event_listener_with_callback(name, listener.as_ref().unchecked_ref());
+        listener.forget();
     }
 }
 
 /// Listens to a window event until the returned function is called.
-pub fn listen(name: &'static str, hear: impl Fn(Event) + 'static) -> impl FnOnce() {
-    let hear = Closure::<dyn Fn(Event)>::new(hear);
+pub fn listen(name: &'static str, listener: impl Fn(Event) + 'static) -> impl FnOnce() {
+    let listener = Closure::<dyn Fn(Event)>::new(listener);
     if let Some(window) = window() {
-        let _ = window.add_event_listener_with_callback(name, hear.as_ref().unchecked_ref());
+        let _ = window.add_event_listener_with_callback(name, listener.as_ref().unchecked_ref());
     }
     move || {
         if let Some(window) = window() {
-            let _ = window.remove_event_listener_with_callback(name, hear.as_ref().unchecked_ref());
+            let _ =
+                window.remove_event_listener_with_callback(name, listener.as_ref().unchecked_ref());
         }
     }
 }
 
 /// Calls `then` after a delay.
-pub fn after(milliseconds: i32, then: impl FnOnce() + 'static) {
+pub fn set_timeout(milliseconds: i32, then: impl FnOnce() + 'static) {
     let callback = Closure::once_into_js(then);
     if let Some(window) = window() {
         let _ = window.set_timeout_with_callback_and_timeout_and_arguments_0(
@@ -169,60 +170,60 @@ pub fn now() -> f64 {
 }
 
 /// Returns true if a media query currently matches.
-pub fn media(query: &str) -> bool {
-    list(query).is_some_and(|list| list.matches())
+pub fn matches_media(query: &str) -> bool {
+    media_query_list(query).is_some_and(|list| list.matches())
 }
 
-pub fn list(query: &str) -> Option<MediaQueryList> {
+pub fn media_query_list(query: &str) -> Option<MediaQueryList> {
     window()?.match_media(query).ok()?
 }
 
 /// Returns the number of device pixels per CSS pixel.
-pub fn density() -> f64 {
+pub fn pixel_ratio() -> f64 {
     window().map_or(1.0, |window| window.device_pixel_ratio())
 }
 
 /// Enters or leaves full screen.
-pub fn fill_screen(is_on: bool) {
+pub fn set_fullscreen(is_on: bool) {
     let Some(document) = document() else { return };
     if is_on {
         // If the browser refuses, the page still fills its window.
         let _ = document.document_element().map(|root| root.request_fullscreen());
-    } else if fills_screen() {
+    } else if is_fullscreen() {
         document.exit_fullscreen();
     }
 }
 
-pub fn fills_screen() -> bool {
+pub fn is_fullscreen() -> bool {
     document().is_some_and(|document| document.fullscreen_element().is_some())
 }
 
 /// Returns the height of the viewport in CSS pixels.
-pub fn height() -> f64 {
+pub fn viewport_height() -> f64 {
     root().map_or(0.0, |root| f64::from(root.client_height()))
 }
 
 /// Returns true if the user prefers reduced motion. The query is cached because this is called on
 /// every frame.
-pub fn still() -> bool {
+pub fn prefers_reduced_motion() -> bool {
     thread_local! {
-        static REDUCED: Option<MediaQueryList> = list("(prefers-reduced-motion: reduce)");
+        static REDUCED: Option<MediaQueryList> = media_query_list("(prefers-reduced-motion: reduce)");
     }
     REDUCED.with(|list| list.as_ref().is_some_and(MediaQueryList::matches))
 }
 
 /// Returns true if the primary pointer is coarse, as on a touch screen.
-pub fn coarse() -> bool {
-    media("(pointer: coarse)")
+pub fn has_coarse_pointer() -> bool {
+    matches_media("(pointer: coarse)")
 }
 
 /// Returns the number of logical processors.
-pub fn processors() -> u32 {
+pub fn processor_count() -> u32 {
     window().map_or(1, |window| window.navigator().hardware_concurrency() as u32)
 }
 
 /// Returns the root font size as a multiple of the default 16 px.
-pub fn letters() -> f64 {
+pub fn font_scale() -> f64 {
     let style = root().and_then(|root| window()?.get_computed_style(&root).ok()?);
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
     let pixels = size.and_then(|size| size.trim_end_matches("px").parse::<f64>().ok());
@@ -230,14 +231,14 @@ pub fn letters() -> f64 {
 }
 
 /// The media query of the narrow (phone) layout. It must match the style sheet.
-pub const NARROW: &str = "(max-width: 56.1875em)";
+pub const NARROW_QUERY: &str = "(max-width: 56.1875em)";
 
 /// The media query for a dark colour scheme.
-pub const DARK: &str = "(prefers-color-scheme: dark)";
+pub const DARK_QUERY: &str = "(prefers-color-scheme: dark)";
 
 /// Returns true if the narrow (phone) layout applies.
-pub fn narrow() -> bool {
-    media(NARROW)
+pub fn is_narrow_layout() -> bool {
+    matches_media(NARROW_QUERY)
 }
 
 /// Returns the URL fragment including `#`, or an empty string.
@@ -247,7 +248,7 @@ pub fn fragment() -> String {
 
 /// Returns the URL of the full page, without query and fragment. In an embed, `embed.html` is
 /// stripped.
-pub fn address() -> String {
+pub fn page_url() -> String {
     let location = window().map(|window| window.location());
     let part = |get: fn(&web_sys::Location) -> Result<String, JsValue>| {
         location.as_ref().and_then(|location| get(location).ok()).unwrap_or_default()
@@ -257,8 +258,8 @@ pub fn address() -> String {
 }
 
 /// Returns the URL of the directory that holds the page's files.
-pub fn folder() -> String {
-    let address = address();
+pub fn base_url() -> String {
+    let address = page_url();
     let end = address.rfind('/').map_or(0, |slash| slash + 1);
     address[..end].to_owned()
 }
@@ -270,7 +271,7 @@ pub fn query(name: &str) -> Option<String> {
 }
 
 /// Replaces the URL of the current history entry and gives the entry the number `entry`.
-pub fn replace_address(address: &str, entry: u32) {
+pub fn replace_url(address: &str, entry: u32) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
         // Browsers rate-limit these changes. A later call catches up.
         let _ = history.replace_state_with_url(&entry.into(), "", Some(address));
@@ -278,7 +279,7 @@ pub fn replace_address(address: &str, entry: u32) {
 }
 
 /// Pushes a history entry with this URL and the number `entry`.
-pub fn push_address(address: &str, entry: u32) {
+pub fn push_url(address: &str, entry: u32) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
         // Browsers rate-limit these changes. A later call catches up.
         let _ = history.push_state_with_url(&entry.into(), "", Some(address));
@@ -286,7 +287,7 @@ pub fn push_address(address: &str, entry: u32) {
 }
 
 /// Returns the number of the current history entry, or `None` if the page did not create it.
-pub fn entry() -> Option<u32> {
+pub fn history_entry() -> Option<u32> {
     let state = window()?.history().ok()?.state().ok()?;
     state.as_f64().map(|number| number as u32)
 }
@@ -301,7 +302,7 @@ pub fn go_back() {
 
 /// Returns the page's path with a new fragment and changed query parameters. `None` removes a
 /// parameter.
-pub fn address_with(changes: &[(&str, Option<&str>)], fragment: &str) -> String {
+pub fn url_with(changes: &[(&str, Option<&str>)], fragment: &str) -> String {
     let Some(location) = window().map(|window| window.location()) else { return String::new() };
     let search = location.search().unwrap_or_default();
     let path = location.pathname().unwrap_or_default();
@@ -319,16 +320,16 @@ pub fn address_with(changes: &[(&str, Option<&str>)], fragment: &str) -> String 
 
 /// Returns the build version, which distinguishes this build's files from those of others.
 pub fn version() -> String {
-    offered("version").and_then(|version| version.as_string()).unwrap_or_default()
+    boot_member("version").and_then(|version| version.as_string()).unwrap_or_default()
 }
 
 /// Fetches one of the page's own files. `then` gets `None` if the request fails.
 pub fn fetch(address: &str, then: impl FnOnce(Option<Vec<u8>>) + 'static) {
     let address = address.to_owned();
-    spawn_local(async move { then(bytes(&address).await) });
+    spawn_local(async move { then(fetch_bytes(&address).await) });
 }
 
-async fn bytes(address: &str) -> Option<Vec<u8>> {
+async fn fetch_bytes(address: &str) -> Option<Vec<u8>> {
     let response = JsFuture::from(window()?.fetch_with_str(address)).await.ok()?;
     let response: Response = response.dyn_into().ok().filter(Response::ok)?;
     let buffer = JsFuture::from(response.array_buffer().ok()?).await.ok()?;
@@ -342,30 +343,30 @@ pub fn languages() -> Vec<String> {
 }
 
 /// Returns a member of the `bivalentPage` object that www/boot.js defines.
-fn offered(name: &str) -> Option<JsValue> {
+fn boot_member(name: &str) -> Option<JsValue> {
     let page = js_sys::Reflect::get(&js_sys::global(), &"bivalentPage".into()).ok()?;
     js_sys::Reflect::get(&page, &name.into()).ok()
 }
 
 /// Calls a function that www/boot.js defines.
-pub fn boot(name: &str, arguments: &[JsValue]) -> Option<JsValue> {
-    let function: js_sys::Function = offered(name)?.dyn_into().ok()?;
+pub fn call_boot(name: &str, arguments: &[JsValue]) -> Option<JsValue> {
+    let function: js_sys::Function = boot_member(name)?.dyn_into().ok()?;
     function.apply(&JsValue::NULL, &arguments.iter().cloned().collect()).ok()
 }
 
 /// Returns true if the engine's WebAssembly module has been downloaded.
-pub fn is_engine_there() -> bool {
-    boot("isEngineThere", &[]).is_some_and(|answer| answer.is_truthy())
+pub fn is_engine_loaded() -> bool {
+    call_boot("isEngineThere", &[]).is_some_and(|answer| answer.is_truthy())
 }
 
 /// Returns true if a new version of the page is waiting to be activated.
 pub fn is_update_waiting() -> bool {
-    boot("isUpdateWaiting", &[]).is_some_and(|answer| answer.is_truthy())
+    call_boot("isUpdateWaiting", &[]).is_some_and(|answer| answer.is_truthy())
 }
 
 /// Activates the waiting version and reloads the page.
-pub fn let_update_in() {
-    boot("letUpdateIn", &[]);
+pub fn apply_update() {
+    call_boot("letUpdateIn", &[]);
 }
 
 /// Reloads the page.
@@ -376,7 +377,7 @@ pub fn reload() {
 }
 
 /// Returns true if an element matches `selector`.
-pub fn has(selector: &str) -> bool {
+pub fn has_element(selector: &str) -> bool {
     document()
         .is_some_and(|document| document.query_selector(selector).is_ok_and(|it| it.is_some()))
 }
@@ -396,7 +397,7 @@ pub fn reveal(first: &Element, last: &Element, holder: &str) {
 }
 
 /// Scrolls to the first element that matches the selector `part`.
-pub fn reveal_part(part: &str, holder: &str) {
+pub fn reveal_selector(part: &str, holder: &str) {
     let found = document().and_then(|document| document.query_selector(part).ok().flatten());
     if let Some(part) = found {
         reveal(&part, &part, holder);
@@ -447,26 +448,26 @@ pub fn focus_on(element: &Element) {
 }
 
 /// Returns a random seed.
-pub fn seed() -> Option<u32> {
+pub fn random_seed() -> Option<u32> {
     getrandom::u32().ok()
 }
 
 /// Sets a style property. The content security policy forbids `style` attributes.
-pub fn style(element: &HtmlElement, property: &str, value: &str) {
+pub fn set_style(element: &HtmlElement, property: &str, value: &str) {
     let _ = element.style().set_property(property, value);
 }
 
 /// Copies `text` to the clipboard and calls `on_done` with true on success.
-pub fn copy(text: &str, tell: impl Fn(bool) + Clone + 'static) {
+pub fn copy(text: &str, on_done: impl Fn(bool) + Clone + 'static) {
     let Some(window) = window() else { return };
     // The clipboard is undefined outside secure contexts, despite its type.
     let clipboard = js_sys::Reflect::get(&window.navigator(), &"clipboard".into());
     if clipboard.is_ok_and(|clipboard| clipboard.is_undefined()) {
-        return tell(false);
+        return on_done(false);
     }
     let promise = window.navigator().clipboard().write_text(text);
-    let refuse = tell.clone();
-    let done = Closure::once(move |_: JsValue| tell(true));
+    let refuse = on_done.clone();
+    let done = Closure::once(move |_: JsValue| on_done(true));
     let failed = Closure::once(move |_: JsValue| refuse(false));
     let _ = promise.then2(&done, &failed);
     // One of the two is called later, so both must outlive this function.
@@ -475,13 +476,13 @@ pub fn copy(text: &str, tell: impl Fn(bool) + Clone + 'static) {
 }
 
 /// Returns true if the browser supports the Web Share API.
-pub fn can_hand_over() -> bool {
+pub fn can_share() -> bool {
     let share = window().map(|window| js_sys::Reflect::get(&window.navigator(), &"share".into()));
     share.is_some_and(|share| share.is_ok_and(|share| share.is_function()))
 }
 
 /// Shares a URL with an app that the user picks.
-pub fn hand_over(title: &str, address: &str) {
+pub fn share_url(title: &str, address: &str) {
     let Some(window) = window() else { return };
     let data = web_sys::ShareData::new();
     data.set_title(title);

@@ -1,32 +1,32 @@
 //! Paints shapes on a canvas.
 
-use bivalent_draw::{Anchor, Form, Point, Shape, Style, style};
-use bivalent_wire::Shade;
+use bivalent_draw::{Point, Primitive, Shape, ShapeStyle, TextAnchor, style};
+use bivalent_wire::ColourTheme;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-const LETTERS: &str = "system-ui, sans-serif";
+const FONT_FAMILY: &str = "system-ui, sans-serif";
 
 /// Clears the canvas and paints `shapes` back to front. `size` is in CSS pixels. Does nothing if
 /// the browser has no 2D context.
-pub fn paint(canvas: &HtmlCanvasElement, size: (f64, f64), shapes: &[Shape], shade: Shade) {
+pub fn paint(canvas: &HtmlCanvasElement, size: (f64, f64), shapes: &[Shape], theme: ColourTheme) {
     let Some(context) = prepare(canvas, size) else { return };
     for group in shapes.chunk_by(|a, b| (a.role, a.tone) == (b.role, b.tone)) {
         let look = style(group[0].role, group[0].tone);
-        dress(&context, &look, shade);
+        apply_style(&context, &look, theme);
         context.begin_path();
-        group.iter().for_each(|shape| trace(&context, &shape.form, size, &look));
-        finish(&context, &look);
-        group.iter().for_each(|shape| write(&context, &shape.form, &look));
+        group.iter().for_each(|shape| add_to_path(&context, &shape.form, size, &look));
+        fill_and_stroke(&context, &look);
+        group.iter().for_each(|shape| draw_text(&context, &shape.form, &look));
     }
 }
 
 /// Resizes a canvas to `size` CSS pixels at the screen's resolution, and clears it. Returns a context
 /// that draws in CSS pixels.
 pub fn prepare(canvas: &HtmlCanvasElement, size: (f64, f64)) -> Option<CanvasRenderingContext2d> {
-    let density = super::browser::density();
+    let density = super::browser::pixel_ratio();
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-    fit(canvas, (size.0 * density, size.1 * density));
+    resize(canvas, (size.0 * density, size.1 * density));
     // A transform of finite numbers cannot fail.
     let _ = context.set_transform(density, 0.0, 0.0, density, 0.0, 0.0);
     context.clear_rect(0.0, 0.0, size.0, size.1);
@@ -54,7 +54,7 @@ pub fn add_polygon(context: &CanvasRenderingContext2d, corners: &[Point]) {
 
 /// Resizes a canvas to `size` device pixels, only if it differs: setting the size always clears the
 /// canvas.
-fn fit(canvas: &HtmlCanvasElement, size: (f64, f64)) {
+fn resize(canvas: &HtmlCanvasElement, size: (f64, f64)) {
     let (width, height) = (size.0.round() as u32, size.1.round() as u32);
     if (canvas.width(), canvas.height()) != (width, height) {
         canvas.set_width(width);
@@ -62,12 +62,12 @@ fn fit(canvas: &HtmlCanvasElement, size: (f64, f64)) {
     }
 }
 
-fn dress(context: &CanvasRenderingContext2d, look: &Style, shade: Shade) {
+fn apply_style(context: &CanvasRenderingContext2d, look: &ShapeStyle, theme: ColourTheme) {
     if let Some(ink) = look.fill {
-        context.set_fill_style_str(ink.colour(shade));
+        context.set_fill_style_str(ink.hex(theme));
     }
     if let Some(ink) = look.stroke {
-        context.set_stroke_style_str(ink.colour(shade));
+        context.set_stroke_style_str(ink.hex(theme));
         context.set_line_width(look.width);
         set_dash(context, look.dash);
     }
@@ -75,55 +75,61 @@ fn dress(context: &CanvasRenderingContext2d, look: &Style, shade: Shade) {
 }
 
 /// The margin around the canvas at which lines are clipped, so that their ends do not show.
-const EDGE: f64 = 8.0;
+const CLIP_MARGIN: f64 = 8.0;
 
 /// Clips a line to a canvas of `size` plus a margin, because browsers process every dash of a line,
 /// visible or not. The start moves by whole dash periods, so the dashes stay in position.
-fn visible(from: Point, to: Point, size: (f64, f64), period: f64) -> Option<(Point, Point)> {
-    let way = (to.0 - from.0, to.1 - from.1);
+fn clip_line(from: Point, to: Point, size: (f64, f64), period: f64) -> Option<(Point, Point)> {
+    let delta = (to.0 - from.0, to.1 - from.1);
     let (mut first, mut last) = (0.0_f64, 1.0_f64);
-    for (start, way, size) in [(from.0, way.0, size.0), (from.1, way.1, size.1)] {
-        let (low, high) = (-EDGE - start, size + EDGE - start);
-        if way == 0.0 {
+    for (start, delta, size) in [(from.0, delta.0, size.0), (from.1, delta.1, size.1)] {
+        let (low, high) = (-CLIP_MARGIN - start, size + CLIP_MARGIN - start);
+        if delta == 0.0 {
             if low > 0.0 || high < 0.0 {
                 return None;
             }
             continue;
         }
-        let (enters, leaves) = (low / way, high / way);
+        let (enters, leaves) = (low / delta, high / delta);
         first = first.max(enters.min(leaves));
         last = last.min(enters.max(leaves));
     }
     if first > last {
         return None;
     }
-    let long = way.0.hypot(way.1);
-    let first = if period > 0.0 { (first * long / period).floor() * period / long } else { first };
-    let at = |part: f64| (from.0 + way.0 * part, from.1 + way.1 * part);
+    let length = delta.0.hypot(delta.1);
+    let first =
+        if period > 0.0 { (first * length / period).floor() * period / length } else { first };
+    let at = |part: f64| (from.0 + delta.0 * part, from.1 + delta.1 * part);
     Some((at(first), at(last)))
 }
 
 /// Adds a shape's outline to the current path. Text is drawn separately.
-fn trace(context: &CanvasRenderingContext2d, form: &Form, size: (f64, f64), look: &Style) {
+fn add_to_path(
+    context: &CanvasRenderingContext2d,
+    form: &Primitive,
+    size: (f64, f64),
+    look: &ShapeStyle,
+) {
     match form {
-        Form::Line(from, to) => {
+        Primitive::Line(from, to) => {
             let period = look.dash.map_or(0.0, |(dashes, gap)| dashes + gap);
-            let Some((from, to)) = visible(*from, *to, size, period) else { return };
+            let Some((from, to)) = clip_line(*from, *to, size, period) else { return };
             context.move_to(from.0, from.1);
             context.line_to(to.0, to.1);
         }
-        Form::Polygon(corners) => add_polygon(context, corners),
-        Form::Circle((x, y), radius) => {
+        Primitive::Polygon(corners) => add_polygon(context, corners),
+        Primitive::Circle((x, y), radius) => {
             context.move_to(x + radius, *y);
             // A non-negative radius cannot fail.
             let _ = context.arc(*x, *y, *radius, 0.0, std::f64::consts::TAU);
         }
-        Form::Box((x, y), (width, height)) => context.rect(*x, *y, *width, *height),
-        Form::Text { .. } => {}
+        Primitive::Box((x, y), (width, height)) => context.rect(*x, *y, *width, *height),
+        Primitive::Text { .. } => {}
     }
 }
 
-fn finish(context: &CanvasRenderingContext2d, look: &Style) {
+fn fill_and_stroke(context: &CanvasRenderingContext2d, look: &ShapeStyle) {
     if look.fill.is_some() {
         context.fill();
     }
@@ -132,14 +138,14 @@ fn finish(context: &CanvasRenderingContext2d, look: &Style) {
     }
 }
 
-fn write(context: &CanvasRenderingContext2d, form: &Form, look: &Style) {
-    let Form::Text { at, text, size, anchor, bold } = form else { return };
+fn draw_text(context: &CanvasRenderingContext2d, form: &Primitive, look: &ShapeStyle) {
+    let Primitive::Text { at, text, size, anchor, bold } = form else { return };
     let weight = if *bold { "600" } else { "400" };
-    context.set_font(&format!("{weight} {size:.1}px {LETTERS}"));
+    context.set_font(&format!("{weight} {size:.1}px {FONT_FAMILY}"));
     context.set_text_align(match anchor {
-        Anchor::Start => "left",
-        Anchor::Middle => "center",
-        Anchor::End => "right",
+        TextAnchor::Start => "left",
+        TextAnchor::Middle => "center",
+        TextAnchor::End => "right",
     });
     // Drawing text cannot fail.
     if look.stroke.is_some() {
@@ -154,9 +160,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn of_a_line_only_what_is_on_the_canvas_is_drawn() {
+    fn lines_are_clipped_to_the_canvas() {
         let size = (100.0, 50.0);
-        let line = |from, to| visible(from, to, size, 0.0);
+        let line = |from, to| clip_line(from, to, size, 0.0);
         assert_eq!(line((10.0, 10.0), (90.0, 40.0)), Some(((10.0, 10.0), (90.0, 40.0))));
         assert_eq!(line((-200.0, 20.0), (200.0, 20.0)), Some(((-8.0, 20.0), (108.0, 20.0))));
         assert_eq!(line((0.0, -100.0), (0.0, 100.0)), Some(((0.0, -8.0), (0.0, 58.0))));
@@ -165,8 +171,8 @@ mod tests {
     }
 
     #[test]
-    fn dashes_stay_where_they_are() {
-        let part = visible((-100.0, 20.0), (50.0, 20.0), (100.0, 50.0), 7.0);
+    fn clipping_preserves_the_dash_phase() {
+        let part = clip_line((-100.0, 20.0), (50.0, 20.0), (100.0, 50.0), 7.0);
         assert_eq!(part, Some(((-9.0, 20.0), (50.0, 20.0))), "13 dashes of 7 are left out");
     }
 }

@@ -9,56 +9,56 @@ use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::{ErrorEvent, MessageEvent, Worker};
 
 /// The error message for a response that cannot be decoded.
-const NONSENSE: &str = "the worker answered with something that cannot be read";
+const UNREADABLE_RESPONSE: &str = "the worker answered with something that cannot be read";
 
 /// A callback that receives the answer before the page's state changes.
-pub type Listener = Box<dyn FnOnce(&Answer)>;
+pub type AnswerCallback = Box<dyn FnOnce(&Answer)>;
 
 /// A request that has no response yet.
-pub struct Pending {
-    pub listener: Option<Listener>,
+pub struct PendingRequest {
+    pub listener: Option<AnswerCallback>,
     /// True if the request replaces the open document.
     opens: bool,
     /// True if another document was opened in the meantime, so the request was meant for the
     /// previous one.
     pub is_stale: bool,
     /// True if the host page's script sent the request. Its errors are not shown to the user.
-    pub is_of_script: bool,
+    pub is_from_script: bool,
 }
 
 /// A connection to a worker, with its unanswered requests.
 #[derive(Default)]
-pub struct Client {
-    connection: Option<Connection>,
-    next: u32,
-    pending: BTreeMap<u32, Pending>,
+pub struct EngineClient {
+    connection: Option<WorkerConnection>,
+    next_id: u32,
+    pending: BTreeMap<u32, PendingRequest>,
     /// The number of responses received.
-    pub heard: u32,
+    pub response_count: u32,
 }
 
 /// A running worker.
-pub struct Connection {
+pub struct WorkerConnection {
     worker: Worker,
     // The browser calls these for as long as the worker lives.
-    _hear: Closure<dyn Fn(MessageEvent)>,
-    _fail: Closure<dyn Fn(ErrorEvent)>,
+    _on_message: Closure<dyn Fn(MessageEvent)>,
+    _on_error: Closure<dyn Fn(ErrorEvent)>,
 }
 
-impl Client {
+impl EngineClient {
     /// Starts the engine's worker. Requests may be sent immediately.
     pub fn start(
-        hear: impl Fn(Response) + 'static,
-        fail: impl Fn(String) + Clone + 'static,
+        on_response: impl Fn(Response) + 'static,
+        on_error: impl Fn(String) + Clone + 'static,
     ) -> Self {
-        Self { connection: Connection::open(hear, fail), ..Self::default() }
+        Self { connection: WorkerConnection::open(on_response, on_error), ..Self::default() }
     }
 
     /// Sends a command and returns its request id. See [`Request`] for `lacks`.
-    pub fn ask(&mut self, command: Command, lacks: u32, listener: Option<Listener>) -> u32 {
-        let id = self.next;
-        self.next = id.wrapping_add(1);
-        let (opens, is_stale, is_of_script) = (command.opens(), false, false);
-        self.pending.insert(id, Pending { listener, opens, is_stale, is_of_script });
+    pub fn send(&mut self, command: Command, lacks: u32, listener: Option<AnswerCallback>) -> u32 {
+        let id = self.next_id;
+        self.next_id = id.wrapping_add(1);
+        let (opens, is_stale, is_from_script) = (command.opens(), false, false);
+        self.pending.insert(id, PendingRequest { listener, opens, is_stale, is_from_script });
         if let Some(connection) = &self.connection {
             connection.send(&Request { id, command, lacks: Some(lacks) });
         }
@@ -66,16 +66,16 @@ impl Client {
     }
 
     /// Marks a request as sent by the host page's script.
-    pub fn note_script(&mut self, id: u32) {
-        self.pending.entry(id).and_modify(|request| request.is_of_script = true);
+    pub fn mark_from_script(&mut self, id: u32) {
+        self.pending.entry(id).and_modify(|request| request.is_from_script = true);
     }
 
     /// Removes and returns the request that a response answers. If it opened a document, pending
     /// requests for the previous document become stale.
-    pub fn settle(&mut self, id: u32, is_refused: bool) -> Option<Pending> {
-        self.heard = self.heard.wrapping_add(1);
+    pub fn complete(&mut self, id: u32, is_error: bool) -> Option<PendingRequest> {
+        self.response_count = self.response_count.wrapping_add(1);
         let request = self.pending.remove(&id)?;
-        if request.opens && !is_refused {
+        if request.opens && !is_error {
             self.pending.values_mut().for_each(|later| later.is_stale |= !later.opens);
         }
         Some(request)
@@ -92,27 +92,27 @@ impl Client {
     }
 }
 
-impl Connection {
+impl WorkerConnection {
     /// Starts a worker. Returns `None` if that fails.
     pub fn open(
-        hear: impl Fn(Response) + 'static,
-        fail: impl Fn(String) + Clone + 'static,
+        on_response: impl Fn(Response) + 'static,
+        on_error: impl Fn(String) + Clone + 'static,
     ) -> Option<Self> {
-        let worker: Worker = browser::boot("engine", &[])?.dyn_into().ok()?;
-        let refuse = fail.clone();
-        let hear =
-            Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
-                match received(event.data()) {
-                    Ok(response) => hear(response),
-                    Err(message) => refuse(message),
-                }
+        let worker: Worker = browser::call_boot("engine", &[])?.dyn_into().ok()?;
+        let refuse = on_error.clone();
+        let on_response =
+            Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| match decode_response(
+                event.data(),
+            ) {
+                Ok(response) => on_response(response),
+                Err(message) => refuse(message),
             });
-        let fail = Closure::<dyn Fn(ErrorEvent)>::new(move |event: ErrorEvent| {
-            fail(event.message());
+        let on_error = Closure::<dyn Fn(ErrorEvent)>::new(move |event: ErrorEvent| {
+            on_error(event.message());
         });
-        worker.set_onmessage(Some(hear.as_ref().unchecked_ref()));
-        worker.set_onerror(Some(fail.as_ref().unchecked_ref()));
-        Some(Self { worker, _hear: hear, _fail: fail })
+        worker.set_onmessage(Some(on_response.as_ref().unchecked_ref()));
+        worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
+        Some(Self { worker, _on_message: on_response, _on_error: on_error })
     }
 
     /// Starts a dedicated worker for `commands`. `then` receives the answer to the last command, or
@@ -123,12 +123,12 @@ impl Connection {
         then: impl Fn(Result<Answer, String>) + Clone + 'static,
     ) -> Option<Self> {
         let (last, failing) = (commands.len() as u32, then.clone());
-        let hear = move |response: Response| match response.answer {
+        let on_response = move |response: Response| match response.answer {
             Answer::Error { message } => then(Err(message)),
             answer if response.id == last => then(Ok(answer)),
             _ => {}
         };
-        let engine = Self::open(hear, move |message| failing(Err(message)))?;
+        let engine = Self::open(on_response, move |message| failing(Err(message)))?;
         let commands = [Command::Speak { language }].into_iter().chain(commands);
         for (id, command) in (0..).zip(commands) {
             engine.send(&Request { id, command, lacks: None });
@@ -143,17 +143,17 @@ impl Connection {
     }
 }
 
-impl Drop for Connection {
+impl Drop for WorkerConnection {
     fn drop(&mut self) {
         self.worker.terminate();
     }
 }
 
 /// Decodes a response. A worker that panicked sends its panic message as a plain string instead.
-fn received(data: JsValue) -> Result<Response, String> {
+fn decode_response(data: JsValue) -> Result<Response, String> {
     let bytes = data.dyn_into::<Uint8Array>();
     let bytes = bytes.map_err(|words| words.as_string().unwrap_or_default())?;
-    unpack(&bytes.to_vec()).ok_or_else(|| NONSENSE.to_owned())
+    unpack(&bytes.to_vec()).ok_or_else(|| UNREADABLE_RESPONSE.to_owned())
 }
 
 #[cfg(test)]
@@ -161,12 +161,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_asked_while_something_is_being_opened_comes_too_late_unless_that_is_refused() {
-        let mut client = Client::default();
-        let ask = |client: &mut Client, command| client.ask(command, 0, None);
+    fn requests_sent_during_a_successful_open_become_stale() {
+        let mut client = EngineClient::default();
+        let ask = |client: &mut EngineClient, command| client.send(command, 0, None);
         let open = || Command::Open { link: String::new() };
-        let is_stale = |client: &mut Client, id, is_refused| {
-            client.settle(id, is_refused).expect("it was asked").is_stale
+        let is_stale = |client: &mut EngineClient, id, is_error| {
+            client.complete(id, is_error).expect("it was asked").is_stale
         };
         let before = ask(&mut client, Command::Look);
         let opening = ask(&mut client, open());

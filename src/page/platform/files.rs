@@ -9,10 +9,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
 /// The time that the browser gets to start a download before its object URL is revoked.
-const SAVING_MS: i32 = 60_000;
+const REVOKE_URL_MS: i32 = 60_000;
 
 /// Offers `file` as a download.
-pub fn save(file: &wire::File) {
+pub fn save(file: &wire::ExportedFile) {
     let options = BlobPropertyBag::new();
     options.set_type(&file.media);
     let parts = Array::of1(&Uint8Array::from(file.content.bytes()));
@@ -26,25 +26,25 @@ pub fn save(file: &wire::File) {
         anchor.set_download(&file.name);
         anchor.click();
     }
-    browser::after(SAVING_MS, move || {
+    browser::set_timeout(REVOKE_URL_MS, move || {
         // Revoking a URL that no longer exists is harmless.
         let _ = Url::revoke_object_url(&address);
     });
 }
 
 /// Returns a `data:` URL for an SVG image.
-pub fn drawing(svg: &str) -> String {
+pub fn svg_data_url(svg: &str) -> String {
     let text = String::from(js_sys::encode_uri_component(svg));
     format!("data:image/svg+xml;charset=utf-8,{text}")
 }
 
 /// Returns a Base64 `data:` URL for a raster image of MIME type `media`.
-pub fn picture(media: &str, bytes: &[u8]) -> String {
+pub fn image_data_url(media: &str, bytes: &[u8]) -> String {
     format!("data:{media};base64,{}", Base64::encode_string(bytes))
 }
 
 /// Formats a file size for display.
-pub fn size(language: Language, bytes: usize) -> String {
+pub fn format_size(language: Language, bytes: usize) -> String {
     match bytes {
         0..1000 => bivalent_wire::say!(language, "{bytes} bytes", "{bytes} 字节"),
         _ => {

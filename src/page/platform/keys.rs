@@ -4,21 +4,21 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 /// The elements that use key presses for text or to change a value.
-const FIELDS: &str = "input:not([type=range]), select, textarea, [contenteditable]";
+const FIELD_SELECTOR: &str = "input:not([type=range]), select, textarea, [contenteditable]";
 
 /// Prefixes of the keys that move a slider. Other keys remain shortcuts there.
-const SLIDING: [&str; 4] = ["Arrow", "Page", "Home", "End"];
+const SLIDER_KEYS: [&str; 4] = ["Arrow", "Page", "Home", "End"];
 
 /// Returns true if the focused element handles this key itself.
-pub fn is_taken(event: &KeyboardEvent) -> bool {
-    let slides = || SLIDING.iter().any(|key| event.key().starts_with(key));
-    within(event, FIELDS) || (within(event, "input") && slides())
+pub fn is_handled_by_target(event: &KeyboardEvent) -> bool {
+    let slides = || SLIDER_KEYS.iter().any(|key| event.key().starts_with(key));
+    is_target_within(event, FIELD_SELECTOR) || (is_target_within(event, "input") && slides())
 }
 
 /// The elements that the space bar activates.
-pub const PRESSED_BY_SPACE: &str = "button, a, summary, [role=button]";
+pub const BUTTON_SELECTOR: &str = "button, a, summary, [role=button]";
 
-pub fn within(event: &KeyboardEvent, selector: &str) -> bool {
+pub fn is_target_within(event: &KeyboardEvent, selector: &str) -> bool {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     element.and_then(|element| element.closest(selector).ok().flatten()).is_some()
 }

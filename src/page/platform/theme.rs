@@ -19,7 +19,7 @@ impl Theme {
     }
 
     /// Parses a theme name. Unknown names give `System`.
-    pub fn named(name: &str) -> Self {
+    pub fn from_name(name: &str) -> Self {
         match name {
             "light" => Self::Light,
             "dark" => Self::Dark,

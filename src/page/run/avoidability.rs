@@ -1,7 +1,7 @@
 //! Estimates, step by step, whether a violation could still have been avoided.
 
 use crate::components::tenths;
-use crate::context::{Page, use_page};
+use crate::context::{PageContext, use_page};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, Command};
@@ -11,7 +11,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The maximum number of intervals between sampled steps. Longer runs are sampled evenly.
-const MOST: u32 = 40;
+const MAX_INTERVALS: u32 = 40;
 
 const ASK: Phrase = phrase!("Could it still have been avoided?", "当时还能避免吗？");
 const ABOUT: Phrase = phrase!(
@@ -20,7 +20,7 @@ const ABOUT: Phrase = phrase!(
 );
 
 #[derive(PartialEq, Properties)]
-pub struct HindsightProps {
+pub struct AvoidabilityProps {
     /// The property's identifier.
     pub property: AttrValue,
     /// The property's display name.
@@ -31,49 +31,49 @@ pub struct HindsightProps {
 
 /// The result of random reruns from one step.
 #[derive(Clone, Copy, Debug, PartialEq)]
-struct Tried {
+struct StepSample {
     step: u32,
     /// The fraction of the reruns that violate the property, from 0 to 1.
-    share: f64,
+    violation_rate: f64,
 }
 
 /// A button that starts the analysis, then a growing bar chart of the violation rate by step.
 #[component]
-pub fn Hindsight(props: &HindsightProps) -> Html {
+pub fn Avoidability(props: &AvoidabilityProps) -> Html {
     let page = &use_page();
-    let tried = use_state_eq(|| None::<Vec<Tried>>);
-    let wanted = use_memo((), |()| Cell::new(true));
+    let samples = use_state_eq(|| None::<Vec<StepSample>>);
+    let is_mounted = use_memo((), |()| Cell::new(true));
     use_effect_with((), {
-        let wanted = wanted.clone();
-        move |()| move || wanted.set(false)
+        let is_mounted = is_mounted.clone();
+        move |()| move || is_mounted.set(false)
     });
-    let steps = steps(props.step);
-    let Some(found) = (*tried).clone() else {
-        let search = Search {
+    let steps = sample_steps(props.step);
+    let Some(found) = (*samples).clone() else {
+        let search = StepSampler {
             page: page.clone(),
             property: props.property.to_string(),
             steps: steps.into(),
-            wanted,
-            tried: tried.setter(),
+            is_mounted,
+            samples: samples.setter(),
         };
-        let onclick = Callback::from(move |_: MouseEvent| search.clone().go_on(Vec::new()));
+        let onclick = Callback::from(move |_: MouseEvent| search.clone().sample_next(Vec::new()));
         return html! {
             <p><button type="button" class="text-link" {onclick}>{ ASK.say(page.language) }</button></p>
         };
     };
     // Short runs get the same bar width as long ones.
-    let wide = steps.len().max(MOST as usize);
-    let told = told(&found, steps.len(), &props.title, page.language);
+    let wide = steps.len().max(MAX_INTERVALS as usize);
+    let summary = summary_text(&found, steps.len(), &props.title, page.language);
     html! {
         <div class="hindsight">
             <svg viewBox={format!("0 0 {} 100", wide * 10)} preserveAspectRatio="none"
                 aria-hidden="true">
                 { for found.iter().enumerate().map(|(nth, one)| html! {
-                    <rect x={((wide - steps.len()) * 5 + nth * 10).to_string()} width="9" y={tenths(98.0 - 98.0 * one.share)}
-                        height={tenths(2.0 + 98.0 * one.share)} />
+                    <rect x={((wide - steps.len()) * 5 + nth * 10).to_string()} width="9" y={tenths(98.0 - 98.0 * one.violation_rate)}
+                        height={tenths(2.0 + 98.0 * one.violation_rate)} />
                 }) }
             </svg>
-            <p role="status">{ told }</p>
+            <p role="status">{ summary }</p>
             { jump(page, &found) }
             <p class="quiet">{ ABOUT.say(page.language) }</p>
         </div>
@@ -81,31 +81,33 @@ pub fn Hindsight(props: &HindsightProps) -> Html {
 }
 
 /// Returns evenly spaced steps from 0 to `last`, the step of the violation.
-fn steps(last: u32) -> Vec<u32> {
-    let count = last.min(MOST);
+fn sample_steps(last: u32) -> Vec<u32> {
+    let count = last.min(MAX_INTERVALS);
     (0..=count).map(|nth| nth * last / count.max(1)).collect()
 }
 
 /// Requests the reruns step by step until all are done or the component is unmounted.
 #[derive(Clone)]
-struct Search {
-    page: Page,
+struct StepSampler {
+    page: PageContext,
     property: String,
     steps: Rc<[u32]>,
-    wanted: Rc<Cell<bool>>,
-    tried: UseStateSetter<Option<Vec<Tried>>>,
+    is_mounted: Rc<Cell<bool>>,
+    samples: UseStateSetter<Option<Vec<StepSample>>>,
 }
 
-impl Search {
-    fn go_on(self, mut found: Vec<Tried>) {
-        self.tried.set(Some(found.clone()));
-        let Some(&step) = self.steps.get(found.len()).filter(|_| self.wanted.get()) else { return };
+impl StepSampler {
+    fn sample_next(self, mut found: Vec<StepSample>) {
+        self.samples.set(Some(found.clone()));
+        let Some(&step) = self.steps.get(found.len()).filter(|_| self.is_mounted.get()) else {
+            return;
+        };
         let retry = Command::Retry { property: self.property.clone(), step };
-        self.page.session.clone().ask_for(retry, move |answer| {
+        self.page.session.clone().request_then(retry, move |answer| {
             if let Answer::Retried { violated, runs } = answer {
-                let share = f64::from(*violated) / f64::from((*runs).max(1));
-                found.push(Tried { step, share });
-                self.go_on(found);
+                let violation_rate = f64::from(*violated) / f64::from((*runs).max(1));
+                found.push(StepSample { step, violation_rate });
+                self.sample_next(found);
             }
         });
     }
@@ -113,12 +115,12 @@ impl Search {
 
 /// Returns the last sampled step from which most reruns satisfy the property, and the sampled step
 /// after it.
-fn turning_point(found: &[Tried]) -> Option<(u32, u32)> {
-    let well = found.iter().rposition(|one| one.share < 0.5)?;
+fn turning_point(found: &[StepSample]) -> Option<(u32, u32)> {
+    let well = found.iter().rposition(|one| one.violation_rate < 0.5)?;
     Some((found[well].step, found.get(well + 1)?.step))
 }
 
-fn told(found: &[Tried], steps: usize, title: &str, language: Language) -> String {
+fn summary_text(found: &[StepSample], steps: usize, title: &str, language: Language) -> String {
     if found.len() < steps {
         let step = found.last().map_or(0, |one| one.step);
         return say!(language, "Tried up to step {step}…", "已试到第 {step} 步……");
@@ -138,10 +140,10 @@ fn told(found: &[Tried], steps: usize, title: &str, language: Language) -> Strin
 }
 
 /// A button that seeks to the first step from which the violation was hard to avoid.
-fn jump(page: &Page, found: &[Tried]) -> Html {
+fn jump(page: &PageContext, found: &[StepSample]) -> Html {
     let Some((_, step)) = turning_point(found) else { return html! {} };
     let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| session.visit(step));
+    let onclick = Callback::from(move |_: MouseEvent| session.go_to_event(step));
     html! {
         <p><button type="button" class="chip" {onclick}>{ texts::step(page.language, step) }</button></p>
     }
@@ -152,19 +154,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_long_run_is_tried_at_a_few_steps_the_first_and_the_last_among_them() {
-        assert_eq!(steps(3), [0, 1, 2, 3]);
-        assert_eq!(steps(0), [0]);
-        let long = steps(1000);
+    fn sampled_steps_include_the_first_and_last() {
+        assert_eq!(sample_steps(3), [0, 1, 2, 3]);
+        assert_eq!(sample_steps(0), [0]);
+        let long = sample_steps(1000);
         assert_eq!((long.len(), long[0], long[40]), (41, 0, 1000));
     }
 
     #[test]
-    fn the_turning_point_is_after_the_last_step_from_which_most_runs_are_well() {
-        let tried = |shares: &[f64]| -> Vec<Tried> {
-            (0..).zip(shares).map(|(step, share)| Tried { step, share: *share }).collect()
+    fn turning_point_follows_the_last_mostly_safe_step() {
+        let samples = |shares: &[f64]| -> Vec<StepSample> {
+            (0..)
+                .zip(shares)
+                .map(|(step, share)| StepSample { step, violation_rate: *share })
+                .collect()
         };
-        assert_eq!(turning_point(&tried(&[0.1, 0.6, 0.2, 0.9, 1.0])), Some((2, 3)));
-        assert_eq!(turning_point(&tried(&[0.7, 1.0])), None);
+        assert_eq!(turning_point(&samples(&[0.1, 0.6, 0.2, 0.9, 1.0])), Some((2, 3)));
+        assert_eq!(turning_point(&samples(&[0.7, 1.0])), None);
     }
 }

@@ -2,50 +2,52 @@
 
 use crate::components::tenths;
 use crate::context::use_page;
-use bivalent_wire::CurveView;
+use bivalent_wire::TimeSeriesView;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use yew::prelude::*;
 
 /// The size of the chart, in SVG user units.
-const WIDE: f64 = 640.0;
-const HIGH: f64 = 110.0;
+const WIDTH: f64 = 640.0;
+const HEIGHT: f64 = 110.0;
 /// The margins above the highest value and below the time axis.
-const HEAD: f64 = 14.0;
-const FOOT: f64 = 16.0;
+const TOP_MARGIN: f64 = 14.0;
+const BOTTOM_MARGIN: f64 = 16.0;
 
 #[derive(PartialEq, Properties)]
-pub struct CurveProps {
-    pub curve: CurveView,
+pub struct TimeSeriesChartProps {
+    pub curve: TimeSeriesView,
     /// The current virtual time, in microseconds.
     pub now: u64,
 }
 
 #[component]
-pub fn Curve(props: &CurveProps) -> Html {
+pub fn TimeSeriesChart(props: &TimeSeriesChartProps) -> Html {
     let language = use_page().language;
-    let CurveView { title, points, bound, since, promised } = &props.curve;
+    let TimeSeriesView { title, points, bound, since, promised } = &props.curve;
     let end = props.now.max(*since).max(1) as f64 * 1.02;
     let most = points.iter().map(|(_, value)| *value).chain([*bound]).max().unwrap_or(1).max(1);
-    let x = |time: u64| time as f64 / end * WIDE;
-    let y = |value: u64| HIGH - FOOT - value as f64 / most as f64 * (HIGH - FOOT - HEAD);
+    let x = |time: u64| time as f64 / end * WIDTH;
+    let y = |value: u64| {
+        HEIGHT - BOTTOM_MARGIN - value as f64 / most as f64 * (HEIGHT - BOTTOM_MARGIN - TOP_MARGIN)
+    };
     let point = |(nth, (time, value)): (usize, &(u64, u64))| {
         let letter = if nth == 0 { 'M' } else { 'L' };
         format!("{letter}{} {}", tenths(x(*time)), tenths(y(*value)))
     };
     let line: String = points.iter().enumerate().map(point).collect();
     let last = points.last().map_or(0, |(_, value)| *value);
-    let label = said(title, last, *bound, language);
+    let label = caption(title, last, *bound, language);
     html! {
         <figure class="curve">
             <figcaption title={promised.clone()}>{ &label }</figcaption>
-            <svg viewBox={format!("0 0 {WIDE} {HIGH}")} role="img" aria-label={label.clone()}>
-                <path class="ground" d={format!("M0 {}h{WIDE}", tenths(HIGH - FOOT))} />
-                <path class="bound" d={format!("M{} {}H{WIDE}", tenths(x(*since)), tenths(y(*bound)))} />
+            <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} role="img" aria-label={label.clone()}>
+                <path class="ground" d={format!("M0 {}h{WIDTH}", tenths(HEIGHT - BOTTOM_MARGIN))} />
+                <path class="bound" d={format!("M{} {}H{WIDTH}", tenths(x(*since)), tenths(y(*bound)))} />
                 <path class="line" d={line} />
-                <text x="0" y={tenths(HIGH - 4.0)}>{ millis(0, language) }</text>
+                <text x="0" y={tenths(HEIGHT - 4.0)}>{ millis(0, language) }</text>
                 if props.now > 0 {
-                    <text class="end" x={tenths(x(props.now).max(80.0))} y={tenths(HIGH - 4.0)}>{ millis(props.now, language) }</text>
+                    <text class="end" x={tenths(x(props.now).max(80.0))} y={tenths(HEIGHT - 4.0)}>{ millis(props.now, language) }</text>
                 }
             </svg>
         </figure>
@@ -53,7 +55,7 @@ pub fn Curve(props: &CurveProps) -> Html {
 }
 
 /// Returns the chart's caption.
-fn said(title: &str, last: u64, bound: u64, language: Language) -> String {
+fn caption(title: &str, last: u64, bound: u64, language: Language) -> String {
     let (last, bound) = (millis(last, language), millis(bound, language));
     say!(
         language,

@@ -1,16 +1,16 @@
 //! The event list. It is virtualized: only rows near the viewport are in the DOM.
 
-use crate::components::{Mark, icons};
-use crate::context::{Page, use_page};
+use crate::components::{ValueBadge, icons};
+use crate::context::{PageContext, use_page};
 use crate::platform::browser;
-use crate::platform::viewport::use_laid;
-use crate::session::Handle;
-use crate::state::event_log::{Consumer, MOST_WANTED, cone};
-use crate::state::{Lit, SelectionAction, Shared};
+use crate::platform::viewport::use_after_layout;
+use crate::session::SessionHandle;
+use crate::state::event_log::{EventConsumer, MAX_WANTED_STEPS, causal_cone};
+use crate::state::{IdentityRc, SelectionAction, WitnessHighlight};
 use crate::texts;
-use bivalent_draw::Story;
+use bivalent_draw::EventCache;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{EventKind, EventView, View};
+use bivalent_wire::{EventKind, EventView, RunView};
 use bivalent_wire::{phrase, say};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -20,24 +20,24 @@ use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// The height of a row in pixels: two lines of text, or more on touch screens.
-const ROW: f64 = 40.0;
-const ROW_FOR_FINGERS: f64 = 48.0;
+const ROW_HEIGHT: f64 = 40.0;
+const TOUCH_ROW_HEIGHT: f64 = 48.0;
 
 /// The number of extra rows rendered on each side of the viewport.
-const SPARE: u32 = 8;
+const OVERSCAN_ROWS: u32 = 8;
 /// The rendered range moves in multiples of this many rows, so that not every scrolled pixel causes
 /// a render.
-const COARSE: u32 = 4;
+const SCROLL_STEP_ROWS: u32 = 4;
 
 /// The number of rows that Page Up and Page Down move.
-const PAGE: i64 = 10;
+const PAGE_ROWS: i64 = 10;
 
-const WHAT: Phrase = phrase!("What happened", "发生了什么");
-const WHERE: Phrase = phrase!("Process", "进程");
+const KIND_FILTER: Phrase = phrase!("What happened", "发生了什么");
+const PROCESS_FILTER: Phrase = phrase!("Process", "进程");
 const SEARCH: Phrase = phrase!("Search the events", "搜索事件");
-const EVERYTHING: Phrase = phrase!("all events", "所有事件");
-const EVERYWHERE: Phrase = phrase!("all processes", "所有进程");
-const NONE_FITS: Phrase = phrase!("No matching events.", "没有匹配的事件。");
+const ALL_EVENTS: Phrase = phrase!("all events", "所有事件");
+const ALL_PROCESSES: Phrase = phrase!("all processes", "所有进程");
+const NO_MATCHES: Phrase = phrase!("No matching events.", "没有匹配的事件。");
 const NOT_KNOWN_YET: Phrase = phrase!("Loading this event", "正在读取此事件");
 const HAS_NOTE: Phrase = phrase!("has a note", "有备注");
 const PROVES: Phrase = phrase!("part of the evidence", "证据之一");
@@ -55,30 +55,31 @@ const KINDS: [(&str, Phrase); 7] = [
 
 /// The filter of the event list.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct Filter {
+struct EventFilter {
     /// A name from [`KINDS`], or `kind.` followed by a message kind. Empty matches all events.
-    what: String,
+    category: String,
     process: Option<u32>,
     /// A substring of the event's text, matched case-insensitively.
     text: String,
 }
 
-impl Filter {
-    fn is_open(&self) -> bool {
+impl EventFilter {
+    fn is_empty(&self) -> bool {
         *self == Self::default()
     }
 
-    fn fits(&self, event: &EventView) -> bool {
+    fn matches(&self, event: &EventView) -> bool {
         let here = self.process.is_none_or(|process| event.process == Some(process));
-        here && self.fits_what(event) && (self.text.is_empty() || contains(&event.text, &self.text))
+        here && self.matches_category(event)
+            && (self.text.is_empty() || contains_ignoring_case(&event.text, &self.text))
     }
 
-    fn fits_what(&self, event: &EventView) -> bool {
-        if let Some(kind) = self.what.strip_prefix("kind.") {
+    fn matches_category(&self, event: &EventView) -> bool {
+        if let Some(kind) = self.category.strip_prefix("kind.") {
             let mut passages = event.received.iter().chain(&event.sends);
             return passages.any(|passage| passage.kind == kind);
         }
-        match self.what.as_str() {
+        match self.category.as_str() {
             "" => true,
             "act" => matches!(event.kind, EventKind::Act | EventKind::Refused),
             "lost" => {
@@ -92,39 +93,39 @@ impl Filter {
     }
 }
 
-fn contains(text: &str, part: &str) -> bool {
+fn contains_ignoring_case(text: &str, part: &str) -> bool {
     text.to_lowercase().contains(&part.to_lowercase())
 }
 
 #[derive(PartialEq, Properties)]
 pub struct EventListProps {
-    pub view: Shared<View>,
-    pub log: Shared<Story>,
+    pub view: IdentityRc<RunView>,
+    pub log: IdentityRc<EventCache>,
     /// The step that is hovered or focused.
-    pub pointed: Option<u32>,
+    pub hovered_step: Option<u32>,
     /// The property whose witness is highlighted.
-    pub lit: Option<Lit>,
+    pub highlight: Option<WitnessHighlight>,
 }
 
 /// The listed steps, in ascending order.
-enum Rows {
+enum ListedSteps {
     /// Every step up to this one.
     All(u32),
-    Some(Vec<u32>),
+    Filtered(Vec<u32>),
 }
 
-impl Rows {
+impl ListedSteps {
     fn count(&self) -> u32 {
         match self {
             Self::All(last) => last + 1,
-            Self::Some(steps) => steps.len() as u32,
+            Self::Filtered(steps) => steps.len() as u32,
         }
     }
 
     fn step(&self, row: u32) -> Option<u32> {
         match self {
             Self::All(last) => (row <= *last).then_some(row),
-            Self::Some(steps) => steps.get(row as usize).copied(),
+            Self::Filtered(steps) => steps.get(row as usize).copied(),
         }
     }
 
@@ -132,47 +133,55 @@ impl Rows {
     fn row(&self, step: u32) -> u32 {
         match self {
             Self::All(last) => step.min(*last),
-            Self::Some(steps) => steps.partition_point(|listed| *listed < step) as u32,
+            Self::Filtered(steps) => steps.partition_point(|listed| *listed < step) as u32,
         }
     }
 }
 
 /// The visible part of a list with rows of equal height.
 #[derive(Clone, Copy, Default)]
-struct Window {
+struct ListViewport {
     /// The scroll offset, in pixels.
     top: f64,
     /// The visible height, in pixels.
-    room: f64,
+    height: f64,
     /// The height of a row, in pixels.
-    row: f64,
+    row_height: f64,
 }
 
-impl Window {
-    fn of(list: &HtmlElement, row: f64) -> Self {
-        Self { top: f64::from(list.scroll_top()), room: f64::from(list.client_height()), row }
+impl ListViewport {
+    fn of(list: &HtmlElement, row_height: f64) -> Self {
+        Self {
+            top: f64::from(list.scroll_top()),
+            height: f64::from(list.client_height()),
+            row_height,
+        }
     }
 
     /// Returns the viewport scrolled so that `row` is visible. The row is centred, or at the bottom
     /// if it is the last of the `count` rows.
     fn showing(self, row: u32, count: u32) -> Self {
-        let at = f64::from(row) * self.row;
-        let is_shown = at >= self.top + self.row && at + 2.0 * self.row <= self.top + self.room;
+        let at = f64::from(row) * self.row_height;
+        let is_shown = at >= self.top + self.row_height
+            && at + 2.0 * self.row_height <= self.top + self.height;
         if is_shown {
             return self;
         }
         let is_last = row + 1 >= count;
-        let top =
-            if is_last { at + self.row - self.room } else { at - (self.room - self.row) / 2.0 };
+        let top = if is_last {
+            at + self.row_height - self.height
+        } else {
+            at - (self.height - self.row_height) / 2.0
+        };
         Self { top: top.max(0.0).floor(), ..self }
     }
 
     /// Returns the first and the last row to render.
     fn rows(self, count: u32) -> (u32, u32) {
-        let first = (self.top / self.row) as u32 / COARSE * COARSE;
-        let shown = (self.room / self.row).ceil() as u32 + COARSE;
-        let last = (first + shown + SPARE).min(count.saturating_sub(1));
-        (first.saturating_sub(SPARE), last)
+        let first = (self.top / self.row_height) as u32 / SCROLL_STEP_ROWS * SCROLL_STEP_ROWS;
+        let shown = (self.height / self.row_height).ceil() as u32 + SCROLL_STEP_ROWS;
+        let last = (first + shown + OVERSCAN_ROWS).min(count.saturating_sub(1));
+        (first.saturating_sub(OVERSCAN_ROWS), last)
     }
 }
 
@@ -181,23 +190,23 @@ impl Window {
 pub fn EventList(props: &EventListProps) -> Html {
     let page = &use_page();
     let (list, space, rows_node) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let filter = use_state_eq(Filter::default);
+    let filter = use_state_eq(EventFilter::default);
     let height = use_memo((), |()| {
-        let least = if browser::coarse() { ROW_FOR_FINGERS } else { ROW };
-        least * browser::letters().max(1.0)
+        let least = if browser::has_coarse_pointer() { TOUCH_ROW_HEIGHT } else { ROW_HEIGHT };
+        least * browser::font_scale().max(1.0)
     });
     let (height, view) = (*height, &props.view);
 
     let listed = (props.log.clone(), view.steps, (*filter).clone());
     let rows = use_memo(listed, |(log, steps, filter)| {
-        if filter.is_open() {
-            return Rows::All(*steps);
+        if filter.is_empty() {
+            return ListedSteps::All(*steps);
         }
-        let fitting = log.range(..=*steps).filter(|(_, event)| filter.fits(event));
-        Rows::Some(fitting.map(|(step, _)| step).collect())
+        let fitting = log.range(..=*steps).filter(|(_, event)| filter.matches(event));
+        ListedSteps::Filtered(fitting.map(|(step, _)| step).collect())
     });
     let (present, count) = (rows.row(view.step), rows.count());
-    let window = use_mut_ref(|| Window { row: height, ..Window::default() });
+    let window = use_mut_ref(|| ListViewport { row_height: height, ..ListViewport::default() });
     // Predict the scroll position that the list will have after layout.
     use_memo((present, count), |(present, count)| {
         let mut window = window.borrow_mut();
@@ -206,12 +215,12 @@ pub fn EventList(props: &EventListProps) -> Html {
     let (first, last) = window.borrow().rows(count);
     // With a filter, any event may be listed.
     let wanted = match *rows {
-        Rows::All(_) => (first, last),
-        Rows::Some(_) => (view.steps.saturating_sub(MOST_WANTED), view.steps),
+        ListedSteps::All(_) => (first, last),
+        ListedSteps::Filtered(_) => (view.steps.saturating_sub(MAX_WANTED_STEPS), view.steps),
     };
     let session = page.session.clone();
     use_effect_with(wanted, move |wanted| {
-        session.want(Consumer::List, vec![*wanted]);
+        session.want_events(EventConsumer::List, vec![*wanted]);
     });
 
     use_effect_with(
@@ -221,15 +230,15 @@ pub fn EventList(props: &EventListProps) -> Html {
             if let (Some(space), Some(node)) =
                 (space.cast::<HtmlElement>(), node.cast::<HtmlElement>())
             {
-                browser::style(&space, "height", &pixels(*count));
-                browser::style(&node, "transform", &format!("translateY({})", pixels(*first)));
+                browser::set_style(&space, "height", &pixels(*count));
+                browser::set_style(&node, "transform", &format!("translateY({})", pixels(*first)));
             }
         },
     );
     let look = {
         let wake = use_force_update();
         move |list: &HtmlElement| {
-            let seen = Window::of(list, height);
+            let seen = ListViewport::of(list, height);
             *window.borrow_mut() = seen;
             if seen.rows(count) != (first, last) {
                 wake.force_update();
@@ -239,11 +248,11 @@ pub fn EventList(props: &EventListProps) -> Html {
     // A key press may arrive before the list has scrolled to the current step. The latest request
     // wins.
     let reveal = {
-        let (list, look, laid) = (list.clone(), look.clone(), use_laid());
+        let (list, look, laid) = (list.clone(), look.clone(), use_after_layout());
         move |row: u32| {
             let Some(list) = list.cast::<HtmlElement>() else { return };
             let (shown, look) = (list.clone(), look.clone());
-            laid.then(&list, move || {
+            laid.schedule(&list, move || {
                 show_row(&shown, row, count, height);
                 look(&shown);
             });
@@ -252,33 +261,33 @@ pub fn EventList(props: &EventListProps) -> Html {
     let revealing = reveal.clone();
     use_effect_with((present, count), move |(present, _)| revealing(*present));
 
-    let tinted = (props.log.clone(), props.pointed);
-    let tints = use_memo(tinted, |(log, pointed)| pointed.map(|pointed| cone(log, pointed)));
-    let scene = Scene { page, props, rows: &rows, tints: &tints };
+    let tinted = (props.log.clone(), props.hovered_step);
+    let tints = use_memo(tinted, |(log, pointed)| pointed.map(|pointed| causal_cone(log, pointed)));
+    let scene = EventRows { page, props, rows: &rows, tints: &tints };
     let onscroll = Callback::from(move |event: Event| {
         if let Some(list) = event.target_dyn_into::<HtmlElement>() {
             look(&list);
         }
     });
-    let active = props.pointed.or(Some(view.step)).map(|step| rows.row(step));
+    let active = props.hovered_step.or(Some(view.step)).map(|step| rows.row(step));
     // The next key press may arrive before the list re-renders.
     let roving = use_mut_ref(|| 0);
     *roving.borrow_mut() = active.unwrap_or(0);
     let in_document = active.filter(|row| (first..=last).contains(row) && *row < count);
     let described = in_document.and_then(|row| rows.step(row)).map(|step| format!("event-{step}"));
-    let found = if filter.is_open() { None } else { Some(count) };
+    let found = if filter.is_empty() { None } else { Some(count) };
     html! {
         <section class="panel events" aria-label={texts::EVENTS.say(page.language)}>
             { filters(page, props, &filter) }
             <p class="hidden" role="status">
-                { found.map(|count| told_found(page.language, count)) }
+                { found.map(|count| match_count_label(page.language, count)) }
             </p>
-            if count == 0 { <p class="quiet none-fits">{ NONE_FITS.say(page.language) }</p> }
+            if count == 0 { <p class="quiet none-fits">{ NO_MATCHES.say(page.language) }</p> }
             <div ref={&list} class="event-list" role="listbox" tabindex="0" {onscroll}
                 aria-label={texts::EVENTS.say(page.language)} aria-activedescendant={described}
                 onkeydown={scene.keys(roving, reveal)}
-                onclick={visiting(&page.session)} onpointerover={pointing(&page.session)}
-                onpointerleave={leaving(&page.session)} onfocusout={unfocusing(&page.session)}>
+                onclick={on_row_click(&page.session)} onpointerover={on_row_hover(&page.session)}
+                onpointerleave={on_pointer_leave(&page.session)} onfocusout={on_focus_out(&page.session)}>
                 <div ref={space} class="event-space" role="presentation">
                     <div ref={rows_node} class="event-rows" role="presentation">
                         { for (first..=last).filter_map(|row| scene.row(row)) }
@@ -289,7 +298,7 @@ pub fn EventList(props: &EventListProps) -> Html {
     }
 }
 
-fn told_found(language: Language, count: u32) -> String {
+fn match_count_label(language: Language, count: u32) -> String {
     match count {
         1 => say!(language, "1 matching event", "1 个匹配的事件"),
         _ => say!(language, "{count} matching events", "{count} 个匹配的事件"),
@@ -298,34 +307,34 @@ fn told_found(language: Language, count: u32) -> String {
 
 /// Scrolls the list, but not its ancestors, so that `row` is visible.
 fn show_row(list: &HtmlElement, row: u32, count: u32, height: f64) {
-    let window = Window::of(list, height);
+    let window = ListViewport::of(list, height);
     let to = window.showing(row, count).top;
     if to != window.top {
         list.set_scroll_top(to as i32);
     }
 }
 
-type Tints = Option<(BTreeSet<u32>, BTreeSet<u32>)>;
+type CausalSteps = Option<(BTreeSet<u32>, BTreeSet<u32>)>;
 
-struct Scene<'a> {
-    page: &'a Page,
+struct EventRows<'a> {
+    page: &'a PageContext,
     props: &'a EventListProps,
-    rows: &'a Rc<Rows>,
-    tints: &'a Tints,
+    rows: &'a Rc<ListedSteps>,
+    tints: &'a CausalSteps,
 }
 
-impl Scene<'_> {
+impl EventRows<'_> {
     fn row(&self, row: u32) -> Option<Html> {
         let (props, step) = (self.props, self.rows.step(row)?);
         let event = self.props.log.get(&step);
         let is_current = step == props.view.step;
-        let is_lit = props.lit.as_ref().is_some_and(|lit| lit.witness.contains(&step));
+        let is_lit = props.highlight.as_ref().is_some_and(|lit| lit.witness.contains(&step));
         let has_note = props.view.notes.iter().any(|note| note.step == step);
         let class = classes!(
             "event",
             self.tint(step),
             (step > props.view.step).then_some("later"),
-            (props.pointed == Some(step)).then_some("pointed"),
+            (props.hovered_step == Some(step)).then_some("pointed"),
             is_current.then_some("current"),
             is_lit.then_some("witness"),
         );
@@ -344,7 +353,7 @@ impl Scene<'_> {
                     if is_lit { <span class="hidden">{ PROVES.say(self.page.language) }</span> }
                     if let Some(event) = event {
                         { &event.text }
-                        if let Some(value) = event.decided { <Mark {value} double={true} /> }
+                        if let Some(value) = event.decided { <ValueBadge {value} double={true} /> }
                     } else {
                         <span class="quiet">{ NOT_KNOWN_YET.say(self.page.language) }</span>
                     }
@@ -371,8 +380,8 @@ impl Scene<'_> {
             let to = match event.key().as_str() {
                 "ArrowDown" => at + 1,
                 "ArrowUp" => at - 1,
-                "PageDown" => at + PAGE,
-                "PageUp" => at - PAGE,
+                "PageDown" => at + PAGE_ROWS,
+                "PageUp" => at - PAGE_ROWS,
                 "Home" => 0,
                 "End" => count - 1,
                 "Enter" => at,
@@ -382,19 +391,23 @@ impl Scene<'_> {
             let row = to.clamp(0, (count - 1).max(0)) as u32;
             let Some(step) = rows.step(row) else { return };
             if event.key() == "Enter" {
-                return session.visit(step);
+                return session.go_to_event(step);
             }
             *roving.borrow_mut() = row;
-            session.dispatch(SelectionAction::Point(Some(step)));
+            session.dispatch(SelectionAction::HoverStep(Some(step)));
             reveal(row);
         })
     }
 }
 
 /// The filter controls.
-fn filters(page: &Page, props: &EventListProps, filter: &UseStateHandle<Filter>) -> Html {
+fn filters(
+    page: &PageContext,
+    props: &EventListProps,
+    filter: &UseStateHandle<EventFilter>,
+) -> Html {
     let language = page.language;
-    let change = |change: fn(&mut Filter, String)| {
+    let change = |change: fn(&mut EventFilter, String)| {
         let filter = filter.clone();
         Callback::from(move |event: Event| {
             if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
@@ -408,7 +421,7 @@ fn filters(page: &Page, props: &EventListProps, filter: &UseStateHandle<Filter>)
         let filter = filter.clone();
         Callback::from(move |event: InputEvent| {
             if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-                filter.set(Filter { text: field.value(), ..(*filter).clone() });
+                filter.set(EventFilter { text: field.value(), ..(*filter).clone() });
             }
         })
     };
@@ -417,7 +430,7 @@ fn filters(page: &Page, props: &EventListProps, filter: &UseStateHandle<Filter>)
     };
     let kind = |(name, title): &(String, String)| {
         let value = format!("kind.{name}");
-        let chosen = filter.what == value;
+        let chosen = filter.category == value;
         option(value, title, chosen)
     };
     let process = |process: &bivalent_wire::ProcessView| {
@@ -425,18 +438,18 @@ fn filters(page: &Page, props: &EventListProps, filter: &UseStateHandle<Filter>)
     };
     html! {
         <div class="event-filters">
-            <select aria-label={WHAT.say(language)} onchange={change(|filter, what| filter.what = what)}>
-                { option(String::new(), EVERYTHING.say(language), filter.what.is_empty()) }
+            <select aria-label={KIND_FILTER.say(language)} onchange={change(|filter, what| filter.category = what)}>
+                { option(String::new(), ALL_EVENTS.say(language), filter.category.is_empty()) }
                 { for KINDS.iter().map(|(name, word)| {
-                    option((*name).to_owned(), word.say(language), filter.what == *name)
+                    option((*name).to_owned(), word.say(language), filter.category == *name)
                 }) }
                 <optgroup label={texts::MESSAGES.say(language)}>
                     { for props.view.kinds.iter().map(kind) }
                 </optgroup>
             </select>
-            <select aria-label={WHERE.say(language)}
+            <select aria-label={PROCESS_FILTER.say(language)}
                 onchange={change(|filter, process| filter.process = process.parse().ok())}>
-                { option(String::new(), EVERYWHERE.say(language), filter.process.is_none()) }
+                { option(String::new(), ALL_PROCESSES.say(language), filter.process.is_none()) }
                 { for props.view.processes.iter().map(process) }
             </select>
             <input class="event-search" type="search" aria-label={SEARCH.say(language)}
@@ -451,33 +464,33 @@ pub fn step_of(event: &Event) -> Option<u32> {
     element.closest("[data-step]").ok()??.get_attribute("data-step")?.parse().ok()
 }
 
-fn visiting(session: &Handle) -> Callback<MouseEvent> {
+fn on_row_click(session: &SessionHandle) -> Callback<MouseEvent> {
     let session = session.clone();
     Callback::from(move |event: MouseEvent| {
         if let Some(step) = step_of(&event) {
-            session.visit(step);
+            session.go_to_event(step);
         }
     })
 }
 
-fn pointing(session: &Handle) -> Callback<PointerEvent> {
+fn on_row_hover(session: &SessionHandle) -> Callback<PointerEvent> {
     let session = session.clone();
     Callback::from(move |event: PointerEvent| {
         // Touch has no hover: a tap seeks directly.
         if event.pointer_type() == "mouse" {
-            session.dispatch(SelectionAction::Point(step_of(&event)));
+            session.dispatch(SelectionAction::HoverStep(step_of(&event)));
         }
     })
 }
 
-fn leaving(session: &Handle) -> Callback<PointerEvent> {
+fn on_pointer_leave(session: &SessionHandle) -> Callback<PointerEvent> {
     let session = session.clone();
-    Callback::from(move |_| session.dispatch(SelectionAction::Point(None)))
+    Callback::from(move |_| session.dispatch(SelectionAction::HoverStep(None)))
 }
 
-fn unfocusing(session: &Handle) -> Callback<FocusEvent> {
+fn on_focus_out(session: &SessionHandle) -> Callback<FocusEvent> {
     let session = session.clone();
-    Callback::from(move |_| session.dispatch(SelectionAction::Point(None)))
+    Callback::from(move |_| session.dispatch(SelectionAction::HoverStep(None)))
 }
 
 #[cfg(test)]
@@ -485,8 +498,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_list_goes_along_with_the_run_and_stays_where_it_shows_the_row() {
-        let window = Window { top: 100.0, room: 200.0, row: 40.0 };
+    fn viewport_scrolls_only_when_the_row_is_out_of_view() {
+        let window = ListViewport { top: 100.0, height: 200.0, row_height: 40.0 };
         assert_eq!(window.showing(5, 50).top, 100.0, "in view");
         assert_eq!(window.showing(49, 50).top, 1800.0, "the very end");
         assert_eq!(window.showing(20, 50).top, 720.0, "in the middle");
@@ -496,30 +509,30 @@ mod tests {
     }
 
     #[test]
-    fn a_filter_goes_by_kind_place_and_text() {
+    fn filter_matches_kind_process_and_text() {
         let event = EventView {
             kind: EventKind::Deliver,
             process: Some(2),
             text: "p2 receives Prepare".to_owned(),
             ..EventView::default()
         };
-        let filter = |what: &str, process, text: &str| Filter {
-            what: what.to_owned(),
+        let filter = |what: &str, process, text: &str| EventFilter {
+            category: what.to_owned(),
             process,
             text: text.to_owned(),
         };
-        assert!(filter("", None, "").fits(&event));
-        assert!(filter("deliver", Some(2), "prEPAre").fits(&event));
-        assert!(!filter("deliver", Some(1), "").fits(&event));
-        assert!(!filter("timer", None, "").fits(&event));
-        assert!(!filter("", None, "accept").fits(&event));
+        assert!(filter("", None, "").matches(&event));
+        assert!(filter("deliver", Some(2), "prEPAre").matches(&event));
+        assert!(!filter("deliver", Some(1), "").matches(&event));
+        assert!(!filter("timer", None, "").matches(&event));
+        assert!(!filter("", None, "accept").matches(&event));
     }
 
     #[test]
-    fn a_row_is_found_by_its_step_with_and_without_a_filter() {
-        let all = Rows::All(9);
+    fn rows_map_to_steps_with_and_without_a_filter() {
+        let all = ListedSteps::All(9);
         assert_eq!((all.count(), all.row(4), all.step(4)), (10, 4, Some(4)));
-        let some = Rows::Some(vec![2, 5, 8]);
+        let some = ListedSteps::Filtered(vec![2, 5, 8]);
         assert_eq!((some.count(), some.row(5), some.row(6)), (3, 1, 2));
         assert_eq!((some.step(1), some.step(3)), (Some(5), None));
     }

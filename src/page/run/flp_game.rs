@@ -1,31 +1,33 @@
 //! The FLP impossibility result as a game: the user plays the adversary, and chooses which process
 //! is slow to keep the others from deciding.
 
-use crate::components::{LinkField, Mark};
-use crate::context::{Page, use_page};
+use crate::components::{LinkField, ValueBadge};
+use crate::context::{PageContext, use_page};
 use crate::platform::browser;
 use crate::search::form::ExploreForm;
-use crate::state::Shared;
+use crate::state::IdentityRc;
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Answer, Command, Future, Outlook, Question, Sought, View};
+use bivalent_wire::{
+    Answer, Command, ContinuationView, Question, RunView, SearchTarget, ValenceView,
+};
 use bivalent_wire::{phrase, say};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The name of the game's scenario.
-const GAME: &str = "undecided";
+const GAME_SCENARIO: &str = "undecided";
 /// The link of the game's scenario.
 pub const GAME_LINK: &str = "#v1/paxos?name=undecided&n=3&jitter=0";
 
 /// The prefix of the storage key for the best score, in rounds.
-const BEST: &str = "bivalent.rounds";
+const BEST_SCORE_KEY: &str = "bivalent.rounds";
 
 /// The delay before the computer moves, so that the user can see its choice.
 const PAUSE_MS: i32 = 700;
 
-const WHO: Phrase = phrase!("Who shall be slow?", "让谁慢下来？");
+const CHOOSE_SLOW_PROCESS: Phrase = phrase!("Who shall be slow?", "让谁慢下来？");
 const NOBODY: Phrase = phrase!("nobody", "都不慢");
 const AGAIN: Phrase = phrase!("Start again", "从头再来");
 const UNDO: Phrase = phrase!("Take the last choice back", "撤回上一次选择");
@@ -41,60 +43,63 @@ const ROUND: Phrase = phrase!(
 );
 
 /// Returns true if the run is the FLP game.
-pub fn is_game(view: &View) -> bool {
-    view.scenario.as_deref() == Some(GAME)
+pub fn is_flp_game(view: &RunView) -> bool {
+    view.scenario.as_deref() == Some(GAME_SCENARIO)
 }
 
 #[derive(PartialEq, Properties)]
-pub struct UndecidedProps {
-    pub view: Shared<View>,
+pub struct FlpGameProps {
+    pub view: IdentityRc<RunView>,
     pub playing: bool,
 }
 
 /// Requests the valence of the current configuration at every step. With `computer_plays`, also
 /// makes the advised move.
 #[hook]
-fn use_outlook(view: &Shared<View>, choose_too: bool) -> Outlook {
+fn use_valence(view: &IdentityRc<RunView>, computer_plays: bool) -> ValenceView {
     let page = &use_page();
-    let outlook = use_state_eq(Outlook::default);
-    use_effect_with((view.clone(), page.language, choose_too), {
-        let (page, outlook) = (page.clone(), outlook.setter());
+    let valence = use_state_eq(ValenceView::default);
+    use_effect_with((view.clone(), page.language, computer_plays), {
+        let (page, valence) = (page.clone(), valence.setter());
         move |_| {
             let is_wanted = Rc::new(Cell::new(true));
             let wanted = is_wanted.clone();
-            page.session.clone().ask_for(Command::Foresee { advise: choose_too }, move |answer| {
-                let Answer::Outlook(found) = answer else { return };
-                outlook.set(found.clone());
-                let advice = found.advice.and_then(|place| found.futures.get(place as usize));
-                if let Some(future) = advice.cloned() {
-                    let until = found.until;
-                    browser::after(PAUSE_MS, move || {
-                        if wanted.get() {
-                            choose(&page, &future, until);
-                        }
-                    });
-                }
-            });
+            page.session.clone().request_then(
+                Command::Foresee { advise: computer_plays },
+                move |answer| {
+                    let Answer::Outlook(found) = answer else { return };
+                    valence.set(found.clone());
+                    let advice = found.advice.and_then(|index| found.futures.get(index as usize));
+                    if let Some(future) = advice.cloned() {
+                        let until = found.until;
+                        browser::set_timeout(PAUSE_MS, move || {
+                            if wanted.get() {
+                                choose(&page, &future, until);
+                            }
+                        });
+                    }
+                },
+            );
             move || is_wanted.set(false)
         }
     });
-    (*outlook).clone()
+    (*valence).clone()
 }
 
 /// The valence of a run outside the game, shown with the termination property.
 #[component]
-pub fn Outcomes(props: &OutcomesProps) -> Html {
+pub fn ValenceSummary(props: &ValenceSummaryProps) -> Html {
     let page = &use_page();
-    let outlook = use_outlook(&props.view, false);
+    let valence = use_valence(&props.view, false);
     html! {
-        if outlook.futures.iter().any(|future| future.value.is_some()) {
+        if valence.futures.iter().any(|future| future.value.is_some()) {
             <div class="undecided">
-                { choices(page, &props.view, &outlook) }
-                <p class="told">{ told(&props.view, &outlook, page.language).concat() }</p>
-                if let Some(value) = only_value(&outlook).filter(|_| !outlook.is_answer) {
+                { choices(page, &props.view, &valence) }
+                <p class="told">{ describe_valence(&props.view, &valence, page.language).concat() }</p>
+                if let Some(value) = only_value(&valence).filter(|_| !valence.is_answer) {
                     <details>
                         <summary>{ OTHER.say(page.language) }</summary>
-                        <ExploreForm view={props.view.clone()} sought={Sought::DecisionOtherThan(value)} />
+                        <ExploreForm view={props.view.clone()} sought={SearchTarget::DecisionOtherThan(value)} />
                     </details>
                 }
             </div>
@@ -103,20 +108,20 @@ pub fn Outcomes(props: &OutcomesProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct OutcomesProps {
-    pub view: Shared<View>,
+pub struct ValenceSummaryProps {
+    pub view: IdentityRc<RunView>,
 }
 
 /// The game's controls: a button for each choice of slow process, with the value that it leads to.
 /// Clicking one plays on to the next choice.
 #[component]
-pub fn Undecided(props: &UndecidedProps) -> Html {
+pub fn FlpGame(props: &FlpGameProps) -> Html {
     let page = &use_page();
     let computer = use_state_eq(|| false);
-    let outlook = use_outlook(&props.view, *computer && !props.playing);
+    let valence = use_valence(&props.view, *computer && !props.playing);
     let (language, view) = (page.language, &props.view);
     let is_decided = decided(view).is_some();
-    let [now, change] = told(view, &outlook, language);
+    let [now, change] = describe_valence(view, &valence, language);
     // The hint names the winning move, so it must be requested again at each step.
     let hinted = use_state_eq(|| None::<u32>);
     let hint = {
@@ -131,9 +136,9 @@ pub fn Undecided(props: &UndecidedProps) -> Html {
         })
     };
     html! {
-        <section class="undecided" aria-label={WHO.say(language)}>
+        <section class="undecided" aria-label={CHOOSE_SLOW_PROCESS.say(language)}>
             if !is_decided {
-                { choices(page, view, &outlook) }
+                { choices(page, view, &valence) }
             }
             <p class="told">
                 <span role="status">
@@ -144,31 +149,36 @@ pub fn Undecided(props: &UndecidedProps) -> Html {
                     <button type="button" class="text-link" onclick={hint}>{ HINT.say(language) }</button>
                 }
                 if !is_decided {
-                    <span class="quiet" title={ROUND.say(language)}>{ score(view, outlook.rounds, language) }</span>
+                    <span class="quiet" title={ROUND.say(language)}>{ score(view, valence.rounds, language) }</span>
                     <button type="button" class="text-link" onclick={toggle}>
                         { if *computer { STOP } else { COMPUTER }.say(language) }
                     </button>
                 }
             </p>
             if is_decided {
-                { over(page, view, outlook.rounds) }
+                { game_over(page, view, valence.rounds) }
             }
         </section>
     }
 }
 
-fn choices(page: &Page, view: &View, outlook: &Outlook) -> Html {
-    let who = WHO.say(page.language);
+fn choices(page: &PageContext, view: &RunView, valence: &ValenceView) -> Html {
+    let who = CHOOSE_SLOW_PROCESS.say(page.language);
     html! {
         <div class="futures" role="group" aria-label={who}>
             <b>{ who }</b>
-            { for outlook.futures.iter().map(|future| button(page, view, future, outlook)) }
+            { for valence.futures.iter().map(|future| button(page, view, future, valence)) }
         </div>
     }
 }
 
-fn button(page: &Page, view: &View, future: &Future, outlook: &Outlook) -> Html {
-    let (language, until) = (page.language, outlook.until);
+fn button(
+    page: &PageContext,
+    view: &RunView,
+    future: &ContinuationView,
+    valence: &ValenceView,
+) -> Html {
+    let (language, until) = (page.language, valence.until);
     let onclick = {
         let (page, future) = (page.clone(), future.clone());
         Callback::from(move |_: MouseEvent| choose(&page, &future, until))
@@ -176,10 +186,10 @@ fn button(page: &Page, view: &View, future: &Future, outlook: &Outlook) -> Html 
     let who = future.silent.map_or_else(|| NOBODY.say(language).to_owned(), |id| view.name(id));
     html! {
         <button type="button" class="slow-one" aria-pressed={future.act.is_none().to_string()} {onclick}>
-            <span class="hidden">{ foretold(&who, future.value.map(|value| texts::value(&view.values, value)), outlook.is_answer, language) }</span>
+            <span class="hidden">{ describe_choice(&who, future.value.map(|value| texts::value_name(&view.values, value)), valence.is_answer, language) }</span>
             <span class="unsaid" aria-hidden="true">
                 <span>{ who }</span>
-                if let Some(value) = future.value { <Mark {value} /> } else { <span>{ "?" }</span> }
+                if let Some(value) = future.value { <ValueBadge {value} /> } else { <span>{ "?" }</span> }
             </span>
         </button>
     }
@@ -187,23 +197,23 @@ fn button(page: &Page, view: &View, future: &Future, outlook: &Outlook) -> Html 
 
 /// Applies a choice and plays on to the next one. A choice that needs no intervention plays to step
 /// `until`.
-fn choose(page: &Page, future: &Future, until: u32) {
+fn choose(page: &PageContext, future: &ContinuationView, until: u32) {
     let session = page.session.clone();
     session.pause();
     let Some(act) = future.act.clone() else { return session.play_to(until) };
-    session.act(act);
-    session.clone().ask_for(Command::Foresee { advise: false }, move |answer| {
-        if let Answer::Outlook(outlook) = answer {
-            session.play_to(outlook.until);
+    session.intervene(act);
+    session.clone().request_then(Command::Foresee { advise: false }, move |answer| {
+        if let Answer::Outlook(valence) = answer {
+            session.play_to(valence.until);
         }
     });
 }
 
 /// The controls after a process has decided, with a challenge link.
-fn over(page: &Page, view: &View, rounds: u32) -> Html {
+fn game_over(page: &PageContext, view: &RunView, rounds: u32) -> Html {
     let language = page.language;
     let session = page.session.clone();
-    let undo = Callback::from(move |_: MouseEvent| session.carry_out(Command::Undo));
+    let undo = Callback::from(move |_: MouseEvent| session.execute(Command::Undo));
     let session = page.session.clone();
     let again = Callback::from(move |_: MouseEvent| session.open(GAME_LINK, false));
     html! {
@@ -217,7 +227,7 @@ fn over(page: &Page, view: &View, rounds: u32) -> Html {
             if let Some(link) = challenge(rounds, language) {
                 <details>
                     <summary>{ CHALLENGE.say(language) }</summary>
-                    <LinkField title={view.title.clone()} address={browser::address() + &link} />
+                    <LinkField title={view.title.clone()} address={browser::page_url() + &link} />
                 </details>
             }
         </>
@@ -237,17 +247,22 @@ fn challenge(rounds: u32, language: Language) -> Option<String> {
 }
 
 /// Returns a decided value, if any process has decided.
-fn decided(view: &View) -> Option<u32> {
+fn decided(view: &RunView) -> Option<u32> {
     view.processes.iter().find_map(|process| process.decided)
 }
 
 /// Returns the value if every choice of slow process leads to the same one.
-fn only_value(outlook: &Outlook) -> Option<u32> {
-    let first = outlook.futures.first()?.value?;
-    outlook.futures.iter().all(|future| future.value == Some(first)).then_some(first)
+fn only_value(valence: &ValenceView) -> Option<u32> {
+    let first = valence.futures.first()?.value?;
+    valence.futures.iter().all(|future| future.value == Some(first)).then_some(first)
 }
 
-fn foretold(who: &str, value: Option<String>, is_answer: bool, language: Language) -> String {
+fn describe_choice(
+    who: &str,
+    value: Option<String>,
+    is_answer: bool,
+    language: Language,
+) -> String {
     let slow = say!(language, "Slow from now on: {who}.", "从现在起慢下来的：{who}。");
     let then = match value {
         Some(value) if is_answer => {
@@ -262,12 +277,12 @@ fn foretold(who: &str, value: Option<String>, is_answer: bool, language: Languag
     slow + &then
 }
 
-fn score(view: &View, rounds: u32, language: Language) -> String {
+fn score(view: &RunView, rounds: u32, language: Language) -> String {
     // The game is harder with fewer processes, so each count has its own best score.
-    let name = format!("{BEST}.{}", view.processes.len());
-    let best = browser::kept(&name).and_then(|best| best.parse().ok()).unwrap_or(0);
+    let name = format!("{BEST_SCORE_KEY}.{}", view.processes.len());
+    let best = browser::load_local(&name).and_then(|best| best.parse().ok()).unwrap_or(0);
     if rounds > best {
-        browser::keep(&name, &rounds.to_string());
+        browser::save_local(&name, &rounds.to_string());
     }
     let best = rounds.max(best);
     let rounds_in_words = match rounds {
@@ -285,10 +300,10 @@ fn score(view: &View, rounds: u32, language: Language) -> String {
 }
 
 /// Returns a sentence about the expected decision, and a hint on the choice that would change it.
-fn told(view: &View, outlook: &Outlook, language: Language) -> [String; 2] {
-    let name = |value| texts::value(&view.values, value);
+fn describe_valence(view: &RunView, valence: &ValenceView, language: Language) -> [String; 2] {
+    let name = |value| texts::value_name(&view.values, value);
     if let Some(value) = decided(view).map(name) {
-        let rounds = outlook.rounds;
+        let rounds = valence.rounds;
         let decided = match rounds {
             1 => say!(
                 language,
@@ -303,10 +318,10 @@ fn told(view: &View, outlook: &Outlook, language: Language) -> [String; 2] {
         };
         return [decided, String::new()];
     }
-    let Some(now) = outlook.futures.iter().find(|future| future.act.is_none()) else {
+    let Some(now) = valence.futures.iter().find(|future| future.act.is_none()) else {
         return <[String; 2]>::default();
     };
-    let is_answer = outlook.is_answer;
+    let is_answer = valence.is_answer;
     let Some(value) = now.value else {
         let blocked = match is_answer {
             true => say!(
@@ -322,10 +337,10 @@ fn told(view: &View, outlook: &Outlook, language: Language) -> [String; 2] {
         };
         return [blocked, String::new()];
     };
-    let is_other = |future: &&Future| future.value.is_some_and(|other| other != value);
-    let other = outlook.futures.iter().find(is_other).map(|future| future.silent);
+    let is_other = |future: &&ContinuationView| future.value.is_some_and(|other| other != value);
+    let other = valence.futures.iter().find(is_other).map(|future| future.silent);
     let value = name(value);
-    let blocking = outlook.futures.iter().find(|future| future.value.is_none());
+    let blocking = valence.futures.iter().find(|future| future.value.is_none());
     let blocking = blocking.and_then(|future| future.silent);
     if other.is_none() && blocking.is_none() {
         let settled = match is_answer {
@@ -388,18 +403,22 @@ mod tests {
         let silent = [None, Some(0), Some(1), Some(2)];
         let future = |(silent, value): (Option<u32>, _)| {
             let act = silent.map(|id| format!("pause.{id}"));
-            Future { silent, value, act }
+            ContinuationView { silent, value, act }
         };
         let futures = silent.into_iter().zip(values).map(future).collect();
         let process =
             |id| ProcessView { id, name: format!("p{id}"), decided, ..ProcessView::default() };
-        let view = View { processes: (0..3).map(process).collect(), ..View::default() };
-        told(&view, &Outlook { futures, rounds: 7, ..Outlook::default() }, Language::English)
-            .concat()
+        let view = RunView { processes: (0..3).map(process).collect(), ..RunView::default() };
+        describe_valence(
+            &view,
+            &ValenceView { futures, rounds: 7, ..ValenceView::default() },
+            Language::English,
+        )
+        .concat()
     }
 
     #[test]
-    fn who_plays_is_told_what_would_change_the_outcome() {
+    fn hint_names_the_choice_that_changes_the_outcome() {
         let (one, two) = (Some(1), Some(2));
         let open = "As things stand, they decide 2. That changes if p1 is slow.";
         assert_eq!(said([two, two, one, two], None), open);

@@ -1,14 +1,14 @@
 //! The inspector panel: details of the selected process, message or event.
 
-use crate::components::{Fields, Mark, icons, use_entry};
-use crate::context::{Page, use_page};
-use crate::state::event_log::Consumer;
-use crate::state::{SelectionAction, Shared, Thing};
+use crate::components::{Fields, ValueBadge, icons, use_field_value};
+use crate::context::{PageContext, use_page};
+use crate::state::event_log::EventConsumer;
+use crate::state::{IdentityRc, Selection, SelectionAction};
 use crate::texts;
 use bivalent_draw as draw;
-use bivalent_wire::intervention::{Action as RunAction, LocalClock, ProcessId, TimerId};
+use bivalent_wire::intervention::{Action, LocalClock, ProcessId, TimerId};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{EventView, MessageView, Passage, ProcessView, TimerView, View};
+use bivalent_wire::{EventMessage, EventView, MessageView, ProcessView, RunView, TimerView};
 use bivalent_wire::{phrase, say};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -18,11 +18,11 @@ const ALL: Phrase = phrase!("Show all", "显示全部");
 const UNCHANGED: Phrase = phrase!("This step changed nothing here.", "这一步没有改变它。");
 const INBOX: Phrase = phrase!("On the way to it", "正在发往它的消息");
 const EMPTY_INBOX: Phrase = phrase!("No messages are on the way to it.", "没有发往它的消息。");
-const LAST_DID: Phrase = phrase!("What it did recently", "它最近做了什么");
+const RECENT_ACTIVITY: Phrase = phrase!("What it did recently", "它最近做了什么");
 const CAUSE: Phrase = phrase!("Its cause", "起因");
 const CAUSES: Phrase = phrase!("What led to it", "由什么引起");
 const EFFECT: Phrase = phrase!("Its effect", "结果");
-const STILL_UNDER_WAY: Phrase = phrase!("It is still in flight.", "它还在途中。");
+const STILL_IN_FLIGHT: Phrase = phrase!("It is still in flight.", "它还在途中。");
 const FATE_UNKNOWN: Phrase = phrase!(
     "It is not in flight at this step, and the steps taken so far do not show what became of it.",
     "在这一步它不在途中，已走过的步骤里也看不到它的下落。"
@@ -36,46 +36,51 @@ const WAS_IGNORED: Phrase = phrase!("It was ignored, because", "它被忽略了�
 const SENT_HERE: Phrase = phrase!("Messages sent", "发出的消息");
 const NO_CAUSE: Phrase =
     phrase!("Nothing came before it: the run starts here.", "之前没有事件：运行从这里开始。");
-const WHEN: Phrase = phrase!("time", "时刻");
+const TIME: Phrase = phrase!("time", "时刻");
 const LAMPORT: Phrase = phrase!("Lamport time", "Lamport 时间");
 const TIMESTAMP: Phrase = phrase!("timestamp", "时间戳");
-const PLACE: Phrase = phrase!("at", "发生在");
+const AT_PROCESS: Phrase = phrase!("at", "发生在");
 const DECIDED: Phrase = phrase!("decided", "决定");
 const PROPOSED: Phrase = phrase!("proposed", "提议");
-const GONE: Phrase = phrase!("This run has no such step.", "这次运行没有这一步。");
+const NO_SUCH_STEP: Phrase = phrase!("This run has no such step.", "这次运行没有这一步。");
 
 #[derive(PartialEq, Properties)]
 pub struct InspectorProps {
-    pub view: Shared<View>,
-    pub log: Shared<draw::Story>,
-    pub chosen: Option<Thing>,
+    pub view: IdentityRc<RunView>,
+    pub log: IdentityRc<draw::EventCache>,
+    pub selected: Option<Selection>,
 }
 
 /// Shows the selected item, or lists the processes and messages if there is no selection.
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
     let page = &use_page();
-    let scene = Scene { page, props, known: &props.log };
-    let (title, body) = match &props.chosen {
-        Some(Thing::Process(id)) => match props.view.process(*id) {
-            Some(process) => (process.name.clone(), scene.of_process(process)),
-            None => scene.nothing(),
+    let scene = InspectorSections { page, props, log: &props.log };
+    let (title, body) = match &props.selected {
+        Some(Selection::Process(id)) => match props.view.process(*id) {
+            Some(process) => (process.name.clone(), scene.process_details(process)),
+            None => scene.overview(),
         },
-        Some(Thing::Message(id)) => scene.of_message(id),
-        Some(Thing::Event(step)) => (texts::step(page.language, *step), scene.of_event(*step)),
-        _ => scene.nothing(),
+        Some(Selection::Message(id)) => scene.message_details(id),
+        Some(Selection::Event(step)) => {
+            (texts::step(page.language, *step), scene.event_details(*step))
+        }
+        _ => scene.overview(),
     };
     let session = page.session.clone();
-    use_effect_with(scene.told(), move |told| {
-        session.want(Consumer::Inspector, told.iter().map(|step| (*step, *step)).collect());
+    use_effect_with(scene.needed_steps(), move |steps| {
+        session.want_events(
+            EventConsumer::Inspector,
+            steps.iter().map(|step| (*step, *step)).collect(),
+        );
     });
     let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| session.dispatch(SelectionAction::Unchoose));
+    let onclick = Callback::from(move |_: MouseEvent| session.dispatch(SelectionAction::Deselect));
     html! {
         <section class="panel inspector" aria-label={texts::INSPECTOR.say(page.language)}>
             <div class="panel-head">
                 <h2>{ title }</h2>
-                if props.chosen.is_some() {
+                if props.selected.is_some() {
                     <button type="button" class="chip" {onclick}>{ ALL.say(page.language) }</button>
                 }
             </div>
@@ -85,20 +90,20 @@ pub fn Inspector(props: &InspectorProps) -> Html {
 }
 
 /// The context for rendering the inspector's sections.
-struct Scene<'a> {
-    page: &'a Page,
+struct InspectorSections<'a> {
+    page: &'a PageContext,
     props: &'a InspectorProps,
-    known: &'a draw::Story,
+    log: &'a draw::EventCache,
 }
 
 /// The known stages of one message: in flight, sent and delivered.
-struct Story<'a> {
-    under_way: Option<&'a MessageView>,
-    sent: Option<&'a Passage>,
+struct MessageLifecycle<'a> {
+    in_flight: Option<&'a MessageView>,
+    sent: Option<&'a EventMessage>,
     arrival: Option<&'a EventView>,
 }
 
-impl Scene<'_> {
+impl InspectorSections<'_> {
     fn language(&self) -> Language {
         self.page.language
     }
@@ -107,7 +112,7 @@ impl Scene<'_> {
         phrase.say(self.page.language)
     }
 
-    fn view(&self) -> &View {
+    fn view(&self) -> &RunView {
         &self.props.view
     }
 
@@ -116,36 +121,36 @@ impl Scene<'_> {
     }
 
     /// Returns the steps whose events the inspector needs.
-    fn told(&self) -> Vec<u32> {
-        match &self.props.chosen {
-            Some(Thing::Message(id)) => {
+    fn needed_steps(&self) -> Vec<u32> {
+        match &self.props.selected {
+            Some(Selection::Message(id)) => {
                 self.view().message(id).map(|message| message.sent_step).into_iter().collect()
             }
-            Some(Thing::Event(step)) => {
-                let causes = self.known.get(step).map(|event| event.causes.clone());
+            Some(Selection::Event(step)) => {
+                let causes = self.log.get(step).map(|event| event.causes.clone());
                 causes.into_iter().flatten().chain([*step]).collect()
             }
             _ => Vec::new(),
         }
     }
 
-    fn nothing(&self) -> (String, Html) {
+    fn overview(&self) -> (String, Html) {
         let body = html! {
             <>
-                <p class="quiet">{ self.say(texts::CHOOSE_SOMETHING) }</p>
+                <p class="quiet">{ self.say(texts::NO_SELECTION) }</p>
                 <h3>{ self.say(PROCESSES) }</h3>
                 <ul class="plain">
                     { for self.view().processes.iter().map(|process| self.process_row(process)) }
                 </ul>
-                <h3>{ self.say(texts::UNDER_WAY) }</h3>
-                { self.ways(self.view().messages.iter(), texts::NONE_UNDER_WAY) }
+                <h3>{ self.say(texts::IN_FLIGHT) }</h3>
+                { self.message_list(self.view().messages.iter(), texts::NONE_IN_FLIGHT) }
             </>
         };
         (self.say(texts::INSPECTOR).to_owned(), body)
     }
 
     fn value(&self, value: u32) -> String {
-        texts::value(&self.view().values, value)
+        texts::value_name(&self.view().values, value)
     }
 
     fn process_row(&self, process: &ProcessView) -> Html {
@@ -153,15 +158,15 @@ impl Scene<'_> {
         let glance = glance.collect::<Vec<_>>().join(&say!(self.language(), ", ", "，"));
         html! {
             <li key={process.id}>
-                <button type="button" class="row" onclick={self.choosing(Thing::Process(process.id))}>
-                    if process.traitor { { icons::traitor() } }
+                <button type="button" class="row" onclick={self.on_select(Selection::Process(process.id))}>
+                    if process.traitor { { icons::byzantine() } }
                     <b>{ &process.name }</b>
                     if let Some(value) = process.decided {
-                        <Mark {value} double={true} />
+                        <ValueBadge {value} double={true} />
                         <span class="hidden">{ texts::decided(self.language(), &self.value(value)) }</span>
                     }
                     <span>
-                        if let Some(traitor) = texts::traitor(self.language(), process) {
+                        if let Some(traitor) = texts::byzantine_label(self.language(), process) {
                             <b>{ traitor }</b>{ " " }
                         }
                         { glance }
@@ -172,32 +177,36 @@ impl Scene<'_> {
         }
     }
 
-    fn choosing(&self, thing: Thing) -> Callback<MouseEvent> {
+    fn on_select(&self, thing: Selection) -> Callback<MouseEvent> {
         let session = self.page.session.clone();
         Callback::from(move |_| session.dispatch(SelectionAction::Inspect(thing.clone())))
     }
 
     /// Lists in-flight messages as buttons, which are easier to hit than those on the stage.
-    fn ways<'b>(&self, messages: impl Iterator<Item = &'b MessageView>, none: Phrase) -> Html {
-        let rows: Vec<Html> = messages.map(|message| self.way(message)).collect();
+    fn message_list<'b>(
+        &self,
+        messages: impl Iterator<Item = &'b MessageView>,
+        none: Phrase,
+    ) -> Html {
+        let rows: Vec<Html> = messages.map(|message| self.message_row(message)).collect();
         let unlisted = texts::unlisted(self.language(), self.view());
         let none = rows.is_empty().then(|| self.say(none).to_owned());
         html! {
             <>
                 if !rows.is_empty() { <ul class="plain">{ rows }</ul> }
-                if let Some(told) = unlisted.or(none) { <p class="quiet">{ told }</p> }
+                if let Some(description) = unlisted.or(none) { <p class="quiet">{ description }</p> }
             </>
         }
     }
 
-    fn way(&self, message: &MessageView) -> Html {
+    fn message_row(&self, message: &MessageView) -> Html {
         let (from, to) = (self.name(message.from), self.name(message.to));
         html! {
                     <li key={message.id.clone()}>
-                        <button type="button" class="row" onclick={self.choosing(Thing::Message(message.id.clone()))}>
-                            if let Some(value) = message.mark { <Mark {value} /> }
+                        <button type="button" class="row" onclick={self.on_select(Selection::Message(message.id.clone()))}>
+                            if let Some(value) = message.mark { <ValueBadge {value} /> }
                             <span>
-        { texts::kind(self.language(), &message.title, message.forged) }{ " " }{ &message.text }
+        { texts::message_kind(self.language(), &message.title, message.forged) }{ " " }{ &message.text }
         </span>
                             <span class="quiet">{ format!("{from} → {to}") }</span>
                         </button>
@@ -208,8 +217,8 @@ impl Scene<'_> {
     /// A button that seeks to a step. It shows the event's text once that is fetched.
     fn step_row(&self, step: u32) -> Html {
         let session = self.page.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.visit(step));
-        let text = self.known.get(&step).map(|event| event.text.clone());
+        let onclick = Callback::from(move |_: MouseEvent| session.go_to_event(step));
+        let text = self.log.get(&step).map(|event| event.text.clone());
         html! {
             <li key={step}>
                 <button type="button" class="row told" {onclick}>
@@ -220,7 +229,7 @@ impl Scene<'_> {
         }
     }
 
-    fn of_process(&self, process: &ProcessView) -> Html {
+    fn process_details(&self, process: &ProcessView) -> Html {
         let id = process.id;
         let inbox = self.view().messages.iter().filter(|message| message.to == id);
         html! {
@@ -240,7 +249,7 @@ impl Scene<'_> {
                     <p class="quiet aside">{ self.say(UNCHANGED) }</p>
                 }
                 <h3>{ self.say(INBOX) }</h3>
-                { self.ways(inbox, EMPTY_INBOX) }
+                { self.message_list(inbox, EMPTY_INBOX) }
                 if !process.timers.is_empty() {
                     <h3>{ self.say(texts::TIMERS) }</h3>
                     <ul class="plain">
@@ -248,7 +257,7 @@ impl Scene<'_> {
                     </ul>
                 }
                 if let Some(step) = self.last_step_of(id) {
-                    <h3>{ self.say(LAST_DID) }</h3>
+                    <h3>{ self.say(RECENT_ACTIVITY) }</h3>
                     <ul class="plain">{ self.step_row(step) }</ul>
                 }
                 <ClockForm key={id} {id} clock={process.clock} offset={process.clock_offset}
@@ -262,18 +271,18 @@ impl Scene<'_> {
         html! {
             <p class="status">
                 <span>{ &process.status_title }</span>
-                if let Some(traitor) = texts::traitor(language, process) {
-                    <span>{ icons::traitor() }{ traitor }</span>
+                if let Some(traitor) = texts::byzantine_label(language, process) {
+                    <span>{ icons::byzantine() }{ traitor }</span>
                 }
                 if let Some(value) = process.decided {
-                    <span><Mark {value} double={true} />{ texts::decided(language, &self.value(value)) }</span>
+                    <span><ValueBadge {value} double={true} />{ texts::decided(language, &self.value(value)) }</span>
                 }
                 if let Some(effects) = process.doomed {
-                    <span>{ texts::doomed(language, effects) }</span>
+                    <span>{ texts::pending_crash(language, effects) }</span>
                 }
                 if let Some(gathering) = &process.gathering {
                     <span>
-                        { texts::gathered(language, &gathering.title, gathering.have.len(),
+                        { texts::quorum_progress(language, &gathering.title, gathering.have.len(),
                             gathering.need) }
                     </span>
                 }
@@ -283,7 +292,7 @@ impl Scene<'_> {
 
     fn timer(&self, timer: &TimerView) -> Html {
         let session = self.page.session.clone();
-        let act = TimerId::parse(&timer.id).map(RunAction::Fire);
+        let act = TimerId::parse(&timer.id).map(Action::Fire);
         let onclick = Callback::from(move |_: MouseEvent| session.apply(act.as_slice()));
         html! {
             <li class="timer" key={timer.id.clone()}>
@@ -296,55 +305,62 @@ impl Scene<'_> {
 
     /// Returns the latest step, up to the current one, that has an event at process `id`.
     fn last_step_of(&self, id: u32) -> Option<u32> {
-        let mut until_now = self.known.range(..=self.view().step).rev();
+        let mut until_now = self.log.range(..=self.view().step).rev();
         until_now.find(|(_, event)| event.process == Some(id)).map(|(step, _)| step)
     }
 
-    fn story(&self, id: &str) -> Story<'_> {
-        let events = || self.known.values().map(|event| &**event);
+    fn lifecycle(&self, id: &str) -> MessageLifecycle<'_> {
+        let events = || self.log.values().map(|event| &**event);
         let sends = |event: &'_ EventView| event.sends.iter().any(|sent| sent.id == id);
         let sending = events().find(|event| sends(event));
-        Story {
-            under_way: self.view().message(id),
+        MessageLifecycle {
+            in_flight: self.view().message(id),
             sent: sending.and_then(|event| event.sends.iter().find(|sent| sent.id == id)),
             arrival: events()
                 .find(|event| event.received.as_ref().is_some_and(|received| received.id == id)),
         }
     }
 
-    fn of_message(&self, id: &str) -> (String, Html) {
-        let story = self.story(id);
-        let passage = story.arrival.and_then(|event| event.received.as_ref()).or(story.sent);
-        if story.under_way.is_none() && passage.is_none() {
-            return self.nothing();
+    fn message_details(&self, id: &str) -> (String, Html) {
+        let lifecycle = self.lifecycle(id);
+        let transmission =
+            lifecycle.arrival.and_then(|event| event.received.as_ref()).or(lifecycle.sent);
+        if lifecycle.in_flight.is_none() && transmission.is_none() {
+            return self.overview();
         }
-        let kind = passage.map(|passage| self.kind(&passage.kind));
-        let title = story.under_way.map(|message| message.title.clone()).or(kind);
-        let sent = passage.map(|passage| passage.sent_step);
-        let sent = story.under_way.map(|message| message.sent_step).or(sent);
+        let kind = transmission.map(|transmission| self.kind_title(&transmission.kind));
+        let title = lifecycle.in_flight.map(|message| message.title.clone()).or(kind);
+        let sent = transmission.map(|transmission| transmission.sent_step);
+        let sent = lifecycle.in_flight.map(|message| message.sent_step).or(sent);
         let body = html! {
             <>
-                { self.passage(&story, passage) }
+                { self.message_fields(&lifecycle, transmission) }
                 <h3>{ self.say(CAUSE) }</h3>
                 <ul class="plain">{ for sent.map(|step| self.step_row(step)) }</ul>
                 <h3>{ self.say(EFFECT) }</h3>
-                { self.effect(&story) }
+                { self.effect(&lifecycle) }
             </>
         };
         (title.unwrap_or_default(), body)
     }
 
     /// Returns the display name of a message kind.
-    fn kind(&self, kind: &str) -> String {
+    fn kind_title(&self, kind: &str) -> String {
         let found = self.view().kinds.iter().find(|(name, _)| name == kind);
         found.map_or_else(|| kind.to_owned(), |(_, title)| title.clone())
     }
 
-    fn passage(&self, story: &Story<'_>, passage: Option<&Passage>) -> Html {
+    fn message_fields(
+        &self,
+        lifecycle: &MessageLifecycle<'_>,
+        transmission: Option<&EventMessage>,
+    ) -> Html {
         let language = self.language();
-        let (from, to, text, mark) = match (story.under_way, passage) {
+        let (from, to, text, mark) = match (lifecycle.in_flight, transmission) {
             (Some(message), _) => (message.from, message.to, &message.text, message.mark),
-            (None, Some(passage)) => (passage.from, passage.to, &passage.text, passage.mark),
+            (None, Some(transmission)) => {
+                (transmission.from, transmission.to, &transmission.text, transmission.mark)
+            }
             (None, None) => return html! {},
         };
         html! {
@@ -353,9 +369,9 @@ impl Scene<'_> {
                     html! { texts::from_to(language, &self.name(from), &self.name(to)) }) }
                 { self.field(texts::CONTENT, html! { text.clone() }) }
                 if let Some(value) = mark {
-                    { self.field(texts::VALUE, html! { <><Mark {value} />{ self.value(value) }</> }) }
+                    { self.field(texts::VALUE, html! { <><ValueBadge {value} />{ self.value(value) }</> }) }
                 }
-                if let Some(message) = story.under_way {
+                if let Some(message) = lifecycle.in_flight {
                     { self.field(texts::SENT, html! { texts::time(language, message.sent) }) }
                     { self.field(texts::DUE, if message.held {
                         html! { self.say(texts::HELD) }
@@ -373,27 +389,28 @@ impl Scene<'_> {
         html! { <div class="field"><dt>{ self.say(term) }</dt><dd>{ value }</dd></div> }
     }
 
-    fn effect(&self, story: &Story<'_>) -> Html {
-        if let Some(event) = story.arrival {
+    fn effect(&self, lifecycle: &MessageLifecycle<'_>) -> Html {
+        if let Some(event) = lifecycle.arrival {
             return html! {
                 <>
                     { self.ignored(event) }
                     <ul class="plain">{ self.step_row(event.step) }</ul>
-                    if story.under_way.is_none() && event.step > self.view().step {
+                    if lifecycle.in_flight.is_none() && event.step > self.view().step {
                         <p class="quiet">{ self.say(NOT_YET) }</p>
                     }
                 </>
             };
         }
-        if let Some(lost) = story.sent.and_then(|sent| sent.lost.as_ref()) {
+        if let Some(lost) = lifecycle.sent.and_then(|sent| sent.lost.as_ref()) {
             return html! { <p>{ self.say(WAS_LOST) }{ " " }{ lost }</p> };
         }
-        let told = match (story.under_way, texts::unlisted(self.language(), self.view())) {
-            (Some(_), _) => self.say(STILL_UNDER_WAY).to_owned(),
+        let description = match (lifecycle.in_flight, texts::unlisted(self.language(), self.view()))
+        {
+            (Some(_), _) => self.say(STILL_IN_FLIGHT).to_owned(),
             (None, Some(unlisted)) => unlisted,
             (None, None) => self.say(FATE_UNKNOWN).to_owned(),
         };
-        html! { <p class="quiet">{ told }</p> }
+        html! { <p class="quiet">{ description }</p> }
     }
 
     fn ignored(&self, event: &EventView) -> Html {
@@ -405,11 +422,11 @@ impl Scene<'_> {
         }
     }
 
-    fn of_event(&self, step: u32) -> Html {
+    fn event_details(&self, step: u32) -> Html {
         let language = self.language();
-        let Some(event) = self.known.get(&step) else {
-            let told = if step > self.view().steps { GONE } else { texts::LOADING };
-            return html! { <p class="quiet">{ self.say(told) }</p> };
+        let Some(event) = self.log.get(&step) else {
+            let description = if step > self.view().steps { NO_SUCH_STEP } else { texts::LOADING };
+            return html! { <p class="quiet">{ self.say(description) }</p> };
         };
         let notes = self.view().notes.iter().filter(|note| note.step == step);
         html! {
@@ -420,20 +437,20 @@ impl Scene<'_> {
                 }) }
                 <dl class="fields">
                     if let Some(process) = event.process {
-                        { self.field(PLACE, html! {
-                            <button type="button" class="chip" onclick={self.choosing(Thing::Process(process))}>
+                        { self.field(AT_PROCESS, html! {
+                            <button type="button" class="chip" onclick={self.on_select(Selection::Process(process))}>
                                 { self.name(process) }
                             </button>
                         }) }
                     }
-                    { self.field(WHEN, html! { texts::time(language, event.time) }) }
+                    { self.field(TIME, html! { texts::time(language, event.time) }) }
                     { self.field(LAMPORT, html! { event.lamport }) }
                     if let Some(clock) = event.clock { { self.field(TIMESTAMP, html! { clock }) } }
                     if let Some(value) = event.proposed {
-                        { self.field(PROPOSED, html! { <><Mark {value} />{ self.value(value) }</> }) }
+                        { self.field(PROPOSED, html! { <><ValueBadge {value} />{ self.value(value) }</> }) }
                     }
                     if let Some(value) = event.decided {
-                        { self.field(DECIDED, html! { <><Mark {value} double={true} />{ self.value(value) }</> }) }
+                        { self.field(DECIDED, html! { <><ValueBadge {value} double={true} />{ self.value(value) }</> }) }
                     }
                 </dl>
                 <h3>{ self.say(CAUSES) }</h3>
@@ -450,14 +467,14 @@ impl Scene<'_> {
         }
     }
 
-    fn sent(&self, sent: &Passage) -> Html {
+    fn sent(&self, sent: &EventMessage) -> Html {
         let (from, to) = (self.name(sent.from), self.name(sent.to));
         html! {
             <li key={format!("{}-{}", sent.id, sent.lost.is_some())}>
-                <button type="button" class="row" onclick={self.choosing(Thing::Message(sent.id.clone()))}>
-                    if let Some(value) = sent.mark { <Mark {value} /> }
+                <button type="button" class="row" onclick={self.on_select(Selection::Message(sent.id.clone()))}>
+                    if let Some(value) = sent.mark { <ValueBadge {value} /> }
                     <span>
-                        { texts::kind(self.language(), &self.kind(&sent.kind), sent.forged) }{ " " }{ &sent.text }
+                        { texts::message_kind(self.language(), &self.kind_title(&sent.kind), sent.forged) }{ " " }{ &sent.text }
                         if let Some(lost) = &sent.lost {
                             <span class="quiet">{ format!(" {} {lost}", self.say(WAS_LOST)) }</span>
                         }
@@ -481,8 +498,8 @@ struct ClockFormProps {
 #[component]
 fn ClockForm(props: &ClockFormProps) -> Html {
     let page = &use_page();
-    let ahead = use_entry((props.offset / 1000).to_string());
-    let drift = use_entry(props.drift.to_string());
+    let ahead = use_field_value((props.offset / 1000).to_string());
+    let drift = use_field_value(props.drift.to_string());
     let onsubmit = {
         let (session, id) = (page.session.clone(), props.id);
         let (ahead, drift) = (ahead.clone(), drift.clone());
@@ -490,7 +507,7 @@ fn ClockForm(props: &ClockFormProps) -> Html {
             event.prevent_default();
             let offset = number(&ahead).saturating_mul(1000);
             let drift = number(&drift).clamp(i32::MIN.into(), i32::MAX.into()) as i32;
-            session.apply(&[RunAction::SetClock(ProcessId(id), LocalClock { offset, drift })]);
+            session.apply(&[Action::SetClock(ProcessId(id), LocalClock { offset, drift })]);
         })
     };
     let language = page.language;

@@ -1,11 +1,11 @@
 //! The message matrix: counts of sent, delivered and lost messages by sender, receiver and kind.
 
-use crate::context::{Page, use_page};
-use crate::platform::throttle::use_calm;
-use crate::state::{Shared, branch};
+use crate::context::{PageContext, use_page};
+use crate::platform::throttle::use_throttle;
+use crate::state::{IdentityRc, current_branch_id};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Cell, Command, Matrix, TariffView, View};
+use bivalent_wire::{Command, MessageComplexityView, MessageMatrix, MessageMatrixCell, RunView};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use web_sys::HtmlSelectElement;
@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 /// The minimum time between two requests during playback, in milliseconds. Each request scans the
 /// whole run.
-const ASK_MS: f64 = 500.0;
+const REFRESH_MS: f64 = 500.0;
 
 const ABOUT: Phrase = phrase!(
     "Messages so far: one row per sender, one column per receiver.",
@@ -31,28 +31,28 @@ const WITHOUT_FAULTS: Phrase = phrase!("one request, without faults", "无故障
 const BYTES: Phrase = phrase!("bytes", "字节");
 
 #[derive(PartialEq, Properties)]
-pub struct MessageMatrixProps {
-    pub view: Shared<View>,
+pub struct MessageMatrixPanelProps {
+    pub view: IdentityRc<RunView>,
     /// The latest matrix from the engine.
-    pub matrix: Option<Shared<Matrix>>,
+    pub matrix: Option<IdentityRc<MessageMatrix>>,
     /// True during playback.
     pub playing: bool,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Debug)]
-struct Sum {
+struct MessageTotals {
     sent: u32,
     delivered: u32,
     lost: u32,
     bytes: u64,
 }
 
-impl Sum {
-    fn of<'a>(cells: impl Iterator<Item = &'a Cell>) -> Self {
-        cells.fold(Self::default(), Self::and)
+impl MessageTotals {
+    fn of<'a>(cells: impl Iterator<Item = &'a MessageMatrixCell>) -> Self {
+        cells.fold(Self::default(), Self::plus)
     }
 
-    fn and(self, cell: &Cell) -> Self {
+    fn plus(self, cell: &MessageMatrixCell) -> Self {
         Self {
             sent: self.sent + cell.sent,
             delivered: self.delivered + cell.delivered,
@@ -63,16 +63,16 @@ impl Sum {
 }
 
 /// Totals by sender and receiver. `None` stands for all processes.
-type Sums = BTreeMap<(Option<u32>, Option<u32>), Sum>;
+type TotalsByRoute = BTreeMap<(Option<u32>, Option<u32>), MessageTotals>;
 
 /// Computes all totals in one pass, since a hundred processes have ten thousand pairs.
-fn sums(matrix: &Matrix, kind: Option<u32>) -> Sums {
-    let mut sums = Sums::new();
+fn sums(matrix: &MessageMatrix, kind: Option<u32>) -> TotalsByRoute {
+    let mut sums = TotalsByRoute::new();
     for cell in matrix.cells.iter().filter(|cell| kind.is_none_or(|kind| cell.kind == kind)) {
         let (from, to) = (Some(cell.from), Some(cell.to));
         for ends in [(from, to), (from, None), (None, to), (None, None)] {
             let sum = sums.entry(ends).or_default();
-            *sum = sum.and(cell);
+            *sum = sum.plus(cell);
         }
     }
     sums
@@ -80,15 +80,15 @@ fn sums(matrix: &Matrix, kind: Option<u32>) -> Sums {
 
 /// A table of message counts by sender and receiver, and a table of totals by message kind.
 #[component]
-pub fn MessageMatrix(props: &MessageMatrixProps) -> Html {
+pub fn MessageMatrixPanel(props: &MessageMatrixPanelProps) -> Html {
     let page = &use_page();
     let (language, view) = (page.language, &props.view);
     let kind = use_state_eq(|| None::<u32>);
-    let place = (branch(view), view.step, view.digest.clone(), language);
-    let [place] = use_calm(place, props.playing, ASK_MS);
+    let place = (current_branch_id(view), view.step, view.digest.clone(), language);
+    let [place] = use_throttle(place, props.playing, REFRESH_MS);
     let session = page.session.clone();
     use_effect_with(place, move |_| {
-        session.ask(Command::Matrix);
+        session.request(Command::Matrix);
     });
     let Some(matrix) = &props.matrix else {
         return html! {
@@ -121,12 +121,17 @@ pub fn MessageMatrix(props: &MessageMatrixProps) -> Html {
                 </select>
             </div>
             { table(page, props, matrix, *kind) }
-            { costs(language, matrix) }
+            { totals_by_kind(language, matrix) }
         </section>
     }
 }
 
-fn table(page: &Page, props: &MessageMatrixProps, matrix: &Matrix, kind: Option<u32>) -> Html {
+fn table(
+    page: &PageContext,
+    props: &MessageMatrixPanelProps,
+    matrix: &MessageMatrix,
+    kind: Option<u32>,
+) -> Html {
     let (language, view) = (page.language, &props.view);
     let ids: Vec<u32> = view.processes.iter().map(|process| process.id).collect();
     let sums = sums(matrix, kind);
@@ -167,11 +172,11 @@ fn table(page: &Page, props: &MessageMatrixProps, matrix: &Matrix, kind: Option<
 }
 
 /// A cell with the number of messages sent and, below it, the number lost.
-fn cell(language: Language, sum: Sum, most: u32) -> Html {
+fn cell(language: Language, sum: MessageTotals, most: u32) -> Html {
     if sum.sent == 0 && sum.delivered == 0 && sum.lost == 0 {
         return html! { <td class="none">{ "·" }</td> };
     }
-    let Sum { sent, delivered, lost, bytes } = sum;
+    let MessageTotals { sent, delivered, lost, bytes } = sum;
     let title = say!(
         language,
         "{sent} sent, {delivered} arrived, {lost} lost, {bytes} bytes",
@@ -182,22 +187,22 @@ fn cell(language: Language, sum: Sum, most: u32) -> Html {
     html! {
         <td class={classes!(shade)} {title}>
             { sent }
-            if lost > 0 { <span class="lost">{ told_lost(language, lost) }</span> }
+            if lost > 0 { <span class="lost">{ lost_label(language, lost) }</span> }
         </td>
     }
 }
 
-fn priced((formula, count): (&str, u32)) -> String {
+fn format_count((formula, count): (&str, u32)) -> String {
     if formula == count.to_string() { formula.to_owned() } else { format!("{formula} = {count}") }
 }
 
-fn sum_of(tariff: &TariffView) -> u32 {
-    tariff.prices.iter().map(|(.., count)| count).sum()
+fn messages_per_request(complexity: &MessageComplexityView) -> u32 {
+    complexity.prices.iter().map(|(.., count)| count).sum()
 }
 
 /// Describes how many messages the requests so far would take without faults.
-fn expected(tariff: &TariffView, language: Language) -> String {
-    let (requests, each) = (tariff.requests, sum_of(tariff));
+fn expected(complexity: &MessageComplexityView, language: Language) -> String {
+    let (requests, each) = (complexity.requests, messages_per_request(complexity));
     let all = requests.saturating_mul(each);
     say!(
         language,
@@ -206,31 +211,33 @@ fn expected(tariff: &TariffView, language: Language) -> String {
     )
 }
 
-fn told_lost(language: Language, lost: u32) -> String {
+fn lost_label(language: Language, lost: u32) -> String {
     say!(language, "{lost} lost", "丢失 {lost}")
 }
 
-fn costs(language: Language, matrix: &Matrix) -> Html {
-    let tariff = matrix.tariff.as_ref();
-    let row = |title: &str, sum: Sum, price: Option<(&str, u32)>| {
+fn totals_by_kind(language: Language, matrix: &MessageMatrix) -> Html {
+    let complexity = matrix.tariff.as_ref();
+    let row = |title: &str, sum: MessageTotals, expected_count: Option<(&str, u32)>| {
         html! {
             <tr>
                 <th scope="row">{ title.to_owned() }</th>
                 <td>{ sum.sent }</td>
-                if tariff.is_some() { <td class="price">{ price.map(priced) }</td> }
+                if complexity.is_some() { <td class="price">{ expected_count.map(format_count) }</td> }
                 <td>{ sum.delivered }</td><td>{ sum.lost }</td>
                 <td>{ sum.bytes }</td>
             </tr>
         }
     };
-    let price = |kind: usize| {
-        let all = tariff.iter().flat_map(|tariff| &tariff.prices);
+    let expected_count = |kind: usize| {
+        let all = complexity.iter().flat_map(|complexity| &complexity.prices);
         let mut all = all.filter(move |(of, ..)| *of as usize == kind);
         all.next().map(|(_, formula, count)| (formula.as_str(), *count))
     };
-    let whole = tariff.map(|tariff| (tariff.formula.as_str(), sum_of(tariff)));
-    let of =
-        |place: usize| Sum::of(matrix.cells.iter().filter(move |cell| cell.kind as usize == place));
+    let whole = complexity
+        .map(|complexity| (complexity.formula.as_str(), messages_per_request(complexity)));
+    let of = |place: usize| {
+        MessageTotals::of(matrix.cells.iter().filter(move |cell| cell.kind as usize == place))
+    };
     let kinds = matrix.kinds.iter().enumerate();
     html! {
         <>
@@ -240,16 +247,16 @@ fn costs(language: Language, matrix: &Matrix) -> Html {
                     <tr>
                         <th scope="col">{ KIND.say(language) }</th>
                         <th scope="col">{ SENT.say(language) }</th>
-                        if tariff.is_some() { <th scope="col">{ WITHOUT_FAULTS.say(language) }</th> }
+                        if complexity.is_some() { <th scope="col">{ WITHOUT_FAULTS.say(language) }</th> }
                         <th scope="col">{ ARRIVED.say(language) }</th>
                         <th scope="col">{ LOST.say(language) }</th>
                         <th scope="col">{ BYTES.say(language) }</th>
                     </tr>
                 </thead>
-                <tbody>{ for kinds.map(|(place, (_, title))| row(title, of(place), price(place))) }</tbody>
-                <tfoot>{ row(ALL.say(language), Sum::of(matrix.cells.iter()), whole) }</tfoot>
+                <tbody>{ for kinds.map(|(place, (_, title))| row(title, of(place), expected_count(place))) }</tbody>
+                <tfoot>{ row(ALL.say(language), MessageTotals::of(matrix.cells.iter()), whole) }</tfoot>
             </table>
-            if let Some(tariff) = tariff { <p class="quiet">{ expected(tariff, language) }</p> }
+            if let Some(complexity) = complexity { <p class="quiet">{ expected(complexity, language) }</p> }
         </>
     }
 }

@@ -1,17 +1,17 @@
 //! The dialog for notes on steps. Notes are stored in the run's link.
 
-use crate::components::use_entry;
-use crate::context::{Page, use_page};
-use crate::state::{LayoutAction, Shared};
+use crate::components::use_field_value;
+use crate::context::{PageContext, use_page};
+use crate::state::{IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Note, View};
+use bivalent_wire::{RunView, StepNote};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// The maximum length of a note, in characters.
-const MOST: &str = "500";
+const MAX_NOTE_CHARS: &str = "500";
 
 const ABOUT: Phrase =
     phrase!("Anyone who opens the link sees it at this step.", "打开链接的人会在这一步看到它。");
@@ -21,7 +21,7 @@ const OTHERS: Phrase = phrase!("All notes of this run", "这次运行的全部�
 
 #[derive(PartialEq, Properties)]
 pub struct NoteFormProps {
-    pub view: Shared<View>,
+    pub view: IdentityRc<RunView>,
 }
 
 /// Edits the note on the current step and lists all notes of the run.
@@ -30,26 +30,26 @@ pub fn NoteForm(props: &NoteFormProps) -> Html {
     let page = &use_page();
     let (language, view) = (page.language, &props.view);
     let here = view.notes.iter().find(|note| note.step == view.step);
-    let text = use_entry(here.map_or_else(String::new, |note| note.text.clone()));
+    let text = use_field_value(here.map_or_else(String::new, |note| note.text.clone()));
     let onsubmit = {
         let (session, text) = (page.session.clone(), text.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(field) = text.cast::<HtmlTextAreaElement>() {
-                session.note(&field.value());
+                session.set_note(&field.value());
             }
             session.dispatch(LayoutAction::Close);
         })
     };
     let session = page.session.clone();
     let onremove = Callback::from(move |_: MouseEvent| {
-        session.note("");
+        session.set_note("");
         session.dispatch(LayoutAction::Close);
     });
     html! {
         <form class="note-form" {onsubmit}>
             <label for="note-text">{ texts::step(language, view.step) }</label>
-            <textarea id="note-text" ref={text} rows="4" maxlength={MOST} autofocus=true
+            <textarea id="note-text" ref={text} rows="4" maxlength={MAX_NOTE_CHARS} autofocus=true
                 aria-describedby="note-about" />
             <p class="quiet" id="note-about">{ ABOUT.say(language) }</p>
             <div class="deeds">
@@ -66,7 +66,7 @@ pub fn NoteForm(props: &NoteFormProps) -> Html {
     }
 }
 
-fn row(page: &Page, note: &Note) -> Html {
+fn row(page: &PageContext, note: &StepNote) -> Html {
     let (session, step) = (page.session.clone(), note.step);
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(LayoutAction::Close);

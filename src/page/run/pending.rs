@@ -1,19 +1,19 @@
 //! Lists the pending events, which are in-flight messages and timers. The user can make any of them
 //! happen next.
 
-use crate::components::Mark;
-use crate::context::{Page, use_page};
-use crate::state::{SelectionAction, Shared, Thing};
+use crate::components::ValueBadge;
+use crate::context::{PageContext, use_page};
+use crate::state::{IdentityRc, Selection, SelectionAction};
 use crate::texts;
-use bivalent_wire::intervention::{Action as RunAction, MessageId, TimerId};
+use bivalent_wire::intervention::{Action, MessageId, TimerId};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{MessageView, ProcessView, TimerView, View};
+use bivalent_wire::{MessageView, ProcessView, RunView, TimerView};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
 /// The maximum number of events listed.
-const MOST: usize = 80;
+const MAX_LISTED: usize = 80;
 
 const IN_ORDER: Phrase = phrase!(
     "In the order they are due. You can make any of them happen next.",
@@ -29,21 +29,21 @@ const NEXT_BY_TIME: Phrase = phrase!("due next", "按时间轮到它");
 const TIMER: Phrase = phrase!("timer", "定时器");
 
 #[derive(PartialEq, Properties)]
-pub struct PendingProps {
-    pub view: Shared<View>,
+pub struct PendingEventListProps {
+    pub view: IdentityRc<RunView>,
     /// The reasons why interventions are currently impossible.
-    pub hindrances: BTreeMap<String, Option<String>>,
+    pub refusals: BTreeMap<String, Option<String>>,
     /// True during playback.
     pub playing: bool,
 }
 
 /// A message delivery or timeout that can happen next.
-enum Chance<'a> {
+enum PendingEvent<'a> {
     Message(&'a MessageView),
     Timer(&'a ProcessView, &'a TimerView),
 }
 
-impl Chance<'_> {
+impl PendingEvent<'_> {
     fn due(&self) -> u64 {
         match self {
             Self::Message(message) => message.due,
@@ -56,7 +56,7 @@ impl Chance<'_> {
     }
 
     /// Returns true if this event is the next step.
-    fn is_next(&self, view: &View) -> bool {
+    fn is_next(&self, view: &RunView) -> bool {
         view.coming.as_ref().is_some_and(|coming| match self {
             Self::Message(message) => coming.message.as_ref() == Some(&message.id),
             Self::Timer(_, timer) => coming.timer.as_ref() == Some(&timer.id),
@@ -64,70 +64,78 @@ impl Chance<'_> {
     }
 
     /// Returns the intervention that makes this event happen next.
-    fn act(&self) -> Option<RunAction> {
+    fn intervention(&self) -> Option<Action> {
         match self {
-            Self::Message(message) => MessageId::parse(&message.id).map(RunAction::Deliver),
-            Self::Timer(_, timer) => TimerId::parse(&timer.id).map(RunAction::Fire),
+            Self::Message(message) => MessageId::parse(&message.id).map(Action::Deliver),
+            Self::Timer(_, timer) => TimerId::parse(&timer.id).map(Action::Fire),
         }
     }
 }
 
 /// Returns all pending events by due time, with held messages last.
-fn chances(view: &View) -> Vec<Chance<'_>> {
-    let timers = view
-        .processes
-        .iter()
-        .flat_map(|process| process.timers.iter().map(move |timer| Chance::Timer(process, timer)));
-    let mut all: Vec<_> = view.messages.iter().map(Chance::Message).chain(timers).collect();
-    all.sort_by_key(|chance| (chance.is_held(), chance.due()));
+fn pending_events(view: &RunView) -> Vec<PendingEvent<'_>> {
+    let timers = view.processes.iter().flat_map(|process| {
+        process.timers.iter().map(move |timer| PendingEvent::Timer(process, timer))
+    });
+    let mut all: Vec<_> = view.messages.iter().map(PendingEvent::Message).chain(timers).collect();
+    all.sort_by_key(|event| (event.is_held(), event.due()));
     all
 }
 
 /// The list of pending events, with the interventions for each.
 #[component]
-pub fn Pending(props: &PendingProps) -> Html {
+pub fn PendingEventList(props: &PendingEventListProps) -> Html {
     let page = &use_page();
     let (language, view) = (page.language, &props.view);
     let session = page.session.clone();
     use_effect_with((view.clone(), props.playing), move |(view, playing)| {
         if !playing {
-            let acts: Vec<_> = chances(view).iter().take(MOST).filter_map(Chance::act).collect();
+            let acts: Vec<_> = pending_events(view)
+                .iter()
+                .take(MAX_LISTED)
+                .filter_map(PendingEvent::intervention)
+                .collect();
             if !acts.is_empty() {
-                session.ask_possible(&acts);
+                session.check_interventions(&acts);
             }
         }
     });
-    let all = chances(view);
+    let all = pending_events(view);
     let is_timed = view.timed;
-    let told = match (all.is_empty(), is_timed) {
+    let intro = match (all.is_empty(), is_timed) {
         (true, _) => NOTHING_PENDING,
         (false, true) => IN_ORDER,
         (false, false) => IN_ANY_ORDER,
     };
-    let more = all.len().saturating_sub(MOST) + view.unlisted();
+    let more = all.len().saturating_sub(MAX_LISTED) + view.unlisted();
     html! {
         <section class="panel pending" aria-label={texts::NEXT.say(language)}>
-            <p class="quiet">{ told.say(language) }</p>
+            <p class="quiet">{ intro.say(language) }</p>
             <ol class="plain">
-                { for all.iter().take(MOST).map(|chance| row(page, props, chance, is_timed)) }
+                { for all.iter().take(MAX_LISTED).map(|event| row(page, props, event, is_timed)) }
             </ol>
-            if more > 0 { <p class="quiet">{ told_more(language, more) }</p> }
+            if more > 0 { <p class="quiet">{ more_label(language, more) }</p> }
         </section>
     }
 }
 
-fn told_more(language: Language, more: usize) -> String {
+fn more_label(language: Language, more: usize) -> String {
     say!(language, "and {more} more", "以及另外 {more} 个")
 }
 
-fn row(page: &Page, props: &PendingProps, chance: &Chance<'_>, is_timed: bool) -> Html {
+fn row(
+    page: &PageContext,
+    props: &PendingEventListProps,
+    event: &PendingEvent<'_>,
+    is_timed: bool,
+) -> Html {
     let language = page.language;
-    let is_next = is_timed && chance.is_next(&props.view);
-    let (key, what, way) = match chance {
-        Chance::Message(message) => {
-            (message.id.clone(), message_row(page, message), way(props, message))
+    let is_next = is_timed && event.is_next(&props.view);
+    let (key, what, location) = match event {
+        PendingEvent::Message(message) => {
+            (message.id.clone(), message_row(page, message), route_label(props, message))
         }
-        Chance::Timer(process, timer) => {
+        PendingEvent::Timer(process, timer) => {
             (format!("t{}", timer.id), timer_row(language, timer), process.name.clone())
         }
     };
@@ -135,30 +143,30 @@ fn row(page: &Page, props: &PendingProps, chance: &Chance<'_>, is_timed: bool) -
         <li class={classes!("chance", is_next.then_some("is-next"))} {key}>
             <div class="chance-what">
                 { what }
-                <span class="quiet">{ way }</span>
+                <span class="quiet">{ location }</span>
                 <span class="quiet when">
-                    { when(page, props, chance, is_timed) }
+                    { due_label(page, props, event, is_timed) }
                     if is_next { { " · " }{ NEXT_BY_TIME.say(language) } }
                 </span>
             </div>
-            <div class="chance-deeds">{ deeds(page, props, chance) }</div>
+            <div class="chance-deeds">{ event_buttons(page, props, event) }</div>
         </li>
     }
 }
 
-fn way(props: &PendingProps, message: &MessageView) -> String {
+fn route_label(props: &PendingEventListProps, message: &MessageView) -> String {
     let (from, to) = (props.view.name(message.from), props.view.name(message.to));
     format!("{from} → {to}")
 }
 
-fn message_row(page: &Page, message: &MessageView) -> Html {
-    let (session, thing) = (page.session.clone(), Thing::Message(message.id.clone()));
+fn message_row(page: &PageContext, message: &MessageView) -> Html {
+    let (session, thing) = (page.session.clone(), Selection::Message(message.id.clone()));
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(SelectionAction::Inspect(thing.clone()))
     });
     html! {
         <button type="button" class="text-link" {onclick}>
-            if let Some(value) = message.mark { <Mark {value} /> }
+            if let Some(value) = message.mark { <ValueBadge {value} /> }
             { format!("{} {}", message.title, message.text) }
         </button>
     }
@@ -168,49 +176,58 @@ fn timer_row(language: Language, timer: &TimerView) -> Html {
     html! { <span>{ format!("{} ({})", timer.title, TIMER.say(language)) }</span> }
 }
 
-fn when(page: &Page, props: &PendingProps, chance: &Chance<'_>, is_timed: bool) -> String {
+fn due_label(
+    page: &PageContext,
+    props: &PendingEventListProps,
+    event: &PendingEvent<'_>,
+    is_timed: bool,
+) -> String {
     let language = page.language;
-    if chance.is_held() {
+    if event.is_held() {
         return texts::HELD.say(language).to_owned();
     }
     if !is_timed {
         return texts::ANY_TIME.say(language).to_owned();
     }
-    let wait = texts::time(language, chance.due().saturating_sub(props.view.now));
+    let wait = texts::time(language, event.due().saturating_sub(props.view.now));
     say!(language, "in {wait}", "{wait}后")
 }
 
-fn deeds(page: &Page, props: &PendingProps, chance: &Chance<'_>) -> Html {
-    let Some(act) = chance.act() else { return html! {} };
+fn event_buttons(
+    page: &PageContext,
+    props: &PendingEventListProps,
+    event: &PendingEvent<'_>,
+) -> Html {
+    let Some(act) = event.intervention() else { return html! {} };
     let id = act.message();
-    let word = match chance {
-        Chance::Message(_) => MAKE_NEXT,
-        Chance::Timer(..) => texts::FIRE,
+    let word = match event {
+        PendingEvent::Message(_) => MAKE_NEXT,
+        PendingEvent::Timer(..) => texts::FIRE,
     };
-    let hindrance = props.hindrances.get(&act.to_string()).cloned().flatten();
-    let next = match hindrance {
+    let refusal = props.refusals.get(&act.to_string()).cloned().flatten();
+    let next = match refusal {
         Some(why) => html! {
             <button type="button" class="chip not" aria-disabled="true">
                 { word.say(page.language) }<span class="reason">{ why }</span>
             </button>
         },
-        None => deed(page, word, act),
+        None => intervention_button(page, word, act),
     };
-    let (Chance::Message(message), Some(id)) = (chance, id) else { return next };
+    let (PendingEvent::Message(message), Some(id)) = (event, id) else { return next };
     let (hold, action) = match message.held {
-        true => (texts::RELEASE, RunAction::Release(id)),
-        false => (texts::HOLD, RunAction::Hold(id)),
+        true => (texts::RELEASE, Action::Release(id)),
+        false => (texts::HOLD, Action::Hold(id)),
     };
     html! {
         <>
             { next }
-            { deed(page, texts::DROP, RunAction::Drop(id)) }
-            { deed(page, hold, action) }
+            { intervention_button(page, texts::DROP, Action::Drop(id)) }
+            { intervention_button(page, hold, action) }
         </>
     }
 }
 
-fn deed(page: &Page, word: Phrase, act: RunAction) -> Html {
+fn intervention_button(page: &PageContext, word: Phrase, act: Action) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         session.pause();
@@ -224,7 +241,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_due_first_comes_first_and_what_is_held_last() {
+    fn events_are_sorted_by_due_time_with_held_messages_last() {
         let message = |id: &str, due, held| MessageView {
             id: id.to_owned(),
             due,
@@ -233,9 +250,12 @@ mod tests {
         };
         let messages =
             vec![message("0-0", 30, false), message("0-1", 10, true), message("0-2", 20, false)];
-        let view = View { messages, ..View::default() };
-        let acts: Vec<_> =
-            chances(&view).iter().filter_map(Chance::act).map(|act| act.to_string()).collect();
+        let view = RunView { messages, ..RunView::default() };
+        let acts: Vec<_> = pending_events(&view)
+            .iter()
+            .filter_map(PendingEvent::intervention)
+            .map(|act| act.to_string())
+            .collect();
         assert_eq!(acts, ["next.0-2", "next.0-0", "next.0-1"]);
     }
 }

@@ -1,12 +1,10 @@
 //! Keyboard shortcuts for interventions on a process, message or link.
 
-use crate::state::Thing;
-use bivalent_wire::intervention::{
-    Action as RunAction, Memory, MessageId, ProcessId, Time, TimerId,
-};
+use crate::state::Selection;
+use bivalent_wire::intervention::{Action, MessageId, ProcessId, RecoveredState, Time, TimerId};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{ProcessStatus, View};
+use bivalent_wire::{ProcessStatus, RunView};
 
 /// The shortcuts for the focused item on the stage, for the help dialog.
 pub const STAGE_KEYS: &[(Phrase, Phrase)] = &[
@@ -28,65 +26,65 @@ pub const STAGE_KEYS: &[(Phrase, Phrase)] = &[
 ];
 
 /// Returns the intervention that partitions `group` from the other processes.
-pub fn split(group: &[u32]) -> RunAction {
-    RunAction::Split(group.iter().copied().map(ProcessId).collect())
+pub fn partition_intervention(group: &[u32]) -> Action {
+    Action::Partition(group.iter().copied().map(ProcessId).collect())
 }
 
 /// Returns the interventions of a shortcut key for an item that has the focus or an open menu.
-pub fn acts_of_key(view: &View, thing: &Thing, key: &str) -> Vec<RunAction> {
+pub fn interventions_for_key(view: &RunView, thing: &Selection, key: &str) -> Vec<Action> {
     let key = key.to_lowercase();
     match thing {
-        Thing::Process(id) => process_act(view, *id, &key).into_iter().collect(),
-        Thing::Message(id) => message_act(view, id, &key).into_iter().collect(),
-        Thing::Link(a, b) if key == "x" => cut_or_heal(view, *a, *b),
-        Thing::Link(..) | Thing::Network | Thing::Event(_) => Vec::new(),
+        Selection::Process(id) => process_intervention(view, *id, &key).into_iter().collect(),
+        Selection::Message(id) => message_intervention(view, id, &key).into_iter().collect(),
+        Selection::Link(a, b) if key == "x" => cut_or_heal(view, *a, *b),
+        Selection::Link(..) | Selection::Network | Selection::Event(_) => Vec::new(),
     }
 }
 
-fn process_act(view: &View, id: u32, key: &str) -> Option<RunAction> {
+fn process_intervention(view: &RunView, id: u32, key: &str) -> Option<Action> {
     let process = view.process(id)?;
     let id = ProcessId(id);
     Some(match key {
-        "c" => RunAction::Crash(id),
-        "r" => RunAction::Recover(id, None),
-        "f" => RunAction::Recover(id, Some(Memory::Nothing)),
-        "p" if process.status == ProcessStatus::Paused => RunAction::Resume(id),
-        "p" => RunAction::Pause(id),
-        "i" => RunAction::Split(vec![id]),
+        "c" => Action::Crash(id),
+        "r" => Action::Recover(id, None),
+        "f" => Action::Recover(id, Some(RecoveredState::Nothing)),
+        "p" if process.status == ProcessStatus::Paused => Action::Resume(id),
+        "p" => Action::Pause(id),
+        "i" => Action::Partition(vec![id]),
         "t" => {
             let timer = process.timers.iter().min_by_key(|timer| timer.due)?;
-            RunAction::Fire(TimerId::parse(&timer.id)?)
+            Action::Fire(TimerId::parse(&timer.id)?)
         }
         _ => return None,
     })
 }
 
-fn message_act(view: &View, id: &str, key: &str) -> Option<RunAction> {
+fn message_intervention(view: &RunView, id: &str, key: &str) -> Option<Action> {
     let message = view.message(id)?;
     let id = MessageId::parse(id)?;
     Some(match key {
-        "n" => RunAction::Deliver(id),
-        "d" => RunAction::Drop(id),
-        "u" => RunAction::Duplicate(id),
-        "h" if message.held => RunAction::Release(id),
-        "h" => RunAction::Hold(id),
-        "+" | "=" => RunAction::Delay(id, Time::millis(10)),
-        "-" => RunAction::Hurry(id, Time::millis(10)),
+        "n" => Action::Deliver(id),
+        "d" => Action::Drop(id),
+        "u" => Action::Duplicate(id),
+        "h" if message.held => Action::Release(id),
+        "h" => Action::Hold(id),
+        "+" | "=" => Action::Delay(id, Time::millis(10)),
+        "-" => Action::Hurry(id, Time::millis(10)),
         _ => return None,
     })
 }
 
 /// Returns the interventions that heal a link if both directions are cut, and that cut it
 /// completely otherwise.
-pub fn cut_or_heal(view: &View, a: u32, b: u32) -> Vec<RunAction> {
-    let ways = [(a, b), (b, a)];
-    let is_cut = |way: &(u32, u32)| view.cuts.contains(way);
-    if ways.iter().all(is_cut) {
-        return ways
+pub fn cut_or_heal(view: &RunView, a: u32, b: u32) -> Vec<Action> {
+    let directions = [(a, b), (b, a)];
+    let is_cut = |link: &(u32, u32)| view.cuts.contains(link);
+    if directions.iter().all(is_cut) {
+        return directions
             .iter()
-            .map(|&(from, to)| RunAction::Heal(ProcessId(from), ProcessId(to)))
+            .map(|&(from, to)| Action::Heal(ProcessId(from), ProcessId(to)))
             .collect();
     }
-    let whole = ways.iter().filter(|way| !is_cut(way));
-    whole.map(|&(from, to)| RunAction::Cut(ProcessId(from), ProcessId(to))).collect()
+    let whole = directions.iter().filter(|link| !is_cut(link));
+    whole.map(|&(from, to)| Action::Cut(ProcessId(from), ProcessId(to))).collect()
 }

@@ -2,11 +2,11 @@
 
 use super::replicated_log::table;
 use crate::components::Tabs;
-use crate::context::{Page, use_page};
+use crate::context::{PageContext, use_page};
 use crate::platform::browser;
 use crate::state::LayoutAction;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Answer, Command, SceneView, Telling};
+use bivalent_wire::{Answer, Command, SceneView, SideBySideRun};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
@@ -19,26 +19,26 @@ const OPEN: Phrase = phrase!("Go on from here", "从这里继续");
 pub fn SideBySide() -> Html {
     let page = &use_page();
     let language = page.language;
-    let (tellings, open) = (use_state_eq(Vec::<Telling>::new), use_state_eq(|| 0));
+    let (variants, open) = (use_state_eq(Vec::<SideBySideRun>::new), use_state_eq(|| 0));
     use_effect_with(language, {
-        let (session, tellings) = (page.session.clone(), tellings.setter());
+        let (session, variants) = (page.session.clone(), variants.setter());
         move |_| {
             session.pause();
-            session.ask_for(Command::SideBySide, move |answer| {
+            session.request_then(Command::SideBySide, move |answer| {
                 if let Answer::SideBySide(both) = answer {
-                    tellings.set(both.clone());
+                    variants.set(both.clone());
                 }
             });
         }
     });
-    let count = tellings.first().map_or(0, |telling| telling.scenes.len());
+    let count = variants.first().map_or(0, |variant| variant.scenes.len());
     let word = |nth| AttrValue::from(say!(language, "Scene {nth}", "第 {nth} 幕"));
     let words: Vec<AttrValue> = (1..=count).map(word).collect();
     let onopen = {
         let open = open.setter();
         Callback::from(move |nth: usize| open.set(nth))
     };
-    let sides = tellings.iter().filter_map(|it| Some(side(page, &it.title, it.scenes.get(*open)?)));
+    let sides = variants.iter().filter_map(|it| Some(side(page, &it.title, it.scenes.get(*open)?)));
     html! {
         <>
             if count > 1 { <Tabs label={SCENES.say(language)} {words} open={*open} {onopen} /> }
@@ -47,12 +47,12 @@ pub fn SideBySide() -> Html {
     }
 }
 
-fn side(page: &Page, title: &str, SceneView { about, link, ledger }: &SceneView) -> Html {
+fn side(page: &PageContext, title: &str, SceneView { about, link, ledger }: &SceneView) -> Html {
     let (session, link, language) = (page.session.clone(), link.clone(), page.language);
     let onclick = Callback::from(move |_: MouseEvent| {
         browser::leave_dialog();
         session.dispatch(LayoutAction::Close);
-        session.go_to(&link, false);
+        session.navigate_to(&link, false);
     });
     html! {
         <div class="telling">
@@ -64,7 +64,7 @@ fn side(page: &Page, title: &str, SceneView { about, link, ledger }: &SceneView)
             <button type="button" class="chip" {onclick}>
                 { OPEN.say(language) }<span class="hidden">{ " (" }{ title }{ ")" }</span>
             </button>
-            <p class="quiet">{ table::about(ledger, language) }</p>
+            <p class="quiet">{ table::caption(ledger, language) }</p>
         </div>
     }
 }

@@ -1,16 +1,16 @@
 //! Buttons that suggest what to do next with a run, depending on its outcome so far.
 
 use super::flp_game::GAME_LINK;
-use crate::context::{Page, use_page};
+use crate::context::{PageContext, use_page};
 use crate::session::lesson;
-use crate::state::outcome::Outcome;
-use crate::state::{Dialog, LayoutAction, Shared};
-use bivalent_wire::intervention::{Action as RunAction, MessageId, ProcessId};
+use crate::state::outcome::RunOutcome;
+use crate::state::{Dialog, IdentityRc, LayoutAction};
+use bivalent_wire::intervention::{Action, MessageId, ProcessId};
 use bivalent_wire::phrase;
 use bivalent_wire::property::AGREEMENT;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Clocks, Command, MessageView, ProcessStatus, ProcessView, View};
+use bivalent_wire::{Command, MessageView, ProcessStatus, ProcessView, RunView, ShownClocks};
 use yew::prelude::*;
 
 const LESSON: Phrase = phrase!("Start the lesson", "开始课程");
@@ -27,8 +27,8 @@ const STALL: Phrase = phrase!("Keep them from deciding", "别让它们做出决�
 const HARDER: Phrase = phrase!("Is there a rule you cannot break?", "有没有破坏不了的规则？");
 
 /// The protocol whose every variant is flawed, and the link of a correct protocol to try next.
-const BREAKABLE: &str = "attempts";
-const UNBREAKABLE: &str = "#v1/paxos?name=two-proposers";
+const FLAWED_PROTOCOL: &str = "attempts";
+const CORRECT_PROTOCOL_LINK: &str = "#v1/paxos?name=two-proposers";
 
 /// The protocol that is always safe but may never decide.
 const PAXOS: &str = "paxos";
@@ -39,14 +39,15 @@ const MEMORY: &str = "memory";
 const FLIP: &str = "flip.6";
 
 /// The safety properties for which a counterexample search is suggested.
-const SEARCHED: [&str; 4] = [AGREEMENT, "linearizable", "state-machine-safety", "one-value"];
+const SEARCHABLE_PROPERTIES: [&str; 4] =
+    [AGREEMENT, "linearizable", "state-machine-safety", "one-value"];
 
 /// The number of steps before a violation at which its replay starts.
-const LEAD: u32 = 3;
+const REPLAY_LEAD_STEPS: u32 = 3;
 
 /// A suggested next action.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Prompt {
+enum Suggestion {
     /// Hold the message with this id.
     Hold(String),
     Crash(u32),
@@ -61,7 +62,7 @@ enum Prompt {
     /// Return to the run as it was before the counterexample was played.
     Back,
     /// Seek to the step at which the run was opened.
-    Begin(u32),
+    Restart(u32),
     /// Play from this step.
     Watch(u32),
     /// Search for a counterexample.
@@ -74,12 +75,14 @@ enum Prompt {
     Compare(String),
 }
 
-impl Prompt {
+impl Suggestion {
     /// Returns the suggestions, the best first. `is_found` is true if a search produced this run.
-    fn all(view: &View, is_found: bool) -> Vec<Self> {
+    fn all(view: &RunView, is_found: bool) -> Vec<Self> {
         if is_found {
-            let watch = match Outcome::of(view) {
-                Outcome::Broken(_, step) => Some(Self::Watch(step.saturating_sub(LEAD))),
+            let watch = match RunOutcome::of(view) {
+                RunOutcome::Violated(_, step) => {
+                    Some(Self::Watch(step.saturating_sub(REPLAY_LEAD_STEPS)))
+                }
                 _ => None,
             };
             return [Self::Back].into_iter().chain(watch).collect();
@@ -93,43 +96,46 @@ impl Prompt {
         }
         let begin = if view.target < view.step { view.target } else { 0 };
         if view.program.is_some() {
-            let go_on = if view.quiescent { Self::Begin(0) } else { Self::Play };
-            match Outcome::of(view) {
-                Outcome::Broken(..) => {}
-                Outcome::Open | Outcome::Over => {
+            let go_on = if view.quiescent { Self::Restart(0) } else { Self::Play };
+            match RunOutcome::of(view) {
+                RunOutcome::Violated(..) => {}
+                RunOutcome::Running | RunOutcome::Finished => {
                     return [Self::Search, go_on].into_iter().chain(Self::learn(view)).collect();
                 }
             }
         }
-        match (Outcome::of(view), view.can_undo) {
+        match (RunOutcome::of(view), view.can_undo) {
             // The fault or error has yet to propagate to other processes.
-            (Outcome::Broken(lane, _), _)
+            (RunOutcome::Violated(lane, _), _)
                 if ["no-fault", "no-error"].contains(&lane.name.as_str()) =>
             {
                 vec![Self::Play, Self::Undo]
             }
-            (Outcome::Broken(_, step), _) => {
-                let next =
-                    if view.protocol == BREAKABLE { Self::Harder } else { Self::Begin(begin) };
-                vec![next, Self::Watch(step.saturating_sub(LEAD))]
+            (RunOutcome::Violated(_, step), _) => {
+                let next = if view.protocol == FLAWED_PROTOCOL {
+                    Self::Harder
+                } else {
+                    Self::Restart(begin)
+                };
+                vec![next, Self::Watch(step.saturating_sub(REPLAY_LEAD_STEPS))]
             }
-            (Outcome::Over, true) => {
+            (RunOutcome::Finished, true) => {
                 let search = can_search(view).then_some(Self::Search);
                 let other = if view.protocol == PAXOS { Some(Self::Stall) } else { search };
-                [Self::Undo, Self::Begin(begin)].into_iter().chain(other).collect()
+                [Self::Undo, Self::Restart(begin)].into_iter().chain(other).collect()
             }
-            (Outcome::Over, false) => {
+            (RunOutcome::Finished, false) => {
                 let stall = (view.protocol == PAXOS).then_some(Self::Stall);
                 // A run that has not advanced has nothing to restart.
-                let again = (view.step > begin).then_some(Self::Begin(begin));
+                let again = (view.step > begin).then_some(Self::Restart(begin));
                 again.into_iter().chain(stall).chain(Self::learn(view)).collect()
             }
             // After enabling a seeded bug, the user wants to see its effect.
-            (Outcome::Open, true) if view.step == 0 && !view.broken_rules.is_empty() => {
+            (RunOutcome::Running, true) if view.step == 0 && !view.broken_rules.is_empty() => {
                 vec![Self::Search, Self::Play, Self::Undo]
             }
-            (Outcome::Open, true) => vec![Self::Play, Self::Undo],
-            (Outcome::Open, false) => {
+            (RunOutcome::Running, true) => vec![Self::Play, Self::Undo],
+            (RunOutcome::Running, false) => {
                 let is_up = |one: &ProcessView| one.status == ProcessStatus::Up;
                 let matters = |one: &&MessageView| {
                     let is_heard = view.process(one.to).is_some_and(is_up);
@@ -142,7 +148,7 @@ impl Prompt {
                 }
                 let hold = message.map(|message| Self::Hold(message.id.clone()));
                 // Suggest the search for protocols that are hard to break by hand.
-                let is_hard = view.protocol != BREAKABLE && can_search(view);
+                let is_hard = view.protocol != FLAWED_PROTOCOL && can_search(view);
                 let crash = process.map(|process| Self::Crash(process.id));
                 let second = if is_hard { Some(Self::Search) } else { crash };
                 hold.into_iter().chain(second).chain(Self::learn(view)).collect()
@@ -150,11 +156,11 @@ impl Prompt {
         }
     }
 
-    fn learn(view: &View) -> Option<Self> {
+    fn learn(view: &RunView) -> Option<Self> {
         view.lesson.clone().map(Self::Learn)
     }
 
-    fn say(&self, view: &View, language: Language) -> String {
+    fn label(&self, view: &RunView, language: Language) -> String {
         let phrase = match self {
             Self::Hold(id) => {
                 let ends = view.message(id).map(|one| (view.name(one.from), view.name(one.to)));
@@ -178,7 +184,7 @@ impl Prompt {
             Self::Play => PLAY,
             Self::Undo => UNDO,
             Self::Back => BACK,
-            Self::Begin(_) => AGAIN,
+            Self::Restart(_) => AGAIN,
             Self::Watch(_) => WATCH,
             Self::Search => SEARCH,
             Self::Harder => HARDER,
@@ -187,24 +193,24 @@ impl Prompt {
         phrase.say(language).to_owned()
     }
 
-    fn follow(&self, Page { session, .. }: &Page) {
+    fn apply(&self, PageContext { session, .. }: &PageContext) {
         match self {
             Self::Hold(id) => {
                 if let Some(id) = MessageId::parse(id) {
-                    session.apply(&[RunAction::Hold(id)]);
+                    session.apply(&[Action::Hold(id)]);
                 }
             }
-            Self::Crash(id) => session.apply(&[RunAction::Crash(ProcessId(*id))]),
-            Self::Flip => session.apply(&[RunAction::Input(ProcessId(1), FLIP.to_owned())]),
+            Self::Crash(id) => session.apply(&[Action::Crash(ProcessId(*id))]),
+            Self::Flip => session.apply(&[Action::Input(ProcessId(1), FLIP.to_owned())]),
             Self::Reveal => {
                 if let Some(view) = session.state().view() {
-                    session.show_clocks(Clocks { hidden: false, ..view.clocks });
+                    session.show_clocks(ShownClocks { hidden: false, ..view.clocks });
                 }
             }
-            Self::Learn(lesson) => lesson::begin(session, lesson, 0),
+            Self::Learn(lesson) => lesson::open_lesson(session, lesson, 0),
             Self::Play => session.play(),
-            Self::Undo | Self::Back => session.carry_out(Command::Undo),
-            Self::Begin(step) => session.seek(*step),
+            Self::Undo | Self::Back => session.execute(Command::Undo),
+            Self::Restart(step) => session.seek(*step),
             Self::Watch(step) => session.play_from(Some(*step)),
             Self::Search => {
                 // Pause, so that the search starts at the current step.
@@ -212,20 +218,20 @@ impl Prompt {
                 session.dispatch(LayoutAction::OpenDialog(Dialog::Search));
             }
             Self::Compare(_) => session.dispatch(LayoutAction::OpenDialog(Dialog::SideBySide)),
-            Self::Harder => session.go_to(UNBREAKABLE, true),
-            Self::Stall => session.go_to(GAME_LINK, false),
+            Self::Harder => session.navigate_to(CORRECT_PROTOCOL_LINK, true),
+            Self::Stall => session.navigate_to(GAME_LINK, false),
         }
     }
 }
 
 /// Returns true if the run has a property for which a search is suggested.
-fn can_search(view: &View) -> bool {
-    view.lanes.iter().any(|lane| SEARCHED.contains(&lane.name.as_str()))
+fn can_search(view: &RunView) -> bool {
+    view.lanes.iter().any(|lane| SEARCHABLE_PROPERTIES.contains(&lane.name.as_str()))
 }
 
 #[derive(PartialEq, Properties)]
-pub struct PromptsProps {
-    pub view: Shared<View>,
+pub struct SuggestionsProps {
+    pub view: IdentityRc<RunView>,
     /// True if a search produced this run.
     pub is_found: bool,
     pub playing: bool,
@@ -233,17 +239,17 @@ pub struct PromptsProps {
 
 /// The suggestion buttons. The first is emphasized.
 #[component]
-pub fn Prompts(props: &PromptsProps) -> Html {
+pub fn Suggestions(props: &SuggestionsProps) -> Html {
     let page = &use_page();
-    let button = |prompt: Prompt| {
+    let button = |prompt: Suggestion| {
         let said = match prompt {
             // During playback the message changes too fast to name it.
-            Prompt::Hold(_) if props.playing => DELAY.say(page.language).to_owned(),
-            _ => prompt.say(&props.view, page.language),
+            Suggestion::Hold(_) if props.playing => DELAY.say(page.language).to_owned(),
+            _ => prompt.label(&props.view, page.language),
         };
         let page = page.clone();
-        let onclick = Callback::from(move |_: MouseEvent| prompt.follow(&page));
+        let onclick = Callback::from(move |_: MouseEvent| prompt.apply(&page));
         html! { <button type="button" class="prompt" {onclick}>{ said }</button> }
     };
-    html! { <div class="prompts">{ for Prompt::all(&props.view, props.is_found).into_iter().map(button) }</div> }
+    html! { <div class="prompts">{ for Suggestion::all(&props.view, props.is_found).into_iter().map(button) }</div> }
 }

@@ -1,35 +1,37 @@
 //! The timeline bar: playback controls, undo and redo, and the scrubber with the verdict strips.
 
-use super::branches::strip::Twigs;
-use super::branches::told_count;
-use crate::components::{Tool, icons, play, scrubber, speed, strip, tenths};
-use crate::context::{Page, use_page};
-use crate::state::{Dialog, LayoutAction, Place, Shared};
+use super::branches::branch_count_label;
+use super::branches::strip::BranchStrip;
+use crate::components::{
+    IconButton, icons, play_button, scrubber, speed_select, tenths, verdict_strip,
+};
+use crate::context::{PageContext, use_page};
+use crate::state::{Dialog, IdentityRc, LayoutAction, Pane};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Command, Lane, Note, Status, View};
+use bivalent_wire::{Command, PropertyStatus, RunView, StepNote, VerdictStatus};
 use yew::prelude::*;
 
 const STOP: Phrase = phrase!("Stop here", "停在这里");
 const PANELS: Phrase = phrase!("Panels", "面板");
-const PANEL_WORDS: [(Place, Phrase); 3] = [
-    (Place::Diagram, texts::DIAGRAM_SHORT),
-    (Place::Inspector, texts::INSPECTOR),
-    (Place::Tabs, texts::EVENTS),
+const PANEL_LABELS: [(Pane, Phrase); 3] = [
+    (Pane::Diagram, texts::DIAGRAM_SHORT),
+    (Pane::Inspector, texts::INSPECTOR),
+    (Pane::Tabs, texts::EVENTS),
 ];
 
 #[derive(PartialEq, Properties)]
 pub struct TimelineProps {
-    pub view: Shared<View>,
+    pub view: IdentityRc<RunView>,
     /// True during playback.
     pub playing: bool,
     pub speed: usize,
     /// The step at which the active "Run until" command started.
     pub searching: Option<u32>,
     /// The open panels, or `None` if the layout has no panel buttons.
-    pub panels: Option<Vec<Place>>,
+    pub panels: Option<Vec<Pane>>,
 }
 
 /// The timeline bar at the bottom of the page.
@@ -43,7 +45,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             <div class="transport">
                 { command(page, "ends", icons::start(), texts::TO_START, "Home", Command::Seek { step: 0 }, view.step == 0) }
                 { command(page, "", icons::back(), texts::BACK, "←", Command::Back { steps: 1 }, view.step == 0) }
-                { play(&page.session, page.language, &props.view, props.playing) }
+                { play_button(&page.session, page.language, &props.view, props.playing) }
                 { command(page, "", icons::step(), texts::STEP, "→", Command::Step { steps: 1 }, view.quiescent) }
                 { command(page, "ends", icons::end(), texts::TO_END, "End", Command::Seek { step: view.steps },
                     view.step == view.steps) }
@@ -53,14 +55,14 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             <div class="history">
                 { command(page, "", icons::undo(), texts::UNDO, "Ctrl+Z", Command::Undo, !view.can_undo) }
                 { command(page, "more", icons::redo(), texts::REDO, "Ctrl+Y", Command::Redo, !view.can_redo) }
-                { dialog_button(page, "more", icons::branches(), told_count(language, view.branches.len()).into(), "B",
+                { dialog_button(page, "more", icons::branches(), branch_count_label(language, view.branches.len()).into(), "B",
                     Dialog::Branches) }
                 { dialog_button(page, "more", icons::note(), texts::NOTE.say(language).into(), "N", Dialog::Note) }
             </div>
-            { speed(&page.session, page.language, props.speed) }
+            { speed_select(&page.session, page.language, props.speed) }
             <div class="track-room">
                 if view.branches.len() > 1 {
-                    <Twigs view={view.clone()} />
+                    <BranchStrip view={view.clone()} />
                 }
                 { strips(view) }
                 { scrubber(&page.session, page.language, &props.view) }
@@ -76,8 +78,8 @@ pub fn Timeline(props: &TimelineProps) -> Html {
 }
 
 /// The buttons that toggle the panels beside the stage.
-fn panels(page: &Page, open: &[Place]) -> Html {
-    let button = |(panel, word): (Place, Phrase)| {
+fn panels(page: &PageContext, open: &[Pane]) -> Html {
+    let button = |(panel, word): (Pane, Phrase)| {
         let (session, is_open) = (page.session.clone(), open.contains(&panel));
         let onclick = Callback::from(move |_: MouseEvent| {
             session.dispatch(LayoutAction::ShowPane(panel, !is_open))
@@ -90,13 +92,13 @@ fn panels(page: &Page, open: &[Place]) -> Html {
     };
     html! {
         <div class="panel-buttons" role="group" aria-label={PANELS.say(page.language)}>
-            { for PANEL_WORDS.into_iter().map(button) }
+            { for PANEL_LABELS.into_iter().map(button) }
         </div>
     }
 }
 
 fn command(
-    page: &Page,
+    page: &PageContext,
     class: &'static str,
     icon: Html,
     word: Phrase,
@@ -105,13 +107,13 @@ fn command(
     disabled: bool,
 ) -> Html {
     let session = page.session.clone();
-    let onclick = Callback::from(move |()| session.carry_out(command.clone()));
-    html! { <Tool {class} {icon} label={word.say(page.language)} key_hint={key} {disabled} {onclick} /> }
+    let onclick = Callback::from(move |()| session.execute(command.clone()));
+    html! { <IconButton {class} {icon} label={word.say(page.language)} key_hint={key} {disabled} {onclick} /> }
 }
 
 /// A button that opens a dialog.
 fn dialog_button(
-    page: &Page,
+    page: &PageContext,
     class: &'static str,
     icon: Html,
     label: AttrValue,
@@ -123,41 +125,42 @@ fn dialog_button(
         session.pause();
         session.dispatch(LayoutAction::OpenDialog(dialog));
     });
-    html! { <Tool {class} {icon} {label} key_hint={key} {onclick} /> }
+    html! { <IconButton {class} {icon} {label} key_hint={key} {onclick} /> }
 }
 
 /// The progress of "Run until", with a button that cancels it.
-fn progress(page: &Page, props: &TimelineProps, from: u32) -> Html {
+fn progress(page: &PageContext, props: &TimelineProps, from: u32) -> Html {
     let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| session.stop_search());
+    let onclick = Callback::from(move |_: MouseEvent| session.cancel_run_until());
     let taken = props.view.step.saturating_sub(from);
-    let told = say!(page.language, "{taken} steps taken", "已走 {taken} 步");
+    let label = say!(page.language, "{taken} steps taken", "已走 {taken} 步");
     html! {
         <p class="where searching" role="status">
-            { told }
+            { label }
             <button type="button" class="chip" {onclick}>{ STOP.say(page.language) }</button>
         </p>
     }
 }
 
 /// One verdict strip per property, with markers for violations, notes and the current step.
-fn strips(view: &View) -> Html {
+fn strips(view: &RunView) -> Html {
     let height = view.lanes.len() * 6;
     let x = |step: u32| f64::from(step) * 1000.0 / f64::from(view.steps.max(1));
-    let note = |note: &Note| {
+    let note = |note: &StepNote| {
         html! {
             <path class="noted" d={format!("M{} 0V{height}", tenths(x(note.step)))} />
         }
     };
-    let lane = |(row, lane): (usize, &Lane)| strip(row, lane, view.steps);
-    let violated = |(step, _): &(u32, Status)| {
+    let property =
+        |(row, property): (usize, &PropertyStatus)| verdict_strip(row, property, view.steps);
+    let violated = |(step, _): &(u32, VerdictStatus)| {
         html! { <path class="violated" d={format!("M{} 0V{height}", tenths(x(*step)))} /> }
     };
     html! {
         <svg class="strips" viewBox={format!("0 0 1000 {height}")} preserveAspectRatio="none"
             aria-hidden="true">
-            { for view.lanes.iter().enumerate().map(lane) }
-            { for view.lanes.iter().flat_map(|lane| &lane.strip).filter(|(_, is)| *is == Status::Violated).map(violated) }
+            { for view.lanes.iter().enumerate().map(property) }
+            { for view.lanes.iter().flat_map(|property| &property.strip).filter(|(_, is)| *is == VerdictStatus::Violated).map(violated) }
             { for view.notes.iter().map(note) }
             <path class="here" d={format!("M{} 0V{height}", tenths(x(view.step)))} />
         </svg>

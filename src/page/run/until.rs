@@ -1,11 +1,11 @@
 //! The "Run until" dialog, which advances the run until a condition holds.
 
 use crate::context::use_page;
-use crate::state::{LayoutAction, Shared};
+use crate::state::{IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Until, View};
+use bivalent_wire::{RunView, StopCondition};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -18,8 +18,8 @@ const VIOLATION: Phrase = phrase!("a property is violated", "有性质被违反"
 const MESSAGE: Phrase = phrase!("a message of a certain kind arrives", "某种消息到达");
 const FIELD: Phrase = phrase!("a value of a process changes", "某个进程的某个值变化");
 const WHICH_KIND: Phrase = phrase!("Kind", "种类");
-const WHOSE: Phrase = phrase!("Process", "进程");
-const WHICH: Phrase = phrase!("Value", "值");
+const PROCESS_LABEL: Phrase = phrase!("Process", "进程");
+const FIELD_LABEL: Phrase = phrase!("Value", "值");
 const BECOMES: Phrase = phrase!("becomes (leave empty for any value)", "变成（留空表示任意）");
 const RUN: Phrase = phrase!("Run", "运行");
 const IS_OVER: Phrase = phrase!(
@@ -29,22 +29,22 @@ const IS_OVER: Phrase = phrase!(
 
 #[derive(PartialEq, Properties)]
 pub struct UntilFormProps {
-    pub view: Shared<View>,
+    pub view: IdentityRc<RunView>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Kind {
+enum ConditionKind {
     Decision,
     Violation,
     Message,
     Field,
 }
 
-const KINDS: [(Kind, Phrase); 4] = [
-    (Kind::Decision, DECISION),
-    (Kind::Violation, VIOLATION),
-    (Kind::Message, MESSAGE),
-    (Kind::Field, FIELD),
+const KINDS: [(ConditionKind, Phrase); 4] = [
+    (ConditionKind::Decision, DECISION),
+    (ConditionKind::Violation, VIOLATION),
+    (ConditionKind::Message, MESSAGE),
+    (ConditionKind::Field, FIELD),
 ];
 
 /// A form that selects the condition and starts the run.
@@ -52,35 +52,35 @@ const KINDS: [(Kind, Phrase); 4] = [
 pub fn UntilForm(props: &UntilFormProps) -> Html {
     let page = &use_page();
     let (language, view) = (page.language, &props.view);
-    let kind = use_state_eq(|| Kind::Decision);
-    let whose = use_state_eq(|| 0_u32);
+    let kind = use_state_eq(|| ConditionKind::Decision);
+    let process_id = use_state_eq(|| 0_u32);
     let (message, field, value) = (use_node_ref(), use_node_ref(), use_node_ref());
     let onsubmit = {
-        let (session, kind, whose) = (page.session.clone(), *kind, *whose);
+        let (session, kind, process_id) = (page.session.clone(), *kind, *process_id);
         let (message, field, value) = (message.clone(), field.clone(), value.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let until = match kind {
-                Kind::Decision => Until::Decision,
-                Kind::Violation => Until::Violation,
-                Kind::Message => Until::Message { kind: chosen(&message) },
-                Kind::Field => Until::Field {
-                    process: whose,
-                    field: chosen(&field),
-                    value: Some(written(&value)).filter(|value| !value.is_empty()),
+                ConditionKind::Decision => StopCondition::Decision,
+                ConditionKind::Violation => StopCondition::Violation,
+                ConditionKind::Message => StopCondition::Message { kind: selected_value(&message) },
+                ConditionKind::Field => StopCondition::Field {
+                    process: process_id,
+                    field: selected_value(&field),
+                    value: Some(trimmed_value(&value)).filter(|value| !value.is_empty()),
                 },
             };
             session.dispatch(LayoutAction::Close);
-            session.search(until);
+            session.run_until(until);
         })
     };
-    let choice = |(which, word): &(Kind, Phrase)| {
+    let choice = |(which, word): &(ConditionKind, Phrase)| {
         let (setter, which) = (kind.setter(), *which);
         let onchange = Callback::from(move |_: Event| setter.set(which));
         html! {
             <label class="choice">
                 <input type="radio" name="until" checked={*kind == which} {onchange}
-                    autofocus={which == Kind::Decision} />
+                    autofocus={which == ConditionKind::Decision} />
                 { word.say(language) }
             </label>
         }
@@ -92,7 +92,7 @@ pub fn UntilForm(props: &UntilFormProps) -> Html {
                 <legend class="hidden">{ texts::UNTIL.say(language) }</legend>
                 { for KINDS.iter().map(choice) }
             </fieldset>
-            if *kind == Kind::Message {
+            if *kind == ConditionKind::Message {
                 <div class="detail">
                     <label for="until-kind">{ WHICH_KIND.say(language) }</label>
                     <select id="until-kind" ref={message}>
@@ -102,12 +102,12 @@ pub fn UntilForm(props: &UntilFormProps) -> Html {
                     </select>
                 </div>
             }
-            if *kind == Kind::Field {
-                { whose_field(language, view, &whose) }
+            if *kind == ConditionKind::Field {
+                { process_select(language, view, &process_id) }
                 <div class="detail">
-                    <label for="until-field">{ WHICH.say(language) }</label>
+                    <label for="until-field">{ FIELD_LABEL.say(language) }</label>
                     <select id="until-field" ref={field}>
-                        { for labels(view, *whose).into_iter().map(|label| html! {
+                        { for labels(view, *process_id).into_iter().map(|label| html! {
                             <option value={label.clone()}>{ label }</option>
                         }) }
                     </select>
@@ -126,8 +126,8 @@ pub fn UntilForm(props: &UntilFormProps) -> Html {
     }
 }
 
-fn whose_field(language: Language, view: &View, whose: &UseStateHandle<u32>) -> Html {
-    let setter = whose.setter();
+fn process_select(language: Language, view: &RunView, process_id: &UseStateHandle<u32>) -> Html {
+    let setter = process_id.setter();
     let onchange = Callback::from(move |event: Event| {
         let select = event.target_dyn_into::<HtmlSelectElement>();
         if let Some(id) = select.and_then(|select| select.value().parse().ok()) {
@@ -136,23 +136,23 @@ fn whose_field(language: Language, view: &View, whose: &UseStateHandle<u32>) -> 
     });
     let option = |process: &bivalent_wire::ProcessView| {
         html! {
-            <option value={process.id.to_string()} selected={process.id == **whose}>
+            <option value={process.id.to_string()} selected={process.id == **process_id}>
                 { &process.name }
             </option>
         }
     };
     html! {
         <div class="detail">
-            <label for="until-whose">{ WHOSE.say(language) }</label>
+            <label for="until-whose">{ PROCESS_LABEL.say(language) }</label>
             <select id="until-whose" {onchange}>{ for view.processes.iter().map(option) }</select>
         </div>
     }
 }
 
 /// Returns the distinct names of a process's state fields.
-fn labels(view: &View, whose: u32) -> Vec<String> {
+fn labels(view: &RunView, process_id: u32) -> Vec<String> {
     let mut labels: Vec<String> = Vec::new();
-    if let Some(process) = view.process(whose) {
+    if let Some(process) = view.process(process_id) {
         let fields = process.state.iter().chain(&process.stable).chain(&process.glance);
         for field in fields {
             if !labels.contains(&field.name) {
@@ -163,11 +163,11 @@ fn labels(view: &View, whose: u32) -> Vec<String> {
     labels
 }
 
-fn chosen(select: &NodeRef) -> String {
+fn selected_value(select: &NodeRef) -> String {
     select.cast::<HtmlSelectElement>().map(|select| select.value()).unwrap_or_default()
 }
 
-fn written(field: &NodeRef) -> String {
+fn trimmed_value(field: &NodeRef) -> String {
     let text = field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
     text.trim().to_owned()
 }

@@ -4,64 +4,64 @@
 
 mod news;
 
-use self::news::{News, news};
+use self::news::{ScriptEvent, script_events};
 use crate::platform::browser;
-use bivalent_wire::{Lane, Status, View};
+use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 
 /// The window event that makes an embed reread its options from the URL.
-pub const SETTINGS: &str = "bivalent-settings";
+pub const SETTINGS_EVENT: &str = "bivalent-settings";
 
 /// Emits an event for each change between two consecutive views.
-pub fn report(before: Option<&View>, after: &View) {
+pub fn emit_changes(before: Option<&RunView>, after: &RunView) {
     let step = after.step;
-    for item in news(before, after) {
+    for item in script_events(before, after) {
         match item {
-            News::Step => tell("step", &Moment::of(after)),
-            News::Verdict { lane, was } => {
-                let Lane { name: property, title, verdict, why, .. } = lane;
-                tell(
+            ScriptEvent::Step => emit_event("step", &RunPosition::of(after)),
+            ScriptEvent::Verdict { property: lane, was } => {
+                let PropertyStatus { name: property, title, verdict, why, .. } = lane;
+                emit_event(
                     "verdict",
                     &VerdictChange { step, property, title, verdict: *verdict, was, why },
                 );
             }
-            News::Decided { process, value } => {
-                tell("decided", &Decision { step, process, value });
+            ScriptEvent::Decided { process, value } => {
+                emit_event("decided", &Decision { step, process, value });
             }
         }
     }
 }
 
 /// Emits the `error` event.
-pub fn complain(message: &str) {
-    tell("error", &Problem { message });
+pub fn emit_error(message: &str) {
+    emit_event("error", &ErrorDetail { message });
 }
 
 /// Emits the `failed` event: the embed has no run to show.
-pub fn fail(message: &str) {
-    tell("failed", &Problem { message });
+pub fn emit_failed(message: &str) {
+    emit_event("failed", &ErrorDetail { message });
 }
 
 /// Emits the `size` event with the embed's preferred height in pixels.
-pub fn want_height(height: f64) {
-    tell("size", &Size { height });
+pub fn emit_height(height: f64) {
+    emit_event("size", &SizeDetail { height });
 }
 
-fn tell(event: &str, detail: &impl Serialize) {
-    browser::boot("tell", &[event.into(), to_script(detail)]);
+fn emit_event(event: &str, detail: &impl Serialize) {
+    browser::call_boot("tell", &[event.into(), to_js(detail)]);
 }
 
-pub fn to_script(value: &impl Serialize) -> JsValue {
+pub fn to_js(value: &impl Serialize) -> JsValue {
     // Converting strings and safe integers cannot fail.
     serde_wasm_bindgen::to_value(value).unwrap_or_default()
 }
 
 // The types of embed/element.d.ts.
 
-/// The position of a run: `Moment` in the embed API.
+/// The position of a run: `RunPosition` in the embed API.
 #[derive(Serialize)]
-pub struct Moment<'a> {
+pub struct RunPosition<'a> {
     step: u32,
     steps: u32,
     time: f64,
@@ -69,9 +69,9 @@ pub struct Moment<'a> {
     happened: &'a str,
 }
 
-impl<'a> Moment<'a> {
-    pub fn of(view: &'a View) -> Self {
-        let View { step, steps, now, quiescent, happened, .. } = view;
+impl<'a> RunPosition<'a> {
+    pub fn of(view: &'a RunView) -> Self {
+        let RunView { step, steps, now, quiescent, happened, .. } = view;
         Self { step: *step, steps: *steps, time: *now as f64, over: *quiescent, happened }
     }
 }
@@ -81,8 +81,8 @@ struct VerdictChange<'a> {
     step: u32,
     property: &'a str,
     title: &'a str,
-    verdict: Status,
-    was: Status,
+    verdict: VerdictStatus,
+    was: VerdictStatus,
     why: &'a str,
 }
 
@@ -94,11 +94,11 @@ struct Decision {
 }
 
 #[derive(Serialize)]
-struct Problem<'a> {
+struct ErrorDetail<'a> {
     message: &'a str,
 }
 
 #[derive(Serialize)]
-struct Size {
+struct SizeDetail {
     height: f64,
 }

@@ -1,14 +1,15 @@
 //! The "Break it from here" dialog, which runs the model checker to find a counterexample from the
 //! current step.
 
-use super::pool::{Crew, Progress, Quest};
-use crate::context::{Page, use_page};
-use crate::gallery::counterexample::{conviction, provoked};
-use crate::session::Handle;
-use crate::state::{Action, Asked, Dialog, LayoutAction, Shared, branch};
-use bivalent_wire::words::{Language, Phrase, grouped};
+use super::pool::{SearchProgress, SearchRequest, WorkerPool};
+use crate::context::{PageContext, use_page};
+use crate::gallery::counterexample::{bug_scenario, bug_scenario_hint};
+use crate::session::SessionHandle;
+use crate::state::{Dialog, IdentityRc, LayoutAction, OpenQuestion, PageAction, current_branch_id};
+use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{
-    Answer, Assumed, Command, Faults, Finding, ParameterView, Sought, Status, View,
+    Answer, Command, Counterexample, FaultBudget, ParameterView, RunView, SearchAssumptions,
+    SearchTarget, VerdictStatus,
 };
 use bivalent_wire::{phrase, say};
 use std::cell::RefCell;
@@ -20,7 +21,7 @@ const SEARCHING: Phrase = phrase!(
     "The computer looks for a run that breaks a property: at first messages are only late or lost, then ever more goes wrong.",
     "计算机正在寻找会破坏某个性质的运行：起初只让消息迟到或丢失，然后让越来越多的事出错。",
 );
-const IS_SETTLED: Phrase = phrase!(
+const SEARCHING_OTHER_DECISION: Phrase = phrase!(
     "The computer looks for a run in which another value is decided.",
     "计算机会寻找决定了另一个值的运行。",
 );
@@ -44,22 +45,22 @@ const LIMITS: Phrase = phrase!("Limit what may go wrong", "限制可以出错的
 const AT_MOST: Phrase = phrase!("At most", "最多");
 
 /// The maximum limit that the user can set for each kind of fault.
-const MOST: u8 = 12;
+const MAX_FAULTS: u8 = 12;
 
 /// The smaller process count to suggest. Most bugs already show with this many processes.
-const FEW: usize = 3;
+const FEW_PROCESSES: usize = 3;
 
 /// The number of steps by which "Search from a later step" advances.
-const AHEAD: u32 = 10;
+const LATER_STEPS: u32 = 10;
 
 /// The number of random searches after which a prepared counterexample is offered. Most seeded bugs
 /// are found sooner.
-const PATIENCE: u64 = 60;
+const SAMPLES_BEFORE_HINT: u64 = 60;
 
 /// A kind of fault: its label, and an accessor for its limit.
-type Kind = (Phrase, fn(&mut Faults) -> &mut u8);
+type FaultField = (Phrase, fn(&mut FaultBudget) -> &mut u8);
 
-const KINDS: [Kind; 4] = [
+const FAULT_FIELDS: [FaultField; 4] = [
     (phrase!("crashes", "次崩溃"), |faults| &mut faults.crashes),
     (phrase!("timeouts", "次超时"), |faults| &mut faults.timeouts),
     (phrase!("duplicated messages", "条重复的消息"), |faults| &mut faults.duplicates),
@@ -68,9 +69,9 @@ const KINDS: [Kind; 4] = [
 
 #[derive(PartialEq, Properties)]
 pub struct ExploreFormProps {
-    pub view: Shared<View>,
+    pub view: IdentityRc<RunView>,
     #[prop_or_default]
-    pub sought: Sought,
+    pub sought: SearchTarget,
 }
 
 /// Shows the progress of the search and suggests next steps.
@@ -78,41 +79,49 @@ pub struct ExploreFormProps {
 pub fn ExploreForm(props: &ExploreFormProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    let progress = use_state_eq(|| None::<Progress>);
-    let crew = use_mut_ref(|| None::<Crew>);
-    let limits = use_state_eq(|| None::<Faults>);
+    let progress = use_state_eq(|| None::<SearchProgress>);
+    let pool = use_mut_ref(|| None::<WorkerPool>);
+    let limits = use_state_eq(|| None::<FaultBudget>);
     let search = {
-        let (session, crew, progress) = (page.session.clone(), crew.clone(), progress.setter());
-        let (link, step, sought) = (props.view.link.clone(), props.view.step, props.sought);
+        let (session, pool, progress) = (page.session.clone(), pool.clone(), progress.setter());
+        let (link, step, goal) = (props.view.link.clone(), props.view.step, props.sought);
         let limits = *limits;
         Callback::from(move |()| {
             session.pause();
-            let (link, assumed) = (link.clone(), Assumed::default());
-            let quest = Quest { link, step, sought, limits, assumed, rounds: None, language };
+            let (link, assumed) = (link.clone(), SearchAssumptions::default());
+            let request =
+                SearchRequest { link, step, goal, limits, assumed, rounds: None, language };
             let (session, progress) = (session.clone(), progress.clone());
-            let tell = Callback::from(move |news: Progress| {
-                let finding = news.search.finding().filter(|_| !news.is_going).cloned();
+            let on_progress = Callback::from(move |news: SearchProgress| {
+                let finding = news.search.counterexample().filter(|_| !news.is_running).cloned();
                 progress.set(Some(news));
                 if let Some(finding) = finding {
-                    show(&session, step, finding);
+                    play_finding(&session, step, finding);
                 }
             });
-            crew.replace(Some(Crew::start(quest, tell)));
+            pool.replace(Some(WorkerPool::start(request, on_progress)));
         })
     };
     // A search for a violation, or one with limits, starts immediately and restarts when the run
     // changes.
-    let broken = props.view.lanes.iter().find(|lane| lane.verdict == Status::Violated);
-    let broken = broken.filter(|_| props.sought == Sought::Violation);
-    let is_off = page.session.state().course.asked.as_ref().is_some_and(Asked::forbids_search);
-    let is_wanted =
-        !is_off && (limits.is_some() || props.sought == Sought::Violation && broken.is_none());
-    let place = (props.view.link.clone(), *limits, is_wanted);
-    use_effect_with(place, {
-        let (search, crew, progress) = (search.clone(), crew.clone(), progress.setter());
+    let violated =
+        props.view.lanes.iter().find(|property| property.verdict == VerdictStatus::Violated);
+    let violated = violated.filter(|_| props.sought == SearchTarget::Violation);
+    let is_off = page
+        .session
+        .state()
+        .course
+        .open_question
+        .as_ref()
+        .is_some_and(OpenQuestion::forbids_search);
+    let is_wanted = !is_off
+        && (limits.is_some() || props.sought == SearchTarget::Violation && violated.is_none());
+    let deps = (props.view.link.clone(), *limits, is_wanted);
+    use_effect_with(deps, {
+        let (search, pool, progress) = (search.clone(), pool.clone(), progress.setter());
         move |(_, _, is_wanted)| {
             // Cancel the previous search, whose results would start from another step.
-            crew.replace(None);
+            pool.replace(None);
             progress.set(None);
             if *is_wanted {
                 search.emit(());
@@ -120,21 +129,21 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
         }
     });
     let stop = {
-        let (crew, progress) = (crew.clone(), progress.clone());
+        let (pool, progress) = (pool.clone(), progress.clone());
         Callback::from(move |_: MouseEvent| {
-            crew.replace(None);
-            let stopped = (*progress).clone().map(|it| Progress { is_going: false, ..it });
+            pool.replace(None);
+            let stopped = (*progress).clone().map(|it| SearchProgress { is_running: false, ..it });
             progress.set(stopped);
         })
     };
-    let is_going = crew.borrow().is_some() && progress.as_ref().is_none_or(|it| it.is_going);
+    let is_running = pool.borrow().is_some() && progress.as_ref().is_none_or(|it| it.is_running);
     let about = match props.sought {
-        Sought::Violation => SEARCHING,
-        Sought::DecisionOtherThan(_) => IS_SETTLED,
+        SearchTarget::Violation => SEARCHING,
+        SearchTarget::DecisionOtherThan(_) => SEARCHING_OTHER_DECISION,
     };
     let (begin, word) = (
         search.reform(|_: MouseEvent| ()),
-        match (&*progress, broken) {
+        match (&*progress, violated) {
             (Some(_), _) => AGAIN,
             (None, Some(_)) => SOMETHING_ELSE,
             (None, None) => SEARCH,
@@ -145,26 +154,26 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
     }
     html! {
         <div class="explore">
-            if let Some(lane) = broken {
-                <p>{ already(&lane.title, language) }</p>
+            if let Some(property) = violated {
+                <p>{ already_violated(&property.title, language) }</p>
             }
-            if broken.is_none() || progress.is_some() {
+            if violated.is_none() || progress.is_some() {
                 <p>{ about.say(language) }</p>
             }
-            <div role="status">{ for progress.as_ref().map(|it| so_far(page, props, it)) }</div>
-            if is_going {
+            <div role="status">{ for progress.as_ref().map(|it| progress_report(page, props, it)) }</div>
+            if is_running {
                 <button type="button" class="deed" onclick={stop}>{ STOP.say(language) }</button>
             } else {
-                { next(page, props) }
+                { suggestions(page, props) }
                 <button type="button" class="deed" onclick={begin}>{ word.say(language) }</button>
             }
-            { for progress.as_ref().and_then(|it| prepared(page, props, it)) }
-            <Limits limits={*limits} onset={Callback::from(move |chosen| limits.set(Some(chosen)))} />
+            { for progress.as_ref().and_then(|it| prepared_counterexample(page, props, it)) }
+            <FaultLimits limits={*limits} onset={Callback::from(move |chosen| limits.set(Some(chosen)))} />
         </div>
     }
 }
 
-fn already(title: &str, language: Language) -> String {
+fn already_violated(title: &str, language: Language) -> String {
     say!(
         language,
         "Here {title} is already violated. A search looks only at the other properties.",
@@ -174,7 +183,7 @@ fn already(title: &str, language: Language) -> String {
 
 /// Explains a counterexample: why the property fails, the faults it needs and the rule that would
 /// have prevented it.
-pub fn explained(finding: &Finding, language: Language) -> String {
+pub fn explain_finding(finding: &Counterexample, language: Language) -> String {
     let late = finding.faults.is_empty().then(|| MESSAGES_LATE.say(language).to_owned());
     let parts = [finding.why.clone()].into_iter().chain(late).chain(finding.faults.clone());
     let parts = parts.chain(finding.prevented(language)).collect::<Vec<_>>();
@@ -182,23 +191,23 @@ pub fn explained(finding: &Finding, language: Language) -> String {
 }
 
 /// Plays a counterexample from the step at which the search started.
-pub fn show(session: &Handle, start: u32, finding: Finding) {
+pub fn play_finding(session: &SessionHandle, start: u32, finding: Counterexample) {
     session.dispatch(LayoutAction::Close);
     let (act, shown) = (finding.way.clone(), session.clone());
-    session.ask_for(Command::Act { act }, move |answer| {
+    session.request_then(Command::Act { act }, move |answer| {
         if let Answer::View(view) = answer {
-            shown.dispatch(Action::Found(branch(view), finding));
+            shown.dispatch(PageAction::Found(current_branch_id(view), finding));
         }
     });
     session.play_from(Some(start));
 }
 
 /// A button that plays a trace that gets stuck.
-fn watch(page: &Page, props: &ExploreFormProps, way: &str) -> Html {
-    let (session, start, way) = (page.session.clone(), props.view.step, way.to_owned());
+fn watch_stuck_button(page: &PageContext, props: &ExploreFormProps, trace: &str) -> Html {
+    let (session, start, trace) = (page.session.clone(), props.view.step, trace.to_owned());
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(LayoutAction::Close);
-        session.act(way.clone());
+        session.intervene(trace.clone());
         session.play_from(Some(start));
     });
     html! {
@@ -207,21 +216,25 @@ fn watch(page: &Page, props: &ExploreFormProps, way: &str) -> Html {
 }
 
 /// The progress of the search, and the cases that it has ruled out.
-fn so_far(page: &Page, props: &ExploreFormProps, progress: &Progress) -> Html {
+fn progress_report(
+    page: &PageContext,
+    props: &ExploreFormProps,
+    progress: &SearchProgress,
+) -> Html {
     let language = page.language;
-    if let Some(why) = &progress.refused {
+    if let Some(why) = &progress.error {
         return html! { <p>{ why }</p> };
     }
-    let stuck = progress.search.stuck().filter(|_| !progress.is_going);
-    let configurations = grouped(progress.search.configurations());
+    let stuck = progress.search.stuck().filter(|_| !progress.is_running);
+    let configurations = group_digits(progress.search.configurations());
     html! {
         <>
-            if progress.search.finding().is_some() {
+            if progress.search.counterexample().is_some() {
                 <p>{ SHORTER.say(language) }</p>
             } else {
-                <p>{ progress.search.told(language) }</p>
+                <p>{ progress.search.describe(language) }</p>
             }
-            { for stuck.map(|way| watch(page, props, way)) }
+            { for stuck.map(|trace| watch_stuck_button(page, props, trace)) }
             <p class="quiet">
                 { say!(language, "{configurations} configurations so far.", "已检查 {configurations} 个配置。") }
             </p>
@@ -231,19 +244,27 @@ fn so_far(page: &Page, props: &ExploreFormProps, progress: &Progress) -> Html {
 
 /// Offers the prepared counterexample of the enabled bug, once the search has taken long or ended
 /// without a result.
-fn prepared(page: &Page, props: &ExploreFormProps, progress: &Progress) -> Option<Html> {
-    let is_early = progress.is_going && progress.search.samples() < PATIENCE;
-    if is_early || props.sought != Sought::Violation || progress.search.finding().is_some() {
+fn prepared_counterexample(
+    page: &PageContext,
+    props: &ExploreFormProps,
+    progress: &SearchProgress,
+) -> Option<Html> {
+    let is_early = progress.is_running && progress.search.samples() < SAMPLES_BEFORE_HINT;
+    if is_early
+        || props.sought != SearchTarget::Violation
+        || progress.search.counterexample().is_some()
+    {
         return None;
     }
     let (gallery, view) = (page.session.state().gallery.clone()?, &props.view);
-    let shown = view.parameters.iter().find_map(|one| conviction(&gallery, &view.protocol, one))?;
-    Some(provoked(page, shown))
+    let shown =
+        view.parameters.iter().find_map(|one| bug_scenario(&gallery, &view.protocol, one))?;
+    Some(bug_scenario_hint(page, shown))
 }
 
 /// Suggestions for when the search has found no counterexample.
-fn next(page: &Page, props: &ExploreFormProps) -> Html {
-    if props.sought != Sought::Violation {
+fn suggestions(page: &PageContext, props: &ExploreFormProps) -> Html {
+    if props.sought != SearchTarget::Violation {
         return html! {};
     }
     let (view, language) = (&props.view, page.language);
@@ -255,7 +276,7 @@ fn next(page: &Page, props: &ExploreFormProps) -> Html {
     };
     let is_variant = |one: &ParameterView| one.name == "bug" && one.value == one.usual;
     let session = page.session.clone();
-    let (seek, advance, later) = (session.clone(), session.clone(), view.step + AHEAD);
+    let (seek, advance, later) = (session.clone(), session.clone(), view.step + LATER_STEPS);
     let fewer = session.clone();
     html! {
         <p class="next">
@@ -265,10 +286,10 @@ fn next(page: &Page, props: &ExploreFormProps) -> Html {
             if !view.quiescent {
                 { button(LATER, Rc::new(move || advance.seek(later))) }
             }
-            if view.processes.len() > FEW && view.parameters.iter().any(|one| one.name == "n" && one.low <= FEW as u64) {
+            if view.processes.len() > FEW_PROCESSES && view.parameters.iter().any(|one| one.name == "n" && one.low <= FEW_PROCESSES as u64) {
                 { button(FEWER, Rc::new(move || {
-                    let (parameter, value) = ("n".to_owned(), FEW.to_string());
-                    fewer.carry_out(Command::Set { parameter, value });
+                    let (parameter, value) = ("n".to_owned(), FEW_PROCESSES.to_string());
+                    fewer.execute(Command::Set { parameter, value });
                 })) }
             }
             if view.parameters.iter().any(is_variant) {
@@ -279,36 +300,36 @@ fn next(page: &Page, props: &ExploreFormProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct LimitsProps {
-    limits: Option<Faults>,
-    onset: Callback<Faults>,
+struct FaultLimitsProps {
+    limits: Option<FaultBudget>,
+    onset: Callback<FaultBudget>,
 }
 
 /// A form for the fault budget.
 #[component]
-fn Limits(props: &LimitsProps) -> Html {
+fn FaultLimits(props: &FaultLimitsProps) -> Html {
     let language = use_page().language;
     let chosen = use_mut_ref(|| {
-        props.limits.unwrap_or(Faults { crashes: 1, timeouts: 1, ..Faults::default() })
+        props.limits.unwrap_or(FaultBudget { crashes: 1, timeouts: 1, ..FaultBudget::default() })
     });
-    let limit = |(word, field): &Kind| {
+    let limit = |(word, field): &FaultField| {
         let (field, chosen) = (*field, chosen.clone());
         let value = *field(&mut chosen.borrow_mut());
         let oninput = Callback::from(move |event: InputEvent| {
             let input = event.target_dyn_into::<HtmlInputElement>();
             if let Some(value) = input.and_then(|input| input.value().parse::<u8>().ok()) {
-                *field(&mut chosen.borrow_mut()) = value.min(MOST);
+                *field(&mut chosen.borrow_mut()) = value.min(MAX_FAULTS);
             }
         });
         html! {
             <label class="limit">
-                <input type="number" min="0" max={MOST.to_string()} value={value.to_string()} {oninput} />
+                <input type="number" min="0" max={MAX_FAULTS.to_string()} value={value.to_string()} {oninput} />
                 { word.say(language) }
             </label>
         }
     };
     let onsubmit = {
-        let (chosen, onset): (Rc<RefCell<Faults>>, _) = (chosen.clone(), props.onset.clone());
+        let (chosen, onset): (Rc<RefCell<FaultBudget>>, _) = (chosen.clone(), props.onset.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             onset.emit(*chosen.borrow());
@@ -319,7 +340,7 @@ fn Limits(props: &LimitsProps) -> Html {
             <summary>{ LIMITS.say(language) }</summary>
             <form {onsubmit}>
                 <p>{ AT_MOST.say(language) }</p>
-                <div class="limits">{ for KINDS.iter().map(limit) }</div>
+                <div class="limits">{ for FAULT_FIELDS.iter().map(limit) }</div>
                 <button class="deed">{ SEARCH.say(language) }</button>
             </form>
         </details>
@@ -331,11 +352,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_kind_of_fault_has_its_own_number() {
-        let mut faults = Faults::default();
-        for (nth, (_, field)) in KINDS.iter().enumerate() {
+    fn each_fault_field_sets_its_own_limit() {
+        let mut faults = FaultBudget::default();
+        for (nth, (_, field)) in FAULT_FIELDS.iter().enumerate() {
             *field(&mut faults) = nth as u8 + 1;
         }
-        assert_eq!(faults, Faults { crashes: 1, timeouts: 2, duplicates: 3, lies: 4 });
+        assert_eq!(faults, FaultBudget { crashes: 1, timeouts: 2, duplicates: 3, lies: 4 });
     }
 }

@@ -2,29 +2,31 @@
 //! the open run.
 
 use crate::platform::browser;
-use crate::platform::client::Connection;
-use bivalent_wire::widening::Widening;
+use crate::platform::client::WorkerConnection;
+use bivalent_wire::widening::SearchPortfolio;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Answer, Assumed, Command, Faults, Request, Response, Sought};
+use bivalent_wire::{
+    Answer, Command, FaultBudget, Request, Response, SearchAssumptions, SearchTarget,
+};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use yew::Callback;
 
 /// The maximum number of workers. A round uses up to 150 MB, and the page's budget is 500 MB, or
 /// 200 MB on a phone.
-const MOST: u32 = 3;
-const MOST_ON_A_PHONE: u32 = 1;
+const MAX_WORKERS: u32 = 3;
+const MAX_WORKERS_ON_PHONE: u32 = 1;
 
 /// The parameters of a search.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Quest {
+pub struct SearchRequest {
     /// The link of the run. The search starts at its step `step`.
     pub link: String,
     pub step: u32,
-    pub sought: Sought,
+    pub goal: SearchTarget,
     /// The fault budget, if the user set one.
-    pub limits: Option<Faults>,
-    pub assumed: Assumed,
+    pub limits: Option<FaultBudget>,
+    pub assumed: SearchAssumptions,
     /// The number of rounds after which the search is cut off.
     pub rounds: Option<u32>,
     pub language: Language,
@@ -32,47 +34,50 @@ pub struct Quest {
 
 /// The state of a portfolio search.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Progress {
-    pub search: Widening,
+pub struct SearchProgress {
+    pub search: SearchPortfolio,
     /// The error that stopped the search, if any.
-    pub refused: Option<String>,
+    pub error: Option<String>,
     /// True until the search finishes or fails.
-    pub is_going: bool,
+    pub is_running: bool,
 }
 
 /// The workers of one search. They terminate when it ends or when the pool is dropped.
-pub struct Crew(Rc<RefCell<Work>>);
+pub struct WorkerPool(Rc<RefCell<PoolState>>);
 
-struct Work {
-    quest: Quest,
-    progress: Progress,
-    engines: Vec<Connection>,
-    tell: Callback<Progress>,
+struct PoolState {
+    request: SearchRequest,
+    progress: SearchProgress,
+    workers: Vec<WorkerConnection>,
+    on_progress: Callback<SearchProgress>,
 }
 
-impl Crew {
+impl WorkerPool {
     /// Starts one worker per processor, up to the maximum for the device.
-    pub fn start(quest: Quest, tell: Callback<Progress>) -> Self {
-        let mut search = Widening::new(quest.sought, quest.limits);
-        if let Some(rounds) = quest.rounds {
+    pub fn start(request: SearchRequest, on_progress: Callback<SearchProgress>) -> Self {
+        let mut search = SearchPortfolio::new(request.goal, request.limits);
+        if let Some(rounds) = request.rounds {
             search = search.with_rounds(rounds);
         }
-        let progress = Progress { search, refused: None, is_going: true };
-        let work = Work { quest, progress, engines: Vec::new(), tell };
-        let crew = Self(Rc::new(RefCell::new(work)));
-        let most = if browser::coarse() { MOST_ON_A_PHONE } else { MOST };
-        (0..browser::processors().clamp(1, most)).for_each(|_| crew.hire());
-        crew
+        let progress = SearchProgress { search, error: None, is_running: true };
+        let work = PoolState { request, progress, workers: Vec::new(), on_progress };
+        let pool = Self(Rc::new(RefCell::new(work)));
+        let most = if browser::has_coarse_pointer() { MAX_WORKERS_ON_PHONE } else { MAX_WORKERS };
+        (0..browser::processor_count().clamp(1, most)).for_each(|_| pool.spawn_worker());
+        pool
     }
 
-    fn hire(&self) {
-        let place = self.0.borrow().engines.len();
+    fn spawn_worker(&self) {
+        let index = self.0.borrow().workers.len();
         let (hearing, failing) = (Rc::downgrade(&self.0), Rc::downgrade(&self.0));
-        let hear = move |response| with(&hearing, |work| work.hear(place, response));
-        let fail = move |message: String| with(&failing, |work| work.refuse(message.clone()));
-        let Some(engine) = Connection::open(hear, fail) else { return };
+        let hear =
+            move |response| update_pool(&hearing, |work| work.handle_response(index, response));
+        let fail = move |message: String| {
+            update_pool(&failing, |work| work.stop_with_error(message.clone()))
+        };
+        let Some(engine) = WorkerConnection::open(hear, fail) else { return };
         let mut work = self.0.borrow_mut();
-        let Quest { link, step, assumed, language, .. } = work.quest.clone();
+        let SearchRequest { link, step, assumed, language, .. } = work.request.clone();
         for command in [
             Command::Speak { language },
             Command::Open { link },
@@ -81,47 +86,49 @@ impl Crew {
         ] {
             engine.send(&Request { id: 0, command, lacks: None });
         }
-        work.engines.push(engine);
-        work.go_on(place);
+        work.workers.push(engine);
+        work.assign_round(index);
     }
 }
 
 /// Updates the pool's state and reports the progress, unless the pool has been dropped.
-fn with(work: &Weak<RefCell<Work>>, change: impl FnOnce(&mut Work)) {
+fn update_pool(work: &Weak<RefCell<PoolState>>, change: impl FnOnce(&mut PoolState)) {
     let Some(work) = work.upgrade() else { return };
     change(&mut work.borrow_mut());
-    let (tell, progress) = {
+    let (on_progress, progress) = {
         let work = work.borrow();
-        (work.tell.clone(), work.progress.clone())
+        (work.on_progress.clone(), work.progress.clone())
     };
-    if !progress.is_going {
+    if !progress.is_running {
         // A worker must not be dropped inside its own message handler.
-        let engines = std::mem::take(&mut work.borrow_mut().engines);
-        browser::after(0, move || drop(engines));
+        let engines = std::mem::take(&mut work.borrow_mut().workers);
+        browser::set_timeout(0, move || drop(engines));
     }
-    tell.emit(progress);
+    on_progress.emit(progress);
 }
 
-impl Work {
-    fn hear(&mut self, engine: usize, response: Response) {
+impl PoolState {
+    fn handle_response(&mut self, engine: usize, response: Response) {
         match response.answer {
-            Answer::Searched(searched) => self.progress.search.hear(response.id, *searched),
-            Answer::Error { message } => return self.refuse(message),
+            Answer::Searched(searched) => {
+                self.progress.search.record_result(response.id, *searched)
+            }
+            Answer::Error { message } => return self.stop_with_error(message),
             _ => return,
         }
-        self.progress.is_going &= !self.progress.search.is_over();
-        self.go_on(engine);
+        self.progress.is_running &= !self.progress.search.is_over();
+        self.assign_round(engine);
     }
 
-    fn refuse(&mut self, why: String) {
-        self.progress.refused = Some(why);
-        self.progress.is_going = false;
+    fn stop_with_error(&mut self, why: String) {
+        self.progress.error = Some(why);
+        self.progress.is_running = false;
     }
 
     /// Sends the next round to a worker.
-    fn go_on(&mut self, engine: usize) {
-        let (Some(engine), sought) = (self.engines.get(engine), self.quest.sought) else { return };
-        if let Some((id, round)) = self.progress.search.hand_out() {
+    fn assign_round(&mut self, engine: usize) {
+        let (Some(engine), sought) = (self.workers.get(engine), self.request.goal) else { return };
+        if let Some((id, round)) = self.progress.search.next_round() {
             engine.send(&Request { id, command: Command::Search { sought, round }, lacks: None });
         }
     }

@@ -1,15 +1,15 @@
 //! Keeps the URL and the browser history in sync with the open run or lesson, and saves the run's
 //! branches under its link.
 
-use super::{Handle, layout, lesson};
+use super::{SessionHandle, layout, lesson};
 use crate::platform::browser;
-use crate::state::reading::asked;
-use crate::state::{CourseAction, Reading};
+use crate::state::reading::lesson_from_url;
+use crate::state::{CourseAction, OpenLesson};
 use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 
 /// The time for which the link must be stable before it is written to the address bar.
-const ADDRESS_MS: i32 = 300;
+const URL_DEBOUNCE_MS: i32 = 300;
 
 /// The query parameters that name a lesson and its beat.
 const LESSON: &str = "lesson";
@@ -23,32 +23,32 @@ const NO_LESSON: [(&str, Option<&str>); 4] =
 /// menu or maximized view adds an entry with an odd number, so that the Back button closes it and
 /// stays on the same document.
 #[derive(Default)]
-pub(super) struct Address {
+pub(super) struct UrlState {
     /// The fragment that the page wrote or opened last.
     pub written: RefCell<String>,
     /// The link of the fallback run that is shown because the URL could not be opened.
-    pub substitute: RefCell<String>,
+    pub fallback_link: RefCell<String>,
     /// Counts scheduled writes. Only the latest one takes effect.
     writes: Cell<u32>,
     entry: Cell<u32>,
 }
 
-impl Handle {
+impl SessionHandle {
     /// Writes `link` to the address bar once it has stopped changing.
-    pub(crate) fn write_later(&self, link: String) {
+    pub(crate) fn schedule_url_update(&self, link: String) {
         // An embed has no visible address bar and no storage.
-        if browser::is_embedded() || link == *self.address.substitute.borrow() {
+        if browser::is_embedded() || link == *self.address.fallback_link.borrow() {
             return;
         }
-        self.address.substitute.borrow_mut().clear();
+        self.address.fallback_link.borrow_mut().clear();
         let turn = self.next_write();
         let (session, before) = (self.clone(), browser::fragment());
-        browser::after(ADDRESS_MS, move || {
+        browser::set_timeout(URL_DEBOUNCE_MS, move || {
             let now = browser::fragment();
             // The user has just entered another URL, which is about to be opened.
             let is_left = now != before && now != *session.address.written.borrow();
             if session.address.writes.get() == turn && !is_left {
-                session.write(&link);
+                session.write_url(&link);
             }
         });
     }
@@ -59,10 +59,10 @@ impl Handle {
         turn
     }
 
-    fn write(&self, link: &str) {
+    fn write_url(&self, link: &str) {
         let state = self.state();
         // While a question is open, the URL stays that of the question, so a reload restarts it.
-        if state.course.asked.is_some() || link == *self.address.substitute.borrow() {
+        if state.course.open_question.is_some() || link == *self.address.fallback_link.borrow() {
             return;
         }
         // The worker is about to hold another document, which must not be saved under this link.
@@ -70,49 +70,49 @@ impl Handle {
             return;
         }
         // While a lesson is open, the URL stays that of the lesson.
-        if state.course.reading.is_none() && link != browser::fragment() {
-            browser::replace_address(link, self.address.entry.get());
-            self.take_note();
+        if state.course.open_lesson.is_none() && link != browser::fragment() {
+            browser::replace_url(link, self.address.entry.get());
+            self.remember_fragment();
         }
-        self.keep();
+        self.save_branches();
     }
 
     /// Records the current fragment as the open one.
-    fn take_note(&self) {
+    fn remember_fragment(&self) {
         // Read it back, because the browser may escape characters differently.
         *self.address.written.borrow_mut() = browser::fragment();
     }
 
     /// Saves the run's branch tree under the current fragment.
-    fn keep(&self) {
+    fn save_branches(&self) {
         if self.state().view().is_none() {
             return;
         }
         let (session, link) = (self.clone(), browser::fragment());
-        self.ask_for(Command::Keep, move |answer| {
+        self.request_then(Command::Keep, move |answer| {
             if let Answer::Kept(tree) = answer {
-                session.shelf.borrow_mut().keep(&link, tree.clone());
+                session.saved_runs.borrow_mut().save(&link, tree.clone());
             }
         });
     }
 
     /// Pushes a history entry for `link`, so that the Back button returns to the current document.
     pub(super) fn push_run(&self, link: &str) {
-        self.push(&browser::address_with(&NO_LESSON, link));
+        self.push(&browser::url_with(&NO_LESSON, link));
     }
 
     /// Writes the address and saves the open run at once. Call this before the worker opens another document.
     pub(super) fn save(&self) {
         self.next_write();
         if let Some(link) = self.state().link().cloned() {
-            self.write(&link);
+            self.write_url(&link);
         }
     }
 
     /// Adds a history entry for a document that the worker has already opened; `save` must have preceded that.
     pub(super) fn push_opened(&self, link: &str) {
         self.next_write();
-        self.push_entry(&browser::address_with(&NO_LESSON, link));
+        self.push_entry(&browser::url_with(&NO_LESSON, link));
     }
 
     fn push(&self, address: &str) {
@@ -123,94 +123,94 @@ impl Handle {
     fn push_entry(&self, address: &str) {
         let next = (self.address.entry.get() | 1) + 1;
         self.address.entry.set(next);
-        browser::push_address(address, next);
-        self.take_note();
+        browser::push_url(address, next);
+        self.remember_fragment();
     }
 
     /// Writes the URL of a lesson's beat. All beats of a lesson share one history entry.
-    pub fn write_beat(&self, lesson: &str, beat: usize) {
+    pub fn write_lesson_url(&self, lesson: &str, beat: usize) {
         let number = (beat + 1).to_string();
         let changes = [(LESSON, Some(lesson)), (BEAT, Some(&*number))];
-        let address = browser::address_with(&changes, "");
+        let address = browser::url_with(&changes, "");
         match browser::query(LESSON).as_deref() == Some(lesson) {
-            true => browser::replace_address(&address, self.address.entry.get()),
+            true => browser::replace_url(&address, self.address.entry.get()),
             false => self.push(&address),
         }
-        self.take_note();
+        self.remember_fragment();
     }
 
     /// Replaces the URL of a closed lesson with the run's link.
-    pub fn write_run(&self) {
+    pub fn write_run_url(&self) {
         let link = self.state().link().cloned().unwrap_or_default();
-        let address = browser::address_with(&NO_LESSON, &link);
-        browser::replace_address(&address, self.address.entry.get());
-        self.take_note();
+        let address = browser::url_with(&NO_LESSON, &link);
+        browser::replace_url(&address, self.address.entry.get());
+        self.remember_fragment();
     }
 
     /// Sets a query parameter in the URL.
     pub(super) fn write_query(&self, name: &str, value: &str) {
-        let address = browser::address_with(&[(name, Some(value))], &browser::fragment());
-        browser::replace_address(&address, self.address.entry.get());
+        let address = browser::url_with(&[(name, Some(value))], &browser::fragment());
+        browser::replace_url(&address, self.address.entry.get());
     }
 
     /// Pushes the extra history entry when a dialog, menu or maximized view opens.
-    pub fn cover(&self, is_covered: bool) {
+    pub fn set_covered(&self, is_covered: bool) {
         let entry = self.address.entry.get();
         // The odd entry is still there if the last one was closed without the Back button.
         if is_covered && entry.is_multiple_of(2) {
             self.address.entry.set(entry + 1);
-            browser::push_address(&browser::address_with(&[], &browser::fragment()), entry + 1);
+            browser::push_url(&browser::url_with(&[], &browser::fragment()), entry + 1);
         }
     }
 
     /// Numbers the page's first history entry.
     pub(super) fn begin_history(&self) {
-        let entry = browser::entry().unwrap_or_default();
+        let entry = browser::history_entry().unwrap_or_default();
         self.address.entry.set(entry);
-        browser::replace_address(&browser::address_with(&[], &browser::fragment()), entry);
+        browser::replace_url(&browser::url_with(&[], &browser::fragment()), entry);
     }
 
     /// Handles history navigation and manual edits of the URL.
-    pub fn follow_address(&self) {
+    pub fn handle_navigation(&self) {
         let before = self.address.entry.get();
-        let Some(now) = browser::entry() else {
+        let Some(now) = browser::history_entry() else {
             let next = (before | 1) + 1;
             self.address.entry.set(next);
-            let address = browser::address_with(&NO_LESSON, &browser::fragment());
-            browser::replace_address(&address, next);
-            return self.open_address();
+            let address = browser::url_with(&NO_LESSON, &browser::fragment());
+            browser::replace_url(&address, next);
+            return self.open_url();
         };
         self.address.entry.set(now);
         if now != before ^ 1 {
-            return self.open_address();
+            return self.open_url();
         }
         let is_back = now < before;
-        if is_back && !layout::close_top(self) {
+        if is_back && !layout::close_topmost(self) {
             return browser::go_back();
         }
         // This is the same run, but the entry's link may be out of date.
         if let Some(link) = self.state().link().cloned() {
-            self.write(&link);
+            self.write_url(&link);
         }
     }
 
     /// Opens the lesson or run named in the URL, unless it is already open.
-    fn open_address(&self) {
+    fn open_url(&self) {
         let state = self.state();
-        if let Some(Reading { id, beat, .. }) = asked() {
-            let open = state.course.reading.as_ref().map(|reading| (&reading.id, reading.beat));
+        if let Some(OpenLesson { id, beat, .. }) = lesson_from_url() {
+            let open = state.course.open_lesson.as_ref().map(|reading| (&reading.id, reading.beat));
             if open != Some((&id, beat)) {
-                lesson::begin(self, &id, beat);
+                lesson::open_lesson(self, &id, beat);
             }
             return;
         }
         let fragment = browser::fragment();
-        if state.course.reading.is_none() && fragment == *self.address.written.borrow() {
+        if state.course.open_lesson.is_none() && fragment == *self.address.written.borrow() {
             return;
         }
-        self.dispatch(CourseAction::Read(None));
-        self.take_note();
-        self.open_kept(fragment);
+        self.dispatch(CourseAction::SetLesson(None));
+        self.remember_fragment();
+        self.open_fragment(fragment);
     }
 
     /// Returns the link of the open document, or the URL fragment if none is open yet.

@@ -1,8 +1,8 @@
 //! Imports runs and histories from a file picker, drag and drop, or the clipboard.
 
-use super::Handle;
+use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::Action;
+use crate::state::PageAction;
 use bivalent_wire as wire;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -12,7 +12,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{ClipboardEvent, DragEvent, Element, File};
 
 /// The maximum size of a file to open, in bytes. The worker has the same limit.
-const MOST: f64 = 32.0 * 1024.0 * 1024.0;
+const MAX_FILE_BYTES: f64 = 32.0 * 1024.0 * 1024.0;
 
 const TOO_LARGE: Phrase = phrase!(
     "This file is too large for a run, which has at most 32 MiB.",
@@ -21,23 +21,23 @@ const TOO_LARGE: Phrase = phrase!(
 const UNREADABLE: Phrase = phrase!("This file could not be read.", "无法读取这个文件。");
 
 /// Opens an exported run from a file. On failure, `on_error` receives the reason.
-pub fn open(session: &Handle, file: File, refused: impl FnOnce(&str) + 'static) {
+pub fn open(session: &SessionHandle, file: File, on_error: impl FnOnce(&str) + 'static) {
     let (session, language) = (session.clone(), session.state().language);
-    if file.size() > MOST {
-        return refused(TOO_LARGE.say(language));
+    if file.size() > MAX_FILE_BYTES {
+        return on_error(TOO_LARGE.say(language));
     }
     spawn_local(async move {
         let bytes = JsFuture::from(file.array_buffer()).await.ok();
         let text = bytes.map(|bytes| wire::decode_lossy(Uint8Array::new(&bytes).to_vec()));
         match text {
-            Some(text) => session.import(text, refused),
-            None => refused(UNREADABLE.say(language)),
+            Some(text) => session.import(text, on_error),
+            None => on_error(UNREADABLE.say(language)),
         }
     });
 }
 
 /// Listens for dropped files, and for runs pasted outside of text fields.
-pub fn listen(session: &Handle) {
+pub fn listen(session: &SessionHandle) {
     browser::on("dragover", |event: DragEvent| {
         if has_files(&event) {
             event.prevent_default();
@@ -52,7 +52,7 @@ pub fn listen(session: &Handle) {
         let files = event.data_transfer().and_then(|transfer| transfer.files());
         if let Some(file) = files.and_then(|files| files.get(0)) {
             let session = dropping.clone();
-            open(&dropping, file, move |why| complain_of(&session, why));
+            open(&dropping, file, move |why| report_read_error(&session, why));
         }
     });
     let pasting = session.clone();
@@ -61,7 +61,7 @@ pub fn listen(session: &Handle) {
         let in_field =
             field.is_some_and(|it| it.closest("input, textarea").is_ok_and(|it| it.is_some()));
         let text = event.clipboard_data().and_then(|data| data.get_data("text/plain").ok());
-        let text = text.filter(|text| !in_field && is_a_run(text));
+        let text = text.filter(|text| !in_field && looks_importable(text));
         if let Some(text) = text {
             event.prevent_default();
             pasting.import(text, |_| {});
@@ -70,15 +70,15 @@ pub fn listen(session: &Handle) {
 }
 
 /// Shows errors from reading the file. The session already shows the worker's errors.
-fn complain_of(session: &Handle, why: &str) {
+fn report_read_error(session: &SessionHandle, why: &str) {
     let language = session.state().language;
     if [TOO_LARGE, UNREADABLE].iter().any(|phrase| phrase.say(language) == why) {
-        session.dispatch(Action::Complain(why.to_owned()));
+        session.dispatch(PageAction::ShowToast(why.to_owned()));
     }
 }
 
 /// Returns true if `text` looks like a run or a recorded history. Other pasted text is ignored.
-fn is_a_run(text: &str) -> bool {
+fn looks_importable(text: &str) -> bool {
     let signs = ["\"bivalent-", "\"operations\"", ":process", "\"process\"", ":invoke"];
     signs.iter().any(|sign| text.contains(sign))
         || text.trim().lines().count() == 1 && (text.contains("#v1/") || text.contains("#v1z/"))

@@ -1,29 +1,29 @@
 //! Layout changes that keys, buttons and the browser's Back button share.
 
-use super::Handle;
+use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::{LayoutAction, Place, SelectionAction, State};
+use crate::state::{LayoutAction, PageState, Pane, SelectionAction};
 
 /// Closes the topmost dialog, menu, panel or maximized view. Returns false if none is open.
-pub fn close_top(session: &Handle) -> bool {
+pub fn close_topmost(session: &SessionHandle) -> bool {
     let state = session.state();
     let has_dialog = state.layout.dialog.is_some();
     if has_dialog {
         session.dispatch(LayoutAction::Close);
     }
-    has_dialog || escape(session, &state)
+    has_dialog || handle_escape(session, &state)
 }
 
 /// Closes the menu, the panel or the maximized view, in that order. Returns false if none is open.
-pub fn escape(session: &Handle, state: &State) -> bool {
-    if state.selection.menu {
+pub fn handle_escape(session: &SessionHandle, state: &PageState) -> bool {
+    if state.selection.is_menu_open {
         session.dispatch(SelectionAction::CloseMenu);
     } else if state.layout.drawer.is_some() {
         session.dispatch(LayoutAction::Close);
     } else if state.layout.is_presenting() {
-        present(session, false);
-    } else if state.layout.alone.is_some() {
-        session.dispatch(LayoutAction::Alone(None));
+        set_presenting(session, false);
+    } else if state.layout.maximized.is_some() {
+        session.dispatch(LayoutAction::Maximize(None));
     } else {
         return false;
     }
@@ -31,7 +31,7 @@ pub fn escape(session: &Handle, state: &State) -> bool {
 }
 
 /// Enters or leaves presentation mode, in which the stage fills the screen.
-pub fn present(session: &Handle, is_on: bool) {
-    session.dispatch(LayoutAction::Alone(is_on.then_some(Place::Stage)));
-    browser::fill_screen(is_on);
+pub fn set_presenting(session: &SessionHandle, is_on: bool) {
+    session.dispatch(LayoutAction::Maximize(is_on.then_some(Pane::Stage)));
+    browser::set_fullscreen(is_on);
 }

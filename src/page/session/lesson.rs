@@ -1,13 +1,13 @@
 //! Loads lessons, navigates between their beats (pages) and saves the user's progress.
 
-use super::Handle;
+use super::SessionHandle;
 use crate::platform::browser;
 use crate::state::worksheet::import_sheet_entry;
-use crate::state::{CourseAction, Reading, Shared, progress};
+use crate::state::{CourseAction, IdentityRc, OpenLesson, progress};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ExerciseView, Exercises, Lesson, Lessons, Worksheet, unpack};
+use bivalent_wire::{ExerciseList, ExerciseView, Lesson, LessonList, Worksheet, unpack};
 use serde::de::DeserializeOwned;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,22 +23,22 @@ const NO_EXERCISE: Phrase = phrase!(
 
 /// The user's progress in a lesson, as saved in `localStorage`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Progress {
+pub struct LessonProgress {
     /// The index of the last open beat, or `None` if the lesson was never opened.
-    pub at: Option<usize>,
+    pub last_beat: Option<usize>,
     /// The ids of the completed beats.
     pub done: BTreeSet<String>,
     /// The index of the chosen option, by beat id.
     answers: BTreeMap<String, usize>,
 }
 
-impl Progress {
+impl LessonProgress {
     /// Loads the saved progress of a lesson.
-    pub fn of(lesson: &str) -> Self {
-        browser::kept(&key(lesson)).map_or_else(Self::default, |text| Self::read(&text))
+    pub fn load(lesson: &str) -> Self {
+        browser::load_local(&key(lesson)).map_or_else(Self::default, |text| Self::parse(&text))
     }
 
-    fn read(text: &str) -> Self {
+    fn parse(text: &str) -> Self {
         let mut parts = text.split(';');
         let mut next = || parts.next().unwrap_or_default();
         let (at, done, answers) = (next(), next(), next());
@@ -48,45 +48,45 @@ impl Progress {
             Some((beat.to_owned(), answer.parse().ok()?))
         };
         let answers = answers.split(',').filter_map(answer);
-        Self { at: at.parse().ok(), done: done.collect(), answers: answers.collect() }
+        Self { last_beat: at.parse().ok(), done: done.collect(), answers: answers.collect() }
     }
 
-    fn write(&self) -> String {
+    fn encode(&self) -> String {
         let done: Vec<&str> = self.done.iter().map(String::as_str).collect();
         let answer = |(beat, answer): (&String, &usize)| format!("{beat}={answer}");
         let answers: Vec<String> = self.answers.iter().map(answer).collect();
-        format!("{};{};{}", self.at.unwrap_or(0), done.join(","), answers.join(","))
+        format!("{};{};{}", self.last_beat.unwrap_or(0), done.join(","), answers.join(","))
     }
 
-    fn keep(&self, lesson: &str) {
-        browser::keep(&key(lesson), &self.write());
+    fn save(&self, lesson: &str) {
+        browser::save_local(&key(lesson), &self.encode());
     }
 
     /// Saves that a beat is completed.
     pub fn finish(lesson: &str, beat: &str) {
-        let mut progress = Self::of(lesson);
+        let mut progress = Self::load(lesson);
         if progress.done.insert(beat.to_owned()) {
-            progress.keep(lesson);
+            progress.save(lesson);
         }
     }
 
     /// Returns the answers to a lesson's questions, by beat index.
     fn answers_in(&self, lesson: &Lesson) -> BTreeMap<usize, usize> {
         let beats = lesson.beats.iter().enumerate();
-        beats.filter_map(|(place, beat)| Some((place, *self.answers.get(&beat.id)?))).collect()
+        beats.filter_map(|(index, beat)| Some((index, *self.answers.get(&beat.id)?))).collect()
     }
 }
 
 /// Records the answer to a beat's question. `None` resets the question.
-pub fn answer(session: &Handle, lesson: &Lesson, beat: usize, answer: Option<usize>) {
-    let mut progress = Progress::of(&lesson.id);
+pub fn answer(session: &SessionHandle, lesson: &Lesson, beat: usize, answer: Option<usize>) {
+    let mut progress = LessonProgress::load(&lesson.id);
     let name = lesson.beats[beat].id.clone();
     match answer {
         Some(answer) => progress.answers.insert(name, answer),
         None => progress.answers.remove(&name),
     };
-    progress.keep(&lesson.id);
-    session.dispatch(CourseAction::Answer(answer));
+    progress.save(&lesson.id);
+    session.dispatch(CourseAction::AnswerBeat(answer));
 }
 
 fn key(lesson: &str) -> String {
@@ -94,60 +94,60 @@ fn key(lesson: &str) -> String {
 }
 
 /// Opens a lesson at a beat.
-pub fn begin(session: &Handle, id: &str, beat: usize) {
-    session.write_beat(id, beat);
-    session.dispatch(CourseAction::Read(Some(Reading::new(id.to_owned(), beat))));
+pub fn open_lesson(session: &SessionHandle, id: &str, beat: usize) {
+    session.write_lesson_url(id, beat);
+    session.dispatch(CourseAction::SetLesson(Some(OpenLesson::new(id.to_owned(), beat))));
     fetch(session, session.state().language, id, Some(beat));
 }
 
 /// Reloads the open lesson in another language without restarting the run.
-pub fn translate(session: &Handle, language: Language, id: &str) {
+pub fn translate(session: &SessionHandle, language: Language, id: &str) {
     fetch(session, language, id, None);
 }
 
 /// Fetches a lesson and, if `beat` is given, opens that beat's run.
-fn fetch(session: &Handle, language: Language, id: &str, beat: Option<usize>) {
+fn fetch(session: &SessionHandle, language: Language, id: &str, beat: Option<usize>) {
     let session = session.clone();
-    file(language, id, move |lesson: Option<Lesson>| {
+    fetch_lesson_file(language, id, move |lesson: Option<Lesson>| {
         let lesson = lesson.filter(|lesson| !lesson.beats.is_empty());
         let Some(lesson) = lesson else {
-            session.dispatch(CourseAction::Read(None));
+            session.dispatch(CourseAction::SetLesson(None));
             session.report_error(NO_LESSON.say(language).to_owned());
             return session.open_default();
         };
-        let lesson = Shared::new(lesson);
-        let answers = Progress::of(&lesson.id).answers_in(&lesson);
-        session.dispatch(CourseAction::Lesson(lesson.clone(), answers));
+        let lesson = IdentityRc::new(lesson);
+        let answers = LessonProgress::load(&lesson.id).answers_in(&lesson);
+        session.dispatch(CourseAction::LessonLoaded(lesson.clone(), answers));
         if let Some(beat) = beat {
-            open(&session, &lesson, beat);
+            open_beat_run(&session, &lesson, beat);
         }
     });
 }
 
 /// Fetches the list of lessons.
-pub fn list(language: Language, then: impl FnOnce(Option<Lessons>) + 'static) {
-    file(language, "index", then);
+pub fn list(language: Language, then: impl FnOnce(Option<LessonList>) + 'static) {
+    fetch_lesson_file(language, "index", then);
 }
 
 /// Fetches the exercises.
-pub fn exercises(language: Language, then: impl FnOnce(Option<Exercises>) + 'static) {
-    file(language, "exercises", then);
+pub fn exercises(language: Language, then: impl FnOnce(Option<ExerciseList>) + 'static) {
+    fetch_lesson_file(language, "exercises", then);
 }
 
 /// Returns the comma-separated exercise names in the URL, unless the URL also has a fragment.
-pub fn asked_exercises() -> Option<String> {
+pub fn exercises_from_url() -> Option<String> {
     let names = browser::query("exercise")?;
     (browser::fragment().len() <= 1).then_some(names)
 }
 
 /// Opens exercises by their comma-separated names. Several exercises form a worksheet. Calls `then`
 /// once the request to open them is sent or the error is reported.
-pub fn open_exercises(session: &Handle, names: &str, then: fn(&Handle)) {
+pub fn open_exercises(session: &SessionHandle, names: &str, then: fn(&SessionHandle)) {
     let (session, names, language) = (session.clone(), names.to_owned(), session.state().language);
     exercises(language, move |all| {
         let all = all.unwrap_or_default();
         let chosen: Vec<&ExerciseView> = names.split(',').filter_map(|it| all.named(it)).collect();
-        chosen.iter().copied().for_each(progress::follow);
+        chosen.iter().copied().for_each(progress::migrate_exercise);
         let tasks: Vec<String> = chosen.iter().map(|it| it.link.clone()).collect();
         let is_complete = tasks.len() == names.split(',').filter(|name| !name.is_empty()).count();
         let default_title = texts::EXERCISES.say(language).to_owned();
@@ -174,7 +174,7 @@ pub fn open_exercises(session: &Handle, names: &str, then: fn(&Handle)) {
     });
 }
 
-fn file<T: DeserializeOwned>(
+fn fetch_lesson_file<T: DeserializeOwned>(
     language: Language,
     name: &str,
     then: impl FnOnce(Option<T>) + 'static,
@@ -187,30 +187,30 @@ fn file<T: DeserializeOwned>(
 }
 
 /// Goes to a beat of the open lesson.
-pub fn turn(session: &Handle, lesson: &Shared<Lesson>, beat: usize) {
-    session.dispatch(CourseAction::Turn(beat));
-    open(session, lesson, beat);
+pub fn go_to_beat(session: &SessionHandle, lesson: &IdentityRc<Lesson>, beat: usize) {
+    session.dispatch(CourseAction::GoToBeat(beat));
+    open_beat_run(session, lesson, beat);
 }
 
 /// Opens a beat's run, at the step at which the beat begins.
-pub fn open(session: &Handle, lesson: &Lesson, beat: usize) {
+pub fn open_beat_run(session: &SessionHandle, lesson: &Lesson, beat: usize) {
     let beat = beat.min(lesson.beats.len().saturating_sub(1));
     let runs = lesson.beats.iter().take(beat + 1).rev();
     if let Some(run) = runs.filter_map(|beat| beat.run.as_ref()).next() {
         session.open(run, false);
     }
-    let progress = Progress { at: Some(beat), ..Progress::of(&lesson.id) };
-    progress.keep(&lesson.id);
-    session.write_beat(&lesson.id, beat);
+    let progress = LessonProgress { last_beat: Some(beat), ..LessonProgress::load(&lesson.id) };
+    progress.save(&lesson.id);
+    session.write_lesson_url(&lesson.id, beat);
 }
 
 /// Closes the lesson, if one is open. The run stays open and the URL becomes its link.
-pub fn leave(session: &Handle) {
-    if session.state().course.reading.is_none() {
+pub fn close_lesson(session: &SessionHandle) {
+    if session.state().course.open_lesson.is_none() {
         return;
     }
-    session.dispatch(CourseAction::Read(None));
-    session.write_run();
+    session.dispatch(CourseAction::SetLesson(None));
+    session.write_run_url();
 }
 
 #[cfg(test)]
@@ -218,13 +218,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_kept_is_read_again() {
+    fn progress_round_trips() {
         let done = ["two", "message"].map(str::to_owned).into();
         let answers = [("two".to_owned(), 1)].into();
-        let progress = Progress { at: Some(4), done, answers };
-        assert_eq!(Progress::read(&progress.write()), progress);
-        let before = Progress { answers: BTreeMap::new(), ..progress };
-        assert_eq!(Progress::read("4;message,two"), before, "as it was kept without answers");
-        assert_eq!(Progress::read("nonsense"), Progress::default());
+        let progress = LessonProgress { last_beat: Some(4), done, answers };
+        assert_eq!(LessonProgress::parse(&progress.encode()), progress);
+        let before = LessonProgress { answers: BTreeMap::new(), ..progress };
+        assert_eq!(
+            LessonProgress::parse("4;message,two"),
+            before,
+            "as it was kept without answers"
+        );
+        assert_eq!(LessonProgress::parse("nonsense"), LessonProgress::default());
     }
 }

@@ -1,6 +1,6 @@
 //! Sends requests to the engine and turns its responses into reducer actions.
 //!
-//! All rendered state is in [`State`]. The session holds only the machinery: the worker connection,
+//! All rendered state is in [`PageState`]. The session holds only the machinery: the worker connection,
 //! playback, event fetching and the address bar.
 
 mod address;
@@ -13,100 +13,101 @@ mod overlay;
 mod player;
 mod saved_runs;
 
-use self::address::Address;
-use self::overlay::Driver;
-pub use self::player::Mover;
+use self::address::UrlState;
+use self::overlay::OverlayDriver;
 use self::player::Player;
-use self::saved_runs::Shelf;
+pub use self::player::PlayheadListener;
+use self::saved_runs::SavedRuns;
 use crate::platform::browser;
-use crate::platform::client::{Client, Listener, Pending};
-use crate::state::event_log::{Consumer, Fetcher};
+use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
+use crate::state::event_log::{EventConsumer, EventFetcher};
 use crate::state::{
-    Action, EngineFailure, LayoutAction, Panel, Place, SelectionAction, Shared, State, Thing,
+    EngineFailure, IdentityRc, LayoutAction, PageAction, PageState, Pane, Panel, Selection,
+    SelectionAction,
 };
 use crate::{script, texts};
-use bivalent_wire::intervention::{Action as RunAction, ProcessId, gesture};
+use bivalent_wire::intervention::{Action, ProcessId, format_actions};
 use bivalent_wire::words::Language;
-use bivalent_wire::{Answer, Clocks, Command, LabView, News, Response, View};
+use bivalent_wire::{Answer, Command, HistoryView, LogUpdate, Response, RunView, ShownClocks};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::UseReducerHandle;
 
 /// The window event that tells www/boot.js that the first document is shown.
-const SHOWN: &str = "bivalent-shown";
+const SHOWN_EVENT: &str = "bivalent-shown";
 
 /// The time for which a toast stays visible.
 const TOAST_MS: i32 = 8000;
 
 /// The time without a response after which the user is asked whether to keep waiting.
-const SILENCE_MS: i32 = 10_000;
+const UNRESPONSIVE_MS: i32 = 10_000;
 
-pub struct Session {
-    state: UseReducerHandle<State>,
-    client: RefCell<Client>,
+pub struct PageSession {
+    state: UseReducerHandle<PageState>,
+    client: RefCell<EngineClient>,
     /// True while the watchdog timer is running.
-    watching: Cell<bool>,
+    is_watchdog_set: Cell<bool>,
     /// The number of times the worker was replaced after a failure.
     restarts: Cell<u32>,
     player: RefCell<Player>,
-    fetcher: RefCell<Fetcher>,
-    address: Address,
+    fetcher: RefCell<EventFetcher>,
+    address: UrlState,
     /// The saved branch trees, including that of the open run.
-    shelf: RefCell<Shelf>,
-    driver: Driver,
+    saved_runs: RefCell<SavedRuns>,
+    driver: OverlayDriver,
 }
 
 /// A shared reference to the session. Handles are compared by pointer.
 #[derive(Clone)]
-pub struct Handle(Rc<Session>);
+pub struct SessionHandle(Rc<PageSession>);
 
-impl PartialEq for Handle {
+impl PartialEq for SessionHandle {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl std::ops::Deref for Handle {
-    type Target = Session;
+impl std::ops::Deref for SessionHandle {
+    type Target = PageSession;
 
-    fn deref(&self) -> &Session {
+    fn deref(&self) -> &PageSession {
         &self.0
     }
 }
 
-impl Handle {
+impl SessionHandle {
     /// Starts a worker and opens the document named in the URL.
-    pub fn start(state: UseReducerHandle<State>) -> Self {
+    pub fn start(state: UseReducerHandle<PageState>) -> Self {
         let language = state.language;
-        let session = Self(Rc::new(Session {
+        let session = Self(Rc::new(PageSession {
             state,
             client: RefCell::default(),
-            watching: Cell::default(),
+            is_watchdog_set: Cell::default(),
             restarts: Cell::default(),
             player: RefCell::default(),
             fetcher: RefCell::default(),
-            address: Address::default(),
-            shelf: RefCell::new(Shelf::load()),
-            driver: Driver::default(),
+            address: UrlState::default(),
+            saved_runs: RefCell::new(SavedRuns::load()),
+            driver: OverlayDriver::default(),
         }));
         session.connect();
-        session.ask(Command::Speak { language });
+        session.request(Command::Speak { language });
         if browser::is_embedded() {
             session.open_embedded();
         } else {
-            api::offer(&session);
-            session.open_first();
+            api::expose(&session);
+            session.open_initial();
         }
-        session.ask(Command::List);
+        session.request(Command::List);
         session
     }
 
     /// Returns the current state of the page.
-    pub fn state(&self) -> UseReducerHandle<State> {
+    pub fn state(&self) -> UseReducerHandle<PageState> {
         self.state.clone()
     }
 
-    pub fn dispatch(&self, action: impl Into<Action>) {
+    pub fn dispatch(&self, action: impl Into<PageAction>) {
         self.state.dispatch(action.into());
     }
 
@@ -122,64 +123,64 @@ impl Handle {
 
     fn connect(&self) {
         let (hearing, failing) = (self.clone(), self.clone());
-        let client = Client::start(
+        let client = EngineClient::start(
             move |response| hearing.receive(response),
             move |message| {
-                script::complain(&message);
-                failing.dispatch(Action::Fail(EngineFailure::Stopped(message)));
+                script::emit_error(&message);
+                failing.dispatch(PageAction::Fail(EngineFailure::Stopped(message)));
             },
         );
         self.client.replace(client);
     }
 
     /// Sends a request and returns its id.
-    pub fn ask(&self, command: Command) -> u32 {
+    pub fn request(&self, command: Command) -> u32 {
         self.send(command, None)
     }
 
     /// Sends a request. `then` is called with the answer before the page's state changes.
-    pub fn ask_for(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
+    pub fn request_then(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
         self.send(command, Some(Box::new(then)));
     }
 
-    fn send(&self, command: Command, listener: Option<Listener>) -> u32 {
+    fn send(&self, command: Command, listener: Option<AnswerCallback>) -> u32 {
         let state = self.state();
-        let command = if state.tells_answer(&command) {
+        let command = if state.reveals_answer(&command) {
             self.report_error(texts::ANSWER_FIRST.say(state.language).to_owned());
             Command::Look
         } else {
             command
         };
         if command.moves() && !matches!(command, Command::Overlay(_)) {
-            self.driver.is_outline_due.set(true);
+            self.driver.is_outline_stale.set(true);
         }
-        let lacks = self.state().lacks_from(&command);
-        let id = self.client.borrow_mut().ask(command, lacks, listener);
-        self.watch();
+        let lacks = self.state().first_missing_step(&command);
+        let id = self.client.borrow_mut().send(command, lacks, listener);
+        self.start_watchdog();
         id
     }
 
     /// Checks periodically, while requests are pending, that the worker still responds. A hung
     /// worker reports no error.
-    fn watch(&self) {
-        if self.watching.replace(true) {
+    fn start_watchdog(&self) {
+        if self.is_watchdog_set.replace(true) {
             return;
         }
-        let (session, heard) = (self.clone(), self.client.borrow().heard);
+        let (session, response_count) = (self.clone(), self.client.borrow().response_count);
         // On a slow connection, downloading the engine takes longer than any response.
-        let could_answer = browser::is_engine_there();
-        browser::after(SILENCE_MS, move || {
-            session.watching.set(false);
+        let could_answer = browser::is_engine_loaded();
+        browser::set_timeout(UNRESPONSIVE_MS, move || {
+            session.is_watchdog_set.set(false);
             let (is_waiting, now) = {
                 let client = session.client.borrow();
-                (client.is_waiting(), client.heard)
+                (client.is_waiting(), client.response_count)
             };
             let has_stopped = matches!(session.state().failure, Some(EngineFailure::Stopped(_)));
             if is_waiting && !has_stopped {
-                if now == heard && could_answer {
-                    session.dispatch(Action::Fail(EngineFailure::Silent));
+                if now == response_count && could_answer {
+                    session.dispatch(PageAction::Fail(EngineFailure::Unresponsive));
                 }
-                session.watch();
+                session.start_watchdog();
             }
         });
     }
@@ -188,48 +189,48 @@ impl Handle {
     /// frame, so that the page renders once per frame.
     fn receive(&self, response: Response) {
         let state = self.state();
-        if state.failure == Some(EngineFailure::Silent) {
-            self.dispatch(Action::Recover);
+        if state.failure == Some(EngineFailure::Unresponsive) {
+            self.dispatch(PageAction::Recover);
         }
         let waits = state.playback.playing && self.player.borrow().awaits(response.id);
         if !waits {
-            self.handle_held();
+            self.handle_deferred();
         }
-        let is_refused = matches!(response.answer, Answer::Error { .. });
-        let request = self.client.borrow_mut().settle(response.id, is_refused);
+        let is_error = matches!(response.answer, Answer::Error { .. });
+        let request = self.client.borrow_mut().complete(response.id, is_error);
         let Some(request) = request else { return };
         if waits {
-            self.player.borrow_mut().held = Some((response, request));
+            self.player.borrow_mut().deferred = Some((response, request));
         } else {
             self.handle(response, request);
         }
     }
 
-    fn handle_held(&self) {
-        let held = self.player.borrow_mut().held.take();
+    fn handle_deferred(&self) {
+        let held = self.player.borrow_mut().deferred.take();
         if let Some((response, request)) = held {
             self.handle(response, request);
         }
     }
 
-    fn handle(&self, Response { id, answer, news }: Response, request: Pending) {
-        let is_of_playback = self.player.borrow_mut().settle(id);
+    fn handle(&self, Response { id, answer, news }: Response, request: PendingRequest) {
+        let is_of_playback = self.player.borrow_mut().complete(id);
         if let Some(listener) = request.listener {
             listener(&answer);
         }
         match answer {
-            Answer::View(view) => self.show(view, news),
+            Answer::View(view) => self.show_view(view, news),
             Answer::Ran { view, met } if is_of_playback => self.show_played(view, news, met),
-            Answer::Ran { view, met } => self.continue_search(view, news, met),
-            Answer::Events(events) => self.dispatch(Action::Events(events)),
-            Answer::Gallery(gallery) => self.dispatch(Action::Gallery(gallery)),
-            Answer::Comparison(comparison) => self.dispatch(Action::Compared(comparison)),
-            Answer::Matrix(matrix) => self.dispatch(Action::Matrix(matrix)),
-            Answer::Overlay(answer) => self.hear_overlay(answer),
-            Answer::Lab(lab) => self.hear_lab(lab),
+            Answer::Ran { view, met } => self.continue_run_until(view, news, met),
+            Answer::Events(events) => self.dispatch(PageAction::Events(events)),
+            Answer::Gallery(gallery) => self.dispatch(PageAction::Gallery(gallery)),
+            Answer::Comparison(comparison) => self.dispatch(PageAction::SetComparison(comparison)),
+            Answer::Matrix(matrix) => self.dispatch(PageAction::Matrix(matrix)),
+            Answer::Overlay(answer) => self.handle_overlay_answer(answer),
+            Answer::Lab(lab) => self.show_history(lab),
             // The request was meant for the previous run.
             Answer::Error { .. } if request.is_stale => {}
-            Answer::Error { message } if request.is_of_script => script::complain(&message),
+            Answer::Error { message } if request.is_from_script => script::emit_error(&message),
             Answer::Error { message } => self.report_error(message),
             // The listener has dealt with these.
             Answer::Possible(_)
@@ -255,41 +256,41 @@ impl Handle {
         self.fetch();
     }
 
-    fn hear_lab(&self, lab: Box<LabView>) {
+    fn show_history(&self, lab: Box<HistoryView>) {
         let is_first = !self.state().is_open();
-        self.write_later(lab.link.clone());
-        self.dispatch(Action::Lab(lab));
+        self.schedule_url_update(lab.link.clone());
+        self.dispatch(PageAction::History(lab));
         if is_first {
-            browser::tell(SHOWN);
+            browser::emit(SHOWN_EVENT);
         }
     }
 
-    fn show(&self, view: Box<View>, news: Option<News>) {
+    fn show_view(&self, view: Box<RunView>, news: Option<LogUpdate>) {
         let before = self.state().view().cloned();
-        let view = Shared::new(*view);
+        let view = IdentityRc::new(*view);
         if news.as_ref().is_some_and(|news| news.changed.is_some()) {
-            self.fetcher.borrow_mut().start_over();
+            self.fetcher.borrow_mut().reset();
         }
-        self.player.borrow_mut().arrive(view.step);
-        self.write_later(view.link.clone());
-        self.dispatch(Action::View(view.clone(), news));
+        self.player.borrow_mut().sync_to_step(view.step);
+        self.schedule_url_update(view.link.clone());
+        self.dispatch(PageAction::View(view.clone(), news));
         // Logical timestamps are drawn in the diagram, so open it when they are turned on.
         if view.clocks.any() && !before.as_ref().is_some_and(|before| before.clocks.any()) {
-            self.dispatch(match browser::narrow() {
+            self.dispatch(match browser::is_narrow_layout() {
                 true => LayoutAction::OpenDrawer(Panel::Diagram),
-                false => LayoutAction::ShowPane(Place::Diagram, true),
+                false => LayoutAction::ShowPane(Pane::Diagram, true),
             });
         }
-        script::report(before.as_deref(), &view);
+        script::emit_changes(before.as_deref(), &view);
         if before.is_none() {
-            browser::tell(SHOWN);
+            browser::emit(SHOWN_EVENT);
         }
-        self.arrive(&view);
+        self.after_view_shown(&view);
     }
 
     /// Fetches the events of these inclusive step ranges for a view, if they are missing.
-    pub fn want(&self, consumer: Consumer, steps: Vec<(u32, u32)>) {
-        if self.fetcher.borrow_mut().want(consumer, steps) {
+    pub fn want_events(&self, consumer: EventConsumer, steps: Vec<(u32, u32)>) {
+        if self.fetcher.borrow_mut().set_wanted(consumer, steps) {
             self.fetch();
         }
     }
@@ -298,26 +299,27 @@ impl Handle {
     fn fetch(&self) {
         let state = self.state();
         let Some(view) = state.view() else { return };
-        let next = self.fetcher.borrow_mut().next(&state.log, view.steps, !state.playback.playing);
+        let next =
+            self.fetcher.borrow_mut().next_range(&state.log, view.steps, !state.playback.playing);
         if let Some((from, to)) = next {
-            self.ask(Command::Events { from, to });
+            self.request(Command::Events { from, to });
         }
     }
 
     /// Executes a user command. Playback pauses if the command moves the run.
-    pub fn carry_out(&self, command: Command) {
+    pub fn execute(&self, command: Command) {
         if let Command::Seek { step } = command {
             return self.seek(step);
         }
         self.prepare(&command);
-        self.ask(command);
+        self.request(command);
     }
 
     /// Executes a command from a script and passes the answer to `then`.
-    pub fn command(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
+    pub fn execute_for_script(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
         let command = match command {
             Command::Speak { language } => {
-                self.speak(language);
+                self.set_language(language);
                 Command::Look
             }
             command => command,
@@ -326,7 +328,7 @@ impl Handle {
         let id = self.send(command, Some(Box::new(then)));
         // Visitors of a host page did not write its scripts, so they are not shown the errors.
         if browser::is_embedded() {
-            self.client.borrow_mut().note_script(id);
+            self.client.borrow_mut().mark_from_script(id);
         }
     }
 
@@ -336,93 +338,96 @@ impl Handle {
             self.pause();
         }
         if command.opens() || matches!(command, Command::Set { .. }) {
-            self.dispatch(Action::ForgetChoices);
+            self.dispatch(PageAction::ResetSelection);
         }
     }
 
     /// Intervenes at the current step. In a lesson, a finished run then resumes playback.
-    pub fn act(&self, act: impl Into<String>) {
-        let goes_on = self.state().course.reading.is_some();
-        self.intervene(act.into(), goes_on);
+    pub fn intervene(&self, act: impl Into<String>) {
+        let resume = self.state().course.open_lesson.is_some();
+        self.send_intervention(act.into(), resume);
     }
 
     /// Applies interventions to the run at the present step, as one undo entry.
-    pub fn apply(&self, actions: &[RunAction]) {
-        self.act(gesture(actions));
+    pub fn apply(&self, actions: &[Action]) {
+        self.intervene(format_actions(actions));
     }
 
     /// Makes one process send a message to another, after a drag between them. A finished run
     /// resumes playback.
     pub fn send_message(&self, from: u32, to: u32) {
-        let request = RunAction::Input(ProcessId(from), format!("send.{to}"));
-        self.intervene(request.to_string(), true);
+        let request = Action::Input(ProcessId(from), format!("send.{to}"));
+        self.send_intervention(request.to_string(), true);
     }
 
     /// Adds a hand-drawn message that is sent at step `sent` and received at step `arrival`.
     pub fn draw_message(&self, (from, to): (u32, u32), sent: u32, arrival: u32) {
         self.pause();
-        self.ask(Command::Send { from, to, sent, arrival });
+        self.request(Command::Send { from, to, sent, arrival });
     }
 
     /// Selects the logical clocks whose timestamps are shown at events.
-    pub fn show_clocks(&self, clocks: Clocks) {
-        self.ask(Command::Set { parameter: Clocks::FIELD.to_owned(), value: clocks.to_string() });
+    pub fn show_clocks(&self, clocks: ShownClocks) {
+        self.request(Command::Set {
+            parameter: ShownClocks::FIELD.to_owned(),
+            value: clocks.to_string(),
+        });
     }
 
     /// Intervenes at the current step. If `resume` is true, a finished run resumes playback.
-    fn intervene(&self, act: String, goes_on: bool) {
+    fn send_intervention(&self, act: String, resume: bool) {
         let was_over = self.state().view().is_some_and(|view| view.quiescent);
-        let (session, goes_on) = (self.clone(), goes_on && was_over);
-        self.ask_for(Command::Act { act }, move |answer| {
-            if goes_on && matches!(answer, Answer::View(view) if !view.quiescent) {
+        let (session, resume) = (self.clone(), resume && was_over);
+        self.request_then(Command::Act { act }, move |answer| {
+            if resume && matches!(answer, Answer::View(view) if !view.quiescent) {
                 browser::next_frame(move |_| session.play_from(None));
             }
         });
     }
 
     /// Sets the note on the current step. Empty text removes it.
-    pub fn note(&self, text: &str) {
-        self.carry_out(Command::Note { text: text.trim().to_owned() });
+    pub fn set_note(&self, text: &str) {
+        self.execute(Command::Note { text: text.trim().to_owned() });
     }
 
     /// Moves the delivery of a message to another step. On failure, `on_error` receives the reason.
-    pub fn redeliver(&self, message: String, step: u32, refused: impl FnOnce(&str) + 'static) {
+    pub fn redeliver(&self, message: String, step: u32, on_error: impl FnOnce(&str) + 'static) {
         self.pause();
-        self.ask_for(Command::Redeliver { message, step }, move |answer| {
+        self.request_then(Command::Redeliver { message, step }, move |answer| {
             if let Answer::Error { message } = answer {
-                refused(message);
+                on_error(message);
             }
         });
     }
 
     /// Asks the engine which of these interventions are possible at the current step.
-    pub fn ask_possible(&self, actions: &[RunAction]) {
-        let acts: Vec<String> = actions.iter().map(RunAction::to_string).collect();
+    pub fn check_interventions(&self, actions: &[Action]) {
+        let acts: Vec<String> = actions.iter().map(Action::to_string).collect();
         let session = self.clone();
-        self.ask_for(Command::Possible { acts: acts.clone() }, move |answer| {
+        self.request_then(Command::Possible { acts: acts.clone() }, move |answer| {
             if let Answer::Possible(reasons) = answer {
                 let reasons = acts.into_iter().zip(reasons.iter().cloned());
-                session.dispatch(Action::Possible(reasons.collect()));
+                session.dispatch(PageAction::AddRefusals(reasons.collect()));
             }
         });
     }
 
     /// Selects an item, and pauses so that the user can act on it.
-    pub fn choose(&self, thing: Thing) {
+    pub fn select(&self, thing: Selection) {
         self.pause();
-        self.dispatch(SelectionAction::Choose(thing));
+        self.dispatch(SelectionAction::Select(thing));
     }
 
     /// Switches the language and saves the preference.
-    pub fn speak(&self, language: Language) {
-        browser::keep("bivalent.language", texts::code(language));
+    pub fn set_language(&self, language: Language) {
+        browser::save_local("bivalent.language", texts::code(language));
         if browser::query("lang").is_some() {
             self.write_query("lang", texts::code(language));
         }
-        self.dispatch(Action::Speak(language));
-        self.ask(Command::Speak { language });
-        self.ask(Command::List);
-        if let Some(reading) = &self.state().course.reading {
+        self.dispatch(PageAction::SetLanguage(language));
+        self.request(Command::Speak { language });
+        self.request(Command::List);
+        if let Some(reading) = &self.state().course.open_lesson {
             lesson::translate(self, language, &reading.id);
         }
     }
@@ -432,15 +437,15 @@ impl Handle {
     pub fn report_error(&self, message: String) {
         self.pause();
         match browser::is_embedded() && !self.state().is_open() {
-            true => script::fail(&message),
-            false => script::complain(&message),
+            true => script::emit_failed(&message),
+            false => script::emit_error(&message),
         }
-        self.dispatch(Action::Complain(message));
+        self.dispatch(PageAction::ShowToast(message));
     }
 
     /// Dismisses the toast with this id after a delay.
-    pub fn calm_later(&self, number: u32) {
+    pub fn dismiss_toast_later(&self, number: u32) {
         let session = self.clone();
-        browser::after(TOAST_MS, move || session.dispatch(Action::Calm(number)));
+        browser::set_timeout(TOAST_MS, move || session.dispatch(PageAction::DismissToast(number)));
     }
 }

@@ -1,58 +1,58 @@
 //! Opens documents from links, saved runs and files, falls back to the default run, and restarts a
 //! failed worker.
 
-use super::{Handle, api, lesson};
+use super::{SessionHandle, api, lesson};
 use crate::platform::browser;
-use crate::state::worksheet::Working;
-use crate::state::{Action, Asked, CourseAction, LayoutAction, Start};
-use bivalent_wire::fragment::{self, Form, Fragment};
+use crate::state::worksheet::OpenWorksheet;
+use crate::state::{CourseAction, LayoutAction, OpenQuestion, PageAction, QuestionStart};
+use bivalent_wire::fragment::{self, LinkEncoding, LinkFragment};
 use bivalent_wire::phrase;
-use bivalent_wire::words::{Explain, Phrase};
+use bivalent_wire::words::{LocalizedError, Phrase};
 use bivalent_wire::{Answer, Command, Question, Worksheet};
 
 /// The empty link, which the worker interprets as the default run.
-pub(super) const FIRST: &str = "";
+pub(super) const DEFAULT_LINK: &str = "";
 
 const NO_EMBEDDED_LESSON: Phrase = phrase!(
     "A lesson cannot be embedded. To embed one of its runs, open that part of the lesson and use Share.",
     "课程不能嵌入。要嵌入其中的一次运行，请打开课程的相应部分，再使用“分享”。"
 );
 
-impl Handle {
+impl SessionHandle {
     /// Opens the lesson or link in the URL, or else the default run.
-    pub(super) fn open_first(&self) {
+    pub(super) fn open_initial(&self) {
         self.begin_history();
-        match &self.state().course.reading {
-            Some(reading) => lesson::begin(self, &reading.id, reading.beat),
-            None => self.open_kept(browser::fragment()),
+        match &self.state().course.open_lesson {
+            Some(reading) => lesson::open_lesson(self, &reading.id, reading.beat),
+            None => self.open_fragment(browser::fragment()),
         }
     }
 
     /// Opens the document in an embed's URL or reports an error, then enables the scripting API.
     pub(super) fn open_embedded(&self) {
-        if let Some(names) = lesson::asked_exercises() {
-            return lesson::open_exercises(self, &names, api::offer);
+        if let Some(names) = lesson::exercises_from_url() {
+            return lesson::open_exercises(self, &names, api::expose);
         }
-        api::offer(self);
+        api::expose(self);
         let fragment = browser::fragment();
         if fragment.len() <= 1 && browser::query("lesson").is_some() {
             return self.report_error(NO_EMBEDDED_LESSON.say(self.state().language).to_owned());
         }
-        self.open_kept(fragment);
+        self.open_fragment(fragment);
     }
 
     /// Opens the run of `fragment`, with its saved branches if there are any. Without a fragment,
     /// opens the exercises named in the URL, or else the default run.
-    pub(super) fn open_kept(&self, fragment: String) {
-        if let Some(names) = lesson::asked_exercises() {
+    pub(super) fn open_fragment(&self, fragment: String) {
+        if let Some(names) = lesson::exercises_from_url() {
             return lesson::open_exercises(self, &names, |_| {});
         }
         if fragment.len() <= 1 {
-            return self.open(FIRST, false);
+            return self.open(DEFAULT_LINK, false);
         }
-        let kept = self.shelf.borrow().tree(&fragment).map(str::to_owned);
-        match kept {
-            Some(kept) => self.restore(kept, fragment),
+        let saved = self.saved_runs.borrow().tree(&fragment).map(str::to_owned);
+        match saved {
+            Some(saved) => self.restore(saved, fragment),
             None => self.open(&fragment, false),
         }
     }
@@ -60,14 +60,14 @@ impl Handle {
     /// Closes the open dialog and opens the default run.
     pub fn go_home(&self) {
         self.dispatch(LayoutAction::Close);
-        self.go_to(FIRST, false);
+        self.navigate_to(DEFAULT_LINK, false);
     }
 
     /// Restores a saved branch tree, or opens `link` if the tree can no longer be read.
-    fn restore(&self, kept: String, link: String) {
+    fn restore(&self, saved: String, link: String) {
         self.leave_run(false);
         let session = self.clone();
-        self.ask_for(Command::Restore { kept }, move |answer| {
+        self.request_then(Command::Restore { kept: saved }, move |answer| {
             if matches!(answer, Answer::Error { .. }) {
                 session.open(&link, false);
             }
@@ -75,29 +75,29 @@ impl Handle {
     }
 
     /// Opens a run in a new history entry. With `autoplay`, it plays as soon as it is loaded.
-    pub fn go_to(&self, link: &str, eager: bool) {
+    pub fn navigate_to(&self, link: &str, autoplay: bool) {
         self.push_run(link);
         self.leave_lesson();
-        self.open(link, eager);
+        self.open(link, autoplay);
     }
 
     fn leave_lesson(&self) {
-        if self.state().course.reading.is_some() {
-            self.dispatch(CourseAction::Read(None));
+        if self.state().course.open_lesson.is_some() {
+            self.dispatch(CourseAction::SetLesson(None));
         }
     }
 
     /// Opens an exported run in a new history entry. On failure the current run stays open and
     /// `on_error` receives the reason.
-    pub fn import(&self, text: String, refused: impl FnOnce(&str) + 'static) {
+    pub fn import(&self, text: String, on_error: impl FnOnce(&str) + 'static) {
         self.pause();
         self.save();
         let session = self.clone();
-        self.ask_for(Command::Import { text }, move |answer| {
+        self.request_then(Command::Import { text }, move |answer| {
             let link = match answer {
                 Answer::View(view) => &view.link,
                 Answer::Lab(lab) => &lab.link,
-                Answer::Error { message } => return refused(message),
+                Answer::Error { message } => return on_error(message),
                 _ => return,
             };
             session.leave_run(false);
@@ -109,24 +109,24 @@ impl Handle {
     }
 
     /// Restarts a failed worker and restores the run at the step before the last one shown.
-    pub fn go_on(&self) {
+    pub fn restart_and_resume(&self) {
         let last = self.state().view().map(|view| (view.link.clone(), view.step));
-        let asked = self.state().course.asked.clone();
+        let asked = self.state().course.open_question.clone();
         if let Some(asked) = asked {
             // Branches are not saved while a question is open.
             let (link, first) = (self.link(), asked.start.as_ref().map_or(0, |start| start.step));
-            self.revive_question(asked, link);
+            self.restart_with_question(asked, link);
             if let Some((_, step)) = last.filter(|(_, step)| *step > first) {
-                self.ask(Command::Seek { step: step - 1 });
+                self.request(Command::Seek { step: step - 1 });
             }
             return;
         }
-        let kept = self.shelf.borrow().latest().map(str::to_owned);
-        self.revive();
-        match (kept, last) {
-            (Some(kept), Some((link, step))) => {
-                self.restore(kept, link);
-                self.ask(Command::Seek { step: step.saturating_sub(1) });
+        let saved = self.saved_runs.borrow().latest().map(str::to_owned);
+        self.restart_worker();
+        match (saved, last) {
+            (Some(saved), Some((link, step))) => {
+                self.restore(saved, link);
+                self.request(Command::Seek { step: step.saturating_sub(1) });
             }
             (_, Some((link, _))) => self.open(&link, false),
             (_, None) => self.open(&browser::fragment(), false),
@@ -134,28 +134,28 @@ impl Handle {
     }
 
     /// Restarts a failed worker and opens the scenario at its beginning.
-    pub fn begin_anew(&self) {
-        let asked = self.state().course.asked.clone();
+    pub fn restart_from_beginning(&self) {
+        let asked = self.state().course.open_question.clone();
         if let Some(asked) = asked {
             let link = asked.opened.clone();
-            return self.revive_question(asked, link);
+            return self.restart_with_question(asked, link);
         }
-        let link = self.beginning();
-        self.revive();
+        let link = self.initial_link();
+        self.restart_worker();
         self.open(&link.unwrap_or_default(), false);
     }
 
     /// Returns the link of the open scenario without any interventions.
-    fn beginning(&self) -> Option<String> {
+    fn initial_link(&self) -> Option<String> {
         let state = self.state();
         let view = state.view()?;
         if view.program.is_some() {
             // The program is one of the link's settings, which a built-in scenario would replace.
-            let link = Fragment::read(&view.link).ok()?;
+            let link = LinkFragment::read(&view.link).ok()?;
             let settings =
                 link.fields().filter(|(key, _)| !["do", "at", "d", "notes"].contains(key));
             let settings: Vec<_> = settings.map(|(key, value)| format!("{key}={value}")).collect();
-            return Some(fragment::write(Form::Readable, link.name(), &settings));
+            return Some(fragment::write(LinkEncoding::Readable, link.name(), &settings));
         }
         let gallery = state.gallery.as_ref()?;
         let protocol = gallery.protocols.iter().find(|one| one.name == view.protocol)?;
@@ -165,40 +165,40 @@ impl Handle {
     }
 
     /// Restarts the worker with the run of `link`, keeping the question and its answer or solution.
-    fn revive_question(&self, asked: Asked, link: String) {
-        self.revive();
+    fn restart_with_question(&self, asked: OpenQuestion, link: String) {
+        self.restart_worker();
         if asked.start.is_none() && asked.allows_editing() {
-            return self.open_one(&asked.opened, false);
+            return self.open_single(&asked.opened, false);
         }
-        self.dispatch(CourseAction::Ask(Some(asked)));
-        self.ask(Command::Mend { link });
+        self.dispatch(CourseAction::SetQuestion(Some(asked)));
+        self.request(Command::Mend { link });
     }
 
-    fn revive(&self) {
+    fn restart_worker(&self) {
         self.restarts.set(self.restarts.get() + 1);
         self.leave_run(false);
         self.player.borrow_mut().forget_requests();
-        self.fetcher.borrow_mut().start_over();
+        self.fetcher.borrow_mut().reset();
         self.connect();
-        self.dispatch(Action::Recover);
+        self.dispatch(PageAction::Recover);
         let language = self.state().language;
-        self.ask(Command::Speak { language });
-        self.ask(Command::List);
+        self.request(Command::Speak { language });
+        self.request(Command::List);
     }
 
     /// Opens a link, salvaging as much of it as can be read. With `autoplay`, it plays as soon as
     /// it is loaded.
-    pub fn open(&self, link: &str, eager: bool) {
+    pub fn open(&self, link: &str, autoplay: bool) {
         let sheet = Worksheet::of_link(link);
-        let working = sheet.clone().ok().flatten().map(|sheet| Working::begin(sheet, link));
-        self.dispatch(CourseAction::Work(working.clone()));
+        let working = sheet.clone().ok().flatten().map(|sheet| OpenWorksheet::open(sheet, link));
+        self.dispatch(CourseAction::SetWorksheet(working.clone()));
         match (working, sheet) {
-            (Some(working), _) => self.open_one(working.task(), false),
+            (Some(working), _) => self.open_single(working.task(), false),
             (None, Err(error)) => {
-                self.dispatch(Action::Complain(error.explain(self.state().language)));
+                self.dispatch(PageAction::ShowToast(error.explain(self.state().language)));
                 self.open_default();
             }
-            _ => self.open_one(link, eager),
+            _ => self.open_single(link, autoplay),
         }
     }
 
@@ -210,28 +210,33 @@ impl Handle {
         self.open(run, false);
         let session = self.clone();
         // The worker answers in order, so the run is open when this answer arrives.
-        self.ask_for(Command::Look, move |_| session.play_to(end));
+        self.request_then(Command::Look, move |_| session.play_to(end));
     }
 
     /// Opens a link that is not a worksheet: a standalone link, or a task of the open worksheet.
-    pub fn open_one(&self, link: &str, eager: bool) {
-        self.leave_run(eager && !browser::still());
+    pub fn open_single(&self, link: &str, autoplay: bool) {
+        self.leave_run(autoplay && !browser::prefers_reduced_motion());
         match Question::of_link(link) {
             Ok(question) => {
-                let asked = question.map(|question| Asked::new(link, question));
-                self.dispatch(CourseAction::Ask(asked));
+                let asked = question.map(|question| OpenQuestion::new(link, question));
+                self.dispatch(CourseAction::SetQuestion(asked));
             }
-            Err(error) => self.dispatch(Action::Complain(error.explain(self.state().language))),
+            Err(error) => {
+                self.dispatch(PageAction::ShowToast(error.explain(self.state().language)))
+            }
         }
-        if link == FIRST {
-            self.ask(Command::Open { link: FIRST.to_owned() });
+        if link == DEFAULT_LINK {
+            self.request(Command::Open { link: DEFAULT_LINK.to_owned() });
             return;
         }
         let (session, link) = (self.clone(), link.to_owned());
-        self.ask_for(Command::Mend { link: link.clone() }, move |answer| match answer {
+        self.request_then(Command::Mend { link: link.clone() }, move |answer| match answer {
             Answer::View(view) => {
                 let program = view.program.as_ref().map(|program| program.source.clone());
-                session.dispatch(CourseAction::Started(link, Start { step: view.step, program }));
+                session.dispatch(CourseAction::QuestionStarted(
+                    link,
+                    QuestionStart { step: view.step, program },
+                ));
             }
             Answer::Error { .. } => session.open_default(),
             _ => {}
@@ -240,19 +245,19 @@ impl Handle {
 
     /// Stops playback and clears the state of the current run. With `autoplay`, the next run plays
     /// as soon as it is loaded.
-    fn leave_run(&self, eager: bool) {
+    fn leave_run(&self, autoplay: bool) {
         self.pause();
-        self.player.borrow_mut().expect(eager);
-        self.stop_search();
-        self.dispatch(CourseAction::Ask(None));
-        self.dispatch(Action::ForgetChoices);
+        self.player.borrow_mut().prepare_for_open(autoplay);
+        self.cancel_run_until();
+        self.dispatch(CourseAction::SetQuestion(None));
+        self.dispatch(PageAction::ResetSelection);
     }
 
     /// Closes the link's question. The run stays open and the URL becomes its link.
     pub fn close_question(&self) {
-        self.dispatch(CourseAction::Ask(None));
-        self.dispatch(CourseAction::Work(None));
-        self.write_later(self.link());
+        self.dispatch(CourseAction::SetQuestion(None));
+        self.dispatch(CourseAction::SetWorksheet(None));
+        self.schedule_url_update(self.link());
     }
 
     /// Opens the default run if nothing is open because a link or lesson failed. The failed link
@@ -260,9 +265,9 @@ impl Handle {
     pub fn open_default(&self) {
         if !self.state().is_open() && !browser::is_embedded() {
             let session = self.clone();
-            self.ask_for(Command::Open { link: FIRST.to_owned() }, move |answer| {
+            self.request_then(Command::Open { link: DEFAULT_LINK.to_owned() }, move |answer| {
                 if let Answer::View(view) = answer {
-                    session.address.substitute.borrow_mut().clone_from(&view.link);
+                    session.address.fallback_link.borrow_mut().clone_from(&view.link);
                 }
             });
         }

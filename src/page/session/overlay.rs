@@ -4,66 +4,70 @@
 //! each piece as large as is done between two pictures, so that one sees how far it is, and can
 //! break it off.
 
-use super::{Handle, SHOWN};
+use super::{SHOWN_EVENT, SessionHandle};
 use crate::platform::browser;
-use crate::state::Action;
+use crate::state::PageAction;
 use bivalent_wire::Command;
 use bivalent_wire::overlay::{OverlayAnswer, OverlayCommand};
 use std::cell::Cell;
 
 /// The target duration of a batch, in milliseconds: long enough that rendering the progress is
 /// cheap in comparison, and short enough to cancel promptly.
-const PIECE_MS: f64 = 48.0;
+const BATCH_MS: f64 = 48.0;
 
 /// The minimum and maximum work budget of a batch.
-const BUDGETS: (f64, f64) = (1.0, 1_000_000.0);
+const BUDGET_RANGE: (f64, f64) = (1.0, 1_000_000.0);
 
 /// Sizes the batches of an overlay's long computations.
-pub struct Driver {
+pub struct OverlayDriver {
     /// The work budget of the next batch.
     budget: Cell<f64>,
     /// The time at which the pending batch was requested, in milliseconds.
-    asked: Cell<Option<f64>>,
+    requested_at: Cell<Option<f64>>,
     /// True if node positions or identifiers may have changed since they were fetched.
-    pub(super) is_outline_due: Cell<bool>,
+    pub(super) is_outline_stale: Cell<bool>,
 }
 
-impl Default for Driver {
+impl Default for OverlayDriver {
     fn default() -> Self {
-        Self { budget: Cell::new(64.0), asked: Cell::new(None), is_outline_due: Cell::new(true) }
+        Self {
+            budget: Cell::new(64.0),
+            requested_at: Cell::new(None),
+            is_outline_stale: Cell::new(true),
+        }
     }
 }
 
-impl Driver {
+impl OverlayDriver {
     /// Scales the budget according to the duration of the last batch.
-    fn learn(&self) {
-        if let Some(asked) = self.asked.take() {
+    fn adapt_budget(&self) {
+        if let Some(asked) = self.requested_at.take() {
             let took = (browser::now() - asked).max(1.0);
             // Limit the factor, because the first batches are too short to measure.
-            let factor = (PIECE_MS / took).clamp(0.25, 4.0);
-            self.budget.set((self.budget.get() * factor).clamp(BUDGETS.0, BUDGETS.1));
+            let factor = (BATCH_MS / took).clamp(0.25, 4.0);
+            self.budget.set((self.budget.get() * factor).clamp(BUDGET_RANGE.0, BUDGET_RANGE.1));
         }
     }
 }
 
-impl Handle {
+impl SessionHandle {
     /// Sends a command to the open overlay.
-    pub fn overlay(&self, command: OverlayCommand) {
+    pub fn send_overlay(&self, command: OverlayCommand) {
         if command == OverlayCommand::Cancel {
-            self.driver.is_outline_due.set(true);
+            self.driver.is_outline_stale.set(true);
         }
-        self.ask(Command::Overlay(command));
+        self.request(Command::Overlay(command));
     }
 
     /// Applies an overlay answer, and requests the next batch if work remains.
-    pub fn hear_overlay(&self, answer: OverlayAnswer) {
+    pub fn handle_overlay_answer(&self, answer: OverlayAnswer) {
         let (is_first, had_run) = {
             let state = self.state();
             (state.overlay().is_none(), state.view().is_some())
         };
         let is_under_way = match &answer {
             OverlayAnswer::View(view) => {
-                self.write_later(view.link.clone());
+                self.schedule_url_update(view.link.clone());
                 self.fetch_outline(is_first, view.work.is_some());
                 view.work.is_some() || view.comparing
             }
@@ -71,27 +75,29 @@ impl Handle {
             OverlayAnswer::Outline(_) | OverlayAnswer::Node(_) => false,
         };
         let moves = matches!(answer, OverlayAnswer::View(_) | OverlayAnswer::Compared { .. });
-        self.dispatch(Action::Overlay(answer));
+        self.dispatch(PageAction::Overlay(answer));
         if is_first {
             self.pause();
             if !had_run {
-                browser::tell(SHOWN);
+                browser::emit(SHOWN_EVENT);
             }
         }
         if moves {
-            self.driver.learn();
+            self.driver.adapt_budget();
             if is_under_way {
-                self.driver.asked.set(Some(browser::now()));
-                self.overlay(OverlayCommand::Advance { budget: self.driver.budget.get() as u32 });
+                self.driver.requested_at.set(Some(browser::now()));
+                self.send_overlay(OverlayCommand::Advance {
+                    budget: self.driver.budget.get() as u32,
+                });
             }
         }
     }
 
     /// Requests the nodes' positions, initially and whenever they may have changed.
     fn fetch_outline(&self, is_first: bool, is_under_way: bool) {
-        if is_first || (self.driver.is_outline_due.get() && !is_under_way) {
-            self.driver.is_outline_due.set(is_under_way);
-            self.overlay(OverlayCommand::Outline);
+        if is_first || (self.driver.is_outline_stale.get() && !is_under_way) {
+            self.driver.is_outline_stale.set(is_under_way);
+            self.send_overlay(OverlayCommand::Outline);
         }
     }
 }

@@ -1,78 +1,78 @@
 //! Moves the run through time: play, pause, seek and "Run until".
 
-use super::Handle;
+use super::SessionHandle;
 use crate::platform::browser;
-use crate::platform::client::Pending;
-use crate::state::pacing::{Playback, Wish};
-use crate::state::{Action, Lit, PlaybackAction, SelectionAction, Thing};
+use crate::platform::client::PendingRequest;
+use crate::state::pacing::{PacingDecision, Playback};
+use crate::state::{PageAction, PlaybackAction, Selection, SelectionAction, WitnessHighlight};
 use crate::texts;
-use bivalent_draw::Motion;
-use bivalent_wire::{Command, News, Response, Status, Until, View};
+use bivalent_draw::StageMotion;
+use bivalent_wire::{Command, LogUpdate, Response, RunView, StopCondition, VerdictStatus};
 use std::rc::Rc;
 
 /// The number of steps per request of "Run until". It is small enough to show progress and allow
 /// cancelling.
-const SEARCH_STEPS: u32 = 500;
+const RUN_UNTIL_BATCH_STEPS: u32 = 500;
 
 /// A callback that receives the playhead position on every frame.
-pub type Mover = Rc<dyn Fn(f64)>;
+pub type PlayheadListener = Rc<dyn Fn(f64)>;
 
 /// The state of playback and seeking.
 #[derive(Default)]
 pub(super) struct Player {
     playback: Playback,
     /// True if the run being opened should play as soon as it is loaded.
-    is_eager: bool,
+    autoplay: bool,
     /// The step at which playback should pause.
-    stop: Option<u32>,
+    stop_at: Option<u32>,
     /// The id of the pending seek request, and the latest step requested since.
     seeking: Option<(u32, Option<u32>)>,
     /// A playback response that is deferred to the next frame.
-    pub held: Option<(Response, Pending)>,
+    pub deferred: Option<(Response, PendingRequest)>,
     is_ticking: bool,
-    mover: Option<Mover>,
+    playhead_listener: Option<PlayheadListener>,
 }
 
 impl Player {
     /// Prepares for a run that is about to be opened.
-    pub fn expect(&mut self, eager: bool) {
-        (self.is_eager, self.stop) = (eager, None);
+    pub fn prepare_for_open(&mut self, autoplay: bool) {
+        (self.autoplay, self.stop_at) = (autoplay, None);
     }
 
     /// Moves the playhead to the step that is now shown.
-    pub fn arrive(&mut self, step: u32) {
-        self.playback.arrive(step);
+    pub fn sync_to_step(&mut self, step: u32) {
+        self.playback.sync_to_step(step);
     }
 
     /// Forgets pending requests, because the worker has terminated.
     pub fn forget_requests(&mut self) {
-        (self.playback.asked, self.seeking, self.held) = (None, None, None);
+        (self.playback.pending_request, self.seeking, self.deferred) = (None, None, None);
     }
 
     /// Returns true if `id` is the pending playback request.
     pub fn awaits(&self, id: u32) -> bool {
-        self.playback.asked == Some(id)
+        self.playback.pending_request == Some(id)
     }
 
     /// Clears the pending playback request if it is `id`. Returns true if it was.
-    pub fn settle(&mut self, id: u32) -> bool {
-        self.playback.asked.take_if(|asked| *asked == id).is_some()
+    pub fn complete(&mut self, id: u32) -> bool {
+        self.playback.pending_request.take_if(|request_id| *request_id == id).is_some()
     }
 
-    fn place(&self) {
-        if let Some(mover) = &self.mover {
-            mover(self.playback.playhead);
+    fn notify_playhead(&self) {
+        if let Some(listener) = &self.playhead_listener {
+            listener(self.playback.playhead);
         }
     }
 }
 
-impl Handle {
+impl SessionHandle {
     /// Returns the animation state, or `None` if the user prefers reduced motion.
-    pub fn motion(&self) -> Option<Motion> {
+    pub fn motion(&self) -> Option<StageMotion> {
         let state = self.state();
         let motion =
             || self.player.borrow().playback.motion(state.playback.playing, state.playback.speed);
-        (!browser::still()).then(motion)
+        (!browser::prefers_reduced_motion()).then(motion)
     }
 
     /// Seeks to a step. While a seek is pending, only the latest requested step is remembered.
@@ -82,20 +82,20 @@ impl Handle {
             *wanted = Some(step);
             return;
         }
-        let asked = self.ask(Command::Seek { step });
-        self.player.borrow_mut().seeking = Some((asked, None));
+        let request_id = self.request(Command::Seek { step });
+        self.player.borrow_mut().seeking = Some((request_id, None));
     }
 
     /// Sends the remembered seek, if `id` answered the pending one.
     pub(super) fn continue_seek(&self, id: u32) {
-        let done = self.player.borrow_mut().seeking.take_if(|(asked, _)| *asked == id);
+        let done = self.player.borrow_mut().seeking.take_if(|(request_id, _)| *request_id == id);
         if let Some((_, Some(step))) = done {
-            let asked = self.ask(Command::Seek { step });
-            self.player.borrow_mut().seeking = Some((asked, None));
+            let request_id = self.request(Command::Seek { step });
+            self.player.borrow_mut().seeking = Some((request_id, None));
         }
     }
 
-    pub fn toggle(&self) {
+    pub fn toggle_playback(&self) {
         if self.state().playback.playing { self.pause() } else { self.play() }
     }
 
@@ -116,12 +116,12 @@ impl Handle {
         self.dispatch(PlaybackAction::Play(true));
         {
             let player = &mut *self.player.borrow_mut();
-            player.playback.start(player.stop.map(|stop| stop.saturating_sub(view.step)));
+            player.playback.start(player.stop_at.map(|stop| stop.saturating_sub(view.step)));
         }
         if let Some(step) = step {
-            self.dispatch(SelectionAction::Explain(None));
-            let asked = self.ask(Command::Seek { step });
-            self.player.borrow_mut().playback.asked = Some(asked);
+            self.dispatch(SelectionAction::SetHighlight(None));
+            let request_id = self.request(Command::Seek { step });
+            self.player.borrow_mut().playback.pending_request = Some(request_id);
         }
         self.next_tick();
     }
@@ -131,10 +131,10 @@ impl Handle {
     pub fn play_to(&self, step: u32) {
         let state = self.state();
         let is_over = state.view().is_none_or(|view| view.quiescent || view.step >= step);
-        if is_over || browser::still() {
+        if is_over || browser::prefers_reduced_motion() {
             return self.seek(step);
         }
-        self.player.borrow_mut().stop = Some(step);
+        self.player.borrow_mut().stop_at = Some(step);
         self.play();
     }
 
@@ -146,16 +146,16 @@ impl Handle {
     }
 
     /// Seeks to a step and selects its event.
-    pub fn visit(&self, step: u32) {
+    pub fn go_to_event(&self, step: u32) {
         self.seek(step);
-        self.dispatch(SelectionAction::Choose(Thing::Event(step)));
+        self.dispatch(SelectionAction::Select(Selection::Event(step)));
     }
 
     /// Sets the callback that moves the stage's messages with the playhead.
-    pub fn set_mover(&self, mover: Mover) {
+    pub fn set_playhead_listener(&self, listener: PlayheadListener) {
         let mut player = self.player.borrow_mut();
-        player.mover = Some(mover);
-        player.place();
+        player.playhead_listener = Some(listener);
+        player.notify_playhead();
     }
 
     fn next_tick(&self) {
@@ -165,7 +165,7 @@ impl Handle {
         let session = self.clone();
         browser::next_frame(move |now| {
             session.player.borrow_mut().is_ticking = false;
-            session.handle_held();
+            session.handle_deferred();
             session.tick(now);
         });
     }
@@ -173,31 +173,32 @@ impl Handle {
     fn tick(&self, now: f64) {
         let state = self.state();
         let (true, Some(view)) = (state.playback.playing, state.view()) else { return };
-        let wish = {
+        let action = {
             let playback = &mut self.player.borrow_mut().playback;
-            playback.tick(now, view, state.playback.speed, browser::still())
+            playback.tick(now, view, state.playback.speed, browser::prefers_reduced_motion())
         };
-        match wish {
-            Wish::Nothing => {}
-            Wish::Steps(steps) => {
-                let asked = self.ask(Command::Until { until: Until::Violation, steps });
-                self.player.borrow_mut().playback.asked = Some(asked);
+        match action {
+            PacingDecision::Wait => {}
+            PacingDecision::Steps(steps) => {
+                let request_id =
+                    self.request(Command::Until { until: StopCondition::Violation, steps });
+                self.player.borrow_mut().playback.pending_request = Some(request_id);
             }
-            Wish::Stop => return self.pause(),
+            PacingDecision::Stop => return self.pause(),
         }
-        self.player.borrow().place();
+        self.player.borrow().notify_playhead();
         self.next_tick();
     }
 
     /// Pauses, or starts autoplay, as required after a new view is shown.
-    pub(super) fn arrive(&self, view: &View) {
+    pub(super) fn after_view_shown(&self, view: &RunView) {
         let (step, is_opening) = (view.step, self.client.borrow().is_opening());
-        let (stop, is_eager) = {
+        let (stop, autoplay) = {
             let mut player = self.player.borrow_mut();
-            let stop = player.stop.take_if(|stop| step >= *stop);
+            let stop = player.stop_at.take_if(|stop| step >= *stop);
             // A late view of the previous run must not trigger autoplay.
-            let is_eager = !is_opening && std::mem::take(&mut player.is_eager);
-            (stop, is_eager)
+            let autoplay = !is_opening && std::mem::take(&mut player.autoplay);
+            (stop, autoplay)
         };
         if view.quiescent || stop.is_some() {
             self.pause();
@@ -205,59 +206,75 @@ impl Handle {
         if let Some(stop) = stop.filter(|stop| step > *stop) {
             self.seek(stop);
         }
-        if is_eager && step == 0 {
+        if autoplay && step == 0 {
             self.play();
         }
     }
 
     /// Runs in batches until the condition holds, the run ends or the user cancels.
-    pub fn search(&self, until: Until) {
+    pub fn run_until(&self, until: StopCondition) {
         self.pause();
-        self.dispatch(PlaybackAction::Search(Some(until.clone())));
-        self.ask(Command::Until { until, steps: SEARCH_STEPS });
+        self.dispatch(PlaybackAction::RunUntil(Some(until.clone())));
+        self.request(Command::Until { until, steps: RUN_UNTIL_BATCH_STEPS });
     }
 
     /// Cancels "Run until" at the current step.
-    pub fn stop_search(&self) {
-        self.dispatch(PlaybackAction::Search(None));
+    pub fn cancel_run_until(&self) {
+        self.dispatch(PlaybackAction::RunUntil(None));
     }
 
-    pub(super) fn continue_search(&self, view: Box<View>, news: Option<News>, met: bool) {
+    pub(super) fn continue_run_until(
+        &self,
+        view: Box<RunView>,
+        news: Option<LogUpdate>,
+        met: bool,
+    ) {
         let is_over = view.quiescent;
-        self.show(view, news);
+        self.show_view(view, news);
         let state = self.state();
-        let Some((until, _)) = state.playback.searching.clone() else { return };
+        let Some((until, _)) = state.playback.running_until.clone() else { return };
         if !met && !is_over {
-            self.ask(Command::Until { until, steps: SEARCH_STEPS });
+            self.request(Command::Until { until, steps: RUN_UNTIL_BATCH_STEPS });
             return;
         }
-        self.stop_search();
+        self.cancel_run_until();
         if !met {
-            let told = texts::NEVER_HELD.say(state.language);
-            self.dispatch(Action::Complain(told.to_owned()));
+            let told = texts::CONDITION_NEVER_MET.say(state.language);
+            self.dispatch(PageAction::ShowToast(told.to_owned()));
         }
     }
 
     /// Shows the result of a playback request. On a violation, highlights the property and pauses,
     /// unless playing to a given step.
-    pub(super) fn show_played(&self, view: Box<View>, news: Option<News>, is_violated: bool) {
+    pub(super) fn show_played(
+        &self,
+        view: Box<RunView>,
+        news: Option<LogUpdate>,
+        is_violated: bool,
+    ) {
         let is_playing = self.state().playback.playing;
-        self.show(view, news);
+        self.show_view(view, news);
         let state = self.state();
         let Some(view) = state.view().filter(|_| is_playing && is_violated) else { return };
-        let is_here =
-            |(step, verdict): &(u32, Status)| *step == view.step && *verdict == Status::Violated;
-        let Some(lane) = view.lanes.iter().find(|lane| lane.strip.iter().any(is_here)) else {
+        let is_here = |(step, verdict): &(u32, VerdictStatus)| {
+            *step == view.step && *verdict == VerdictStatus::Violated
+        };
+        let Some(property) = view.lanes.iter().find(|property| property.strip.iter().any(is_here))
+        else {
             return;
         };
-        if self.player.borrow().stop.is_none() {
+        if self.player.borrow().stop_at.is_none() {
             self.pause();
         }
         // Do not expand the explanation in an embed, where it would cover the processes, or in a
         // lesson on a small screen, whose text explains it and needs the space.
-        let told =
-            !browser::is_embedded() && (state.course.reading.is_none() || !browser::narrow());
-        let lit = Lit { lane: lane.name.clone(), witness: lane.witness.clone(), told };
-        self.dispatch(SelectionAction::Explain(Some(lit)));
+        let is_expanded = !browser::is_embedded()
+            && (state.course.open_lesson.is_none() || !browser::is_narrow_layout());
+        let highlight = WitnessHighlight {
+            property: property.name.clone(),
+            witness: property.witness.clone(),
+            is_expanded,
+        };
+        self.dispatch(SelectionAction::SetHighlight(Some(highlight)));
     }
 }

@@ -6,34 +6,34 @@ use crate::platform::browser;
 /// The key in `sessionStorage`.
 const KEY: &str = "bivalent.kept";
 /// The maximum number of saved runs. The least recently saved is evicted first.
-const MOST: usize = 8;
+const MAX_RUNS: usize = 8;
 /// The maximum total size, in bytes.
-const ROOM: usize = 2 * 1024 * 1024;
+const MAX_BYTES: usize = 2 * 1024 * 1024;
 /// The separators between runs and between a link and its tree. Neither occurs in links or trees.
-const BETWEEN: char = '\u{1e}';
-const WITHIN: char = '\u{1f}';
+const RECORD_SEPARATOR: char = '\u{1e}';
+const FIELD_SEPARATOR: char = '\u{1f}';
 
 /// Pairs of a link and its serialized branch tree, the most recent last.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Shelf {
+pub struct SavedRuns {
     runs: Vec<(String, String)>,
 }
 
-impl Shelf {
+impl SavedRuns {
     /// Loads the runs that this tab has saved.
     pub fn load() -> Self {
-        browser::kept_here(KEY).map_or_else(Self::default, |text| Self::read(&text))
+        browser::load_session(KEY).map_or_else(Self::default, |text| Self::parse(&text))
     }
 
     /// Saves the branch tree of `link`, replacing any earlier one.
-    pub fn keep(&mut self, link: &str, tree: String) {
+    pub fn save(&mut self, link: &str, tree: String) {
         self.put(link, tree);
-        browser::keep_here(KEY, &self.write());
+        browser::save_session(KEY, &self.encode());
     }
 
     /// Returns the saved branch tree of `link`.
     pub fn tree(&self, link: &str) -> Option<&str> {
-        self.runs.iter().find(|(kept, _)| kept == link).map(|(_, tree)| tree.as_str())
+        self.runs.iter().find(|(saved, _)| saved == link).map(|(_, tree)| tree.as_str())
     }
 
     /// Returns the most recently saved branch tree.
@@ -42,9 +42,9 @@ impl Shelf {
     }
 
     fn put(&mut self, link: &str, tree: String) {
-        self.runs.retain(|(kept, _)| kept != link);
+        self.runs.retain(|(saved, _)| saved != link);
         self.runs.push((link.to_owned(), tree));
-        while self.runs.len() > MOST || self.size() > ROOM {
+        while self.runs.len() > MAX_RUNS || self.size() > MAX_BYTES {
             self.runs.remove(0);
         }
     }
@@ -53,17 +53,17 @@ impl Shelf {
         self.runs.iter().map(|(link, tree)| link.len() + tree.len() + 2).sum()
     }
 
-    fn write(&self) -> String {
+    fn encode(&self) -> String {
         let runs: Vec<String> =
-            self.runs.iter().map(|(link, tree)| format!("{link}{WITHIN}{tree}")).collect();
-        runs.join(&BETWEEN.to_string())
+            self.runs.iter().map(|(link, tree)| format!("{link}{FIELD_SEPARATOR}{tree}")).collect();
+        runs.join(&RECORD_SEPARATOR.to_string())
     }
 
-    fn read(text: &str) -> Self {
-        let mut shelf = Self::default();
-        let runs = text.split(BETWEEN).filter_map(|run| run.split_once(WITHIN));
-        runs.for_each(|(link, tree)| shelf.put(link, tree.to_owned()));
-        shelf
+    fn parse(text: &str) -> Self {
+        let mut saved_runs = Self::default();
+        let runs = text.split(RECORD_SEPARATOR).filter_map(|run| run.split_once(FIELD_SEPARATOR));
+        runs.for_each(|(link, tree)| saved_runs.put(link, tree.to_owned()));
+        saved_runs
     }
 }
 
@@ -72,25 +72,25 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_is_read_again() {
-        let mut shelf = Shelf::default();
-        shelf.put("#v1/paxos?at=3", "v1\t0\t3\n0\t-\t0\t3\t\t#v1/paxos\n".to_owned());
-        shelf.put("#v1/lamport", "another".to_owned());
-        assert_eq!(Shelf::read(&shelf.write()), shelf);
-        assert_eq!(shelf.tree("#v1/lamport"), Some("another"));
-        assert_eq!(Shelf::read("nonsense"), Shelf::default());
+    fn saved_runs_round_trip() {
+        let mut saved_runs = SavedRuns::default();
+        saved_runs.put("#v1/paxos?at=3", "v1\t0\t3\n0\t-\t0\t3\t\t#v1/paxos\n".to_owned());
+        saved_runs.put("#v1/lamport", "another".to_owned());
+        assert_eq!(SavedRuns::parse(&saved_runs.encode()), saved_runs);
+        assert_eq!(saved_runs.tree("#v1/lamport"), Some("another"));
+        assert_eq!(SavedRuns::parse("nonsense"), SavedRuns::default());
     }
 
     #[test]
-    fn the_oldest_goes_when_there_is_no_room() {
-        let mut shelf = Shelf::default();
+    fn oldest_run_is_evicted_when_full() {
+        let mut saved_runs = SavedRuns::default();
         for run in 0..20 {
-            shelf.put(&format!("#{run}"), "tree".to_owned());
+            saved_runs.put(&format!("#{run}"), "tree".to_owned());
         }
-        assert_eq!((shelf.runs.len(), shelf.tree("#11")), (MOST, None));
-        shelf.put("#19", "x".repeat(ROOM - 8));
-        assert_eq!(shelf.runs.len(), 1);
-        shelf.put("#20", "x".repeat(ROOM));
-        assert_eq!(shelf.latest(), None, "what does not fit is not kept");
+        assert_eq!((saved_runs.runs.len(), saved_runs.tree("#11")), (MAX_RUNS, None));
+        saved_runs.put("#19", "x".repeat(MAX_BYTES - 8));
+        assert_eq!(saved_runs.runs.len(), 1);
+        saved_runs.put("#20", "x".repeat(MAX_BYTES));
+        assert_eq!(saved_runs.latest(), None, "what does not fit is not kept");
     }
 }

@@ -1,49 +1,55 @@
 //! The facts about the open document that the ways of sharing need.
 
-use crate::state::{Document, Shared, State};
-use bivalent_wire::overlay::LaneView;
-use bivalent_wire::{Lane, OrderView, Status, View};
+use crate::state::{Document, IdentityRc, PageState};
+use bivalent_wire::overlay::OverlayPropertyStatus;
+use bivalent_wire::{ConsistencyVerdictView, PropertyStatus, RunView, VerdictStatus};
 use yew::prelude::*;
 
 /// The run, overlay or history that is being shared.
 #[derive(Clone, PartialEq)]
-pub struct Given {
+pub struct ShareTarget {
     pub title: AttrValue,
     /// The link of the current state: a URL fragment including `#`.
     pub link: AttrValue,
     /// Each property's identifier, title and verdict.
-    pub lanes: Vec<(String, String, Status)>,
+    pub properties: Vec<(String, String, VerdictStatus)>,
     /// The run, or `None` for an overlay or history.
-    pub run: Option<Shared<View>>,
+    pub run: Option<IdentityRc<RunView>>,
     /// True if it has a history of client operations.
     pub has_history: bool,
     /// The built-in scenario as `protocol-scenario`, which is the name of its link-preview page.
     pub scenario: Option<String>,
 }
 
-impl Given {
+impl ShareTarget {
     /// Describes the open document, if any.
-    pub fn of(state: &State) -> Option<Self> {
+    pub fn of(state: &PageState) -> Option<Self> {
         let document = state.document.as_ref()?;
-        let (lanes, has_history) = match document {
+        let (properties, has_history) = match document {
             Document::Run(view) => {
-                let lane = |lane: &Lane| (lane.name.clone(), lane.title.clone(), lane.verdict);
-                let has_history = view.lanes.iter().any(|lane| lane.history.is_some());
-                (view.lanes.iter().map(lane).collect(), has_history)
+                let property = |property: &PropertyStatus| {
+                    (property.name.clone(), property.title.clone(), property.verdict)
+                };
+                let has_history = view.lanes.iter().any(|property| property.history.is_some());
+                (view.lanes.iter().map(property).collect(), has_history)
             }
             Document::Overlay(overlay) => {
-                let lane = |lane: &LaneView| (lane.name.clone(), lane.title.clone(), lane.status);
-                (overlay.view.lanes.iter().map(lane).collect(), false)
+                let property = |property: &OverlayPropertyStatus| {
+                    (property.name.clone(), property.title.clone(), property.status)
+                };
+                (overlay.view.lanes.iter().map(property).collect(), false)
             }
             Document::History(view) => {
-                let lane = |lane: &OrderView| (lane.name.clone(), lane.title.clone(), lane.status);
-                (view.lanes.iter().map(lane).collect(), true)
+                let property = |property: &ConsistencyVerdictView| {
+                    (property.name.clone(), property.title.clone(), property.status)
+                };
+                (view.lanes.iter().map(property).collect(), true)
             }
         };
         Some(Self {
             title: document.title().to_owned().into(),
             link: document.link().clone().into(),
-            lanes,
+            properties,
             run: state.view().cloned(),
             has_history,
             scenario: document.scenario().map(|name| format!("{}-{name}", document.protocol())),

@@ -6,20 +6,20 @@ mod exports;
 mod snapshot;
 mod snippet;
 
-pub use self::content::Given;
+pub use self::content::ShareTarget;
 use self::exports::Exports;
-use self::snippet::Snippet;
-use crate::components::{Fold, LinkField, use_entry};
+use self::snippet::EmbedSnippet;
+use crate::components::{Collapsible, LinkField, use_field_value};
 use crate::context::use_page;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::session::import;
-use crate::state::Shared;
-use crate::state::outcome::boast;
+use crate::state::IdentityRc;
+use crate::state::outcome::share_message;
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Answer, Command, View};
+use bivalent_wire::{Answer, Command, RunView};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -48,9 +48,9 @@ const OPEN_ABOUT: Phrase = phrase!(
 const CHOOSE: Phrase = phrase!("Choose a file", "选择文件");
 const PREVIEW: Phrase = phrase!("Link-preview page", "带图片的链接");
 /// The length above which some chat programs truncate a link.
-const MANY: usize = 2000;
+const LONG_LINK_CHARS: usize = 2000;
 /// The maximum length of a note, in characters.
-const MOST_NOTE: &str = "500";
+const MAX_NOTE_CHARS: &str = "500";
 
 fn note_at(language: Language, step: u32) -> String {
     bivalent_wire::say!(
@@ -61,40 +61,40 @@ fn note_at(language: Language, step: u32) -> String {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct ShareProps {
+pub struct SharePanelProps {
     pub theme: Theme,
-    pub given: Given,
+    pub given: ShareTarget,
     /// The form that turns the document into a question.
     pub authoring: Html,
 }
 
 /// The link, followed by collapsible sections for the other options.
 #[component]
-pub fn Share(props: &ShareProps) -> Html {
-    let ShareProps { theme, given, authoring } = props;
+pub fn SharePanel(props: &SharePanelProps) -> Html {
+    let SharePanelProps { theme, given, authoring } = props;
     let language = use_page().language;
     html! {
         <div class="share">
-            <TheLink given={given.clone()} />
+            <ShareLink given={given.clone()} />
             if let Some(view) = &given.run {
-                <Fold title={NOTE.say(language)}><NoteHere view={view.clone()} /></Fold>
+                <Collapsible title={NOTE.say(language)}><InlineNoteForm view={view.clone()} /></Collapsible>
             }
-            <Fold title={ASK.say(language)}>{ authoring.clone() }</Fold>
-            <Fold title={EMBED.say(language)}><Snippet given={given.clone()} /></Fold>
-            <Fold title={FILE.say(language)}><Exports theme={*theme} given={given.clone()} /></Fold>
-            <Fold title={OPEN.say(language)}><Opening /></Fold>
+            <Collapsible title={ASK.say(language)}>{ authoring.clone() }</Collapsible>
+            <Collapsible title={EMBED.say(language)}><EmbedSnippet given={given.clone()} /></Collapsible>
+            <Collapsible title={FILE.say(language)}><Exports theme={*theme} given={given.clone()} /></Collapsible>
+            <Collapsible title={OPEN.say(language)}><OpenFileForm /></Collapsible>
         </div>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct LinkProps {
-    given: Given,
+struct ShareLinkProps {
+    given: ShareTarget,
 }
 
 /// The link in readable or packed form, with its length and the run's digest.
 #[component]
-fn TheLink(props: &LinkProps) -> Html {
+fn ShareLink(props: &ShareLinkProps) -> Html {
     let page = &use_page();
     let (language, given) = (page.language, &props.given);
     // The open document's link is packed only if it would otherwise be long.
@@ -103,14 +103,14 @@ fn TheLink(props: &LinkProps) -> Html {
     use_effect_with((given.link.clone(), *packed), {
         let (session, link) = (page.session.clone(), link.setter());
         move |(_, packed)| {
-            session.ask_for(Command::Link { packed: *packed }, move |answer| {
+            session.request_then(Command::Link { packed: *packed }, move |answer| {
                 if let Answer::Link(text) = answer {
                     link.set(text.clone().into());
                 }
             });
         }
     });
-    let address = AttrValue::from(browser::address() + &link);
+    let address = AttrValue::from(browser::page_url() + &link);
     let form = |word: Phrase, value: bool| {
         let setter = packed.setter();
         let onclick = Callback::from(move |_: MouseEvent| setter.set(value));
@@ -121,7 +121,7 @@ fn TheLink(props: &LinkProps) -> Html {
         }
     };
     let characters = address.chars().count();
-    let boast = given.run.as_ref().and_then(|view| boast(view, language));
+    let boast = given.run.as_ref().and_then(|view| share_message(view, language));
     let title = boast.map_or_else(|| given.title.clone(), AttrValue::from);
     html! {
         <section>
@@ -142,7 +142,7 @@ fn TheLink(props: &LinkProps) -> Html {
                     { PREVIEW.say(language) }
                 </a></p>
             }
-            if characters > MANY {
+            if characters > LONG_LINK_CHARS {
                 <p class="warning">{ LONG.say(language) }</p>
             }
         </section>
@@ -156,23 +156,23 @@ fn preview(scenario: &str, language: Language) -> String {
 
 #[derive(PartialEq, Properties)]
 struct NoteProps {
-    view: Shared<View>,
+    view: IdentityRc<RunView>,
 }
 
 /// A form for the note on the current step.
 #[component]
-fn NoteHere(props: &NoteProps) -> Html {
+fn InlineNoteForm(props: &NoteProps) -> Html {
     let page = &use_page();
     let (language, view) = (page.language, &props.view);
     let saved = use_state_eq(|| false);
     let here = view.notes.iter().find(|note| note.step == view.step);
-    let text = use_entry(here.map_or_else(String::new, |note| note.text.clone()));
+    let text = use_field_value(here.map_or_else(String::new, |note| note.text.clone()));
     let onsubmit = {
         let (session, text, saved) = (page.session.clone(), text.clone(), saved.setter());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(field) = text.cast::<HtmlTextAreaElement>() {
-                session.note(&field.value());
+                session.set_note(&field.value());
                 saved.set(true);
             }
         })
@@ -180,7 +180,7 @@ fn NoteHere(props: &NoteProps) -> Html {
     html! {
         <form class="note-form" {onsubmit}>
             <label for="share-note">{ note_at(language, view.step) }</label>
-            <textarea id="share-note" ref={text} rows="2" maxlength={MOST_NOTE} />
+            <textarea id="share-note" ref={text} rows="2" maxlength={MAX_NOTE_CHARS} />
             <div class="deeds">
                 <button class="deed">{ SAVE_NOTE.say(language) }</button>
                 <p role="status">{ saved.then(|| NOTE_SAVED.say(language)) }</p>
@@ -191,19 +191,19 @@ fn NoteHere(props: &NoteProps) -> Html {
 
 /// A file picker that opens an exported run or a recorded history.
 #[component]
-fn Opening() -> Html {
+fn OpenFileForm() -> Html {
     let page = &use_page();
     let language = page.language;
-    let trouble = use_state_eq(|| None::<AttrValue>);
+    let error = use_state_eq(|| None::<AttrValue>);
     let onchange = {
-        let (session, trouble) = (page.session.clone(), trouble.setter());
+        let (session, error) = (page.session.clone(), error.setter());
         Callback::from(move |event: Event| {
             let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
             let file = field.files().and_then(|files| files.get(0));
-            trouble.set(None);
+            error.set(None);
             if let Some(file) = file {
-                let trouble = trouble.clone();
-                import::open(&session, file, move |why| trouble.set(Some(why.to_owned().into())));
+                let error = error.clone();
+                import::open(&session, file, move |why| error.set(Some(why.to_owned().into())));
             }
             // Clear the field, so that the same file can be picked again after it is fixed.
             field.set_value("");
@@ -217,8 +217,8 @@ fn Opening() -> Html {
                 <input type="file" class="hidden" accept=".json,.edn,.txt,.log,application/json,text/plain,application/octet-stream" {onchange}
                     aria-describedby="share-open-about" />
             </label>
-            if let Some(trouble) = &*trouble {
-                <p class="warning" role="alert">{ trouble }</p>
+            if let Some(error) = &*error {
+                <p class="warning" role="alert">{ error }</p>
             }
         </section>
     }

@@ -2,7 +2,7 @@
 
 use crate::platform::{browser, files};
 use base64ct::{Base64, Encoding};
-use bivalent_wire::{Content, File};
+use bivalent_wire::{ExportedFile, FileContent};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
@@ -10,7 +10,7 @@ use web_sys::{
     XmlSerializer,
 };
 
-const SVG: &str = "http://www.w3.org/2000/svg";
+const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
 
 /// The CSS properties to inline.
 const STYLES: [&str; 13] = [
@@ -30,7 +30,7 @@ const STYLES: [&str; 13] = [
 ];
 
 /// The attributes that only the live page needs.
-const OF_THE_PAGE: [&str; 11] = [
+const PAGE_ONLY_ATTRIBUTES: [&str; 11] = [
     "class",
     "role",
     "tabindex",
@@ -45,57 +45,62 @@ const OF_THE_PAGE: [&str; 11] = [
 ];
 
 /// The number of PNG pixels per CSS pixel.
-const FINE: u32 = 2;
+const PNG_SCALE: u32 = 2;
 
 /// Returns the stage as a PNG or SVG file, or `None` if there is no stage.
-pub async fn file(name: &str, in_pixels: bool) -> Option<File> {
-    let svg = copy()?;
-    let (end, media, content) = match in_pixels {
-        true => ("png", "image/png", Content::Bytes(pixels(&svg).await?)),
-        false => ("svg", "image/svg+xml", Content::Text(svg)),
+pub async fn file(name: &str, as_png: bool) -> Option<ExportedFile> {
+    let svg = stage_svg()?;
+    let (end, media, content) = match as_png {
+        true => ("png", "image/png", FileContent::Bytes(rasterize(&svg).await?)),
+        false => ("svg", "image/svg+xml", FileContent::Text(svg)),
     };
-    Some(File { name: format!("{name}.{end}"), media: media.to_owned(), content, remark: None })
+    Some(ExportedFile {
+        name: format!("{name}.{end}"),
+        media: media.to_owned(),
+        content,
+        remark: None,
+    })
 }
 
 /// Returns the stage as standalone SVG text.
-fn copy() -> Option<String> {
+fn stage_svg() -> Option<String> {
     let (window, document) = (browser::window()?, browser::document()?);
     let stage = document.query_selector(".stage-drawing").ok()??;
-    let copy = dressed(&window, &stage)?;
+    let copy = styled_copy(&window, &stage)?;
     let size = stage.get_bounding_client_rect();
     let set = |name, value: &str| copy.set_attribute(name, value).ok();
-    set("xmlns", SVG)?;
+    set("xmlns", SVG_NAMESPACE)?;
     set("width", &size.width().to_string())?;
     set("height", &size.height().to_string())?;
-    let ground = document.create_element_ns(Some(SVG), "rect").ok()?;
+    let backdrop = document.create_element_ns(Some(SVG_NAMESPACE), "rect").ok()?;
     let ground_colour = background(&window, &document)?;
     let look = [("fill", ground_colour.as_str()), ("width", "100%"), ("height", "100%")];
-    look.iter().try_for_each(|(name, value)| ground.set_attribute(name, value).ok())?;
-    copy.prepend_with_node_1(&ground).ok()?;
+    look.iter().try_for_each(|(name, value)| backdrop.set_attribute(name, value).ok())?;
+    copy.prepend_with_node_1(&backdrop).ok()?;
     if let Some(crowd) = document.query_selector(".crowd-of").ok()? {
-        let crowd = dressed(&window, &crowd)?;
-        ground.after_with_node_1(&crowd).ok()?;
+        let crowd = styled_copy(&window, &crowd)?;
+        backdrop.after_with_node_1(&crowd).ok()?;
     }
     XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()
 }
 
 /// Returns a deep copy of `element` with the styles of its descendants inlined.
-fn dressed(window: &Window, element: &Element) -> Option<Element> {
+fn styled_copy(window: &Window, element: &Element) -> Option<Element> {
     let copy: Element = element.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
     let seen = element.query_selector_all("*").ok()?;
     let copies = copy.query_selector_all("*").ok()?;
-    for place in 0..seen.length() {
-        let [one, its_copy] = [&seen, &copies].map(|all| all.item(place)?.dyn_into().ok());
-        dress(window, &one?, &its_copy?)?;
+    for index in 0..seen.length() {
+        let [one, its_copy] = [&seen, &copies].map(|all| all.item(index)?.dyn_into().ok());
+        inline_style(window, &one?, &its_copy?)?;
     }
-    OF_THE_PAGE.iter().try_for_each(|name| copy.remove_attribute(name).ok())?;
+    PAGE_ONLY_ATTRIBUTES.iter().try_for_each(|name| copy.remove_attribute(name).ok())?;
     Some(copy)
 }
 
 /// Writes the computed style of `original` into `copy`, or removes `copy` if the original is
 /// hidden.
-fn dress(window: &Window, seen: &Element, copy: &Element) -> Option<()> {
-    let style = window.get_computed_style(seen).ok()??;
+fn inline_style(window: &Window, original: &Element, copy: &Element) -> Option<()> {
+    let style = window.get_computed_style(original).ok()??;
     let value = |name| style.get_property_value(name).unwrap_or_default();
     if value("visibility") == "hidden" {
         copy.remove();
@@ -103,7 +108,7 @@ fn dress(window: &Window, seen: &Element, copy: &Element) -> Option<()> {
     }
     // Use attributes, because the content security policy forbids inline styles.
     STYLES.iter().try_for_each(|name| copy.set_attribute(name, &value(name)).ok())?;
-    OF_THE_PAGE.iter().try_for_each(|name| copy.remove_attribute(name).ok())
+    PAGE_ONLY_ATTRIBUTES.iter().try_for_each(|name| copy.remove_attribute(name).ok())
 }
 
 fn background(window: &Window, document: &Document) -> Option<String> {
@@ -112,13 +117,13 @@ fn background(window: &Window, document: &Document) -> Option<String> {
 }
 
 /// Rasterizes SVG text to a PNG.
-async fn pixels(svg: &str) -> Option<Vec<u8>> {
+async fn rasterize(svg: &str) -> Option<Vec<u8>> {
     let image = HtmlImageElement::new().ok()?;
-    image.set_src(&files::drawing(svg));
+    image.set_src(&files::svg_data_url(svg));
     JsFuture::from(image.decode()).await.ok()?;
     let canvas = browser::document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
-    let (width, height) = (image.natural_width() * FINE, image.natural_height() * FINE);
+    let (width, height) = (image.natural_width() * PNG_SCALE, image.natural_height() * PNG_SCALE);
     canvas.set_width(width);
     canvas.set_height(height);
     let to: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;

@@ -1,15 +1,15 @@
 //! Generates the HTML snippet that embeds the open document in another page.
 
-use super::content::Given;
-use super::exports::use_file;
+use super::content::ShareTarget;
+use super::exports::use_export;
 use crate::components::CopyField;
-use crate::context::{Page, use_page};
+use crate::context::{PageContext, use_page};
 use crate::platform::{browser, files};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Content, File, Format, Shade};
+use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -47,59 +47,63 @@ fn picture_about(language: Language, name: &str) -> String {
 
 /// The attributes of the `<bivalent-run>` element.
 #[derive(Clone, Copy, PartialEq)]
-struct Look {
+struct EmbedAttributes {
     width: &'static str,
     theme: &'static str,
     language: &'static str,
 }
 
 #[derive(PartialEq, Properties)]
-pub struct SnippetProps {
-    pub given: Given,
+pub struct EmbedSnippetProps {
+    pub given: ShareTarget,
 }
 
 /// The snippet, its options, and a download of the fallback image that is shown until the embed
 /// loads.
 #[component]
-pub fn Snippet(props: &SnippetProps) -> Html {
+pub fn EmbedSnippet(props: &EmbedSnippetProps) -> Html {
     let page = &use_page();
     let (language, given) = (page.language, &props.given);
-    let look = use_state_eq(|| Look { width: "", theme: "auto", language: texts::code(language) });
-    let shade = if look.theme == "dark" { Shade::Dark } else { Shade::Light };
-    let file = use_file(given, Some(Format::Svg), shade);
+    let attributes = use_state_eq(|| EmbedAttributes {
+        width: "",
+        theme: "auto",
+        language: texts::code(language),
+    });
+    let shade = if attributes.theme == "dark" { ColourTheme::Dark } else { ColourTheme::Light };
+    let file = use_export(given, Some(ExportFormat::Svg), shade);
     let picture = file.as_ref().and_then(|made| made.as_ref().ok());
-    let text = snippet(&browser::folder(), given, *look, picture);
-    let set = |change: fn(Look, &'static str) -> Look| {
-        let look = look.clone();
-        Callback::from(move |value| look.set(change(*look, value)))
+    let text = snippet(&browser::base_url(), given, *attributes, picture);
+    let set = |change: fn(EmbedAttributes, &'static str) -> EmbedAttributes| {
+        let attributes = attributes.clone();
+        Callback::from(move |value| attributes.set(change(*attributes, value)))
     };
     html! {
         <section class="snippet">
             <p>{ ABOUT.say(language) }</p>
             <div class="snippet-look">
-                { choice(page, WIDTH, &WIDTHS, look.width, set(|look, width| Look { width, ..look })) }
-                { choice(page, THEME, &THEMES, look.theme, set(|look, theme| Look { theme, ..look })) }
-                { choice(page, LANGUAGE, &LANGUAGES, look.language,
-                    set(|look, language| Look { language, ..look })) }
+                { choice(page, WIDTH, &WIDTHS, attributes.width, set(|attributes, width| EmbedAttributes { width, ..attributes })) }
+                { choice(page, THEME, &THEMES, attributes.theme, set(|attributes, theme| EmbedAttributes { theme, ..attributes })) }
+                { choice(page, LANGUAGE, &LANGUAGES, attributes.language,
+                    set(|attributes, language| EmbedAttributes { language, ..attributes })) }
             </div>
             <CopyField label={CODE.say(language)} {text} copy={COPY} rows={6} />
-            { of_picture(language, file.as_ref()) }
+            { fallback_image_section(language, file.as_ref()) }
         </section>
     }
 }
 
 /// A labelled `<select>`.
 fn choice(
-    page: &Page,
+    page: &PageContext,
     title: Phrase,
     values: &'static [(&'static str, Phrase)],
     chosen: &'static str,
     onchoose: Callback<&'static str>,
 ) -> Html {
     let onchange = Callback::from(move |event: Event| {
-        let place = event.target_dyn_into::<HtmlSelectElement>().map(|it| it.selected_index());
-        let place = place.and_then(|place| usize::try_from(place).ok());
-        if let Some((value, _)) = place.and_then(|place| values.get(place)) {
+        let index = event.target_dyn_into::<HtmlSelectElement>().map(|it| it.selected_index());
+        let index = index.and_then(|index| usize::try_from(index).ok());
+        if let Some((value, _)) = index.and_then(|index| values.get(index)) {
             onchoose.emit(value);
         }
     });
@@ -115,10 +119,10 @@ fn choice(
 }
 
 /// The download button of the fallback image, or the error from generating it.
-fn of_picture(language: Language, made: Option<&Result<File, String>>) -> Html {
+fn fallback_image_section(language: Language, made: Option<&Result<ExportedFile, String>>) -> Html {
     match made {
         None => html! {},
-        Some(Err(trouble)) => html! { <p class="quiet">{ trouble }</p> },
+        Some(Err(error)) => html! { <p class="quiet">{ error }</p> },
         Some(Ok(file)) => {
             let about = picture_about(language, &file.name);
             let file = file.clone();
@@ -134,13 +138,18 @@ fn of_picture(language: Language, made: Option<&Result<File, String>>) -> Html {
 }
 
 /// Returns the snippet for a Bivalent installation at the base URL `home`.
-fn snippet(home: &str, given: &Given, look: Look, picture: Option<&File>) -> String {
-    let (title, link) = (attribute(&given.title), attribute(&given.link));
-    let Look { width, theme, language } = look;
+fn snippet(
+    home: &str,
+    given: &ShareTarget,
+    attributes: EmbedAttributes,
+    picture: Option<&ExportedFile>,
+) -> String {
+    let (title, link) = (escape_attribute(&given.title), escape_attribute(&given.link));
+    let EmbedAttributes { width, theme, language } = attributes;
     let width = if width.is_empty() { String::new() } else { format!(" width=\"{width}\"") };
     let picture = picture.map(|file| {
-        let (wide, high) = size(&file.content).unwrap_or_default();
-        let name = attribute(&file.name);
+        let (wide, high) = svg_size(&file.content).unwrap_or_default();
+        let name = escape_attribute(&file.name);
         format!("\n  <img src=\"{name}\" width=\"{wide}\" height=\"{high}\" alt=\"{title}\">\n")
     });
     format!(
@@ -152,13 +161,13 @@ fn snippet(home: &str, given: &Given, look: Look, picture: Option<&File>) -> Str
 }
 
 /// Escapes text for a double-quoted HTML attribute.
-fn attribute(text: &str) -> String {
+fn escape_attribute(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
 /// Reads the `width` and `height` attributes of an SVG file, rounded to whole pixels.
-fn size(content: &Content) -> Option<(u32, u32)> {
-    let Content::Text(svg) = content else { return None };
+fn svg_size(content: &FileContent) -> Option<(u32, u32)> {
+    let FileContent::Text(svg) = content else { return None };
     let of = |name: &str| {
         let (_, rest) = svg.split_once(&format!(" {name}=\""))?;
         Some(rest.split_once('"')?.0.parse::<f64>().ok()?.round() as u32)
@@ -171,24 +180,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_snippet_has_all_that_a_page_needs_and_nothing_leaves_its_attribute() {
-        let given = Given {
+    fn snippet_is_complete_and_escapes_attributes() {
+        let given = ShareTarget {
             title: "\"Duel\" <b>".into(),
             link: "#v1/paxos?n=3&notes=4:x".into(),
-            lanes: Vec::new(),
+            properties: Vec::new(),
             run: None,
             has_history: false,
             scenario: None,
         };
-        let look = Look { width: "640", theme: "dark", language: "zh-Hans" };
+        let attributes = EmbedAttributes { width: "640", theme: "dark", language: "zh-Hans" };
         let svg = "<svg viewBox=\"0 0 640.4 320\" width=\"640.4\" height=\"320\">";
-        let file = File {
+        let file = ExportedFile {
             name: "duel.svg".to_owned(),
             media: String::new(),
-            content: Content::Text(svg.to_owned()),
+            content: FileContent::Text(svg.to_owned()),
             remark: None,
         };
-        let text = snippet("https://bivalent.example/", &given, look, Some(&file));
+        let text = snippet("https://bivalent.example/", &given, attributes, Some(&file));
         let expected = "\
 <script src=\"https://bivalent.example/embed.js\" async></script>
 

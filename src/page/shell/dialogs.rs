@@ -1,23 +1,23 @@
 //! Shows the open dialog.
 
 use super::help::Help;
-use super::run_layout::PlacesProps;
-use super::setup::Setup;
+use super::run_layout::LayoutProps;
+use super::setup::SetupForm;
 use super::toast::toast;
 use crate::context::use_page;
-use crate::course::authoring::AskForm;
-use crate::course::exercises::ExerciseList;
-use crate::gallery::fault_tolerance::{self, Failures};
-use crate::gallery::lessons::LessonList;
+use crate::course::authoring::QuestionForm;
+use crate::course::exercises::ExerciseIndex;
+use crate::gallery::fault_tolerance::{self, FailureTable};
+use crate::gallery::lessons::LessonIndex;
 use crate::gallery::scenarios::GalleryList;
 use crate::run::branches::Branches;
 use crate::run::note::NoteForm;
 use crate::run::side_by_side::{self, SideBySide};
 use crate::run::until::UntilForm;
 use crate::search::form::ExploreForm;
-use crate::session::Handle;
-use crate::share::{Given, Share};
-use crate::state::{Dialog, Document, LayoutAction, State};
+use crate::session::SessionHandle;
+use crate::share::{SharePanel, ShareTarget};
+use crate::state::{Dialog, Document, LayoutAction, PageState};
 use crate::{components, texts};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -35,7 +35,7 @@ const SETUP_HISTORY: Phrase = phrase!(
 
 /// The open dialog or compact-layout panel.
 #[component]
-pub fn SheetOver(props: &PlacesProps) -> Html {
+pub fn ActiveDialog(props: &LayoutProps) -> Html {
     let page = &use_page();
     let (session, state) = (&page.session, &props.state);
     let Some(dialog) = state.layout.dialog else { return html! {} };
@@ -63,7 +63,11 @@ pub fn SheetOver(props: &PlacesProps) -> Html {
 
 /// Returns `None` if the data that the dialog shows is missing, as for a dialog about a run while
 /// an overlay is open.
-fn title_and_content(dialog: Dialog, session: &Handle, state: &State) -> Option<(Phrase, Html)> {
+fn title_and_content(
+    dialog: Dialog,
+    session: &SessionHandle,
+    state: &PageState,
+) -> Option<(Phrase, Html)> {
     let theme = state.theme;
     let run = state.view().cloned();
     Some(match dialog {
@@ -75,10 +79,10 @@ fn title_and_content(dialog: Dialog, session: &Handle, state: &State) -> Option<
             (texts::GALLERY, html! { <GalleryList {theme} {gallery} {protocol} {scenario} /> })
         }
         Dialog::Lessons => {
-            (texts::LESSONS, html! { <LessonList gallery={state.gallery.clone()} /> })
+            (texts::LESSONS, html! { <LessonIndex gallery={state.gallery.clone()} /> })
         }
-        Dialog::Exercises => (texts::EXERCISES, html! { <ExerciseList /> }),
-        Dialog::FaultTolerance => (fault_tolerance::TITLE, html! { <Failures {theme} /> }),
+        Dialog::Exercises => (texts::EXERCISES, html! { <ExerciseIndex /> }),
+        Dialog::FaultTolerance => (fault_tolerance::TITLE, html! { <FailureTable {theme} /> }),
         Dialog::Setup => {
             let (about, parameters) = match state.document.as_ref()? {
                 Document::Run(view) => (texts::SETUP_ABOUT, view.parameters.as_slice()),
@@ -88,9 +92,9 @@ fn title_and_content(dialog: Dialog, session: &Handle, state: &State) -> Option<
             (texts::SETUP, setup(session, state, about, parameters))
         }
         Dialog::Share => {
-            let given = Given::of(state)?;
-            let authoring = html! { <AskForm given={given.clone()} /> };
-            (texts::SHARE, html! { <Share {theme} {given} {authoring} /> })
+            let given = ShareTarget::of(state)?;
+            let authoring = html! { <QuestionForm given={given.clone()} /> };
+            (texts::SHARE, html! { <SharePanel {theme} {given} {authoring} /> })
         }
         Dialog::Branches => {
             let comparison = state.comparison.clone();
@@ -105,18 +109,23 @@ fn title_and_content(dialog: Dialog, session: &Handle, state: &State) -> Option<
 }
 
 /// Returns the name that links use for the open document's protocol.
-fn protocol(state: &State) -> AttrValue {
+fn protocol(state: &PageState) -> AttrValue {
     state.document.as_ref().map_or("", Document::protocol).to_owned().into()
 }
 
 /// The parameter form of a run or overlay. `about` explains the effect of a change.
-fn setup(session: &Handle, state: &State, about: Phrase, parameters: &[ParameterView]) -> Html {
+fn setup(
+    session: &SessionHandle,
+    state: &PageState,
+    about: Phrase,
+    parameters: &[ParameterView],
+) -> Html {
     let session = session.clone();
     let onset = Callback::from(move |(parameter, value)| {
-        session.carry_out(Command::Set { parameter, value })
+        session.execute(Command::Set { parameter, value })
     });
     html! {
-        <Setup about={about.say(state.language)} gallery={state.gallery.clone()}
+        <SetupForm about={about.say(state.language)} gallery={state.gallery.clone()}
             protocol={protocol(state)} parameters={parameters.to_vec()} {onset} />
     }
 }

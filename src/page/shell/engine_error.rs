@@ -15,18 +15,18 @@ const ABOUT: Phrase = phrase!(
     "This is our bug, and you have lost nothing. The link below reproduces it, which is how we can find the cause.",
     "这是我们的程序错误，你的内容没有丢失。下面的链接能重现它，有助于我们找到原因。"
 );
-const SILENT: Phrase =
+const UNRESPONSIVE: Phrase =
     phrase!("The simulator has not answered for ten seconds", "模拟器已经十秒没有回应");
-const ABOUT_SILENT: Phrase = phrase!(
+const ABOUT_UNRESPONSIVE: Phrase = phrase!(
     "It may be busy with a long run; this message disappears as soon as it answers. You can also restart it: your run is kept.",
     "它可能正忙于一次很长的运行，一旦有回应，此消息就会消失。也可以重新启动它，你的运行会保留。"
 );
-const GO_ON: Phrase = phrase!("Continue from one step earlier", "从上一步继续");
-const BEGIN_ANEW: Phrase = phrase!("Restart this scenario", "重新开始此场景");
-const LAST_WORDS: Phrase = phrase!("The simulator's last message", "模拟器最后的信息");
+const RESUME: Phrase = phrase!("Continue from one step earlier", "从上一步继续");
+const RESTART: Phrase = phrase!("Restart this scenario", "重新开始此场景");
+const LAST_MESSAGE: Phrase = phrase!("The simulator's last message", "模拟器最后的信息");
 
 #[derive(PartialEq, Properties)]
-pub struct FailureProps {
+pub struct EngineFailureAlertProps {
     pub failure: EngineFailure,
     /// The link of the run that was open.
     pub link: AttrValue,
@@ -34,7 +34,7 @@ pub struct FailureProps {
 
 /// Describes the failure, with a link that reproduces it and buttons to recover.
 #[component]
-pub fn Failure(props: &FailureProps) -> Html {
+pub fn EngineFailureAlert(props: &EngineFailureAlertProps) -> Html {
     let page = &use_page();
     let first = use_node_ref();
     use_effect_with(first.clone(), |first| {
@@ -42,32 +42,32 @@ pub fn Failure(props: &FailureProps) -> Html {
             browser::focus_on(&first);
         }
     });
-    let address = browser::address() + &props.link;
+    let address = browser::page_url() + &props.link;
     let language = page.language;
     let (session, other) = (page.session.clone(), page.session.clone());
-    let (title, about, last_words) = match &props.failure {
+    let (title, about, last_message) = match &props.failure {
         EngineFailure::Stopped(words) => (FAILED.say(language), ABOUT, Some(words)),
-        EngineFailure::Silent => (SILENT.say(language), ABOUT_SILENT, None),
+        EngineFailure::Unresponsive => (UNRESPONSIVE.say(language), ABOUT_UNRESPONSIVE, None),
     };
     html! {
         <section class="failure" role="alertdialog" aria-label={title}>
             <h2>{ title }</h2>
             <p>{ about.say(language) }</p>
             <p class="failure-ways">
-                <button ref={first} type="button" class="deed" onclick={move |_: MouseEvent| session.go_on()}>
-                    { GO_ON.say(language) }
+                <button ref={first} type="button" class="deed" onclick={move |_: MouseEvent| session.restart_and_resume()}>
+                    { RESUME.say(language) }
                 </button>
-                <button type="button" class="deed" onclick={move |_: MouseEvent| other.begin_anew()}>
-                    { BEGIN_ANEW.say(language) }
+                <button type="button" class="deed" onclick={move |_: MouseEvent| other.restart_from_beginning()}>
+                    { RESTART.say(language) }
                 </button>
                 <button type="button" class="deed" onclick={|_: MouseEvent| browser::reload()}>
                     { texts::RELOAD.say(language) }
                 </button>
             </p>
             <LinkField {title} {address} />
-            if let Some(words) = last_words {
+            if let Some(words) = last_message {
                 <details>
-                    <summary>{ LAST_WORDS.say(language) }</summary>
+                    <summary>{ LAST_MESSAGE.say(language) }</summary>
                     <pre tabindex="0">{ words }</pre>
                 </details>
             }

@@ -1,19 +1,21 @@
 //! The page header: the title of the open document, and the navigation.
 
-use super::seeded_bugs::BrokenRules;
-use crate::components::{Home, Tool, icons};
+use super::seeded_bugs::SeededBugList;
+use crate::components::{HomeLink, IconButton, icons};
 use crate::context::use_page;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use crate::search::form::explained;
-use crate::session::Handle;
-use crate::state::outcome::Outcome;
-use crate::state::overlay::Overlay;
-use crate::state::{Action, Dialog, Document, LayoutAction, Lit, Reading, State};
+use crate::search::form::explain_finding;
+use crate::session::SessionHandle;
+use crate::state::outcome::RunOutcome;
+use crate::state::overlay::OverlayState;
+use crate::state::{
+    Dialog, Document, LayoutAction, OpenLesson, PageAction, PageState, WitnessHighlight,
+};
 use crate::texts;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{BrokenRule, Finding, View};
+use bivalent_wire::{Counterexample, RunView, SeededBug};
 use yew::prelude::*;
 
 /// The header's description of the open document.
@@ -23,7 +25,7 @@ pub struct Heading {
     /// The subtitle.
     pub about: AttrValue,
     /// The seeded bugs that are enabled.
-    pub rules: Vec<BrokenRule>,
+    pub bugs: Vec<SeededBug>,
     /// True in a lesson. The lesson controls the bugs, so they cannot be disabled here.
     pub is_lesson: bool,
     /// True if the heading describes a search result. The subtitle is then shown even on small
@@ -33,32 +35,35 @@ pub struct Heading {
 
 impl Heading {
     /// Creates the heading of a run or overlay.
-    pub fn of_run(title: &str, about: &str, rules: &[BrokenRule]) -> Self {
+    pub fn of_run(title: &str, about: &str, rules: &[SeededBug]) -> Self {
         let (title, about) = (title.to_owned().into(), about.to_owned().into());
-        Self { title, about, rules: rules.to_vec(), ..Self::default() }
+        Self { title, about, bugs: rules.to_vec(), ..Self::default() }
     }
 
     /// Creates the heading of a run outside a lesson: its outcome if there is one, or else its
     /// title.
-    pub fn of_outcome(view: &View, lit: Option<&Lit>, language: Language) -> Self {
-        let (title, about) = Outcome::of(view)
-            .say(view, language)
+    pub fn of_outcome(view: &RunView, lit: Option<&WitnessHighlight>, language: Language) -> Self {
+        let (title, about) = RunOutcome::of(view)
+            .describe(view, language)
             .unwrap_or_else(|| (view.title.clone(), view.about.clone()));
         // Do not repeat an explanation that is expanded below the stage.
-        let lit = lit.filter(|lit| lit.told);
-        let open = lit.and_then(|lit| view.lanes.iter().find(|lane| lane.name == lit.lane));
+        let lit = lit.filter(|lit| lit.is_expanded);
+        let open = lit.and_then(|lit| view.lanes.iter().find(|lane| lane.name == lit.property));
         let rest = open.and_then(|lane| about.strip_prefix(&lane.why)).unwrap_or(&about);
         Self::of_run(&title, rest.trim_start(), &view.broken_rules)
     }
 
     /// Creates the heading of a counterexample: the violated property, the reason and the faults
     /// needed.
-    pub fn of_finding(finding: &Finding, language: Language) -> Self {
-        Self { is_finding: true, ..Self::of_run(&finding.told, &explained(finding, language), &[]) }
+    pub fn of_finding(finding: &Counterexample, language: Language) -> Self {
+        Self {
+            is_finding: true,
+            ..Self::of_run(&finding.told, &explain_finding(finding, language), &[])
+        }
     }
 
     /// Creates the heading of a lesson whose current run has these seeded bugs.
-    pub fn of_lesson(reading: &Reading, rules: Vec<BrokenRule>, language: Language) -> Self {
+    pub fn of_lesson(reading: &OpenLesson, bugs: Vec<SeededBug>, language: Language) -> Self {
         let words = reading.lesson.as_ref().map(|lesson| {
             let steps = lesson.beats.len();
             let step = (reading.beat + 1).min(steps);
@@ -66,30 +71,30 @@ impl Heading {
             (lesson.title.clone().into(), place.into())
         });
         let (title, about) = words.unwrap_or_default();
-        Self { title, about, rules, is_lesson: true, is_finding: false }
+        Self { title, about, bugs, is_lesson: true, is_finding: false }
     }
 }
 
 /// Returns the heading of the open document. A lesson shows its own title, because the run's title
 /// may give away an answer.
-pub fn heading(state: &State) -> Heading {
+pub fn heading(state: &PageState) -> Heading {
     let of_run = match &state.document {
         Some(Document::Run(view)) => match state.finding() {
             Some(finding) => Heading::of_finding(finding, state.language),
-            None => Heading::of_outcome(view, state.selection.lit.as_ref(), state.language),
+            None => Heading::of_outcome(view, state.selection.highlight.as_ref(), state.language),
         },
-        Some(Document::Overlay(Overlay { view, .. })) => {
+        Some(Document::Overlay(OverlayState { view, .. })) => {
             Heading::of_run(&view.title, &view.about, &view.broken_rules)
         }
         Some(Document::History(view)) => Heading::of_run(&view.title, &view.about, &[]),
         None => Heading::default(),
     };
-    match &state.course.reading {
+    match &state.course.open_lesson {
         // The run's title may give away the answer.
         None if state.course.awaits_answer() => {
             Heading::of_run(texts::QUESTION.say(state.language), "", &[])
         }
-        Some(reading) => Heading::of_lesson(reading, of_run.rules, state.language),
+        Some(reading) => Heading::of_lesson(reading, of_run.bugs, state.language),
         None => of_run,
     }
 }
@@ -99,7 +104,7 @@ pub struct HeaderProps {
     pub theme: Theme,
     pub heading: Heading,
     /// True if the run is shown without panels. The title is then enlarged.
-    pub is_calm: bool,
+    pub is_minimal: bool,
     /// Suggestions for what to do next.
     #[prop_or_default]
     pub children: Html,
@@ -109,19 +114,19 @@ pub struct HeaderProps {
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let page = &use_page();
-    let (language, Heading { title, about, rules, is_lesson, is_finding }) =
+    let (language, Heading { title, about, bugs, is_lesson, is_finding }) =
         (page.language, &props.heading);
     let opener = |icon: Html, word: bivalent_wire::words::Phrase, dialog: Dialog| {
         let session = page.session.clone();
         let onclick = Callback::from(move |()| session.dispatch(LayoutAction::OpenDialog(dialog)));
-        html! { <Tool {icon} label={word.say(language)} worded={true} {onclick} /> }
+        html! { <IconButton {icon} label={word.say(language)} worded={true} {onclick} /> }
     };
     html! {
-        <header class={classes!("top", props.is_calm.then_some("calm"))}>
-            <Home />
+        <header class={classes!("top", props.is_minimal.then_some("calm"))}>
+            <HomeLink />
             <div class="titled">
                 <h1 tabindex="-1">{ title }</h1>
-                <BrokenRules rules={rules.clone()} restorable={!is_lesson} />
+                <SeededBugList rules={bugs.clone()} restorable={!is_lesson} />
             </div>
             <div class="top-tools">
                 { opener(icons::lesson(), texts::LESSONS, Dialog::Lessons) }
@@ -140,13 +145,13 @@ pub fn Header(props: &HeaderProps) -> Html {
     }
 }
 
-fn language_button(session: &Handle, language: Language) -> Html {
+fn language_button(session: &SessionHandle, language: Language) -> Html {
     let other = match language {
         Language::English => Language::Chinese,
         Language::Chinese => Language::English,
     };
     let session = session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| session.speak(other));
+    let onclick = Callback::from(move |_: MouseEvent| session.set_language(other));
     html! {
         <button type="button" class="tool worded" lang={texts::code(other)} {onclick}>
             { texts::OTHER_LANGUAGE.say(language) }
@@ -154,7 +159,7 @@ fn language_button(session: &Handle, language: Language) -> Html {
     }
 }
 
-fn theme_button(session: &Handle, language: Language, theme: Theme) -> Html {
+fn theme_button(session: &SessionHandle, language: Language, theme: Theme) -> Html {
     let label = match theme {
         Theme::System => texts::THEME_SYSTEM,
         Theme::Light => texts::THEME_LIGHT,
@@ -162,15 +167,15 @@ fn theme_button(session: &Handle, language: Language, theme: Theme) -> Html {
     };
     let session = session.clone();
     let onclick = Callback::from(move |()| {
-        browser::keep("bivalent.theme", theme.next().name());
-        session.dispatch(Action::Dress(theme.next()));
+        browser::save_local("bivalent.theme", theme.next().name());
+        session.dispatch(PageAction::SetTheme(theme.next()));
     });
-    html! { <Tool icon={icons::theme()} label={label.say(language)} {onclick} /> }
+    html! { <IconButton icon={icons::theme()} label={label.say(language)} {onclick} /> }
 }
 
-fn help_button(session: &Handle, language: Language) -> Html {
+fn help_button(session: &SessionHandle, language: Language) -> Html {
     let session = session.clone();
     let onclick =
         Callback::from(move |()| session.dispatch(LayoutAction::OpenDialog(Dialog::Help)));
-    html! { <Tool icon={icons::help()} label={texts::HELP.say(language)} key_hint="?" {onclick} /> }
+    html! { <IconButton icon={icons::help()} label={texts::HELP.say(language)} key_hint="?" {onclick} /> }
 }

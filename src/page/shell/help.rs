@@ -1,16 +1,16 @@
 //! The help dialog: keyboard shortcuts, pointer gestures and the legend.
 
 use super::keyboard;
-use crate::components::{Fold, Mark, icons};
-use crate::context::{Page, use_page};
+use crate::components::{Collapsible, ValueBadge, icons};
+use crate::context::{PageContext, use_page};
 use crate::gallery::fault_tolerance;
 use crate::platform::browser;
 use crate::run::shortcuts::STAGE_KEYS;
-use crate::state::{Action, SHORTCUTS};
+use crate::state::{PageAction, SHORTCUTS_KEY};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ProcessStatus, Status};
+use bivalent_wire::{ProcessStatus, VerdictStatus};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -29,11 +29,11 @@ const WHAT: Phrase = phrase!("what", "做什么");
 const MOUSE: Phrase = phrase!("mouse", "鼠标");
 const TOUCH: Phrase = phrase!("touch", "触摸");
 const KEYBOARD: Phrase = phrase!("keyboard", "键盘");
-const TRAITOR: Phrase =
+const BYZANTINE: Phrase =
     phrase!("A traitor, or a message that a traitor forged", "叛徒，或叛徒伪造的消息");
 const CLIENT: Phrase = phrase!("A client, which asks the others", "客户端，向其他进程发出请求");
-const LEADS: Phrase = phrase!("Who leads: a leader, or a primary", "主导者：领导者或主节点");
-const GATHERING: Phrase = phrase!(
+const LEADER: Phrase = phrase!("Who leads: a leader, or a primary", "主导者：领导者或主节点");
+const QUORUM: Phrase = phrase!(
     "Around a process: the answers that it waits for, filled one by one",
     "进程周围的圆环：正在等待的答复，每收到一个就填满一段"
 );
@@ -109,7 +109,7 @@ const OVERLAY_KEYS: [(Phrase, Phrase); 7] = [
 const LICENSES: Phrase = phrase!("Licences of all that is in this page", "此页面所含内容的许可证");
 
 /// The gesture table: each action, and how to do it by mouse, touch and keyboard.
-const HOW: [(Phrase, Phrase, Phrase, Phrase); 10] = [
+const GESTURE_ROWS: [(Phrase, Phrase, Phrase, Phrase); 10] = [
     (
         phrase!("act on a process or a message", "对进程或消息动手"),
         phrase!("click it", "点击"),
@@ -182,10 +182,10 @@ const HOW: [(Phrase, Phrase, Phrase, Phrase); 10] = [
 ];
 
 const STATUSES: [(ProcessStatus, Phrase); 4] = [
-    (ProcessStatus::Up, texts::SIGN_UP),
-    (ProcessStatus::Paused, texts::SIGN_PAUSED),
-    (ProcessStatus::Crashed, texts::SIGN_CRASHED),
-    (ProcessStatus::Stopped, texts::SIGN_STOPPED),
+    (ProcessStatus::Up, texts::LEGEND_UP),
+    (ProcessStatus::Paused, texts::LEGEND_PAUSED),
+    (ProcessStatus::Crashed, texts::LEGEND_CRASHED),
+    (ProcessStatus::Stopped, texts::LEGEND_STOPPED),
 ];
 
 #[derive(PartialEq, Properties)]
@@ -201,7 +201,7 @@ pub fn Help(props: &HelpProps) -> Html {
     let language = page.language;
     let keys = html! {
         <>
-            { switch(page, props) }
+            { shortcuts_checkbox(page, props) }
             <div class="key-columns">
                 { keys(language, EVERYWHERE, &keyboard::KEYS) }
                 { keys(language, ON_FOCUS, &FOCUS_KEYS) }
@@ -218,41 +218,41 @@ pub fn Help(props: &HelpProps) -> Html {
             <p>{ texts::HELP_ABOUT.say(language) }</p>
             { fault_tolerance::entry(page) }
             // Touch devices usually have no keyboard, so the keys come last, collapsed.
-            if browser::coarse() {
-                { signs(language) }
+            if browser::has_coarse_pointer() {
+                { legend(language) }
                 { gestures }
-                <Fold {title}>{ keys }</Fold>
+                <Collapsible {title}>{ keys }</Collapsible>
             } else {
                 <h3>{ title }</h3>
                 { keys }
                 { gestures }
-                { signs(language) }
+                { legend(language) }
             }
         </>
     }
 }
 
-fn signs(language: Language) -> Html {
+fn legend(language: Language) -> Html {
     let others = [
         (icons::client(), CLIENT),
-        (icons::leads(), LEADS),
-        (icons::gathering(), GATHERING),
+        (icons::leader(), LEADER),
+        (icons::quorum(), QUORUM),
         (icons::timer(), TIMER),
         (icons::held(), HELD),
-        (icons::traitor(), TRAITOR),
+        (icons::byzantine(), BYZANTINE),
     ];
     html! {
         <>
-            <h3>{ texts::HELP_SIGNS.say(language) }</h3>
+            <h3>{ texts::HELP_LEGEND.say(language) }</h3>
             <ul class="plain signs">
                 { for STATUSES.iter().map(|(one, word)| status(*one, word.say(language))) }
-                { for Status::ALL.iter().map(|verdict| html! {
+                { for VerdictStatus::ALL.iter().map(|verdict| html! {
                     <li>{ icons::verdict(*verdict) }{ verdict.title().say(language) }</li>
                 }) }
                 { for others.map(|(icon, word)| html! { <li>{ icon }{ word.say(language) }</li> }) }
                 <li class="values">
-                    { for (0..4).map(|value| html! { <Mark {value} /> }) }
-                    <Mark value={1} double={true} />
+                    { for (0..4).map(|value| html! { <ValueBadge {value} /> }) }
+                    <ValueBadge value={1} double={true} />
                     { VALUES.say(language) }
                 </li>
             </ul>
@@ -262,12 +262,12 @@ fn signs(language: Language) -> Html {
 }
 
 /// The checkbox that enables single-key shortcuts.
-fn switch(page: &Page, props: &HelpProps) -> Html {
+fn shortcuts_checkbox(page: &PageContext, props: &HelpProps) -> Html {
     let session = page.session.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-            browser::keep(SHORTCUTS, if field.checked() { "on" } else { "off" });
-            session.dispatch(Action::Shortcuts(field.checked()));
+            browser::save_local(SHORTCUTS_KEY, if field.checked() { "on" } else { "off" });
+            session.dispatch(PageAction::Shortcuts(field.checked()));
         }
     });
     html! {
@@ -310,7 +310,7 @@ fn gestures(language: Language) -> Html {
             <thead>
                 <tr>{ for heads.map(|head| html! { <th scope="col">{ head.say(language) }</th> }) }</tr>
             </thead>
-            <tbody>{ for HOW.iter().map(row) }</tbody>
+            <tbody>{ for GESTURE_ROWS.iter().map(row) }</tbody>
         </table>
     }
 }

@@ -1,10 +1,10 @@
 //! Global keyboard shortcuts. They do not apply while a text field has the focus.
 
 use crate::platform::browser;
-use crate::platform::keys::{PRESSED_BY_SPACE, is_taken, within};
-use crate::session::Handle;
-use crate::session::layout::{escape, present};
-use crate::state::{Dialog, LayoutAction, Panel, State};
+use crate::platform::keys::{BUTTON_SELECTOR, is_handled_by_target, is_target_within};
+use crate::session::SessionHandle;
+use crate::session::layout::{handle_escape, set_presenting};
+use crate::state::{Dialog, LayoutAction, PageState, Panel};
 use bivalent_wire::Command;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -46,20 +46,23 @@ pub const KEYS: [(Phrase, Phrase); 16] = [
 ];
 
 /// Installs all shortcuts for the lifetime of the page.
-pub fn listen(session: &Handle) {
-    listen_by(session, press);
+pub fn listen(session: &SessionHandle) {
+    listen_with(session, handle_key);
 }
 
 /// Installs only the playback shortcuts.
-pub fn listen_for_time(session: &Handle) {
-    listen_by(session, |session, event| {
+pub fn listen_for_playback(session: &SessionHandle) {
+    listen_with(session, |session, event| {
         let other = event.alt_key() || event.ctrl_key() || event.meta_key();
         let state = session.state();
-        !other && !state.is_timeless() && !is_taken(event) && travel(session, &state, event)
+        !other
+            && !state.has_no_timeline()
+            && !is_handled_by_target(event)
+            && handle_playback_key(session, &state, event)
     });
 }
 
-fn listen_by(session: &Handle, press: fn(&Handle, &KeyboardEvent) -> bool) {
+fn listen_with(session: &SessionHandle, press: fn(&SessionHandle, &KeyboardEvent) -> bool) {
     let session = session.clone();
     browser::on("keydown", move |event: KeyboardEvent| {
         if !event.default_prevented() && press(&session, &event) {
@@ -69,61 +72,65 @@ fn listen_by(session: &Handle, press: fn(&Handle, &KeyboardEvent) -> bool) {
 }
 
 /// Handles a key press. Returns false if the key is not a shortcut.
-fn press(session: &Handle, event: &KeyboardEvent) -> bool {
+fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> bool {
     let state = session.state();
-    if state.layout.black {
-        session.dispatch(LayoutAction::Black(false));
+    if state.layout.is_blacked_out {
+        session.dispatch(LayoutAction::Blackout(false));
         return true;
     }
     if event.key() == "Escape" {
-        return escape(session, &state);
+        return handle_escape(session, &state);
     }
-    if state.layout.dialog.is_some() || event.alt_key() || is_taken(event) {
+    if state.layout.dialog.is_some() || event.alt_key() || is_handled_by_target(event) {
         return false;
     }
     if event.ctrl_key() || event.meta_key() {
-        return with_control(session, event);
+        return handle_undo_redo(session, event);
     }
     state.shortcuts
-        && match state.is_timeless() {
-            true => about(session, event.key().as_str()),
-            false => alone(session, &state, event),
+        && match state.has_no_timeline() {
+            true => handle_global_dialog_key(session, event.key().as_str()),
+            false => handle_plain_key(session, &state, event),
         }
 }
 
 /// Handles a key pressed without Ctrl, Alt or Meta.
-fn alone(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
+fn handle_plain_key(session: &SessionHandle, state: &PageState, event: &KeyboardEvent) -> bool {
     let is_presented = state.layout.is_presenting();
     match event.key().as_str() {
         // Presentation remotes send these keys to blank the screen.
-        "b" | "B" | "." if is_presented => session.dispatch(LayoutAction::Black(true)),
-        "f" | "F" => present(session, !is_presented),
-        "/" => show(session, Panel::Events, ".event-search"),
-        "x" | "X" => show(session, Panel::Pending, ".pending button"),
-        "m" | "M" => show(session, Panel::Matrix, ".matrix select"),
+        "b" | "B" | "." if is_presented => session.dispatch(LayoutAction::Blackout(true)),
+        "f" | "F" => set_presenting(session, !is_presented),
+        "/" => show_panel(session, Panel::Events, ".event-search"),
+        "x" | "X" => show_panel(session, Panel::Pending, ".pending button"),
+        "m" | "M" => show_panel(session, Panel::Matrix, ".matrix select"),
         "l" | "L" if state.view().is_some_and(|view| view.ledger.is_some()) => {
-            show(session, Panel::Log, ".ledger button");
+            show_panel(session, Panel::Log, ".ledger button");
         }
-        key => return travel(session, state, event) || of_run(session, key) || about(session, key),
+        key => {
+            return handle_playback_key(session, state, event)
+                || handle_run_dialog_key(session, key)
+                || handle_global_dialog_key(session, key);
+        }
     }
     true
 }
 
 /// Handles the keys that play, step and seek.
-fn travel(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
+fn handle_playback_key(session: &SessionHandle, state: &PageState, event: &KeyboardEvent) -> bool {
     let is_presented = state.layout.is_presenting();
     match event.key().as_str() {
-        " " if within(event, PRESSED_BY_SPACE) => return false,
-        " " => session.toggle(),
-        "ArrowRight" => session.carry_out(Command::Step { steps: stride(event) }),
-        "ArrowLeft" => session.carry_out(Command::Back { steps: stride(event) }),
+        " " if is_target_within(event, BUTTON_SELECTOR) => return false,
+        " " => session.toggle_playback(),
+        "ArrowRight" => session.execute(Command::Step { steps: stride(event) }),
+        "ArrowLeft" => session.execute(Command::Back { steps: stride(event) }),
         // Presentation remotes send the page keys.
-        "PageDown" if is_presented => session.carry_out(Command::Step { steps: 1 }),
-        "PageUp" if is_presented => session.carry_out(Command::Back { steps: 1 }),
-        "Home" => session.carry_out(Command::Seek { step: 0 }),
+        "PageDown" if is_presented => session.execute(Command::Step { steps: 1 }),
+        "PageUp" if is_presented => session.execute(Command::Back { steps: 1 }),
+        "Home" => session.execute(Command::Seek { step: 0 }),
         "End" => {
             let end = state.view().map_or(0, |view| view.steps);
-            session.carry_out(Command::Seek { step: end });
+            session.execute(Command::Seek { step: end });
         }
         _ => return false,
     }
@@ -131,7 +138,7 @@ fn travel(session: &Handle, state: &State, event: &KeyboardEvent) -> bool {
 }
 
 /// Handles the keys that open a dialog about the run.
-fn of_run(session: &Handle, key: &str) -> bool {
+fn handle_run_dialog_key(session: &SessionHandle, key: &str) -> bool {
     let dialog = match key {
         "u" | "U" => Dialog::RunUntil,
         "e" | "E" => Dialog::Search,
@@ -143,7 +150,7 @@ fn of_run(session: &Handle, key: &str) -> bool {
 }
 
 /// Handles the keys that open a dialog for any kind of document.
-fn about(session: &Handle, key: &str) -> bool {
+fn handle_global_dialog_key(session: &SessionHandle, key: &str) -> bool {
     let dialog = match key {
         "?" => Dialog::Help,
         "g" | "G" => Dialog::Gallery,
@@ -153,34 +160,34 @@ fn about(session: &Handle, key: &str) -> bool {
     open(session, dialog)
 }
 
-fn open(session: &Handle, dialog: Dialog) -> bool {
+fn open(session: &SessionHandle, dialog: Dialog) -> bool {
     session.pause();
     session.dispatch(LayoutAction::OpenDialog(dialog));
     true
 }
 
 /// Shows a panel in the current layout and focuses the element that matches `focus`.
-fn show(session: &Handle, panel: Panel, focus: &'static str) {
-    session.dispatch(LayoutAction::Alone(None));
+fn show_panel(session: &SessionHandle, panel: Panel, focus: &'static str) {
+    session.dispatch(LayoutAction::Maximize(None));
     session.dispatch(LayoutAction::ShowTab(panel));
-    if browser::narrow() || session.state().course.reading.is_some() {
+    if browser::is_narrow_layout() || session.state().course.open_lesson.is_some() {
         session.dispatch(LayoutAction::OpenDrawer(panel));
     }
     // Focus immediately if the panel is already rendered, so that the next key goes there.
-    if browser::has(focus) {
+    if browser::has_element(focus) {
         browser::focus(focus);
     } else {
         browser::next_frame(move |_| browser::focus(focus));
     }
 }
 
-fn with_control(session: &Handle, event: &KeyboardEvent) -> bool {
+fn handle_undo_redo(session: &SessionHandle, event: &KeyboardEvent) -> bool {
     let back = match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
         ("z", false) => true,
         ("y", _) | ("z", true) => false,
         _ => return false,
     };
-    session.carry_out(if back { Command::Undo } else { Command::Redo });
+    session.execute(if back { Command::Undo } else { Command::Redo });
     true
 }
 

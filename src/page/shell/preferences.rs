@@ -7,17 +7,17 @@ use bivalent_wire::words::Language;
 
 /// Returns the language from the URL, the saved preference or the browser, in that order.
 pub fn language() -> Language {
-    let asked = browser::query("lang").or_else(|| browser::kept("bivalent.language"));
+    let asked = browser::query("lang").or_else(|| browser::load_local("bivalent.language"));
     let asked = asked.into_iter().chain(browser::languages());
     asked.filter_map(|name| texts::language(&name)).next().unwrap_or_default()
 }
 
 pub fn theme() -> Theme {
-    browser::kept("bivalent.theme").map_or(Theme::System, |name| Theme::named(&name))
+    browser::load_local("bivalent.theme").map_or(Theme::System, |name| Theme::from_name(&name))
 }
 
 /// Sets the `lang` and `data-theme` attributes of the root element.
-pub fn dress(language: Language, theme: Theme) {
+pub fn apply_preferences(language: Language, theme: Theme) {
     if let Some(root) = browser::root() {
         // Both attributes can always be set.
         let _ = root.set_attribute("lang", texts::code(language));

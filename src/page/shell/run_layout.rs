@@ -1,76 +1,76 @@
 //! Arranges the views of a run for wide and narrow screens.
 
-use crate::components::{Divider, Tabs, Tool, icons};
+use crate::components::{Divider, IconButton, Tabs, icons};
 use crate::context::use_page;
-use crate::course::lesson::{Beside, LessonPanel};
-use crate::platform::throttle::{CALM_MS, use_calm};
+use crate::course::lesson::{LessonPanel, LessonSubject};
+use crate::platform::throttle::{THROTTLE_MS, use_throttle};
 use crate::platform::viewport::use_narrow;
-use crate::run::curve::Curve;
+use crate::run::curve::TimeSeriesChart;
 use crate::run::diagram::Diagram;
 use crate::run::events::EventList;
-use crate::run::flp_game::{Undecided, is_game};
+use crate::run::flp_game::{FlpGame, is_flp_game};
 use crate::run::inspector::Inspector;
-use crate::run::matrix::MessageMatrix;
-use crate::run::pending::Pending;
+use crate::run::matrix::MessageMatrixPanel;
+use crate::run::pending::PendingEventList;
 use crate::run::program::{ProgramPanel, ProgramTask};
-use crate::run::properties::Lanes;
-use crate::run::replicated_log::LedgerPanel;
+use crate::run::properties::PropertyList;
+use crate::run::replicated_log::LogPanel;
 use crate::run::stage::stage;
 use crate::run::timeline::Timeline;
-use crate::session::{Handle, layout};
-use crate::state::{LayoutAction, Panel, Place, Shared, State};
+use crate::session::{SessionHandle, layout};
+use crate::state::{IdentityRc, LayoutAction, PageState, Pane, Panel};
 use crate::texts;
-use bivalent_draw::Story;
-use bivalent_wire::View;
+use bivalent_draw::EventCache;
+use bivalent_wire::RunView;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
 const BELOW: Phrase = phrase!("Views below the stage", "舞台下方的视图");
-const STAGE_AND_REASONS: Phrase =
+const SIDEBAR_DIVIDER: Phrase =
     phrase!("Divider between the pictures and the panels", "图与面板之间的分隔线");
-const STAGE_AND_DIAGRAM: Phrase =
+const DIAGRAM_DIVIDER: Phrase =
     phrase!("Divider between stage and diagram", "舞台与时空图之间的分隔线");
-const INSPECTOR_AND_TABS: Phrase =
+const INSPECTOR_DIVIDER: Phrase =
     phrase!("Divider between inspector and lists", "详情与列表之间的分隔线");
 const LISTS: Phrase = phrase!("Lists", "列表");
-const BACK_AMONG: Phrase = phrase!("Restore all views", "还原所有视图");
+const RESTORE_VIEWS: Phrase = phrase!("Restore all views", "还原所有视图");
 const PRESENT: Phrase = phrase!("Present: stage and explanation only", "演示：只显示舞台和解说");
 
 #[derive(PartialEq, Properties)]
-pub struct PlacesProps {
-    pub state: State,
+pub struct LayoutProps {
+    pub state: PageState,
 }
 
 /// The views of a run, or a loading message until there is one.
 #[component]
-pub fn Places(props: &PlacesProps) -> Html {
+pub fn RunLayout(props: &LayoutProps) -> Html {
     let page = &use_page();
     let narrow = use_narrow();
     let (places, pictures, reasons) = (use_node_ref(), use_node_ref(), use_node_ref());
     // The drawings update on every frame. Text is throttled to a readable rate.
     let state = &props.state;
     let latest = (state.view().cloned(), state.log.clone());
-    let calm: [_; PARTS] = use_calm(latest, state.playback.playing, CALM_MS);
+    let calm: [_; THROTTLED_REGIONS] = use_throttle(latest, state.playback.playing, THROTTLE_MS);
     let Some(view) = state.view() else {
         return html! {
             <main class="waiting"><p role="status">{ texts::LOADING.say(state.language) }</p></main>
         };
     };
-    let [sayings, room, lists, time] = calm.each_ref().map(|(calm, log)| Room {
+    let [captions, room, lists, time] = calm.each_ref().map(|(calm, log)| RegionRenderer {
         session: &page.session,
         state,
         view: calm.as_ref().unwrap_or(view),
         log,
     });
     let diagram = diagram(state, view);
-    let picture = match narrow && state.reads_diagram() {
+    let picture = match narrow && state.prefers_diagram() {
         true => {
             html! { <div class="stage"><div class="stage-room">{ diagram.clone() }</div></div> }
         }
-        false => stage(state, view, sayings.view),
+        false => stage(state, view, captions.view),
     };
-    let stage = html! { <>{ picture }{ sayings.game() }{ sayings.lanes() }</> };
+    let stage = html! { <>{ picture }{ captions.game() }{ captions.properties() }</> };
     if narrow {
         return html! {
             <>
@@ -84,16 +84,16 @@ pub fn Places(props: &PlacesProps) -> Html {
         };
     }
     let language = state.language;
-    let lesson = room.text();
-    let is_open = |panel: Place| lesson.is_none() && state.layout.panes.contains(&panel);
+    let lesson = room.side_text();
+    let is_open = |panel: Pane| lesson.is_none() && state.layout.panes.contains(&panel);
     let below = match &lesson {
         Some(_) => Some(lists.under_stage(diagram)),
-        None => is_open(Place::Diagram).then_some(diagram),
+        None => is_open(Pane::Diagram).then_some(diagram),
     };
-    let [inspector, tabs] = [Place::Inspector, Place::Tabs].map(is_open);
+    let [inspector, tabs] = [Pane::Inspector, Pane::Tabs].map(is_open);
     let has_panels = lesson.is_none();
     // Lines of a program are longer than those of a text.
-    let is_written = state.course.reading.is_none() && view.program.is_some();
+    let is_written = state.course.open_lesson.is_none() && view.program.is_some();
     let usual = if is_written { 58 } else { 70 };
     // Beside a lesson or program, the diagram shares its area with tabs.
     let above = if has_panels { 64 } else { 60 };
@@ -105,29 +105,29 @@ pub fn Places(props: &PlacesProps) -> Html {
     );
     html! {
         <>
-            <main ref={places.clone()} {class} data-alone={state.layout.alone.map(Place::name)}>
+            <main ref={places.clone()} {class} data-alone={state.layout.maximized.map(Pane::name)}>
                 <div ref={pictures.clone()} class="pictures">
-                    { room.place(Place::Stage, texts::STAGE, stage) }
+                    { room.pane(Pane::Stage, texts::STAGE, stage) }
                     if let Some(below) = below {
-                        <Divider key={above} name="pictures" label={STAGE_AND_DIAGRAM.say(language)} upright={false}
+                        <Divider key={above} name="pictures" label={DIAGRAM_DIVIDER.say(language)} upright={false}
                             usual={above} low={25} high={85} room={pictures} />
-                        { room.place(Place::Diagram, texts::DIAGRAM, below) }
+                        { room.pane(Pane::Diagram, texts::DIAGRAM, below) }
                     }
                 </div>
                 if is_beside {
-                    <Divider key={usual} name="places" label={STAGE_AND_REASONS.say(language)} upright={true}
+                    <Divider key={usual} name="places" label={SIDEBAR_DIVIDER.say(language)} upright={true}
                         usual={usual} low={40} high={82} room={places} />
                     <div ref={reasons.clone()}
                         class={classes!("reasons", lesson.is_some().then_some("reading"))}>
                         { lesson }
                         if inspector {
-                            { room.place(Place::Inspector, texts::INSPECTOR, room.inspector()) }
+                            { room.pane(Pane::Inspector, texts::INSPECTOR, room.inspector()) }
                         }
                         if inspector && tabs {
-                            <Divider name="reasons" label={INSPECTOR_AND_TABS.say(language)} upright={false}
+                            <Divider name="reasons" label={INSPECTOR_DIVIDER.say(language)} upright={false}
                                 usual={62} low={45} high={85} room={reasons} />
                         }
-                        if tabs { { room.place(Place::Tabs, LISTS, lists.tabbed()) } }
+                        if tabs { { room.pane(Pane::Tabs, LISTS, lists.tabbed()) } }
                     </div>
                 }
             </main>
@@ -136,126 +136,127 @@ pub fn Places(props: &PlacesProps) -> Html {
     }
 }
 
-fn diagram(state: &State, view: &Shared<View>) -> Html {
+fn diagram(state: &PageState, view: &IdentityRc<RunView>) -> Html {
     html! {
         <Diagram theme={state.theme} view={view.clone()} log={state.log.clone()}
-            pointed={state.selection.pointed} lit={state.selection.lit.clone()} />
+            hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} />
     }
 }
 
 /// The number of independently throttled regions: stage captions and properties, inspector, lists,
 /// and timeline.
-const PARTS: usize = 4;
+const THROTTLED_REGIONS: usize = 4;
 
 /// Renders the text views of one region from its throttled view and event log.
-struct Room<'a> {
-    session: &'a Handle,
-    state: &'a State,
-    view: &'a Shared<View>,
-    log: &'a Shared<Story>,
+struct RegionRenderer<'a> {
+    session: &'a SessionHandle,
+    state: &'a PageState,
+    view: &'a IdentityRc<RunView>,
+    log: &'a IdentityRc<EventCache>,
 }
 
-impl Room<'_> {
-    fn session(&self) -> Handle {
+impl RegionRenderer<'_> {
+    fn session(&self) -> SessionHandle {
         self.session.clone()
     }
 
     /// Wraps a view in its pane, with a button that maximizes or restores it.
-    fn place(&self, place: Place, title: Phrase, view: Html) -> Html {
+    fn pane(&self, place: Pane, title: Phrase, view: Html) -> Html {
         let language = self.state.language;
-        let is_alone = self.state.layout.alone == Some(place);
+        let is_alone = self.state.layout.maximized == Some(place);
         let (icon, label, key_hint) = match (is_alone, place) {
-            (true, _) => (icons::together(), BACK_AMONG.say(language).to_owned(), Some("Esc")),
-            (_, Place::Stage) => (icons::alone(), PRESENT.say(language).to_owned(), Some("F")),
-            _ => (icons::alone(), texts::alone(language, title.say(language)), None),
+            (true, _) => (icons::restore(), RESTORE_VIEWS.say(language).to_owned(), Some("Esc")),
+            (_, Pane::Stage) => (icons::maximize(), PRESENT.say(language).to_owned(), Some("F")),
+            _ => (icons::maximize(), texts::maximize(language, title.say(language)), None),
         };
         let session = self.session();
         let to = (!is_alone).then_some(place);
         let onclick = Callback::from(move |()| match place {
-            Place::Stage => layout::present(&session, to.is_some()),
-            _ => session.dispatch(LayoutAction::Alone(to)),
+            Pane::Stage => layout::set_presenting(&session, to.is_some()),
+            _ => session.dispatch(LayoutAction::Maximize(to)),
         });
         html! {
             <div class={classes!("place", format!("place-{}", place.name()))}>
-                <Tool class="alone-button" {icon} {label} key_hint={key_hint.map(AttrValue::from)} {onclick} />
+                <IconButton class="alone-button" {icon} {label} key_hint={key_hint.map(AttrValue::from)} {onclick} />
                 { view }
             </div>
         }
     }
 
     /// The timeline. It has buttons that toggle the panels if `panels` is `Some`.
-    fn timeline(&self, panels: Option<Vec<Place>>) -> Html {
+    fn timeline(&self, panels: Option<Vec<Pane>>) -> Html {
         let state = self.state;
         html! {
             <Timeline view={self.view.clone()} playing={state.playback.playing} speed={state.playback.speed}
-                searching={state.playback.searching.as_ref().map(|(_, from)| *from)} {panels} />
+                searching={state.playback.running_until.as_ref().map(|(_, from)| *from)} {panels} />
         }
     }
 
     /// The text beside the run: a lesson, or the editor of a user-written protocol.
-    fn text(&self) -> Option<Html> {
+    fn side_text(&self) -> Option<Html> {
         self.lesson().or_else(|| self.program())
     }
 
     fn program(&self) -> Option<Html> {
         let program = self.view.program.clone()?;
-        let task = match self.state.course.asked.as_ref().filter(|asked| asked.allows_editing()) {
-            Some(asked) => match asked.start.as_ref().and_then(|start| start.program.clone()) {
-                Some(original) => Some(ProgramTask { link: asked.opened.clone(), original }),
-                // The view is still that of the previous run.
-                None => return Some(html! { <section class="panel lesson program" /> }),
-            },
-            None => None,
-        };
+        let task =
+            match self.state.course.open_question.as_ref().filter(|asked| asked.allows_editing()) {
+                Some(asked) => match asked.start.as_ref().and_then(|start| start.program.clone()) {
+                    Some(original) => Some(ProgramTask { link: asked.opened.clone(), original }),
+                    // The view is still that of the previous run.
+                    None => return Some(html! { <section class="panel lesson program" /> }),
+                },
+                None => None,
+            };
         let key = task.as_ref().map(|task| task.link.clone()).unwrap_or_default();
         Some(html! { <ProgramPanel {key} {program} {task} restarts={self.session.restarts()} /> })
     }
 
     fn lesson(&self) -> Option<Html> {
-        let reading = self.state.course.reading.clone()?;
+        let reading = self.state.course.open_lesson.clone()?;
         Some(html! {
-            <LessonPanel {reading} beside={Beside::run(self.view)} />
+            <LessonPanel {reading} beside={LessonSubject::run(self.view)} />
         })
     }
 
     fn game(&self) -> Html {
         // The key resets the score and the computer player for each new game.
-        let key = format!("{}/{}", beat(self.state), self.view.processes.len());
+        let key = format!("{}/{}", beat_key(self.state), self.view.processes.len());
         html! {
             <>
-                if is_game(self.view) {
-                    <Undecided {key} view={self.view.clone()} playing={self.state.playback.playing} />
+                if is_flp_game(self.view) {
+                    <FlpGame {key} view={self.view.clone()} playing={self.state.playback.playing} />
                 }
-                if let Some(curve) = self.view.curve.clone() { <Curve {curve} now={self.view.now} /> }
+                if let Some(curve) = self.view.curve.clone() { <TimeSeriesChart {curve} now={self.view.now} /> }
             </>
         }
     }
 
-    fn lanes(&self) -> Html {
+    fn properties(&self) -> Html {
         html! {
-            <Lanes view={self.view.clone()} lit={self.state.selection.lit.clone()} />
+            <PropertyList view={self.view.clone()} highlight={self.state.selection.highlight.clone()} />
         }
     }
 
     fn inspector(&self) -> Html {
         html! {
             <Inspector view={self.view.clone()} log={self.log.clone()}
-                chosen={self.state.selection.chosen.clone()} />
+                selected={self.state.selection.selected.clone()} />
         }
     }
 
     fn events(&self) -> Html {
         let state = self.state;
         html! {
-            <EventList view={self.view.clone()} log={self.log.clone()} pointed={state.selection.pointed}
-                lit={state.selection.lit.clone()} />
+            <EventList view={self.view.clone()} log={self.log.clone()} hovered_step={state.selection.hovered_step}
+                highlight={state.selection.highlight.clone()} />
         }
     }
 
     fn pending(&self) -> Html {
         let state = self.state;
         html! {
-            <Pending view={self.view.clone()} hindrances={state.hindrances.clone()}
+            <PendingEventList view={self.view.clone()} refusals={state.refusals.clone()}
                 playing={state.playback.playing} />
         }
     }
@@ -263,7 +264,7 @@ impl Room<'_> {
     fn matrix(&self) -> Html {
         let state = self.state;
         html! {
-            <MessageMatrix view={self.view.clone()} matrix={state.matrix.clone()}
+            <MessageMatrixPanel view={self.view.clone()} matrix={state.matrix.clone()}
                 playing={state.playback.playing} />
         }
     }
@@ -274,7 +275,7 @@ impl Room<'_> {
 
     fn ledger(&self) -> Html {
         html! {
-            <LedgerPanel view={self.view.clone()} />
+            <LogPanel view={self.view.clone()} />
         }
     }
 
@@ -282,7 +283,9 @@ impl Room<'_> {
     /// taken its place.
     fn panels(&self) -> impl Iterator<Item = Panel> {
         Panel::ALL.into_iter().filter(|panel| match panel {
-            Panel::Program => self.view.program.is_some() && self.state.course.reading.is_some(),
+            Panel::Program => {
+                self.view.program.is_some() && self.state.course.open_lesson.is_some()
+            }
             Panel::Log => self.has_ledger(),
             _ => true,
         })
@@ -340,7 +343,7 @@ impl Room<'_> {
     }
 
     /// The panel that is open below the stage, if any.
-    fn opened(&self) -> Option<Html> {
+    fn open_panel(&self) -> Option<Html> {
         self.panel(self.state.layout.drawer?)
     }
 
@@ -349,10 +352,11 @@ impl Room<'_> {
     fn under_stage(&self, diagram: Html) -> Html {
         let layout = &self.state.layout;
         let usual = || {
-            self.program()
-                .filter(|_| self.state.course.reading.is_some() && !layout.has_dialog_or_drawer())
+            self.program().filter(|_| {
+                self.state.course.open_lesson.is_some() && !layout.has_dialog_or_drawer()
+            })
         };
-        let view = self.opened().or_else(usual).unwrap_or(diagram);
+        let view = self.open_panel().or_else(usual).unwrap_or(diagram);
         self.with_tabs(
             BELOW,
             self.panels().collect(),
@@ -366,7 +370,7 @@ impl Room<'_> {
     fn drawer(&self, diagram: Html) -> Html {
         let open = match self.state.layout.drawer {
             Some(Panel::Diagram) => diagram,
-            _ => self.opened().or_else(|| self.text()).unwrap_or_default(),
+            _ => self.open_panel().or_else(|| self.side_text()).unwrap_or_default(),
         };
         html! { <div class="drawer">{ open }</div> }
     }
@@ -391,7 +395,7 @@ impl Room<'_> {
 }
 
 /// Returns a key for the current lesson beat, so that components are reset when the beat changes.
-pub fn beat(state: &State) -> String {
-    let reading = state.course.reading.as_ref();
+pub fn beat_key(state: &PageState) -> String {
+    let reading = state.course.open_lesson.as_ref();
     reading.map(|reading| format!("{}/{}", reading.id, reading.beat)).unwrap_or_default()
 }

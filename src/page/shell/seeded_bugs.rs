@@ -3,28 +3,28 @@
 use crate::context::use_page;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{BrokenRule, Command};
+use bivalent_wire::{Command, SeededBug};
 use yew::prelude::*;
 
 const RESTORE: Phrase = phrase!("Restore", "恢复");
 
 #[derive(PartialEq, Properties)]
-pub struct BrokenRulesProps {
-    pub rules: Vec<BrokenRule>,
+pub struct SeededBugListProps {
+    pub rules: Vec<SeededBug>,
     /// True if the user may disable the bugs.
     pub restorable: bool,
 }
 
 /// One line per enabled bug, with a button that restarts the run without it.
 #[component]
-pub fn BrokenRules(props: &BrokenRulesProps) -> Html {
+pub fn SeededBugList(props: &SeededBugListProps) -> Html {
     let page = &use_page();
-    let line = |rule: &BrokenRule| {
+    let line = |rule: &SeededBug| {
         let (session, rule) = (page.session.clone(), rule.clone());
         let title = rule.title.clone();
         let restore = move |_: MouseEvent| {
             let (parameter, value) = (rule.parameter.clone(), rule.restored.clone());
-            session.carry_out(Command::Set { parameter, value });
+            session.execute(Command::Set { parameter, value });
         };
         html! {
             <p key={title.clone()} class="broken-rule">

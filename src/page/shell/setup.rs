@@ -1,17 +1,17 @@
 //! The form for a scenario's parameters.
 
-use crate::components::{fill, use_entry};
-use crate::context::{Page, use_page};
-use crate::gallery::counterexample::{conviction, provoked};
+use crate::components::{set_field_value, use_field_value};
+use crate::context::{PageContext, use_page};
+use crate::gallery::counterexample::{bug_scenario, bug_scenario_hint};
 use crate::gallery::scenarios;
 use crate::platform::browser;
-use crate::state::{Dialog, LayoutAction, Shared};
+use crate::state::{Dialog, IdentityRc, LayoutAction};
 use crate::texts;
-use bivalent_wire::fragment::{Form, write};
+use bivalent_wire::fragment::{LinkEncoding, write};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, percent};
-use bivalent_wire::{Gallery, Group, ParameterView, ProtocolView};
+use bivalent_wire::{Gallery, ParameterGroup, ParameterView, ProtocolView};
 use std::ops::RangeInclusive;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -24,10 +24,10 @@ const ALGORITHM_HELP: Phrase =
 const SEED: &str = "seed";
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct SetupProps {
+pub struct SetupFormProps {
     /// A sentence that explains the effect of a change.
     pub about: AttrValue,
-    pub gallery: Option<Shared<Gallery>>,
+    pub gallery: Option<IdentityRc<Gallery>>,
     /// The protocol of the open document.
     pub protocol: AttrValue,
     pub parameters: Vec<ParameterView>,
@@ -36,29 +36,29 @@ pub struct SetupProps {
 }
 
 /// A rejected input: the parameter's name and the error message.
-type Refused = Option<(String, String)>;
+type InputError = Option<(String, String)>;
 
 /// All parameters in groups, the basic ones first. Changes apply immediately.
 #[component]
-pub fn Setup(props: &SetupProps) -> Html {
+pub fn SetupForm(props: &SetupFormProps) -> Html {
     let page = &use_page();
-    let refused = use_state_eq(Refused::default);
-    let (onset, setter) = (props.onset.clone(), refused.setter());
+    let input_error = use_state_eq(InputError::default);
+    let (onset, setter) = (props.onset.clone(), input_error.setter());
     let onset = Callback::from(move |change| {
         setter.set(None);
         onset.emit(change);
     });
-    let props = &SetupProps { onset, ..props.clone() };
-    let group = |group: Group| {
+    let props = &SetupFormProps { onset, ..props.clone() };
+    let group = |group: ParameterGroup| {
         let all: Vec<_> = props.parameters.iter().filter(|one| one.group == group).collect();
         let rows = html! {
             <div class="parameters">
-                { for all.iter().map(|parameter| row(page, props, parameter, &refused)) }
+                { for all.iter().map(|parameter| row(page, props, parameter, &input_error)) }
             </div>
         };
         match group {
             _ if all.is_empty() => html! {},
-            Group::Basics => rows,
+            ParameterGroup::Basics => rows,
             _ => html! {
                 <details class="parameter-group" key={group.title().en}
                     ontoggle={|event: Event| browser::reveal_opened(&event, ".sheet")}>
@@ -75,9 +75,9 @@ pub fn Setup(props: &SetupProps) -> Html {
         <>
             <p class="quiet">{ &props.about }</p>
             if let Some(gallery) = &props.gallery {
-                <Algorithm gallery={gallery.clone()} protocol={props.protocol.clone()} />
+                <AlgorithmSelect gallery={gallery.clone()} protocol={props.protocol.clone()} />
             }
-            { for Group::ALL.map(group) }
+            { for ParameterGroup::ALL.map(group) }
         </>
     }
 }
@@ -86,26 +86,26 @@ pub fn Setup(props: &SetupProps) -> Html {
 /// collapsed.
 fn changed(parameters: &[&ParameterView], language: Language) -> String {
     let changed = parameters.iter().filter(|one| one.value != one.usual);
-    let told: Vec<_> = changed.map(|one| one.set_to(&one.value, language)).collect();
-    told.join(&say!(language, "; ", "；"))
+    let descriptions: Vec<_> = changed.map(|one| one.set_to(&one.value, language)).collect();
+    descriptions.join(&say!(language, "; ", "；"))
 }
 
 #[derive(PartialEq, Properties)]
-struct AlgorithmProps {
-    gallery: Shared<Gallery>,
+struct AlgorithmSelectProps {
+    gallery: IdentityRc<Gallery>,
     protocol: AttrValue,
 }
 
 /// A selector that opens another algorithm with its default parameters.
 #[component]
-fn Algorithm(props: &AlgorithmProps) -> Html {
+fn AlgorithmSelect(props: &AlgorithmSelectProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    let field = use_entry(props.protocol.clone());
+    let field = use_field_value(props.protocol.clone());
     let session = page.session.clone();
     let onchange = move |event: Event| {
         if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-            session.go_to(&write(Form::Readable, &select.value(), &[]), false);
+            session.navigate_to(&write(LinkEncoding::Readable, &select.value(), &[]), false);
             // Leaving a lesson closes the dialog, so reopen it.
             session.dispatch(LayoutAction::OpenDialog(Dialog::Setup));
         }
@@ -121,20 +121,20 @@ fn Algorithm(props: &AlgorithmProps) -> Html {
                 { for props.gallery.all().map(option) }
             </select>
             <p class="quiet" id="help-algorithm">{ ALGORITHM_HELP.say(language) }</p>
-            { for chosen.map(|protocol| scenarios::exercise(page, protocol)) }
+            { for chosen.map(|protocol| scenarios::exercise_button(page, protocol)) }
         </div>
     }
 }
 
 fn row(
-    page: &Page,
-    props: &SetupProps,
+    page: &PageContext,
+    props: &SetupFormProps,
     parameter: &ParameterView,
-    refused: &UseStateHandle<Refused>,
+    input_error: &UseStateHandle<InputError>,
 ) -> Html {
     let help = format!("help-{}", parameter.name);
-    let why = refused.as_ref().filter(|(name, _)| *name == parameter.name).map(|(_, why)| why);
-    let setter = refused.setter();
+    let why = input_error.as_ref().filter(|(name, _)| *name == parameter.name).map(|(_, why)| why);
+    let setter = input_error.setter();
     let onrefuse = move |why| setter.set(why);
     let unit = if parameter.per_mille { " (%)" } else { "" };
     html! {
@@ -143,13 +143,13 @@ fn row(
             if parameter.flag {
                 { flag(props, parameter, &help) }
             } else {
-                <Value parameter={parameter.clone()} help={help.clone()} onset={props.onset.clone()}
+                <ParameterField parameter={parameter.clone()} help={help.clone()} onset={props.onset.clone()}
                     {onrefuse} />
             }
             if parameter.name == SEED { { new_seed(page, props, parameter) } }
             <p class="quiet" id={help}>{ &parameter.help }</p>
             if let Some(why) = why { <p class="warning" role="alert">{ why }</p> }
-            if let Some(scenario) = props.gallery.as_ref().and_then(|all| conviction(all, &props.protocol, parameter)) { { provoked(page, scenario) } }
+            if let Some(scenario) = props.gallery.as_ref().and_then(|all| bug_scenario(all, &props.protocol, parameter)) { { bug_scenario_hint(page, scenario) } }
         </div>
     }
 }
@@ -159,26 +159,26 @@ fn field_id(parameter: &ParameterView) -> String {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct ValueProps {
+struct ParameterFieldProps {
     parameter: ParameterView,
     help: AttrValue,
     onset: Callback<(String, String)>,
-    onrefuse: Callback<Refused>,
+    onrefuse: Callback<InputError>,
 }
 
 /// The input of a number, text or choice. A change applies immediately, and a rejected value is
 /// reverted when the field loses the focus.
 #[component]
-fn Value(props: &ValueProps) -> Html {
+fn ParameterField(props: &ParameterFieldProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    let ValueProps { parameter, help, onset, onrefuse } = props.clone();
+    let ParameterFieldProps { parameter, help, onset, onrefuse } = props.clone();
     let ParameterView { name, value, low, high, options, per_mille, text, .. } = parameter.clone();
-    let before = typed(&value, per_mille);
-    let (id, field) = (field_id(&parameter), use_entry(before.clone()));
+    let before = format_value(&value, per_mille);
+    let (id, field) = (field_id(&parameter), use_field_value(before.clone()));
     let onblur = {
         let (field, before) = (field.clone(), before.clone());
-        move |_: FocusEvent| fill(&field, &before)
+        move |_: FocusEvent| set_field_value(&field, &before)
     };
     if !options.is_empty() {
         let onchange = move |event: Event| {
@@ -201,13 +201,13 @@ fn Value(props: &ValueProps) -> Html {
             onset.emit((name.clone(), typed.trim().to_owned()));
             return;
         }
-        match read(&typed, per_mille).filter(|number| (low..=high).contains(number)) {
+        match parse_value(&typed, per_mille).filter(|number| (low..=high).contains(number)) {
             Some(number) => onset.emit((name.clone(), number.to_string())),
             None => {
                 field.set_value(&before);
                 let why = match per_mille {
-                    true => not_a_share(&typed, language),
-                    false => not_a_number(&typed, &(low..=high), language),
+                    true => percentage_error(&typed, language),
+                    false => integer_error(&typed, &(low..=high), language),
                 };
                 onrefuse.emit(Some((name.clone(), why)));
             }
@@ -219,7 +219,7 @@ fn Value(props: &ValueProps) -> Html {
                 aria-describedby={help} />
         };
     }
-    let [min, max] = [low, high].map(|end| typed(&end.to_string(), per_mille));
+    let [min, max] = [low, high].map(|end| format_value(&end.to_string(), per_mille));
     let step = if per_mille { "0.1" } else { "1" };
     html! {
         <input ref={field} {id} type="number" {min} {max} {step} {onchange} {onblur}
@@ -228,7 +228,7 @@ fn Value(props: &ValueProps) -> Html {
 }
 
 /// Formats a value for its field. Per-mille values are shown in percent.
-fn typed(value: &str, per_mille: bool) -> String {
+fn format_value(value: &str, per_mille: bool) -> String {
     match value.parse::<u64>() {
         Ok(thousandths) if per_mille => percent(thousandths),
         _ => value.to_owned(),
@@ -236,7 +236,7 @@ fn typed(value: &str, per_mille: bool) -> String {
 }
 
 /// Parses a typed number. A percentage may have one decimal digit and is returned in per mille.
-fn read(typed: &str, per_mille: bool) -> Option<u64> {
+fn parse_value(typed: &str, per_mille: bool) -> Option<u64> {
     if !per_mille {
         return typed.parse().ok();
     }
@@ -245,7 +245,7 @@ fn read(typed: &str, per_mille: bool) -> Option<u64> {
     whole.parse::<u64>().ok()?.checked_mul(10)?.checked_add(tenth)
 }
 
-fn not_a_share(typed: &str, language: Language) -> String {
+fn percentage_error(typed: &str, language: Language) -> String {
     let needed = phrase!(
         "A number from 0 to 100 is needed, with at most one digit after the point.",
         "需要 0 到 100 之间的数，最多一位小数。"
@@ -257,7 +257,7 @@ fn not_a_share(typed: &str, language: Language) -> String {
     }
 }
 
-fn not_a_number(value: &str, range: &RangeInclusive<u64>, language: Language) -> String {
+fn integer_error(value: &str, range: &RangeInclusive<u64>, language: Language) -> String {
     let (low, high) = (range.start(), range.end());
     match value {
         "" => say!(
@@ -274,9 +274,9 @@ fn not_a_number(value: &str, range: &RangeInclusive<u64>, language: Language) ->
 }
 
 /// A checkbox for a parameter with two options. It is checked for the second.
-fn flag(props: &SetupProps, parameter: &ParameterView, help: &str) -> Html {
+fn flag(props: &SetupFormProps, parameter: &ParameterView, help: &str) -> Html {
     let (onset, name) = (props.onset.clone(), parameter.name.clone());
-    let value = |place: usize| parameter.options.get(place).map(|(value, _)| value.clone());
+    let value = |index: usize| parameter.options.get(index).map(|(value, _)| value.clone());
     let (off, on) = (value(0).unwrap_or_default(), value(1).unwrap_or_default());
     let checked = parameter.value == on;
     let onchange = Callback::from(move |event: Event| {
@@ -295,10 +295,10 @@ fn flag(props: &SetupProps, parameter: &ParameterView, help: &str) -> Html {
     }
 }
 
-fn new_seed(page: &Page, props: &SetupProps, parameter: &ParameterView) -> Html {
+fn new_seed(page: &PageContext, props: &SetupFormProps, parameter: &ParameterView) -> Html {
     let (onset, low, high) = (props.onset.clone(), parameter.low, parameter.high);
     let onclick = Callback::from(move |_: MouseEvent| {
-        if let Some(seed) = browser::seed() {
+        if let Some(seed) = browser::random_seed() {
             // Short seeds make short links.
             let span = high.saturating_sub(low).saturating_add(1).min(10_000);
             let seed = low + u64::from(seed) % span;
@@ -315,14 +315,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn parts_of_a_thousand_are_typed_in_percent() {
+    fn per_mille_values_are_entered_in_percent() {
         for (thousandths, percent) in [("0", "0"), ("25", "2.5"), ("50", "5"), ("1000", "100")] {
-            assert_eq!(typed(thousandths, true), percent);
-            assert_eq!(read(percent, true).map(|it| it.to_string()).as_deref(), Some(thousandths));
+            assert_eq!(format_value(thousandths, true), percent);
+            assert_eq!(
+                parse_value(percent, true).map(|it| it.to_string()).as_deref(),
+                Some(thousandths)
+            );
         }
         for bad in ["", "-1", "2.55", "1e3", "99999999999999999999"] {
-            assert_eq!(read(bad, true), None, "{bad}");
+            assert_eq!(parse_value(bad, true), None, "{bad}");
         }
-        assert_eq!((typed("25", false).as_str(), read("25", false)), ("25", Some(25)));
+        assert_eq!(
+            (format_value("25", false).as_str(), parse_value("25", false)),
+            ("25", Some(25))
+        );
     }
 }

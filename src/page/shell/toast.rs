@@ -1,13 +1,13 @@
 //! A transient error message.
 
-use crate::components::{Tool, icons};
+use crate::components::{IconButton, icons};
 use crate::context::use_page;
-use crate::state::{Action, State};
+use crate::state::{PageAction, PageState};
 use crate::texts;
 use yew::prelude::*;
 
 /// The error toast, if any.
-pub fn toast(state: &State) -> Html {
+pub fn toast(state: &PageState) -> Html {
     let Some((number, message)) = state.toast.clone() else { return html! {} };
     html! { <Toast {number} {message} /> }
 }
@@ -22,14 +22,14 @@ struct ToastProps {
 fn Toast(props: &ToastProps) -> Html {
     let page = &use_page();
     use_effect_with((page.session.clone(), props.number), |(session, number)| {
-        session.calm_later(*number);
+        session.dismiss_toast_later(*number);
     });
     let (session, number) = (page.session.clone(), props.number);
-    let onclick = Callback::from(move |()| session.dispatch(Action::Calm(number)));
+    let onclick = Callback::from(move |()| session.dispatch(PageAction::DismissToast(number)));
     html! {
         <div class="toast" role="alert">
             <p>{ &props.message }</p>
-            <Tool icon={icons::close()} label={texts::CLOSE.say(page.language)} {onclick} />
+            <IconButton icon={icons::close()} label={texts::CLOSE.say(page.language)} {onclick} />
         </div>
     }
 }

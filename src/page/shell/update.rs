@@ -11,21 +11,21 @@ const READY: Phrase = phrase!(
     "A new version is ready. This page keeps the old one until you reload it.",
     "新版本已就绪。重新加载之前，此页面继续使用旧版本。"
 );
-const LET_IN: Phrase = phrase!("Reload", "重新加载");
+const RELOAD: Phrase = phrase!("Reload", "重新加载");
 
 /// The window event by which www/boot.js announces a new version.
 const EVENT: &str = "bivalent-update";
 
 /// A banner with a reload button, shown once a new version is waiting.
 #[component]
-pub fn Update() -> Html {
+pub fn UpdateBanner() -> Html {
     let page = &use_page();
     let waits = use_state_eq(browser::is_update_waiting);
-    let (tell, waits_now) = (waits.setter(), waits.setter());
+    let (set_waiting, waits_now) = (waits.setter(), waits.setter());
     use_effect_with((), move |()| {
-        let hear = Closure::<dyn Fn()>::new(move || tell.set(true));
+        let on_update = Closure::<dyn Fn()>::new(move || set_waiting.set(true));
         let window = browser::window();
-        let listener = hear.as_ref().unchecked_ref();
+        let listener = on_update.as_ref().unchecked_ref();
         if let Some(window) = &window {
             // Adding a function as a listener cannot fail.
             let _ = window.add_event_listener_with_callback(EVENT, listener);
@@ -35,7 +35,7 @@ pub fn Update() -> Html {
         move || {
             if let Some(window) = window {
                 let _ = window
-                    .remove_event_listener_with_callback(EVENT, hear.as_ref().unchecked_ref());
+                    .remove_event_listener_with_callback(EVENT, on_update.as_ref().unchecked_ref());
             }
         }
     });
@@ -45,8 +45,8 @@ pub fn Update() -> Html {
     html! {
         <div class="update" role="status">
             <p>{ READY.say(page.language) }</p>
-            <button type="button" class="deed" onclick={|_: MouseEvent| browser::let_update_in()}>
-                { LET_IN.say(page.language) }
+            <button type="button" class="deed" onclick={|_: MouseEvent| browser::apply_update()}>
+                { RELOAD.say(page.language) }
             </button>
         </div>
     }

@@ -1,41 +1,41 @@
 //! The open lesson, question and worksheet.
 
-use super::question::{Asked, Start};
-use super::reading::{self, Reading};
-use super::worksheet::Working;
-use bivalent_wire::{Lesson, Shared};
+use super::question::{OpenQuestion, QuestionStart};
+use super::reading::{self, OpenLesson};
+use super::worksheet::OpenWorksheet;
+use bivalent_wire::{IdentityRc, Lesson};
 use std::collections::BTreeMap;
 
 /// The course material that is open beside the document.
 #[derive(Clone, PartialEq)]
 pub struct CourseState {
-    pub reading: Option<Reading>,
+    pub open_lesson: Option<OpenLesson>,
     /// The question or task of the opened link.
-    pub asked: Option<Asked>,
+    pub open_question: Option<OpenQuestion>,
     /// The worksheet that contains the open question.
-    pub working: Option<Working>,
+    pub open_worksheet: Option<OpenWorksheet>,
 }
 
 /// A change of the [`CourseState`].
 pub enum CourseAction {
     /// Opens a lesson. `None` closes it.
-    Read(Option<Reading>),
+    SetLesson(Option<OpenLesson>),
     /// Stores the loaded lesson and its saved answers, by beat index.
-    Lesson(Shared<Lesson>, BTreeMap<usize, usize>),
+    LessonLoaded(IdentityRc<Lesson>, BTreeMap<usize, usize>),
     /// Goes to the beat with this index.
-    Turn(usize),
+    GoToBeat(usize),
     /// Answers the current beat's question. `None` resets it.
-    Answer(Option<usize>),
+    AnswerBeat(Option<usize>),
     /// Sets or clears the question of the opened link.
-    Ask(Option<Asked>),
+    SetQuestion(Option<OpenQuestion>),
     /// Records the initial state of the question with this link, once the engine has opened it.
-    Started(String, Start),
+    QuestionStarted(String, QuestionStart),
     /// Answers the link's question with option indices and typed text.
-    Reply(Vec<usize>, String),
+    AnswerQuestion(Vec<usize>, String),
     /// Records that a run solved a task. Both are given as links.
-    Solve { task: String, way: String },
+    Solve { task: String, run_link: String },
     /// Opens a worksheet. `None` closes it.
-    Work(Option<Working>),
+    SetWorksheet(Option<OpenWorksheet>),
     /// Another tab has changed the stored progress.
     ReloadProgress,
 }
@@ -43,18 +43,18 @@ pub enum CourseAction {
 impl CourseState {
     /// Creates the initial state, with the lesson that the URL names.
     pub(super) fn from_url() -> Self {
-        Self { reading: reading::asked(), asked: None, working: None }
+        Self { open_lesson: reading::lesson_from_url(), open_question: None, open_worksheet: None }
     }
 
     /// Returns true if the link's question is unanswered.
     pub fn awaits_answer(&self) -> bool {
-        self.asked.as_ref().is_some_and(Asked::waits)
+        self.open_question.as_ref().is_some_and(OpenQuestion::awaits_answer)
     }
 
     /// Returns true if the current beat asks for a prediction that has not been made, or the lesson
     /// is still loading.
     pub fn awaits_prediction(&self) -> bool {
-        self.reading.as_ref().is_some_and(|reading| {
+        self.open_lesson.as_ref().is_some_and(|reading| {
             let lesson = reading.lesson.as_ref();
             let beat = lesson.and_then(|lesson| lesson.beats.get(reading.beat));
             beat.is_none_or(|beat| beat.prediction.is_some()) && reading.answer().is_none()
@@ -63,26 +63,30 @@ impl CourseState {
 
     pub(super) fn apply(&mut self, action: CourseAction) {
         match action {
-            CourseAction::Read(reading) => self.reading = reading,
-            CourseAction::Lesson(lesson, answers) => {
-                if let Some(reading) = &mut self.reading {
+            CourseAction::SetLesson(reading) => self.open_lesson = reading,
+            CourseAction::LessonLoaded(lesson, answers) => {
+                if let Some(reading) = &mut self.open_lesson {
                     reading.lesson = Some(lesson);
                     reading.answers = answers;
                 }
             }
-            CourseAction::Turn(beat) => self.reading.iter_mut().for_each(|open| open.beat = beat),
-            CourseAction::Answer(answer) => self.answer(answer),
-            CourseAction::Ask(asked) => self.asked = asked,
-            CourseAction::Started(link, start) => self.start(&link, start),
-            CourseAction::Reply(chosen, typed) => self.reply(chosen, typed),
-            CourseAction::Solve { task, way } => self.solve(&task, way),
-            CourseAction::Work(working) => self.working = working,
-            CourseAction::ReloadProgress => self.working.iter_mut().for_each(Working::reload),
+            CourseAction::GoToBeat(beat) => {
+                self.open_lesson.iter_mut().for_each(|open| open.beat = beat)
+            }
+            CourseAction::AnswerBeat(answer) => self.answer_beat(answer),
+            CourseAction::SetQuestion(asked) => self.open_question = asked,
+            CourseAction::QuestionStarted(link, start) => self.set_question_start(&link, start),
+            CourseAction::AnswerQuestion(chosen, typed) => self.answer_question(chosen, typed),
+            CourseAction::Solve { task, run_link } => self.solve(&task, run_link),
+            CourseAction::SetWorksheet(working) => self.open_worksheet = working,
+            CourseAction::ReloadProgress => {
+                self.open_worksheet.iter_mut().for_each(OpenWorksheet::reload)
+            }
         }
     }
 
-    fn answer(&mut self, answer: Option<usize>) {
-        if let Some(reading) = &mut self.reading {
+    fn answer_beat(&mut self, answer: Option<usize>) {
+        if let Some(reading) = &mut self.open_lesson {
             match answer {
                 Some(answer) => reading.answers.insert(reading.beat, answer),
                 None => reading.answers.remove(&reading.beat),
@@ -90,28 +94,28 @@ impl CourseState {
         }
     }
 
-    fn start(&mut self, link: &str, start: Start) {
-        if let Some(asked) = self.asked.as_mut().filter(|asked| asked.opened == link) {
+    fn set_question_start(&mut self, link: &str, start: QuestionStart) {
+        if let Some(asked) = self.open_question.as_mut().filter(|asked| asked.opened == link) {
             asked.start = Some(start);
         }
     }
 
-    fn reply(&mut self, chosen: Vec<usize>, typed: String) {
-        if let Some(asked) = &mut self.asked {
+    fn answer_question(&mut self, chosen: Vec<usize>, typed: String) {
+        if let Some(asked) = &mut self.open_question {
             (asked.answer, asked.typed) = (Some(chosen), typed);
-            if let Some(working) = &mut self.working {
-                working.finish(&asked.link, &asked.link, asked.given());
+            if let Some(working) = &mut self.open_worksheet {
+                working.finish(&asked.link, &asked.link, asked.submitted_answer());
             }
         }
     }
 
-    fn solve(&mut self, task: &str, way: String) {
-        let asked = self.asked.as_mut().filter(|it| it.link == task && it.solved.is_none());
+    fn solve(&mut self, task: &str, run_link: String) {
+        let asked = self.open_question.as_mut().filter(|it| it.link == task && it.solved.is_none());
         if let Some(asked) = asked {
-            if let Some(working) = &mut self.working {
-                working.finish(task, &way, String::new());
+            if let Some(working) = &mut self.open_worksheet {
+                working.finish(task, &run_link, String::new());
             }
-            asked.solved = Some(way);
+            asked.solved = Some(run_link);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The open document: a run, an overlay or a history of operations.
 
-use super::overlay::Overlay;
-use bivalent_wire::{LabView, Shared, View};
+use super::overlay::OverlayState;
+use bivalent_wire::{HistoryView, IdentityRc, RunView};
 
 /// The name that identifies a history in links.
 const HISTORY: &str = "history";
@@ -9,9 +9,9 @@ const HISTORY: &str = "history";
 /// The latest view of the open document.
 #[derive(Clone, PartialEq)]
 pub enum Document {
-    Run(Shared<View>),
-    Overlay(Overlay),
-    History(Shared<LabView>),
+    Run(IdentityRc<RunView>),
+    Overlay(OverlayState),
+    History(IdentityRc<HistoryView>),
 }
 
 impl Document {

@@ -63,7 +63,7 @@ impl Panel {
             Self::Events => texts::EVENTS,
             Self::Pending => texts::NEXT,
             Self::Matrix => texts::MESSAGES,
-            Self::Log => texts::LEDGER,
+            Self::Log => texts::REPLICATED_LOG,
         }
     }
 
@@ -75,7 +75,7 @@ impl Panel {
 
 /// An area of the wide layout: the stage, which is always shown, or a panel around it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum Pane {
     Stage,
     Diagram,
     Inspector,
@@ -83,7 +83,7 @@ pub enum Place {
     Tabs,
 }
 
-impl Place {
+impl Pane {
     /// The panes that the user can open and close.
     pub const PANELS: [Self; 3] = [Self::Diagram, Self::Inspector, Self::Tabs];
 
@@ -99,7 +99,7 @@ impl Place {
 }
 
 /// The storage key of the list of open panels.
-const PANELS: &str = "bivalent.panels";
+const PANELS_KEY: &str = "bivalent.panels";
 
 /// The visible dialogs, panels and panes.
 #[derive(Clone, Debug, PartialEq)]
@@ -111,11 +111,11 @@ pub struct LayoutState {
     /// The active panel of the tabbed pane.
     pub tab: Panel,
     /// The panes that are open in the wide layout.
-    pub panes: Vec<Place>,
+    pub panes: Vec<Pane>,
     /// The maximized pane. It is the stage in presentation mode.
-    pub alone: Option<Place>,
+    pub maximized: Option<Pane>,
     /// True if the screen is blanked in presentation mode.
-    pub black: bool,
+    pub is_blacked_out: bool,
 }
 
 /// A change of the [`LayoutState`].
@@ -129,11 +129,11 @@ pub enum LayoutAction {
     /// Opens the tabbed pane at this panel.
     ShowTab(Panel),
     /// Opens (true) or closes (false) a pane of the wide layout.
-    ShowPane(Place, bool),
+    ShowPane(Pane, bool),
     /// Maximizes a pane. `None` restores all panes.
-    Alone(Option<Place>),
+    Maximize(Option<Pane>),
     /// Blanks or restores the screen in presentation mode.
-    Black(bool),
+    Blackout(bool),
 }
 
 impl LayoutAction {
@@ -141,7 +141,7 @@ impl LayoutAction {
     pub(super) fn closes_menu(&self) -> bool {
         matches!(
             self,
-            Self::OpenDialog(_) | Self::OpenDrawer(_) | Self::ToggleDrawer(_) | Self::Alone(_)
+            Self::OpenDialog(_) | Self::OpenDrawer(_) | Self::ToggleDrawer(_) | Self::Maximize(_)
         )
     }
 }
@@ -149,20 +149,27 @@ impl LayoutAction {
 impl LayoutState {
     /// Creates the layout in which the panes with these space-separated names are open.
     fn with_panes(names: &str) -> Self {
-        let is_open = |pane: &Place| names.split(' ').any(|name| name == pane.name());
-        let panes = Place::PANELS.into_iter().filter(is_open).collect();
-        Self { dialog: None, drawer: None, tab: Panel::Events, panes, alone: None, black: false }
+        let is_open = |pane: &Pane| names.split(' ').any(|name| name == pane.name());
+        let panes = Pane::PANELS.into_iter().filter(is_open).collect();
+        Self {
+            dialog: None,
+            drawer: None,
+            tab: Panel::Events,
+            panes,
+            maximized: None,
+            is_blacked_out: false,
+        }
     }
 
     /// Creates the initial layout, with the panes that were open on the last visit.
     pub(super) fn load() -> Self {
-        Self::with_panes(&browser::kept(PANELS).unwrap_or_default())
+        Self::with_panes(&browser::load_local(PANELS_KEY).unwrap_or_default())
     }
 
     /// Stores which panes are open.
     pub fn save(&self) {
         let names: Vec<&str> = self.panes.iter().map(|pane| pane.name()).collect();
-        browser::keep(PANELS, &names.join(" "));
+        browser::save_local(PANELS_KEY, &names.join(" "));
     }
 
     pub fn has_dialog_or_drawer(&self) -> bool {
@@ -171,13 +178,13 @@ impl LayoutState {
 
     /// Returns true in presentation mode, in which the stage fills the screen.
     pub fn is_presenting(&self) -> bool {
-        self.alone == Some(Place::Stage)
+        self.maximized == Some(Pane::Stage)
     }
 
     /// Closes the dialog or the drawer, and restores a maximized pane.
     pub(super) fn uncover(&mut self) {
         self.open(None, None);
-        self.alone = None;
+        self.maximized = None;
     }
 
     pub(super) fn apply(&mut self, action: LayoutAction) {
@@ -190,14 +197,14 @@ impl LayoutState {
             LayoutAction::Close => self.open(None, None),
             LayoutAction::ShowTab(panel) => {
                 self.tab = panel;
-                self.show_pane(Place::Tabs, true);
+                self.show_pane(Pane::Tabs, true);
             }
             LayoutAction::ShowPane(pane, is_open) => self.show_pane(pane, is_open),
-            LayoutAction::Alone(pane) => {
-                self.alone = pane;
-                self.black = false;
+            LayoutAction::Maximize(pane) => {
+                self.maximized = pane;
+                self.is_blacked_out = false;
             }
-            LayoutAction::Black(is_black) => self.black = is_black,
+            LayoutAction::Blackout(is_black) => self.is_blacked_out = is_black,
         }
     }
 
@@ -206,7 +213,7 @@ impl LayoutState {
         self.drawer = drawer;
     }
 
-    fn show_pane(&mut self, pane: Place, is_open: bool) {
+    fn show_pane(&mut self, pane: Pane, is_open: bool) {
         self.panes.retain(|other| *other != pane);
         self.panes.extend(is_open.then_some(pane));
     }
@@ -232,6 +239,6 @@ mod tests {
     #[test]
     fn stored_panes_are_restored_and_unknown_names_ignored() {
         let layout = LayoutState::with_panes("tabs nonsense diagram");
-        assert_eq!(layout.panes, [Place::Diagram, Place::Tabs]);
+        assert_eq!(layout.panes, [Pane::Diagram, Pane::Tabs]);
     }
 }

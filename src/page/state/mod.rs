@@ -17,33 +17,34 @@ pub mod worksheet;
 
 pub use self::course::{CourseAction, CourseState};
 pub use self::document::Document;
-pub use self::layout::{Dialog, LayoutAction, LayoutState, Panel, Place};
-use self::overlay::Overlay;
+pub use self::layout::{Dialog, LayoutAction, LayoutState, Pane, Panel};
+use self::overlay::OverlayState;
 pub use self::playback::{PlaybackAction, PlaybackState};
-pub use self::question::{Asked, Start};
-pub use self::reading::Reading;
-pub use self::selection::{Lit, SelectionAction, SelectionState};
+pub use self::question::{OpenQuestion, QuestionStart};
+pub use self::reading::OpenLesson;
+pub use self::selection::{SelectionAction, SelectionState, WitnessHighlight};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use bivalent_draw::Story;
+use bivalent_draw::EventCache;
 use bivalent_wire::overlay::OverlayAnswer;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    BranchView, Command, Comparison, Events, Finding, Gallery, LabView, Matrix, News, View,
+    BranchComparison, BranchView, Command, Counterexample, EventBatch, Gallery, HistoryView,
+    LogUpdate, MessageMatrix, RunView,
 };
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use yew::Reducible;
 
-pub use bivalent_draw::Thing;
-pub use bivalent_wire::Shared;
+pub use bivalent_draw::Selection;
+pub use bivalent_wire::IdentityRc;
 
 /// The storage key of the setting that enables single-key shortcuts.
-pub const SHORTCUTS: &str = "bivalent.shortcuts";
+pub const SHORTCUTS_KEY: &str = "bivalent.shortcuts";
 
 /// Maps each intervention to the reason why it is currently impossible, or to `None` if it is
 /// possible.
-pub type Hindrances = BTreeMap<String, Option<String>>;
+pub type Refusals = BTreeMap<String, Option<String>>;
 
 /// A failure of the engine's worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,12 +52,12 @@ pub enum EngineFailure {
     /// The worker terminated with this error message.
     Stopped(String),
     /// The worker has not answered for a while. It may be busy or dead.
-    Silent,
+    Unresponsive,
 }
 
 /// The state from which all components render.
 #[derive(Clone, PartialEq)]
-pub struct State {
+pub struct PageState {
     pub language: Language,
     pub theme: Theme,
     /// The open document; `None` until the engine has opened one.
@@ -66,89 +67,89 @@ pub struct State {
     pub playback: PlaybackState,
     pub course: CourseState,
     /// The protocols and scenarios.
-    pub gallery: Option<Shared<Gallery>>,
+    pub gallery: Option<IdentityRc<Gallery>>,
     /// The events of the run that have been fetched.
-    pub log: Shared<Story>,
+    pub log: IdentityRc<EventCache>,
     /// True if single-key shortcuts are enabled.
     pub shortcuts: bool,
     /// The results of checking which interventions are possible at the current step.
-    pub hindrances: Hindrances,
+    pub refusals: Refusals,
     /// The comparison of two branches.
-    pub comparison: Option<Shared<Comparison>>,
+    pub comparison: Option<IdentityRc<BranchComparison>>,
     /// The latest matrix of messages by sender and receiver.
-    pub matrix: Option<Shared<Matrix>>,
+    pub matrix: Option<IdentityRc<MessageMatrix>>,
     /// The id of the branch that replays a search result, and that result.
-    pub found: Option<(u32, Shared<Finding>)>,
+    pub found: Option<(u32, IdentityRc<Counterexample>)>,
     /// The error toast: an id that distinguishes it from the previous one, and its message.
     pub toast: Option<(u32, String)>,
     /// The current failure of the engine's worker, if any.
     pub failure: Option<EngineFailure>,
 }
 
-/// An action for the reducer of [`State`].
-pub enum Action {
+/// An action for the reducer of [`PageState`].
+pub enum PageAction {
     Layout(LayoutAction),
     Selection(SelectionAction),
     Playback(PlaybackAction),
     Course(CourseAction),
     /// Sets a new view of the run, and applies the changes to its event log.
-    View(Shared<View>, Option<News>),
+    View(IdentityRc<RunView>, Option<LogUpdate>),
     /// Applies an answer about the overlay.
     Overlay(OverlayAnswer),
     /// Sets a new view of the operation history.
-    Lab(Box<LabView>),
-    Events(Events),
+    History(Box<HistoryView>),
+    Events(EventBatch),
     Gallery(Gallery),
     /// Records for each intervention why it is impossible, or `None` if it is possible.
-    Possible(Vec<(String, Option<String>)>),
+    AddRefusals(Vec<(String, Option<String>)>),
     /// Sets the comparison of two branches.
-    Compared(Box<Comparison>),
+    SetComparison(Box<BranchComparison>),
     /// Sets the message matrix.
-    Matrix(Matrix),
+    Matrix(MessageMatrix),
     /// Records a search result and the id of the branch that replays it.
-    Found(u32, Finding),
+    Found(u32, Counterexample),
     /// Clears the selection, highlights and results that belong to the previous run.
-    ForgetChoices,
+    ResetSelection,
     /// Shows an error toast.
-    Complain(String),
+    ShowToast(String),
     /// Dismisses the toast with this id.
-    Calm(u32),
+    DismissToast(u32),
     /// Records that the worker terminated or is unresponsive.
     Fail(EngineFailure),
     /// Clears the failure: the worker responds again or was replaced.
     Recover,
     /// Enables or disables single-key shortcuts.
     Shortcuts(bool),
-    Uncompare,
-    Speak(Language),
-    Dress(Theme),
+    ClearComparison,
+    SetLanguage(Language),
+    SetTheme(Theme),
 }
 
-impl From<LayoutAction> for Action {
+impl From<LayoutAction> for PageAction {
     fn from(action: LayoutAction) -> Self {
         Self::Layout(action)
     }
 }
 
-impl From<SelectionAction> for Action {
+impl From<SelectionAction> for PageAction {
     fn from(action: SelectionAction) -> Self {
         Self::Selection(action)
     }
 }
 
-impl From<PlaybackAction> for Action {
+impl From<PlaybackAction> for PageAction {
     fn from(action: PlaybackAction) -> Self {
         Self::Playback(action)
     }
 }
 
-impl From<CourseAction> for Action {
+impl From<CourseAction> for PageAction {
     fn from(action: CourseAction) -> Self {
         Self::Course(action)
     }
 }
 
-impl State {
+impl PageState {
     /// Creates the initial state, with no document open.
     pub fn new(language: Language, theme: Theme) -> Self {
         Self {
@@ -160,9 +161,9 @@ impl State {
             playback: PlaybackState::default(),
             course: CourseState::from_url(),
             gallery: None,
-            log: Shared::new(Story::default()),
-            shortcuts: browser::kept(SHORTCUTS).is_none_or(|kept| kept != "off"),
-            hindrances: BTreeMap::new(),
+            log: IdentityRc::new(EventCache::default()),
+            shortcuts: browser::load_local(SHORTCUTS_KEY).is_none_or(|saved| saved != "off"),
+            refusals: BTreeMap::new(),
             comparison: None,
             matrix: None,
             found: None,
@@ -172,7 +173,7 @@ impl State {
     }
 
     /// Returns the view of the open run, if the document is a run.
-    pub fn view(&self) -> Option<&Shared<View>> {
+    pub fn view(&self) -> Option<&IdentityRc<RunView>> {
         match &self.document {
             Some(Document::Run(view)) => Some(view),
             _ => None,
@@ -180,7 +181,7 @@ impl State {
     }
 
     /// Returns the open overlay, if the document is an overlay.
-    pub fn overlay(&self) -> Option<&Overlay> {
+    pub fn overlay(&self) -> Option<&OverlayState> {
         match &self.document {
             Some(Document::Overlay(overlay)) => Some(overlay),
             _ => None,
@@ -188,14 +189,14 @@ impl State {
     }
 
     /// Returns the names of the run's values. Empty if values are shown as numbers.
-    pub fn values(&self) -> Vec<String> {
+    pub fn value_names(&self) -> Vec<String> {
         self.view().map(|view| view.values.clone()).unwrap_or_default()
     }
 
     /// Returns the search result if the current branch replays it.
-    pub fn finding(&self) -> Option<&Finding> {
+    pub fn finding(&self) -> Option<&Counterexample> {
         let (place, finding) = self.found.as_ref()?;
-        (branch(self.view()?) == *place).then_some(&**finding)
+        (current_branch_id(self.view()?) == *place).then_some(&**finding)
     }
 
     /// Returns true if a run, overlay or history is open.
@@ -204,7 +205,7 @@ impl State {
     }
 
     /// Returns true if an overlay or history is open. These have no steps.
-    pub fn is_timeless(&self) -> bool {
+    pub fn has_no_timeline(&self) -> bool {
         matches!(self.document, Some(Document::Overlay(_) | Document::History(_)))
     }
 
@@ -213,14 +214,14 @@ impl State {
         self.document.as_ref().map(Document::link)
     }
 
-    fn complain(&mut self, message: String) {
+    fn show_toast(&mut self, message: String) {
         let number = self.toast.as_ref().map_or(0, |(number, _)| number.wrapping_add(1));
         self.toast = Some((number, message));
     }
 
     /// Dismisses the toast if the link has changed outside playback, since the error is then out of
     /// date.
-    fn calm_after(&mut self, link: &str) {
+    fn dismiss_stale_toast(&mut self, link: &str) {
         let is_other = self.link().is_some_and(|before| before != link);
         if is_other && !self.playback.playing {
             self.toast = None;
@@ -229,15 +230,15 @@ impl State {
 
     /// Returns true if the lesson's current beat is about the diagram instead of a task on the
     /// stage.
-    pub fn reads_diagram(&self) -> bool {
+    pub fn prefers_diagram(&self) -> bool {
         let is_about_time = self.view().is_some_and(|view| view.protocol == "lamport");
-        let reading = self.course.reading.as_ref();
+        let reading = self.course.open_lesson.as_ref();
         let beat = reading.and_then(|it| it.lesson.as_ref()?.beats.get(it.beat));
         is_about_time && beat.is_some_and(|beat| beat.task.is_none())
     }
 
     /// Returns true if `command` would reveal the answer to the link's unanswered question.
-    pub fn tells_answer(&self, command: &Command) -> bool {
+    pub fn reveals_answer(&self, command: &Command) -> bool {
         let (step, steps) = self.view().map_or((0, 0), |view| (view.step, view.steps));
         self.course.awaits_answer()
             && match command {
@@ -252,102 +253,108 @@ impl State {
     }
 
     /// Returns the first step that `command` may show whose event has not been fetched.
-    pub fn lacks_from(&self, command: &Command) -> u32 {
+    pub fn first_missing_step(&self, command: &Command) -> u32 {
         let Some(view) = self.view() else { return 0 };
         let from = match command {
             Command::Seek { step } => view.step.min(*step),
             Command::Back { steps } => view.step.saturating_sub(*steps),
             _ => view.step,
         };
-        self.log.lacks(from, view.steps).map_or(view.steps + 1, |(first, _)| first)
+        self.log.missing_range(from, view.steps).map_or(view.steps + 1, |(first, _)| first)
     }
 
-    fn learn(&mut self, News { changed, events }: News) {
+    fn apply_log_update(&mut self, LogUpdate { changed, events }: LogUpdate) {
         match changed {
-            Some(0) => self.log = Shared::new(Story::default()),
-            Some(step) => self.log.make_mut().forget_after(step - 1),
+            Some(0) => self.log = IdentityRc::new(EventCache::default()),
+            Some(step) => self.log.make_mut().truncate_after(step - 1),
             None => {}
         }
-        self.selection.pointed =
-            self.selection.pointed.filter(|step| changed.is_none_or(|changed| *step < changed));
-        self.add(events);
+        self.selection.hovered_step = self
+            .selection
+            .hovered_step
+            .filter(|step| changed.is_none_or(|changed| *step < changed));
+        self.add_events(events);
     }
 
-    fn add(&mut self, events: Events) {
+    fn add_events(&mut self, events: EventBatch) {
         if !events.events.is_empty() {
             event_log::add(self.log.make_mut(), events);
         }
     }
 
-    fn forget_choices(&mut self) {
+    fn reset_selection(&mut self) {
         self.selection = SelectionState::default();
         (self.comparison, self.matrix, self.found) = (None, None, None);
     }
 }
 
-impl Reducible for State {
-    type Action = Action;
+impl Reducible for PageState {
+    type Action = PageAction;
 
-    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+    fn reduce(self: Rc<Self>, action: PageAction) -> Rc<Self> {
         let mut state = (*self).clone();
         match action {
-            Action::Layout(action) => {
-                state.selection.menu &= !action.closes_menu();
+            PageAction::Layout(action) => {
+                state.selection.is_menu_open &= !action.closes_menu();
                 state.layout.apply(action);
             }
-            Action::Selection(action) => state.selection.apply(action),
-            Action::Playback(action) => {
-                state.selection.menu &= !matches!(action, PlaybackAction::Play(true));
+            PageAction::Selection(action) => state.selection.apply(action),
+            PageAction::Playback(action) => {
+                state.selection.is_menu_open &= !matches!(action, PlaybackAction::Play(true));
                 state.playback.apply(action, self.view().map_or(0, |view| view.step));
             }
-            Action::Course(action) => {
-                if matches!(action, CourseAction::Read(_)) {
+            PageAction::Course(action) => {
+                if matches!(action, CourseAction::SetLesson(_)) {
                     state.layout.uncover();
                 }
                 state.course.apply(action);
             }
-            Action::View(view, news) => {
-                state.calm_after(&view.link);
-                news.into_iter().for_each(|news| state.learn(news));
+            PageAction::View(view, news) => {
+                state.dismiss_stale_toast(&view.link);
+                news.into_iter().for_each(|news| state.apply_log_update(news));
                 state.document = Some(Document::Run(view));
-                state.hindrances.clear();
+                state.refusals.clear();
             }
-            Action::Overlay(answer) => {
+            PageAction::Overlay(answer) => {
                 if let OverlayAnswer::View(view) = &answer {
-                    state.calm_after(&view.link);
+                    state.dismiss_stale_toast(&view.link);
                 }
-                state.document =
-                    Overlay::heard(self.overlay().cloned(), answer).map(Document::Overlay);
+                state.document = OverlayState::after_answer(self.overlay().cloned(), answer)
+                    .map(Document::Overlay);
             }
-            Action::Lab(lab) => {
-                state.calm_after(&lab.link);
-                state.document = Some(Document::History(Shared::new(*lab)));
+            PageAction::History(lab) => {
+                state.dismiss_stale_toast(&lab.link);
+                state.document = Some(Document::History(IdentityRc::new(*lab)));
             }
-            Action::Possible(answers) => state.hindrances.extend(answers),
-            Action::Compared(comparison) => state.comparison = Some(Shared::new(*comparison)),
-            Action::Matrix(matrix) => state.matrix = Some(Shared::new(matrix)),
-            Action::Found(branch, finding) => state.found = Some((branch, Shared::new(finding))),
-            Action::Shortcuts(on) => state.shortcuts = on,
-            Action::Uncompare => state.comparison = None,
-            Action::Events(events) => state.add(events),
-            Action::Gallery(gallery) => state.gallery = Some(Shared::new(gallery)),
-            Action::ForgetChoices => state.forget_choices(),
-            Action::Complain(message) => state.complain(message),
-            Action::Calm(number) => {
+            PageAction::AddRefusals(answers) => state.refusals.extend(answers),
+            PageAction::SetComparison(comparison) => {
+                state.comparison = Some(IdentityRc::new(*comparison))
+            }
+            PageAction::Matrix(matrix) => state.matrix = Some(IdentityRc::new(matrix)),
+            PageAction::Found(branch, finding) => {
+                state.found = Some((branch, IdentityRc::new(finding)))
+            }
+            PageAction::Shortcuts(on) => state.shortcuts = on,
+            PageAction::ClearComparison => state.comparison = None,
+            PageAction::Events(events) => state.add_events(events),
+            PageAction::Gallery(gallery) => state.gallery = Some(IdentityRc::new(gallery)),
+            PageAction::ResetSelection => state.reset_selection(),
+            PageAction::ShowToast(message) => state.show_toast(message),
+            PageAction::DismissToast(number) => {
                 state.toast = state.toast.filter(|(shown, _)| *shown != number);
             }
-            Action::Fail(failure) => {
+            PageAction::Fail(failure) => {
                 state.failure = Some(failure);
                 state.playback.playing = false;
             }
-            Action::Recover => {
+            PageAction::Recover => {
                 state.failure = None;
                 if let Some(Document::Overlay(overlay)) = &mut state.document {
                     overlay.recover();
                 }
             }
-            Action::Speak(language) => state.language = language,
-            Action::Dress(theme) => state.theme = theme,
+            PageAction::SetLanguage(language) => state.language = language,
+            PageAction::SetTheme(theme) => state.theme = theme,
         }
         // Yew skips rendering if the reducer returns the same `Rc`.
         if state == *self { self } else { Rc::new(state) }
@@ -355,10 +362,10 @@ impl Reducible for State {
 }
 
 /// Returns the id of the view's current branch.
-pub fn branch(view: &View) -> u32 {
+pub fn current_branch_id(view: &RunView) -> u32 {
     current_branch(view).map_or(0, |branch| branch.id)
 }
 
-pub fn current_branch(view: &View) -> Option<&BranchView> {
+pub fn current_branch(view: &RunView) -> Option<&BranchView> {
     view.branches.iter().find(|branch| branch.current)
 }

@@ -2,11 +2,11 @@
 
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Lane, MessageView, ProcessView, Status, View};
+use bivalent_wire::{MessageView, ProcessView, PropertyStatus, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
 
 /// The fault, error, failure chain, most severe first: the name of each property and its message.
-const STAGES: [(&str, Phrase); 3] = [
+const FAILURE_STAGES: [(&str, Phrase); 3] = [
     ("no-failure", phrase!("It became a failure.", "它变成了失效（failure）。")),
     ("no-error", phrase!("It became an error.", "它变成了错误（error）。")),
     ("no-fault", phrase!("That is a fault.", "这是故障（fault）。")),
@@ -14,57 +14,62 @@ const STAGES: [(&str, Phrase); 3] = [
 
 /// The outcome of a run so far.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Outcome<'a> {
+pub enum RunOutcome<'a> {
     /// A property has been violated or unsatisfiable since this step.
-    Broken(&'a Lane, u32),
+    Violated(&'a PropertyStatus, u32),
     /// No events remain and no property is violated.
-    Over,
+    Finished,
     /// Events remain and no property is violated yet.
-    Open,
+    Running,
 }
 
-impl<'a> Outcome<'a> {
-    pub fn of(view: &'a View) -> Self {
-        let is = |verdict: Status| {
+impl<'a> RunOutcome<'a> {
+    pub fn of(view: &'a RunView) -> Self {
+        let is = |verdict: VerdictStatus| {
             let mut judged = view.lanes.iter().filter(|lane| lane.name != ASSUMPTIONS);
             judged.find(|lane| lane.verdict == verdict)
         };
-        let stage = STAGES.iter().find_map(|(name, _)| {
-            let violated = |lane: &&Lane| lane.name == *name && lane.verdict == Status::Violated;
+        let stage = FAILURE_STAGES.iter().find_map(|(name, _)| {
+            let violated = |lane: &&PropertyStatus| {
+                lane.name == *name && lane.verdict == VerdictStatus::Violated
+            };
             view.lanes.iter().find(violated)
         });
-        match stage.or_else(|| is(Status::Violated)).or_else(|| is(Status::Impossible)) {
+        match stage
+            .or_else(|| is(VerdictStatus::Violated))
+            .or_else(|| is(VerdictStatus::Impossible))
+        {
             Some(lane) => {
-                Self::Broken(lane, lane.strip.last().map_or(view.step, |(step, _)| *step))
+                Self::Violated(lane, lane.strip.last().map_or(view.step, |(step, _)| *step))
             }
-            None if view.quiescent => Self::Over,
-            None => Self::Open,
+            None if view.quiescent => Self::Finished,
+            None => Self::Running,
         }
     }
 
     /// Returns a headline and an explanation, or `None` if there is nothing to report.
-    pub fn say(self, view: &View, language: Language) -> Option<(String, String)> {
+    pub fn describe(self, view: &RunView, language: Language) -> Option<(String, String)> {
         // Credit the user only if they intervened and no seeded bug is enabled.
         let is_theirs = view.can_undo && view.broken_rules.is_empty();
         match self {
-            Self::Broken(lane, _) => {
+            Self::Violated(lane, _) => {
                 let title = &lane.title;
-                let stage = STAGES.iter().find(|(name, _)| lane.name == *name);
+                let stage = FAILURE_STAGES.iter().find(|(name, _)| lane.name == *name);
                 let said = match (lane.verdict, is_theirs) {
                     _ if let Some((_, stage)) = stage => stage.say(language).to_owned(),
-                    (Status::Impossible, _) => {
+                    (VerdictStatus::Impossible, _) => {
                         say!(language, "Now {title} is impossible.", "{title}已无法实现。")
                     }
                     (_, true) => say!(language, "You broke {title}.", "你破坏了{title}。"),
                     _ => say!(language, "This run violates {title}.", "这次运行违反了{title}。"),
                 };
-                let missed = missed(view, language).filter(|_| is_theirs);
+                let missed = describe_missed_message(view, language).filter(|_| is_theirs);
                 let space = if language == Language::English { " " } else { "" };
                 let more = missed.map(|missed| format!("{space}{missed}")).unwrap_or_default();
                 Some((said, lane.why.clone() + &more))
             }
             // A user who draws a diagram by hand is not trying to violate a property.
-            Self::Over if view.can_undo && !view.by_hand => {
+            Self::Finished if view.can_undo && !view.by_hand => {
                 let is_down = |one: &ProcessView| one.status.is_down();
                 let has_decided = |one: &ProcessView| one.decided.is_some();
                 let is_late =
@@ -77,28 +82,29 @@ impl<'a> Outcome<'a> {
                     ),
                     false => say!(language, "Nothing broke this time.", "这次什么也没有破坏。"),
                 };
-                let open = view.lanes.iter().find(|lane| lane.verdict == Status::Pending);
+                let open = view.lanes.iter().find(|lane| lane.verdict == VerdictStatus::Pending);
                 let lane = open.or(view.lanes.first())?;
                 Some((said, lane.why.clone()))
             }
-            Self::Over | Self::Open => None,
+            Self::Finished | Self::Running => None,
         }
     }
 }
 
 /// Returns a message to share if the user caused a violation.
-pub fn boast(view: &View, language: Language) -> Option<String> {
+pub fn share_message(view: &RunView, language: Language) -> Option<String> {
     let is_theirs = view.can_undo && view.broken_rules.is_empty();
-    match Outcome::of(view) {
-        Outcome::Broken(Lane { title, why, verdict: Status::Violated, .. }, _) if is_theirs => {
-            Some(say!(language, "I broke {title}: {why}", "我破坏了{title}：{why}"))
-        }
+    match RunOutcome::of(view) {
+        RunOutcome::Violated(
+            PropertyStatus { title, why, verdict: VerdictStatus::Violated, .. },
+            _,
+        ) if is_theirs => Some(say!(language, "I broke {title}: {why}", "我破坏了{title}：{why}")),
         _ => None,
     }
 }
 
 /// Describes a held message that a process which has already decided never received.
-fn missed(view: &View, language: Language) -> Option<String> {
+fn describe_missed_message(view: &RunView, language: Language) -> Option<String> {
     let has_decided = |id: u32| view.process(id).is_some_and(|one| one.decided.is_some());
     let is_missed = |one: &&MessageView| one.held && one.from != one.to && has_decided(one.to);
     let MessageView { from, to, title, .. } = view.messages.iter().find(is_missed)?;
@@ -115,28 +121,28 @@ mod tests {
     use super::*;
     use bivalent_wire::ProcessStatus;
 
-    fn lane(name: &str, verdict: Status, since: u32) -> Lane {
+    fn test_property(name: &str, verdict: VerdictStatus, since: u32) -> PropertyStatus {
         let (name, why) = (name.to_owned(), format!("why {name}"));
-        Lane {
+        PropertyStatus {
             title: name.clone(),
             name,
             why,
             verdict,
             strip: vec![(since, verdict)],
-            ..Lane::default()
+            ..PropertyStatus::default()
         }
     }
 
     #[test]
-    fn a_violation_goes_before_everything_else_and_premises_are_none() {
+    fn violation_takes_priority_and_assumptions_are_ignored() {
         let lanes = vec![
-            lane(ASSUMPTIONS, Status::Impossible, 1),
-            lane("termination", Status::Impossible, 4),
-            lane("agreement", Status::Violated, 9),
+            test_property(ASSUMPTIONS, VerdictStatus::Impossible, 1),
+            test_property("termination", VerdictStatus::Impossible, 4),
+            test_property("agreement", VerdictStatus::Violated, 9),
         ];
-        let mut view = View { lanes, quiescent: true, can_undo: true, ..View::default() };
-        let said = |view: &View| Outcome::of(view).say(view, Language::English);
-        assert_eq!(Outcome::of(&view), Outcome::Broken(&view.lanes[2], 9));
+        let mut view = RunView { lanes, quiescent: true, can_undo: true, ..RunView::default() };
+        let said = |view: &RunView| RunOutcome::of(view).describe(view, Language::English);
+        assert_eq!(RunOutcome::of(&view), RunOutcome::Violated(&view.lanes[2], 9));
         assert_eq!(said(&view).map(|said| said.0), Some("You broke agreement.".to_owned()));
         let (name, decided) = ("p1".to_owned(), Some(2));
         view.processes = vec![ProcessView { id: 1, name, decided, ..ProcessView::default() }];
@@ -147,15 +153,18 @@ mod tests {
         view.can_undo = false;
         assert_eq!(said(&view).map(|said| said.0), Some("This run violates agreement.".to_owned()));
         view.lanes.truncate(1);
-        assert_eq!((Outcome::of(&view), said(&view)), (Outcome::Over, None));
+        assert_eq!((RunOutcome::of(&view), said(&view)), (RunOutcome::Finished, None));
     }
 
     #[test]
-    fn who_broke_nothing_is_told_what_is_still_open() {
-        let lanes =
-            vec![lane("agreement", Status::Holds, 0), lane("termination", Status::Pending, 0)];
-        let view = View { lanes, quiescent: true, can_undo: true, ..View::default() };
-        let (said, why) = Outcome::of(&view).say(&view, Language::English).expect("it is over");
+    fn run_without_violation_reports_the_pending_property() {
+        let lanes = vec![
+            test_property("agreement", VerdictStatus::Holds, 0),
+            test_property("termination", VerdictStatus::Pending, 0),
+        ];
+        let view = RunView { lanes, quiescent: true, can_undo: true, ..RunView::default() };
+        let (said, why) =
+            RunOutcome::of(&view).describe(&view, Language::English).expect("it is over");
         assert_eq!((said.as_str(), why.as_str()), ("Nothing broke this time.", "why termination"));
 
         let down = ProcessView {
@@ -163,8 +172,9 @@ mod tests {
             decided: Some(1),
             ..ProcessView::default()
         };
-        let view = View { processes: vec![down], ..view };
-        let (said, _) = Outcome::of(&view).say(&view, Language::English).expect("it is over");
+        let view = RunView { processes: vec![down], ..view };
+        let (said, _) =
+            RunOutcome::of(&view).describe(&view, Language::English).expect("it is over");
         assert!(said.starts_with("Too late"), "{said}");
     }
 }

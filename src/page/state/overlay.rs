@@ -1,62 +1,64 @@
 //! What the page knows of an overlay.
 
-use bivalent_wire::Shared;
+use bivalent_wire::IdentityRc;
 use bivalent_wire::overlay::{
-    ComparedView, NodeView, OutlineView, OverlayAnswer, OverlayView, WorkView,
+    JobProgressView, NodePositionsView, NodeView, OverlayAnswer, OverlayStatsView, OverlayView,
 };
 
 /// The latest data received about the open overlay.
 #[derive(Clone, PartialEq)]
-pub struct Overlay {
+pub struct OverlayState {
     /// The main view, without the parts that are requested separately.
-    pub view: Shared<OverlayView>,
+    pub view: IdentityRc<OverlayView>,
     /// The identifiers and positions of all nodes, once received.
-    pub outline: Option<Shared<OutlineView>>,
+    pub outline: Option<IdentityRc<NodePositionsView>>,
     /// The most recently inspected node.
-    pub node: Option<Shared<NodeView>>,
+    pub node: Option<IdentityRc<NodeView>>,
     /// The comparison with other overlays, if one was requested.
-    pub compared: Option<Shared<Compared>>,
+    pub comparison: Option<IdentityRc<OverlayComparison>>,
 }
 
 /// Measurements of several overlays for comparison.
-pub struct Compared {
+pub struct OverlayComparison {
     /// The progress of the computation, or `None` once it is done.
-    pub work: Option<WorkView>,
+    pub work: Option<JobProgressView>,
     /// The number of nodes in each overlay.
     pub nodes: u32,
-    pub overlays: Vec<ComparedView>,
+    pub overlays: Vec<OverlayStatsView>,
 }
 
-impl Overlay {
+impl OverlayState {
     /// Returns the state after applying `answer`, or `None` until a view has been received.
-    pub fn heard(before: Option<Self>, answer: OverlayAnswer) -> Option<Self> {
+    pub fn after_answer(before: Option<Self>, answer: OverlayAnswer) -> Option<Self> {
         let view = match answer {
             OverlayAnswer::View(view) => view,
-            other => return before.map(|before| before.with(other)),
+            other => return before.map(|before| before.with_answer(other)),
         };
         let of_same =
             |before: &Self| before.view.name == view.name && before.view.nodes == view.nodes;
         let known = before.filter(of_same);
-        let view = Shared::new(*view);
+        let view = IdentityRc::new(*view);
         Some(match known {
             Some(known) => {
                 // Drop an unfinished comparison that the worker has abandoned.
-                let is_current =
-                    |compared: &Shared<Compared>| view.comparing || compared.work.is_none();
-                let compared = known.compared.filter(is_current);
-                Self { view, compared, ..known }
+                let is_current = |comparison: &IdentityRc<OverlayComparison>| {
+                    view.comparing || comparison.work.is_none()
+                };
+                let comparison = known.comparison.filter(is_current);
+                Self { view, comparison, ..known }
             }
-            None => Self { view, outline: None, node: None, compared: None },
+            None => Self { view, outline: None, node: None, comparison: None },
         })
     }
 
-    fn with(mut self, answer: OverlayAnswer) -> Self {
+    fn with_answer(mut self, answer: OverlayAnswer) -> Self {
         match answer {
-            OverlayAnswer::View(view) => self.view = Shared::new(*view),
-            OverlayAnswer::Outline(outline) => self.outline = Some(Shared::new(outline)),
-            OverlayAnswer::Node(node) => self.node = Some(Shared::new(*node)),
+            OverlayAnswer::View(view) => self.view = IdentityRc::new(*view),
+            OverlayAnswer::Outline(outline) => self.outline = Some(IdentityRc::new(outline)),
+            OverlayAnswer::Node(node) => self.node = Some(IdentityRc::new(*node)),
             OverlayAnswer::Compared { work, nodes, overlays } => {
-                self.compared = Some(Shared::new(Compared { work, nodes, overlays }));
+                self.comparison =
+                    Some(IdentityRc::new(OverlayComparison { work, nodes, overlays }));
             }
         }
         self
@@ -64,7 +66,7 @@ impl Overlay {
 
     /// Drops an unfinished comparison after its worker has terminated.
     pub fn recover(&mut self) {
-        self.compared.take_if(|compared| compared.work.is_some());
+        self.comparison.take_if(|compared| compared.work.is_some());
     }
 
     /// Returns true if `node` is up.
@@ -83,14 +85,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_comparison_under_way_ends_with_its_worker_and_one_that_is_done_stays() {
-        for (work, stays) in [(Some(WorkView::default()), false), (None, true)] {
+    fn recovery_drops_only_unfinished_comparisons() {
+        for (work, stays) in [(Some(JobProgressView::default()), false), (None, true)] {
             let view = OverlayAnswer::View(Box::default());
             let compared = OverlayAnswer::Compared { work, nodes: 9, overlays: Vec::new() };
-            let opened = Overlay::heard(None, view);
-            let mut overlay = Overlay::heard(opened, compared).expect("an overlay is open");
+            let opened = OverlayState::after_answer(None, view);
+            let mut overlay =
+                OverlayState::after_answer(opened, compared).expect("an overlay is open");
             overlay.recover();
-            assert_eq!(overlay.compared.is_some(), stays);
+            assert_eq!(overlay.comparison.is_some(), stays);
         }
     }
 }

@@ -3,8 +3,8 @@
 //! Playback is paced by events instead of virtual time, so that runs with many simultaneous events
 //! can be followed. It depends only on the time and the view, and uses no browser APIs.
 
-use bivalent_draw::Motion;
-use bivalent_wire::View;
+use bivalent_draw::StageMotion;
+use bivalent_wire::RunView;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
@@ -18,28 +18,28 @@ pub const SPEEDS: [(Phrase, f64); 5] = [
 ];
 
 /// The initial speed, as an index into [`SPEEDS`].
-pub const NORMAL: usize = 1;
+pub const NORMAL_SPEED: usize = 1;
 
 /// The highest speed factor at which single events can be followed. Above it, messages move
 /// continuously and a frame may take several steps.
-const FOLLOWABLE: f64 = 10.0;
+const MAX_FOLLOWABLE_FACTOR: f64 = 10.0;
 
 /// The maximum duration of playing to a given step, in milliseconds. Longer stretches play faster.
-const LONGEST_JOURNEY_MS: f64 = 20_000.0;
+const MAX_PLAY_TO_MS: f64 = 20_000.0;
 
 /// The duration of a significant event at normal speed, in milliseconds.
-const USUAL_EVENT_MS: f64 = 500.0;
+const EVENT_MS: f64 = 500.0;
 
 /// The minimum time between steps with reduced motion.
-const LEAST_STILL_MS: f64 = 500.0;
+const MIN_REDUCED_MOTION_MS: f64 = 500.0;
 
 /// The cap on the time between two frames, so that a background tab does not jump ahead.
-const LONGEST_FRAME_MS: f64 = 100.0;
+const MAX_FRAME_MS: f64 = 100.0;
 
 /// The action that playback requests for a frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wish {
-    Nothing,
+pub enum PacingDecision {
+    Wait,
     /// Take this many steps, stopping early at a violation.
     Steps(u32),
     /// Stop, because no events remain.
@@ -52,27 +52,27 @@ pub struct Playback {
     /// The displayed step. The fractional part is the progress of the next step's animation.
     pub playhead: f64,
     /// The id of the pending step request. There is at most one.
-    pub asked: Option<u32>,
+    pub pending_request: Option<u32>,
     /// An extra speed factor for playing to a distant step. Values below 1 have no effect.
-    hurry: f64,
-    last: Option<f64>,
+    speedup: f64,
+    last_tick: Option<f64>,
 }
 
 impl Playback {
     /// Starts playback. `distance` is the number of steps to play, if known.
-    pub fn start(&mut self, journey: Option<u32>) {
-        let journey = f64::from(journey.unwrap_or(0)) * USUAL_EVENT_MS;
-        self.hurry = journey / LONGEST_JOURNEY_MS;
-        self.last = None;
+    pub fn start(&mut self, distance: Option<u32>) {
+        let distance = f64::from(distance.unwrap_or(0)) * EVENT_MS;
+        self.speedup = distance / MAX_PLAY_TO_MS;
+        self.last_tick = None;
     }
 
     /// Returns the animation state for the stage.
-    pub fn motion(&self, playing: bool, speed: usize) -> Motion {
-        Motion { playhead: self.playhead, playing, flows: !is_followable(speed) }
+    pub fn motion(&self, playing: bool, speed: usize) -> StageMotion {
+        StageMotion { playhead: self.playhead, playing, flows: !is_followable(speed) }
     }
 
     /// Moves the playhead to `step` unless it is already within that step.
-    pub fn arrive(&mut self, step: u32) {
+    pub fn sync_to_step(&mut self, step: u32) {
         if self.playhead.floor() != f64::from(step) {
             self.playhead = f64::from(step);
         }
@@ -80,30 +80,36 @@ impl Playback {
 
     /// Advances the playhead to the time `now`, in milliseconds. `speed` is an index into
     /// [`SPEEDS`].
-    pub fn tick(&mut self, now: f64, view: &View, speed: usize, still: bool) -> Wish {
-        let elapsed = self.last.map_or(0.0, |last| (now - last).clamp(0.0, LONGEST_FRAME_MS));
-        self.last = Some(now);
+    pub fn tick(
+        &mut self,
+        now: f64,
+        view: &RunView,
+        speed: usize,
+        reduced_motion: bool,
+    ) -> PacingDecision {
+        let elapsed = self.last_tick.map_or(0.0, |last| (now - last).clamp(0.0, MAX_FRAME_MS));
+        self.last_tick = Some(now);
         let step = f64::from(view.step);
         if let Some(coming) = &view.coming {
-            let duration = f64::from(coming.duration()) / (factor(speed) * self.hurry.max(1.0));
-            let least = if still { LEAST_STILL_MS } else { 0.0 };
+            let duration = f64::from(coming.duration()) / (factor(speed) * self.speedup.max(1.0));
+            let least = if reduced_motion { MIN_REDUCED_MOTION_MS } else { 0.0 };
             self.playhead += elapsed / duration.max(least);
         }
         if is_followable(speed) {
             self.playhead = self.playhead.min(step + 1.0);
         }
         match (self.playhead - step) as u32 {
-            _ if self.asked.is_some() => Wish::Nothing,
-            _ if view.coming.is_none() => Wish::Stop,
-            0 => Wish::Nothing,
-            steps => Wish::Steps(steps),
+            _ if self.pending_request.is_some() => PacingDecision::Wait,
+            _ if view.coming.is_none() => PacingDecision::Stop,
+            0 => PacingDecision::Wait,
+            steps => PacingDecision::Steps(steps),
         }
     }
 }
 
 /// Returns true if single events can be followed at `speed`, an index into [`SPEEDS`].
 pub fn is_followable(speed: usize) -> bool {
-    factor(speed) <= FOLLOWABLE
+    factor(speed) <= MAX_FOLLOWABLE_FACTOR
 }
 
 fn factor(speed: usize) -> f64 {
@@ -113,52 +119,52 @@ fn factor(speed: usize) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_wire::Coming;
+    use bivalent_wire::NextStep;
 
-    fn view(step: u32) -> View {
-        let coming = Coming { matters: true, process: Some(0), ..Coming::default() };
-        View { step, coming: Some(coming), ..View::default() }
+    fn view(step: u32) -> RunView {
+        let coming = NextStep { matters: true, process: Some(0), ..NextStep::default() };
+        RunView { step, coming: Some(coming), ..RunView::default() }
     }
 
     #[test]
-    fn one_step_is_asked_for_when_its_time_has_passed_and_never_twice() {
+    fn step_is_requested_once_when_due() {
         let mut playback = Playback::default();
         let frames = |playback: &mut Playback, from: u32| {
-            (0..)
-                .map(|nth| f64::from(from + nth * 100))
-                .find(|now| playback.tick(*now, &view(0), NORMAL, false) != Wish::Nothing)
+            (0..).map(|nth| f64::from(from + nth * 100)).find(|now| {
+                playback.tick(*now, &view(0), NORMAL_SPEED, false) != PacingDecision::Wait
+            })
         };
         assert_eq!(frames(&mut playback, 0), Some(500.0));
-        playback.asked = Some(1);
-        assert_eq!(playback.tick(600.0, &view(0), NORMAL, false), Wish::Nothing);
+        playback.pending_request = Some(1);
+        assert_eq!(playback.tick(600.0, &view(0), NORMAL_SPEED, false), PacingDecision::Wait);
         assert_eq!(playback.playhead, 1.0, "the picture waits for the answer");
     }
 
     #[test]
-    fn a_long_way_to_a_step_plays_faster() {
+    fn distant_target_plays_faster() {
         let mut playback = Playback::default();
         playback.start(Some(400));
-        playback.tick(0.0, &view(0), NORMAL, false);
-        assert_eq!(playback.tick(50.0, &view(0), NORMAL, false), Wish::Steps(1));
+        playback.tick(0.0, &view(0), NORMAL_SPEED, false);
+        assert_eq!(playback.tick(50.0, &view(0), NORMAL_SPEED, false), PacingDecision::Steps(1));
         playback.start(None);
-        playback.arrive(1);
-        playback.tick(100.0, &view(1), NORMAL, false);
-        assert_eq!(playback.tick(150.0, &view(1), NORMAL, false), Wish::Nothing);
+        playback.sync_to_step(1);
+        playback.tick(100.0, &view(1), NORMAL_SPEED, false);
+        assert_eq!(playback.tick(150.0, &view(1), NORMAL_SPEED, false), PacingDecision::Wait);
     }
 
     #[test]
-    fn with_reduced_motion_no_speed_flickers() {
+    fn reduced_motion_limits_the_fastest_speed() {
         let (mut playback, fastest) = (Playback::default(), SPEEDS.len() - 1);
         playback.tick(0.0, &view(0), fastest, true);
-        assert_eq!(playback.tick(100.0, &view(0), fastest, true), Wish::Nothing);
+        assert_eq!(playback.tick(100.0, &view(0), fastest, true), PacingDecision::Wait);
     }
 
     #[test]
-    fn a_view_of_another_step_takes_the_playhead_along() {
+    fn playhead_follows_the_displayed_step() {
         let mut playback = Playback { playhead: 7.4, ..Playback::default() };
-        playback.arrive(7);
+        playback.sync_to_step(7);
         assert_eq!(playback.playhead, 7.4);
-        playback.arrive(3);
+        playback.sync_to_step(3);
         assert_eq!(playback.playhead, 3.0);
     }
 }

@@ -1,13 +1,13 @@
 //! The playback controls: playing or paused, the speed, and "Run until".
 
 use super::pacing;
-use bivalent_wire::Until;
+use bivalent_wire::StopCondition;
 
 /// The state of the playback controls.
 #[derive(Clone, PartialEq)]
 pub struct PlaybackState {
     /// The condition of the active "Run until" command, and the step at which it started.
-    pub searching: Option<(Until, u32)>,
+    pub running_until: Option<(StopCondition, u32)>,
     /// True during playback.
     pub playing: bool,
     /// How fast: a place in [`SPEEDS`](pacing::SPEEDS).
@@ -17,7 +17,7 @@ pub struct PlaybackState {
 /// A change of the [`PlaybackState`].
 pub enum PlaybackAction {
     /// Starts or ends a "Run until" command.
-    Search(Option<Until>),
+    RunUntil(Option<StopCondition>),
     /// Starts (true) or pauses (false) playback.
     Play(bool),
     Speed(usize),
@@ -25,7 +25,7 @@ pub enum PlaybackAction {
 
 impl Default for PlaybackState {
     fn default() -> Self {
-        Self { searching: None, playing: false, speed: pacing::NORMAL }
+        Self { running_until: None, playing: false, speed: pacing::NORMAL_SPEED }
     }
 }
 
@@ -33,7 +33,9 @@ impl PlaybackState {
     /// Applies an action while the run is at `step`.
     pub(super) fn apply(&mut self, action: PlaybackAction, step: u32) {
         match action {
-            PlaybackAction::Search(until) => self.searching = until.map(|until| (until, step)),
+            PlaybackAction::RunUntil(until) => {
+                self.running_until = until.map(|until| (until, step))
+            }
             PlaybackAction::Play(playing) => self.playing = playing,
             PlaybackAction::Speed(speed) => self.speed = speed,
         }

@@ -15,28 +15,28 @@ thread_local! {
 
 /// The solution of a task, or the answer to a question.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Done {
+pub struct TaskSolution {
     /// The link of the run that solves the task.
-    pub way: String,
+    pub run_link: String,
     /// The answer that was given.
     pub answer: String,
 }
 
-impl Done {
+impl TaskSolution {
     /// Parses a run link and an answer, separated by a tab.
     pub fn parse(text: &str) -> Option<Self> {
         let (way, answer) = text.split_once('\t')?;
-        Some(Self { way: way.to_owned(), answer: answer.to_owned() })
+        Some(Self { run_link: way.to_owned(), answer: answer.to_owned() })
     }
 }
 
 /// Returns the stored solution of a task, given the link of the task or of a solution.
-pub fn solution(task: &str) -> Option<Done> {
-    Done::parse(&load(&solution_key(task))?)
+pub fn solution(task: &str) -> Option<TaskSolution> {
+    TaskSolution::parse(&load(&solution_key(task))?)
 }
 
-pub fn save_solution(task: &str, Done { way, answer }: &Done) {
-    save(&solution_key(task), &format!("{way}\t{answer}"));
+pub fn save_solution(task: &str, TaskSolution { run_link, answer }: &TaskSolution) {
+    save(&solution_key(task), &format!("{run_link}\t{answer}"));
 }
 
 fn solution_key(task: &str) -> String {
@@ -59,13 +59,13 @@ fn draft_key(task: &str) -> String {
 }
 
 /// Carries the work on a built-in exercise over to its current link, which depends on the language and the version.
-pub fn follow(exercise: &ExerciseView) {
+pub fn migrate_exercise(exercise: &ExerciseView) {
     let (key, link) = (format!("bivalent.exercise.{}", exercise.name), digest(&exercise.link));
     if let Some(before) = load(&key).filter(|before| *before != link) {
         for kind in ["solution", "draft"] {
             let [from, to] = [&before, &link].map(|link| format!("bivalent.{kind}.{link}"));
             if load(&to).is_none() && load(&from).is_some_and(|value| save(&to, &value)) {
-                browser::forget(&from);
+                browser::remove_local(&from);
             }
         }
     }
@@ -75,17 +75,17 @@ pub fn follow(exercise: &ExerciseView) {
 /// Returns true if all work so far is stored and more can be.
 pub fn is_saved() -> bool {
     UNSAVED.with_borrow_mut(|unsaved| {
-        unsaved.retain(|key, value| !browser::try_keep(key, value));
-        unsaved.is_empty() && browser::can_keep()
+        unsaved.retain(|key, value| !browser::try_save_local(key, value));
+        unsaved.is_empty() && browser::can_save_local()
     })
 }
 
 fn load(key: &str) -> Option<String> {
-    UNSAVED.with_borrow(|unsaved| unsaved.get(key).cloned()).or_else(|| browser::kept(key))
+    UNSAVED.with_borrow(|unsaved| unsaved.get(key).cloned()).or_else(|| browser::load_local(key))
 }
 
 fn save(key: &str, value: &str) -> bool {
-    let is_saved = browser::try_keep(key, value);
+    let is_saved = browser::try_save_local(key, value);
     UNSAVED.with_borrow_mut(|unsaved| match is_saved {
         true => unsaved.remove(key),
         false => unsaved.insert(key.to_owned(), value.to_owned()),

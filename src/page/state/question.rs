@@ -1,10 +1,10 @@
 //! The question or task of the opened link, and the user's answer to it.
 
-use bivalent_wire::{Asks, Question};
+use bivalent_wire::{Question, QuestionKind};
 
 /// The question or task of the opened link, and the user's progress on it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Asked {
+pub struct OpenQuestion {
     /// The link, including the question.
     pub link: String,
     pub question: Question,
@@ -18,21 +18,23 @@ pub struct Asked {
     /// The link that was opened: `link`, or a solution of it.
     pub opened: String,
     /// The initial state of that link's run, once the engine has opened it.
-    pub start: Option<Start>,
+    pub start: Option<QuestionStart>,
 }
 
 /// The step and the program with which a question starts.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Start {
+pub struct QuestionStart {
     pub step: u32,
     pub program: Option<String>,
 }
 
-impl Asked {
+impl OpenQuestion {
     /// Creates the state of a link's question: unanswered, unless the link is a solution.
     pub fn new(link: &str, question: Question) -> Self {
         let (mut answer, mut typed) = (None, String::new());
-        if let (Some(solution), Asks::Answers(answers)) = (&question.solution, &question.asks) {
+        if let (Some(solution), QuestionKind::Answers(answers)) =
+            (&question.solution, &question.asks)
+        {
             answer = Some(answers.given(&solution.answer));
             if answers.is_typed {
                 typed.clone_from(&solution.answer);
@@ -46,11 +48,11 @@ impl Asked {
 
     /// Returns true if the task allows editing the program or the parameters.
     pub fn allows_editing(&self) -> bool {
-        matches!(&self.question.asks, Asks::Task(it) if it.means.program.is_some() || it.means.setup)
+        matches!(&self.question.asks, QuestionKind::Task(it) if it.means.program.is_some() || it.means.setup)
     }
 
     /// Returns the answer as it is submitted: the typed text, or the option numbers counted from 1.
-    pub fn given(&self) -> String {
+    pub fn submitted_answer(&self) -> String {
         if !self.typed.is_empty() {
             return self.typed.clone();
         }
@@ -60,11 +62,11 @@ impl Asked {
 
     /// Returns true if this is a task that does not allow the counterexample search.
     pub fn forbids_search(&self) -> bool {
-        matches!(&self.question.asks, Asks::Task(task) if !task.means.search)
+        matches!(&self.question.asks, QuestionKind::Task(task) if !task.means.search)
     }
 
     /// Returns true if the question is unanswered. The run cannot advance until then.
-    pub fn waits(&self) -> bool {
-        matches!(self.question.asks, Asks::Answers(_)) && self.answer.is_none()
+    pub fn awaits_answer(&self) -> bool {
+        matches!(self.question.asks, QuestionKind::Answers(_)) && self.answer.is_none()
     }
 }

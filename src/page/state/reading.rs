@@ -1,22 +1,22 @@
 //! The open lesson and the position in it.
 
 use crate::platform::browser;
-use bivalent_wire::{Lesson, Shared};
+use bivalent_wire::{IdentityRc, Lesson};
 use std::collections::BTreeMap;
 
 /// The state of the open lesson.
 #[derive(Clone, PartialEq)]
-pub struct Reading {
+pub struct OpenLesson {
     pub id: String,
     /// The index of the current beat (page) of the lesson.
     pub beat: usize,
     /// The lesson, once it is loaded.
-    pub lesson: Option<Shared<Lesson>>,
+    pub lesson: Option<IdentityRc<Lesson>>,
     /// The index of the chosen option, by beat index.
     pub answers: BTreeMap<usize, usize>,
 }
 
-impl Reading {
+impl OpenLesson {
     /// Creates the state of a lesson that is not loaded yet.
     pub fn new(id: String, beat: usize) -> Self {
         Self { id, beat, lesson: None, answers: BTreeMap::new() }
@@ -29,16 +29,16 @@ impl Reading {
 }
 
 /// Returns the lesson and beat named in the URL, where beats are numbered from 1.
-pub fn asked() -> Option<Reading> {
+pub fn lesson_from_url() -> Option<OpenLesson> {
     if browser::is_embedded() {
         return None;
     }
-    let id = browser::query("lesson").filter(|id| is_name(id))?;
+    let id = browser::query("lesson").filter(|id| is_valid_id(id))?;
     let beat = browser::query("beat").and_then(|beat| beat.parse::<usize>().ok()).unwrap_or(1);
-    Some(Reading::new(id, beat.saturating_sub(1)))
+    Some(OpenLesson::new(id, beat.saturating_sub(1)))
 }
 
-fn is_name(id: &str) -> bool {
+fn is_valid_id(id: &str) -> bool {
     let plain = |c: char| c.is_ascii_alphanumeric() || c == '-';
     (1..=40).contains(&id.len()) && id.chars().all(plain)
 }
@@ -48,10 +48,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_lesson_of_the_address_is_a_plain_name() {
-        assert!(is_name("what-consensus-asks"));
+    fn lesson_id_must_be_a_plain_name() {
+        assert!(is_valid_id("what-consensus-asks"));
         for bad in ["", "../index", "a/b", "a%2fb", "a.en", &"a".repeat(41)] {
-            assert!(!is_name(bad), "{bad}");
+            assert!(!is_valid_id(bad), "{bad}");
         }
     }
 }

@@ -1,68 +1,73 @@
 //! The selection, the hovered step and the highlighted witness.
 
-use bivalent_draw::Thing;
+use bivalent_draw::Selection;
 
 /// A property whose witness is highlighted. The highlight persists while the user moves through the
 /// run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Lit {
-    pub lane: String,
+pub struct WitnessHighlight {
+    pub property: String,
     /// The steps that prove the verdict.
     pub witness: Vec<u32>,
     /// True if the explanation of the verdict is expanded too.
-    pub told: bool,
+    pub is_expanded: bool,
 }
 
 /// The parts of the run that the user has selected or highlighted.
 #[derive(Clone, Default, PartialEq)]
 pub struct SelectionState {
     /// The selected process, message or other item.
-    pub chosen: Option<Thing>,
+    pub selected: Option<Selection>,
     /// True if the menu of the selected item is open.
-    pub menu: bool,
+    pub is_menu_open: bool,
     /// The step that is hovered or focused.
-    pub pointed: Option<u32>,
+    pub hovered_step: Option<u32>,
     /// The property whose witness is highlighted.
-    pub lit: Option<Lit>,
+    pub highlight: Option<WitnessHighlight>,
 }
 
 /// A change of the [`SelectionState`].
 pub enum SelectionAction {
     /// Selects an item and opens its menu.
-    Choose(Thing),
+    Select(Selection),
     /// Selects an item without opening its menu.
-    Inspect(Thing),
+    Inspect(Selection),
     CloseMenu,
-    Unchoose,
+    Deselect,
     /// Sets or clears the hovered or focused step.
-    Point(Option<u32>),
+    HoverStep(Option<u32>),
     /// Highlights a property's witness, or clears the highlight if that property is already
     /// expanded.
-    Light(Lit),
+    ToggleHighlight(WitnessHighlight),
     /// Sets or clears the highlighted property.
-    Explain(Option<Lit>),
+    SetHighlight(Option<WitnessHighlight>),
 }
 
 impl SelectionState {
     pub(super) fn apply(&mut self, action: SelectionAction) {
         match action {
-            SelectionAction::Choose(thing) => self.choose(thing),
-            SelectionAction::Inspect(thing) => (self.chosen, self.menu) = (Some(thing), false),
-            SelectionAction::CloseMenu => self.menu = false,
-            SelectionAction::Unchoose => (self.chosen, self.menu) = (None, false),
-            SelectionAction::Point(step) => self.pointed = step,
-            SelectionAction::Light(lit) => self.light(lit),
-            SelectionAction::Explain(lit) => self.lit = lit,
+            SelectionAction::Select(thing) => self.select(thing),
+            SelectionAction::Inspect(thing) => {
+                (self.selected, self.is_menu_open) = (Some(thing), false)
+            }
+            SelectionAction::CloseMenu => self.is_menu_open = false,
+            SelectionAction::Deselect => (self.selected, self.is_menu_open) = (None, false),
+            SelectionAction::HoverStep(step) => self.hovered_step = step,
+            SelectionAction::ToggleHighlight(highlight) => self.toggle_highlight(highlight),
+            SelectionAction::SetHighlight(highlight) => self.highlight = highlight,
         }
     }
 
-    fn choose(&mut self, thing: Thing) {
-        self.menu = thing.has_menu();
-        self.chosen = Some(thing);
+    fn select(&mut self, thing: Selection) {
+        self.is_menu_open = thing.has_menu();
+        self.selected = Some(thing);
     }
 
-    fn light(&mut self, lit: Lit) {
-        let again = self.lit.as_ref().is_some_and(|before| before.told && before.lane == lit.lane);
-        self.lit = (!again).then_some(lit);
+    fn toggle_highlight(&mut self, highlight: WitnessHighlight) {
+        let again = self
+            .highlight
+            .as_ref()
+            .is_some_and(|before| before.is_expanded && before.property == highlight.property);
+        self.highlight = (!again).then_some(highlight);
     }
 }

@@ -1,125 +1,129 @@
 //! The open worksheet with its saved progress, and the draft of a worksheet being composed.
 
-use super::progress::{self, Done, digest};
+use super::progress::{self, TaskSolution, digest};
 use crate::platform::browser;
-use bivalent_wire::fragment::{Fragment, unpack};
-use bivalent_wire::{Asks, Question, Worksheet, without_question};
+use bivalent_wire::fragment::{LinkFragment, unpack};
+use bivalent_wire::{Question, QuestionKind, Worksheet, without_question};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// An ordered list of questions and tasks, one of which is open.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Working {
-    pub sheet: Rc<Worksheet>,
+pub struct OpenWorksheet {
+    pub worksheet: Rc<Worksheet>,
     /// The index of the open task.
-    pub place: usize,
+    pub task_index: usize,
     /// The solutions, by task index.
-    pub done: BTreeMap<usize, Done>,
+    pub solutions: BTreeMap<usize, TaskSolution>,
     /// The submitter's name, if the link is a submitted worksheet.
-    pub handed_in_by: Option<String>,
+    pub submitted_by: Option<String>,
     /// The key under which this tab stores the index of the open task.
     key: String,
 }
 
-impl Working {
+impl OpenWorksheet {
     /// Opens the worksheet of a link with the stored progress. Solutions in the link are added to that progress.
-    pub fn begin(sheet: Worksheet, link: &str) -> Self {
+    pub fn open(sheet: Worksheet, link: &str) -> Self {
         import_sheet_entry(link, &sheet.tasks);
-        let (mut done, mut handed_in_by) = (BTreeMap::new(), None);
+        let (mut solutions, mut submitted_by) = (BTreeMap::new(), None);
         for (index, link) in sheet.tasks.iter().enumerate() {
             let Ok(Some(Question { solution: Some(signature), asks, .. })) =
                 Question::of_link(link)
             else {
                 continue;
             };
-            let solution =
-                Done { way: without_question(link).to_owned(), answer: signature.answer };
+            let solution = TaskSolution {
+                run_link: without_question(link).to_owned(),
+                answer: signature.answer,
+            };
             restore(link, &asks, &solution);
-            done.insert(index, solution);
-            handed_in_by = Some(signature.by);
+            solutions.insert(index, solution);
+            submitted_by = Some(signature.by);
         }
         let key = format!("bivalent.place.{}", digest(link));
-        let mut working = Self { sheet: Rc::new(sheet), place: 0, done, handed_in_by, key };
+        let mut working =
+            Self { worksheet: Rc::new(sheet), task_index: 0, solutions, submitted_by, key };
         working.reload();
-        let last = browser::kept_here(&working.key).and_then(|index| index.parse().ok());
-        working.place = last.filter(|index| *index < working.sheet.tasks.len()).unwrap_or(0);
-        working.place = working.next().unwrap_or(working.place);
+        let last = browser::load_session(&working.key).and_then(|index| index.parse().ok());
+        working.task_index =
+            last.filter(|index| *index < working.worksheet.tasks.len()).unwrap_or(0);
+        working.task_index = working.next_unsolved().unwrap_or(working.task_index);
         working
     }
 
     /// Merges in the stored solutions, which other tabs may have added to. A submitted worksheet is
     /// left unchanged.
     pub fn reload(&mut self) {
-        if self.handed_in_by.is_none() {
-            let tasks = self.sheet.tasks.iter().enumerate();
-            self.done
+        if self.submitted_by.is_none() {
+            let tasks = self.worksheet.tasks.iter().enumerate();
+            self.solutions
                 .extend(tasks.filter_map(|(index, it)| Some((index, progress::solution(it)?))));
         }
     }
 
     /// Opens the task with this index.
-    pub fn turn_to(&mut self, index: usize) {
-        self.place = index;
-        browser::keep_here(&self.key, &index.to_string());
+    pub fn go_to(&mut self, index: usize) {
+        self.task_index = index;
+        browser::save_session(&self.key, &index.to_string());
         self.reload();
     }
 
     /// Returns the link of the open task.
     pub fn task(&self) -> &str {
-        self.sheet.tasks.get(self.place).map_or("", String::as_str)
+        self.worksheet.tasks.get(self.task_index).map_or("", String::as_str)
     }
 
     /// Returns the first unsolved task, starting at the open one and wrapping around.
-    pub fn next(&self) -> Option<usize> {
-        let count = self.sheet.tasks.len();
-        let places = (self.place..count).chain(0..self.place);
-        places.into_iter().find(|place| !self.done.contains_key(place))
+    pub fn next_unsolved(&self) -> Option<usize> {
+        let count = self.worksheet.tasks.len();
+        let indices = (self.task_index..count).chain(0..self.task_index);
+        indices.into_iter().find(|index| !self.solutions.contains_key(index))
     }
 
     /// Stores the solution of the open task, if `task` is its link.
     pub fn finish(&mut self, task: &str, way: &str, answer: String) {
         // The link of a solution differs from that of its task, so looking at one stores nothing.
         if self.task() == task {
-            let done = Done { way: way.to_owned(), answer };
+            let done = TaskSolution { run_link: way.to_owned(), answer };
             progress::save_solution(task, &done);
-            self.done.insert(self.place, done);
+            self.solutions.insert(self.task_index, done);
             self.reload();
         }
     }
 
     /// Returns the link to submit: all solutions, signed with the name `by`.
-    pub fn solution(&self, by: &str) -> Option<String> {
-        let solved = |(place, Done { way, answer }): (&usize, &Done)| {
-            let task = Question::unsolved_link(self.sheet.tasks.get(*place)?)?;
-            Question::solution(&task, way, by, answer)
+    pub fn submission_link(&self, by: &str) -> Option<String> {
+        let solved = |(index, TaskSolution { run_link, answer }): (&usize, &TaskSolution)| {
+            let task = Question::unsolved_link(self.worksheet.tasks.get(*index)?)?;
+            Question::solution(&task, run_link, by, answer)
         };
-        let tasks = self.done.iter().filter_map(solved).collect();
-        Worksheet { title: self.sheet.title.clone(), tasks }.link()
+        let tasks = self.solutions.iter().filter_map(solved).collect();
+        Worksheet { title: self.worksheet.title.clone(), tasks }.link()
     }
 }
 
 /// The storage key of the worksheet draft.
-const COMPOSED: &str = "bivalent.sheet";
+const DRAFT_KEY: &str = "bivalent.sheet";
 
 /// A worksheet that is being composed.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Composed {
+pub struct WorksheetDraft {
     pub title: String,
     /// The links of its tasks.
     pub tasks: Vec<String>,
 }
 
-impl Composed {
+impl WorksheetDraft {
     /// Loads the saved draft.
     pub fn load() -> Self {
-        let kept = browser::kept(COMPOSED).unwrap_or_default();
-        let mut lines = kept.lines().map(str::to_owned);
+        let saved = browser::load_local(DRAFT_KEY).unwrap_or_default();
+        let mut lines = saved.lines().map(str::to_owned);
         Self { title: lines.next().unwrap_or_default(), tasks: lines.collect() }
     }
 
-    pub fn keep(&self) {
+    pub fn save(&self) {
         let lines = [&self.title].into_iter().chain(&self.tasks).map(String::as_str);
-        browser::keep(COMPOSED, &lines.collect::<Vec<_>>().join("\n"));
+        browser::save_local(DRAFT_KEY, &lines.collect::<Vec<_>>().join("\n"));
     }
 
     /// Appends a task, or removes it if it is already listed.
@@ -133,8 +137,8 @@ impl Composed {
     }
 
     /// Swaps a task with the one before it.
-    pub fn earlier(mut self, place: usize) -> Self {
-        self.tasks.swap(place, place.saturating_sub(1));
+    pub fn move_up(mut self, index: usize) -> Self {
+        self.tasks.swap(index, index.saturating_sub(1));
         self
     }
 
@@ -144,13 +148,13 @@ impl Composed {
 }
 
 /// Stores a solution from a link, and its program as the draft, unless the browser has its own.
-fn restore(link: &str, asks: &Asks, solution: &Done) {
+fn restore(link: &str, asks: &QuestionKind, solution: &TaskSolution) {
     if progress::solution(link).is_none() {
         progress::save_solution(link, solution);
     }
-    if matches!(asks, Asks::Task(task) if task.means.program.is_some())
+    if matches!(asks, QuestionKind::Task(task) if task.means.program.is_some())
         && let Some(task) = Question::unsolved_link(link).filter(|it| progress::draft(it).is_none())
-        && let Ok(fragment) = Fragment::read(link)
+        && let Ok(fragment) = LinkFragment::read(link)
         && let Some((_, code)) = fragment.fields().find(|(key, _)| *key == "code")
         && let Ok(source) = unpack(code)
     {
@@ -160,20 +164,21 @@ fn restore(link: &str, asks: &Asks, solution: &Done) {
 
 /// Imports progress stored in the older format, one entry for the whole sheet of `link`, as solutions of `tasks`.
 pub fn import_sheet_entry(link: &str, tasks: &[String]) {
-    let entry = browser::kept(&format!("bivalent.worksheet.{}", digest(link))).unwrap_or_default();
-    for (index, done) in read(&entry) {
+    let entry =
+        browser::load_local(&format!("bivalent.worksheet.{}", digest(link))).unwrap_or_default();
+    for (index, done) in parse_sheet_entry(&entry) {
         if let Some(task) = tasks.get(index).filter(|task| progress::solution(task).is_none()) {
             progress::save_solution(task, &done);
         }
     }
 }
 
-fn read(kept: &str) -> BTreeMap<usize, Done> {
+fn parse_sheet_entry(saved: &str) -> BTreeMap<usize, TaskSolution> {
     let done = |line: &str| {
-        let (place, done) = line.split_once('\t')?;
-        Some((place.parse().ok()?, Done::parse(done)?))
+        let (index, done) = line.split_once('\t')?;
+        Some((index.parse().ok()?, TaskSolution::parse(done)?))
     };
-    kept.lines().filter_map(done).collect()
+    saved.lines().filter_map(done).collect()
 }
 
 #[cfg(test)]
@@ -181,8 +186,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_kept_is_read_again() {
-        let done = read("0\t#v1/paxos?n=3&at=9\t\n2\t#v1/paxos\t1 3\nnonsense");
+    fn old_worksheet_entry_is_parsed() {
+        let done = parse_sheet_entry("0\t#v1/paxos?n=3&at=9\t\n2\t#v1/paxos\t1 3\nnonsense");
         assert_eq!(done.keys().copied().collect::<Vec<_>>(), [0, 2]);
         assert_eq!(done[&2].answer, "1 3");
     }

@@ -1,26 +1,26 @@
 //! Tests playback timing against the real worker, with a frame every 16 ms.
 
-use bivalent_page::pacing::{NORMAL, Playback, SPEEDS, Wish};
+use bivalent_page::pacing::{NORMAL_SPEED, PacingDecision, Playback, SPEEDS};
 use bivalent_playground as session;
 use bivalent_playground::worker::Worker;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Answer, Coming, Command, Request, Until, View};
+use bivalent_wire::{Answer, Command, NextStep, Request, RunView, StopCondition};
 use std::fs;
 use std::path::Path;
 
 /// Time between two frames, in milliseconds.
-const FRAME: u32 = 16;
+const FRAME_MS: u32 = 16;
 
 /// The maximum playback time in milliseconds, since some runs never end.
-const PATIENCE: u32 = 60_000;
+const MAX_PLAY_MS: u32 = 60_000;
 
 /// The result of playing a run.
-struct Seen {
+struct PlayedRun {
     /// The steps that were played, and how long each was shown, in milliseconds.
-    steps: Vec<(Coming, u32)>,
+    steps: Vec<(NextStep, u32)>,
     /// True if playback stopped because a property was violated.
     violated: bool,
-    last: View,
+    last: RunView,
 }
 
 fn ask(worker: &mut Worker, command: Command) -> Answer {
@@ -31,7 +31,7 @@ fn ask(worker: &mut Worker, command: Command) -> Answer {
     answers.remove(0)
 }
 
-fn open(worker: &mut Worker, link: &str) -> View {
+fn open(worker: &mut Worker, link: &str) -> RunView {
     match ask(worker, Command::Open { link: link.to_owned() }) {
         Answer::View(view) => *view,
         other => panic!("{link}: {other:?}"),
@@ -39,33 +39,33 @@ fn open(worker: &mut Worker, link: &str) -> View {
 }
 
 /// Plays a link as the page does, until playback stops or the time limit is reached.
-fn play(link: &str, speed: usize) -> Seen {
+fn play(link: &str, speed: usize) -> PlayedRun {
     let mut worker = Worker::default();
     let mut playback = Playback::default();
     let mut last = open(&mut worker, link);
     let (mut steps, mut shown) = (Vec::new(), 0);
-    playback.arrive(last.step);
+    playback.sync_to_step(last.step);
     playback.start(None);
-    for now in (0..PATIENCE).step_by(FRAME as usize) {
+    for now in (0..MAX_PLAY_MS).step_by(FRAME_MS as usize) {
         let wish = playback.tick(f64::from(now), &last, speed, false);
         match wish {
-            Wish::Nothing => {}
-            Wish::Stop => break,
-            Wish::Steps(count) => {
-                let command = Command::Until { until: Until::Violation, steps: count };
+            PacingDecision::Wait => {}
+            PacingDecision::Stop => break,
+            PacingDecision::Steps(count) => {
+                let command = Command::Until { until: StopCondition::Violation, steps: count };
                 let Answer::Ran { view, met } = ask(&mut worker, command) else {
                     panic!("{link}: no run");
                 };
                 steps.extend(last.coming.map(|coming| (coming, now - shown)));
                 (last, shown) = (*view, now);
-                playback.arrive(last.step);
+                playback.sync_to_step(last.step);
                 if met {
-                    return Seen { steps, violated: true, last };
+                    return PlayedRun { steps, violated: true, last };
                 }
             }
         }
     }
-    Seen { steps, violated: false, last }
+    PlayedRun { steps, violated: false, last }
 }
 
 /// The links of all built-in scenarios, from their beginning.
@@ -95,11 +95,11 @@ fn lessons_and_post() -> Vec<String> {
 }
 
 #[test]
-fn every_event_that_matters_is_shown_long_enough_to_be_followed() {
+fn significant_events_are_shown_long_enough() {
     let links = [scenarios(), lessons_and_post()].concat();
     assert!(links.len() > 100, "{} links", links.len());
     for link in links {
-        let seen = play(&link, NORMAL);
+        let seen = play(&link, NORMAL_SPEED);
         for (step, (coming, shown)) in seen.steps.iter().enumerate() {
             let expected = match (coming.violates, coming.matters) {
                 (true, _) => 1400..=1600,
@@ -113,12 +113,12 @@ fn every_event_that_matters_is_shown_long_enough_to_be_followed() {
 }
 
 #[test]
-fn playback_stops_at_the_very_step_that_violates_a_property_at_every_speed() {
+fn playback_stops_at_the_violation_at_every_speed() {
     let mut found = 0;
     for link in [scenarios(), lessons_and_post()].concat() {
         let mut worker = Worker::default();
         let from = open(&mut worker, &link).step;
-        let until = Command::Until { until: Until::Violation, steps: 60 };
+        let until = Command::Until { until: StopCondition::Violation, steps: 60 };
         let Answer::Ran { view, met: true } = ask(&mut worker, until) else { continue };
         found += 1;
         for speed in 0..SPEEDS.len() {
@@ -130,14 +130,14 @@ fn playback_stops_at_the_very_step_that_violates_a_property_at_every_speed() {
 }
 
 #[test]
-fn what_the_opening_run_invites_to_breaks_agreement_and_is_neither_a_blink_nor_a_film() {
+fn default_run_with_held_message_reaches_violation_in_3_to_20_seconds() {
     let mut session = session::open(&session::first_link()).expect("the first run");
     let view = session.view(Language::English);
     let message = view.messages.iter().find(|message| message.from != message.to);
     session
         .act(&format!("hold.{}", message.expect("one is under way").id))
         .expect("it can be held");
-    let seen = play(&session.view(Language::English).link, NORMAL);
+    let seen = play(&session.view(Language::English).link, NORMAL_SPEED);
     let took: u32 = seen.steps.iter().map(|(_, shown)| shown).sum();
     assert!(seen.violated && (3_000..20_000).contains(&took), "{took} ms");
 }

@@ -4,23 +4,24 @@
 //! Each step stores only what changed, and equal elements are stored once.
 
 use bivalent_draw::stage::{
-    Drawn, Element, Frame, Marks, Picture, Scene, Spots, links, looks_alike, pattern, process,
-    small_token, spots, token, tracks,
+    LabelSides, PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, SvgElement,
+    choose_label_sides, hatch_pattern, links, process, process_unchanged, small_token, token,
+    tracks,
 };
-use bivalent_draw::{Motion, Point};
+use bivalent_draw::{Point, StageMotion};
 use bivalent_wire::words::Language;
-use bivalent_wire::{Shared, View};
+use bivalent_wire::{IdentityRc, RunView};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// An SVG element: its tag, its attribute names and values in alternation, its text, and the
 /// indices of its children.
-pub type Node = (&'static str, Vec<String>, String, Vec<usize>);
+pub type SvgNode = (&'static str, Vec<String>, String, Vec<usize>);
 
 /// The changes to the stage in one step.
 #[derive(Default, Serialize)]
-pub struct Cut {
+pub struct StageDelta {
     /// The redrawn parts: layer, name and node index (`None` if the part was removed). The layers
     /// are links, processes, message paths and messages.
     parts: Vec<(usize, String, Option<usize>)>,
@@ -30,32 +31,32 @@ pub struct Cut {
 }
 
 /// The stage at one step, with its highlights.
-struct Shot {
-    picture: Rc<Picture>,
-    marks: Marks,
+struct StageSnapshot {
+    picture: Rc<StageLayout>,
+    marks: StageHighlights,
 }
 
-impl Shot {
-    fn scene(&self, language: Language) -> Scene<'_> {
-        Scene { picture: &self.picture, language, marks: &self.marks }
+impl StageSnapshot {
+    fn scene(&self, language: Language) -> StageScene<'_> {
+        StageScene { picture: &self.picture, language, highlights: &self.marks }
     }
 }
 
 /// Records the stage step by step.
-pub struct Film {
+pub struct StageRecorder {
     language: Language,
     size: (u32, u32),
-    nodes: BTreeMap<Node, usize>,
+    nodes: BTreeMap<SvgNode, usize>,
     /// The node of each part, by layer and name.
     parts: BTreeMap<(usize, String), usize>,
     /// The position of each message.
-    places: BTreeMap<String, Point>,
-    drawn: Drawn,
-    before: Option<Shot>,
-    spots: Spots,
+    positions: BTreeMap<String, Point>,
+    drawn: PreviousFrame,
+    before: Option<StageSnapshot>,
+    spots: LabelSides,
 }
 
-impl Film {
+impl StageRecorder {
     /// Creates a recorder for `processes` processes, on a phone-sized stage that grows with their
     /// number.
     pub fn new(processes: usize, language: Language) -> Self {
@@ -65,10 +66,10 @@ impl Film {
             size: (350 + 22 * processes, 380 + 16 * processes),
             nodes: BTreeMap::new(),
             parts: BTreeMap::new(),
-            places: BTreeMap::new(),
-            drawn: Drawn::default(),
+            positions: BTreeMap::new(),
+            drawn: PreviousFrame::default(),
             before: None,
-            spots: Spots::new(),
+            spots: LabelSides::new(),
         }
     }
 
@@ -78,71 +79,76 @@ impl Film {
 
     /// Records the next step and returns its changes. `process` is where the step occurred, if
     /// anywhere.
-    pub fn take(&mut self, view: View, process: Option<u32>) -> Cut {
+    pub fn record(&mut self, view: RunView, process: Option<u32>) -> StageDelta {
         let size = (f64::from(self.size.0), f64::from(self.size.1));
-        let frame = Frame::new(size, &view.processes);
+        let frame = StageViewport::new(size, &view.processes);
         let playhead = f64::from(view.step);
-        let motion = Motion { playhead, playing: true, flows: false };
-        let view = Shared::new(view);
-        let picture = Rc::new(Picture::new(&view, frame, None, Some(motion), &self.drawn));
-        let shot = Shot { picture, marks: Marks { pointed: process, ..Marks::default() } };
+        let motion = StageMotion { playhead, playing: true, flows: false };
+        let view = IdentityRc::new(view);
+        let picture = Rc::new(StageLayout::new(&view, frame, None, Some(motion), &self.drawn));
+        let shot = StageSnapshot {
+            picture,
+            marks: StageHighlights { hovered: process, ..StageHighlights::default() },
+        };
         let moves = self.moves(&shot.picture, playhead);
-        let cut = Cut { parts: self.parts(&shot), moves };
-        let places = shot.picture.places(playhead + 1.0);
-        self.drawn =
-            Drawn { picture: Some(shot.picture.clone()), playhead: playhead + 1.0, places };
+        let cut = StageDelta { parts: self.changed_parts(&shot), moves };
+        let positions = shot.picture.message_positions(playhead + 1.0);
+        self.drawn = PreviousFrame {
+            layout: Some(shot.picture.clone()),
+            playhead: playhead + 1.0,
+            positions,
+        };
         self.before = Some(shot);
         cut
     }
 
     /// Returns all distinct elements, ordered by index.
-    pub fn nodes(self) -> Vec<Node> {
-        let mut nodes: Vec<(usize, Node)> =
-            self.nodes.into_iter().map(|(node, place)| (place, node)).collect();
-        nodes.sort_unstable_by_key(|(place, _)| *place);
+    pub fn into_nodes(self) -> Vec<SvgNode> {
+        let mut nodes: Vec<(usize, SvgNode)> =
+            self.nodes.into_iter().map(|(node, index)| (index, node)).collect();
+        nodes.sort_unstable_by_key(|(index, _)| *index);
         nodes.into_iter().map(|(_, node)| node).collect()
     }
 
-    fn moves(&mut self, picture: &Picture, playhead: f64) -> Vec<(String, [i64; 4])> {
-        let [starts, ends] = [playhead, playhead + 1.0].map(|at| picture.places(at));
-        let before = std::mem::take(&mut self.places);
+    fn moves(&mut self, picture: &StageLayout, playhead: f64) -> Vec<(String, [i64; 4])> {
+        let [starts, ends] = [playhead, playhead + 1.0].map(|at| picture.message_positions(at));
+        let before = std::mem::take(&mut self.positions);
         let mut moves = Vec::new();
         for (message, (start, end)) in
             picture.view.messages.iter().zip(starts.into_iter().zip(ends))
         {
             let rests = start == end && before.get(&message.id) == Some(&start);
             if !rests {
-                let way = [start.0, start.1, end.0, end.1].map(|at| (at * 10.0).round() as i64);
-                moves.push((message.id.clone(), way));
+                let path = [start.0, start.1, end.0, end.1].map(|at| (at * 10.0).round() as i64);
+                moves.push((message.id.clone(), path));
             }
-            self.places.insert(message.id.clone(), end);
+            self.positions.insert(message.id.clone(), end);
         }
         moves
     }
 
     /// Returns the parts that are drawn differently than in the previous step.
-    fn parts(&mut self, shot: &Shot) -> Vec<(usize, String, Option<usize>)> {
+    fn changed_parts(&mut self, shot: &StageSnapshot) -> Vec<(usize, String, Option<usize>)> {
         let scene = shot.scene(self.language);
         let mut now: BTreeMap<(usize, String), usize> = BTreeMap::new();
-        now.insert((0, "pattern".to_owned()), self.node(pattern()));
-        now.insert((0, "links".to_owned()), self.node(links(&scene)));
+        now.insert((0, "pattern".to_owned()), self.intern(hatch_pattern()));
+        now.insert((0, "links".to_owned()), self.intern(links(&scene)));
         for one in &shot.picture.view.processes {
             let name = (1, format!("p{}", one.id));
-            let is_alike = self
-                .before
-                .as_ref()
-                .is_some_and(|before| looks_alike(&before.scene(self.language), &scene, one.id));
+            let is_alike = self.before.as_ref().is_some_and(|before| {
+                process_unchanged(&before.scene(self.language), &scene, one.id)
+            });
             let known = self.parts.get(&name).copied().filter(|_| is_alike);
             let drawn = || process(&scene, one);
-            let node = known.or_else(|| drawn().map(|element| self.node(element)));
+            let node = known.or_else(|| drawn().map(|element| self.intern(element)));
             now.extend(node.map(|node| (name, node)));
         }
         for track in tracks(&shot.picture) {
             let name = track.key.clone().unwrap_or_default();
-            now.insert((2, name), self.node(track));
+            now.insert((2, name), self.intern(track));
         }
         for (name, element) in self.tokens(&scene) {
-            now.insert((3, name), self.node(element));
+            now.insert((3, name), self.intern(element));
         }
         let before = std::mem::replace(&mut self.parts, now);
         let gone = before.keys().filter(|part| !self.parts.contains_key(part));
@@ -152,25 +158,27 @@ impl Film {
     }
 
     /// Returns the drawing of each message, centred on the origin so that the script can move it.
-    fn tokens(&mut self, scene: &Scene<'_>) -> Vec<(String, Element)> {
+    fn tokens(&mut self, scene: &StageScene<'_>) -> Vec<(String, SvgElement)> {
         let picture = scene.picture;
-        let id = |place: usize| picture.view.messages[place].id.clone();
+        let id = |index: usize| picture.view.messages[index].id.clone();
         let all =
-            picture.lanes.iter().flat_map(|lane| lane.tokens.iter().map(move |one| (lane, one)));
+            picture.channels.iter().flat_map(|lane| lane.tokens.iter().map(move |one| (lane, one)));
         let shown = all.filter(|(_, one)| one.count > 0);
         if picture.is_crowded() {
             let small = |(lane, one)| small_token(scene, lane, one, (0.0, 0.0));
-            return shown.map(|(lane, one)| (id(one.place), small((lane, one)))).collect();
+            return shown.map(|(lane, one)| (id(one.message_index), small((lane, one)))).collect();
         }
-        self.spots = spots(self.language, picture, &self.spots);
+        self.spots = choose_label_sides(self.language, picture, &self.spots);
         let whole = |one, spot| token(scene, one, (0.0, 0.0), false, spot);
         let spot = |name: &String| self.spots.get(name).copied();
-        shown.map(|(_, one)| (id(one.place), whole(one, spot(&id(one.place))))).collect()
+        shown
+            .map(|(_, one)| (id(one.message_index), whole(one, spot(&id(one.message_index)))))
+            .collect()
     }
 
     /// Interns an element and returns its index.
-    fn node(&mut self, element: Element) -> usize {
-        let Element { name, attributes, text, children, .. } = element;
+    fn intern(&mut self, element: SvgElement) -> usize {
+        let SvgElement { name, attributes, text, children, .. } = element;
         let is_kept = |(name, _): &(&str, String)| {
             !(matches!(*name, "role" | "tabindex")
                 || name.starts_with("aria-")
@@ -179,10 +187,11 @@ impl Film {
         let attributes = attributes.into_iter().filter(is_kept);
         let attributes = attributes.flat_map(|(name, value)| [name.to_owned(), value]).collect();
         // Invisible click targets are left out.
-        let is_seen = |child: &Element| {
+        let is_seen = |child: &SvgElement| {
             !child.children.is_empty() || !child.attributes.iter().any(|(name, _)| *name == "role")
         };
-        let children = children.into_iter().filter(is_seen).map(|child| self.node(child)).collect();
+        let children =
+            children.into_iter().filter(is_seen).map(|child| self.intern(child)).collect();
         let next = self.nodes.len();
         *self.nodes.entry((name, attributes, text, children)).or_insert(next)
     }

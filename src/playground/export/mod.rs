@@ -15,25 +15,27 @@ mod player;
 mod sequence;
 mod text;
 
-pub use picture::{figure, of_link};
+pub use picture::{link_svg, session_svg};
 
 use crate::{OpenError, Session, json};
 use bivalent_draw as draw;
-use bivalent_history::lab::{self, Lab};
+use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::OverlaySession;
 use bivalent_wire::say;
-use bivalent_wire::words::{Explain, Language};
-use bivalent_wire::{Content, EventView, Figure, File, Format, View, heading};
+use bivalent_wire::words::{Language, LocalizedError};
+use bivalent_wire::{
+    EventView, ExportFormat, ExportedFile, FigureOptions, FileContent, RunView, title_with_bugs,
+};
 
 /// The maximum number of events in an export. The latest ones are kept.
-const MOST_EVENTS: u32 = 10_000;
+const MAX_EVENTS: u32 = 10_000;
 /// The maximum number of nodes in an exported overlay picture. More would make a file of megabytes.
-const MOST_NODES: u32 = 2000;
+const MAX_NODES: u32 = 2000;
 /// The number of PNG pixels per SVG unit.
-const DENSITY: f32 = 2.0;
+const PNG_SCALE: f32 = 2.0;
 
 /// A rasterized drawing.
-pub struct Picture {
+pub struct RasterImage {
     /// The bytes of a PNG file.
     pub png: Vec<u8>,
     /// The number of characters that the font lacks.
@@ -41,16 +43,16 @@ pub struct Picture {
 }
 
 /// A function that rasterizes an SVG at a scale factor, or returns an error message.
-pub type Raster = dyn Fn(&str, f32) -> Result<Picture, String>;
+pub type Rasterizer = dyn Fn(&str, f32) -> Result<RasterImage, String>;
 
 /// Rasterizes an SVG natively.
 ///
 /// # Errors
 /// Returns an error if the SVG is invalid or too large.
 #[cfg(feature = "cli")]
-pub fn raster(svg: &str, scale: f32) -> Result<Picture, String> {
-    let picture = bivalent_raster::picture(svg, scale).map_err(|error| error.to_string())?;
-    Ok(Picture { png: picture.png, missing: picture.missing })
+pub fn rasterize(svg: &str, scale: f32) -> Result<RasterImage, String> {
+    let picture = bivalent_raster::rasterize(svg, scale).map_err(|error| error.to_string())?;
+    Ok(RasterImage { png: picture.png, missing: picture.missing })
 }
 
 /// The reason why an export failed.
@@ -74,11 +76,11 @@ pub enum ExportError {
     #[error("of this there are pictures only: take the SVG or the PNG")]
     OnlyPictures,
     /// An overlay has more nodes than a picture can show.
-    #[error("a picture shows at most {MOST_NODES} nodes, and there are {0}")]
+    #[error("a picture shows at most {MAX_NODES} nodes, and there are {0}")]
     TooManyNodes(u32),
 }
 
-impl Explain for ExportError {
+impl LocalizedError for ExportError {
     fn chinese(&self) -> String {
         match self {
             Self::Open(error) => error.chinese(),
@@ -89,7 +91,7 @@ impl Explain for ExportError {
             Self::NoHistory => "此运行没有操作历史：只有寄存器或存储的运行才有".to_owned(),
             Self::OnlyPictures => "这里只能导出为图片：请选择 SVG 或 PNG".to_owned(),
             Self::TooManyNodes(nodes) => {
-                format!("一张图最多显示 {MOST_NODES} 个节点，而这里有 {nodes} 个")
+                format!("一张图最多显示 {MAX_NODES} 个节点，而这里有 {nodes} 个")
             }
         }
     }
@@ -102,31 +104,41 @@ impl Explain for ExportError {
 /// operations, or a PNG cannot be rasterized.
 pub fn export(
     session: &mut Session,
-    format: Format,
-    figure: Figure,
+    format: ExportFormat,
+    figure: FigureOptions,
     language: Language,
-    raster: Option<&Raster>,
-) -> Result<File, ExportError> {
+    raster: Option<&Rasterizer>,
+) -> Result<ExportedFile, ExportError> {
     let content = match format {
-        Format::Json => Content::Text(json(session, language)),
-        Format::Text => Content::Text(text::text(&Told::of(session, language))),
-        Format::Mermaid => Content::Text(sequence::mermaid(&Told::of(session, language))),
-        Format::Plantuml => Content::Text(sequence::plantuml(&Told::of(session, language))),
-        Format::Html => Content::Text(player::html(session, figure, language)),
-        Format::Edn => {
+        ExportFormat::Json => FileContent::Text(json(session, language)),
+        ExportFormat::Text => FileContent::Text(text::text(&RunReport::of(session, language))),
+        ExportFormat::Mermaid => {
+            FileContent::Text(sequence::mermaid(&RunReport::of(session, language)))
+        }
+        ExportFormat::Plantuml => {
+            FileContent::Text(sequence::plantuml(&RunReport::of(session, language)))
+        }
+        ExportFormat::Html => FileContent::Text(player::html(session, figure, language)),
+        ExportFormat::Edn => {
             let history = session.history();
             if history.is_empty() {
                 return Err(ExportError::NoHistory);
             }
-            Content::Text(lab::record(history).edn())
+            FileContent::Text(lab::to_recorded_history(history).edn())
         }
-        Format::Svg | Format::Png => {
-            let svg = picture::figure(session, figure, language);
-            return picture(svg, name(&session.view(language), format), format, language, raster);
+        ExportFormat::Svg | ExportFormat::Png => {
+            let svg = picture::session_svg(session, figure, language);
+            return image_file(
+                svg,
+                file_name(&session.view(language), format),
+                format,
+                language,
+                raster,
+            );
         }
     };
-    let name = name(&session.view(language), format);
-    Ok(File { name, media: format.media().to_owned(), content, remark: None })
+    let name = file_name(&session.view(language), format);
+    Ok(ExportedFile { name, media: format.media().to_owned(), content, remark: None })
 }
 
 /// Exports the open overlay as an image, the only kind of export for overlays.
@@ -136,20 +148,20 @@ pub fn export(
 /// fails.
 pub fn export_overlay(
     overlay: &OverlaySession,
-    format: Format,
-    figure: Figure,
+    format: ExportFormat,
+    figure: FigureOptions,
     language: Language,
-    raster: Option<&Raster>,
-) -> Result<File, ExportError> {
+    raster: Option<&Rasterizer>,
+) -> Result<ExportedFile, ExportError> {
     if !format.is_picture() {
         return Err(ExportError::OnlyPictures);
     }
     let view = overlay.view(language);
-    if view.nodes > MOST_NODES {
+    if view.nodes > MAX_NODES {
         return Err(ExportError::TooManyNodes(view.nodes));
     }
-    let svg = draw::ring(&view, &overlay.outline(), figure, language);
-    picture(svg, format!("{}.{}", view.name, format.extension()), format, language, raster)
+    let svg = draw::ring_svg(&view, &overlay.outline(), figure, language);
+    image_file(svg, format!("{}.{}", view.name, format.extension()), format, language, raster)
 }
 
 /// Exports a history as an image, or as EDN for other checkers.
@@ -157,44 +169,44 @@ pub fn export_overlay(
 /// # Errors
 /// Returns an error if another format is requested or rasterizing fails.
 pub fn export_history(
-    lab: &Lab,
-    format: Format,
-    figure: Figure,
+    lab: &HistoryEditor,
+    format: ExportFormat,
+    figure: FigureOptions,
     language: Language,
-    raster: Option<&Raster>,
-) -> Result<File, ExportError> {
+    raster: Option<&Rasterizer>,
+) -> Result<ExportedFile, ExportError> {
     let name = format!("history.{}", format.extension());
-    if format == Format::Edn {
-        let content = Content::Text(lab.record().edn());
-        return Ok(File { name, media: format.media().to_owned(), content, remark: None });
+    if format == ExportFormat::Edn {
+        let content = FileContent::Text(lab.record().edn());
+        return Ok(ExportedFile { name, media: format.media().to_owned(), content, remark: None });
     }
     if !format.is_picture() {
         return Err(ExportError::OnlyPictures);
     }
-    let svg = draw::history(&lab.view(language), figure, language);
-    picture(svg, name, format, language, raster)
+    let svg = draw::history_svg(&lab.view(language), figure, language);
+    image_file(svg, name, format, language, raster)
 }
 
 /// Wraps an SVG in a file, rasterizing it if the format is PNG.
-fn picture(
+fn image_file(
     svg: String,
     name: String,
-    format: Format,
+    format: ExportFormat,
     language: Language,
-    raster: Option<&Raster>,
-) -> Result<File, ExportError> {
-    let (content, remark) = if format == Format::Png {
+    raster: Option<&Rasterizer>,
+) -> Result<ExportedFile, ExportError> {
+    let (content, remark) = if format == ExportFormat::Png {
         let raster = raster.ok_or(ExportError::NoRaster)?;
-        let drawn = raster(&svg, DENSITY).map_err(ExportError::Raster)?;
-        (Content::Bytes(drawn.png), missing(drawn.missing, language))
+        let drawn = raster(&svg, PNG_SCALE).map_err(ExportError::Raster)?;
+        (FileContent::Bytes(drawn.png), missing_glyphs_warning(drawn.missing, language))
     } else {
-        (Content::Text(svg), None)
+        (FileContent::Text(svg), None)
     };
-    Ok(File { name, media: format.media().to_owned(), content, remark })
+    Ok(ExportedFile { name, media: format.media().to_owned(), content, remark })
 }
 
 /// Returns a warning about characters that the font lacks, if there are any.
-fn missing(characters: usize, language: Language) -> Option<String> {
+fn missing_glyphs_warning(characters: usize, language: Language) -> Option<String> {
     let are = if characters == 1 { "character is" } else { "characters are" };
     (characters > 0).then(|| {
         say!(
@@ -206,28 +218,28 @@ fn missing(characters: usize, language: Language) -> Option<String> {
 }
 
 /// Returns the suggested file name for an export of a run.
-fn name(view: &View, format: Format) -> String {
+fn file_name(view: &RunView, format: ExportFormat) -> String {
     let scenario = view.scenario.iter().map(|name| format!("-{name}")).collect::<String>();
     format!("{}{scenario}-step{}.{}", view.protocol, view.step, format.extension())
 }
 
 /// The input of the text-based exports: a run's current view and its events.
-struct Told {
-    view: View,
+struct RunReport {
+    view: RunView,
     events: Vec<EventView>,
     language: Language,
 }
 
-impl Told {
+impl RunReport {
     fn of(session: &mut Session, language: Language) -> Self {
         let view = session.view(language);
-        let events = crate::events_of(session, MOST_EVENTS, language);
+        let events = crate::recent_events(session, MAX_EVENTS, language);
         Self { view, events, language }
     }
 
     /// Returns the run's title together with its seeded bugs.
     fn heading(&self) -> String {
-        heading(&self.view.title, &self.view.broken_rules)
+        title_with_bugs(&self.view.title, &self.view.broken_rules)
     }
 
     /// Returns the user's note at a step.
@@ -237,17 +249,17 @@ impl Told {
     }
 
     /// Returns the display name of a message kind.
-    fn kind<'a>(&'a self, kind: &'a str) -> &'a str {
+    fn kind_title<'a>(&'a self, kind: &'a str) -> &'a str {
         let found = self.view.kinds.iter().find(|(name, _)| name == kind);
         found.map_or(kind, |(_, title)| title)
     }
 }
 
 /// Puts untrusted text on one line by replacing line breaks and control characters with spaces.
-fn line(text: &str) -> String {
-    let seen =
+fn single_line(text: &str) -> String {
+    let printable =
         |c: char| if c.is_control() || matches!(c, '\u{2028}' | '\u{2029}') { ' ' } else { c };
-    text.chars().map(seen).collect()
+    text.chars().map(printable).collect()
 }
 
 /// Formats virtual time in milliseconds.

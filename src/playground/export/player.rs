@@ -4,34 +4,36 @@
 //! security policy allows no other script and no network request. Without JavaScript it still shows
 //! the diagram, the verdicts and the events.
 
-use super::film::{Cut, Film, Node};
-use super::{line, milliseconds};
+use super::film::{StageDelta, StageRecorder, SvgNode};
+use super::{milliseconds, single_line};
 use crate::Session;
 use base64ct::{Base64, Encoding};
-use bivalent_draw::{INKS, Ink, VALUE_INKS};
-use bivalent_engine::check::Verdict;
+use bivalent_draw::{PALETTE, PaletteColour, VALUE_COLOURS};
+use bivalent_engine::check::PropertyVerdict;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{BrokenRule, Coming, Figure, Shade, Status, View, heading};
+use bivalent_wire::{
+    ColourTheme, FigureOptions, NextStep, RunView, SeededBug, VerdictStatus, title_with_bugs,
+};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
 /// The maximum number of steps in the player. The latest ones are kept.
-const MOST_STEPS: u32 = 3000;
+const MAX_STEPS: u32 = 3000;
 
 const SCRIPT: &str = include_str!("player.js");
-const SHEET: &str = concat!(include_str!("scene.css"), include_str!("player.css"));
+const STYLESHEET: &str = concat!(include_str!("scene.css"), include_str!("player.css"));
 
 /// The colours needed besides those of the diagram: (name, light theme, dark theme).
-const MORE: [(&str, &str, &str); 3] = [
+const EXTRA_COLOURS: [(&str, &str, &str); 3] = [
     ("holds", "#00714f", "#3cc79b"),
     ("pending", "#5a5852", "#b5b2aa"),
     ("sheet", "#ffffff", "#1c1f23"),
 ];
 
-const WORDS: [(&str, Phrase); 11] = [
+const LABELS: [(&str, Phrase); 11] = [
     ("play", phrase!("Play", "播放")),
     ("pause", phrase!("Pause", "暂停")),
     ("step", phrase!("Step", "前进一步")),
@@ -47,14 +49,14 @@ const WORDS: [(&str, Phrase); 11] = [
 
 /// The data embedded for the script.
 #[derive(Serialize)]
-struct Data {
+struct PlayerData {
     words: BTreeMap<&'static str, &'static str>,
     /// The step of the first frame.
     first: u32,
     /// The width and height of the stage.
     size: (u32, u32),
     /// The elements of the stage. A node refers to its children by their indices in this list.
-    nodes: Vec<Node>,
+    nodes: Vec<SvgNode>,
     frames: Vec<Frame>,
     notes: BTreeMap<u32, String>,
 }
@@ -66,31 +68,37 @@ struct Frame {
     /// The playback time until the next frame, in milliseconds.
     duration: u32,
     text: String,
-    stage: Cut,
+    stage: StageDelta,
     /// The changed verdicts: (property index, status, status title, reason).
-    lanes: Vec<(u32, Status, String, String)>,
+    lanes: Vec<(u32, VerdictStatus, String, String)>,
 }
 
 /// Returns the HTML of the page.
-pub fn html(session: &mut Session, figure: Figure, language: Language) -> String {
+pub fn html(session: &mut Session, figure: FigureOptions, language: Language) -> String {
     let view = session.view(language);
-    let picture = super::figure(session, Figure { small: false, ..figure }, language);
-    let data = data(session, &view, language);
+    let picture = super::session_svg(session, FigureOptions { small: false, ..figure }, language);
+    let data = record(session, &view, language);
     page(&view, &picture, &data, figure.shade, language)
 }
 
-fn page(view: &View, picture: &str, data: &Data, shade: Shade, language: Language) -> String {
+fn page(
+    view: &RunView,
+    picture: &str,
+    data: &PlayerData,
+    theme: ColourTheme,
+    language: Language,
+) -> String {
     let (title, about, link) = (escape(&view.title), escape(&view.about), escape(&view.link));
-    let heading = escape(&heading(&view.title, &view.broken_rules));
-    let rules: String = view.broken_rules.iter().map(rule).collect();
-    let (code, scheme) = (code(language), scheme(shade));
-    let sheet = format!("{}{SHEET}", colours(shade));
-    let (script_hash, sheet_hash) = (hash(SCRIPT), hash(&sheet));
+    let heading = escape(&title_with_bugs(&view.title, &view.broken_rules));
+    let rules: String = view.broken_rules.iter().map(bug_html).collect();
+    let (code, scheme) = (language_tag(language), scheme(theme));
+    let sheet = format!("{}{STYLESHEET}", colours(theme));
+    let (script_hash, sheet_hash) = (csp_hash(SCRIPT), csp_hash(&sheet));
     let word =
-        |name| WORDS.iter().find(|(it, _)| *it == name).map_or("", |(_, it)| it.say(language));
+        |name| LABELS.iter().find(|(it, _)| *it == name).map_or("", |(_, it)| it.say(language));
     let (diagram, lanes, events) = (word("diagram"), word("lanes"), word("events"));
-    let verdicts: String = view.lanes.iter().map(verdict).collect();
-    let list: String = data.frames.iter().zip(data.first..).map(event).collect();
+    let verdicts: String = view.lanes.iter().map(verdict_html).collect();
+    let list: String = data.frames.iter().zip(data.first..).map(event_html).collect();
     // A script element ends at the first `</`, even inside a JSON string.
     let json = serde_json::to_string(data).unwrap_or_default().replace('<', "\\u003c");
     let made = say!(
@@ -118,20 +126,24 @@ fn page(view: &View, picture: &str, data: &Data, shade: Shade, language: Languag
     )
 }
 
-fn rule(rule: &BrokenRule) -> String {
+fn bug_html(rule: &SeededBug) -> String {
     format!("<p class=\"broken-rule\">{}</p>", escape(&rule.title))
 }
 
-fn verdict(lane: &bivalent_wire::Lane) -> String {
-    let (name, title, verdict, why) =
-        (&lane.verdict, escape(&lane.title), escape(&lane.verdict_title), escape(&lane.why));
+fn verdict_html(property: &bivalent_wire::PropertyStatus) -> String {
+    let (name, title, verdict, why) = (
+        &property.verdict,
+        escape(&property.title),
+        escape(&property.verdict_title),
+        escape(&property.why),
+    );
     format!(
         "<li data-verdict=\"{name}\"><b>{title}</b> <span class=\"verdict\">{verdict}</span> \
          <span class=\"why\">{why}</span></li>"
     )
 }
 
-fn event((frame, step): (&Frame, u32)) -> String {
+fn event_html((frame, step): (&Frame, u32)) -> String {
     let (time, text) = (milliseconds(frame.time), escape(&frame.text));
     format!(
         "<li data-step=\"{step}\" value=\"{step}\"><span class=\"time\">{step} · {time} ms</span> {text}</li>\n"
@@ -139,9 +151,9 @@ fn event((frame, step): (&Frame, u32)) -> String {
 }
 
 /// Replays the run up to the step of `view`, and records what each step changes.
-fn data(session: &mut Session, view: &View, language: Language) -> Data {
-    let first = (view.step + 1).saturating_sub(MOST_STEPS);
-    let mut film = Film::new(view.processes.len(), language);
+fn record(session: &mut Session, view: &RunView, language: Language) -> PlayerData {
+    let first = (view.step + 1).saturating_sub(MAX_STEPS);
+    let mut film = StageRecorder::new(view.processes.len(), language);
     let (mut frames, mut known) = (Vec::new(), Vec::new());
     session.seek(first);
     for step in first..=view.step {
@@ -149,75 +161,76 @@ fn data(session: &mut Session, view: &View, language: Language) -> Data {
         session.step(u32::from(step > first));
         let seen = session.stage_view(language);
         let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
-        let lanes = turned(session.verdicts(language), &mut known, language);
+        let lanes = changed_verdicts(session.verdicts(language), &mut known, language);
         frames.push(Frame {
             time: seen.now,
-            duration: seen.coming.as_ref().map_or(0, Coming::duration),
-            text: line(&event.text),
+            duration: seen.coming.as_ref().map_or(0, NextStep::duration),
+            text: single_line(&event.text),
             lanes,
-            stage: film.take(seen, event.process),
+            stage: film.record(seen, event.process),
         });
     }
     let notes = view.notes.iter().filter(|note| (first..=view.step).contains(&note.step));
-    Data {
-        words: WORDS.map(|(name, phrase)| (name, phrase.say(language))).into(),
+    PlayerData {
+        words: LABELS.map(|(name, phrase)| (name, phrase.say(language))).into(),
         first,
         size: film.size(),
-        nodes: film.nodes(),
+        nodes: film.into_nodes(),
         frames,
-        notes: notes.map(|note| (note.step - first, line(&note.text))).collect(),
+        notes: notes.map(|note| (note.step - first, single_line(&note.text))).collect(),
     }
 }
 
 /// Returns the verdicts whose status or reason differs from `known`, and updates `known`.
-fn turned(
-    verdicts: Vec<(&'static str, Verdict)>,
-    known: &mut Vec<(Status, String)>,
+fn changed_verdicts(
+    verdicts: Vec<(&'static str, PropertyVerdict)>,
+    known: &mut Vec<(VerdictStatus, String)>,
     language: Language,
-) -> Vec<(u32, Status, String, String)> {
+) -> Vec<(u32, VerdictStatus, String, String)> {
     let now = verdicts.iter().map(|(_, verdict)| (verdict.status, verdict.why.clone())).collect();
     let before = std::mem::replace(known, now);
     let changed = (0..).zip(verdicts).filter(|(nth, (_, verdict))| {
         let was = before.get(*nth as usize);
         was.is_none_or(|(status, why)| (*status, why) != (verdict.status, &verdict.why))
     });
-    let told = |(nth, (name, Verdict { status, why, .. })): (u32, (&str, Verdict))| {
-        (nth, status, status.title_on(name).say(language).to_owned(), why)
-    };
-    changed.map(told).collect()
+    let to_row =
+        |(nth, (name, PropertyVerdict { status, why, .. })): (u32, (&str, PropertyVerdict))| {
+            (nth, status, status.title_on(name).say(language).to_owned(), why)
+        };
+    changed.map(to_row).collect()
 }
 
 /// Returns the CSS custom properties for a theme.
-fn colours(shade: Shade) -> String {
-    let inks = INKS.iter().map(|(ink, name, ..)| (*name, Ink::colour(*ink, shade)));
-    let more = MORE
+fn colours(theme: ColourTheme) -> String {
+    let inks = PALETTE.iter().map(|(ink, name, ..)| (*name, PaletteColour::hex(*ink, theme)));
+    let more = EXTRA_COLOURS
         .iter()
-        .map(|(name, day, night)| (*name, if shade == Shade::Light { *day } else { *night }));
+        .map(|(name, day, night)| (*name, if theme == ColourTheme::Light { *day } else { *night }));
     let all: String =
         inks.chain(more).map(|(name, colour)| format!("--{name}:{colour};")).collect();
-    let values = VALUE_INKS
+    let values = VALUE_COLOURS
         .iter()
         .enumerate()
         .map(|(value, (ground, on))| format!(".value-{value}{{--value:{ground};--on-value:{on}}}"));
     let values: String = values.collect();
-    format!(":root{{color-scheme:{};{all}}}{values}\n", scheme(shade))
+    format!(":root{{color-scheme:{};{all}}}{values}\n", scheme(theme))
 }
 
-fn scheme(shade: Shade) -> &'static str {
-    if shade == Shade::Light { "light" } else { "dark" }
+fn scheme(theme: ColourTheme) -> &'static str {
+    if theme == ColourTheme::Light { "light" } else { "dark" }
 }
 
-fn code(language: Language) -> &'static str {
+fn language_tag(language: Language) -> &'static str {
     if language == Language::Chinese { "zh-Hans" } else { "en" }
 }
 
 /// Returns the hash by which a content security policy allows an inline script or stylesheet.
-fn hash(text: &str) -> String {
+fn csp_hash(text: &str) -> String {
     format!("sha256-{}", Base64::encode_string(&Sha256::digest(text.as_bytes())))
 }
 
 /// Escapes text for HTML, so that untrusted text is never interpreted as markup.
 fn escape(text: &str) -> String {
-    let line = line(text);
+    let line = single_line(text);
     line.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

@@ -2,17 +2,17 @@
 //! fail in many random runs and observes the others.
 
 use crate::{Session, open};
-use bivalent_engine::sim::{Action, Dice, Memory, Part, ProcessId};
+use bivalent_engine::sim::{Action, KeyedRng, ProcessId, RecoveredState, RngStream};
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{FailureCell, FailureRow, Status};
+use bivalent_wire::{FailureCell, FailureRow, VerdictStatus};
 use bivalent_wire::{phrase, say};
 
 /// The number of random runs per cell.
 const RUNS: u32 = 24;
 
 /// The maximum number of steps before and after the failure.
-const STEPS: u32 = 2000;
+const MAX_STEPS_PER_PHASE: u32 = 2000;
 
 /// A column of the table: a protocol in which one of the first `processes` processes fails.
 struct Column {
@@ -20,9 +20,9 @@ struct Column {
     title: Phrase,
     processes: u32,
     /// The reason why the other processes may block although the fault bound is respected.
-    waits: Option<Phrase>,
+    blocking_reason: Option<Phrase>,
     /// Interventions that violate a property if a process recovers with an empty disk.
-    forgetting: Option<&'static str>,
+    amnesia_counterexample: Option<&'static str>,
 }
 
 const COLUMNS: [Column; 7] = [
@@ -30,18 +30,18 @@ const COLUMNS: [Column; 7] = [
         link: "#v1/commit?n=3",
         title: phrase!("two-phase commit", "两阶段提交"),
         processes: 3,
-        waits: Some(phrase!(
+        blocking_reason: Some(phrase!(
             "Who has voted yes waits for the coordinator.",
             "投了赞成票的进程要等协调者。"
         )),
-        forgetting: None,
+        amnesia_counterexample: None,
     },
     Column {
         link: "#v1/paxos?n=3",
         title: phrase!("Paxos", "Paxos"),
         processes: 3,
-        waits: None,
-        forgetting: Some(
+        blocking_reason: None,
+        amnesia_counterexample: Some(
             "next.0-1;next.1-2;next.0-4;next.1-4;next.0-3;next.1-3;next.2-1;next.0-5;next.0-8;next.2-2;next.1-6;\
              next.1-8;next.1-5;crashduring.2.1;next.1-7;recover.2;next.0-7;next.2-3;next.0-9",
         ),
@@ -50,19 +50,21 @@ const COLUMNS: [Column; 7] = [
         link: "#v1/raft?n=3",
         title: phrase!("Raft", "Raft"),
         processes: 3,
-        waits: Some(phrase!(
+        blocking_reason: Some(phrase!(
             "Who hears no leader stands for election, and deposes the one whom the others hear.",
             "听不到领导者的服务器会参选，从而取代其他服务器听得到的领导者。"
         )),
         // p1 forgets that it has voted, and votes again in the same term.
-        forgetting: Some("fire.0-1;next.0-1;next.1-1;crash.1;recover.1;fire.2-1;next.2-2;next.1-2"),
+        amnesia_counterexample: Some(
+            "fire.0-1;next.0-1;next.1-1;crash.1;recover.1;fire.2-1;next.2-2;next.1-2",
+        ),
     },
     Column {
         link: "#v1/ben-or?n=3",
         title: phrase!("Ben-Or", "Ben-Or"),
         processes: 3,
-        waits: None,
-        forgetting: Some(
+        blocking_reason: None,
+        amnesia_counterexample: Some(
             "next.0-1;next.0-2;next.1-1;next.1-3;next.0-3;choose.0.1;choose.1.1;next.0-5;next.1-5;next.1-7;crash.0;\
              recover.0;next.2-1;next.2-3",
         ),
@@ -71,18 +73,20 @@ const COLUMNS: [Column; 7] = [
         link: "#v1/chandra-toueg?n=3",
         title: phrase!("Chandra-Toueg", "Chandra-Toueg"),
         processes: 3,
-        waits: Some(phrase!(
+        blocking_reason: Some(phrase!(
             "A coordinator that hears nobody still says that it is there. So nobody suspects it, and its round does not end.",
             "听不到任何消息的协调者仍会报告自己还在，所以谁都不怀疑它，它那一轮也就结束不了。"
         )),
-        forgetting: Some("next.1-1;next.0-1;next.0-2;next.1-2;crash.0;recover.0;next.2-1;next.2-2"),
+        amnesia_counterexample: Some(
+            "next.1-1;next.0-1;next.0-2;next.1-2;crash.0;recover.0;next.2-1;next.2-2",
+        ),
     },
     Column {
         link: "#v1/dls?n=3",
         title: phrase!("Dwork et al.", "Dwork 等"),
         processes: 3,
-        waits: None,
-        forgetting: Some(
+        blocking_reason: None,
+        amnesia_counterexample: Some(
             "next.2-1;fire.0-1;next.0-1;fire.1-2;next.1-2;fire.1-3;next.1-4;crash.1;recover.1;fire.2-2;next.2-4;\
              fire.1-6;next.1-7;fire.2-4;next.2-5",
         ),
@@ -92,31 +96,32 @@ const COLUMNS: [Column; 7] = [
         link: "#v1/pbft?n=5",
         title: phrase!("PBFT", "PBFT"),
         processes: 4,
-        waits: None,
-        forgetting: None,
+        blocking_reason: None,
+        amnesia_counterexample: None,
     },
 ];
 
 /// A row of the table: a failure model.
-struct Model {
+struct FailureMode {
     title: Phrase,
     about: Phrase,
     needed: Phrase,
     /// The crash semantics, as the `crashes` parameter of a link.
     crashes: &'static str,
     /// Returns the intervention that makes process `p` fail, chosen at random if there are several.
-    fails: fn(p: ProcessId, dice: &mut Dice) -> Action,
+    fail: fn(p: ProcessId, dice: &mut KeyedRng) -> Action,
     /// Returns the intervention that brings the process back some steps later, if the model has
     /// one.
-    returns: Option<fn(p: ProcessId) -> Action>,
+    recover: Option<fn(p: ProcessId) -> Action>,
 }
 
 /// The Byzantine behaviours of PBFT replicas that need no manual forging.
-const LIES: [&str; 6] = ["silent", "equivocate", "digest", "lie", "reply", "exclude"];
+const BYZANTINE_BEHAVIOURS: [&str; 6] =
+    ["silent", "equivocate", "digest", "lie", "reply", "exclude"];
 
 /// The failure models, from the hardest to tolerate to the easiest.
-const MODELS: [Model; 8] = [
-    Model {
+const MODELS: [FailureMode; 8] = [
+    FailureMode {
         title: phrase!("It lies", "说谎（拜占庭故障）"),
         about: phrase!(
             "Byzantine failure: the process does and says whatever it likes.",
@@ -124,13 +129,13 @@ const MODELS: [Model; 8] = [
         ),
         needed: phrase!("4", "4"),
         crashes: "stable",
-        fails: |p, dice| {
-            let lie = LIES[dice.below(LIES.len() as u32) as usize];
-            Action::Turn(vec![p], lie.to_owned())
+        fail: |p, dice| {
+            let lie = BYZANTINE_BEHAVIOURS[dice.below(BYZANTINE_BEHAVIOURS.len() as u32) as usize];
+            Action::SetBehaviour(vec![p], lie.to_owned())
         },
-        returns: None,
+        recover: None,
     },
-    Model {
+    FailureMode {
         title: phrase!("It comes back and has forgotten", "重启后忘了一切"),
         about: phrase!(
             "Crash-recovery with amnesia: its disk is empty.",
@@ -138,10 +143,10 @@ const MODELS: [Model; 8] = [
         ),
         needed: phrase!("", ""),
         crashes: "amnesia",
-        fails: |p, _| Action::Crash(p),
-        returns: Some(|p| Action::Recover(p, Some(Memory::Nothing))),
+        fail: |p, _| Action::Crash(p),
+        recover: Some(|p| Action::Recover(p, Some(RecoveredState::Nothing))),
     },
-    Model {
+    FailureMode {
         title: phrase!("It comes back", "重启后记得"),
         about: phrase!(
             "Crash-recovery: what was on its disk is still there.",
@@ -149,10 +154,10 @@ const MODELS: [Model; 8] = [
         ),
         needed: phrase!("3", "3"),
         crashes: "stable",
-        fails: |p, _| Action::Crash(p),
-        returns: Some(|p| Action::Recover(p, None)),
+        fail: |p, _| Action::Crash(p),
+        recover: Some(|p| Action::Recover(p, None)),
     },
-    Model {
+    FailureMode {
         title: phrase!("Nobody hears it", "谁都听不到它"),
         about: phrase!(
             "Send omission: whatever it sends is lost.",
@@ -160,10 +165,10 @@ const MODELS: [Model; 8] = [
         ),
         needed: phrase!("3", "3"),
         crashes: "stable",
-        fails: |p, _| Action::Mute(p),
-        returns: None,
+        fail: |p, _| Action::Mute(p),
+        recover: None,
     },
-    Model {
+    FailureMode {
         title: phrase!("It hears nobody", "它谁都听不到"),
         about: phrase!(
             "Receive omission: whatever is sent to it is lost.",
@@ -171,10 +176,10 @@ const MODELS: [Model; 8] = [
         ),
         needed: phrase!("3", "3"),
         crashes: "stable",
-        fails: |p, _| Action::Deafen(p),
-        returns: None,
+        fail: |p, _| Action::Deafen(p),
+        recover: None,
     },
-    Model {
+    FailureMode {
         title: phrase!("It is slow", "它很慢"),
         about: phrase!(
             "Timing failure: it stands still for a while, longer than anybody expects.",
@@ -182,18 +187,18 @@ const MODELS: [Model; 8] = [
         ),
         needed: phrase!("3", "3"),
         crashes: "stable",
-        fails: |p, _| Action::Pause(p),
-        returns: Some(Action::Resume),
+        fail: |p, _| Action::Pause(p),
+        recover: Some(Action::Resume),
     },
-    Model {
+    FailureMode {
         title: phrase!("It stops", "它停止了"),
         about: phrase!("Crash-stop: it does not come back.", "崩溃-停止：它不会再恢复。"),
         needed: phrase!("3", "3"),
         crashes: "stop",
-        fails: |p, _| Action::Crash(p),
-        returns: None,
+        fail: |p, _| Action::Crash(p),
+        recover: None,
     },
-    Model {
+    FailureMode {
         title: phrase!("It never started", "它从未启动"),
         about: phrase!(
             "Initially dead: it does not take a single step.",
@@ -202,13 +207,13 @@ const MODELS: [Model; 8] = [
         needed: phrase!("3", "3"),
         // The messages that it sent at startup are lost with it.
         crashes: "stop.lost.lost.lost",
-        fails: |p, _| Action::Crash(p),
-        returns: None,
+        fail: |p, _| Action::Crash(p),
+        recover: None,
     },
 ];
 
 /// Computes a row of the failure table, counted from 0. Returns `None` after the last row.
-pub fn failures(row: u32, language: Language) -> Option<FailureRow> {
+pub fn failure_table_row(row: u32, language: Language) -> Option<FailureRow> {
     let model = MODELS.get(row as usize)?;
     let words = |phrase: Phrase| phrase.say(language).to_owned();
     Some(FailureRow {
@@ -219,86 +224,88 @@ pub fn failures(row: u32, language: Language) -> Option<FailureRow> {
     })
 }
 
-fn cell(model: &Model, column: &Column, language: Language) -> FailureCell {
-    let runs: Vec<(String, Status)> =
-        (0..RUNS).filter_map(|seed| run(model, column, seed)).collect();
-    let count = |fate| runs.iter().filter(|(_, other)| *other == fate).count();
-    let (broken, waiting) = (count(Status::Violated), count(Status::Pending));
-    let found = if model.crashes == "amnesia" { worst(column) } else { None };
-    let (fate, told) = match found {
+fn cell(model: &FailureMode, column: &Column, language: Language) -> FailureCell {
+    let runs: Vec<(String, VerdictStatus)> =
+        (0..RUNS).filter_map(|seed| simulate(model, column, seed)).collect();
+    let count = |outcome| runs.iter().filter(|(_, other)| *other == outcome).count();
+    let (broken, waiting) = (count(VerdictStatus::Violated), count(VerdictStatus::Pending));
+    let found = if model.crashes == "amnesia" { amnesia_link(column) } else { None };
+    let (outcome, text) = match found {
         _ if runs.is_empty() => {
-            let told = say!(
+            let text = say!(
                 language,
                 "Nobody can be made to lie here: this protocol is made for crashes only.",
                 "这里没法让谁说谎：这个协议只考虑崩溃。"
             );
-            (None, told)
+            (None, text)
         }
         _ if broken > 0 => {
-            let told = say!(
+            let text = say!(
                 language,
                 "In {broken} of {RUNS} runs a promise was broken.",
                 "{RUNS} 次运行中，有 {broken} 次违反了承诺。"
             );
-            (Some(Status::Violated), told)
+            (Some(VerdictStatus::Violated), text)
         }
         Some(_) => {
-            let told = say!(
+            let text = say!(
                 language,
                 "In {RUNS} random runs no promise was broken, but in this one it is.",
                 "{RUNS} 次随机运行都没有违反承诺，但这一次违反了。"
             );
-            (Some(Status::Violated), told)
+            (Some(VerdictStatus::Violated), text)
         }
         None if waiting > 0 => {
-            let told = say!(
+            let text = say!(
                 language,
-                "In {waiting} of {RUNS} runs the others were still waiting at the end, or after {STEPS} steps.",
-                "{RUNS} 次运行中，有 {waiting} 次其余进程直到结束或 {STEPS} 步之后仍在等待。"
+                "In {waiting} of {RUNS} runs the others were still waiting at the end, or after {MAX_STEPS_PER_PHASE} steps.",
+                "{RUNS} 次运行中，有 {waiting} 次其余进程直到结束或 {MAX_STEPS_PER_PHASE} 步之后仍在等待。"
             );
-            let why = column.waits.map_or(String::new(), |why| format!(" {}", why.say(language)));
-            (Some(Status::Pending), told + &why)
+            let why = column
+                .blocking_reason
+                .map_or(String::new(), |why| format!(" {}", why.say(language)));
+            (Some(VerdictStatus::Pending), text + &why)
         }
         None => {
-            let told = say!(
+            let text = say!(
                 language,
                 "In all {RUNS} runs the others got what they wanted.",
                 "在全部 {RUNS} 次运行中，其余进程都得到了想要的结果。"
             );
-            (Some(Status::Holds), told)
+            (Some(VerdictStatus::Holds), text)
         }
     };
-    let example = runs.into_iter().find(|(_, other)| Some(*other) == fate).map(|(link, _)| link);
+    let example = runs.into_iter().find(|(_, other)| Some(*other) == outcome).map(|(link, _)| link);
     let link = example.or(found).unwrap_or_default();
-    FailureCell { protocol: column.title.say(language).to_owned(), fate, told, link }
+    FailureCell { protocol: column.title.say(language).to_owned(), fate: outcome, told: text, link }
 }
 
 /// Simulates a run in which one process fails. Returns its link and the outcome for the others, or
 /// `None` if the protocol does not support this failure.
-fn run(model: &Model, column: &Column, seed: u32) -> Option<(String, Status)> {
-    let mut dice = Dice::keyed(seed.into(), Part::Workload, 11, 0);
+fn simulate(model: &FailureMode, column: &Column, seed: u32) -> Option<(String, VerdictStatus)> {
+    let mut rng = KeyedRng::keyed(seed.into(), RngStream::Workload, 11, 0);
     let p = seed % column.processes;
     let link = format!("{}&seed={seed}&crashes={}", column.link, model.crashes);
-    let length = open(&link).ok()?.step(STEPS);
+    let length = open(&link).ok()?.step(MAX_STEPS_PER_PHASE);
     let mut run = open(&link).ok()?;
     // An initially dead process takes no step.
     let is_dead = model.crashes.ends_with("lost");
-    run.step(if is_dead { 0 } else { dice.below(length) });
-    run.apply(&[(model.fails)(ProcessId(p), &mut dice)]).ok()?;
-    if let Some(returns) = model.returns {
-        run.step(1 + dice.below(length));
+    run.step(if is_dead { 0 } else { rng.below(length) });
+    run.apply(&[(model.fail)(ProcessId(p), &mut rng)]).ok()?;
+    if let Some(returns) = model.recover {
+        run.step(1 + rng.below(length));
         run.apply(&[returns(ProcessId(p))]).ok()?;
     }
-    run.step(STEPS);
-    let fate = fate(run.as_mut(), p);
-    Some((run.link().text(), fate))
+    run.step(MAX_STEPS_PER_PHASE);
+    let outcome = outcome_for_others(run.as_mut(), p);
+    Some((run.link().text(), outcome))
 }
 
 /// Returns the outcome for the other processes after `p` has failed.
-fn fate(run: &mut Session, p: u32) -> Status {
+fn outcome_for_others(run: &mut Session, p: u32) -> VerdictStatus {
     let verdicts = run.verdicts(Language::English);
     let has = |lane| verdicts.iter().any(|(name, verdict)| lane == (*name, verdict.status));
-    let is_broken = verdicts.iter().any(|(_, verdict)| verdict.status == Status::Violated);
+    let is_broken = verdicts.iter().any(|(_, verdict)| verdict.status == VerdictStatus::Violated);
     let view = run.view(Language::English);
     let mut others = view.processes.iter().filter(|process| process.id != p);
     // For a replicated log, success means that the other replicas have committed every entry.
@@ -309,18 +316,20 @@ fn fate(run: &mut Session, p: u32) -> Status {
         others.peek().is_some() && others.all(|(_, cell)| cell.stage == ledger.stages.len() as u32)
     });
     match () {
-        () if is_broken => Status::Violated,
-        () if has((TERMINATION, Status::Holds)) => Status::Holds,
-        () if is_committed || others.all(|process| process.decided.is_some()) => Status::Holds,
-        () => Status::Pending,
+        () if is_broken => VerdictStatus::Violated,
+        () if has((TERMINATION, VerdictStatus::Holds)) => VerdictStatus::Holds,
+        () if is_committed || others.all(|process| process.decided.is_some()) => {
+            VerdictStatus::Holds
+        }
+        () => VerdictStatus::Pending,
     }
 }
 
 /// Returns the link of the column's amnesia counterexample, if it violates a property.
-fn worst(column: &Column) -> Option<String> {
+fn amnesia_link(column: &Column) -> Option<String> {
     let mut run = open(&format!("{}&crashes=amnesia", column.link)).ok()?;
-    run.act(column.forgetting?).ok()?;
-    let is_broken = run.first(Status::Violated).is_some();
+    run.act(column.amnesia_counterexample?).ok()?;
+    let is_broken = run.first(VerdictStatus::Violated).is_some();
     is_broken.then(|| run.link().text())
 }
 
@@ -330,13 +339,13 @@ mod tests {
 
     /// Two-phase commit, Paxos, Raft, Ben-Or, Chandra-Toueg, Dwork-Lynch-Stockmeyer, PBFT.
     #[test]
-    fn each_protocol_survives_what_its_paper_says() {
+    fn protocols_tolerate_the_failures_their_papers_claim() {
         let signs = |row: FailureRow| {
             let sign = |cell: &FailureCell| {
                 assert_eq!(cell.link.is_empty(), cell.fate.is_none(), "{cell:?}");
                 match cell.fate {
-                    Some(Status::Holds) => '+',
-                    Some(Status::Pending) => '.',
+                    Some(VerdictStatus::Holds) => '+',
+                    Some(VerdictStatus::Pending) => '.',
                     Some(_) => '!',
                     None => ' ',
                 }
@@ -344,7 +353,7 @@ mod tests {
             row.cells.iter().map(sign).collect::<String>()
         };
         let rows: Vec<String> =
-            (0..).map_while(|row| failures(row, Language::English)).map(signs).collect();
+            (0..).map_while(|row| failure_table_row(row, Language::English)).map(signs).collect();
         // A coordinator that receives nothing still sends heartbeats, so it is never suspected.
         assert_eq!(
             rows,

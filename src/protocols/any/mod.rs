@@ -5,51 +5,51 @@
 //! one enum. `Hash` and `Debug` forward to the wrapped value and add nothing, so digests equal
 //! those of the unwrapped protocol.
 
-mod lent;
-mod parts;
-mod words;
+mod downcast;
+mod process;
+mod protocol;
 
-pub(super) use lent::{Lends, Lent, Through};
-pub(super) use parts::{Inline, OTHER, one_of, parts};
-pub(super) use words::words;
+pub(super) use downcast::{Downcast, ErasedMonitor, TypedState};
+pub(super) use process::{Inline, PROTOCOL_MISMATCH, define_any_process, erased_enum};
+pub(super) use protocol::define_any_protocol;
 
 use bivalent_engine::sim::{Effects, Process};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
 /// A process of one protocol, with an effects buffer that is reused at every step.
-pub struct Held<P: Process> {
+pub struct BufferedProcess<P: Process> {
     pub process: P,
-    pub done: Effects<P>,
+    pub effects: Effects<P>,
 }
 
-impl<P: Process> From<P> for Held<P> {
+impl<P: Process> From<P> for BufferedProcess<P> {
     fn from(process: P) -> Self {
-        Self { process, done: Effects::default() }
+        Self { process, effects: Effects::default() }
     }
 }
 
-impl<P: Process> Clone for Held<P> {
+impl<P: Process> Clone for BufferedProcess<P> {
     fn clone(&self) -> Self {
         self.process.clone().into()
     }
 }
 
-impl<P: Process> PartialEq for Held<P> {
+impl<P: Process> PartialEq for BufferedProcess<P> {
     fn eq(&self, other: &Self) -> bool {
         self.process == other.process
     }
 }
 
-impl<P: Process> Eq for Held<P> {}
+impl<P: Process> Eq for BufferedProcess<P> {}
 
-impl<P: Process> Hash for Held<P> {
+impl<P: Process> Hash for BufferedProcess<P> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.process.hash(hasher);
     }
 }
 
-impl<P: Process> fmt::Debug for Held<P> {
+impl<P: Process> fmt::Debug for BufferedProcess<P> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.process.fmt(f)
     }

@@ -1,6 +1,6 @@
 //! The messages, inputs, outputs and persistent state of the naive consensus algorithms.
 
-use bivalent_engine::check::{Notice, Value};
+use bivalent_engine::check::{ConsensusEvent, Value};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use std::collections::BTreeMap;
 
@@ -22,10 +22,10 @@ pub enum Timer {}
 /// The entire state of a process. All of it is persistent, so a crash loses only the messages that
 /// arrive while the process is down, and no failure is due to lost state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Memory {
+pub struct Disk {
     pub proposed: Option<Value>,
     /// The proposal received from each process.
-    pub heard: BTreeMap<ProcessId, Value>,
+    pub received: BTreeMap<ProcessId, Value>,
     /// The value accepted most recently.
     pub accepted: Option<Value>,
     /// The processes known to have accepted each value.
@@ -38,21 +38,21 @@ pub struct Memory {
 pub enum Input {
     Propose(Value),
     /// Resends the messages sent so far.
-    Repeat,
+    Resend,
 }
 
 /// An output of a process.
-pub type Output = Notice;
+pub type Output = ConsensusEvent;
 
 /// The reason why a message or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// The process has already proposed this value.
-    Proposed(Value),
-    Decided(Value),
+    AlreadyProposed(Value),
+    AlreadyDecided(Value),
     /// The process has already received a value from this sender.
-    Heard(ProcessId),
+    AlreadyReceived(ProcessId),
     /// The process has accepted this value, and accepts only once.
-    Accepted(Value),
-    NothingToSay,
+    AlreadyAccepted(Value),
+    NothingToSend,
 }

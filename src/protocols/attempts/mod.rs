@@ -44,70 +44,74 @@
 //! to the algorithm's idea. The solution is [`paxos`](super::paxos).
 
 pub mod messages;
-mod outlook;
 pub mod process;
 mod scenarios;
+mod termination;
 #[cfg(test)]
 mod tests;
 
 use crate::proposals::{self, DISTINCT, Proposal, SAME};
-use bivalent_engine::check::{Monitor, Notice, Value, consensus_monitors};
+use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, About, BadInput, BuiltIn, Choice, Entry, InputForm, Parameter, Portrait, Protocol,
-    Settings, Words, named,
+    self, BuiltInScenario, EnumOption, InputError, InputSpec, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use bivalent_wire::{Gathering, Group};
+use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
-use messages::{Input, Memory, Message, Reason, Timer};
-use process::{ABORT, COMMIT, Novice, Pick, Rule, Rules};
+use messages::{Disk, Input, Message, Reason, Timer};
+use process::{ABORT, COMMIT, Config, NaiveProcess, PickRule, Strategy};
 
 /// Naive consensus algorithms.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Attempts;
 
-const RULES: [Choice<Rule>; 11] = [
-    (Rule::Appointed, "appointed", phrase!("p0 decides for all", "由 p0 替大家决定")),
-    (Rule::Own, "own", phrase!("each decides its own value", "各自决定自己的值")),
-    (Rule::Constant, "constant", phrase!("all decide 0", "一律决定 0")),
-    (Rule::First, "first", phrase!("the first value heard", "决定最先收到的值")),
-    (Rule::All, "all", phrase!("wait for all, then pick", "等齐所有进程再挑选")),
-    (Rule::AllButOne, "all-but-one", phrase!("wait for all but one, then pick", "少等一个就挑选")),
+const RULES: [EnumOption<Strategy>; 11] = [
+    (Strategy::Appointed, "appointed", phrase!("p0 decides for all", "由 p0 替大家决定")),
+    (Strategy::Own, "own", phrase!("each decides its own value", "各自决定自己的值")),
+    (Strategy::Constant, "constant", phrase!("all decide 0", "一律决定 0")),
+    (Strategy::First, "first", phrase!("the first value heard", "决定最先收到的值")),
+    (Strategy::All, "all", phrase!("wait for all, then pick", "等齐所有进程再挑选")),
     (
-        Rule::VoteOnce,
+        Strategy::AllButOne,
+        "all-but-one",
+        phrase!("wait for all but one, then pick", "少等一个就挑选"),
+    ),
+    (
+        Strategy::VoteOnce,
         "vote-once",
         phrase!("majority vote, one vote each", "多数表决，每人只投一次"),
     ),
     (
-        Rule::VoteAgain,
+        Strategy::VoteAgain,
         "vote-again",
         phrase!("majority vote, voting for whatever comes", "多数表决，来者不拒"),
     ),
     (
-        Rule::TwoPhase,
+        Strategy::TwoPhase,
         "two-phase",
         phrase!("two-phase commit, if all vote for it", "两阶段提交，须全体赞成"),
     ),
     (
-        Rule::TwoPhaseMajority,
+        Strategy::TwoPhaseMajority,
         "two-phase-majority",
         phrase!("two-phase commit, if a majority votes for it", "两阶段提交，多数赞成即可"),
     ),
-    (Rule::GiveWay, "give-way", phrase!("each gives way to the others", "互相礼让")),
+    (Strategy::GiveWay, "give-way", phrase!("each gives way to the others", "互相礼让")),
 ];
 
-const PICKS: [Choice<Pick>; 3] = [
-    (Pick::Most, "most", phrase!("the most frequent", "出现最多的")),
-    (Pick::Lowest, "lowest", phrase!("the lowest", "最小的")),
+const PICKS: [EnumOption<PickRule>; 3] = [
+    (PickRule::MostFrequent, "most", phrase!("the most frequent", "出现最多的")),
+    (PickRule::Lowest, "lowest", phrase!("the lowest", "最小的")),
     (
-        Pick::Unanimous,
+        PickRule::Unanimous,
         "unanimous",
         phrase!("the one all agree on, else 0", "全体相同的那个，否则取 0"),
     ),
 ];
 
-const PROPOSALS: [Choice<Proposal>; 3] = [
+const PROPOSALS: [EnumOption<Proposal>; 3] = [
     DISTINCT,
     SAME,
     (
@@ -121,15 +125,15 @@ const RULE: Parameter = Parameter::choice(
     "rule",
     phrase!("rule", "规则"),
     phrase!("How the processes try to agree.", "进程用什么办法达成一致。"),
-    &named(RULES),
+    &option_names(RULES),
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 const PICK: Parameter = Parameter::choice(
     "pick",
     phrase!("pick", "挑选"),
     phrase!("Which value is taken where several are waited for.", "等到多个值时取哪一个。",),
-    &named(PICKS),
+    &option_names(PICKS),
 );
 
 const PROPOSERS: Parameter = Parameter::processes(
@@ -141,11 +145,11 @@ const PROPOSERS: Parameter = Parameter::processes(
     ),
     bivalent_engine::run::MAX_PROCESSES,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
-const VALUES: Parameter = proposals::values(&named(PROPOSALS));
+const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "attempts",
     title: phrase!("Simple attempts", "最初的尝试"),
     summary: phrase!(
@@ -156,14 +160,14 @@ pub const ABOUT: About = About {
         Paterson, Impossibility of Distributed Consensus with One Faulty Process, JACM 32(2), 1985",
     parameters: &[RULE, PICK, PROPOSERS, VALUES],
     inputs: &[
-        InputForm {
+        InputSpec {
             name: "propose",
             title: phrase!("propose a value", "提出一个值"),
             number: Some(phrase!("value", "值")),
             high: 999,
             is_process: false,
         },
-        InputForm {
+        InputSpec {
             name: "repeat",
             title: phrase!("send again what it sent", "把发过的消息再发一遍"),
             number: None,
@@ -176,114 +180,123 @@ pub const ABOUT: About = About {
         ("accepted", phrase!("accepted", "已接受")),
         ("decision", phrase!("decision", "决定")),
     ],
-    answers: false,
+    is_store: false,
     lesson: Some("consensus"),
     milestone: None,
 };
 
 impl Protocol for Attempts {
-    type Process = Novice;
+    type Process = NaiveProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, p: ProcessId, _: u32, settings: &Settings) -> Novice {
+    fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> NaiveProcess {
         let rule = settings.choice(&RULE, &RULES);
         let proposes = p.0 < settings.get(&PROPOSERS);
-        let proposal = match rule.commits() {
+        let proposal = match rule.is_two_phase_commit() {
             true => Some(if proposes { COMMIT } else { ABORT }),
             false => proposes.then(|| Value(settings.choice(&VALUES, &PROPOSALS)(p))),
         };
-        Novice::new(Rules { rule, pick: settings.choice(&PICK, &PICKS), proposal })
+        NaiveProcess::new(Config { rule, pick: settings.choice(&PICK, &PICKS), proposal })
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Novice>>> {
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<NaiveProcess>>> {
         consensus_monitors()
     }
 
-    fn parse_input(&self, text: &str) -> Result<Input, BadInput> {
-        Ok(match InputForm::read(ABOUT.inputs, text)? {
+    fn parse_input(&self, text: &str) -> Result<Input, InputError> {
+        Ok(match InputSpec::parse(ABOUT.inputs, text)? {
             ("propose", value) => Input::Propose(Value(value)),
-            _ => Input::Repeat,
+            _ => Input::Resend,
         })
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
-fn proposed(memory: &Memory) -> Entry {
-    Entry::new(phrase!("proposes", "提出"), or_dash(memory.proposed)).marked(memory.proposed)
+fn proposed_entry(disk: &Disk) -> StateEntry {
+    StateEntry::new(phrase!("proposes", "提出"), or_dash(disk.proposed))
+        .with_proposed_value(disk.proposed)
 }
 
-fn accepted(memory: &Memory) -> Entry {
-    Entry::new(phrase!("accepted", "已接受"), or_dash(memory.accepted)).marked(memory.accepted)
+fn accepted_entry(disk: &Disk) -> StateEntry {
+    StateEntry::new(phrase!("accepted", "已接受"), or_dash(disk.accepted))
+        .with_proposed_value(disk.accepted)
 }
 
-fn wants(memory: &Memory) -> Entry {
-    Entry::new(phrase!("now wants", "现在想要"), or_dash(memory.accepted)).marked(memory.accepted)
+fn preference_entry(disk: &Disk) -> StateEntry {
+    StateEntry::new(phrase!("now wants", "现在想要"), or_dash(disk.accepted))
+        .with_proposed_value(disk.accepted)
 }
 
-fn heard(memory: &Memory) -> Entry {
-    let all = memory.heard.iter().map(|(p, value)| format!("{p}: {value}"));
-    Entry::new(phrase!("heard", "已听到"), all.collect::<Vec<_>>().join(", "))
+fn received_entry(disk: &Disk) -> StateEntry {
+    let all = disk.received.iter().map(|(p, value)| format!("{p}: {value}"));
+    StateEntry::new(phrase!("heard", "已听到"), all.collect::<Vec<_>>().join(", "))
 }
 
-fn votes(memory: &Memory, language: Language) -> Entry {
-    let all = memory.votes.iter().map(|(value, voters)| {
+fn votes_entry(disk: &Disk, language: Language) -> StateEntry {
+    let all = disk.votes.iter().map(|(value, voters)| {
         let who = list(language, voters.iter());
         say!(language, "{value} by {who}", "{value}：{who}")
     });
-    Entry::new(phrase!("votes", "得票"), all.collect::<Vec<_>>().join("; "))
+    StateEntry::new(phrase!("votes", "得票"), all.collect::<Vec<_>>().join("; "))
 }
 
-fn memory(rule: Rule, memory: &Memory, language: Language) -> Vec<Entry> {
-    let mut entries = vec![proposed(memory)];
-    if rule.awaits(1).is_some() {
-        entries.push(heard(memory));
+fn state_entries(rule: Strategy, disk: &Disk, language: Language) -> Vec<StateEntry> {
+    let mut entries = vec![proposed_entry(disk)];
+    if rule.values_needed(1).is_some() {
+        entries.push(received_entry(disk));
     }
-    if rule == Rule::GiveWay {
-        entries.push(wants(memory));
+    if rule == Strategy::GiveWay {
+        entries.push(preference_entry(disk));
     }
-    if rule.votes() {
-        entries.extend([accepted(memory), votes(memory, language)]);
+    if rule.uses_votes() {
+        entries.extend([accepted_entry(disk), votes_entry(disk, language)]);
     }
-    let decided = Entry::new(phrase!("decided", "已决定"), or_dash(memory.decided));
-    entries.push(decided.marked(memory.decided));
+    let decided = StateEntry::new(phrase!("decided", "已决定"), or_dash(disk.decided));
+    entries.push(decided.with_proposed_value(disk.decided));
     entries
 }
 
-fn gathering(process: &Novice, n: u32, language: Language) -> Option<Gathering> {
-    let memory = &process.memory;
-    if memory.decided.is_some() {
+fn quorum_progress(process: &NaiveProcess, n: u32, language: Language) -> Option<QuorumProgress> {
+    let disk = &process.state;
+    if disk.decided.is_some() {
         return None;
     }
-    if let Some(need) = process.rule().awaits(n) {
-        let have = memory.heard.keys().copied();
-        return Some(run::gathering(phrase!("values", "提议"), have, need, None, language));
+    if let Some(need) = process.rule().values_needed(n) {
+        let have = disk.received.keys().copied();
+        return Some(run::quorum_progress(phrase!("values", "提议"), have, need, None, language));
     }
-    let (value, voters) = memory.votes.iter().max_by_key(|(_, voters)| voters.len())?;
+    let (value, voters) = disk.votes.iter().max_by_key(|(_, voters)| voters.len())?;
     let (title, need) = (phrase!("votes", "赞成票"), process.rule().quorum(*value, n));
-    Some(run::gathering(title, voters.iter(), need, Some(*value), language))
+    Some(run::quorum_progress(title, voters.iter(), need, Some(*value), language))
 }
 
-impl Words for Attempts {
-    fn portrait(&self, process: &Novice, stable: &Memory, n: u32, language: Language) -> Portrait {
+impl ProtocolText for Attempts {
+    fn process_summary(
+        &self,
+        process: &NaiveProcess,
+        stable: &Disk,
+        n: u32,
+        language: Language,
+    ) -> ProcessSummary {
         let rule = process.rule();
-        let mut glance = vec![proposed(&process.memory)];
-        if rule == Rule::GiveWay {
-            glance.push(wants(&process.memory));
+        let mut highlights = vec![proposed_entry(&process.state)];
+        if rule == Strategy::GiveWay {
+            highlights.push(preference_entry(&process.state));
         }
-        if rule.votes() {
-            glance.push(accepted(&process.memory));
+        if rule.uses_votes() {
+            highlights.push(accepted_entry(&process.state));
         }
-        Portrait {
-            glance,
-            state: memory(rule, &process.memory, language),
-            stable: memory(rule, stable, language),
-            gathering: gathering(process, n, language),
+        ProcessSummary {
+            highlights,
+            state: state_entries(rule, &process.state, language),
+            stable: state_entries(rule, stable, language),
+            quorum: quorum_progress(process, n, language),
             decided: stable.decided,
             clock: None,
         }
@@ -297,56 +310,61 @@ impl Words for Attempts {
         }
     }
 
-    fn message(&self, message: &Message, _: Language) -> String {
+    fn describe_message(&self, message: &Message, _: Language) -> String {
         let (Message::Value(value) | Message::Accepted(value) | Message::Decision(value)) = message;
         value.to_string()
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
         let (Message::Value(value) | Message::Accepted(value) | Message::Decision(value)) = message;
         Some(*value)
     }
 
-    fn timer(&self, timer: Timer) -> Phrase {
+    fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {}
     }
 
-    fn input(&self, p: ProcessId, input: &Input, language: Language) -> String {
+    fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         match input {
             Input::Propose(value) => {
                 say!(language, "{p} is asked to propose {value}", "要求 {p} 提出 {value}")
             }
-            Input::Repeat => {
+            Input::Resend => {
                 say!(language, "{p} is asked to send again", "要求 {p} 再发一遍")
             }
         }
     }
 
-    fn output(&self, _: ProcessId, notice: &Notice, language: Language) -> Option<String> {
-        Some(notice.told(language))
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        notice: &ConsensusEvent,
+        language: Language,
+    ) -> Option<String> {
+        Some(notice.describe(language))
     }
 
-    fn values(&self, notice: &Notice) -> (Option<Value>, Option<Value>) {
+    fn values(&self, notice: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
         notice.values()
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Proposed(value) => {
+            Reason::AlreadyProposed(value) => {
                 say!(language, "it has proposed {value}", "它已提出 {value}")
             }
-            Reason::Decided(value) => {
+            Reason::AlreadyDecided(value) => {
                 say!(language, "it has decided {value}", "它已决定 {value}")
             }
-            Reason::Heard(p) => {
+            Reason::AlreadyReceived(p) => {
                 say!(language, "it has already heard from {p}", "它已收到过 {p} 的值")
             }
-            Reason::Accepted(value) => say!(
+            Reason::AlreadyAccepted(value) => say!(
                 language,
                 "it has accepted {value}, and accepts only once",
                 "它已接受 {value}，而每个进程只接受一次",
             ),
-            Reason::NothingToSay => {
+            Reason::NothingToSend => {
                 say!(language, "it has nothing to send", "它没有可发的消息")
             }
         }

@@ -1,12 +1,12 @@
 //! A process that runs one of the naive consensus algorithms.
 
-use super::messages::{Input, Memory, Message, Output, Reason, Timer};
-use bivalent_engine::check::{Ballot, Notice, Value};
+use super::messages::{Disk, Input, Message, Output, Reason, Timer};
+use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet};
 
 /// A naive consensus algorithm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Rule {
+pub enum Strategy {
     /// Each process decides its own proposal.
     Own,
     /// Each process decides the same constant.
@@ -37,9 +37,9 @@ pub enum Rule {
 
 /// The rule for picking one of several received values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Pick {
+pub enum PickRule {
     /// The most frequent value. Ties go to the lowest.
-    Most,
+    MostFrequent,
     Lowest,
     /// The common value if all are equal, otherwise `CONSTANT`.
     Unanimous,
@@ -47,10 +47,10 @@ pub enum Pick {
 
 /// The fixed configuration of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Rules {
-    pub rule: Rule,
+pub struct Config {
+    pub rule: Strategy,
     /// The rule for picking a value, if the strategy waits for several.
-    pub pick: Pick,
+    pub pick: PickRule,
     /// The value that the process proposes at startup, if any.
     pub proposal: Option<Value>,
 }
@@ -67,10 +67,10 @@ const NO_BALLOT: Ballot = Ballot { round: 0, leader: APPOINTED };
 
 /// A process that runs a naive consensus algorithm.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Novice {
-    rules: Rules,
+pub struct NaiveProcess {
+    config: Config,
     /// The in-memory copy of the persistent state.
-    pub memory: Memory,
+    pub state: Disk,
 }
 
 /// Returns the size of a majority of `n` processes.
@@ -78,93 +78,95 @@ pub fn majority(n: u32) -> u32 {
     n / 2 + 1
 }
 
-impl Rule {
+impl Strategy {
     /// Returns the number of values that a process waits for, or `None` if the strategy does not
     /// collect values.
-    pub fn awaits(self, n: u32) -> Option<u32> {
+    pub fn values_needed(self, n: u32) -> Option<u32> {
         match self {
-            Rule::All => Some(n),
-            Rule::AllButOne => Some(n.saturating_sub(1).max(1)),
+            Strategy::All => Some(n),
+            Strategy::AllButOne => Some(n.saturating_sub(1).max(1)),
             _ => None,
         }
     }
 
     /// True if processes vote for values.
-    pub fn votes(self) -> bool {
-        matches!(self, Rule::VoteOnce | Rule::VoteAgain) || self.commits()
+    pub fn uses_votes(self) -> bool {
+        matches!(self, Strategy::VoteOnce | Strategy::VoteAgain) || self.is_two_phase_commit()
     }
 
     /// True for both variants of two-phase commit.
-    pub fn commits(self) -> bool {
-        matches!(self, Rule::TwoPhase | Rule::TwoPhaseMajority)
+    pub fn is_two_phase_commit(self) -> bool {
+        matches!(self, Strategy::TwoPhase | Strategy::TwoPhaseMajority)
     }
 
     /// Returns the number of votes, out of `n`, needed to decide `value`.
     pub fn quorum(self, value: Value, n: u32) -> u32 {
         match self {
-            Rule::TwoPhase | Rule::TwoPhaseMajority if value == ABORT => 1,
-            Rule::TwoPhase => n,
+            Strategy::TwoPhase | Strategy::TwoPhaseMajority if value == ABORT => 1,
+            Strategy::TwoPhase => n,
             _ => majority(n),
         }
     }
 }
 
-impl Pick {
-    fn of(self, heard: impl Iterator<Item = Value> + Clone) -> Option<Value> {
+impl PickRule {
+    fn apply(self, heard: impl Iterator<Item = Value> + Clone) -> Option<Value> {
         let lowest = heard.clone().min()?;
         let times = |value: Value| heard.clone().filter(|other| *other == value).count();
         Some(match self {
-            Pick::Lowest => lowest,
+            PickRule::Lowest => lowest,
             // Of several maxima `max_by_key` takes the last, hence the reversed second key.
-            Pick::Most => heard.clone().max_by_key(|v| (times(*v), std::cmp::Reverse(*v)))?,
-            Pick::Unanimous if heard.clone().all(|value| value == lowest) => lowest,
-            Pick::Unanimous => CONSTANT,
+            PickRule::MostFrequent => {
+                heard.clone().max_by_key(|v| (times(*v), std::cmp::Reverse(*v)))?
+            }
+            PickRule::Unanimous if heard.clone().all(|value| value == lowest) => lowest,
+            PickRule::Unanimous => CONSTANT,
         })
     }
 }
 
-impl Novice {
+impl NaiveProcess {
     /// Creates a process in its initial state.
-    pub fn new(rules: Rules) -> Self {
-        Self { rules, memory: Memory::default() }
+    pub fn new(config: Config) -> Self {
+        Self { config, state: Disk::default() }
     }
 
-    pub fn rule(&self) -> Rule {
-        self.rules.rule
+    pub fn rule(&self) -> Strategy {
+        self.config.rule
     }
 
     fn propose(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
-        if let Some(proposed) = self.memory.proposed {
+        if let Some(proposed) = self.state.proposed {
             return match value == ABORT && self.may_abort(cx.me) {
                 true => {
-                    fx.output(Notice::Proposed(ABORT));
+                    fx.output(ConsensusEvent::Proposed(ABORT));
                     self.announce(cx, ABORT, ProcessSet::default(), fx);
                 }
-                false => fx.ignored(Reason::Proposed(proposed)),
+                false => fx.ignored(Reason::AlreadyProposed(proposed)),
             };
         }
-        self.memory.proposed = Some(value);
-        fx.persist(self.memory.clone());
-        fx.output(Notice::Proposed(value));
-        self.pursue(cx, value, fx);
+        self.state.proposed = Some(value);
+        fx.persist(self.state.clone());
+        fx.output(ConsensusEvent::Proposed(value));
+        self.send_proposal(cx, value, fx);
     }
 
     /// Acts on this process's proposal: decides it, or sends it to the processes that the strategy
     /// requires.
-    fn pursue(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
+    fn send_proposal(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
         let message = Message::Value(value);
-        match self.rules.rule {
-            Rule::Own => self.decide(value, ProcessSet::default(), fx),
-            Rule::Constant => self.decide(CONSTANT, ProcessSet::default(), fx),
-            Rule::Appointed => fx.send(APPOINTED, message),
-            Rule::First => fx.send_all(cx.others(), &message),
-            Rule::GiveWay => {
-                let held = *self.memory.accepted.get_or_insert(value);
-                fx.persist(self.memory.clone());
+        match self.config.rule {
+            Strategy::Own => self.decide(value, ProcessSet::default(), fx),
+            Strategy::Constant => self.decide(CONSTANT, ProcessSet::default(), fx),
+            Strategy::Appointed => fx.send(APPOINTED, message),
+            Strategy::First => fx.send_all(cx.others(), &message),
+            Strategy::GiveWay => {
+                let held = *self.state.accepted.get_or_insert(value);
+                fx.persist(self.state.clone());
                 fx.send_all(cx.others(), &Message::Value(held));
             }
             // Participants vote only when the coordinator asks.
-            Rule::TwoPhase | Rule::TwoPhaseMajority if cx.me != APPOINTED => {}
+            Strategy::TwoPhase | Strategy::TwoPhaseMajority if cx.me != APPOINTED => {}
             _ => fx.send_all(cx.everyone(), &message),
         }
     }
@@ -172,38 +174,40 @@ impl Novice {
     /// True if the process can still abort in two-phase commit: the coordinator until it decides, a
     /// participant until it votes.
     pub fn may_abort(&self, me: ProcessId) -> bool {
-        let Memory { accepted, decided, .. } = self.memory;
-        self.rules.rule.commits() && decided.is_none() && (me == APPOINTED || accepted.is_none())
+        let Disk { accepted, decided, .. } = self.state;
+        self.config.rule.is_two_phase_commit()
+            && decided.is_none()
+            && (me == APPOINTED || accepted.is_none())
     }
 
     fn on_value(&mut self, cx: Context, from: ProcessId, value: Value, fx: &mut Effects<Self>) {
-        match self.rules.rule {
-            Rule::Own | Rule::Constant => {}
-            Rule::First => self.decide(value, ProcessSet::default(), fx),
-            Rule::Appointed => self.appoint(cx, value, fx),
-            Rule::All | Rule::AllButOne => self.collect(cx, from, value, fx),
-            Rule::VoteOnce | Rule::VoteAgain => self.accept(cx, value, fx),
-            Rule::TwoPhase | Rule::TwoPhaseMajority => self.vote(cx, fx),
-            Rule::GiveWay => self.give_way(cx, from, value, fx),
+        match self.config.rule {
+            Strategy::Own | Strategy::Constant => {}
+            Strategy::First => self.decide(value, ProcessSet::default(), fx),
+            Strategy::Appointed => self.appoint(cx, value, fx),
+            Strategy::All | Strategy::AllButOne => self.collect(cx, from, value, fx),
+            Strategy::VoteOnce | Strategy::VoteAgain => self.accept(cx, value, fx),
+            Strategy::TwoPhase | Strategy::TwoPhaseMajority => self.vote(cx, fx),
+            Strategy::GiveWay => self.give_way(cx, from, value, fx),
         }
     }
 
     fn give_way(&mut self, cx: Context, from: ProcessId, value: Value, fx: &mut Effects<Self>) {
-        if let Some(decided) = self.memory.decided {
-            return fx.ignored(Reason::Decided(decided));
+        if let Some(decided) = self.state.decided {
+            return fx.ignored(Reason::AlreadyDecided(decided));
         }
-        if self.memory.accepted == Some(value) {
+        if self.state.accepted == Some(value) {
             return self.announce(cx, value, ProcessSet::default(), fx);
         }
-        self.memory.accepted = Some(value);
-        fx.persist(self.memory.clone());
+        self.state.accepted = Some(value);
+        fx.persist(self.state.clone());
         fx.send(from, Message::Value(value));
     }
 
     /// The appointed process decides the first value that reaches it.
     fn appoint(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
-        if let Some(decided) = self.memory.decided {
-            return fx.ignored(Reason::Decided(decided));
+        if let Some(decided) = self.state.decided {
+            return fx.ignored(Reason::AlreadyDecided(decided));
         }
         self.announce(cx, value, ProcessSet::default(), fx);
     }
@@ -211,120 +215,122 @@ impl Novice {
     /// Votes in two-phase commit. A repeated request gets the same vote. A participant that votes
     /// no aborts at once.
     fn vote(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let Memory { proposed, accepted, decided, .. } = self.memory;
+        let Disk { proposed, accepted, decided, .. } = self.state;
         let vote = accepted.or(decided).or(proposed).unwrap_or(ABORT);
         if accepted.is_none() {
-            self.memory.accepted = Some(vote);
-            fx.output(Notice::Voted { ballot: NO_BALLOT, value: vote });
+            self.state.accepted = Some(vote);
+            fx.output(ConsensusEvent::Voted { ballot: NO_BALLOT, value: vote });
             match vote == ABORT && decided.is_none() {
                 true => self.announce(cx, ABORT, ProcessSet::default(), fx),
-                false => fx.persist(self.memory.clone()),
+                false => fx.persist(self.state.clone()),
             }
         }
         fx.send(APPOINTED, Message::Accepted(vote));
     }
 
     fn collect(&mut self, cx: Context, from: ProcessId, value: Value, fx: &mut Effects<Self>) {
-        if let Some(decided) = self.memory.decided {
-            return fx.ignored(Reason::Decided(decided));
+        if let Some(decided) = self.state.decided {
+            return fx.ignored(Reason::AlreadyDecided(decided));
         }
-        if self.memory.heard.contains_key(&from) {
-            return fx.ignored(Reason::Heard(from));
+        if self.state.received.contains_key(&from) {
+            return fx.ignored(Reason::AlreadyReceived(from));
         }
-        self.memory.heard.insert(from, value);
-        let heard = &self.memory.heard;
-        let enough = self.rules.rule.awaits(cx.processes) <= Some(heard.len() as u32);
-        match self.rules.pick.of(heard.values().copied()).filter(|_| enough) {
+        self.state.received.insert(from, value);
+        let heard = &self.state.received;
+        let enough = self.config.rule.values_needed(cx.processes) <= Some(heard.len() as u32);
+        match self.config.pick.apply(heard.values().copied()).filter(|_| enough) {
             Some(value) => self.decide(value, ProcessSet::default(), fx),
-            None => fx.persist(self.memory.clone()),
+            None => fx.persist(self.state.clone()),
         }
     }
 
     fn accept(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
-        if let Some(accepted) = self.memory.accepted
-            && self.rules.rule == Rule::VoteOnce
+        if let Some(accepted) = self.state.accepted
+            && self.config.rule == Strategy::VoteOnce
         {
-            return fx.ignored(Reason::Accepted(accepted));
+            return fx.ignored(Reason::AlreadyAccepted(accepted));
         }
-        self.memory.accepted = Some(value);
-        fx.persist(self.memory.clone());
-        fx.output(Notice::Voted { ballot: NO_BALLOT, value });
+        self.state.accepted = Some(value);
+        fx.persist(self.state.clone());
+        fx.output(ConsensusEvent::Voted { ballot: NO_BALLOT, value });
         fx.send_all(cx.everyone(), &Message::Accepted(value));
     }
 
     fn on_accepted(&mut self, cx: Context, from: ProcessId, value: Value, fx: &mut Effects<Self>) {
-        if let Some(decided) = self.memory.decided {
-            return fx.ignored(Reason::Decided(decided));
+        if let Some(decided) = self.state.decided {
+            return fx.ignored(Reason::AlreadyDecided(decided));
         }
-        let voters = self.memory.votes.entry(value).or_default();
+        let voters = self.state.votes.entry(value).or_default();
         if !voters.insert(from) {
-            return fx.ignored(Reason::Heard(from));
+            return fx.ignored(Reason::AlreadyReceived(from));
         }
         let voters = *voters;
-        match voters.len() >= self.rules.rule.quorum(value, cx.processes) {
+        match voters.len() >= self.config.rule.quorum(value, cx.processes) {
             true => self.announce(cx, value, voters, fx),
-            false => fx.persist(self.memory.clone()),
+            false => fx.persist(self.state.clone()),
         }
     }
 
     /// Decides, and broadcasts the decision if this process decides for all.
     fn announce(&mut self, cx: Context, value: Value, voters: ProcessSet, fx: &mut Effects<Self>) {
         self.decide(value, voters, fx);
-        if self.leads(cx) {
+        if self.decides_for_all(cx) {
             fx.send_all(cx.others(), &Message::Decision(value));
         }
     }
 
     /// True if this process decides for all.
-    fn leads(&self, cx: Context) -> bool {
-        match self.rules.rule {
-            Rule::GiveWay => true,
-            rule => cx.me == APPOINTED && (rule == Rule::Appointed || rule.commits()),
+    fn decides_for_all(&self, cx: Context) -> bool {
+        match self.config.rule {
+            Strategy::GiveWay => true,
+            rule => {
+                cx.me == APPOINTED && (rule == Strategy::Appointed || rule.is_two_phase_commit())
+            }
         }
     }
 
     /// Persists the decision together with its evidence, so that a crash keeps both or neither.
     fn decide(&mut self, value: Value, voters: ProcessSet, fx: &mut Effects<Self>) {
-        if let Some(decided) = self.memory.decided {
-            return fx.ignored(Reason::Decided(decided));
+        if let Some(decided) = self.state.decided {
+            return fx.ignored(Reason::AlreadyDecided(decided));
         }
-        self.memory.decided = Some(value);
-        fx.persist(self.memory.clone());
-        fx.output(Notice::Decided { value, ballot: NO_BALLOT, voters });
+        self.state.decided = Some(value);
+        fx.persist(self.state.clone());
+        fx.output(ConsensusEvent::Decided { value, ballot: NO_BALLOT, voters });
     }
 
     /// Resends the proposal, the vote or the appointed process's decision.
-    fn repeat(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let commits = self.rules.rule.commits();
-        let Memory { proposed, accepted, decided, .. } = self.memory;
+    fn resend(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        let commits = self.config.rule.is_two_phase_commit();
+        let Disk { proposed, accepted, decided, .. } = self.state;
         let is_silent = proposed.is_none() || commits && cx.me != APPOINTED;
         match decided {
-            Some(value) if self.leads(cx) => {
+            Some(value) if self.decides_for_all(cx) => {
                 return fx.send_all(cx.others(), &Message::Decision(value));
             }
-            _ if is_silent && accepted.is_none() => fx.ignored(Reason::NothingToSay),
+            _ if is_silent && accepted.is_none() => fx.ignored(Reason::NothingToSend),
             _ => {}
         }
         if let Some(value) = proposed {
-            self.pursue(cx, value, fx);
+            self.send_proposal(cx, value, fx);
         }
-        if let Some(value) = accepted.filter(|_| self.rules.rule.votes()) {
+        if let Some(value) = accepted.filter(|_| self.config.rule.uses_votes()) {
             let counts = |p: &ProcessId| !commits || *p == APPOINTED;
             fx.send_all(cx.everyone().filter(counts), &Message::Accepted(value));
         }
     }
 }
 
-impl Process for Novice {
+impl Process for NaiveProcess {
     type Message = Message;
     type Timer = Timer;
-    type Stable = Memory;
+    type Stable = Disk;
     type Input = Input;
     type Output = Output;
     type Reason = Reason;
 
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        if let Some(value) = self.rules.proposal {
+        if let Some(value) = self.config.proposal {
             self.propose(cx, value, fx);
         }
     }
@@ -344,20 +350,20 @@ impl Process for Novice {
     fn input(&mut self, cx: Context, input: &Input, fx: &mut Effects<Self>) {
         match *input {
             Input::Propose(value) => self.propose(cx, value, fx),
-            Input::Repeat => self.repeat(cx, fx),
+            Input::Resend => self.resend(cx, fx),
         }
     }
 
     fn rebooted(&self) -> Self {
-        Self::new(self.rules)
+        Self::new(self.config)
     }
 
-    fn recover(&mut self, cx: Context, memory: &Memory, fx: &mut Effects<Self>) {
-        self.memory = memory.clone();
-        match (self.memory.proposed, self.rules.proposal) {
+    fn recover(&mut self, cx: Context, state: &Disk, fx: &mut Effects<Self>) {
+        self.state = state.clone();
+        match (self.state.proposed, self.config.proposal) {
             (None, Some(value)) => self.propose(cx, value, fx),
-            (None, None) if self.memory.accepted.is_none() => {}
-            _ => self.repeat(cx, fx),
+            (None, None) if self.state.accepted.is_none() => {}
+            _ => self.resend(cx, fx),
         }
     }
 }

@@ -1,33 +1,38 @@
 //! Built-in scenarios: one that shows the flaw of each naive algorithm, and a few that succeed.
 
 use super::Attempts;
-use bivalent_engine::check::Status::{self, Holds, Impossible, Pending, Violated};
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const WELL: Phrase = phrase!("It often goes well", "多数时候没事");
+const SUCCEEDS: Phrase = phrase!("It often goes well", "多数时候没事");
 const BLOCKED: Phrase = phrase!("Nobody decides", "谁也做不出决定");
-const SPLIT: Phrase = phrase!("Two decisions", "两个不同的决定");
-const INVENTED: Phrase = phrase!("Nobody proposed it", "没有人提出过的值");
+const DISAGREEMENT: Phrase = phrase!("Two decisions", "两个不同的决定");
+const INVALID_DECISION: Phrase = phrase!("Nobody proposed it", "没有人提出过的值");
 
-fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
-    Attempts.arranged(set, acts, at)
+fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
+    Attempts.scripted_scenario(set, interventions, at)
 }
 
 /// Returns the expected statuses of agreement, validity and termination. Integrity always holds.
-fn expect(lanes: [Status; 3]) -> Vec<(&'static str, Status)> {
+fn expect(statuses: [VerdictStatus; 3]) -> Vec<(&'static str, VerdictStatus)> {
     let names = ["agreement", "validity", "termination"];
-    names.into_iter().zip(lanes).chain([("integrity", Holds)]).collect()
+    names.into_iter().zip(statuses).chain([("integrity", Holds)]).collect()
 }
 
-pub fn all() -> Vec<BuiltIn> {
-    well().into_iter().chain(blocked()).chain(split()).chain(invented()).collect()
+pub fn all() -> Vec<BuiltInScenario> {
+    successful()
+        .into_iter()
+        .chain(blocked())
+        .chain(disagreeing())
+        .chain(invalid_decisions())
+        .collect()
 }
 
-fn well() -> Vec<BuiltIn> {
+fn successful() -> Vec<BuiltInScenario> {
     let one = |name, title, about, scenario| {
-        BuiltIn::new(name, title, about, WELL, scenario, expect([Holds, Holds, Holds]))
+        BuiltInScenario::new(name, title, about, SUCCEEDS, scenario, expect([Holds, Holds, Holds]))
     };
     vec![
         one(
@@ -92,9 +97,16 @@ fn well() -> Vec<BuiltIn> {
     ]
 }
 
-fn blocked() -> Vec<BuiltIn> {
+fn blocked() -> Vec<BuiltInScenario> {
     let one = |name, title, about, scenario, termination| {
-        BuiltIn::new(name, title, about, BLOCKED, scenario, expect([Holds, Holds, termination]))
+        BuiltInScenario::new(
+            name,
+            title,
+            about,
+            BLOCKED,
+            scenario,
+            expect([Holds, Holds, termination]),
+        )
     };
     let stop = ("crashes", "stop");
     vec![
@@ -166,7 +178,7 @@ fn blocked() -> Vec<BuiltIn> {
             ),
             Impossible,
         ),
-        BuiltIn {
+        BuiltInScenario {
             control: Some(scenario(&[("n", "3"), ("rule", "two-phase"), stop], "", 8)),
             ..one(
                 "silent-coordinator",
@@ -182,9 +194,16 @@ fn blocked() -> Vec<BuiltIn> {
     ]
 }
 
-fn split() -> Vec<BuiltIn> {
+fn disagreeing() -> Vec<BuiltInScenario> {
     let one = |name, title, about, scenario| {
-        BuiltIn::new(name, title, about, SPLIT, scenario, expect([Violated, Holds, Holds]))
+        BuiltInScenario::new(
+            name,
+            title,
+            about,
+            DISAGREEMENT,
+            scenario,
+            expect([Violated, Holds, Holds]),
+        )
     };
     vec![
         one(
@@ -237,7 +256,7 @@ fn split() -> Vec<BuiltIn> {
             ),
             scenario(&[("n", "3"), ("rule", "vote-again"), ("proposers", "2")], "", 24),
         ),
-        BuiltIn {
+        BuiltInScenario {
             control: Some(late_vote("two-phase")),
             ..one(
                 "majority-commits",
@@ -257,9 +276,16 @@ fn late_vote(rule: &str) -> Scenario {
     scenario(&[("n", "3"), ("rule", rule), ("proposers", "2")], "4:delay.2-1.300", 9)
 }
 
-fn invented() -> Vec<BuiltIn> {
+fn invalid_decisions() -> Vec<BuiltInScenario> {
     let one = |name, title, about, scenario| {
-        BuiltIn::new(name, title, about, INVENTED, scenario, expect([Holds, Violated, Holds]))
+        BuiltInScenario::new(
+            name,
+            title,
+            about,
+            INVALID_DECISION,
+            scenario,
+            expect([Holds, Violated, Holds]),
+        )
     };
     vec![
         one(

@@ -1,9 +1,9 @@
 //! Unit tests for each naive consensus strategy.
 
 use super::Attempts;
-use super::messages::{Input, Memory, Message, Reason};
-use super::process::{ABORT, COMMIT, CONSTANT, Novice};
-use bivalent_engine::check::{Notice, Value};
+use super::messages::{Disk, Input, Message, Reason};
+use super::process::{ABORT, COMMIT, CONSTANT, NaiveProcess};
+use bivalent_engine::check::{ConsensusEvent, Value};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Context, Effect, Effects, Process, ProcessId};
 
@@ -12,19 +12,19 @@ fn cx() -> Context {
     Context::in_test(ME, 3)
 }
 
-fn novice(set: &[(&str, &str)]) -> Novice {
-    let mut scenario = Attempts.plain();
+fn naive_process(set: &[(&str, &str)]) -> NaiveProcess {
+    let mut scenario = Attempts.default_scenario();
     for (name, value) in set {
         scenario.set(name, value).expect("these can be set");
     }
     Attempts.process(ME, 3, &scenario.settings)
 }
 
-fn effects(list: &[Effect<Novice>]) -> (Vec<Value>, Vec<Message>, Vec<Reason>) {
+fn effects(list: &[Effect<NaiveProcess>]) -> (Vec<Value>, Vec<Message>, Vec<Reason>) {
     let (mut decided, mut sent, mut ignored) = (Vec::new(), Vec::new(), Vec::new());
     for effect in list {
         match effect {
-            Effect::Output(Notice::Decided { value, .. }) => decided.push(*value),
+            Effect::Output(ConsensusEvent::Decided { value, .. }) => decided.push(*value),
             Effect::Send { message, .. } => sent.push(*message),
             Effect::Ignored(reason) => ignored.push(*reason),
             _ => {}
@@ -35,7 +35,7 @@ fn effects(list: &[Effect<Novice>]) -> (Vec<Value>, Vec<Message>, Vec<Reason>) {
 
 /// Starts a process, delivers the (sender, value) pairs in `heard`, and returns its decision.
 fn decides(set: &[(&str, &str)], heard: &[(u32, u32)]) -> Option<Value> {
-    let mut process = novice(set);
+    let mut process = naive_process(set);
     let mut fx = Effects::default();
     process.start(cx(), &mut fx);
     for (from, value) in heard {
@@ -47,7 +47,7 @@ fn decides(set: &[(&str, &str)], heard: &[(u32, u32)]) -> Option<Value> {
 }
 
 #[test]
-fn who_does_not_ask_decides_at_once() {
+fn own_constant_and_first_decide_without_a_quorum() {
     assert_eq!(decides(&[("rule", "own")], &[]), Some(Value(2)));
     assert_eq!(decides(&[("rule", "constant")], &[]), Some(CONSTANT));
     assert_eq!(decides(&[("rule", "first")], &[]), None);
@@ -55,7 +55,7 @@ fn who_does_not_ask_decides_at_once() {
 }
 
 #[test]
-fn who_waits_picks_when_enough_values_are_there_and_counts_each_process_once() {
+fn waiting_strategies_pick_after_enough_distinct_senders() {
     let all = |pick: &str, heard: &[(u32, u32)]| decides(&[("rule", "all"), ("pick", pick)], heard);
     assert_eq!(all("lowest", &[(1, 2), (2, 3), (2, 3)]), None);
     assert_eq!(all("lowest", &[(1, 2), (2, 3), (0, 1)]), Some(Value(1)));
@@ -70,9 +70,9 @@ fn who_waits_picks_when_enough_values_are_there_and_counts_each_process_once() {
 }
 
 #[test]
-fn an_acceptor_votes_once_or_for_whatever_comes() {
+fn acceptor_accepts_a_second_value_only_with_vote_again() {
     for (rule, again) in [("vote-once", false), ("vote-again", true)] {
-        let mut process = novice(&[("rule", rule)]);
+        let mut process = naive_process(&[("rule", rule)]);
         let mut hear = |value| {
             let mut fx = Effects::default();
             process.receive(cx(), ProcessId(0), &Message::Value(Value(value)), &mut fx);
@@ -82,28 +82,28 @@ fn an_acceptor_votes_once_or_for_whatever_comes() {
         assert_eq!(hear(1), (vec![Message::Accepted(Value(1)); 3], vec![]));
         let second = match again {
             true => (vec![Message::Accepted(Value(2)); 3], vec![]),
-            false => (vec![], vec![Reason::Accepted(Value(1))]),
+            false => (vec![], vec![Reason::AlreadyAccepted(Value(1))]),
         };
         assert_eq!(hear(2), second, "{rule}");
     }
 }
 
 #[test]
-fn what_a_majority_accepted_is_decided_and_each_voter_counts_once() {
-    let mut process = novice(&[("rule", "vote-once")]);
-    let mut told = |from| {
+fn decision_needs_a_majority_of_distinct_voters() {
+    let mut process = naive_process(&[("rule", "vote-once")]);
+    let mut receive_vote = |from| {
         let mut fx = Effects::default();
         process.receive(cx(), ProcessId(from), &Message::Accepted(Value(1)), &mut fx);
         effects(fx.list())
     };
-    assert_eq!(told(0), (vec![], vec![], vec![]));
-    assert_eq!(told(0), (vec![], vec![], vec![Reason::Heard(ProcessId(0))]));
-    assert_eq!(told(2), (vec![Value(1)], vec![], vec![]));
+    assert_eq!(receive_vote(0), (vec![], vec![], vec![]));
+    assert_eq!(receive_vote(0), (vec![], vec![], vec![Reason::AlreadyReceived(ProcessId(0))]));
+    assert_eq!(receive_vote(2), (vec![Value(1)], vec![], vec![]));
 }
 
 #[test]
-fn who_gives_way_takes_over_what_it_hears_and_decides_when_that_is_its_own() {
-    let mut process = novice(&[("rule", "give-way")]);
+fn give_way_adopts_other_values_and_decides_on_its_own() {
+    let mut process = naive_process(&[("rule", "give-way")]);
     process.start(cx(), &mut Effects::default());
     let mut hear = |value| {
         let mut fx = Effects::default();
@@ -117,9 +117,9 @@ fn who_gives_way_takes_over_what_it_hears_and_decides_when_that_is_its_own() {
 }
 
 #[test]
-fn in_two_phase_commit_one_vote_against_aborts_and_all_votes_commit() {
+fn two_phase_commit_needs_unanimous_votes() {
     let coordinator = ProcessId(0);
-    let mut scenario = Attempts.plain();
+    let mut scenario = Attempts.default_scenario();
     scenario.set("rule", "two-phase").expect("there is this rule");
     let decides = |votes: &[(u32, u32)]| {
         let mut process = Attempts.process(coordinator, 3, &scenario.settings);
@@ -137,27 +137,27 @@ fn in_two_phase_commit_one_vote_against_aborts_and_all_votes_commit() {
 }
 
 #[test]
-fn who_voted_to_commit_waits_and_who_did_not_can_abort() {
-    let abort = |process: &mut Novice| {
+fn participant_can_abort_only_before_voting() {
+    let abort = |process: &mut NaiveProcess| {
         let mut fx = Effects::default();
         process.input(cx(), &Input::Propose(ABORT), &mut fx);
         effects(fx.list())
     };
-    let mut process = novice(&[("rule", "two-phase")]);
+    let mut process = naive_process(&[("rule", "two-phase")]);
     process.start(cx(), &mut Effects::default());
     assert_eq!(abort(&mut process.clone()).0, vec![ABORT]);
     process.receive(cx(), ProcessId(0), &Message::Value(COMMIT), &mut Effects::default());
-    assert_eq!(abort(&mut process), (vec![], vec![], vec![Reason::Proposed(COMMIT)]));
+    assert_eq!(abort(&mut process), (vec![], vec![], vec![Reason::AlreadyProposed(COMMIT)]));
 }
 
 #[test]
-fn a_process_comes_back_knowing_all_and_says_it_again() {
-    let mut process = novice(&[("rule", "vote-once")]);
+fn recovery_restores_state_and_resends_messages() {
+    let mut process = naive_process(&[("rule", "vote-once")]);
     let accepted = Some(Value(1));
-    let disk = Memory { proposed: Some(Value(2)), accepted, ..Memory::default() };
+    let disk = Disk { proposed: Some(Value(2)), accepted, ..Disk::default() };
     let mut fx = Effects::default();
     process.recover(cx(), &disk, &mut fx);
-    assert_eq!(process.memory, disk);
+    assert_eq!(process.state, disk);
     let (_, sent, _) = effects(fx.list());
     let twice = |message| vec![message; 3];
     let all = [twice(Message::Value(Value(2))), twice(Message::Accepted(Value(1)))].concat();

@@ -9,51 +9,51 @@ use std::collections::BTreeMap;
 pub enum Phase {
     /// Each process reports its value.
     #[default]
-    Reports,
+    Report,
     /// Each process votes for the value that a majority reported, if there is one.
-    Votes,
+    Vote,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Stage {
+pub struct RoundPhase {
     /// The round number, from 1.
     pub round: u32,
     pub phase: Phase,
 }
 
-impl Default for Stage {
+impl Default for RoundPhase {
     fn default() -> Self {
-        Self { round: 1, phase: Phase::Reports }
+        Self { round: 1, phase: Phase::Report }
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// The sender's report or vote in this round and phase. `None` is the paper's `?`.
-    Says(Stage, Option<Value>),
+    ReportOrVote(RoundPhase, Option<Value>),
     /// The sender has decided this value.
     Decided(Value),
     /// Requests a retransmission of the receiver's message for this round and phase.
-    Repeat(Stage),
+    Resend(RoundPhase),
     /// Reply to `Resend` from a process in a later round: that round, and the value that it
     /// reported there.
-    Ahead(u32, Value),
+    CatchUp(u32, Value),
 }
 
 /// The timer that requests missing messages again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Again;
+pub struct RetryTimer;
 
 /// The state of a process. All of it is persistent.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Memory {
+pub struct Disk {
     pub proposed: Option<Value>,
-    pub stage: Stage,
+    pub stage: RoundPhase,
     /// The value reported in the current round.
     pub value: Option<Value>,
     /// The messages received for the current and later phases, and the process's own messages in
     /// this round.
-    pub heard: BTreeMap<(Stage, ProcessId), Option<Value>>,
+    pub received: BTreeMap<(RoundPhase, ProcessId), Option<Value>>,
     pub decided: Option<Value>,
 }
 
@@ -65,9 +65,9 @@ pub enum Input {}
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// The process has already left this phase.
-    Over(Stage),
-    Heard(ProcessId),
-    Decided(Value),
+    Stale(RoundPhase),
+    AlreadyReceived(ProcessId),
+    AlreadyDecided(Value),
     /// The process has not reached this phase yet.
-    NotYet(Stage),
+    NotReached(RoundPhase),
 }

@@ -29,21 +29,21 @@ mod scenarios;
 mod tests;
 
 use crate::proposals::{self, MIXED, Proposal, SAME};
-use bivalent_engine::check::{Monitor, Notice, Value, consensus_monitors};
+use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, About, BuiltIn, Choice, Entry, Milestone, Parameter, Portrait, Protocol, Settings, Words,
-    named,
+    self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
-use messages::{Again, Memory, Message, Phase, Reason, Stage};
-use process::{Bug, Member, Rules, quorum};
+use messages::{Disk, Message, Phase, Reason, RetryTimer, RoundPhase};
+use process::{BenOrProcess, Bug, Config, quorum};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct BenOr;
 
-const BUGS: [Choice<Bug>; 5] = [
+const BUGS: [EnumOption<Bug>; 5] = [
     (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
     (
         Bug::NoCoin,
@@ -59,7 +59,7 @@ const BUGS: [Choice<Bug>; 5] = [
         ),
     ),
     (
-        Bug::OneIsEnough,
+        Bug::DecidesOnOneVote,
         "one-is-enough",
         phrase!("one vote is enough to decide", "一张票就足以做出决定"),
     ),
@@ -73,14 +73,14 @@ const BUGS: [Choice<Bug>; 5] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
-const PROPOSALS: [Choice<Proposal>; 3] =
+const PROPOSALS: [EnumOption<Proposal>; 3] =
     [MIXED, SAME, (|p| u32::from(p.0 == 0), "odd-one-out", phrase!("p0 alone 1", "只有 p0 为 1"))];
 
-const VALUES: Parameter = proposals::values(&named(PROPOSALS));
+const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "ben-or",
     title: phrase!("Ben-Or", "Ben-Or"),
     summary: phrase!(
@@ -98,7 +98,7 @@ pub const ABOUT: About = About {
         ("repeat", phrase!("ask again", "再次询问")),
         ("ahead", phrase!("ahead", "已领先")),
     ],
-    answers: false,
+    is_store: false,
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1983,
@@ -111,71 +111,80 @@ pub const ABOUT: About = About {
 };
 
 impl Protocol for BenOr {
-    type Process = Member;
+    type Process = BenOrProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, p: ProcessId, _: u32, settings: &Settings) -> Member {
+    fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> BenOrProcess {
         let proposal = Value(settings.choice(&VALUES, &PROPOSALS)(p));
-        Member::new(Rules { bug: settings.choice(&BUG, &BUGS), proposal })
+        BenOrProcess::new(Config { bug: settings.choice(&BUG, &BUGS), proposal })
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<BenOrProcess>>> {
         consensus_monitors()
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
-fn said(memory: &Memory, stage: Stage, language: Language) -> String {
+fn format_received(state: &Disk, stage: RoundPhase, language: Language) -> String {
     let one = |(p, said): (ProcessId, Option<Value>)| match said {
         Some(value) => format!("{p}: {value}"),
         None => say!(language, "{p}: none", "{p}：无"),
     };
-    memory.at(stage).map(one).collect::<Vec<_>>().join(", ")
+    state.received_in(stage).map(one).collect::<Vec<_>>().join(", ")
 }
 
-fn known(memory: &Memory, language: Language) -> Vec<Entry> {
-    let Stage { round, phase } = memory.stage;
+fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
+    let RoundPhase { round, phase } = state.stage;
     let heard = match phase {
-        Phase::Reports => phrase!("reports", "报告"),
-        Phase::Votes => phrase!("votes", "票"),
+        Phase::Report => phrase!("reports", "报告"),
+        Phase::Vote => phrase!("votes", "票"),
     };
     vec![
-        Entry::new(phrase!("proposes", "提出"), or_dash(memory.proposed)).marked(memory.proposed),
-        Entry::new(phrase!("round", "轮次"), round),
-        Entry::new(phrase!("value", "值"), or_dash(memory.value)).marked(memory.value),
-        Entry::new(heard, said(memory, memory.stage, language)),
-        Entry::new(phrase!("decided", "已决定"), or_dash(memory.decided)).marked(memory.decided),
+        StateEntry::new(phrase!("proposes", "提出"), or_dash(state.proposed))
+            .with_proposed_value(state.proposed),
+        StateEntry::new(phrase!("round", "轮次"), round),
+        StateEntry::new(phrase!("value", "值"), or_dash(state.value))
+            .with_proposed_value(state.value),
+        StateEntry::new(heard, format_received(state, state.stage, language)),
+        StateEntry::new(phrase!("decided", "已决定"), or_dash(state.decided))
+            .with_proposed_value(state.decided),
     ]
 }
 
-impl Words for BenOr {
-    fn portrait(&self, member: &Member, disk: &Memory, n: u32, language: Language) -> Portrait {
-        let memory = &member.memory;
-        let (title, mark) = match memory.stage.phase {
-            Phase::Reports => (phrase!("reports", "报告"), None),
-            Phase::Votes => {
-                let voted = memory.at(memory.stage).find_map(|(_, said)| said);
+impl ProtocolText for BenOr {
+    fn process_summary(
+        &self,
+        member: &BenOrProcess,
+        disk: &Disk,
+        n: u32,
+        language: Language,
+    ) -> ProcessSummary {
+        let state = &member.state;
+        let (title, mark) = match state.stage.phase {
+            Phase::Report => (phrase!("reports", "报告"), None),
+            Phase::Vote => {
+                let voted = state.received_in(state.stage).find_map(|(_, said)| said);
                 (phrase!("votes", "票"), voted)
             }
         };
-        let gathering = memory
-            .decided
-            .is_none()
-            .then(|| run::gathering(title, memory.heard_now().iter(), quorum(n), mark, language));
-        Portrait {
-            glance: vec![
-                Entry::new(phrase!("round", "轮次"), memory.stage.round),
-                Entry::new(phrase!("value", "值"), or_dash(memory.value)).marked(memory.value),
+        let gathering = state.decided.is_none().then(|| {
+            run::quorum_progress(title, state.current_senders().iter(), quorum(n), mark, language)
+        });
+        ProcessSummary {
+            highlights: vec![
+                StateEntry::new(phrase!("round", "轮次"), state.stage.round),
+                StateEntry::new(phrase!("value", "值"), or_dash(state.value))
+                    .with_proposed_value(state.value),
             ],
-            state: known(memory, language),
-            stable: known(disk, language),
-            gathering,
+            state: state_entries(state, language),
+            stable: state_entries(disk, language),
+            quorum: gathering,
             decided: disk.decided,
             clock: None,
         }
@@ -183,70 +192,76 @@ impl Words for BenOr {
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {
-            Message::Says(Stage { phase: Phase::Reports, .. }, _) => 0,
-            Message::Says(..) => 1,
+            Message::ReportOrVote(RoundPhase { phase: Phase::Report, .. }, _) => 0,
+            Message::ReportOrVote(..) => 1,
             Message::Decided(_) => 2,
-            Message::Repeat(_) => 3,
-            Message::Ahead(..) => 4,
+            Message::Resend(_) => 3,
+            Message::CatchUp(..) => 4,
         }
     }
 
-    fn message(&self, message: &Message, language: Language) -> String {
+    fn describe_message(&self, message: &Message, language: Language) -> String {
         match message {
-            Message::Says(Stage { round, .. }, Some(value)) | Message::Ahead(round, value) => {
+            Message::ReportOrVote(RoundPhase { round, .. }, Some(value))
+            | Message::CatchUp(round, value) => {
                 say!(language, "round {round}: {value}", "第 {round} 轮：{value}")
             }
-            Message::Says(Stage { round, .. }, None) => {
+            Message::ReportOrVote(RoundPhase { round, .. }, None) => {
                 say!(language, "round {round}: none", "第 {round} 轮：无")
             }
             Message::Decided(value) => value.to_string(),
-            Message::Repeat(Stage { round, .. }) => {
+            Message::Resend(RoundPhase { round, .. }) => {
                 say!(language, "round {round}", "第 {round} 轮")
             }
         }
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
         match message {
-            Message::Says(_, said) => *said,
-            Message::Decided(value) | Message::Ahead(_, value) => Some(*value),
-            Message::Repeat(_) => None,
+            Message::ReportOrVote(_, said) => *said,
+            Message::Decided(value) | Message::CatchUp(_, value) => Some(*value),
+            Message::Resend(_) => None,
         }
     }
 
-    fn timer(&self, _: Again) -> Phrase {
+    fn timer_title(&self, _: RetryTimer) -> Phrase {
         phrase!("asking again", "再次询问")
     }
 
-    fn choice(&self, p: ProcessId, side: u32, language: Language) -> String {
+    fn describe_choice(&self, p: ProcessId, side: u32, language: Language) -> String {
         say!(language, "{p}'s coin shows {side}", "{p} 抛出的硬币是 {side}")
     }
 
-    fn output(&self, _: ProcessId, notice: &Notice, language: Language) -> Option<String> {
-        Some(notice.told(language))
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        notice: &ConsensusEvent,
+        language: Language,
+    ) -> Option<String> {
+        Some(notice.describe(language))
     }
 
-    fn values(&self, notice: &Notice) -> (Option<Value>, Option<Value>) {
+    fn values(&self, notice: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
         notice.values()
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Over(Stage { round, phase: Phase::Reports }) => say!(
+            Reason::Stale(RoundPhase { round, phase: Phase::Report }) => say!(
                 language,
                 "it has enough reports of round {round}",
                 "第 {round} 轮的报告它已收够"
             ),
-            Reason::Over(Stage { round, .. }) => {
+            Reason::Stale(RoundPhase { round, .. }) => {
                 say!(language, "round {round} is over for it", "第 {round} 轮对它来说已经结束")
             }
-            Reason::Heard(p) => {
+            Reason::AlreadyReceived(p) => {
                 say!(language, "it has already heard this from {p}", "它已从 {p} 听到过这句话")
             }
-            Reason::Decided(value) => {
+            Reason::AlreadyDecided(value) => {
                 say!(language, "it has decided {value}", "它已决定 {value}")
             }
-            Reason::NotYet(Stage { round, .. }) => say!(
+            Reason::NotReached(RoundPhase { round, .. }) => say!(
                 language,
                 "it has not said anything yet at that point of round {round}",
                 "在第 {round} 轮的那个阶段，它还什么都没说"

@@ -1,9 +1,9 @@
 //! A process of Ben-Or's protocol, and the analysis of whether it can still decide.
 
-use super::messages::{Again, Input, Memory, Message, Phase, Reason, Stage};
+use super::messages::{Disk, Input, Message, Phase, Reason, RetryTimer, RoundPhase};
 use bivalent_engine::check::{
-    Ballot, Consensus, Missing, Notice, Obstacle, Prospect, Terms, Value, Wait, too_few_left,
-    under_way,
+    Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
+    ProgressObstacle, Value, WaitingFor, senders_in_transit, too_few_survivors,
 };
 use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
@@ -13,7 +13,7 @@ use bivalent_wire::words::Language;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The time that a process waits before it requests a retransmission.
-const PATIENCE: Time = Time::millis(400);
+const RETRY_TIMEOUT: Time = Time::millis(400);
 
 /// A placeholder: rounds have no leaders or ballots.
 const NO_BALLOT: Ballot = Ballot { round: 0, leader: ProcessId(0) };
@@ -25,7 +25,7 @@ pub enum Bug {
     /// Votes for the most frequent value received, even without a majority of all processes.
     Plurality,
     /// Decides on a single vote.
-    OneIsEnough,
+    DecidesOnOneVote,
     /// Flips a coin even after receiving a vote for a value.
     AlwaysFlips,
     /// Keeps its value instead of flipping a coin.
@@ -33,89 +33,101 @@ pub enum Bug {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub struct Config {
     pub bug: Bug,
     pub proposal: Value,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Member {
-    rules: Rules,
-    pub memory: Memory,
+pub struct BenOrProcess {
+    config: Config,
+    pub state: Disk,
     /// True while the process waits for the result of a coin flip.
     is_flipping: bool,
     /// The process that was last asked for a retransmission.
-    asked: ProcessId,
+    last_asked: ProcessId,
 }
 
 /// Returns t, the number of crashes tolerated among `n` processes: fewer than half.
-pub fn tolerated(n: u32) -> u32 {
+pub fn max_faults(n: u32) -> u32 {
     n.saturating_sub(1) / 2
 }
 
 /// Returns n - t, the number of messages that a process waits for in each phase.
 pub fn quorum(n: u32) -> u32 {
-    n - tolerated(n)
+    n - max_faults(n)
 }
 
-impl Memory {
+impl Disk {
     /// Returns the reports or votes received for `stage`, with their senders.
-    pub fn at(&self, stage: Stage) -> impl Iterator<Item = (ProcessId, Option<Value>)> {
-        self.heard.iter().filter(move |((of, _), _)| *of == stage).map(|((_, p), said)| (*p, *said))
+    pub fn received_in(
+        &self,
+        stage: RoundPhase,
+    ) -> impl Iterator<Item = (ProcessId, Option<Value>)> {
+        self.received
+            .iter()
+            .filter(move |((of, _), _)| *of == stage)
+            .map(|((_, p), said)| (*p, *said))
     }
 
-    pub fn heard_now(&self) -> ProcessSet {
-        self.at(self.stage).map(|(p, _)| p).collect()
+    pub fn current_senders(&self) -> ProcessSet {
+        self.received_in(self.stage).map(|(p, _)| p).collect()
     }
 }
 
-impl Member {
-    pub fn new(rules: Rules) -> Self {
-        Self { rules, memory: Memory::default(), is_flipping: false, asked: ProcessId(0) }
+impl BenOrProcess {
+    pub fn new(config: Config) -> Self {
+        Self { config, state: Disk::default(), is_flipping: false, last_asked: ProcessId(0) }
     }
 
     /// Enters `stage` and broadcasts this process's report or vote.
-    fn say(&mut self, cx: Context, stage: Stage, said: Option<Value>, fx: &mut Effects<Self>) {
-        let memory = &mut self.memory;
-        memory.stage = stage;
-        memory.heard.retain(|(of, p), _| *of >= stage || *p == cx.me && of.round == stage.round);
-        memory.heard.insert((stage, cx.me), said);
-        fx.send_all(cx.others(), &Message::Says(stage, said));
-        fx.set_timer(Again, PATIENCE, PATIENCE);
-        self.go_on(cx, fx);
+    fn enter_phase(
+        &mut self,
+        cx: Context,
+        stage: RoundPhase,
+        value: Option<Value>,
+        fx: &mut Effects<Self>,
+    ) {
+        let state = &mut self.state;
+        state.stage = stage;
+        state.received.retain(|(of, p), _| *of >= stage || *p == cx.me && of.round == stage.round);
+        state.received.insert((stage, cx.me), value);
+        fx.send_all(cx.others(), &Message::ReportOrVote(stage, value));
+        fx.set_timer(RetryTimer, RETRY_TIMEOUT, RETRY_TIMEOUT);
+        self.try_advance(cx, fx);
     }
 
     /// Advances to the next phase if a quorum of messages has arrived.
-    fn go_on(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let Stage { round, phase } = self.memory.stage;
+    fn try_advance(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        let RoundPhase { round, phase } = self.state.stage;
         let said: Vec<Option<Value>> =
-            self.memory.at(self.memory.stage).map(|(_, said)| said).collect();
+            self.state.received_in(self.state.stage).map(|(_, said)| said).collect();
         if self.is_flipping || (said.len() as u32) < quorum(cx.processes) {
             return;
         }
         let times = |value: Value| said.iter().filter(|said| **said == Some(value)).count() as u32;
         let most = said.iter().flatten().copied().max_by_key(|value| (times(*value), *value));
         match phase {
-            Phase::Reports => {
+            Phase::Report => {
                 let is_majority = |value: &Value| {
-                    2 * times(*value) > cx.processes || self.rules.bug == Bug::Plurality
+                    2 * times(*value) > cx.processes || self.config.bug == Bug::Plurality
                 };
-                let stage = Stage { round, phase: Phase::Votes };
-                self.say(cx, stage, most.filter(is_majority), fx);
+                let stage = RoundPhase { round, phase: Phase::Vote };
+                self.enter_phase(cx, stage, most.filter(is_majority), fx);
             }
-            Phase::Votes => {
-                let enough = match self.rules.bug {
-                    Bug::OneIsEnough => 1,
-                    _ => tolerated(cx.processes) + 1,
+            Phase::Vote => {
+                let enough = match self.config.bug {
+                    Bug::DecidesOnOneVote => 1,
+                    _ => max_faults(cx.processes) + 1,
                 };
                 match most {
                     Some(value) if times(value) >= enough => self.decide(cx, value, fx),
-                    Some(value) if self.rules.bug != Bug::AlwaysFlips => {
-                        self.begin(cx, round + 1, value, fx);
+                    Some(value) if self.config.bug != Bug::AlwaysFlips => {
+                        self.begin_round(cx, round + 1, value, fx);
                     }
-                    _ if self.rules.bug == Bug::NoCoin => {
-                        let own = self.memory.value.unwrap_or(self.rules.proposal);
-                        self.begin(cx, round + 1, own, fx);
+                    _ if self.config.bug == Bug::NoCoin => {
+                        let own = self.state.value.unwrap_or(self.config.proposal);
+                        self.begin_round(cx, round + 1, own, fx);
                     }
                     _ => {
                         self.is_flipping = true;
@@ -126,143 +138,156 @@ impl Member {
         }
     }
 
-    fn begin(&mut self, cx: Context, round: u32, value: Value, fx: &mut Effects<Self>) {
-        self.memory.value = Some(value);
-        self.say(cx, Stage { round, phase: Phase::Reports }, Some(value), fx);
+    fn begin_round(&mut self, cx: Context, round: u32, value: Value, fx: &mut Effects<Self>) {
+        self.state.value = Some(value);
+        self.enter_phase(cx, RoundPhase { round, phase: Phase::Report }, Some(value), fx);
     }
 
     fn decide(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
-        self.memory.decided = Some(value);
+        self.state.decided = Some(value);
         self.is_flipping = false;
-        fx.output(Notice::Decided { value, ballot: NO_BALLOT, voters: ProcessSet::default() });
+        fx.output(ConsensusEvent::Decided {
+            value,
+            ballot: NO_BALLOT,
+            voters: ProcessSet::default(),
+        });
         fx.send_all(cx.others(), &Message::Decided(value));
-        fx.cancel_timer(Again);
+        fx.cancel_timer(RetryTimer);
     }
 
     /// Requests a retransmission from one process whose message for this phase is missing, in
     /// round-robin order.
-    fn ask(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let heard = self.memory.heard_now();
-        let next = (1..=cx.processes).map(|more| ProcessId((self.asked.0 + more) % cx.processes));
+    fn request_resend(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        let heard = self.state.current_senders();
+        let next =
+            (1..=cx.processes).map(|more| ProcessId((self.last_asked.0 + more) % cx.processes));
         if let Some(silent) = next.into_iter().find(|p| !heard.contains(*p)) {
-            self.asked = silent;
-            fx.send(silent, Message::Repeat(self.memory.stage));
+            self.last_asked = silent;
+            fx.send(silent, Message::Resend(self.state.stage));
         }
-        fx.set_timer(Again, PATIENCE, PATIENCE);
+        fx.set_timer(RetryTimer, RETRY_TIMEOUT, RETRY_TIMEOUT);
     }
 
-    fn hear(
+    fn on_report_or_vote(
         &mut self,
         cx: Context,
-        (from, stage, said): (ProcessId, Stage, Option<Value>),
+        (from, stage, said): (ProcessId, RoundPhase, Option<Value>),
         fx: &mut Effects<Self>,
     ) {
-        if stage < self.memory.stage {
-            return fx.ignored(Reason::Over(stage));
+        if stage < self.state.stage {
+            return fx.ignored(Reason::Stale(stage));
         }
-        if self.memory.heard.contains_key(&(stage, from)) {
-            return fx.ignored(Reason::Heard(from));
+        if self.state.received.contains_key(&(stage, from)) {
+            return fx.ignored(Reason::AlreadyReceived(from));
         }
-        self.memory.heard.insert((stage, from), said);
-        self.go_on(cx, fx);
+        self.state.received.insert((stage, from), said);
+        self.try_advance(cx, fx);
     }
 
     /// Resends this process's message for `stage`. A requester that is a round or more behind gets
     /// the currently reported value instead. That is safe, because it equals any value decided in
     /// the meantime.
-    fn repeat(&self, cx: Context, (to, stage): (ProcessId, Stage), fx: &mut Effects<Self>) {
-        let Memory { stage: now, value, heard, .. } = &self.memory;
-        match (heard.get(&(stage, cx.me)), value) {
-            (Some(said), _) => fx.send(to, Message::Says(stage, *said)),
-            (None, Some(value)) if stage < *now => fx.send(to, Message::Ahead(now.round, *value)),
-            _ => fx.ignored(Reason::NotYet(stage)),
+    fn on_resend(&self, cx: Context, (to, stage): (ProcessId, RoundPhase), fx: &mut Effects<Self>) {
+        let Disk { stage: now, value, received, .. } = &self.state;
+        match (received.get(&(stage, cx.me)), value) {
+            (Some(said), _) => fx.send(to, Message::ReportOrVote(stage, *said)),
+            (None, Some(value)) if stage < *now => fx.send(to, Message::CatchUp(now.round, *value)),
+            _ => fx.ignored(Reason::NotReached(stage)),
         }
     }
 
     /// Persists the state before any message of this step is sent.
-    fn write(&self, fx: &mut Effects<Self>) {
-        fx.persist_first(self.memory.clone());
+    fn persist(&self, fx: &mut Effects<Self>) {
+        fx.persist_first(self.state.clone());
     }
 }
 
-impl Process for Member {
+impl Process for BenOrProcess {
     type Message = Message;
-    type Timer = Again;
-    type Stable = Memory;
+    type Timer = RetryTimer;
+    type Stable = Disk;
     type Input = Input;
-    type Output = Notice;
+    type Output = ConsensusEvent;
     type Reason = Reason;
 
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let value = self.rules.proposal;
-        self.memory.proposed = Some(value);
-        fx.output(Notice::Proposed(value));
-        self.begin(cx, 1, value, fx);
-        self.write(fx);
+        let value = self.config.proposal;
+        self.state.proposed = Some(value);
+        fx.output(ConsensusEvent::Proposed(value));
+        self.begin_round(cx, 1, value, fx);
+        self.persist(fx);
     }
 
     fn receive(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
-        match (*message, self.memory.decided) {
-            (Message::Repeat(_), Some(value)) => fx.send(from, Message::Decided(value)),
-            (Message::Repeat(stage), None) => self.repeat(cx, (from, stage), fx),
-            (_, Some(value)) => fx.ignored(Reason::Decided(value)),
-            (Message::Says(stage, said), None) => {
-                self.hear(cx, (from, stage, said), fx);
-                self.write(fx);
+        match (*message, self.state.decided) {
+            (Message::Resend(_), Some(value)) => fx.send(from, Message::Decided(value)),
+            (Message::Resend(stage), None) => self.on_resend(cx, (from, stage), fx),
+            (_, Some(value)) => fx.ignored(Reason::AlreadyDecided(value)),
+            (Message::ReportOrVote(stage, said), None) => {
+                self.on_report_or_vote(cx, (from, stage, said), fx);
+                self.persist(fx);
             }
-            (Message::Ahead(round, value), None) if round > self.memory.stage.round => {
+            (Message::CatchUp(round, value), None) if round > self.state.stage.round => {
                 self.is_flipping = false;
-                self.begin(cx, round, value, fx);
-                self.write(fx);
+                self.begin_round(cx, round, value, fx);
+                self.persist(fx);
             }
-            (Message::Ahead(round, _), None) => {
-                fx.ignored(Reason::Over(Stage { round, phase: Phase::Reports }));
+            (Message::CatchUp(round, _), None) => {
+                fx.ignored(Reason::Stale(RoundPhase { round, phase: Phase::Report }));
             }
             (Message::Decided(value), None) => {
                 self.decide(cx, value, fx);
-                self.write(fx);
+                self.persist(fx);
             }
         }
     }
 
-    fn timer(&mut self, cx: Context, _: Again, fx: &mut Effects<Self>) {
-        self.ask(cx, fx);
+    fn timer(&mut self, cx: Context, _: RetryTimer, fx: &mut Effects<Self>) {
+        self.request_resend(cx, fx);
     }
 
     /// Handles the result of the coin flip.
     fn chosen(&mut self, cx: Context, side: u32, fx: &mut Effects<Self>) {
         if self.is_flipping {
             self.is_flipping = false;
-            self.begin(cx, self.memory.stage.round + 1, Value(side), fx);
-            self.write(fx);
+            self.begin_round(cx, self.state.stage.round + 1, Value(side), fx);
+            self.persist(fx);
         }
     }
 
     fn rebooted(&self) -> Self {
-        Self::new(self.rules)
+        Self::new(self.config)
     }
 
-    fn recover(&mut self, cx: Context, memory: &Memory, fx: &mut Effects<Self>) {
-        self.memory = memory.clone();
-        match (self.memory.proposed, self.memory.decided) {
+    fn recover(&mut self, cx: Context, state: &Disk, fx: &mut Effects<Self>) {
+        self.state = state.clone();
+        match (self.state.proposed, self.state.decided) {
             (None, _) => self.start(cx, fx),
             (_, Some(_)) => {}
             _ => {
-                self.ask(cx, fx);
-                self.go_on(cx, fx);
-                self.write(fx);
+                self.request_resend(cx, fx);
+                self.try_advance(cx, fx);
+                self.persist(fx);
             }
         }
     }
 }
 
-fn memory(configuration: &dyn GlobalState<Member>, p: ProcessId) -> &Memory {
-    configuration.slot(p).known(|process| &process.memory)
+fn state_of(configuration: &dyn GlobalState<BenOrProcess>, p: ProcessId) -> &Disk {
+    configuration.state_of(p).persistent(|process| &process.state)
 }
 
 /// Returns the senders of the in-flight messages to `p` for `stage`.
-fn coming(configuration: &dyn GlobalState<Member>, p: ProcessId, stage: Stage) -> ProcessSet {
-    under_way(configuration, p, |it| matches!(it, Message::Says(of, _) if *of == stage))
+fn in_flight(
+    configuration: &dyn GlobalState<BenOrProcess>,
+    p: ProcessId,
+    stage: RoundPhase,
+) -> ProcessSet {
+    senders_in_transit(
+        configuration,
+        p,
+        |it| matches!(it, Message::ReportOrVote(of, _) if *of == stage),
+    )
 }
 
 /// True if `p` can still decide although the survivors alone are too few for a quorum.
@@ -272,67 +297,70 @@ fn coming(configuration: &dyn GlobalState<Member>, p: ProcessId, stage: Stage) -
 /// left a round answers only with its current round. The `forgetful` processes restart with wiped
 /// disks and may send any value.
 fn may_decide(
-    configuration: &dyn GlobalState<Member>,
+    configuration: &dyn GlobalState<BenOrProcess>,
     p: ProcessId,
     forgetful: ProcessSet,
 ) -> bool {
-    let (n, left, blank) = (configuration.processes(), configuration.left(), Memory::default());
-    let memory = |q: ProcessId| match forgetful.contains(q) {
+    let (n, left, blank) = (configuration.processes(), configuration.surviving(), Disk::default());
+    let state = |q: ProcessId| match forgetful.contains(q) {
         true => &blank,
-        false => memory(configuration, q),
+        false => state_of(configuration, q),
     };
-    let own = memory(p);
-    let is_told = || !under_way(configuration, p, |it| Member::outcome(it).is_some()).is_empty();
+    let own = state(p);
+    let is_told = || {
+        !senders_in_transit(configuration, p, |it| BenOrProcess::announced_decision(it).is_some())
+            .is_empty()
+    };
     if own.decided.is_some() || is_told() {
         return true;
     }
-    let enough = match configuration.slot(p).process.rules.bug {
-        Bug::OneIsEnough => 1,
-        _ => tolerated(n) + 1,
+    let enough = match configuration.state_of(p).process.config.bug {
+        Bug::DecidesOnOneVote => 1,
+        _ => max_faults(n) + 1,
     };
     let messages = || configuration.messages().map(|(_, it)| it).filter(|it| it.to == p);
-    let said = |stage: Stage| -> BTreeMap<ProcessId, Option<Value>> {
+    let said = |stage: RoundPhase| -> BTreeMap<ProcessId, Option<Value>> {
         let coming = messages().filter_map(|it| match *it.message {
-            Message::Says(of, said) if of == stage => Some((it.id.from, said)),
+            Message::ReportOrVote(of, said) if of == stage => Some((it.id.from, said)),
             _ => None,
         });
         let known = left.iter().filter_map(|q| {
             // A process can resend its old message before it loses its disk.
-            let said = self::memory(configuration, q).heard.get(&(stage, q))?;
+            let said = self::state_of(configuration, q).received.get(&(stage, q))?;
             Some((q, *said))
         });
-        own.at(stage).chain(coming).chain(known).collect()
+        own.received_in(stage).chain(coming).chain(known).collect()
     };
     // `p` polls the processes that it has not heard from, and those that have decided reply with
     // the decision.
-    let knows = |q: &ProcessId| *q != p && memory(*q).decided.is_some();
+    let knows = |q: &ProcessId| *q != p && state(*q).decided.is_some();
     let informed: ProcessSet = left.iter().filter(knows).collect();
     let ahead = messages().filter_map(|it| match *it.message {
-        Message::Ahead(round, _) => Some(round),
+        Message::CatchUp(round, _) => Some(round),
         _ => None,
     });
-    let others = left.iter().map(|q| memory(q).stage.round);
+    let others = left.iter().map(|q| state(q).stage.round);
     let ahead = ahead.chain(others).filter(|round| *round > own.stage.round);
-    let ahead = ahead.map(|round| Stage { round, phase: Phase::Reports });
+    let ahead = ahead.map(|round| RoundPhase { round, phase: Phase::Report });
     ahead.chain([own.stage]).any(|first| {
         let mut stage = first;
         loop {
-            if informed.iter().any(|q| !own.heard.contains_key(&(stage, q))) {
+            if informed.iter().any(|q| !own.received.contains_key(&(stage, q))) {
                 return true;
             }
-            let reports = Stage { phase: Phase::Reports, ..stage };
+            let reports = RoundPhase { phase: Phase::Report, ..stage };
             // A vote needs a quorum of reports, and after leaving a phase the others resend only
             // their own report.
             let reporters = left.iter().filter(|q| {
-                memory(*q).stage <= reports || memory(*q).heard.contains_key(&(reports, *q))
+                state(*q).stage <= reports || state(*q).received.contains_key(&(reports, *q))
             });
             let reporters: ProcessSet = reporters.collect();
             let can_vote = |q: ProcessId| {
-                let heard = memory(q).at(reports).map(|(of, _)| of).collect();
-                reporters.or(coming(configuration, q, reports)).or(heard).len() >= quorum(n)
+                let heard = state(q).received_in(reports).map(|(of, _)| of).collect();
+                reporters.or(in_flight(configuration, q, reports)).or(heard).len() >= quorum(n)
             };
             let is_free = |q: &ProcessId| {
-                let may_say = forgetful.contains(*q) || memory(*q).stage < stage;
+                let may_say = forgetful.contains(*q) || state(*q).stage < stage;
                 may_say && (stage == reports || can_vote(*q))
             };
             let mut said = said(stage);
@@ -351,43 +379,44 @@ fn may_decide(
                 votes + more >= enough as usize
             };
             stage = match stage.phase {
-                Phase::Votes if values(configuration).into_iter().any(can_win) => return true,
-                Phase::Votes => Stage { round: stage.round + 1, phase: Phase::Reports },
-                Phase::Reports => Stage { phase: Phase::Votes, ..stage },
+                Phase::Vote if values(configuration).into_iter().any(can_win) => return true,
+                Phase::Vote => RoundPhase { round: stage.round + 1, phase: Phase::Report },
+                Phase::Report => RoundPhase { phase: Phase::Vote, ..stage },
             };
         }
     })
 }
 
 /// Returns the values that can be reported: the proposals and both sides of the coin.
-fn values(configuration: &dyn GlobalState<Member>) -> BTreeSet<Value> {
-    let proposals = configuration.ids().map(|p| configuration.slot(p).process.rules.proposal);
+fn values(configuration: &dyn GlobalState<BenOrProcess>) -> BTreeSet<Value> {
+    let proposals = configuration.ids().map(|p| configuration.state_of(p).process.config.proposal);
     proposals.chain([Value(0), Value(1)]).collect()
 }
 
 /// True if a majority can have reported `value`, so that it can get votes. In the first round,
 /// every process reports its proposal, even after losing its disk.
 fn may_be_voted_for(
-    configuration: &dyn GlobalState<Member>,
+    configuration: &dyn GlobalState<BenOrProcess>,
     value: Value,
-    reports: Stage,
+    reports: RoundPhase,
     forgetful: ProcessSet,
 ) -> bool {
-    let left = configuration.left();
+    let left = configuration.surviving();
     let is_heard = |p: ProcessId| {
         let said = (reports, p);
-        let mut known = left.iter().filter_map(|q| memory(configuration, q).heard.get(&said));
+        let mut known = left.iter().filter_map(|q| state_of(configuration, q).received.get(&said));
         let mut messages = configuration.messages().map(|(_, it)| it);
         known.any(|said| *said == Some(value))
-            || messages
-                .any(|it| it.id.from == p && *it.message == Message::Says(reports, Some(value)))
+            || messages.any(|it| {
+                it.id.from == p && *it.message == Message::ReportOrVote(reports, Some(value))
+            })
     };
     let may_report = |p: &ProcessId| {
-        let is_free = forgetful.contains(*p) || memory(configuration, *p).stage < reports;
-        let proposal = configuration.slot(*p).process.rules.proposal;
+        let is_free = forgetful.contains(*p) || state_of(configuration, *p).stage < reports;
+        let proposal = configuration.state_of(*p).process.config.proposal;
         left.contains(*p) && is_free && (reports.round > 1 || proposal == value) || is_heard(*p)
     };
-    let is_plurality = configuration.slot(ProcessId(0)).process.rules.bug == Bug::Plurality;
+    let is_plurality = configuration.state_of(ProcessId(0)).process.config.bug == Bug::Plurality;
     is_plurality
         || 2 * configuration.ids().filter(may_report).count() as u32 > configuration.processes()
 }
@@ -396,70 +425,76 @@ fn may_be_voted_for(
 /// lose their disks (the deciding process may keep its own). A process that has already decided
 /// replies only when asked.
 fn may_any_decide(
-    configuration: &dyn GlobalState<Member>,
+    configuration: &dyn GlobalState<BenOrProcess>,
     p: ProcessId,
     forgetful: ProcessSet,
 ) -> bool {
     let will_tell = |q: &ProcessId| {
-        *q == p || forgetful.contains(*q) || memory(configuration, *q).decided.is_none()
+        *q == p || forgetful.contains(*q) || state_of(configuration, *q).decided.is_none()
     };
-    configuration.left().iter().filter(will_tell).any(|p| {
+    configuration.surviving().iter().filter(will_tell).any(|p| {
         let others = forgetful.without(ProcessSet::from_iter([p]));
         may_decide(configuration, p, forgetful) || may_decide(configuration, p, others)
     })
 }
 
-impl Consensus for Member {
-    const TERMS: Terms = Terms { outcome: phrase!("decided", "已决定"), ..Terms::BALLOTS };
+impl Consensus for BenOrProcess {
+    const TERMINOLOGY: ConsensusTerminology = ConsensusTerminology {
+        outcome: phrase!("decided", "已决定"),
+        ..ConsensusTerminology::BALLOTS
+    };
 
-    fn notice(output: &Notice) -> Option<Notice> {
+    fn consensus_event(output: &ConsensusEvent) -> Option<ConsensusEvent> {
         Some(*output)
     }
 
-    fn outcome(message: &Message) -> Option<Value> {
+    fn announced_decision(message: &Message) -> Option<Value> {
         if let Message::Decided(value) = message { Some(*value) } else { None }
     }
 
-    fn decision(slot: LocalState<'_, Self>) -> Option<Value> {
-        slot.stable.decided
+    fn decision(local_state: LocalState<'_, Self>) -> Option<Value> {
+        local_state.stable.decided
     }
 
-    fn proposal(slot: LocalState<'_, Self>) -> Option<Value> {
-        slot.stable.proposed
+    fn proposal(local_state: LocalState<'_, Self>) -> Option<Value> {
+        local_state.stable.proposed
     }
 
-    fn missing(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Missing {
-        let is_few = configuration.left().len() < quorum(configuration.processes());
+    fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
+        let is_few = configuration.surviving().len() < quorum(configuration.processes());
         let nobody = ProcessSet::default();
         if is_few && !may_decide(configuration, p, nobody) {
             let can = |q: &ProcessId| {
-                memory(configuration, *q).decided.is_none() && may_decide(configuration, *q, nobody)
+                state_of(configuration, *q).decided.is_none()
+                    && may_decide(configuration, *q, nobody)
             };
-            return Missing::Outcome(configuration.left().iter().filter(can).collect());
+            return WaitingFor::Decision(configuration.surviving().iter().filter(can).collect());
         }
-        if configuration.slot(p).process.is_flipping {
-            return Missing::Coin;
+        if configuration.state_of(p).process.is_flipping {
+            return WaitingFor::Coin;
         }
-        let Memory { stage, .. } = memory(configuration, p);
-        let heard = memory(configuration, p).heard_now();
+        let Disk { stage, .. } = state_of(configuration, p);
+        let heard = state_of(configuration, p).current_senders();
         let need = quorum(configuration.processes()).saturating_sub(heard.len()).max(1);
-        let sent = coming(configuration, p, *stage).without(heard);
+        let sent = in_flight(configuration, p, *stage).without(heard);
         // It polls the processes that it has not heard from, in turn.
-        let asked = configuration.left().without(heard);
-        let knows = |q: &ProcessId| memory(configuration, *q).decided.is_some();
+        let asked = configuration.surviving().without(heard);
+        let knows = |q: &ProcessId| state_of(configuration, *q).decided.is_some();
         let informed: ProcessSet = asked.iter().filter(knows).collect();
         let from = asked.or(sent);
-        let is_behind = |q| memory(configuration, q).stage.round > stage.round;
+        let is_behind = |q| state_of(configuration, q).stage.round > stage.round;
         let kind = match stage.phase {
             // They reply with `CatchUp`.
             _ if asked.without(sent).iter().any(is_behind) => phrase!("message", "条消息"),
-            Phase::Reports => phrase!("report", "个报告"),
-            Phase::Votes => phrase!("vote", "张票"),
+            Phase::Report => phrase!("report", "个报告"),
+            Phase::Vote => phrase!("vote", "张票"),
         };
         match from.len() >= need {
-            _ if sent.len() < need && !informed.is_empty() => Missing::Outcome(informed),
-            true => Missing::Answers(Wait { sent, ..Wait::new(p, kind, need, from) }),
-            false => Missing::Outcome(informed),
+            _ if sent.len() < need && !informed.is_empty() => WaitingFor::Decision(informed),
+            true => {
+                WaitingFor::Messages(MessageWait { sent, ..MessageWait::new(p, kind, need, from) })
+            }
+            false => WaitingFor::Decision(informed),
         }
     }
 
@@ -469,20 +504,20 @@ impl Consensus for Member {
 
     /// With a quorum of survivors, the coins can agree. With fewer, in-flight messages may still
     /// suffice.
-    fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Prospect {
-        let left = configuration.left();
+    fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
+        let left = configuration.surviving();
         let is_enough = left.len() >= quorum(configuration.processes());
         if is_enough || may_any_decide(configuration, p, ProcessSet::default()) {
-            return Prospect::Open;
+            return DecisionProspect::Possible;
         }
         // A process that loses its disk may use messages that it would otherwise ignore as stale.
         match may_any_decide(configuration, p, left) {
-            true => Prospect::IfForgotten,
-            false => Prospect::Closed,
+            true => DecisionProspect::IfStorageLost,
+            false => DecisionProspect::Impossible,
         }
     }
 
-    fn helps_to_forget(
+    fn can_decide_after_storage_loss(
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
         who: ProcessSet,
@@ -492,14 +527,14 @@ impl Consensus for Member {
 
     fn is_sound(configuration: &dyn GlobalState<Self>) -> bool {
         let is_sound = |bug| matches!(bug, Bug::None | Bug::NoCoin);
-        configuration.ids().all(|p| is_sound(configuration.slot(p).process.rules.bug))
+        configuration.ids().all(|p| is_sound(configuration.state_of(p).process.config.bug))
     }
 
     fn obstacle(
         configuration: &dyn GlobalState<Self>,
         _: ProcessId,
         language: Language,
-    ) -> Obstacle {
-        too_few_left(configuration, quorum(configuration.processes()), language)
+    ) -> ProgressObstacle {
+        too_few_survivors(configuration, quorum(configuration.processes()), language)
     }
 }

@@ -2,27 +2,28 @@
 //! bug.
 
 use super::BenOr;
-use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const COINS: Phrase = phrase!("Coins decide", "硬币来决定");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
-fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
-    BenOr.arranged(set, acts, at)
+fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
+    BenOr.scripted_scenario(set, interventions, at)
 }
 
 /// A run in which p0 and p2 always hear from each other last, so that no process sees two equal
 /// reports unless coin flips produce them.
 fn slow_link(bug: &str, at: u32) -> Scenario {
-    let acts = "1:delay.0-2.60;delay.2-1.60;slow.0-2.60;slow.2-0.60";
-    scenario(&[("n", "3"), ("bug", bug)], acts, at)
+    let interventions = "1:delay.0-2.60;delay.2-1.60;slow.0-2.60;slow.2-0.60";
+    scenario(&[("n", "3"), ("bug", bug)], interventions, at)
 }
 
-pub fn all() -> Vec<BuiltIn> {
-    let one = BuiltIn::judged_by(&["agreement", "validity", "termination", "integrity"]);
+pub fn all() -> Vec<BuiltInScenario> {
+    let one =
+        BuiltInScenario::with_properties(&["agreement", "validity", "termination", "integrity"]);
     vec![
         one(
             "coins",
@@ -69,7 +70,7 @@ pub fn all() -> Vec<BuiltIn> {
             scenario(&[("crashes", "stop")], "3:crash.4;9:crash.3;12:crash.2", 100),
             [Holds, Holds, Impossible],
         ),
-        BuiltIn {
+        BuiltInScenario {
             control: Some(slow_link("none", 200)),
             ..one(
                 "no-coin",

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 /// coordinator, or 0 for the initial value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Estimate {
-    pub since: u32,
+    pub timestamp: u32,
     pub value: Value,
 }
 
@@ -25,37 +25,37 @@ pub enum Message {
     /// Phase 4: the decided value.
     Decide(Value),
     /// A heartbeat with the sender's current round.
-    Here(u32),
+    Heartbeat(u32),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// Retransmits unanswered messages and sends heartbeats.
-    Again,
+    Retransmit,
     /// The failure detector's timeout for the coordinator.
-    Silence,
+    Suspicion,
 }
 
 /// The progress of a process within its current round.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Task {
+pub enum RoundState {
     /// Waiting for the coordinator's proposal.
     #[default]
-    Waits,
+    AwaitingProposal,
     /// The coordinator is waiting for estimates.
-    Collects,
+    CollectingEstimates,
     /// The coordinator has proposed its estimate and is waiting for replies.
-    Asks { acks: ProcessSet, nacks: ProcessSet },
+    AwaitingAcks { acks: ProcessSet, nacks: ProcessSet },
 }
 
 /// The persistent state of a process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Memory {
+pub struct Disk {
     pub proposed: Option<Value>,
     pub estimate: Option<Estimate>,
     /// The current round, from 1.
     pub round: u32,
-    pub task: Task,
+    pub round_state: RoundState,
     /// The estimates received for the current and later rounds, by (round, sender).
     pub estimates: BTreeMap<(u32, ProcessId), Estimate>,
     /// The proposals received for future rounds.
@@ -74,10 +74,10 @@ pub enum Input {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// The process has already left this round.
-    Over(u32),
-    Decided(Value),
+    StaleRound(u32),
+    AlreadyDecided(Value),
     /// The message is a duplicate, or a majority has already replied.
-    NotNeeded,
+    Redundant,
     /// The target is already suspected, or is the process itself.
     CannotSuspect(ProcessId),
 }

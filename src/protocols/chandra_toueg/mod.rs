@@ -30,22 +30,22 @@ mod scenarios;
 mod tests;
 
 use crate::proposals::{self, DISTINCT, Proposal, SAME};
-use bivalent_engine::check::{Monitor, Notice, Value, consensus_monitors};
+use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait,
-    Protocol, Settings, Words, named,
+    self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use bivalent_wire::{Gathering, Group};
+use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
-use messages::{Estimate, Input, Memory, Message, Reason, Task, Timer};
-use process::{Bug, Member, Rules, coordinator, majority};
+use messages::{Disk, Estimate, Input, Message, Reason, RoundState, Timer};
+use process::{Bug, ChandraTouegProcess, Config, coordinator, majority};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ChandraToueg;
 
-const BUGS: [Choice<Bug>; 4] = [
+const BUGS: [EnumOption<Bug>; 4] = [
     (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
     (
         Bug::OldestEstimate,
@@ -64,7 +64,7 @@ const BUGS: [Choice<Bug>; 4] = [
         ),
     ),
     (
-        Bug::NoStamp,
+        Bug::NoTimestamp,
         "no-stamp",
         phrase!(
             "nobody notes in which round an estimate was taken over",
@@ -73,13 +73,13 @@ const BUGS: [Choice<Bug>; 4] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
-const PROPOSALS: [Choice<Proposal>; 2] = [DISTINCT, SAME];
+const PROPOSALS: [EnumOption<Proposal>; 2] = [DISTINCT, SAME];
 
-const VALUES: Parameter = proposals::values(&named(PROPOSALS));
+const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
-const PATIENCE: Parameter = Parameter::number(
+const SUSPICION_TIMEOUT: Parameter = Parameter::number(
     "patience",
     phrase!("patience (ms)", "耐心（毫秒）"),
     phrase!(
@@ -89,9 +89,9 @@ const PATIENCE: Parameter = Parameter::number(
     (1, 10_000),
     500,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "chandra-toueg",
     title: phrase!("Chandra-Toueg", "Chandra-Toueg"),
     summary: phrase!(
@@ -100,8 +100,8 @@ pub const ABOUT: About = About {
     ),
     paper: "Chandra, Toueg, Unreliable Failure Detectors for Reliable \
         Distributed Systems, JACM 43(2), 1996",
-    parameters: &[VALUES, BUG, PATIENCE],
-    inputs: &[InputForm {
+    parameters: &[VALUES, BUG, SUSPICION_TIMEOUT],
+    inputs: &[InputSpec {
         name: "suspect",
         title: phrase!("suspect", "怀疑"),
         number: Some(phrase!("process", "进程")),
@@ -116,7 +116,7 @@ pub const ABOUT: About = About {
         ("decide", phrase!("decide", "已决定")),
         ("here", phrase!("heartbeat", "心跳")),
     ],
-    answers: false,
+    is_store: false,
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1996,
@@ -129,81 +129,95 @@ pub const ABOUT: About = About {
 };
 
 impl Protocol for ChandraToueg {
-    type Process = Member;
+    type Process = ChandraTouegProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, p: ProcessId, _: u32, settings: &Settings) -> Member {
+    fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> ChandraTouegProcess {
         let proposal = Value(settings.choice(&VALUES, &PROPOSALS)(p));
-        let (bug, patience) = (settings.choice(&BUG, &BUGS), settings.get(&PATIENCE));
-        Member::new(Rules { bug, proposal, patience })
+        let (bug, suspicion_timeout) =
+            (settings.choice(&BUG, &BUGS), settings.get(&SUSPICION_TIMEOUT));
+        ChandraTouegProcess::new(Config { bug, proposal, suspicion_timeout })
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<ChandraTouegProcess>>> {
         consensus_monitors()
     }
 
-    fn parse_input(&self, text: &str) -> Result<Input, BadInput> {
-        let (_, p) = InputForm::read(ABOUT.inputs, text)?;
+    fn parse_input(&self, text: &str) -> Result<Input, InputError> {
+        let (_, p) = InputSpec::parse(ABOUT.inputs, text)?;
         Ok(Input::Suspect(ProcessId(p)))
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
-fn known(memory: &Memory, language: Language) -> Vec<Entry> {
-    let since = memory.estimate.map(|estimate| match estimate.since {
+fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
+    let since = state.estimate.map(|estimate| match estimate.timestamp {
         0 => say!(language, "its own", "自己的"),
         round => say!(language, "from round {round}", "来自第 {round} 轮"),
     });
     vec![
-        Entry::new(phrase!("proposes", "提出"), or_dash(memory.proposed)).marked(memory.proposed),
-        Entry::new(phrase!("round", "轮次"), memory.round),
-        estimate(memory),
-        Entry::new(phrase!("taken over", "采纳自"), or_dash(since)),
-        Entry::new(phrase!("decided", "已决定"), or_dash(memory.decided)).marked(memory.decided),
+        StateEntry::new(phrase!("proposes", "提出"), or_dash(state.proposed))
+            .with_proposed_value(state.proposed),
+        StateEntry::new(phrase!("round", "轮次"), state.round),
+        estimate_entry(state),
+        StateEntry::new(phrase!("taken over", "采纳自"), or_dash(since)),
+        StateEntry::new(phrase!("decided", "已决定"), or_dash(state.decided))
+            .with_proposed_value(state.decided),
     ]
 }
 
-fn estimate(memory: &Memory) -> Entry {
-    let value = memory.estimate.map(|estimate| estimate.value);
-    Entry::new(phrase!("estimate", "估计值"), or_dash(value)).marked(value)
+fn estimate_entry(state: &Disk) -> StateEntry {
+    let value = state.estimate.map(|estimate| estimate.value);
+    StateEntry::new(phrase!("estimate", "估计值"), or_dash(value)).with_proposed_value(value)
 }
 
 /// Returns the coordinator's progress towards a majority of estimates or acks.
-fn gathering(memory: &Memory, n: u32, language: Language) -> Option<Gathering> {
-    let (title, have, mark) = match memory.task {
-        _ if memory.decided.is_some() => return None,
-        Task::Waits => return None,
-        Task::Collects => (phrase!("estimates", "估计值"), memory.collected(), None),
-        Task::Asks { acks, .. } => {
-            (phrase!("followers", "采纳者"), acks, memory.estimate.map(|estimate| estimate.value))
+fn quorum_progress(state: &Disk, n: u32, language: Language) -> Option<QuorumProgress> {
+    let (title, have, mark) = match state.round_state {
+        _ if state.decided.is_some() => return None,
+        RoundState::AwaitingProposal => return None,
+        RoundState::CollectingEstimates => {
+            (phrase!("estimates", "估计值"), state.estimate_senders(), None)
+        }
+        RoundState::AwaitingAcks { acks, .. } => {
+            (phrase!("followers", "采纳者"), acks, state.estimate.map(|estimate| estimate.value))
         }
     };
-    Some(run::gathering(title, have.iter(), majority(n), mark, language))
+    Some(run::quorum_progress(title, have.iter(), majority(n), mark, language))
 }
 
-impl Words for ChandraToueg {
-    fn portrait(&self, member: &Member, disk: &Memory, n: u32, language: Language) -> Portrait {
-        let memory = &member.memory;
+impl ProtocolText for ChandraToueg {
+    fn process_summary(
+        &self,
+        member: &ChandraTouegProcess,
+        disk: &Disk,
+        n: u32,
+        language: Language,
+    ) -> ProcessSummary {
+        let memory = &member.state;
         let suspects =
             (!member.suspects.is_empty()).then(|| list(language, member.suspects.iter()));
-        let suspects = suspects.map(|who| Entry::new(phrase!("suspects", "怀疑"), who));
-        let mut state = known(memory, language);
+        let suspects = suspects.map(|who| StateEntry::new(phrase!("suspects", "怀疑"), who));
+        let mut state = state_entries(memory, language);
         let leads = coordinator(memory.round, n);
-        state.insert(2, Entry::new(phrase!("coordinator", "协调者"), leads));
+        state.insert(2, StateEntry::new(phrase!("coordinator", "协调者"), leads));
         state.extend(suspects.clone());
-        state.push(Entry::new(phrase!("wrong suspicions", "误会次数"), member.mistakes));
-        let round = Entry::new(phrase!("round", "轮次"), memory.round);
-        Portrait {
-            glance: [round, estimate(memory)].into_iter().chain(suspects).collect(),
+        state.push(StateEntry::new(
+            phrase!("wrong suspicions", "误会次数"),
+            member.false_suspicions,
+        ));
+        let round = StateEntry::new(phrase!("round", "轮次"), memory.round);
+        ProcessSummary {
+            highlights: [round, estimate_entry(memory)].into_iter().chain(suspects).collect(),
             state,
-            stable: known(disk, language),
-            gathering: gathering(memory, n, language),
+            stable: state_entries(disk, language),
+            quorum: quorum_progress(memory, n, language),
             decided: disk.decided,
             clock: None,
         }
@@ -216,64 +230,71 @@ impl Words for ChandraToueg {
             Message::Ack(_) => 2,
             Message::Nack(_) => 3,
             Message::Decide(_) => 4,
-            Message::Here(_) => 5,
+            Message::Heartbeat(_) => 5,
         }
     }
 
-    fn message(&self, message: &Message, language: Language) -> String {
+    fn describe_message(&self, message: &Message, language: Language) -> String {
         match message {
-            Message::Estimate(round, Estimate { since: 0, value })
+            Message::Estimate(round, Estimate { timestamp: 0, value })
             | Message::Proposal(round, value) => {
                 say!(language, "round {round}: {value}", "第 {round} 轮：{value}")
             }
-            Message::Estimate(round, Estimate { since, value }) => say!(
+            Message::Estimate(round, Estimate { timestamp, value }) => say!(
                 language,
-                "round {round}: {value}, from round {since}",
-                "第 {round} 轮：{value}，来自第 {since} 轮"
+                "round {round}: {value}, from round {timestamp}",
+                "第 {round} 轮：{value}，来自第 {timestamp} 轮"
             ),
-            Message::Ack(round) | Message::Nack(round) | Message::Here(round) => {
+            Message::Ack(round) | Message::Nack(round) | Message::Heartbeat(round) => {
                 say!(language, "round {round}", "第 {round} 轮")
             }
             Message::Decide(value) => value.to_string(),
         }
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
         match message {
             Message::Estimate(_, Estimate { value, .. })
             | Message::Proposal(_, value)
             | Message::Decide(value) => Some(*value),
-            Message::Ack(_) | Message::Nack(_) | Message::Here(_) => None,
+            Message::Ack(_) | Message::Nack(_) | Message::Heartbeat(_) => None,
         }
     }
 
-    fn timer(&self, timer: Timer) -> Phrase {
+    fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
-            Timer::Again => phrase!("say it again", "再说一遍"),
-            Timer::Silence => phrase!("suspect the coordinator", "怀疑协调者"),
+            Timer::Retransmit => phrase!("say it again", "再说一遍"),
+            Timer::Suspicion => phrase!("suspect the coordinator", "怀疑协调者"),
         }
     }
 
-    fn input(&self, p: ProcessId, input: &Input, language: Language) -> String {
+    fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         let Input::Suspect(who) = input;
         say!(language, "{p} is to suspect {who}", "让 {p} 怀疑 {who}")
     }
 
-    fn output(&self, _: ProcessId, notice: &Notice, language: Language) -> Option<String> {
-        Some(notice.told(language))
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        notice: &ConsensusEvent,
+        language: Language,
+    ) -> Option<String> {
+        Some(notice.describe(language))
     }
 
-    fn values(&self, notice: &Notice) -> (Option<Value>, Option<Value>) {
+    fn values(&self, notice: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
         notice.values()
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Over(round) => {
+            Reason::StaleRound(round) => {
                 say!(language, "round {round} is over for it", "第 {round} 轮对它来说已经结束")
             }
-            Reason::Decided(value) => say!(language, "it has decided {value}", "它已决定 {value}"),
-            Reason::NotNeeded => {
+            Reason::AlreadyDecided(value) => {
+                say!(language, "it has decided {value}", "它已决定 {value}")
+            }
+            Reason::Redundant => {
                 say!(language, "it does not need this any more", "它已不需要这条消息")
             }
             Reason::CannotSuspect(p) => {

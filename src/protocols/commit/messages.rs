@@ -28,7 +28,7 @@ pub enum Message {
     /// The sender has logged the commit.
     Acknowledgement,
     /// Asks for the outcome (cooperative termination protocol).
-    Ask,
+    DecisionRequest,
 }
 
 /// The timer for all waits: for a prepare request, votes, the outcome or acknowledgements.
@@ -37,45 +37,45 @@ pub struct Timeout;
 
 /// The state of the transaction at one process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Stage {
+pub enum TransactionState {
     /// The process can still abort unilaterally.
     #[default]
     Working,
     /// The process has voted yes and is uncertain: it may neither commit nor abort on its own.
     Prepared,
-    Ended(Outcome),
+    Decided(Outcome),
 }
 
 /// The last record in a process's log, which is its persistent state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Record {
-    pub stage: Stage,
+pub struct LogRecord {
+    pub stage: TransactionState,
     /// True if an operator forced the outcome (a heuristic decision).
-    pub is_by_hand: bool,
+    pub is_heuristic: bool,
 }
 
 /// An operator's order to commit or abort.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct End(pub Outcome);
+pub struct OperatorDecision(pub Outcome);
 
 /// The reason for a unilateral abort.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Cause {
+pub enum AbortCause {
     VotedNo,
     Timeout,
     /// The process recovered from a crash and found no vote or decision in its log.
     EmptyLog,
     /// Another process asked for the outcome before this one had voted.
-    Asked,
+    DecisionRequested,
     Operator,
 }
 
 /// An output of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Notice {
+pub enum CommitOutput {
     VotedYes,
-    Aborts(Cause),
-    Decided(Record),
+    UnilateralAbort(AbortCause),
+    Decided(LogRecord),
     /// The announced outcome differs from this process's own, for example after a heuristic
     /// decision.
     Contradicted(Outcome),
@@ -84,14 +84,14 @@ pub enum Notice {
 /// The reason why a message, timeout or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    Decided(Outcome),
-    Counted,
+    AlreadyDecided(Outcome),
+    AlreadyCounted,
     /// The process has voted yes and does not know the outcome either.
     Uncertain,
     /// The coordinator is still collecting votes.
     Collecting,
     /// The process's outcome is an operator's heuristic decision, which does not bind the others.
-    ByHand,
+    HeuristicDecision,
     /// A process cannot commit before it has voted.
     NotPrepared,
 }

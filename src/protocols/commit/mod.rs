@@ -21,30 +21,33 @@
 
 pub mod messages;
 pub mod process;
-mod promises;
+mod properties;
 mod scenarios;
+mod termination;
 #[cfg(test)]
 mod tests;
-mod waiting;
 
 use bivalent_engine::check::{Monitor, Termination, Value};
 use bivalent_engine::run::{
-    self, About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait,
-    Protocol, Settings, Words, named,
+    self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::{ProcessId, ProcessSet};
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use messages::{Cause, End, Message, Notice, Outcome, Reason, Record, Stage, Timeout};
-use process::{Bug, Member, Rules};
-use promises::{Agreement, Assumptions, Unanimity, outcome};
+use messages::{
+    AbortCause, CommitOutput, LogRecord, Message, OperatorDecision, Outcome, Reason, Timeout,
+    TransactionState,
+};
+use process::{Bug, CommitProcess, Config};
+use properties::{Agreement, Assumptions, Unanimity, outcome};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct TwoPhaseCommit;
 
-const BUGS: [Choice<Bug>; 5] = [
+const BUGS: [EnumOption<Bug>; 5] = [
     (Bug::None, "none", phrase!("none, as in the book", "无，与书中一致")),
     (
         Bug::UnloggedVote,
@@ -52,7 +55,7 @@ const BUGS: [Choice<Bug>; 5] = [
         phrase!("a process votes yes without writing it to disk", "进程投了赞成票，却没有写入磁盘"),
     ),
     (
-        Bug::Impatient,
+        Bug::AbortsWhenUncertain,
         "impatient",
         phrase!(
             "a process that has voted yes aborts if the outcome does not come",
@@ -74,7 +77,7 @@ const BUGS: [Choice<Bug>; 5] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 const AGAINST: Parameter = Parameter::processes(
     "against",
@@ -85,13 +88,13 @@ const AGAINST: Parameter = Parameter::processes(
     ),
     0,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
-const fn input(name: &'static str, title: Phrase) -> InputForm {
-    InputForm { name, title, number: None, high: 0, is_process: false }
+const fn input_form(name: &'static str, title: Phrase) -> InputSpec {
+    InputSpec { name, title, number: None, high: 0, is_process: false }
 }
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "commit",
     title: phrase!("Two-phase commit", "两阶段提交"),
     summary: phrase!(
@@ -102,8 +105,8 @@ pub const ABOUT: About = About {
         Goodman, Concurrency Control and Recovery in Database Systems, 1987, chapter 7",
     parameters: &[AGAINST, BUG],
     inputs: &[
-        input("abort", phrase!("abort by hand", "人工中止")),
-        input("commit", phrase!("commit by hand", "人工提交")),
+        input_form("abort", phrase!("abort by hand", "人工中止")),
+        input_form("commit", phrase!("commit by hand", "人工提交")),
     ],
     kinds: &[
         ("prepare", phrase!("prepare", "准备")),
@@ -114,7 +117,7 @@ pub const ABOUT: About = About {
         ("acknowledgement", phrase!("acknowledgement", "确认")),
         ("ask", phrase!("question", "询问")),
     ],
-    answers: false,
+    is_store: false,
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1978,
@@ -127,18 +130,18 @@ pub const ABOUT: About = About {
 };
 
 impl Protocol for TwoPhaseCommit {
-    type Process = Member;
+    type Process = CommitProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, p: ProcessId, n: u32, settings: &Settings) -> Member {
+    fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> CommitProcess {
         let can_commit = p.0 + settings.get(&AGAINST) < n;
-        Member::new(Rules { bug: settings.choice(&BUG, &BUGS), processes: n, can_commit })
+        CommitProcess::new(Config { bug: settings.choice(&BUG, &BUGS), processes: n, can_commit })
     }
 
-    fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
+    fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<CommitProcess>>> {
         vec![
             Box::new(Agreement::default()),
             Box::new(Unanimity::default()),
@@ -147,70 +150,80 @@ impl Protocol for TwoPhaseCommit {
         ]
     }
 
-    fn parse_input(&self, text: &str) -> Result<End, BadInput> {
-        let (verb, _) = InputForm::read(ABOUT.inputs, text)?;
-        Ok(End(if verb == "commit" { Outcome::Commit } else { Outcome::Abort }))
+    fn parse_input(&self, text: &str) -> Result<OperatorDecision, InputError> {
+        let (verb, _) = InputSpec::parse(ABOUT.inputs, text)?;
+        Ok(OperatorDecision(if verb == "commit" { Outcome::Commit } else { Outcome::Abort }))
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
-fn ended(outcome: Outcome) -> Phrase {
+fn outcome_phrase(outcome: Outcome) -> Phrase {
     match outcome {
         Outcome::Abort => phrase!("aborted", "已中止"),
         Outcome::Commit => phrase!("committed", "已提交"),
     }
 }
 
-fn stage(record: &Record, language: Language) -> String {
+fn describe_stage(record: &LogRecord, language: Language) -> String {
     let stage = match record.stage {
-        Stage::Working => phrase!("has not voted", "尚未投票"),
-        Stage::Prepared => phrase!("prepared", "已准备"),
-        Stage::Ended(outcome) => ended(outcome),
+        TransactionState::Working => phrase!("has not voted", "尚未投票"),
+        TransactionState::Prepared => phrase!("prepared", "已准备"),
+        TransactionState::Decided(outcome) => outcome_phrase(outcome),
     };
     let stage = stage.say(language);
-    match record.is_by_hand {
+    match record.is_heuristic {
         true => say!(language, "{stage} by hand", "{stage}（人工）"),
         false => stage.to_owned(),
     }
 }
 
-fn some(who: ProcessSet, language: Language) -> String {
+fn list_or_dash(who: ProcessSet, language: Language) -> String {
     or_dash((!who.is_empty()).then(|| list(language, who.iter())))
 }
 
-impl Words for TwoPhaseCommit {
+impl ProtocolText for TwoPhaseCommit {
     fn value_names(&self) -> &'static [Phrase] {
         &[phrase!("abort", "中止"), phrase!("commit", "提交")]
     }
 
-    fn portrait(&self, member: &Member, disk: &Record, n: u32, language: Language) -> Portrait {
+    fn process_summary(
+        &self,
+        member: &CommitProcess,
+        disk: &LogRecord,
+        n: u32,
+        language: Language,
+    ) -> ProcessSummary {
         // Only the coordinator counts votes, its own first.
         let is_coordinator = !member.votes.is_empty();
         // After a crash in the middle of a step, the disk may be ahead of the volatile state.
         let record = if disk.stage > member.record.stage { disk } else { &member.record };
-        let is_collecting = is_coordinator && record.stage == Stage::Working;
+        let is_collecting = is_coordinator && record.stage == TransactionState::Working;
         let now = match is_collecting {
             true => say!(language, "has not decided", "尚未决定"),
-            false => stage(record, language),
+            false => describe_stage(record, language),
         };
-        let now = Entry::new(phrase!("state", "状态"), now);
+        let now = StateEntry::new(phrase!("state", "状态"), now);
         let mut state = vec![now.clone()];
         if is_coordinator {
             let (votes, done) = (member.votes, member.acknowledged);
-            state.push(Entry::new(phrase!("voted yes", "赞成"), some(votes, language)));
-            state.push(Entry::new(phrase!("acknowledged", "已确认"), some(done, language)));
+            state
+                .push(StateEntry::new(phrase!("voted yes", "赞成"), list_or_dash(votes, language)));
+            state.push(StateEntry::new(
+                phrase!("acknowledged", "已确认"),
+                list_or_dash(done, language),
+            ));
         }
-        let log = (disk.stage != Stage::Working).then(|| stage(disk, language));
+        let log = (disk.stage != TransactionState::Working).then(|| describe_stage(disk, language));
         let votes = phrase!("yes votes", "赞成票");
-        Portrait {
-            glance: vec![now],
+        ProcessSummary {
+            highlights: vec![now],
             state,
-            stable: vec![Entry::new(phrase!("log", "日志"), or_dash(log))],
-            gathering: is_collecting
-                .then(|| run::gathering(votes, member.votes.iter(), n, None, language)),
+            stable: vec![StateEntry::new(phrase!("log", "日志"), or_dash(log))],
+            quorum: is_collecting
+                .then(|| run::quorum_progress(votes, member.votes.iter(), n, None, language)),
             decided: outcome(disk).map(Outcome::value),
             clock: None,
         }
@@ -224,26 +237,31 @@ impl Words for TwoPhaseCommit {
             Message::Outcome(Outcome::Commit) => 3,
             Message::Outcome(Outcome::Abort) => 4,
             Message::Acknowledgement => 5,
-            Message::Ask => 6,
+            Message::DecisionRequest => 6,
         }
     }
 
-    fn message(&self, _: &Message, _: Language) -> String {
+    fn describe_message(&self, _: &Message, _: Language) -> String {
         String::new()
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
         match message {
             Message::Outcome(outcome) => Some(outcome.value()),
             _ => None,
         }
     }
 
-    fn timer(&self, _: Timeout) -> Phrase {
+    fn timer_title(&self, _: Timeout) -> Phrase {
         phrase!("timeout", "超时")
     }
 
-    fn input(&self, p: ProcessId, End(outcome): &End, language: Language) -> String {
+    fn describe_input(
+        &self,
+        p: ProcessId,
+        OperatorDecision(outcome): &OperatorDecision,
+        language: Language,
+    ) -> String {
         match outcome {
             Outcome::Commit => {
                 say!(language, "An operator tells {p} to commit", "操作员要求 {p} 提交")
@@ -254,30 +272,42 @@ impl Words for TwoPhaseCommit {
         }
     }
 
-    fn output(&self, _: ProcessId, notice: &Notice, language: Language) -> Option<String> {
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        notice: &CommitOutput,
+        language: Language,
+    ) -> Option<String> {
         Some(match notice {
-            Notice::VotedYes => say!(language, "votes yes", "投赞成票"),
-            Notice::Aborts(Cause::VotedNo) => say!(language, "votes no", "投反对票"),
-            Notice::Aborts(Cause::Timeout) => say!(language, "gives up waiting", "不再等待"),
-            Notice::Aborts(Cause::EmptyLog) => {
+            CommitOutput::VotedYes => say!(language, "votes yes", "投赞成票"),
+            CommitOutput::UnilateralAbort(AbortCause::VotedNo) => {
+                say!(language, "votes no", "投反对票")
+            }
+            CommitOutput::UnilateralAbort(AbortCause::Timeout) => {
+                say!(language, "gives up waiting", "不再等待")
+            }
+            CommitOutput::UnilateralAbort(AbortCause::EmptyLog) => {
                 say!(language, "finds nothing in its log", "发现日志中什么也没有")
             }
-            Notice::Aborts(Cause::Asked) => {
+            CommitOutput::UnilateralAbort(AbortCause::DecisionRequested) => {
                 say!(language, "has not voted yet, and will not", "尚未投票，也不再投票")
             }
-            Notice::Aborts(Cause::Operator) => {
+            CommitOutput::UnilateralAbort(AbortCause::Operator) => {
                 say!(language, "is told to abort", "被要求中止")
             }
-            Notice::Decided(Record { stage: Stage::Ended(Outcome::Commit), .. }) => {
+            CommitOutput::Decided(LogRecord {
+                stage: TransactionState::Decided(Outcome::Commit),
+                ..
+            }) => {
                 say!(language, "commits", "提交")
             }
-            Notice::Decided(_) => say!(language, "aborts", "中止"),
-            Notice::Contradicted(Outcome::Commit) => say!(
+            CommitOutput::Decided(_) => say!(language, "aborts", "中止"),
+            CommitOutput::Contradicted(Outcome::Commit) => say!(
                 language,
                 "hears that the others commit, and has aborted",
                 "得知其他进程提交，而自己已经中止"
             ),
-            Notice::Contradicted(Outcome::Abort) => say!(
+            CommitOutput::Contradicted(Outcome::Abort) => say!(
                 language,
                 "hears that the others abort, and has committed",
                 "得知其他进程中止，而自己已经提交"
@@ -285,25 +315,27 @@ impl Words for TwoPhaseCommit {
         })
     }
 
-    fn values(&self, notice: &Notice) -> (Option<Value>, Option<Value>) {
+    fn values(&self, notice: &CommitOutput) -> (Option<Value>, Option<Value>) {
         match notice {
-            Notice::Decided(record) => (outcome(record).map(Outcome::value), None),
+            CommitOutput::Decided(record) => (outcome(record).map(Outcome::value), None),
             _ => (None, None),
         }
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Decided(outcome) => {
-                let ended = ended(*outcome).say(language);
+            Reason::AlreadyDecided(outcome) => {
+                let ended = outcome_phrase(*outcome).say(language);
                 say!(language, "it has {ended}", "它{ended}")
             }
-            Reason::Counted => say!(language, "it has counted this already", "它已经计入过了"),
+            Reason::AlreadyCounted => {
+                say!(language, "it has counted this already", "它已经计入过了")
+            }
             Reason::Uncertain => {
                 say!(language, "it does not know the outcome either", "它也不知道结果")
             }
             Reason::Collecting => say!(language, "it still collects votes", "它还在收集投票"),
-            Reason::ByHand => say!(
+            Reason::HeuristicDecision => say!(
                 language,
                 "an operator decided here, which binds nobody else",
                 "这里是操作员决定的，对其他进程没有约束力"

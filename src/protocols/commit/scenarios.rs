@@ -2,8 +2,8 @@
 //! seeded bugs.
 
 use super::TwoPhaseCommit;
-use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
@@ -11,13 +11,14 @@ const VOTES: Phrase = phrase!("All or nothing", "要么全部，要么全不");
 const SILENCE: Phrase = phrase!("The coordinator crashes", "协调者崩溃");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
-fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
+fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     let set = [&[("n", "3")], set].concat();
-    TwoPhaseCommit.arranged(&set, acts, at)
+    TwoPhaseCommit.scripted_scenario(&set, interventions, at)
 }
 
-pub fn all() -> Vec<BuiltIn> {
-    let one = BuiltIn::judged_by(&["agreement", "unanimity", "termination", "assumptions"]);
+pub fn all() -> Vec<BuiltInScenario> {
+    let one =
+        BuiltInScenario::with_properties(&["agreement", "unanimity", "termination", "assumptions"]);
     vec![
         one(
             "all-yes",

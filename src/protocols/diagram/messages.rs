@@ -17,4 +17,4 @@ pub enum Input {
 
 /// The reason for ignoring a send: the receiver does not exist or is the sender itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct NotAnother(pub ProcessId);
+pub struct InvalidReceiver(pub ProcessId);

@@ -24,18 +24,19 @@ mod tests;
 use crate::events::INPUTS;
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    About, BadInput, BuiltIn, InputForm, Portrait, Protocol, Settings, Words,
+    BuiltInScenario, InputError, InputSpec, ProcessSummary, Protocol, ProtocolInfo,
+    ProtocolSettings, ProtocolText,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
-use messages::{Input, Message, NotAnother};
-pub use process::Line;
+use messages::{Input, InvalidReceiver, Message};
+pub use process::DiagramProcess;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Diagram;
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "diagram",
     title: phrase!("Diagrams by hand", "手绘时空图"),
     summary: phrase!(
@@ -47,67 +48,67 @@ pub const ABOUT: About = About {
     parameters: &[],
     inputs: &INPUTS,
     kinds: &[("message", phrase!("message", "消息"))],
-    answers: false,
+    is_store: false,
     lesson: Some("clocks"),
     milestone: None,
 };
 
 impl Protocol for Diagram {
-    type Process = Line;
+    type Process = DiagramProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, _: ProcessId, _: u32, _: &Settings) -> Line {
-        Line
+    fn process(&self, _: ProcessId, _: u32, _: &ProtocolSettings) -> DiagramProcess {
+        DiagramProcess
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Line>>> {
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<DiagramProcess>>> {
         Vec::new()
     }
 
-    fn parse_input(&self, text: &str) -> Result<Input, BadInput> {
-        Ok(match InputForm::read(ABOUT.inputs, text)? {
+    fn parse_input(&self, text: &str) -> Result<Input, InputError> {
+        Ok(match InputSpec::parse(ABOUT.inputs, text)? {
             ("send", to) => Input::Send(ProcessId(to)),
             _ => Input::Event,
         })
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
-impl Words for Diagram {
-    fn portrait(&self, _: &Line, (): &(), _: u32, _: Language) -> Portrait {
-        Portrait::default()
+impl ProtocolText for Diagram {
+    fn process_summary(&self, _: &DiagramProcess, (): &(), _: u32, _: Language) -> ProcessSummary {
+        ProcessSummary::default()
     }
 
     fn kind_of(&self, _: &Message) -> usize {
         0
     }
 
-    fn message(&self, _: &Message, _: Language) -> String {
+    fn describe_message(&self, _: &Message, _: Language) -> String {
         String::new()
     }
 
-    fn timer(&self, (): ()) -> Phrase {
+    fn timer_title(&self, (): ()) -> Phrase {
         phrase!("", "")
     }
 
-    fn input(&self, p: ProcessId, input: &Input, language: Language) -> String {
+    fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         match input {
             Input::Event => say!(language, "an internal event of {p}", "{p} 的内部事件"),
             Input::Send(to) => say!(language, "{p} sends to {to}", "{p} 向 {to} 发送消息"),
         }
     }
 
-    fn output(&self, _: ProcessId, (): &(), _: Language) -> Option<String> {
+    fn describe_output(&self, _: ProcessId, (): &(), _: Language) -> Option<String> {
         None
     }
 
-    fn reason(&self, NotAnother(to): &NotAnother, language: Language) -> String {
+    fn describe_reason(&self, InvalidReceiver(to): &InvalidReceiver, language: Language) -> String {
         say!(language, "{to} is no other process", "{to} 不是另一个进程")
     }
 }

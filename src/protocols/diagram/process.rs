@@ -1,19 +1,19 @@
 //! A process that only executes the user's requests.
 
-use super::messages::{Input, Message, NotAnother};
+use super::messages::{Input, InvalidReceiver, Message};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId};
 
 /// A process, drawn as one line of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Line;
+pub struct DiagramProcess;
 
-impl Process for Line {
+impl Process for DiagramProcess {
     type Message = Message;
     type Timer = ();
     type Stable = ();
     type Input = Input;
     type Output = ();
-    type Reason = NotAnother;
+    type Reason = InvalidReceiver;
 
     fn start(&mut self, _: Context, _: &mut Effects<Self>) {}
 
@@ -25,7 +25,7 @@ impl Process for Line {
         match *input {
             Input::Event => {}
             Input::Send(to) if to.0 < cx.processes && to != cx.me => fx.send(to, Message),
-            Input::Send(to) => fx.ignored(NotAnother(to)),
+            Input::Send(to) => fx.ignored(InvalidReceiver(to)),
         }
     }
 

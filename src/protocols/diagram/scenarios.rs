@@ -1,7 +1,7 @@
 //! Built-in scenarios: an empty diagram, and an exercise in working out timestamps.
 
 use super::Diagram;
-use bivalent_engine::run::{BuiltIn, Protocol};
+use bivalent_engine::run::{BuiltInScenario, Protocol};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
@@ -12,10 +12,10 @@ const NINE_MESSAGES: &str = "ask.0.send.1;ask.0.send.2;next.0-1;ask.0.send.3;nex
     ask.1.send.2;next.1-1;next.1-2;ask.2.send.3;ask.2.send.0;next.2-1;next.2-2;ask.2.send.1;ask.0.send.1;\
     next.0-4;next.2-3";
 
-pub fn all() -> Vec<BuiltIn> {
+pub fn all() -> Vec<BuiltInScenario> {
     let one = |name, title, about, clocks, acts, at| {
-        let scenario = Diagram.arranged(&[("n", "4"), ("event-clocks", clocks)], acts, at);
-        BuiltIn::new(name, title, about, DIAGRAMS, scenario, Vec::new())
+        let scenario = Diagram.scripted_scenario(&[("n", "4"), ("event-clocks", clocks)], acts, at);
+        BuiltInScenario::new(name, title, about, DIAGRAMS, scenario, Vec::new())
     };
     vec![
         one(

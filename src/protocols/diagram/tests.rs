@@ -1,20 +1,20 @@
 //! Tests that editing a diagram at any position preserves the rest of it.
 
 use super::Diagram;
-use bivalent_engine::run::{Protocol, Tree};
-use bivalent_engine::sim::{Dice, Event, MessageId, ProcessId};
+use bivalent_engine::run::{Protocol, RunTree};
+use bivalent_engine::sim::{Event, KeyedRng, MessageId, ProcessId};
 
-fn tree() -> Tree<Diagram> {
-    let scenario = Diagram.arranged(&[("n", "4")], "", 0);
-    Tree::new(Diagram, scenario, Vec::new()).expect("it asks for nothing")
+fn tree() -> RunTree<Diagram> {
+    let scenario = Diagram.scripted_scenario(&[("n", "4")], "", 0);
+    RunTree::new(Diagram, scenario, Vec::new()).expect("it asks for nothing")
 }
 
 /// Returns the event of each step: `a>b` if `a` sends to `b`, `a<b` if `a` receives from `b`.
-fn told(tree: &Tree<Diagram>) -> Vec<String> {
+fn events(tree: &RunTree<Diagram>) -> Vec<String> {
     let log = tree.machine().log();
     let event = |step: u32| match &log.record(step).expect("it is known").event {
-        Event::Act(_) => log.done(step).iter().find_map(|done| match done {
-            bivalent_engine::run::Happening::Sent { id, to, .. } => {
+        Event::Intervention(_) => log.effects(step).iter().find_map(|done| match done {
+            bivalent_engine::run::LoggedEffect::Sent { id, to, .. } => {
                 Some(format!("{}>{}", id.from.0, to.0))
             }
             _ => None,
@@ -26,33 +26,33 @@ fn told(tree: &Tree<Diagram>) -> Vec<String> {
 }
 
 #[test]
-fn a_message_is_drawn_before_others_and_moved_behind_them() {
+fn message_can_be_inserted_before_others_and_moved_after_them() {
     let mut tree = tree();
     tree.send((0, 1), 1, 2).expect("it can be drawn");
     tree.send((0, 2), 3, 4).expect("it can be drawn");
     tree.send((0, 3), 1, 3).expect("it can be drawn");
-    assert_eq!(told(&tree), ["0>3", "0>1", "3<0", "1<0", "0>2", "2<0"]);
+    assert_eq!(events(&tree), ["0>3", "0>1", "3<0", "1<0", "0>2", "2<0"]);
     // The message to p1 is now the second that p0 sends.
     let second = MessageId { from: ProcessId(0), nth: 2, copy: 0 };
     tree.redeliver(second, 6).expect("it can be moved");
-    assert_eq!(told(&tree), ["0>3", "0>1", "3<0", "0>2", "2<0", "1<0"]);
+    assert_eq!(events(&tree), ["0>3", "0>1", "3<0", "0>2", "2<0", "1<0"]);
     tree.undo();
     tree.undo();
-    assert_eq!(told(&tree), ["0>1", "1<0", "0>2", "2<0"]);
+    assert_eq!(events(&tree), ["0>1", "1<0", "0>2", "2<0"]);
 }
 
 /// Wherever a message is drawn, it is sent before it arrives, and the existing events keep their
 /// order.
 #[test]
-fn what_is_drawn_leaves_the_others_in_their_order() {
+fn drawing_a_message_preserves_the_order_of_other_events() {
     for seed in 0..200 {
-        let (mut tree, mut dice) = (tree(), Dice::new(seed, 0));
+        let (mut tree, mut rng) = (tree(), KeyedRng::new(seed, 0));
         for drawn in 1..12 {
-            let (from, sent, arrival) = (dice.below(4), dice.below(30), dice.below(30));
-            let to = (from + 1 + dice.below(3)) % 4;
-            let before = told(&tree);
+            let (from, sent, arrival) = (rng.below(4), rng.below(30), rng.below(30));
+            let to = (from + 1 + rng.below(3)) % 4;
+            let before = events(&tree);
             tree.send((from, to), sent, arrival).expect("it can be drawn");
-            let now = told(&tree);
+            let now = events(&tree);
             assert_eq!(now.len(), 2 * drawn, "nothing is refused");
             let mut left = before.iter().peekable();
             for event in &now {

@@ -1,14 +1,14 @@
 //! Monitors the paper's termination bound: all processes decide within 4(N + 1) rounds after GST.
 
-use super::process::{Member, ROUNDS, tolerated};
-use bivalent_engine::check::{Monitor, Status, Verdict};
-use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Status as Life, Time, digest_of};
+use super::process::{DlsProcess, ROUNDS_PER_PHASE, max_faults};
+use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, ProcessStatus, Time, digest_of};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
 /// Returns the bound on the number of rounds from GST until all have decided: 4(N + 1).
-pub fn rounds(n: u32) -> u32 {
-    ROUNDS * (n + 1)
+pub fn round_bound(n: u32) -> u32 {
+    ROUNDS_PER_PHASE * (n + 1)
 }
 
 /// Checks that all processes decide within 4(N + 1) rounds after the global stabilization time
@@ -22,7 +22,7 @@ pub struct Deadline {
     has_bug: bool,
     /// The first round of the current synchronous period, or `None` if the system is not
     /// synchronous now.
-    stable_from: Option<u32>,
+    gst_round: Option<u32>,
     /// The conditions at the last check: the number of interventions, the running processes, and
     /// whether the schedule was timed.
     seen: Option<(u32, ProcessSet, bool)>,
@@ -36,21 +36,21 @@ impl Deadline {
     }
 }
 
-fn is_well(engine: &dyn GlobalState<Member>, up: ProcessSet) -> bool {
+fn is_synchronous(engine: &dyn GlobalState<DlsProcess>, up: ProcessSet) -> bool {
     let configuration = engine;
     let n = configuration.processes();
     // Rounds need not start simultaneously: a process that is half a round late still receives all
     // messages.
-    let span = Time(configuration.slot(ProcessId(0)).process.rules.round.0 / 2);
+    let span = Time(configuration.state_of(ProcessId(0)).process.config.round_duration.0 / 2);
     let has_true_clock = |p: ProcessId| engine.clock(p).drift == 0;
     let is_between = |(a, b): &(ProcessId, ProcessId)| up.contains(*a) && up.contains(*b);
     engine.is_timed()
-        && n - up.len() <= tolerated(n)
+        && n - up.len() <= max_faults(n)
         && up.iter().all(has_true_clock)
-        && !engine.untimely(span).iter().any(is_between)
+        && !engine.untimely_links(span).iter().any(is_between)
 }
 
-impl Monitor<Member> for Deadline {
+impl Monitor<DlsProcess> for Deadline {
     fn name(&self) -> &'static str {
         "deadline"
     }
@@ -59,41 +59,43 @@ impl Monitor<Member> for Deadline {
         phrase!("deadline", "期限")
     }
 
-    fn settled(&mut self, engine: &dyn GlobalState<Member>) {
+    fn on_step_end(&mut self, engine: &dyn GlobalState<DlsProcess>) {
         let configuration = engine;
-        let is_up =
-            |p: &ProcessId| configuration.slot(*p).status == Life::Up && engine.doom(*p).is_none();
+        let is_up = |p: &ProcessId| {
+            configuration.state_of(*p).status == ProcessStatus::Up
+                && engine.planned_crash(*p).is_none()
+        };
         let up: ProcessSet = configuration.ids().filter(is_up).collect();
-        let round = |p: ProcessId| configuration.slot(p).process.memory.round;
-        let now = (engine.acts(), up, engine.is_timed());
-        if self.seen != Some(now) || engine.is_arranged() {
+        let round = |p: ProcessId| configuration.state_of(p).process.state.round;
+        let now = (engine.intervention_count(), up, engine.is_timed());
+        if self.seen != Some(now) || engine.has_rescheduled() {
             let is_new = self.seen.replace(now) != Some(now);
             let next = up.iter().map(round).max().unwrap_or_default() + 1;
-            let since = self.stable_from.filter(|_| !is_new).unwrap_or(next);
-            self.stable_from = is_well(engine, up).then_some(since);
+            let since = self.gst_round.filter(|_| !is_new).unwrap_or(next);
+            self.gst_round = is_synchronous(engine, up).then_some(since);
         }
-        if let (None, Some(from)) = (self.missed, self.stable_from) {
+        if let (None, Some(from)) = (self.missed, self.gst_round) {
             let is_undecided =
-                |p: &ProcessId| configuration.slot(*p).process.memory.decided.is_none();
-            let last = from + rounds(configuration.processes());
+                |p: &ProcessId| configuration.state_of(*p).process.state.decided.is_none();
+            let last = from + round_bound(configuration.processes());
             let late = up.iter().filter(is_undecided).find(|p| round(*p) > last);
             self.missed = late.map(|p| (p, round(p), engine.steps()));
         }
     }
 
-    fn status(&self, _: &dyn GlobalState<Member>) -> Status {
-        if self.missed.is_some() { Status::Violated } else { Status::Holds }
+    fn status(&self, _: &dyn GlobalState<DlsProcess>) -> VerdictStatus {
+        if self.missed.is_some() { VerdictStatus::Violated } else { VerdictStatus::Holds }
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<Member>, language: Language) -> Verdict {
+    fn verdict(&self, engine: &dyn GlobalState<DlsProcess>, language: Language) -> PropertyVerdict {
         let configuration = engine;
-        let within = rounds(configuration.processes());
+        let within = round_bound(configuration.processes());
         let owing = configuration.ids().filter(|p| {
-            let slot = configuration.slot(*p);
-            !slot.status.is_down() && slot.stable.decided.is_none()
+            let local_state = configuration.state_of(*p);
+            !local_state.status.is_down() && local_state.stable.decided.is_none()
         });
         let owing: Vec<ProcessId> = owing.collect();
-        let why = match (self.missed, self.stable_from) {
+        let why = match (self.missed, self.gst_round) {
             (Some((p, round, _)), _) => say!(
                 language,
                 "{p} is in round {round} without a decision. Messages have arrived in time for more than \
@@ -133,14 +135,14 @@ impl Monitor<Member> for Deadline {
             ),
         };
         let witness = self.missed.map(|(.., step)| step).into_iter().collect();
-        Verdict { status: self.status(engine), why, witness }
+        PropertyVerdict { status: self.status(engine), why, witness }
     }
 
-    fn memory(&self) -> u128 {
-        digest_of(&(self.stable_from, self.missed))
+    fn fingerprint(&self) -> u128 {
+        digest_of(&(self.gst_round, self.missed))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<Member>> {
+    fn clone_box(&self) -> Box<dyn Monitor<DlsProcess>> {
         Box::new(self.clone())
     }
 }

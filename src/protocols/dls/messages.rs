@@ -6,13 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The content of a message within a round.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Says {
+pub enum Payload {
     /// To the coordinator of the phase: the values acceptable to the sender.
     Acceptable(BTreeSet<Value>),
     /// From the coordinator: a request to lock this value.
     Lock(Value),
     /// To the coordinator: the sender has locked the value.
-    Locked,
+    Ack,
     /// To all: the sender's locks, each with its phase.
     Locks(BTreeMap<Value, u32>),
 }
@@ -21,18 +21,18 @@ pub enum Says {
 pub enum Message {
     /// The round, the payload, and the sender's `PROPER` set: all values that it knows were
     /// proposed.
-    Round(u32, Says, BTreeSet<Value>),
+    Round(u32, Payload, BTreeSet<Value>),
     /// The sender has decided this value.
     Decided(Value),
 }
 
 /// The timer that ends a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct RoundOver;
+pub struct RoundTimer;
 
 /// The state of a process. All of it is persistent.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Memory {
+pub struct Disk {
     pub proposed: Option<Value>,
     /// The current round, from 1.
     pub round: u32,
@@ -41,7 +41,7 @@ pub struct Memory {
     /// The locked values, each with the phase in which it was last locked.
     pub locks: BTreeMap<Value, u32>,
     /// The messages received in the current round.
-    pub heard: BTreeMap<ProcessId, Says>,
+    pub received: BTreeMap<ProcessId, Payload>,
     /// At the coordinator: the value that it asks all to lock in this phase.
     pub chosen: Option<Value>,
     pub decided: Option<Value>,
@@ -57,6 +57,6 @@ pub enum Reason {
     /// The message arrived after the end of this round.
     Late(u32),
     /// A message from this sender was already received in this round.
-    Heard(ProcessId),
-    Decided(Value),
+    AlreadyReceived(ProcessId),
+    AlreadyDecided(Value),
 }

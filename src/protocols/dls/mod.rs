@@ -26,26 +26,26 @@ mod scenarios;
 mod tests;
 
 use crate::proposals::{self, DISTINCT, MIXED, Proposal, SAME};
-use bivalent_engine::check::{Ballot, Monitor, Notice, Value, consensus_monitors};
+use bivalent_engine::check::{Ballot, ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, About, BuiltIn, Choice, Entry, Milestone, Parameter, Portrait, Protocol, Settings, Words,
-    named,
+    self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::{ProcessId, Time};
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use bivalent_wire::{Gathering, Group};
+use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
 use deadline::Deadline;
-use messages::{Memory, Message, Reason, RoundOver, Says};
-use process::{Bug, Member, Part, Rules, coordinator, part, tolerated};
+use messages::{Disk, Message, Payload, Reason, RoundTimer};
+use process::{Bug, Config, DlsProcess, RoundKind, coordinator, max_faults, round_kind};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Dls;
 
-const BUGS: [Choice<Bug>; 5] = [
+const BUGS: [EnumOption<Bug>; 5] = [
     (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
     (
-        Bug::OneIsEnough,
+        Bug::OneListSuffices,
         "one-is-enough",
         phrase!(
             "a coordinator proposes what a single process could accept",
@@ -53,7 +53,7 @@ const BUGS: [Choice<Bug>; 5] = [
         ),
     ),
     (
-        Bug::ForgetsLocks,
+        Bug::IgnoresLocks,
         "forgets-locks",
         phrase!(
             "a process accepts any value, whatever it has locked",
@@ -61,7 +61,7 @@ const BUGS: [Choice<Bug>; 5] = [
         ),
     ),
     (
-        Bug::Hasty,
+        Bug::DecidesWithoutAcks,
         "hasty",
         phrase!(
             "a coordinator decides as soon as it has locked the value itself",
@@ -71,11 +71,11 @@ const BUGS: [Choice<Bug>; 5] = [
     (Bug::KeepsLocks, "keeps-locks", phrase!("nobody gives up a lock", "谁都不放弃锁定")),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
-const PROPOSALS: [Choice<Proposal>; 3] = [MIXED, DISTINCT, SAME];
+const PROPOSALS: [EnumOption<Proposal>; 3] = [MIXED, DISTINCT, SAME];
 
-const VALUES: Parameter = proposals::values(&named(PROPOSALS));
+const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
 const ROUND: Parameter = Parameter::number(
     "round",
@@ -87,9 +87,9 @@ const ROUND: Parameter = Parameter::number(
     (1, 10_000),
     100,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "dls",
     title: phrase!("Dwork-Lynch-Stockmeyer", "Dwork-Lynch-Stockmeyer"),
     summary: phrase!(
@@ -107,7 +107,7 @@ pub const ABOUT: About = About {
         ("locks", phrase!("locks", "锁定情况")),
         ("decided", phrase!("decided", "已决定")),
     ],
-    answers: false,
+    is_store: false,
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1988,
@@ -120,75 +120,83 @@ pub const ABOUT: About = About {
 };
 
 impl Protocol for Dls {
-    type Process = Member;
+    type Process = DlsProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, p: ProcessId, _: u32, settings: &Settings) -> Member {
+    fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> DlsProcess {
         let proposal = Value(settings.choice(&VALUES, &PROPOSALS)(p));
-        let round = Time::millis(settings.get(&ROUND).into());
-        Member::new(Rules { bug: settings.choice(&BUG, &BUGS), proposal, round })
+        let round_duration = Time::millis(settings.get(&ROUND).into());
+        DlsProcess::new(Config { bug: settings.choice(&BUG, &BUGS), proposal, round_duration })
     }
 
-    fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
-        let deadline: Box<dyn Monitor<Member>> = Box::new(Deadline::new(settings.has_bug()));
+    fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<DlsProcess>>> {
+        let deadline: Box<dyn Monitor<DlsProcess>> = Box::new(Deadline::new(settings.has_bug()));
         consensus_monitors().into_iter().chain([deadline]).collect()
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
-fn locks(memory: &Memory, language: Language) -> Entry {
+fn locks_entry(state: &Disk, language: Language) -> StateEntry {
     let one = |(value, phase): (&Value, &u32)| {
         say!(language, "{value} (phase {phase})", "{value}（第 {phase} 阶段）")
     };
-    let all = memory.locks.iter().map(one).collect::<Vec<_>>().join(", ");
-    let newest = memory.locks.iter().max_by_key(|(_, phase)| **phase).map(|(value, _)| *value);
+    let all = state.locks.iter().map(one).collect::<Vec<_>>().join(", ");
+    let newest = state.locks.iter().max_by_key(|(_, phase)| **phase).map(|(value, _)| *value);
     let all = if all.is_empty() { or_dash(None::<Value>) } else { all };
-    Entry::new(phrase!("locked", "锁定"), all).marked(newest)
+    StateEntry::new(phrase!("locked", "锁定"), all).with_proposed_value(newest)
 }
 
-fn known(memory: &Memory, language: Language) -> Vec<Entry> {
-    let proper = list(language, &memory.proper);
+fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
+    let proper = list(language, &state.proper);
     vec![
-        Entry::new(phrase!("proposes", "提出"), or_dash(memory.proposed)).marked(memory.proposed),
-        Entry::new(phrase!("round", "轮次"), memory.round),
-        Entry::new(phrase!("known proposals", "已知提议"), proper),
-        locks(memory, language),
-        Entry::new(phrase!("decided", "已决定"), or_dash(memory.decided)).marked(memory.decided),
+        StateEntry::new(phrase!("proposes", "提出"), or_dash(state.proposed))
+            .with_proposed_value(state.proposed),
+        StateEntry::new(phrase!("round", "轮次"), state.round),
+        StateEntry::new(phrase!("known proposals", "已知提议"), proper),
+        locks_entry(state, language),
+        StateEntry::new(phrase!("decided", "已决定"), or_dash(state.decided))
+            .with_proposed_value(state.decided),
     ]
 }
 
 /// Returns the coordinator's progress towards a quorum of lists or acks.
-fn gathering(memory: &Memory, n: u32, language: Language) -> Option<Gathering> {
-    let (title, need) = match part(memory.round) {
-        Part::Ask => (phrase!("lists", "清单"), n - tolerated(n)),
-        Part::Count => (phrase!("confirmations", "确认"), tolerated(n) + 1),
-        Part::Lock | Part::Release => return None,
+fn quorum_progress(state: &Disk, n: u32, language: Language) -> Option<QuorumProgress> {
+    let (title, need) = match round_kind(state.round) {
+        RoundKind::List => (phrase!("lists", "清单"), n - max_faults(n)),
+        RoundKind::Ack => (phrase!("confirmations", "确认"), max_faults(n) + 1),
+        RoundKind::Lock | RoundKind::Release => return None,
     };
-    let have = memory.heard.keys().copied();
-    Some(run::gathering(title, have, need, memory.chosen, language))
+    let have = state.received.keys().copied();
+    Some(run::quorum_progress(title, have, need, state.chosen, language))
 }
 
-impl Words for Dls {
-    fn portrait(&self, member: &Member, disk: &Memory, n: u32, language: Language) -> Portrait {
-        let memory = &member.memory;
+impl ProtocolText for Dls {
+    fn process_summary(
+        &self,
+        member: &DlsProcess,
+        disk: &Disk,
+        n: u32,
+        language: Language,
+    ) -> ProcessSummary {
+        let memory = &member.state;
         let is_active = memory.round > 0 && memory.decided.is_none();
         let leader = is_active.then(|| coordinator(memory.round, n));
         // Only the coordinator receives messages in the rounds that collect a quorum.
-        let leads = is_active && !memory.heard.is_empty();
-        let mut state = known(memory, language);
-        state.insert(2, Entry::new(phrase!("coordinator", "协调者"), or_dash(leader)));
-        let round = Entry::new(phrase!("round", "轮次"), memory.round);
-        Portrait {
-            glance: vec![round, locks(memory, language)],
+        let leads = is_active && !memory.received.is_empty();
+        let mut state = state_entries(memory, language);
+        state.insert(2, StateEntry::new(phrase!("coordinator", "协调者"), or_dash(leader)));
+        let round = StateEntry::new(phrase!("round", "轮次"), memory.round);
+        ProcessSummary {
+            highlights: vec![round, locks_entry(memory, language)],
             state,
-            stable: known(disk, language),
-            gathering: if leads { gathering(memory, n, language) } else { None },
+            stable: state_entries(disk, language),
+            quorum: if leads { quorum_progress(memory, n, language) } else { None },
             decided: disk.decided,
             clock: None,
         }
@@ -196,63 +204,68 @@ impl Words for Dls {
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {
-            Message::Round(_, Says::Acceptable(_), _) => 0,
-            Message::Round(_, Says::Lock(_), _) => 1,
-            Message::Round(_, Says::Locked, _) => 2,
-            Message::Round(_, Says::Locks(_), _) => 3,
+            Message::Round(_, Payload::Acceptable(_), _) => 0,
+            Message::Round(_, Payload::Lock(_), _) => 1,
+            Message::Round(_, Payload::Ack, _) => 2,
+            Message::Round(_, Payload::Locks(_), _) => 3,
             Message::Decided(_) => 4,
         }
     }
 
-    fn message(&self, message: &Message, language: Language) -> String {
-        let Message::Round(round, says, _) = message else {
-            return or_dash(self.mark(message));
+    fn describe_message(&self, message: &Message, language: Language) -> String {
+        let Message::Round(round, payload, _) = message else {
+            return or_dash(self.proposed_value(message));
         };
         let none = || say!(language, "none", "无");
-        let said = match says {
-            Says::Acceptable(values) if values.is_empty() => none(),
-            Says::Acceptable(values) => list(language, values),
-            Says::Lock(value) => value.to_string(),
-            Says::Locked => return say!(language, "round {round}", "第 {round} 轮"),
-            Says::Locks(locks) if locks.is_empty() => none(),
-            Says::Locks(locks) => list(language, locks.keys()),
+        let said = match payload {
+            Payload::Acceptable(values) if values.is_empty() => none(),
+            Payload::Acceptable(values) => list(language, values),
+            Payload::Lock(value) => value.to_string(),
+            Payload::Ack => return say!(language, "round {round}", "第 {round} 轮"),
+            Payload::Locks(locks) if locks.is_empty() => none(),
+            Payload::Locks(locks) => list(language, locks.keys()),
         };
         say!(language, "round {round}: {said}", "第 {round} 轮：{said}")
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
         match message {
-            Message::Round(_, Says::Lock(value), _) | Message::Decided(value) => Some(*value),
+            Message::Round(_, Payload::Lock(value), _) | Message::Decided(value) => Some(*value),
             Message::Round(..) => None,
         }
     }
 
-    fn timer(&self, _: RoundOver) -> Phrase {
+    fn timer_title(&self, _: RoundTimer) -> Phrase {
         phrase!("end of the round", "本轮结束")
     }
 
-    fn output(&self, _: ProcessId, notice: &Notice, language: Language) -> Option<String> {
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        notice: &ConsensusEvent,
+        language: Language,
+    ) -> Option<String> {
         Some(match notice {
-            Notice::Voted { ballot: Ballot { round, .. }, value } => {
+            ConsensusEvent::Voted { ballot: Ballot { round, .. }, value } => {
                 say!(language, "locks {value} in phase {round}", "在第 {round} 阶段锁定 {value}")
             }
-            _ => notice.told(language),
+            _ => notice.describe(language),
         })
     }
 
-    fn values(&self, notice: &Notice) -> (Option<Value>, Option<Value>) {
+    fn values(&self, notice: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
         notice.values()
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
             Reason::Late(round) => {
                 say!(language, "round {round} is over for it", "第 {round} 轮对它来说已经结束")
             }
-            Reason::Heard(p) => {
+            Reason::AlreadyReceived(p) => {
                 say!(language, "it has already heard this from {p}", "它已从 {p} 听到过这句话")
             }
-            Reason::Decided(value) => {
+            Reason::AlreadyDecided(value) => {
                 say!(language, "it has decided {value}", "它已决定 {value}")
             }
         }

@@ -1,9 +1,10 @@
 //! A process of the DLS protocol, and the analysis of whether it can still decide.
 
-use super::messages::{Input, Memory, Message, Reason, RoundOver, Says};
+use super::messages::{Disk, Input, Message, Payload, Reason, RoundTimer};
 use bivalent_engine::check::{
-    Ballot, Consensus, Missing, Notice, Obstacle, Prospect, Terms, Value, Wait, last_words,
-    too_few_left, under_way,
+    Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
+    ProgressObstacle, Value, WaitingFor, senders_in_transit, too_few_survivors,
+    waiting_for_crashed_senders,
 };
 
 use bivalent_engine::sim::{
@@ -13,76 +14,76 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
 
-pub const ROUNDS: u32 = 4;
+pub const ROUNDS_PER_PHASE: u32 = 4;
 
 /// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
     /// A coordinator proposes a value that is acceptable to a single process.
-    OneIsEnough,
+    OneListSuffices,
     /// A process treats every value as acceptable, regardless of its locks.
-    ForgetsLocks,
+    IgnoresLocks,
     /// A coordinator decides as soon as it has locked the value itself.
-    Hasty,
+    DecidesWithoutAcks,
     /// Locks are never released.
     KeepsLocks,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub struct Config {
     pub bug: Bug,
     pub proposal: Value,
     /// The duration of a round.
-    pub round: Time,
+    pub round_duration: Time,
 }
 
-impl Rules {
+impl Config {
     /// Returns the number of processes to which a value must be acceptable before a coordinator
     /// chooses it.
-    fn lists(self, n: u32) -> u32 {
+    fn lists_needed(self, n: u32) -> u32 {
         match self.bug {
-            Bug::OneIsEnough => 1,
-            _ => n - tolerated(n),
+            Bug::OneListSuffices => 1,
+            _ => n - max_faults(n),
         }
     }
 
     /// Returns the number of processes that must lock a value before the coordinator decides it.
-    fn confirmations(self, n: u32) -> u32 {
-        if self.bug == Bug::Hasty { 1 } else { tolerated(n) + 1 }
+    fn acks_needed(self, n: u32) -> u32 {
+        if self.bug == Bug::DecidesWithoutAcks { 1 } else { max_faults(n) + 1 }
     }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Member {
-    pub rules: Rules,
-    pub memory: Memory,
+pub struct DlsProcess {
+    pub config: Config,
+    pub state: Disk,
 }
 
 /// The purpose of a round within its phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum RoundKind {
     /// Each process sends the coordinator its list of acceptable values.
-    Ask,
+    List,
     /// The coordinator asks all to lock a value.
     Lock,
     /// Each process that locked the value acknowledges.
-    Count,
+    Ack,
     /// All processes exchange their locks and release outdated ones.
     Release,
 }
 
 /// Returns the phase of a round, from 1.
 pub fn phase(round: u32) -> u32 {
-    (round - 1) / ROUNDS + 1
+    (round - 1) / ROUNDS_PER_PHASE + 1
 }
 
-pub fn part(round: u32) -> Part {
-    match (round - 1) % ROUNDS {
-        0 => Part::Ask,
-        1 => Part::Lock,
-        2 => Part::Count,
-        _ => Part::Release,
+pub fn round_kind(round: u32) -> RoundKind {
+    match (round - 1) % ROUNDS_PER_PHASE {
+        0 => RoundKind::List,
+        1 => RoundKind::Lock,
+        2 => RoundKind::Ack,
+        _ => RoundKind::Release,
     }
 }
 
@@ -92,71 +93,81 @@ pub fn coordinator(round: u32, n: u32) -> ProcessId {
 }
 
 /// Returns t, the number of faults tolerated among `n` processes: fewer than half.
-pub fn tolerated(n: u32) -> u32 {
+pub fn max_faults(n: u32) -> u32 {
     n.saturating_sub(1) / 2
 }
 
-impl Member {
-    pub fn new(rules: Rules) -> Self {
-        Self { rules, memory: Memory::default() }
+impl DlsProcess {
+    pub fn new(config: Config) -> Self {
+        Self { config, state: Disk::default() }
     }
 
-    fn tell(&self, to: impl IntoIterator<Item = ProcessId>, says: Says, fx: &mut Effects<Self>) {
-        let Memory { round, proper, .. } = &self.memory;
-        fx.send_all(to, &Message::Round(*round, says, proper.clone()));
+    fn send(
+        &self,
+        to: impl IntoIterator<Item = ProcessId>,
+        payload: Payload,
+        fx: &mut Effects<Self>,
+    ) {
+        let Disk { round, proper, .. } = &self.state;
+        fx.send_all(to, &Message::Round(*round, payload, proper.clone()));
     }
 
     /// Returns the acceptable values: each proposed value, unless a different one is locked.
     fn acceptable(&self) -> BTreeSet<Value> {
-        let Memory { proper, locks, .. } = &self.memory;
+        let Disk { proper, locks, .. } = &self.state;
         let has_locked_another = |value: &Value| locks.keys().any(|locked| locked != value);
         let is_acceptable =
-            |value: &&Value| self.rules.bug == Bug::ForgetsLocks || !has_locked_another(value);
+            |value: &&Value| self.config.bug == Bug::IgnoresLocks || !has_locked_another(value);
         proper.iter().filter(is_acceptable).copied().collect()
     }
 
-    fn begin(&mut self, cx: Context, round: u32, fx: &mut Effects<Self>) {
-        let before = std::mem::replace(&mut self.memory.round, round);
+    fn begin_round(&mut self, cx: Context, round: u32, fx: &mut Effects<Self>) {
+        let before = std::mem::replace(&mut self.state.round, round);
         if before == 0 || phase(before) != phase(round) {
-            self.memory.chosen = None;
+            self.state.chosen = None;
         }
         let leader = coordinator(round, cx.processes);
         let leads = leader == cx.me;
         let mut heard = BTreeMap::new();
-        match (part(round), self.memory.chosen) {
-            (Part::Ask, _) => {
-                let says = Says::Acceptable(self.acceptable());
+        match (round_kind(round), self.state.chosen) {
+            (RoundKind::List, _) => {
+                let payload = Payload::Acceptable(self.acceptable());
                 match leads {
-                    true => _ = heard.insert(cx.me, says),
-                    false => self.tell([leader], says, fx),
+                    true => _ = heard.insert(cx.me, payload),
+                    false => self.send([leader], payload, fx),
                 }
             }
-            (Part::Lock, Some(value)) if leads => {
-                heard.insert(cx.me, Says::Lock(value));
-                self.tell(cx.others(), Says::Lock(value), fx);
+            (RoundKind::Lock, Some(value)) if leads => {
+                heard.insert(cx.me, Payload::Lock(value));
+                self.send(cx.others(), Payload::Lock(value), fx);
             }
-            (Part::Count, _) if self.memory.locks.values().any(|since| *since == phase(round)) => {
+            (RoundKind::Ack, _)
+                if self.state.locks.values().any(|since| *since == phase(round)) =>
+            {
                 match leads {
-                    true => _ = heard.insert(cx.me, Says::Locked),
-                    false => self.tell([leader], Says::Locked, fx),
+                    true => _ = heard.insert(cx.me, Payload::Ack),
+                    false => self.send([leader], Payload::Ack, fx),
                 }
             }
-            (Part::Release, _) => {
-                self.tell(cx.others(), Says::Locks(self.memory.locks.clone()), fx);
+            (RoundKind::Release, _) => {
+                self.send(cx.others(), Payload::Locks(self.state.locks.clone()), fx);
             }
             _ => {}
         }
-        self.memory.heard = heard;
-        fx.set_timer(RoundOver, self.rules.round, self.rules.round);
-        self.count(cx, fx);
+        self.state.received = heard;
+        fx.set_timer(RoundTimer, self.config.round_duration, self.config.round_duration);
+        self.try_decide(cx, fx);
     }
 
     /// At the coordinator: decides once enough processes have locked the chosen value.
-    fn count(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let Memory { round, heard, chosen: Some(value), .. } = &self.memory else { return };
-        let voters: ProcessSet =
-            heard.iter().filter(|(_, says)| **says == Says::Locked).map(|(p, _)| *p).collect();
-        let need = self.rules.confirmations(cx.processes);
+    fn try_decide(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        let Disk { round, received, chosen: Some(value), .. } = &self.state else { return };
+        let voters: ProcessSet = received
+            .iter()
+            .filter(|(_, payload)| **payload == Payload::Ack)
+            .map(|(p, _)| *p)
+            .collect();
+        let need = self.config.acks_needed(cx.processes);
         if voters.len() >= need {
             let ballot = Ballot { round: phase(*round), leader: cx.me };
             self.decide(cx, (*value, ballot, voters), fx);
@@ -169,167 +180,166 @@ impl Member {
         (value, ballot, voters): (Value, Ballot, ProcessSet),
         fx: &mut Effects<Self>,
     ) {
-        self.memory.decided = Some(value);
-        fx.output(Notice::Decided { value, ballot, voters });
+        self.state.decided = Some(value);
+        fx.output(ConsensusEvent::Decided { value, ballot, voters });
         fx.send_all(cx.others(), &Message::Decided(value));
-        fx.cancel_timer(RoundOver);
+        fx.cancel_timer(RoundTimer);
     }
 
     /// Processes the messages received in the round that is ending.
-    fn end(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let memory = &mut self.memory;
-        let phase = phase(memory.round);
-        match part(memory.round) {
-            Part::Ask => {
-                let lists: Vec<&BTreeSet<Value>> = memory
-                    .heard
+    fn end_round(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        let state = &mut self.state;
+        let phase = phase(state.round);
+        match round_kind(state.round) {
+            RoundKind::List => {
+                let lists: Vec<&BTreeSet<Value>> = state
+                    .received
                     .values()
-                    .filter_map(|says| match says {
-                        Says::Acceptable(values) => Some(values),
+                    .filter_map(|payload| match payload {
+                        Payload::Acceptable(values) => Some(values),
                         _ => None,
                     })
                     .collect();
-                let need = self.rules.lists(cx.processes);
+                let need = self.config.lists_needed(cx.processes);
                 let listed = |value: &Value| lists.iter().filter(|it| it.contains(value)).count();
                 let is_acceptable = |value: &&Value| listed(value) as u32 >= need;
-                memory.chosen = memory.proper.iter().rev().find(is_acceptable).copied();
+                state.chosen = state.proper.iter().rev().find(is_acceptable).copied();
             }
-            Part::Lock => {
-                for says in memory.heard.values() {
-                    if let Says::Lock(value) = says {
-                        memory.locks.insert(*value, phase);
-                        let ballot = Ballot {
-                            round: phase,
-                            leader: coordinator(memory.round, cx.processes),
-                        };
-                        fx.output(Notice::Voted { ballot, value: *value });
+            RoundKind::Lock => {
+                for payload in state.received.values() {
+                    if let Payload::Lock(value) = payload {
+                        state.locks.insert(*value, phase);
+                        let ballot =
+                            Ballot { round: phase, leader: coordinator(state.round, cx.processes) };
+                        fx.output(ConsensusEvent::Voted { ballot, value: *value });
                     }
                 }
             }
-            Part::Release if self.rules.bug != Bug::KeepsLocks => {
-                let told = memory.heard.values().flat_map(|says| match says {
-                    Says::Locks(locks) => {
+            RoundKind::Release if self.config.bug != Bug::KeepsLocks => {
+                let known_locks = state.received.values().flat_map(|payload| match payload {
+                    Payload::Locks(locks) => {
                         locks.iter().map(|(value, since)| (*value, *since)).collect()
                     }
                     _ => Vec::new(),
                 });
-                let told: Vec<(Value, u32)> = told.chain(memory.locks.clone()).collect();
-                memory.locks.retain(|value, since| {
-                    !told.iter().any(|(other, later)| other != value && later >= since)
+                let known_locks: Vec<(Value, u32)> =
+                    known_locks.chain(state.locks.clone()).collect();
+                state.locks.retain(|value, since| {
+                    !known_locks.iter().any(|(other, later)| other != value && later >= since)
                 });
             }
-            Part::Count | Part::Release => {}
+            RoundKind::Ack | RoundKind::Release => {}
         }
     }
 
     /// Persists the state before any message of this step is sent.
-    fn write(&self, fx: &mut Effects<Self>) {
-        fx.persist_first(self.memory.clone());
+    fn persist(&self, fx: &mut Effects<Self>) {
+        fx.persist_first(self.state.clone());
     }
 }
 
-impl Process for Member {
+impl Process for DlsProcess {
     type Message = Message;
-    type Timer = RoundOver;
-    type Stable = Memory;
+    type Timer = RoundTimer;
+    type Stable = Disk;
     type Input = Input;
-    type Output = Notice;
+    type Output = ConsensusEvent;
     type Reason = Reason;
 
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let value = self.rules.proposal;
-        self.memory.proposed = Some(value);
-        self.memory.proper = [value].into();
-        fx.output(Notice::Proposed(value));
-        self.begin(cx, 1, fx);
-        self.write(fx);
+        let value = self.config.proposal;
+        self.state.proposed = Some(value);
+        self.state.proper = [value].into();
+        fx.output(ConsensusEvent::Proposed(value));
+        self.begin_round(cx, 1, fx);
+        self.persist(fx);
     }
 
     fn receive(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
-        match (message, self.memory.decided) {
+        match (message, self.state.decided) {
             // A process that has decided stops running rounds, and replies with its decision
             // instead.
             (Message::Round(..), Some(value)) => fx.send(from, Message::Decided(value)),
-            (Message::Decided(_), Some(value)) => fx.ignored(Reason::Decided(value)),
+            (Message::Decided(_), Some(value)) => fx.ignored(Reason::AlreadyDecided(value)),
             (Message::Decided(value), None) => {
                 let ballot = Ballot { round: 0, leader: from };
                 self.decide(cx, (*value, ballot, ProcessSet::default()), fx);
-                self.write(fx);
+                self.persist(fx);
             }
-            (Message::Round(round, ..), None) if *round < self.memory.round => {
+            (Message::Round(round, ..), None) if *round < self.state.round => {
                 fx.ignored(Reason::Late(*round));
             }
-            (Message::Round(round, says, proper), None) => {
+            (Message::Round(round, payload, proper), None) => {
                 // The local clock is behind, so skip to the sender's round.
-                if *round > self.memory.round {
-                    self.end(cx, fx);
-                    self.begin(cx, *round, fx);
+                if *round > self.state.round {
+                    self.end_round(cx, fx);
+                    self.begin_round(cx, *round, fx);
                 }
-                if self.memory.decided.is_none() {
-                    if self.memory.heard.contains_key(&from) {
-                        return fx.ignored(Reason::Heard(from));
+                if self.state.decided.is_none() {
+                    if self.state.received.contains_key(&from) {
+                        return fx.ignored(Reason::AlreadyReceived(from));
                     }
-                    self.memory.proper.extend(proper);
-                    self.memory.heard.insert(from, says.clone());
-                    self.count(cx, fx);
+                    self.state.proper.extend(proper);
+                    self.state.received.insert(from, payload.clone());
+                    self.try_decide(cx, fx);
                 }
-                self.write(fx);
+                self.persist(fx);
             }
         }
     }
 
-    fn is_ordinary(_: RoundOver) -> bool {
+    fn is_routine_timer(_: RoundTimer) -> bool {
         true
     }
 
-    fn timer(&mut self, cx: Context, _: RoundOver, fx: &mut Effects<Self>) {
-        self.end(cx, fx);
-        self.begin(cx, self.memory.round + 1, fx);
-        self.write(fx);
+    fn timer(&mut self, cx: Context, _: RoundTimer, fx: &mut Effects<Self>) {
+        self.end_round(cx, fx);
+        self.begin_round(cx, self.state.round + 1, fx);
+        self.persist(fx);
     }
 
     fn rebooted(&self) -> Self {
-        Self::new(self.rules)
+        Self::new(self.config)
     }
 
-    fn recover(&mut self, cx: Context, memory: &Memory, fx: &mut Effects<Self>) {
-        self.memory = memory.clone();
-        match (self.memory.proposed, self.memory.decided) {
+    fn recover(&mut self, cx: Context, state: &Disk, fx: &mut Effects<Self>) {
+        self.state = state.clone();
+        match (self.state.proposed, self.state.decided) {
             (None, _) => self.start(cx, fx),
             (_, Some(_)) => {}
-            _ => fx.set_timer(RoundOver, self.rules.round, self.rules.round),
+            _ => fx.set_timer(RoundTimer, self.config.round_duration, self.config.round_duration),
         }
     }
 }
 
-fn memory(configuration: &dyn GlobalState<Member>, p: ProcessId) -> &Memory {
-    configuration.slot(p).known(|process| &process.memory)
+fn state_of(configuration: &dyn GlobalState<DlsProcess>, p: ProcessId) -> &Disk {
+    configuration.state_of(p).persistent(|process| &process.state)
 }
 
 /// Returns the senders of the in-flight messages to `p` for `round`.
-fn coming(configuration: &dyn GlobalState<Member>, p: ProcessId, round: u32) -> ProcessSet {
-    under_way(configuration, p, |it| matches!(it, Message::Round(of, ..) if *of == round))
+fn in_flight(configuration: &dyn GlobalState<DlsProcess>, p: ProcessId, round: u32) -> ProcessSet {
+    senders_in_transit(configuration, p, |it| matches!(it, Message::Round(of, ..) if *of == round))
 }
 
 /// If in-flight messages would complete the quorum that coordinator `p` needs in this round,
 /// returns (message kind, number missing, senders).
-fn gathered(
-    configuration: &dyn GlobalState<Member>,
+fn pending_quorum(
+    configuration: &dyn GlobalState<DlsProcess>,
     p: ProcessId,
 ) -> Option<(Phrase, u32, ProcessSet)> {
     let n = configuration.processes();
-    let memory = memory(configuration, p);
-    let (kind, need) = match part(memory.round) {
-        _ if coordinator(memory.round, n) != p => return None,
-        Part::Ask => (phrase!("list", "张清单"), lists(configuration)),
-        Part::Count if memory.chosen.is_some() => {
-            (phrase!("confirmation", "个确认"), confirmations(configuration))
+    let state = state_of(configuration, p);
+    let (kind, need) = match round_kind(state.round) {
+        _ if coordinator(state.round, n) != p => return None,
+        RoundKind::List => (phrase!("list", "张清单"), lists_needed(configuration)),
+        RoundKind::Ack if state.chosen.is_some() => {
+            (phrase!("confirmation", "个确认"), acks_needed(configuration))
         }
         _ => return None,
     };
-    let heard: ProcessSet = memory.heard.keys().copied().collect();
+    let heard: ProcessSet = state.received.keys().copied().collect();
     let need = need.saturating_sub(heard.len());
-    let sent = coming(configuration, p, memory.round).without(heard);
+    let sent = in_flight(configuration, p, state.round).without(heard);
     (need > 0 && sent.len() >= need).then_some((kind, need, sent))
 }
 
@@ -337,98 +347,104 @@ fn gathered(
 /// arrived, are in flight or can still be sent. A process that has left the round sends a list
 /// again only if it loses its disk.
 fn can_choose(
-    configuration: &dyn GlobalState<Member>,
+    configuration: &dyn GlobalState<DlsProcess>,
     p: ProcessId,
     round: u32,
-    can_forget: bool,
+    may_lose_disk: bool,
 ) -> bool {
-    let now = memory(configuration, p);
-    let is_its_own = part(round) == Part::Ask && coordinator(round, configuration.processes()) == p;
-    if !is_its_own || now.round > round && !can_forget {
+    let now = state_of(configuration, p);
+    let is_its_own =
+        round_kind(round) == RoundKind::List && coordinator(round, configuration.processes()) == p;
+    if !is_its_own || now.round > round && !may_lose_disk {
         return false;
     }
-    let heard = now.heard.iter().filter(|_| now.round == round).map(|(q, says)| (*q, says));
+    let heard =
+        now.received.iter().filter(|_| now.round == round).map(|(q, payload)| (*q, payload));
     let coming = configuration.messages().filter_map(|(_, one)| match one.message {
-        Message::Round(of, says, _) if one.to == p && *of == round => Some((one.id.from, says)),
+        Message::Round(of, payload, _) if one.to == p && *of == round => {
+            Some((one.id.from, payload))
+        }
         _ => None,
     });
     let lists: Vec<(ProcessId, &BTreeSet<Value>)> = heard
         .chain(coming)
-        .filter_map(|(q, says)| match says {
-            Says::Acceptable(values) => Some((q, values)),
+        .filter_map(|(q, payload)| match payload {
+            Payload::Acceptable(values) => Some((q, values)),
             _ => None,
         })
         .collect();
     let is_enough = |value: Value| {
         // In the first round, each process knows only its own proposal.
         let can_list = |q: &ProcessId| {
-            (memory(configuration, *q).round < round || can_forget)
-                && (round > 1 || configuration.slot(*q).process.rules.proposal == value)
+            (state_of(configuration, *q).round < round || may_lose_disk)
+                && (round > 1 || configuration.state_of(*q).process.config.proposal == value)
         };
-        let able: ProcessSet = configuration.left().iter().filter(can_list).collect();
+        let able: ProcessSet = configuration.surviving().iter().filter(can_list).collect();
         let told = lists.iter().filter(|(_, values)| values.contains(&value)).map(|(q, _)| *q);
-        able.or(told.collect()).len() >= self::lists(configuration)
+        able.or(told.collect()).len() >= self::lists_needed(configuration)
     };
-    let proposals = configuration.ids().map(|q| configuration.slot(q).process.rules.proposal);
+    let proposals = configuration.ids().map(|q| configuration.state_of(q).process.config.proposal);
     proposals.collect::<BTreeSet<Value>>().into_iter().any(is_enough)
 }
 
 /// Returns the number of lists that a coordinator needs.
-fn lists(configuration: &dyn GlobalState<Member>) -> u32 {
-    configuration.slot(ProcessId(0)).process.rules.lists(configuration.processes())
+fn lists_needed(configuration: &dyn GlobalState<DlsProcess>) -> u32 {
+    configuration.state_of(ProcessId(0)).process.config.lists_needed(configuration.processes())
 }
 
 /// Returns the number of acks that a coordinator needs.
-fn confirmations(configuration: &dyn GlobalState<Member>) -> u32 {
-    configuration.slot(ProcessId(0)).process.rules.confirmations(configuration.processes())
+fn acks_needed(configuration: &dyn GlobalState<DlsProcess>) -> u32 {
+    configuration.state_of(ProcessId(0)).process.config.acks_needed(configuration.processes())
 }
 
 /// Returns the number of processes that a decision needs: the larger of the two quorums.
-fn needed(configuration: &dyn GlobalState<Member>) -> u32 {
-    lists(configuration).max(confirmations(configuration))
+fn processes_needed(configuration: &dyn GlobalState<DlsProcess>) -> u32 {
+    lists_needed(configuration).max(acks_needed(configuration))
 }
 
-impl Consensus for Member {
-    const TERMS: Terms = Terms {
+impl Consensus for DlsProcess {
+    const TERMINOLOGY: ConsensusTerminology = ConsensusTerminology {
         accepted: phrase!("locked", "锁定"),
         later: phrase!("later phases", "以后的阶段"),
         outcome: phrase!("decided", "已决定"),
     };
 
-    fn attempt(Ballot { round, .. }: Ballot, language: Language) -> String {
+    fn describe_ballot(Ballot { round, .. }: Ballot, language: Language) -> String {
         say!(language, "phase {round}", "第 {round} 阶段")
     }
 
-    fn notice(output: &Notice) -> Option<Notice> {
+    fn consensus_event(output: &ConsensusEvent) -> Option<ConsensusEvent> {
         Some(*output)
     }
 
-    fn outcome(message: &Message) -> Option<Value> {
+    fn announced_decision(message: &Message) -> Option<Value> {
         if let Message::Decided(value) = message { Some(*value) } else { None }
     }
 
-    fn decision(slot: LocalState<'_, Self>) -> Option<Value> {
-        slot.stable.decided
+    fn decision(local_state: LocalState<'_, Self>) -> Option<Value> {
+        local_state.stable.decided
     }
 
-    fn proposal(slot: LocalState<'_, Self>) -> Option<Value> {
-        slot.stable.proposed
+    fn proposal(local_state: LocalState<'_, Self>) -> Option<Value> {
+        local_state.stable.proposed
     }
 
-    fn missing(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Missing {
-        let others = configuration.left().without([p].into_iter().collect());
+    fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
+        let others = configuration.surviving().without([p].into_iter().collect());
         // A process that has decided replies with its decision to any that still runs rounds.
-        let knows = |q: &ProcessId| memory(configuration, *q).decided.is_some();
+        let knows = |q: &ProcessId| state_of(configuration, *q).decided.is_some();
         let informed: ProcessSet = others.iter().filter(knows).collect();
         if !informed.is_empty() {
-            return Missing::Outcome(informed);
+            return WaitingFor::Decision(informed);
         }
-        match gathered(configuration, p) {
+        match pending_quorum(configuration, p) {
             Some((kind, need, sent)) => {
-                Missing::Answers(Wait { sent, ..Wait::new(p, kind, need, sent) })
+                WaitingFor::Messages(MessageWait { sent, ..MessageWait::new(p, kind, need, sent) })
             }
-            None if configuration.left().len() >= needed(configuration) => Missing::Retry,
-            None => last_words(configuration, p),
+            None if configuration.surviving().len() >= processes_needed(configuration) => {
+                WaitingFor::Retry
+            }
+            None => waiting_for_crashed_senders(configuration, p),
         }
     }
 
@@ -437,39 +453,40 @@ impl Consensus for Member {
     }
 
     fn quorum(configuration: &dyn GlobalState<Self>) -> u32 {
-        configuration.processes() - tolerated(configuration.processes())
+        configuration.processes() - max_faults(configuration.processes())
     }
 
     /// With enough survivors, a later phase can succeed. With fewer, a decision needs messages that
     /// the crashed processes have already sent.
-    fn prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> Prospect {
-        let (left, n) = (configuration.left(), configuration.processes());
-        if left.len() >= needed(configuration) {
-            return Prospect::Open;
+    fn prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
+        let (left, n) = (configuration.surviving(), configuration.processes());
+        if left.len() >= processes_needed(configuration) {
+            return DecisionProspect::Possible;
         }
         let to_left = || {
             let all = configuration.messages().map(|(_, envelope)| envelope);
             all.filter(|one| left.contains(one.to))
         };
         // A process that is past the ack round acknowledges again only if it loses its disk.
-        let may_confirm = |p: ProcessId, of: u32, can_forget: bool| {
-            let Memory { round, heard, .. } = memory(configuration, p);
-            let count = (phase(of) - 1) * ROUNDS + 3;
-            let heard = heard.keys().copied().filter(|_| *round == count).collect();
-            let can_confirm =
-                |q: &ProcessId| *q == p || can_forget || memory(configuration, *q).round < count;
+        let may_confirm = |p: ProcessId, of: u32, may_lose_disk: bool| {
+            let Disk { round, received, .. } = state_of(configuration, p);
+            let count = (phase(of) - 1) * ROUNDS_PER_PHASE + 3;
+            let received = received.keys().copied().filter(|_| *round == count).collect();
+            let can_confirm = |q: &ProcessId| {
+                *q == p || may_lose_disk || state_of(configuration, *q).round < count
+            };
             let able: ProcessSet = left.iter().filter(can_confirm).collect();
-            let all = able.or(heard).or(coming(configuration, p, count));
-            of <= count && all.len() >= confirmations(configuration)
+            let all = able.or(received).or(in_flight(configuration, p, count));
+            of <= count && all.len() >= acks_needed(configuration)
         };
-        let may_count = |p: ProcessId, can_forget: bool| {
-            let Memory { round, chosen, .. } = memory(configuration, p);
-            coordinator(*round, n) == p && chosen.is_some() && may_confirm(p, *round, can_forget)
+        let may_count = |p: ProcessId, may_lose_disk: bool| {
+            let Disk { round, chosen, .. } = state_of(configuration, p);
+            coordinator(*round, n) == p && chosen.is_some() && may_confirm(p, *round, may_lose_disk)
         };
         let is_told = to_left().any(|one| matches!(one.message, Message::Decided(_)));
-        let is_known = left.iter().any(|p| memory(configuration, p).decided.is_some());
+        let is_known = left.iter().any(|p| state_of(configuration, p).decided.is_some());
         if is_told || is_known || left.iter().any(|p| may_count(p, false)) {
-            return Prospect::Open;
+            return DecisionProspect::Possible;
         }
         let rounds_of = |p: ProcessId| {
             let all =
@@ -477,38 +494,38 @@ impl Consensus for Member {
                     Message::Round(round, ..) => Some(*round),
                     Message::Decided(_) => None,
                 });
-            all.chain([memory(configuration, p).round])
+            all.chain([state_of(configuration, p).round])
         };
         // Looks for a round in which a coordinator could still get enough lists and acks.
-        let may_choose = |can_forget: bool| {
+        let may_choose = |may_lose_disk: bool| {
             left.iter().any(|p| {
                 rounds_of(p).any(|round| {
-                    can_choose(configuration, p, round, can_forget)
-                        && may_confirm(p, round, can_forget)
+                    can_choose(configuration, p, round, may_lose_disk)
+                        && may_confirm(p, round, may_lose_disk)
                 })
             })
         };
         if may_choose(false) {
-            return Prospect::Open;
+            return DecisionProspect::Possible;
         }
         match may_choose(true) || left.iter().any(|p| may_count(p, true)) {
-            true => Prospect::IfForgotten,
-            false => Prospect::Closed,
+            true => DecisionProspect::IfStorageLost,
+            false => DecisionProspect::Impossible,
         }
     }
 
     fn is_sound(configuration: &dyn GlobalState<Self>) -> bool {
-        configuration.ids().all(|p| configuration.slot(p).process.rules.bug == Bug::None)
+        configuration.ids().all(|p| configuration.state_of(p).process.config.bug == Bug::None)
     }
 
     /// Processes that hold a lock block every other value, because choosing one needs n - t lists.
-    fn binds(
+    fn locks_value(
         configuration: &dyn GlobalState<Self>,
         ballot: Ballot,
         value: Value,
         voters: ProcessSet,
     ) -> bool {
-        let locked = |p| configuration.slot(p).stable.locks.get(&value).copied();
+        let locked = |p| configuration.state_of(p).stable.locks.get(&value).copied();
         Self::is_sound(configuration) && voters.iter().all(|p| locked(p) >= Some(ballot.round))
     }
 
@@ -516,7 +533,7 @@ impl Consensus for Member {
         configuration: &dyn GlobalState<Self>,
         _: ProcessId,
         language: Language,
-    ) -> Obstacle {
-        too_few_left(configuration, needed(configuration), language)
+    ) -> ProgressObstacle {
+        too_few_survivors(configuration, processes_needed(configuration), language)
     }
 }

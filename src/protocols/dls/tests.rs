@@ -1,20 +1,20 @@
 //! Tests that DLS is safe before the global stabilization time and meets its deadline afterwards.
 
 use super::Dls;
-use bivalent_engine::check::Status;
-use bivalent_engine::run::{Machine, Protocol};
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{Protocol, TimeMachine};
 
 /// Runs a scenario and returns the final status of each property.
-fn end(seed: u32, set: &[(&str, &str)]) -> Vec<(&'static str, Status)> {
+fn run_to_end(seed: u32, set: &[(&str, &str)]) -> Vec<(&'static str, VerdictStatus)> {
     let seed = seed.to_string();
-    let scenario = Dls.arranged(&[&[("seed", seed.as_str())], set].concat(), "", 0);
-    let mut machine = Machine::new(Dls, &scenario).expect("it is a run");
+    let scenario = Dls.scripted_scenario(&[&[("seed", seed.as_str())], set].concat(), "", 0);
+    let mut machine = TimeMachine::new(Dls, &scenario).expect("it is a run");
     while machine.step() < 20_000 && machine.advance() {}
-    machine.moment().statuses().collect()
+    machine.state().statuses().collect()
 }
 
 #[test]
-fn all_decide_by_the_deadline_whatever_was_before() {
+fn all_decide_within_the_bound_after_gst() {
     for seed in 0..60 {
         for set in [
             &[("n", "5"), ("values", "distinct")][..],
@@ -22,8 +22,11 @@ fn all_decide_by_the_deadline_whatever_was_before() {
             &[("n", "5"), ("schedule", "gst.2000")],
             &[("n", "5"), ("crashes", "stop"), ("storm", "8")],
         ] {
-            let lanes = end(seed, set);
-            assert!(lanes.iter().all(|(_, it)| *it == Status::Holds), "{seed} {set:?}: {lanes:?}");
+            let statuses = run_to_end(seed, set);
+            assert!(
+                statuses.iter().all(|(_, it)| *it == VerdictStatus::Holds),
+                "{seed} {set:?}: {statuses:?}"
+            );
         }
     }
 }

@@ -9,30 +9,30 @@ pub enum Message {
     /// Stage 1: the sender is alive.
     Alive,
     /// Stage 2: the sender's proposal and the processes that it heard from in stage 1.
-    Heard(Told),
+    Report(Report),
     /// Requests a retransmission of the receiver's latest message.
-    Repeat,
+    Resend,
 }
 
 /// A process's stage 2 message: its proposal and the processes that it heard from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Told {
+pub struct Report {
     pub value: Value,
     pub heard: ProcessSet,
 }
 
 /// The timer that requests missing messages again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Again;
+pub struct RetryTimer;
 
 /// The state of a process. All of it is persistent.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Memory {
+pub struct Disk {
     pub proposed: Option<Value>,
     /// The processes heard from in stage 1.
     pub heard: ProcessSet,
     /// The stage 2 reports received, including this process's own.
-    pub told: BTreeMap<ProcessId, Told>,
+    pub reports: BTreeMap<ProcessId, Report>,
     pub decided: Option<Value>,
 }
 
@@ -44,6 +44,6 @@ pub enum Input {}
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// The message is a duplicate, or stage 1 is already complete.
-    NotNeeded,
-    Decided(Value),
+    Redundant,
+    AlreadyDecided(Value),
 }

@@ -23,24 +23,24 @@ mod scenarios;
 mod tests;
 
 use crate::proposals::{self, MIXED, Proposal, SAME};
-use bivalent_engine::check::{Monitor, Notice, Value, consensus_monitors};
+use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, About, BuiltIn, Choice, Entry, Milestone, Parameter, Portrait, Protocol, Settings, Words,
-    named,
+    self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{phrase, say};
-use messages::{Again, Memory, Message, Reason, Told};
-use process::{Bug, Member, Rules, majority};
+use messages::{Disk, Message, Reason, Report, RetryTimer};
+use process::{Bug, Config, InitiallyDeadProcess, majority};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct InitiallyDead;
 
-const BUGS: [Choice<Bug>; 3] = [
+const BUGS: [EnumOption<Bug>; 3] = [
     (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
     (
-        Bug::Hasty,
+        Bug::DecidesEarly,
         "hasty",
         phrase!(
             "a process decides before it was told by all on whom the outcome rests",
@@ -54,13 +54,13 @@ const BUGS: [Choice<Bug>; 3] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
-const PROPOSALS: [Choice<Proposal>; 2] = [MIXED, SAME];
+const PROPOSALS: [EnumOption<Proposal>; 2] = [MIXED, SAME];
 
-const VALUES: Parameter = proposals::values(&named(PROPOSALS));
+const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "initially-dead",
     title: phrase!("Initially dead processes", "从未启动的进程"),
     summary: phrase!(
@@ -76,7 +76,7 @@ pub const ABOUT: About = About {
         ("heard", phrase!("whom I heard", "我听到过谁")),
         ("repeat", phrase!("ask again", "再次询问")),
     ],
-    answers: false,
+    is_store: false,
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1985,
@@ -89,77 +89,85 @@ pub const ABOUT: About = About {
 };
 
 impl Protocol for InitiallyDead {
-    type Process = Member;
+    type Process = InitiallyDeadProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, p: ProcessId, _: u32, settings: &Settings) -> Member {
+    fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> InitiallyDeadProcess {
         let proposal = Value(settings.choice(&VALUES, &PROPOSALS)(p));
-        Member::new(Rules { bug: settings.choice(&BUG, &BUGS), proposal })
+        InitiallyDeadProcess::new(Config { bug: settings.choice(&BUG, &BUGS), proposal })
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<InitiallyDeadProcess>>> {
         consensus_monitors()
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
 /// The maximum number of processes listed by name. Larger sets are shown as a count.
-const FEW: u32 = 6;
+const MAX_LISTED: u32 = 6;
 
-fn named_or_counted(all: ProcessSet, language: Language) -> String {
+fn list_or_count(all: ProcessSet, language: Language) -> String {
     match all.len() {
         0 => say!(language, "nobody", "无"),
-        1..=FEW => list(language, all.iter()),
+        1..=MAX_LISTED => list(language, all.iter()),
         more => say!(language, "{more} others", "{more} 个进程"),
     }
 }
 
-fn known(memory: &Memory, language: Language) -> Vec<Entry> {
-    let told = |(p, Told { value, heard }): (&ProcessId, &Told)| {
-        let heard = named_or_counted(*heard, language);
+fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
+    let report = |(p, Report { value, heard }): (&ProcessId, &Report)| {
+        let heard = list_or_count(*heard, language);
         say!(language, "{p}: {value}, heard of: {heard}", "{p}：{value}，听到过：{heard}")
     };
-    let told = match memory.told.len() {
+    let report = match state.reports.len() {
         0 => None,
-        few if few <= FEW as usize => {
-            Some(memory.told.iter().map(told).collect::<Vec<_>>().join("; "))
+        few if few <= MAX_LISTED as usize => {
+            Some(state.reports.iter().map(report).collect::<Vec<_>>().join("; "))
         }
-        _ => Some(named_or_counted(memory.told.keys().copied().collect(), language)),
+        _ => Some(list_or_count(state.reports.keys().copied().collect(), language)),
     };
     vec![
-        Entry::new(phrase!("proposes", "提出"), or_dash(memory.proposed)).marked(memory.proposed),
-        heard(memory, language),
-        Entry::new(phrase!("was told", "得知"), or_dash(told)),
-        Entry::new(phrase!("decided", "已决定"), or_dash(memory.decided)).marked(memory.decided),
+        StateEntry::new(phrase!("proposes", "提出"), or_dash(state.proposed))
+            .with_proposed_value(state.proposed),
+        heard_entry(state, language),
+        StateEntry::new(phrase!("was told", "得知"), or_dash(report)),
+        StateEntry::new(phrase!("decided", "已决定"), or_dash(state.decided))
+            .with_proposed_value(state.decided),
     ]
 }
 
-fn heard(memory: &Memory, language: Language) -> Entry {
-    let who = (!memory.heard.is_empty()).then(|| named_or_counted(memory.heard, language));
-    Entry::new(phrase!("heard of", "听到过"), or_dash(who))
+fn heard_entry(state: &Disk, language: Language) -> StateEntry {
+    let who = (!state.heard.is_empty()).then(|| list_or_count(state.heard, language));
+    StateEntry::new(phrase!("heard of", "听到过"), or_dash(who))
 }
 
-impl Words for InitiallyDead {
-    fn portrait(&self, member: &Member, disk: &Memory, n: u32, language: Language) -> Portrait {
-        let memory = &member.memory;
-        let is_first = memory.decided.is_none() && memory.heard.len() + 1 < majority(n);
+impl ProtocolText for InitiallyDead {
+    fn process_summary(
+        &self,
+        member: &InitiallyDeadProcess,
+        disk: &Disk,
+        n: u32,
+        language: Language,
+    ) -> ProcessSummary {
+        let state = &member.state;
+        let is_first = state.decided.is_none() && state.heard.len() + 1 < majority(n);
         let title = phrase!("alive", "活着的");
-        Portrait {
-            glance: vec![
-                Entry::new(phrase!("proposes", "提出"), or_dash(memory.proposed))
-                    .marked(memory.proposed),
-                heard(memory, language),
+        ProcessSummary {
+            highlights: vec![
+                StateEntry::new(phrase!("proposes", "提出"), or_dash(state.proposed))
+                    .with_proposed_value(state.proposed),
+                heard_entry(state, language),
             ],
-            state: known(memory, language),
-            stable: known(disk, language),
-            gathering: is_first.then(|| {
-                run::gathering(title, memory.heard.iter(), majority(n) - 1, None, language)
+            state: state_entries(state, language),
+            stable: state_entries(disk, language),
+            quorum: is_first.then(|| {
+                run::quorum_progress(title, state.heard.iter(), majority(n) - 1, None, language)
             }),
             decided: disk.decided,
             clock: None,
@@ -169,46 +177,51 @@ impl Words for InitiallyDead {
     fn kind_of(&self, message: &Message) -> usize {
         match message {
             Message::Alive => 0,
-            Message::Heard(_) => 1,
-            Message::Repeat => 2,
+            Message::Report(_) => 1,
+            Message::Resend => 2,
         }
     }
 
-    fn message(&self, message: &Message, language: Language) -> String {
+    fn describe_message(&self, message: &Message, language: Language) -> String {
         match message {
-            Message::Heard(Told { value, heard }) => {
-                let heard = named_or_counted(*heard, language);
+            Message::Report(Report { value, heard }) => {
+                let heard = list_or_count(*heard, language);
                 say!(language, "{heard}; proposes {value}", "{heard}；提出 {value}")
             }
-            Message::Alive | Message::Repeat => String::new(),
+            Message::Alive | Message::Resend => String::new(),
         }
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
         match message {
-            Message::Heard(told) => Some(told.value),
-            Message::Alive | Message::Repeat => None,
+            Message::Report(report) => Some(report.value),
+            Message::Alive | Message::Resend => None,
         }
     }
 
-    fn timer(&self, _: Again) -> Phrase {
+    fn timer_title(&self, _: RetryTimer) -> Phrase {
         phrase!("asking again", "再次询问")
     }
 
-    fn output(&self, _: ProcessId, notice: &Notice, language: Language) -> Option<String> {
-        Some(notice.told(language))
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        notice: &ConsensusEvent,
+        language: Language,
+    ) -> Option<String> {
+        Some(notice.describe(language))
     }
 
-    fn values(&self, notice: &Notice) -> (Option<Value>, Option<Value>) {
+    fn values(&self, notice: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
         notice.values()
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::NotNeeded => {
+            Reason::Redundant => {
                 say!(language, "it has heard enough of this already", "这方面它已经听够了")
             }
-            Reason::Decided(value) => {
+            Reason::AlreadyDecided(value) => {
                 say!(language, "it has decided {value}", "它已决定 {value}")
             }
         }

@@ -1,9 +1,10 @@
 //! A process of the protocol for initially dead processes, and the analysis of whether it can still
 //! decide.
 
-use super::messages::{Again, Input, Memory, Message, Reason, Told};
+use super::messages::{Disk, Input, Message, Reason, Report, RetryTimer};
 use bivalent_engine::check::{
-    Ballot, Consensus, Missing, Notice, Obstacle, Prospect, Value, Wait, under_way,
+    Ballot, Consensus, ConsensusEvent, DecisionProspect, MessageWait, ProgressObstacle, Value,
+    WaitingFor, senders_in_transit,
 };
 use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
@@ -13,28 +14,28 @@ use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// The time that a process waits before it requests retransmissions.
-const PATIENCE: Time = Time::millis(400);
+const RETRY_TIMEOUT: Time = Time::millis(400);
 
 /// A seeded bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
     /// Decides before it has the reports of all its ancestors.
-    Hasty,
+    DecidesEarly,
     /// Waits for one process too few in stage 1, so that two cliques can form.
     TooFew,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub struct Config {
     pub bug: Bug,
     pub proposal: Value,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Member {
-    rules: Rules,
-    pub memory: Memory,
+pub struct InitiallyDeadProcess {
+    config: Config,
+    pub state: Disk,
 }
 
 /// Returns the number of processes that must be alive: more than half.
@@ -56,142 +57,147 @@ fn ancestors(of: ProcessId, heard: impl Fn(ProcessId) -> ProcessSet) -> ProcessS
 
 /// Returns the initial clique: the processes that are ancestors of all others and heard only from
 /// each other. It is unique, so every process computes the same one.
-fn initial_clique(me: ProcessId, told: &BTreeMap<ProcessId, Told>) -> ProcessSet {
-    let heard = |p: ProcessId| told.get(&p).map_or(ProcessSet::default(), |it| it.heard);
+fn initial_clique(me: ProcessId, reports: &BTreeMap<ProcessId, Report>) -> ProcessSet {
+    let heard = |p: ProcessId| reports.get(&p).map_or(ProcessSet::default(), |it| it.heard);
     let of = |p: ProcessId| ancestors(p, heard);
     of(me).iter().filter(|p| of(*p).iter().all(|other| of(other).contains(*p))).collect()
 }
 
-impl Member {
-    pub fn new(rules: Rules) -> Self {
-        Self { rules, memory: Memory::default() }
+impl InitiallyDeadProcess {
+    pub fn new(config: Config) -> Self {
+        Self { config, state: Disk::default() }
     }
 
-    fn need(&self, n: u32) -> u32 {
-        majority(n) - 1 - u32::from(self.rules.bug == Bug::TooFew && majority(n) > 1)
+    fn stage_one_quorum(&self, n: u32) -> u32 {
+        majority(n) - 1 - u32::from(self.config.bug == Bug::TooFew && majority(n) > 1)
     }
 
     /// Returns the processes whose reports are still needed for a decision.
     pub fn awaited(&self, me: ProcessId) -> ProcessSet {
-        let Memory { heard, told, .. } = &self.memory;
-        let known = |p: ProcessId| told.get(&p).map_or(ProcessSet::default(), |it| it.heard);
+        let Disk { heard, reports, .. } = &self.state;
+        let known = |p: ProcessId| reports.get(&p).map_or(ProcessSet::default(), |it| it.heard);
         let all = ancestors(me, known).or(*heard);
-        all.without(told.keys().copied().collect()).without([me].into_iter().collect())
+        all.without(reports.keys().copied().collect()).without([me].into_iter().collect())
     }
 
-    fn go_on(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let need = self.need(cx.processes);
-        let Some(value) = self.memory.proposed else { return };
-        if self.memory.heard.len() >= need && !self.memory.told.contains_key(&cx.me) {
-            let told = Told { value, heard: self.memory.heard };
-            self.memory.told.insert(cx.me, told);
-            fx.send_all(cx.others(), &Message::Heard(told));
+    fn try_advance(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        let need = self.stage_one_quorum(cx.processes);
+        let Some(value) = self.state.proposed else { return };
+        if self.state.heard.len() >= need && !self.state.reports.contains_key(&cx.me) {
+            let report = Report { value, heard: self.state.heard };
+            self.state.reports.insert(cx.me, report);
+            fx.send_all(cx.others(), &Message::Report(report));
         }
-        let is_hasty = self.rules.bug == Bug::Hasty && self.memory.told.len() as u32 > need;
-        let is_done = self.memory.told.contains_key(&cx.me)
+        let is_hasty =
+            self.config.bug == Bug::DecidesEarly && self.state.reports.len() as u32 > need;
+        let is_done = self.state.reports.contains_key(&cx.me)
             && (self.awaited(cx.me).is_empty() || is_hasty)
-            && self.memory.decided.is_none();
+            && self.state.decided.is_none();
         if is_done {
-            let clique = initial_clique(cx.me, &self.memory.told);
-            let first = clique.iter().find_map(|p| self.memory.told.get(&p));
-            let value = first.map_or(value, |told| told.value);
-            self.memory.decided = Some(value);
+            let clique = initial_clique(cx.me, &self.state.reports);
+            let first = clique.iter().find_map(|p| self.state.reports.get(&p));
+            let value = first.map_or(value, |report| report.value);
+            self.state.decided = Some(value);
             let (ballot, voters) = (Ballot { round: 0, leader: cx.me }, ProcessSet::default());
-            fx.output(Notice::Decided { value, ballot, voters });
-            fx.cancel_timer(Again);
+            fx.output(ConsensusEvent::Decided { value, ballot, voters });
+            fx.cancel_timer(RetryTimer);
         }
     }
 
     /// Returns this process's message for its current stage.
-    fn words(&self, me: ProcessId) -> Message {
-        self.memory.told.get(&me).map_or(Message::Alive, |told| Message::Heard(*told))
+    fn latest_message(&self, me: ProcessId) -> Message {
+        self.state.reports.get(&me).map_or(Message::Alive, |reports| Message::Report(*reports))
     }
 
-    fn ask(&self, cx: Context, fx: &mut Effects<Self>) {
-        let is_second = self.memory.told.contains_key(&cx.me);
-        let silent = cx.others().filter(|p| !self.memory.heard.contains(*p)).collect();
+    fn request_resend(&self, cx: Context, fx: &mut Effects<Self>) {
+        let is_second = self.state.reports.contains_key(&cx.me);
+        let silent = cx.others().filter(|p| !self.state.heard.contains(*p)).collect();
         let whom = if is_second { self.awaited(cx.me) } else { silent };
-        fx.send_all(whom.iter(), &Message::Repeat);
-        fx.set_timer(Again, PATIENCE, PATIENCE);
+        fx.send_all(whom.iter(), &Message::Resend);
+        fx.set_timer(RetryTimer, RETRY_TIMEOUT, RETRY_TIMEOUT);
     }
 }
 
-impl Process for Member {
+impl Process for InitiallyDeadProcess {
     type Message = Message;
-    type Timer = Again;
-    type Stable = Memory;
+    type Timer = RetryTimer;
+    type Stable = Disk;
     type Input = Input;
-    type Output = Notice;
+    type Output = ConsensusEvent;
     type Reason = Reason;
 
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        self.memory.proposed = Some(self.rules.proposal);
-        fx.output(Notice::Proposed(self.rules.proposal));
+        self.state.proposed = Some(self.config.proposal);
+        fx.output(ConsensusEvent::Proposed(self.config.proposal));
         fx.send_all(cx.others(), &Message::Alive);
-        fx.set_timer(Again, PATIENCE, PATIENCE);
-        self.go_on(cx, fx);
-        fx.persist_first(self.memory.clone());
+        fx.set_timer(RetryTimer, RETRY_TIMEOUT, RETRY_TIMEOUT);
+        self.try_advance(cx, fx);
+        fx.persist_first(self.state.clone());
     }
 
     fn receive(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
-        if *message == Message::Repeat {
-            return fx.send(from, self.words(cx.me));
+        if *message == Message::Resend {
+            return fx.send(from, self.latest_message(cx.me));
         }
-        if let Some(value) = self.memory.decided {
-            return fx.ignored(Reason::Decided(value));
+        if let Some(value) = self.state.decided {
+            return fx.ignored(Reason::AlreadyDecided(value));
         }
-        let is_first = !self.memory.told.contains_key(&cx.me);
-        let is_new = is_first && self.memory.heard.insert(from);
+        let is_first = !self.state.reports.contains_key(&cx.me);
+        let is_new = is_first && self.state.heard.insert(from);
         // A process that lost its disk may send a different report later. The first one stays.
-        let told = match message {
-            Message::Heard(told) if !self.memory.told.contains_key(&from) => {
-                self.memory.told.insert(from, *told).is_none()
+        let is_new_report = match message {
+            Message::Report(is_new_report) if !self.state.reports.contains_key(&from) => {
+                self.state.reports.insert(from, *is_new_report).is_none()
             }
             _ => false,
         };
-        if !is_new && !told {
-            return fx.ignored(Reason::NotNeeded);
+        if !is_new && !is_new_report {
+            return fx.ignored(Reason::Redundant);
         }
-        self.go_on(cx, fx);
-        fx.persist_first(self.memory.clone());
+        self.try_advance(cx, fx);
+        fx.persist_first(self.state.clone());
     }
 
-    fn timer(&mut self, cx: Context, _: Again, fx: &mut Effects<Self>) {
-        self.ask(cx, fx);
+    fn timer(&mut self, cx: Context, _: RetryTimer, fx: &mut Effects<Self>) {
+        self.request_resend(cx, fx);
     }
 
     fn rebooted(&self) -> Self {
-        Self::new(self.rules)
+        Self::new(self.config)
     }
 
-    fn recover(&mut self, cx: Context, memory: &Memory, fx: &mut Effects<Self>) {
-        self.memory = memory.clone();
-        match (self.memory.proposed, self.memory.decided) {
+    fn recover(&mut self, cx: Context, state: &Disk, fx: &mut Effects<Self>) {
+        self.state = state.clone();
+        match (self.state.proposed, self.state.decided) {
             (None, _) => self.start(cx, fx),
             (_, Some(_)) => {}
-            _ => self.ask(cx, fx),
+            _ => self.request_resend(cx, fx),
         }
     }
 }
 
-fn memory(configuration: &dyn GlobalState<Member>, p: ProcessId) -> &Memory {
-    configuration.slot(p).known(|process| &process.memory)
+fn state_of(configuration: &dyn GlobalState<InitiallyDeadProcess>, p: ProcessId) -> &Disk {
+    configuration.state_of(p).persistent(|process| &process.state)
 }
 
 /// Returns the processes for which `p` can still get the reports of all ancestors. A survivor can
 /// resend its report, while that of a crashed process must have arrived or be in flight. A process
 /// that is still in stage 1, or that restarts with a `wiped` disk, can choose whom it hears from.
-fn helpful(configuration: &dyn GlobalState<Member>, p: ProcessId, fresh: ProcessSet) -> ProcessSet {
-    let left = configuration.left();
-    let known = |q: ProcessId| Some(memory(configuration, q)).filter(|_| !fresh.contains(q));
+fn resolvable(
+    configuration: &dyn GlobalState<InitiallyDeadProcess>,
+    p: ProcessId,
+    wiped: ProcessSet,
+) -> ProcessSet {
+    let left = configuration.surviving();
+    let known = |q: ProcessId| Some(state_of(configuration, q)).filter(|_| !wiped.contains(q));
     // The first report received stays, whatever its sender says after losing its disk.
-    let heard_by = |q: ProcessId| known(p)?.told.get(&q).map(|it| it.heard);
-    let told: ProcessSet = known(p).iter().flat_map(|it| it.told.keys().copied()).collect();
+    let heard_by = |q: ProcessId| known(p)?.reports.get(&q).map(|it| it.heard);
+    let reports: ProcessSet = known(p).iter().flat_map(|it| it.reports.keys().copied()).collect();
     let mut signs = vec![left; configuration.processes() as usize];
-    for (_, sent) in configuration.messages().filter(|(_, it)| *it.message != Message::Repeat) {
+    for (_, sent) in configuration.messages().filter(|(_, it)| *it.message != Message::Resend) {
         signs[sent.to.0 as usize].insert(sent.id.from);
     }
-    let mut all = left.or(told).or(accounts(configuration, p));
+    let mut all = left.or(reports).or(reports_in_flight(configuration, p));
     loop {
         let is_helpful = |q: &ProcessId| {
             if let Some(heard) = heard_by(*q) {
@@ -199,9 +205,10 @@ fn helpful(configuration: &dyn GlobalState<Member>, p: ProcessId, fresh: Process
             }
             let heard = known(*q).map_or(ProcessSet::default(), |it| it.heard);
             let signs = signs[q.0 as usize].and(all);
-            let need = configuration.slot(*q).process.need(configuration.processes());
+            let need =
+                configuration.state_of(*q).process.stage_one_quorum(configuration.processes());
             let can_choose = || heard.or(signs).without([*q].into_iter().collect()).len() >= need;
-            let has_told = known(*q).is_some_and(|it| it.told.contains_key(q));
+            let has_told = known(*q).is_some_and(|it| it.reports.contains_key(q));
             heard.without(all).is_empty() && (has_told || can_choose())
         };
         let still: ProcessSet = all.iter().filter(is_helpful).collect();
@@ -213,98 +220,119 @@ fn helpful(configuration: &dyn GlobalState<Member>, p: ProcessId, fresh: Process
 }
 
 /// Returns the senders of the reports in flight to `p`.
-fn accounts(configuration: &dyn GlobalState<Member>, p: ProcessId) -> ProcessSet {
-    under_way(configuration, p, |it| matches!(it, Message::Heard(_)))
+fn reports_in_flight(
+    configuration: &dyn GlobalState<InitiallyDeadProcess>,
+    p: ProcessId,
+) -> ProcessSet {
+    senders_in_transit(configuration, p, |it| matches!(it, Message::Report(_)))
 }
 
 /// True if `p` can still decide, given that the `wiped` processes may restart with empty disks.
-fn may_decide(configuration: &dyn GlobalState<Member>, p: ProcessId, fresh: ProcessSet) -> bool {
-    let Member { rules, .. } = &configuration.slot(p).process;
-    let need = configuration.slot(p).process.need(configuration.processes());
-    let helpful = helpful(configuration, p, fresh);
+fn may_decide(
+    configuration: &dyn GlobalState<InitiallyDeadProcess>,
+    p: ProcessId,
+    wiped: ProcessSet,
+) -> bool {
+    let InitiallyDeadProcess { config, .. } = &configuration.state_of(p).process;
+    let need = configuration.state_of(p).process.stage_one_quorum(configuration.processes());
+    let helpful = resolvable(configuration, p, wiped);
     let is_sure = helpful.contains(p) && helpful.len() > need;
-    is_sure || rules.bug == Bug::Hasty && may_hasten(configuration, p, fresh)
+    is_sure || config.bug == Bug::DecidesEarly && may_decide_early(configuration, p, wiped)
 }
 
 /// True if `p` can get enough reports, from any senders, for `Bug::DecidesEarly`. Reports already
 /// sent are resent only on request, and `p` asks only its known ancestors.
-fn may_hasten(configuration: &dyn GlobalState<Member>, p: ProcessId, fresh: ProcessSet) -> bool {
-    let coming = accounts(configuration, p);
+fn may_decide_early(
+    configuration: &dyn GlobalState<InitiallyDeadProcess>,
+    p: ProcessId,
+    wiped: ProcessSet,
+) -> bool {
+    let coming = reports_in_flight(configuration, p);
     let named = |q: ProcessId| {
-        let is_told = configuration.left().contains(q) || coming.contains(q);
-        let told = memory(configuration, p).told.get(&q).map(|it| it.heard);
-        told.unwrap_or(if is_told { memory(configuration, q).heard } else { ProcessSet::default() })
+        let is_told = configuration.surviving().contains(q) || coming.contains(q);
+        let reports = state_of(configuration, p).reports.get(&q).map(|it| it.heard);
+        reports.unwrap_or(if is_told {
+            state_of(configuration, q).heard
+        } else {
+            ProcessSet::default()
+        })
     };
     let asked = ancestors(p, named);
-    let has_told = |q: ProcessId| memory(configuration, q).told.contains_key(&q);
-    let may_hear_of_all = !has_told(p) || fresh.contains(p);
+    let has_told = |q: ProcessId| state_of(configuration, q).reports.contains_key(&q);
+    let may_hear_of_all = !has_told(p) || wiped.contains(p);
     let gives = |q: &ProcessId| {
-        may_hear_of_all || *q == p || !has_told(*q) || fresh.contains(*q) || asked.contains(*q)
+        may_hear_of_all || *q == p || !has_told(*q) || wiped.contains(*q) || asked.contains(*q)
     };
-    let given: ProcessSet = configuration.left().iter().filter(gives).collect();
-    let told: ProcessSet = memory(configuration, p).told.keys().copied().collect();
-    let all = given.or(told).or(coming);
-    all.len() > configuration.slot(p).process.need(configuration.processes())
+    let given: ProcessSet = configuration.surviving().iter().filter(gives).collect();
+    let reports: ProcessSet = state_of(configuration, p).reports.keys().copied().collect();
+    let all = given.or(reports).or(coming);
+    all.len() > configuration.state_of(p).process.stage_one_quorum(configuration.processes())
 }
 
-impl Consensus for Member {
-    fn notice(output: &Notice) -> Option<Notice> {
+impl Consensus for InitiallyDeadProcess {
+    fn consensus_event(output: &ConsensusEvent) -> Option<ConsensusEvent> {
         Some(*output)
     }
 
-    fn decision(slot: LocalState<'_, Self>) -> Option<Value> {
-        slot.stable.decided
+    fn decision(local_state: LocalState<'_, Self>) -> Option<Value> {
+        local_state.stable.decided
     }
 
-    fn proposal(slot: LocalState<'_, Self>) -> Option<Value> {
-        slot.stable.proposed
+    fn proposal(local_state: LocalState<'_, Self>) -> Option<Value> {
+        local_state.stable.proposed
     }
 
-    fn missing(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Missing {
-        let member = &configuration.slot(p).process;
-        let Memory { heard, told, .. } = &member.memory;
-        let coming = under_way(configuration, p, |it| *it != Message::Repeat);
-        let others = configuration.left().without([p].into_iter().collect());
-        let (kind, need, from) = match told.contains_key(&p) {
+    fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
+        let member = &configuration.state_of(p).process;
+        let Disk { heard, reports, .. } = &member.state;
+        let coming = senders_in_transit(configuration, p, |it| *it != Message::Resend);
+        let others = configuration.surviving().without([p].into_iter().collect());
+        let (kind, need, from) = match reports.contains_key(&p) {
             false => {
-                let need = member.need(configuration.processes()).saturating_sub(heard.len());
+                let need =
+                    member.stage_one_quorum(configuration.processes()).saturating_sub(heard.len());
                 (phrase!("sign", "个存活信号"), need, others.or(coming).without(*heard))
             }
             true => {
                 // A process that has sent its report has fixed its set of predecessors.
                 let named = |q: ProcessId| {
-                    let own = memory(configuration, q).told.get(&q);
-                    told.get(&q).or(own).map_or(ProcessSet::default(), |it| it.heard)
+                    let own = state_of(configuration, q).reports.get(&q);
+                    reports.get(&q).or(own).map_or(ProcessSet::default(), |it| it.heard)
                 };
-                let from = ancestors(p, named).without(told.keys().copied().collect());
-                let need = match member.rules.bug {
-                    Bug::Hasty => member.need(configuration.processes()) + 1 - told.len() as u32,
+                let from = ancestors(p, named).without(reports.keys().copied().collect());
+                let need = match member.config.bug {
+                    Bug::DecidesEarly => {
+                        member.stage_one_quorum(configuration.processes()) + 1
+                            - reports.len() as u32
+                    }
                     _ => from.len(),
                 };
                 (phrase!("account", "份名单"), need, from)
             }
         };
-        let wait = Wait::new(p, kind, need.max(1), from);
-        Missing::Answers(Wait { sent: coming.and(from), ..wait })
+        let wait = MessageWait::new(p, kind, need.max(1), from);
+        WaitingFor::Messages(MessageWait { sent: coming.and(from), ..wait })
     }
 
     fn is_sound(configuration: &dyn GlobalState<Self>) -> bool {
-        configuration.ids().all(|p| configuration.slot(p).process.rules.bug == Bug::None)
+        configuration.ids().all(|p| configuration.state_of(p).process.config.bug == Bug::None)
     }
 
     /// A crash during the run can block the others, because only the crashed process knew whom it
     /// heard from.
-    fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Prospect {
-        let left = configuration.left();
+    fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
+        let left = configuration.surviving();
         match left.len() == configuration.processes() {
-            true => Prospect::Open,
-            false if may_decide(configuration, p, ProcessSet::default()) => Prospect::Open,
-            false if may_decide(configuration, p, left) => Prospect::IfForgotten,
-            false => Prospect::Closed,
+            true => DecisionProspect::Possible,
+            false if may_decide(configuration, p, ProcessSet::default()) => {
+                DecisionProspect::Possible
+            }
+            false if may_decide(configuration, p, left) => DecisionProspect::IfStorageLost,
+            false => DecisionProspect::Impossible,
         }
     }
 
-    fn helps_to_forget(
+    fn can_decide_after_storage_loss(
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
         who: ProcessSet,
@@ -316,12 +344,12 @@ impl Consensus for Member {
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
         language: Language,
-    ) -> Obstacle {
-        let heard = |q: ProcessId| memory(configuration, q).heard;
-        let gone = ancestors(p, heard).without(configuration.left());
-        let lost = gone.without(helpful(configuration, p, ProcessSet::default()));
+    ) -> ProgressObstacle {
+        let heard = |q: ProcessId| state_of(configuration, q).heard;
+        let gone = ancestors(p, heard).without(configuration.surviving());
+        let lost = gone.without(resolvable(configuration, p, ProcessSet::default()));
         let need = majority(configuration.processes());
-        let is_hasty = configuration.slot(p).process.rules.bug == Bug::Hasty;
+        let is_hasty = configuration.state_of(p).process.config.bug == Bug::DecidesEarly;
         if lost.is_empty() || is_hasty {
             let why = say!(
                 language,
@@ -329,7 +357,7 @@ impl Consensus for Member {
                 "从一开始就必须有 {need} 个进程活着"
             );
             let all = ProcessSet::first(configuration.processes());
-            return Obstacle::of_crashes(why, all.without(configuration.left()));
+            return ProgressObstacle::of_crashes(why, all.without(configuration.surviving()));
         }
         let who = list(language, lost.iter());
         let why = say!(
@@ -337,6 +365,6 @@ impl Consensus for Member {
             "the outcome rests on what {who} heard, which nobody can tell any more: {who} crashed for good",
             "结果取决于 {who} 听到过谁，而这已经没有谁能说出来：{who} 已永久停止"
         );
-        Obstacle::of_crashes(why, lost)
+        ProgressObstacle::of_crashes(why, lost)
     }
 }

@@ -2,8 +2,8 @@
 //! seeded bugs.
 
 use super::InitiallyDead;
-use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
@@ -13,12 +13,13 @@ const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用
 /// A crash also discards the process's in-flight messages, as if it had never started.
 const DEAD: (&str, &str) = ("crashes", "stop.lost.lost.lost");
 
-fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
-    InitiallyDead.arranged(set, acts, at)
+fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
+    InitiallyDead.scripted_scenario(set, interventions, at)
 }
 
-pub fn all() -> Vec<BuiltIn> {
-    let one = BuiltIn::judged_by(&["agreement", "termination", "validity", "integrity"]);
+pub fn all() -> Vec<BuiltInScenario> {
+    let one =
+        BuiltInScenario::with_properties(&["agreement", "termination", "validity", "integrity"]);
     vec![
         one(
             "two-of-five",

@@ -1,18 +1,21 @@
 //! Tests that the protocol terminates if all faulty processes are dead from the start.
 
 use super::InitiallyDead;
-use bivalent_engine::check::Status;
-use bivalent_engine::run::{Machine, Protocol};
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{Protocol, TimeMachine};
 
-fn end(set: &[(&str, &str)], acts: &str) -> (Vec<(&'static str, Status)>, u32) {
-    let scenario = InitiallyDead.arranged(set, acts, 0);
-    let mut machine = Machine::new(InitiallyDead, &scenario).expect("it is a run");
+fn run_to_end(
+    set: &[(&str, &str)],
+    interventions: &str,
+) -> (Vec<(&'static str, VerdictStatus)>, u32) {
+    let scenario = InitiallyDead.scripted_scenario(set, interventions, 0);
+    let mut machine = TimeMachine::new(InitiallyDead, &scenario).expect("it is a run");
     while machine.step() < 20_000 && machine.advance() {}
-    (machine.moment().statuses().collect(), machine.step())
+    (machine.state().statuses().collect(), machine.step())
 }
 
 #[test]
-fn all_who_live_decide_in_any_order_and_with_any_minority_dead() {
+fn live_processes_decide_with_any_dead_minority() {
     for seed in 0..60 {
         let seed = seed.to_string();
         for (n, dead) in
@@ -20,18 +23,22 @@ fn all_who_live_decide_in_any_order_and_with_any_minority_dead() {
         {
             let dead_from_the_beginning = ("crashes", "stop.lost.lost.lost");
             let set = [("n", n), ("schedule", "async"), ("seed", &*seed), dead_from_the_beginning];
-            let (lanes, _) = end(&set, dead);
-            assert!(lanes.iter().all(|(_, it)| *it == Status::Holds), "{seed} {n}: {lanes:?}");
+            let (statuses, _) = run_to_end(&set, dead);
+            assert!(
+                statuses.iter().all(|(_, it)| *it == VerdictStatus::Holds),
+                "{seed} {n}: {statuses:?}"
+            );
         }
-        let (lanes, _) = end(&[("n", "5"), ("loss", "200"), ("dup", "200"), ("seed", &*seed)], "");
-        assert!(lanes.iter().all(|(_, it)| *it == Status::Holds), "{seed}: {lanes:?}");
+        let (statuses, _) =
+            run_to_end(&[("n", "5"), ("loss", "200"), ("dup", "200"), ("seed", &*seed)], "");
+        assert!(statuses.iter().all(|(_, it)| *it == VerdictStatus::Holds), "{seed}: {statuses:?}");
     }
 }
 
 #[test]
-fn the_living_send_two_messages_to_everybody() {
+fn each_process_sends_two_messages_to_every_other() {
     for n in [3, 4, 7] {
-        let (_, steps) = end(&[("n", &n.to_string())], "");
+        let (_, steps) = run_to_end(&[("n", &n.to_string())], "");
         assert_eq!(steps, 2 * n * (n - 1), "each arrives in a step");
     }
 }

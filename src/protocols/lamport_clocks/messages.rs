@@ -1,6 +1,6 @@
 //! The messages, timers, inputs and outputs of Lamport clocks.
 
-use bivalent_engine::check::Stamp;
+use bivalent_engine::check::StampedEvent;
 use bivalent_engine::sim::ProcessId;
 
 /// A message, which carries the timestamp of its send event.
@@ -24,7 +24,7 @@ pub enum Input {
 
 /// The output that reports an event and its timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Stamped(pub Stamp);
+pub struct TimestampedEvent(pub StampedEvent);
 
 /// The reason why an input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

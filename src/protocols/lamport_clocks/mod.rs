@@ -28,20 +28,20 @@ mod tests;
 use crate::events::INPUTS;
 use bivalent_engine::check::{ClockCondition, LogicalClock, Monitor};
 use bivalent_engine::run::{
-    About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait, Protocol,
-    Settings, Words, named,
+    BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
-use messages::{Input, Stamped, Tick};
-use process::{Bug, Clock, Pattern};
+use messages::{Input, Tick, TimestampedEvent};
+use process::{Bug, LamportProcess, Workload};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct LamportClocks;
 
-const BUGS: [Choice<Option<Bug>>; 3] = [
+const BUGS: [EnumOption<Option<Bug>>; 3] = [
     (None, "none", phrase!("none, as in the paper", "无，与论文一致")),
     (
         Some(Bug::NoJump),
@@ -58,21 +58,21 @@ const BUGS: [Choice<Option<Bug>>; 3] = [
     ),
 ];
 
-const PATTERNS: [Choice<Pattern>; 3] = [
-    (Pattern::Random, "random", phrase!("random events and messages", "随机的事件与消息")),
-    (Pattern::Ring, "ring", phrase!("messages travel around a ring", "消息沿环传递")),
-    (Pattern::Quiet, "quiet", phrase!("nothing happens by itself", "没有自发的事件")),
+const PATTERNS: [EnumOption<Workload>; 3] = [
+    (Workload::Random, "random", phrase!("random events and messages", "随机的事件与消息")),
+    (Workload::Ring, "ring", phrase!("messages travel around a ring", "消息沿环传递")),
+    (Workload::Quiet, "quiet", phrase!("nothing happens by itself", "没有自发的事件")),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 const PATTERN: Parameter = Parameter::choice(
     "pattern",
     phrase!("workload", "负载"),
     phrase!("What the processes do by themselves.", "进程自发地做什么。"),
-    &named(PATTERNS),
+    &option_names(PATTERNS),
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 const PACE: Parameter = Parameter::number(
     "pace",
@@ -84,9 +84,9 @@ const PACE: Parameter = Parameter::number(
     (1, 10_000),
     80,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "lamport",
     title: phrase!("Logical clocks", "逻辑时钟"),
     summary: phrase!(
@@ -98,7 +98,7 @@ pub const ABOUT: About = About {
     parameters: &[BUG, PATTERN, PACE],
     inputs: &INPUTS,
     kinds: &[("message", phrase!("message", "消息"))],
-    answers: false,
+    is_store: false,
     lesson: Some("clocks"),
     milestone: Some(Milestone {
         year: 1978,
@@ -111,46 +111,52 @@ pub const ABOUT: About = About {
 };
 
 impl Protocol for LamportClocks {
-    type Process = Clock;
+    type Process = LamportProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, _: ProcessId, _: u32, settings: &Settings) -> Clock {
+    fn process(&self, _: ProcessId, _: u32, settings: &ProtocolSettings) -> LamportProcess {
         let (bug, pattern) = (settings.choice(&BUG, &BUGS), settings.choice(&PATTERN, &PATTERNS));
-        Clock::new(bug, pattern, settings.get(&PACE))
+        LamportProcess::new(bug, pattern, settings.get(&PACE))
     }
 
-    fn logical_clock(&self, process: &Clock) -> Option<u64> {
+    fn logical_clock(&self, process: &LamportProcess) -> Option<u64> {
         Some(process.clock())
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Clock>>> {
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<LamportProcess>>> {
         vec![Box::new(ClockCondition::default())]
     }
 
-    fn parse_input(&self, text: &str) -> Result<Input, BadInput> {
-        Ok(match InputForm::read(ABOUT.inputs, text)? {
+    fn parse_input(&self, text: &str) -> Result<Input, InputError> {
+        Ok(match InputSpec::parse(ABOUT.inputs, text)? {
             ("send", to) => Input::Send(ProcessId(to)),
             _ => Input::Event,
         })
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
-impl Words for LamportClocks {
-    fn portrait(&self, process: &Clock, stable: &u64, _: u32, _: Language) -> Portrait {
-        let clock = || Entry::new(phrase!("C", "C"), process.clock());
-        Portrait {
-            glance: vec![clock()],
-            state: vec![clock(), Entry::new(phrase!("events", "事件数"), process.events)],
-            stable: vec![Entry::new(phrase!("C", "C"), stable)],
+impl ProtocolText for LamportClocks {
+    fn process_summary(
+        &self,
+        process: &LamportProcess,
+        stable: &u64,
+        _: u32,
+        _: Language,
+    ) -> ProcessSummary {
+        let clock = || StateEntry::new(phrase!("C", "C"), process.clock());
+        ProcessSummary {
+            highlights: vec![clock()],
+            state: vec![clock(), StateEntry::new(phrase!("events", "事件数"), process.events)],
+            stable: vec![StateEntry::new(phrase!("C", "C"), stable)],
             clock: Some(process.clock()),
-            ..Portrait::default()
+            ..ProcessSummary::default()
         }
     }
 
@@ -158,16 +164,16 @@ impl Words for LamportClocks {
         0
     }
 
-    fn message(&self, message: &messages::Message, language: Language) -> String {
+    fn describe_message(&self, message: &messages::Message, language: Language) -> String {
         let stamp = message.timestamp;
         say!(language, "Tm = {stamp}", "Tm = {stamp}")
     }
 
-    fn timer(&self, _: Tick) -> Phrase {
+    fn timer_title(&self, _: Tick) -> Phrase {
         phrase!("next event", "下一个事件")
     }
 
-    fn input(&self, p: ProcessId, input: &Input, language: Language) -> String {
+    fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         match input {
             Input::Event => {
                 say!(language, "{p} is asked for an internal event", "要求 {p} 执行一个内部事件")
@@ -178,34 +184,39 @@ impl Words for LamportClocks {
         }
     }
 
-    fn choice(&self, p: ProcessId, option: u32, language: Language) -> String {
+    fn describe_choice(&self, p: ProcessId, option: u32, language: Language) -> String {
         match ProcessId(option) {
             me if me == p => say!(language, "{p} picks itself", "{p} 选中了自己"),
             other => say!(language, "{p} picks {other}", "{p} 选中了 {other}"),
         }
     }
 
-    fn output(&self, p: ProcessId, stamped: &Stamped, language: Language) -> Option<String> {
+    fn describe_output(
+        &self,
+        p: ProcessId,
+        stamped: &TimestampedEvent,
+        language: Language,
+    ) -> Option<String> {
         let clock = stamped.0.clock;
         let number = p.0;
         Some(match stamped.0.event {
-            bivalent_engine::check::Local::Internal => {
+            bivalent_engine::check::ClockEventKind::Internal => {
                 say!(language, "an internal event, {clock}.{number}", "内部事件，{clock}.{number}")
             }
-            bivalent_engine::check::Local::Send => {
+            bivalent_engine::check::ClockEventKind::Send => {
                 say!(language, "a send, {clock}.{number}", "发送事件，{clock}.{number}")
             }
-            bivalent_engine::check::Local::Receive => {
+            bivalent_engine::check::ClockEventKind::Receive => {
                 say!(language, "a receipt, {clock}.{number}", "接收事件，{clock}.{number}")
             }
         })
     }
 
-    fn timestamp(&self, stamped: &Stamped) -> Option<u64> {
+    fn timestamp(&self, stamped: &TimestampedEvent) -> Option<u64> {
         Some(stamped.0.clock)
     }
 
-    fn reason(&self, reason: &messages::Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &messages::Reason, language: Language) -> String {
         match reason {
             messages::Reason::NoSuchProcess(to) => {
                 say!(language, "there is no {to}", "不存在 {to}")

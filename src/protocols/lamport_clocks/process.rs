@@ -1,7 +1,7 @@
 //! A process with a logical clock.
 
-use super::messages::{Input, Message, Reason, Stamped, Tick};
-use bivalent_engine::check::{Local, LogicalClock, Stamp};
+use super::messages::{Input, Message, Reason, Tick, TimestampedEvent};
+use bivalent_engine::check::{ClockEventKind, LogicalClock, StampedEvent};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 
 /// A seeded bug: a violation of one of the paper's implementation rules.
@@ -14,7 +14,7 @@ pub enum Bug {
 
 /// The events that a process generates by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Pattern {
+pub enum Workload {
     /// Internal events and messages to random processes, at random times.
     Random,
     /// Each message received is answered by one to the next process.
@@ -24,20 +24,20 @@ pub enum Pattern {
 
 /// A process with a logical clock.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Clock {
+pub struct LamportProcess {
     bug: Option<Bug>,
-    pattern: Pattern,
-    pace: u32,
+    workload: Workload,
+    max_pause_ms: u32,
     clock: u64,
     /// The number of events at this process.
     pub events: u32,
 }
 
-impl Clock {
-    /// Creates a process whose clock is 0. `pace` is the longest wait between its own events, in
+impl LamportProcess {
+    /// Creates a process whose clock is 0. `max_pause_ms` is the longest wait between its own events, in
     /// ms.
-    pub fn new(bug: Option<Bug>, pattern: Pattern, pace: u32) -> Self {
-        Self { bug, pattern, pace, clock: 0, events: 0 }
+    pub fn new(bug: Option<Bug>, workload: Workload, max_pause_ms: u32) -> Self {
+        Self { bug, workload, max_pause_ms, clock: 0, events: 0 }
     }
 
     /// IR1: the clock ticks between any two successive events.
@@ -49,51 +49,51 @@ impl Clock {
 
     /// Outputs an event with its timestamp; the total order is by (clock, process). The clock is
     /// persisted, so that a recovered process does not restart from 0.
-    pub fn stamp(&mut self, event: Local, fx: &mut Effects<Self>) {
+    pub fn stamp(&mut self, event: ClockEventKind, fx: &mut Effects<Self>) {
         self.events += 1;
         fx.persist(self.clock);
-        fx.output(Stamped(Stamp { event, clock: self.clock }));
+        fx.output(TimestampedEvent(StampedEvent { event, clock: self.clock }));
     }
 
     fn internal(&mut self, fx: &mut Effects<Self>) {
         self.tick();
-        self.stamp(Local::Internal, fx);
+        self.stamp(ClockEventKind::Internal, fx);
     }
 
     /// IR2 (a): a message carries the timestamp of its sending.
     fn send(&mut self, to: ProcessId, fx: &mut Effects<Self>) {
         self.tick();
-        self.stamp(Local::Send, fx);
+        self.stamp(ClockEventKind::Send, fx);
         fx.send(to, Message { timestamp: self.clock });
     }
 
-    fn rest(&self, fx: &mut Effects<Self>) {
-        fx.set_timer(Tick, Time::millis(1), Time::millis(self.pace.into()));
+    fn schedule_tick(&self, fx: &mut Effects<Self>) {
+        fx.set_timer(Tick, Time::millis(1), Time::millis(self.max_pause_ms.into()));
     }
 
     fn next(cx: Context) -> ProcessId {
         ProcessId((cx.me.0 + 1) % cx.processes)
     }
 
-    fn begin(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        match self.pattern {
-            Pattern::Random => self.rest(fx),
-            Pattern::Ring => self.send(Self::next(cx), fx),
-            Pattern::Quiet => {}
+    fn start_workload(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        match self.workload {
+            Workload::Random => self.schedule_tick(fx),
+            Workload::Ring => self.send(Self::next(cx), fx),
+            Workload::Quiet => {}
         }
     }
 }
 
-impl Process for Clock {
+impl Process for LamportProcess {
     type Message = Message;
     type Timer = Tick;
     type Stable = u64;
     type Input = Input;
-    type Output = Stamped;
+    type Output = TimestampedEvent;
     type Reason = Reason;
 
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        self.begin(cx, fx);
+        self.start_workload(cx, fx);
     }
 
     /// IR2 (b): the clock becomes at least its present value and greater than Tm.
@@ -104,15 +104,15 @@ impl Process for Clock {
             Some(Bug::NoJump) => (self.clock + 1).max(timestamp),
             Some(Bug::NoTick) => self.clock.max(timestamp + 1),
         };
-        self.stamp(Local::Receive, fx);
-        if self.pattern == Pattern::Ring {
+        self.stamp(ClockEventKind::Receive, fx);
+        if self.workload == Workload::Ring {
             self.send(Self::next(cx), fx);
         }
     }
 
     fn timer(&mut self, cx: Context, _: Tick, fx: &mut Effects<Self>) {
         fx.choose(cx.processes);
-        self.rest(fx);
+        self.schedule_tick(fx);
     }
 
     /// Performs an internal event if the process chose itself, and otherwise sends to the chosen
@@ -138,12 +138,12 @@ impl Process for Clock {
 
     fn recover(&mut self, cx: Context, clock: &u64, fx: &mut Effects<Self>) {
         self.clock = *clock;
-        self.begin(cx, fx);
+        self.start_workload(cx, fx);
     }
 }
 
-impl LogicalClock for Clock {
-    fn stamp(output: &Stamped) -> Option<Stamp> {
+impl LogicalClock for LamportProcess {
+    fn stamp(output: &TimestampedEvent) -> Option<StampedEvent> {
         Some(output.0)
     }
 

@@ -1,8 +1,8 @@
 //! Built-in scenarios: the clock condition, and how each seeded bug violates it.
 
 use super::LamportClocks;
-use bivalent_engine::check::Status;
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
@@ -10,12 +10,12 @@ const IDEA: Phrase = phrase!("What happened before", "先后顺序");
 const BROKEN: Phrase = phrase!("Clocks with a rule missing", "缺少一条规则的时钟");
 
 fn scenario(set: &[(&str, &str)], at: u32) -> Scenario {
-    LamportClocks.arranged(set, "", at)
+    LamportClocks.scripted_scenario(set, "", at)
 }
 
-pub fn all() -> Vec<BuiltIn> {
+pub fn all() -> Vec<BuiltInScenario> {
     let one = |name, title, about, idea, scenario, status| {
-        BuiltIn::new(name, title, about, idea, scenario, vec![("clock-condition", status)])
+        BuiltInScenario::new(name, title, about, idea, scenario, vec![("clock-condition", status)])
     };
     vec![
         one(
@@ -27,7 +27,7 @@ pub fn all() -> Vec<BuiltIn> {
             ),
             IDEA,
             scenario(&[("n", "3")], 60),
-            Status::Holds,
+            VerdictStatus::Holds,
         ),
         one(
             "ring",
@@ -38,7 +38,7 @@ pub fn all() -> Vec<BuiltIn> {
             ),
             IDEA,
             scenario(&[("pattern", "ring")], 80),
-            Status::Holds,
+            VerdictStatus::Holds,
         ),
         one(
             "by-hand",
@@ -49,7 +49,7 @@ pub fn all() -> Vec<BuiltIn> {
             ),
             IDEA,
             scenario(&[("n", "3"), ("pattern", "quiet")], 0),
-            Status::Holds,
+            VerdictStatus::Holds,
         ),
         one(
             "no-jump",
@@ -60,7 +60,7 @@ pub fn all() -> Vec<BuiltIn> {
             ),
             BROKEN,
             scenario(&[("n", "3"), ("bug", "no-jump")], 60),
-            Status::Violated,
+            VerdictStatus::Violated,
         ),
         one(
             "no-tick",
@@ -71,7 +71,7 @@ pub fn all() -> Vec<BuiltIn> {
             ),
             BROKEN,
             scenario(&[("n", "3"), ("bug", "no-tick")], 60),
-            Status::Violated,
+            VerdictStatus::Violated,
         ),
     ]
 }

@@ -1,6 +1,6 @@
 //! The messages, inputs and outputs of the bit flip model.
 
-use bivalent_engine::check::Incident;
+use bivalent_engine::check::BalanceEvent;
 use bivalent_engine::sim::ProcessId;
 
 /// A balance, with the number of deposits that it includes.
@@ -12,7 +12,7 @@ pub struct Message {
 
 /// The timer on which a process reads its memory and reports its balance to the next process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Report;
+pub struct ReportTimer;
 
 /// A deposit or an injected fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -24,15 +24,15 @@ pub enum Input {
 
 /// An event that the fault, error and failure monitors observe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Output(pub Incident);
+pub struct Output(pub BalanceEvent);
 
 /// The reason why a message or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// The process already has the same balance.
-    Known,
+    SameBalance,
     /// The process has a newer balance.
-    Older,
+    Outdated,
     /// Only the given process takes deposits.
     NotFirst(ProcessId),
     /// The process has no balance, or cannot read it.

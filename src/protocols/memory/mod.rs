@@ -25,25 +25,25 @@ mod scenarios;
 mod tests;
 pub mod word;
 
-use bivalent_engine::check::{Incident, Monitor, Value, safekeeping_monitors};
+use bivalent_engine::check::{BalanceEvent, Monitor, Value, dependability_monitors};
 use bivalent_engine::run::{
-    About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait, Protocol,
-    Settings, Words, named,
+    BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
-use messages::{Input, Message, Output, Reason, Report};
-use process::{Copy, Keeper};
-use word::{Protection, Reading};
+use messages::{Input, Message, Output, Reason, ReportTimer};
+use process::{BalanceReplica, StoredBalance};
+use word::{Protection, ReadResult};
 
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Memories;
+pub struct BitFlips;
 
-const PROTECTIONS: [Choice<Protection>; 3] = [
-    (Protection::Nothing, "none", phrase!("none", "无")),
-    (Protection::Code, "ecc", phrase!("error-correcting code", "纠错码（ECC）")),
+const PROTECTIONS: [EnumOption<Protection>; 3] = [
+    (Protection::Unprotected, "none", phrase!("none", "无")),
+    (Protection::Hamming, "ecc", phrase!("error-correcting code", "纠错码（ECC）")),
     (Protection::Triple, "triple", phrase!("three copies", "三份副本")),
 ];
 
@@ -51,11 +51,11 @@ const PROTECTION: Parameter = Parameter::choice(
     "protection",
     phrase!("protection of memory", "内存保护"),
     phrase!("What stands between a flipped bit and the balance.", "位翻转之后，靠什么保护余额。"),
-    &named(PROTECTIONS),
+    &option_names(PROTECTIONS),
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
-const BUGS: [Choice<bool>; 2] = [
+const BUGS: [EnumOption<bool>; 2] = [
     (false, "none", phrase!("none", "无")),
     (
         true,
@@ -67,21 +67,21 @@ const BUGS: [Choice<bool>; 2] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
-const PACE: Parameter = Parameter::number(
+const REPORT_INTERVAL: Parameter = Parameter::number(
     "pace",
     phrase!("pace (ms)", "节奏（毫秒）"),
     phrase!("How long a process waits between two reports.", "进程两次报告之间等待多久。"),
     (1, 10_000),
     100,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
 /// The width of the largest memory word.
-const BITS: u32 = 24;
+const MAX_BITS: u32 = 24;
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "memory",
     title: phrase!("Fault, error, failure", "故障、错误、失效"),
     summary: phrase!(
@@ -91,16 +91,16 @@ pub const ABOUT: About = About {
     paper: "Avižienis, Laprie, Randell, Landwehr, Basic Concepts and Taxonomy of \
         Dependable and Secure Computing, IEEE TDSC 1(1), 2004; Hamming, Error Detecting and Error \
         Correcting Codes, 1950",
-    parameters: &[PROTECTION, BUG, PACE],
+    parameters: &[PROTECTION, BUG, REPORT_INTERVAL],
     inputs: &[
-        InputForm {
+        InputSpec {
             name: "flip",
             title: phrase!("flip a bit", "翻转一位"),
             number: Some(phrase!("bit", "第几位")),
-            high: BITS - 1,
+            high: MAX_BITS - 1,
             is_process: false,
         },
-        InputForm {
+        InputSpec {
             name: "deposit",
             title: phrase!("deposit", "存款"),
             number: Some(phrase!("amount", "金额")),
@@ -109,7 +109,7 @@ pub const ABOUT: About = About {
         },
     ],
     kinds: &[("balance", phrase!("balance", "余额"))],
-    answers: false,
+    is_store: false,
     lesson: Some("faults"),
     milestone: Some(Milestone {
         year: 2004,
@@ -121,72 +121,76 @@ pub const ABOUT: About = About {
     }),
 };
 
-impl Protocol for Memories {
-    type Process = Keeper;
+impl Protocol for BitFlips {
+    type Process = BalanceReplica;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, _: ProcessId, _: u32, settings: &Settings) -> Keeper {
+    fn process(&self, _: ProcessId, _: u32, settings: &ProtocolSettings) -> BalanceReplica {
         let protection = match settings.choice(&PROTECTION, &PROTECTIONS) {
-            Protection::Code if settings.choice(&BUG, &BUGS) => Protection::CodeWithoutParity,
+            Protection::Hamming if settings.choice(&BUG, &BUGS) => Protection::HammingWithoutParity,
             other => other,
         };
-        Keeper::new(protection, settings.get(&PACE))
+        BalanceReplica::new(protection, settings.get(&REPORT_INTERVAL))
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Keeper>>> {
-        safekeeping_monitors()
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<BalanceReplica>>> {
+        dependability_monitors()
     }
 
-    fn parse_input(&self, text: &str) -> Result<Input, BadInput> {
-        Ok(match InputForm::read(ABOUT.inputs, text)? {
+    fn parse_input(&self, text: &str) -> Result<Input, InputError> {
+        Ok(match InputSpec::parse(ABOUT.inputs, text)? {
             ("deposit", amount) => Input::Deposit(amount as u8),
             (_, bit) => Input::Flip(bit),
         })
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
 /// Formats a memory word in groups of four bits, most significant first.
-fn bits(Copy { word, .. }: &Copy, width: u32) -> String {
-    let bit = |place: u32| {
-        let digit = if word >> place & 1 == 1 { "1" } else { "0" };
-        let is_last = place > 0 && place.is_multiple_of(4);
+fn format_bits(StoredBalance { word, .. }: &StoredBalance, width: u32) -> String {
+    let bit = |position: u32| {
+        let digit = if word >> position & 1 == 1 { "1" } else { "0" };
+        let is_last = position > 0 && position.is_multiple_of(4);
         [digit, if is_last { " " } else { "" }].concat()
     };
     (0..width).rev().map(bit).collect()
 }
 
-impl Words for Memories {
-    fn portrait(
+impl ProtocolText for BitFlips {
+    fn process_summary(
         &self,
-        keeper: &Keeper,
-        disk: &Option<Copy>,
+        replica: &BalanceReplica,
+        disk: &Option<StoredBalance>,
         _: u32,
         language: Language,
-    ) -> Portrait {
+    ) -> ProcessSummary {
         let name = phrase!("balance", "余额");
-        let balance = match keeper.reading().map(Reading::value) {
-            None => Entry::new(name, phrase!("unknown", "未知").say(language)),
-            Some(None) => Entry::new(name, phrase!("unreadable", "无法读出").say(language)),
-            Some(Some(value)) => Entry::new(name, value).marked(Some(Value(value.into()))),
+        let balance = match replica.reading().map(ReadResult::value) {
+            None => StateEntry::new(name, phrase!("unknown", "未知").say(language)),
+            Some(None) => StateEntry::new(name, phrase!("unreadable", "无法读出").say(language)),
+            Some(Some(value)) => {
+                StateEntry::new(name, value).with_proposed_value(Some(Value(value.into())))
+            }
         };
-        let width = keeper.protection.width();
-        let bits = |copy: &Copy| Entry::new(phrase!("bits", "位"), bits(copy, width));
-        let deposits = |copy: &Copy| Entry::new(phrase!("deposits", "存款次数"), copy.deposits);
-        let lies = |copy: &Option<Copy>| {
+        let width = replica.protection.width();
+        let bits =
+            |copy: &StoredBalance| StateEntry::new(phrase!("bits", "位"), format_bits(copy, width));
+        let deposits =
+            |copy: &StoredBalance| StateEntry::new(phrase!("deposits", "存款次数"), copy.deposits);
+        let stored_entries = |copy: &Option<StoredBalance>| {
             copy.iter().flat_map(|copy| [bits(copy), deposits(copy)]).collect::<Vec<_>>()
         };
-        Portrait {
-            glance: vec![balance.clone()],
-            state: [balance].into_iter().chain(lies(&keeper.copy)).collect(),
-            stable: lies(disk),
-            ..Portrait::default()
+        ProcessSummary {
+            highlights: vec![balance.clone()],
+            state: [balance].into_iter().chain(stored_entries(&replica.stored)).collect(),
+            stable: stored_entries(disk),
+            ..ProcessSummary::default()
         }
     }
 
@@ -194,19 +198,19 @@ impl Words for Memories {
         0
     }
 
-    fn message(&self, message: &Message, _: Language) -> String {
+    fn describe_message(&self, message: &Message, _: Language) -> String {
         message.balance.to_string()
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
         Some(Value(message.balance.into()))
     }
 
-    fn timer(&self, _: Report) -> Phrase {
+    fn timer_title(&self, _: ReportTimer) -> Phrase {
         phrase!("next report", "下一次报告")
     }
 
-    fn input(&self, p: ProcessId, input: &Input, language: Language) -> String {
+    fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         match input {
             Input::Deposit(amount) => {
                 say!(language, "{amount} is deposited at {p}", "向 {p} 存入 {amount}")
@@ -217,22 +221,22 @@ impl Words for Memories {
         }
     }
 
-    fn output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
+    fn describe_output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
         match output.0 {
-            Incident::Repaired => {
+            BalanceEvent::Repaired => {
                 Some(say!(language, "corrects a flipped bit", "纠正了一个翻转的位"))
             }
-            Incident::Told { balance, .. } => {
+            BalanceEvent::Adopted { balance, .. } => {
                 Some(say!(language, "takes over {balance}", "改为 {balance}"))
             }
-            Incident::Deposited { .. } | Incident::Flipped { .. } => None,
+            BalanceEvent::Deposited { .. } | BalanceEvent::Flipped { .. } => None,
         }
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Known => say!(language, "it has the same balance", "它的余额与此相同"),
-            Reason::Older => say!(language, "it has a newer balance", "它的余额更新"),
+            Reason::SameBalance => say!(language, "it has the same balance", "它的余额与此相同"),
+            Reason::Outdated => say!(language, "it has a newer balance", "它的余额更新"),
             Reason::NotFirst(first) => {
                 say!(language, "only {first} takes deposits", "只有 {first} 接受存款")
             }

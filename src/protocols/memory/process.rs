@@ -1,60 +1,60 @@
 //! A process that stores a replica of the balance.
 
-use super::messages::{Input, Message, Output, Reason, Report};
-use super::word::{Protection, Reading};
-use bivalent_engine::check::{Held, Incident, Safekeeping};
+use super::messages::{Input, Message, Output, Reason, ReportTimer};
+use super::word::{Protection, ReadResult};
+use bivalent_engine::check::{BalanceEvent, BalanceReading, ReplicatedBalance};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 
 /// The process that takes deposits.
 const FIRST: ProcessId = ProcessId(0);
 
 /// The balance before any deposit.
-const START: u8 = 10;
+const INITIAL_BALANCE: u8 = 10;
 
 /// A balance in its encoded form, in memory or on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Copy {
+pub struct StoredBalance {
     /// The number of deposits included.
     pub deposits: u32,
     pub word: u32,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Keeper {
+pub struct BalanceReplica {
     pub protection: Protection,
     /// The time between two reports, in milliseconds.
-    pace: u32,
+    report_interval: u32,
     /// The stored balance. `None` after a restart with a wiped disk, until a report arrives.
-    pub copy: Option<Copy>,
+    pub stored: Option<StoredBalance>,
 }
 
-impl Keeper {
-    pub fn new(protection: Protection, pace: u32) -> Self {
-        let copy = Copy { deposits: 0, word: protection.write(START) };
-        Self { protection, pace, copy: Some(copy) }
+impl BalanceReplica {
+    pub fn new(protection: Protection, report_interval: u32) -> Self {
+        let copy = StoredBalance { deposits: 0, word: protection.encode(INITIAL_BALANCE) };
+        Self { protection, report_interval, stored: Some(copy) }
     }
 
-    pub fn reading(&self) -> Option<Reading> {
-        self.copy.map(|copy| self.protection.read(copy.word))
+    pub fn reading(&self) -> Option<ReadResult> {
+        self.stored.map(|copy| self.protection.decode(copy.word))
     }
 
     /// Reads the balance, and writes it back if the read corrected a flipped bit.
     fn read(&mut self, fx: &mut Effects<Self>) -> Option<Message> {
-        let Copy { deposits, .. } = self.copy?;
+        let StoredBalance { deposits, .. } = self.stored?;
         match self.reading()? {
-            Reading::Fine(balance) => Some(Message { deposits, balance }),
-            Reading::Repaired(balance) => {
-                fx.output(Output(Incident::Repaired));
+            ReadResult::Intact(balance) => Some(Message { deposits, balance }),
+            ReadResult::Corrected(balance) => {
+                fx.output(Output(BalanceEvent::Repaired));
                 self.write(Message { deposits, balance }, fx);
                 Some(Message { deposits, balance })
             }
-            Reading::Unreadable => None,
+            ReadResult::Unreadable => None,
         }
     }
 
     fn write(&mut self, Message { deposits, balance }: Message, fx: &mut Effects<Self>) {
-        self.copy = Some(Copy { deposits, word: self.protection.write(balance) });
-        fx.persist(self.copy);
+        self.stored = Some(StoredBalance { deposits, word: self.protection.encode(balance) });
+        fx.persist(self.stored);
     }
 
     /// Sends the balance to the next process, if there is one. Stays silent if the balance is
@@ -66,9 +66,9 @@ impl Keeper {
         }
     }
 
-    fn rest(&self, fx: &mut Effects<Self>) {
-        let pace = Time::millis(self.pace.into());
-        fx.set_timer(Report, pace, pace);
+    fn schedule_report(&self, fx: &mut Effects<Self>) {
+        let report_interval = Time::millis(self.report_interval.into());
+        fx.set_timer(ReportTimer, report_interval, report_interval);
     }
 
     fn deposit(&mut self, cx: Context, amount: u8, fx: &mut Effects<Self>) {
@@ -79,54 +79,54 @@ impl Keeper {
             return fx.ignored(Reason::NoBalance);
         };
         let now = Message { deposits: deposits + 1, balance: balance.wrapping_add(amount) };
-        fx.output(Output(Incident::Deposited { amount }));
+        fx.output(Output(BalanceEvent::Deposited { amount }));
         self.write(now, fx);
         self.report(cx, fx);
     }
 
     fn flip(&mut self, bit: u32, fx: &mut Effects<Self>) {
         let width = self.protection.width();
-        match &mut self.copy {
+        match &mut self.stored {
             None => fx.ignored(Reason::NoBalance),
             Some(_) if bit >= width => fx.ignored(Reason::NoSuchBit(width)),
             Some(copy) => {
                 copy.word ^= 1 << bit;
-                fx.output(Output(Incident::Flipped { bit }));
+                fx.output(Output(BalanceEvent::Flipped { bit }));
             }
         }
     }
 }
 
-impl Process for Keeper {
+impl Process for BalanceReplica {
     type Message = Message;
-    type Timer = Report;
-    type Stable = Option<Copy>;
+    type Timer = ReportTimer;
+    type Stable = Option<StoredBalance>;
     type Input = Input;
     type Output = Output;
     type Reason = Reason;
 
     fn start(&mut self, _: Context, fx: &mut Effects<Self>) {
-        fx.persist(self.copy);
-        self.rest(fx);
+        fx.persist(self.stored);
+        self.schedule_report(fx);
     }
 
-    fn receive(&mut self, _: Context, from: ProcessId, told: &Message, fx: &mut Effects<Self>) {
-        let mine = self.copy.map_or(0, |copy| copy.deposits);
-        if told.deposits < mine {
-            return fx.ignored(Reason::Older);
+    fn receive(&mut self, _: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
+        let mine = self.stored.map_or(0, |copy| copy.deposits);
+        if message.deposits < mine {
+            return fx.ignored(Reason::Outdated);
         }
-        let known = self.reading().and_then(Reading::value);
-        if (mine, known) == (told.deposits, Some(told.balance)) {
-            return fx.ignored(Reason::Known);
+        let known = self.reading().and_then(ReadResult::value);
+        if (mine, known) == (message.deposits, Some(message.balance)) {
+            return fx.ignored(Reason::SameBalance);
         }
-        let Message { deposits, balance } = *told;
-        fx.output(Output(Incident::Told { from, deposits, balance }));
-        self.write(*told, fx);
+        let Message { deposits, balance } = *message;
+        fx.output(Output(BalanceEvent::Adopted { from, deposits, balance }));
+        self.write(*message, fx);
     }
 
-    fn timer(&mut self, cx: Context, _: Report, fx: &mut Effects<Self>) {
+    fn timer(&mut self, cx: Context, _: ReportTimer, fx: &mut Effects<Self>) {
         self.report(cx, fx);
-        self.rest(fx);
+        self.schedule_report(fx);
     }
 
     fn input(&mut self, cx: Context, input: &Input, fx: &mut Effects<Self>) {
@@ -137,29 +137,29 @@ impl Process for Keeper {
     }
 
     fn rebooted(&self) -> Self {
-        Self { copy: None, ..self.clone() }
+        Self { stored: None, ..self.clone() }
     }
 
-    fn recover(&mut self, _: Context, stable: &Option<Copy>, fx: &mut Effects<Self>) {
-        self.copy = *stable;
-        self.rest(fx);
+    fn recover(&mut self, _: Context, stable: &Option<StoredBalance>, fx: &mut Effects<Self>) {
+        self.stored = *stable;
+        self.schedule_report(fx);
     }
 }
 
-impl Safekeeping for Keeper {
-    const START: u8 = START;
+impl ReplicatedBalance for BalanceReplica {
+    const START: u8 = INITIAL_BALANCE;
 
-    fn incident(output: &Output) -> Option<Incident> {
+    fn balance_event(output: &Output) -> Option<BalanceEvent> {
         Some(output.0)
     }
 
-    fn held(&self) -> Held {
-        match (self.copy, self.reading().map(Reading::value)) {
-            (Some(Copy { deposits, .. }), Some(Some(balance))) => {
-                Held::Balance { deposits, balance }
+    fn balance_reading(&self) -> BalanceReading {
+        match (self.stored, self.reading().map(ReadResult::value)) {
+            (Some(StoredBalance { deposits, .. }), Some(Some(balance))) => {
+                BalanceReading::Balance { deposits, balance }
             }
-            (Some(_), _) => Held::Unreadable,
-            (None, _) => Held::Nothing,
+            (Some(_), _) => BalanceReading::Unreadable,
+            (None, _) => BalanceReading::Nothing,
         }
     }
 }

@@ -1,22 +1,22 @@
 //! Built-in scenarios: a flipped bit that propagates, and the protections that stop it.
 
-use super::Memories;
-use bivalent_engine::check::Status::{Holds, Violated};
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use super::BitFlips;
+use bivalent_engine::check::VerdictStatus::{Holds, Violated};
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const FREE: Phrase = phrase!("Nothing stops it", "没有什么阻止它");
+const UNPROTECTED: Phrase = phrase!("Nothing stops it", "没有什么阻止它");
 const STOPPED: Phrase = phrase!("Stopped in time", "及时拦住");
 const TOO_MUCH: Phrase = phrase!("More than it can take", "超出了承受能力");
 
-fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
+fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     let plain = [("n", "3"), ("jitter", "0")];
-    Memories.arranged(&[&plain, set].concat(), acts, at)
+    BitFlips.scripted_scenario(&[&plain, set].concat(), interventions, at)
 }
 
-pub fn all() -> Vec<BuiltIn> {
-    let one = BuiltIn::judged_by(&["no-fault", "no-error", "no-failure"]);
+pub fn all() -> Vec<BuiltInScenario> {
+    let one = BuiltInScenario::with_properties(&["no-fault", "no-error", "no-failure"]);
     vec![
         one(
             "bit-flip",
@@ -25,7 +25,7 @@ pub fn all() -> Vec<BuiltIn> {
                 "p1's balance is wrong from then on, and p1 tells p2.",
                 "从此 p1 的余额就错了，而且 p1 会告诉 p2。",
             ),
-            FREE,
+            UNPROTECTED,
             scenario(&[], "1:ask.1.flip.6", 12),
             [Violated, Violated, Violated],
         ),

@@ -1,9 +1,9 @@
 //! The messages, timers, inputs and persistent state of Multi-Paxos.
 
 use crate::access;
-use crate::blocks::Blocks;
-pub use crate::service::Notice;
-use crate::service::{Refusal, Request};
+use crate::blocks::BlockList;
+pub use crate::service::ServerOutput;
+use crate::service::{ClientIgnoreReason, Request};
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::{Context, ProcessId};
 use std::sync::Arc;
@@ -20,22 +20,22 @@ pub fn ballot_above(cx: Context, other: Ballot) -> Ballot {
 
 /// The value in one log slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Content {
+pub enum SlotValue {
     /// A no-op that fills a gap.
-    Empty,
+    NoOp,
     /// A command submitted directly to the leader.
     Command(Value),
     /// A client request. After retries, it may appear in several slots.
     Request(Request),
 }
 
-impl Content {
+impl SlotValue {
     /// Returns the value written to the state machine, if any.
     pub fn command(self) -> Option<Value> {
         match self {
             Self::Command(value) => Some(value),
             Self::Request(request) => request.writes,
-            Self::Empty => None,
+            Self::NoOp => None,
         }
     }
 }
@@ -45,14 +45,14 @@ impl Content {
 pub struct Entry {
     /// The last ballot in which the server accepted a value here.
     pub ballot: Ballot,
-    pub content: Content,
+    pub content: SlotValue,
     /// True if the server knows that this value was chosen.
     pub is_chosen: bool,
 }
 
 /// A server's log, indexed from 1. It may have gaps.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Log(Blocks<Option<Entry>>);
+pub struct Log(BlockList<Option<Entry>>);
 
 impl Log {
     /// Returns the last index that has an entry.
@@ -102,7 +102,7 @@ pub enum Message {
     Accept {
         ballot: Ballot,
         index: u32,
-        content: Content,
+        content: SlotValue,
         /// The index up to which the leader knows all slots to be chosen.
         chosen: u32,
     },
@@ -111,7 +111,7 @@ pub enum Message {
         index: u32,
     },
     /// The sender has promised a higher ballot.
-    Refused {
+    Rejected {
         promised: Ballot,
     },
     /// The leader is alive, and all slots up to `chosen` are chosen.
@@ -120,21 +120,21 @@ pub enum Message {
         chosen: u32,
     },
     /// Requests the chosen entries after index `after`.
-    Behind {
+    CatchUp {
         after: u32,
     },
     Chosen {
         entries: Arc<Vec<(u32, Entry)>>,
     },
     /// A client request, or a retry of one.
-    Ask(Request),
+    ClientRequest(Request),
     /// The reply to a client, with the value read or written.
-    Done {
+    ClientReply {
         number: u32,
         value: Value,
     },
     /// The sender is not the leader. It redirects the client to `leader`, if it knows one.
-    Elsewhere {
+    NotLeader {
         number: u32,
         leader: Option<ProcessId>,
     },
@@ -143,13 +143,13 @@ pub enum Message {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The server has not heard from a leader within the timeout.
-    Lead,
+    Election,
     /// Sends a heartbeat and retransmits unanswered messages.
-    Beat,
+    Heartbeat,
     /// The client invokes its next operation.
-    Next,
+    NextOperation,
     /// The client retries its request.
-    Again,
+    ClientRetry,
 }
 
 /// A request from the user to a server or its client.
@@ -167,11 +167,11 @@ pub enum Reason {
     /// The reply belongs to an outdated ballot.
     Stale(Ballot),
     /// A quorum has already replied.
-    Enough,
+    QuorumReached,
     /// The server is not the leader. The field is the leader, if known.
-    NoLeader(Option<ProcessId>),
+    NotLeader(Option<ProcessId>),
     /// The server's client ignored the event.
-    Client(Refusal),
+    Client(ClientIgnoreReason),
 }
 
 #[cfg(test)]
@@ -179,7 +179,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_server_has_numbers_of_its_own() {
+    fn each_server_owns_distinct_ballots() {
         for (me, other, next) in [
             (0, 0, 1),
             (0, 1, 6),

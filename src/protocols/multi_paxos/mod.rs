@@ -19,8 +19,8 @@
 //!
 //! A server persists its state before it sends a reply that depends on it.
 
-mod fate;
-mod given;
+mod durability;
+mod initial_logs;
 pub mod messages;
 pub mod process;
 mod properties;
@@ -28,29 +28,30 @@ mod scenarios;
 mod settings;
 #[cfg(test)]
 mod tests;
-mod words;
+mod text;
 
 use crate::access;
 use crate::broadcast::{TotalOrder, broadcast_monitors};
 use crate::service;
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant};
 use bivalent_engine::run::{
-    About, BadInput, BuiltIn, InputForm, Milestone, Parameter, Protocol, Settings,
+    BuiltInScenario, InputError, InputSpec, Milestone, Parameter, Protocol, ProtocolInfo,
+    ProtocolSettings,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;
 use messages::Input;
 use process::Server;
-use properties::OneValue;
+use properties::SlotAgreement;
 use settings::{BUG, CLIENTS, COMMANDS, HEARTBEATS, LOGS, OPERATIONS, TIMEOUT};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct MultiPaxos;
 
 /// The inputs of a server, followed by those of its client, if there are clients.
-const INPUTS: [InputForm; 4] = [
+const INPUTS: [InputSpec; 4] = [
     service::COMMAND,
-    InputForm {
+    InputSpec {
         name: "lead",
         title: phrase!("have it lead", "让它领导"),
         number: None,
@@ -61,7 +62,7 @@ const INPUTS: [InputForm; 4] = [
     access::INPUTS[1],
 ];
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "multi-paxos",
     title: phrase!("Multi-Paxos", "Multi-Paxos"),
     summary: phrase!(
@@ -85,7 +86,7 @@ pub const ABOUT: About = About {
         ("done", phrase!("reply", "答复")),
         ("elsewhere", phrase!("ask another", "问别人")),
     ],
-    answers: true,
+    is_store: true,
     lesson: Some("log"),
     milestone: Some(Milestone {
         year: 2001,
@@ -100,23 +101,27 @@ pub const ABOUT: About = About {
 impl Protocol for MultiPaxos {
     type Process = Server;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn inputs(&self, settings: &Settings) -> &'static [InputForm] {
-        const CLIENTS: usize = 2;
-        if settings::has_clients(settings) { ABOUT.inputs } else { &ABOUT.inputs[..CLIENTS] }
+    fn inputs(&self, settings: &ProtocolSettings) -> &'static [InputSpec] {
+        const FIRST_CLIENT_INPUT: usize = 2;
+        if settings::has_clients(settings) {
+            ABOUT.inputs
+        } else {
+            &ABOUT.inputs[..FIRST_CLIENT_INPUT]
+        }
     }
 
-    fn process(&self, p: ProcessId, n: u32, settings: &Settings) -> Server {
-        let disk = given::disk(settings.text(&LOGS), p, n);
-        Server { disk, ..Server::new(settings::rules(settings)) }
+    fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> Server {
+        let disk = initial_logs::disk(settings.text(&LOGS), p, n);
+        Server { disk, ..Server::new(settings::config(settings)) }
     }
 
-    fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Server>>> {
+    fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Server>>> {
         let mut all = vec![
-            invariant::<_, OneValue>(),
+            invariant::<_, SlotAgreement>(),
             invariant::<_, TotalOrder<_>>(),
             crate::progress::monitor(),
         ];
@@ -127,8 +132,8 @@ impl Protocol for MultiPaxos {
         all
     }
 
-    fn parse_input(&self, text: &str) -> Result<Input, BadInput> {
-        let (name, value) = InputForm::read(ABOUT.inputs, text)?;
+    fn parse_input(&self, text: &str) -> Result<Input, InputError> {
+        let (name, value) = InputSpec::parse(ABOUT.inputs, text)?;
         Ok(match name {
             "command" => Input::Command(Value(value)),
             "lead" => Input::Lead,
@@ -136,7 +141,7 @@ impl Protocol for MultiPaxos {
         })
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }

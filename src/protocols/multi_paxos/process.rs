@@ -1,11 +1,11 @@
 //! A Multi-Paxos server, which acts as proposer, acceptor and learner.
 
 use super::messages::{
-    Ballot, Content, Disk, Entry, Input, Message, Notice, Reason, Timer, ballot_above,
+    Ballot, Disk, Entry, Input, Message, Reason, ServerOutput, SlotValue, Timer, ballot_above,
 };
-use crate::access::{Habit, Output};
-use crate::service::{Client, Hosts, Refusal, Request, Store};
-use bivalent_engine::check::{Event, Key, Registers, Value};
+use crate::access::{Output, Workload};
+use crate::service::{Client, ClientHost, ClientIgnoreReason, Request, StateMachine};
+use bivalent_engine::check::{RegisterEvent, RegisterProtocol, StoreKey, Value};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,17 +17,17 @@ pub enum Bug {
     PromiseAmnesia,
     VoteAmnesia,
     BallotReuse,
-    WrongPick,
-    NoRaise,
+    PicksOldestValue,
+    AcceptKeepsPromise,
     SkipPrepare,
     MarkUnchecked,
     SkipGaps,
     LeaveGaps,
-    RunTwice,
+    ExecutesTwice,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub struct Config {
     pub bug: Bug,
     /// The number of commands that each new leader proposes.
     pub commands: u32,
@@ -35,7 +35,7 @@ pub struct Rules {
     pub timeout: u32,
     pub heartbeats: bool,
     pub has_clients: bool,
-    pub habit: Habit,
+    pub workload: Workload,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -48,7 +48,7 @@ pub enum Role {
         promises: ProcessSet,
         /// The entry that the leader must adopt in each slot: the one with the highest ballot, or
         /// one known to be chosen.
-        bound: BTreeMap<u32, Entry>,
+        adopted: BTreeMap<u32, Entry>,
     },
     /// Phase 2, for each slot.
     Leading {
@@ -60,7 +60,7 @@ pub enum Role {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
-    pub rules: Rules,
+    pub config: Config,
     pub disk: Disk,
     pub role: Role,
     /// The highest applied index. All slots up to it are chosen.
@@ -68,8 +68,8 @@ pub struct Server {
     /// The most recent leader that the server has heard from.
     pub leader: Option<ProcessId>,
     /// The highest ballot reported in a rejection.
-    pub heard: Ballot,
-    pub store: Store,
+    pub highest_seen: Ballot,
+    pub store: StateMachine,
     pub client: Client,
 }
 
@@ -78,20 +78,20 @@ pub fn majority(n: u32) -> u32 {
 }
 
 impl Server {
-    pub fn new(rules: Rules) -> Self {
+    pub fn new(config: Config) -> Self {
         Self {
-            rules,
+            config,
             disk: Disk::default(),
             role: Role::Follower,
             applied: 0,
             leader: None,
-            heard: 0,
-            store: Store::default(),
+            highest_seen: 0,
+            store: StateMachine::default(),
             client: Client::default(),
         }
     }
 
-    pub fn leads(&self) -> bool {
+    pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leading { .. })
     }
 
@@ -103,14 +103,14 @@ impl Server {
         }
     }
 
-    fn has(&self, bug: Bug) -> bool {
-        self.rules.bug == bug
+    fn has_bug(&self, bug: Bug) -> bool {
+        self.config.bug == bug
     }
 
     /// Returns the state to persist. The amnesia bugs omit parts of it.
-    fn written(&self) -> Disk {
+    fn state_to_persist(&self) -> Disk {
         let disk = self.disk.clone();
-        match self.rules.bug {
+        match self.config.bug {
             Bug::PromiseAmnesia => Disk { promised: 0, ..disk },
             Bug::VoteAmnesia => {
                 let mut written = Disk { promised: disk.promised, ..Disk::default() };
@@ -123,42 +123,46 @@ impl Server {
     }
 
     /// Runs a handler, and persists any changes before the handler's messages are sent.
-    fn react(&mut self, fx: &mut Effects<Self>, act: impl FnOnce(&mut Self, &mut Effects<Self>)) {
+    fn with_persistence(
+        &mut self,
+        fx: &mut Effects<Self>,
+        handler: impl FnOnce(&mut Self, &mut Effects<Self>),
+    ) {
         let before = self.disk.clone();
-        act(self, fx);
-        let forgets = self.has(Bug::BallotReuse) && self.role != Role::Follower;
+        handler(self, fx);
+        let forgets = self.has_bug(Bug::BallotReuse) && self.role != Role::Follower;
         if self.disk != before && !forgets {
-            fx.persist_first(self.written());
+            fx.persist_first(self.state_to_persist());
         }
     }
 
     /// Restarts the election timer. Servers with higher IDs time out sooner, so that they do not
     /// all compete at once.
-    fn wait(&self, cx: Context, fx: &mut Effects<Self>) {
-        let later = (cx.processes - 1 - cx.me.0) * (self.rules.timeout / 5);
-        let span = Time::millis((self.rules.timeout + later).into());
-        fx.set_timer(Timer::Lead, span, span);
+    fn reset_election_timer(&self, cx: Context, fx: &mut Effects<Self>) {
+        let later = (cx.processes - 1 - cx.me.0) * (self.config.timeout / 5);
+        let span = Time::millis((self.config.timeout + later).into());
+        fx.set_timer(Timer::Election, span, span);
     }
 
     /// Abandons the server's own ballot, if any, and restarts the election timer.
-    fn follow(&mut self, cx: Context, fx: &mut Effects<Self>) {
+    fn become_follower(&mut self, cx: Context, fx: &mut Effects<Self>) {
         if self.role != Role::Follower {
             self.role = Role::Follower;
-            fx.cancel_timer(Timer::Beat);
+            fx.cancel_timer(Timer::Heartbeat);
         }
-        self.wait(cx, fx);
+        self.reset_election_timer(cx, fx);
     }
 
     /// Records a message from the leader of a current ballot.
-    fn hear(&mut self, cx: Context, leader: ProcessId, fx: &mut Effects<Self>) {
+    fn follow_leader(&mut self, cx: Context, leader: ProcessId, fx: &mut Effects<Self>) {
         self.leader = Some(leader);
-        self.follow(cx, fx);
+        self.become_follower(cx, fx);
     }
 
     /// Applies the chosen entries in order, up to the first gap.
     fn apply(&mut self, fx: &mut Effects<Self>) {
         let (before, mut command) = (self.applied, None);
-        let last = match self.has(Bug::SkipGaps) {
+        let last = match self.has_bug(Bug::SkipGaps) {
             true => self.disk.log.after(before).filter(|(_, it)| it.is_chosen).last(),
             false => None,
         };
@@ -171,15 +175,15 @@ impl Server {
             self.applied += 1;
             let Some(Entry { content, .. }) = next else { continue };
             command = content.command().or(command);
-            if let Content::Request(request) = content {
-                let value = self.store.execute(request, self.has(Bug::RunTwice));
-                if self.leads() {
-                    fx.send(request.client, Message::Done { number: request.number, value });
+            if let SlotValue::Request(request) = content {
+                let value = self.store.execute(request, self.has_bug(Bug::ExecutesTwice));
+                if self.is_leader() {
+                    fx.send(request.client, Message::ClientReply { number: request.number, value });
                 }
             }
         }
         if self.applied > before {
-            fx.output(Notice::Commits(self.applied, command));
+            fx.output(ServerOutput::Applied(self.applied, command));
         }
     }
 }
@@ -188,21 +192,22 @@ impl Server {
 impl Server {
     /// Starts phase 1 for all slots that are not applied yet.
     fn prepare(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let (ballot, after) = (ballot_above(cx, self.disk.promised.max(self.heard)), self.applied);
+        let (ballot, after) =
+            (ballot_above(cx, self.disk.promised.max(self.highest_seen)), self.applied);
         self.disk.promised = ballot;
         let promises = ProcessSet::default();
-        self.role = Role::Preparing { ballot, after, promises, bound: BTreeMap::new() };
+        self.role = Role::Preparing { ballot, after, promises, adopted: BTreeMap::new() };
         self.leader = None;
         fx.send_all(cx.others(), &Message::Prepare { ballot, after });
-        self.beat(fx);
-        self.wait(cx, fx);
+        self.schedule_heartbeat(fx);
+        self.reset_election_timer(cx, fx);
         let own: Vec<_> = self.disk.log.after(after).collect();
         self.on_promise(cx, cx.me, ballot, &own, fx);
     }
 
-    fn beat(&self, fx: &mut Effects<Self>) {
-        let pause = Time::millis(u64::from(self.rules.timeout / 3).max(1));
-        fx.set_timer(Timer::Beat, pause, pause);
+    fn schedule_heartbeat(&self, fx: &mut Effects<Self>) {
+        let pause = Time::millis(u64::from(self.config.timeout / 3).max(1));
+        fx.set_timer(Timer::Heartbeat, pause, pause);
     }
 
     fn on_promise(
@@ -213,10 +218,10 @@ impl Server {
         entries: &[(u32, Entry)],
         fx: &mut Effects<Self>,
     ) {
-        let is_oldest = self.has(Bug::WrongPick);
-        let Role::Preparing { ballot, promises, bound, .. } = &mut self.role else {
+        let is_oldest = self.has_bug(Bug::PicksOldestValue);
+        let Role::Preparing { ballot, promises, adopted, .. } = &mut self.role else {
             return fx.ignored(if self.ballot() == Some(of) {
-                Reason::Enough
+                Reason::QuorumReached
             } else {
                 Reason::Stale(of)
             });
@@ -226,7 +231,7 @@ impl Server {
         }
         promises.insert(from);
         for (index, entry) in entries {
-            let known = bound.entry(*index).or_insert(*entry);
+            let known = adopted.entry(*index).or_insert(*entry);
             let binds = match is_oldest {
                 true => entry.ballot < known.ballot,
                 false => entry.ballot > known.ballot,
@@ -236,45 +241,45 @@ impl Server {
             }
         }
         if promises.len() >= majority(cx.processes) {
-            self.lead(cx, fx);
+            self.become_leader(cx, fx);
         }
     }
 
     /// Starts phase 2: re-proposes the adopted entries, fills gaps with no-ops, and proposes new
     /// commands.
-    fn lead(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let Role::Preparing { ballot, after, bound, .. } = &mut self.role else { return };
-        let (ballot, after, bound) = (*ballot, *after, std::mem::take(bound));
+    fn become_leader(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        let Role::Preparing { ballot, after, adopted, .. } = &mut self.role else { return };
+        let (ballot, after, adopted) = (*ballot, *after, std::mem::take(adopted));
         self.role = Role::Leading { ballot, votes: BTreeMap::new() };
         self.leader = Some(cx.me);
-        fx.cancel_timer(Timer::Lead);
-        fx.output(Notice::Leads(ballot));
-        let last = bound.keys().next_back().copied().unwrap_or(after);
+        fx.cancel_timer(Timer::Election);
+        fx.output(ServerOutput::BecameLeader(ballot));
+        let last = adopted.keys().next_back().copied().unwrap_or(after);
         for index in after + 1..=last {
-            match bound.get(&index) {
+            match adopted.get(&index) {
                 Some(entry) if entry.is_chosen => self.disk.log.set(index, *entry),
                 Some(entry) => self.propose(cx, index, entry.content, fx),
-                None if self.has(Bug::LeaveGaps) => {}
-                None => self.propose(cx, index, Content::Empty, fx),
+                None if self.has_bug(Bug::LeaveGaps) => {}
+                None => self.propose(cx, index, SlotValue::NoOp, fx),
             }
         }
         self.apply(fx);
-        let first = (ballot - 1).wrapping_mul(self.rules.commands.max(1));
-        for nth in 1..=self.rules.commands {
-            self.take(cx, Content::Command(Value(first.wrapping_add(nth))), fx);
+        let first = (ballot - 1).wrapping_mul(self.config.commands.max(1));
+        for nth in 1..=self.config.commands {
+            self.propose_next(cx, SlotValue::Command(Value(first.wrapping_add(nth))), fx);
         }
-        if self.rules.commands == 0 && last == after {
-            self.greet(cx, fx);
+        if self.config.commands == 0 && last == after {
+            self.send_heartbeats(cx, fx);
         }
     }
 
     /// Proposes a value in the next free slot.
-    fn take(&mut self, cx: Context, content: Content, fx: &mut Effects<Self>) {
+    fn propose_next(&mut self, cx: Context, content: SlotValue, fx: &mut Effects<Self>) {
         self.propose(cx, self.disk.log.length() + 1, content, fx);
     }
 
     /// Starts phase 2 for one slot.
-    fn propose(&mut self, cx: Context, index: u32, content: Content, fx: &mut Effects<Self>) {
+    fn propose(&mut self, cx: Context, index: u32, content: SlotValue, fx: &mut Effects<Self>) {
         let Some(ballot) = self.ballot() else { return };
         self.disk.log.set(index, Entry { ballot, content, is_chosen: false });
         let chosen = self.applied;
@@ -297,7 +302,7 @@ impl Server {
             return fx.ignored(Reason::Stale(of));
         }
         let entry = self.disk.log.get(index).filter(|entry| !entry.is_chosen);
-        let Some(entry) = entry else { return fx.ignored(Reason::Enough) };
+        let Some(entry) = entry else { return fx.ignored(Reason::QuorumReached) };
         let voters = votes.entry(index).or_default();
         voters.insert(from);
         if voters.len() >= majority(cx.processes) {
@@ -308,32 +313,32 @@ impl Server {
     }
 
     /// Handles a rejection: the sender has promised a higher ballot.
-    fn on_refused(&mut self, cx: Context, promised: Ballot, fx: &mut Effects<Self>) {
-        self.heard = self.heard.max(promised);
+    fn on_rejected(&mut self, cx: Context, promised: Ballot, fx: &mut Effects<Self>) {
+        self.highest_seen = self.highest_seen.max(promised);
         if self.ballot().is_none_or(|ballot| ballot > promised) {
             return fx.ignored(Reason::Stale(promised));
         }
-        if !(self.has(Bug::SkipPrepare) && self.leads()) {
-            return self.follow(cx, fx);
+        if !(self.has_bug(Bug::SkipPrepare) && self.is_leader()) {
+            return self.become_follower(cx, fx);
         }
-        let ballot = ballot_above(cx, self.heard.max(self.disk.promised));
+        let ballot = ballot_above(cx, self.highest_seen.max(self.disk.promised));
         self.disk.promised = ballot;
         self.role = Role::Leading { ballot, votes: BTreeMap::new() };
         let open: Vec<_> = self.disk.log.after(0).filter(|(_, entry)| !entry.is_chosen).collect();
         open.into_iter().for_each(|(index, entry)| self.propose(cx, index, entry.content, fx));
     }
 
-    fn greet(&self, cx: Context, fx: &mut Effects<Self>) {
+    fn send_heartbeats(&self, cx: Context, fx: &mut Effects<Self>) {
         if let Role::Leading { ballot, .. } = self.role
-            && self.rules.heartbeats
+            && self.config.heartbeats
         {
             fx.send_all(cx.others(), &Message::Heartbeat { ballot, chosen: self.applied });
         }
-        self.beat(fx);
+        self.schedule_heartbeat(fx);
     }
 
     /// Retransmits to the servers that have not replied, and sends heartbeats.
-    fn remind(&mut self, cx: Context, fx: &mut Effects<Self>) {
+    fn on_heartbeat_timer(&mut self, cx: Context, fx: &mut Effects<Self>) {
         match &self.role {
             Role::Follower => return,
             Role::Preparing { ballot, after, promises, .. } => {
@@ -349,7 +354,7 @@ impl Server {
                 }
             }
         }
-        self.greet(cx, fx);
+        self.send_heartbeats(cx, fx);
     }
 }
 
@@ -357,7 +362,7 @@ impl Server {
 impl Server {
     /// Rejects `ballot` and returns false if a higher one was promised. Otherwise steps down if the
     /// server's own ballot is lower.
-    fn joins(
+    fn admit_ballot(
         &mut self,
         cx: Context,
         from: ProcessId,
@@ -366,11 +371,11 @@ impl Server {
     ) -> bool {
         let promised = self.disk.promised;
         if ballot < promised {
-            fx.send(from, Message::Refused { promised });
+            fx.send(from, Message::Rejected { promised });
             return false;
         }
         if self.ballot().is_some_and(|own| own < ballot) {
-            self.follow(cx, fx);
+            self.become_follower(cx, fx);
         }
         true
     }
@@ -382,11 +387,11 @@ impl Server {
         (ballot, after): (Ballot, u32),
         fx: &mut Effects<Self>,
     ) {
-        if self.joins(cx, from, ballot, fx) {
+        if self.admit_ballot(cx, from, ballot, fx) {
             if ballot > self.disk.promised {
                 self.disk.promised = ballot;
                 self.leader = None;
-                self.wait(cx, fx);
+                self.reset_election_timer(cx, fx);
             }
             let entries = Arc::new(self.disk.log.after(after).collect());
             fx.send(from, Message::Promise { ballot, entries });
@@ -397,28 +402,28 @@ impl Server {
         &mut self,
         cx: Context,
         from: ProcessId,
-        (ballot, index, content, chosen): (Ballot, u32, Content, u32),
+        (ballot, index, content, chosen): (Ballot, u32, SlotValue, u32),
         fx: &mut Effects<Self>,
     ) {
-        if !self.joins(cx, from, ballot, fx) {
+        if !self.admit_ballot(cx, from, ballot, fx) {
             return;
         }
-        if !self.has(Bug::NoRaise) {
+        if !self.has_bug(Bug::AcceptKeepsPromise) {
             self.disk.promised = ballot;
         }
-        self.hear(cx, from, fx);
+        self.follow_leader(cx, from, fx);
         if self.disk.log.get(index).is_none_or(|entry| !entry.is_chosen) {
             self.disk.log.set(index, Entry { ballot, content, is_chosen: false });
         }
-        self.mark(ballot, chosen, fx);
+        self.mark_chosen(ballot, chosen, fx);
         fx.send(from, Message::Accepted { ballot, index });
     }
 
     /// Marks the entries up to index `chosen` as chosen, but only those accepted in `ballot`. An
     /// entry from another ballot may differ from the chosen value.
-    fn mark(&mut self, ballot: Ballot, chosen: u32, fx: &mut Effects<Self>) {
+    fn mark_chosen(&mut self, ballot: Ballot, chosen: u32, fx: &mut Effects<Self>) {
         for index in self.applied + 1..=chosen.min(self.disk.log.length()) {
-            let is_it = |it: &Entry| it.ballot == ballot || self.has(Bug::MarkUnchecked);
+            let is_it = |it: &Entry| it.ballot == ballot || self.has_bug(Bug::MarkUnchecked);
             if let Some(entry) = self.disk.log.get(index).filter(is_it) {
                 self.disk.log.set(index, Entry { is_chosen: true, ..entry });
             }
@@ -433,17 +438,17 @@ impl Server {
         (ballot, chosen): (Ballot, u32),
         fx: &mut Effects<Self>,
     ) {
-        if self.joins(cx, from, ballot, fx) {
+        if self.admit_ballot(cx, from, ballot, fx) {
             self.disk.promised = ballot;
-            self.hear(cx, from, fx);
-            self.mark(ballot, chosen, fx);
+            self.follow_leader(cx, from, fx);
+            self.mark_chosen(ballot, chosen, fx);
             if self.applied < chosen {
-                fx.send(from, Message::Behind { after: self.applied });
+                fx.send(from, Message::CatchUp { after: self.applied });
             }
         }
     }
 
-    fn on_behind(&self, from: ProcessId, after: u32, fx: &mut Effects<Self>) {
+    fn on_catch_up(&self, from: ProcessId, after: u32, fx: &mut Effects<Self>) {
         let chosen = self.disk.log.after(after).filter(|(_, entry)| entry.is_chosen);
         fx.send(from, Message::Chosen { entries: Arc::new(chosen.collect()) });
     }
@@ -453,12 +458,12 @@ impl Server {
         self.apply(fx);
     }
 
-    fn on_ask(&mut self, cx: Context, request: Request, fx: &mut Effects<Self>) {
-        match self.leads() {
-            true => self.take(cx, Content::Request(request), fx),
+    fn on_client_request(&mut self, cx: Context, request: Request, fx: &mut Effects<Self>) {
+        match self.is_leader() {
+            true => self.propose_next(cx, SlotValue::Request(request), fx),
             false => {
                 let (number, leader) = (request.number, self.leader);
-                fx.send(request.client, Message::Elsewhere { number, leader });
+                fx.send(request.client, Message::NotLeader { number, leader });
             }
         }
     }
@@ -469,7 +474,7 @@ impl Process for Server {
     type Timer = Timer;
     type Stable = Disk;
     type Input = Input;
-    type Output = Notice;
+    type Output = ServerOutput;
     type Reason = Reason;
 
     fn size(&self) -> bivalent_engine::sim::StateSize {
@@ -484,53 +489,55 @@ impl Process for Server {
         if self.disk != Disk::default() {
             fx.persist(self.disk.clone());
         }
-        self.wait(cx, fx);
-        self.rest(fx);
+        self.reset_election_timer(cx, fx);
+        self.schedule_next_operation(fx);
     }
 
     fn receive(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
-        self.react(fx, |it, fx| match message {
+        self.with_persistence(fx, |it, fx| match message {
             Message::Prepare { ballot, after } => it.on_prepare(cx, from, (*ballot, *after), fx),
             Message::Promise { ballot, entries } => it.on_promise(cx, from, *ballot, entries, fx),
             Message::Accept { ballot, index, content, chosen } => {
                 it.on_accept(cx, from, (*ballot, *index, *content, *chosen), fx);
             }
             Message::Accepted { ballot, index } => it.on_accepted(cx, from, *ballot, *index, fx),
-            Message::Refused { promised } => it.on_refused(cx, *promised, fx),
+            Message::Rejected { promised } => it.on_rejected(cx, *promised, fx),
             Message::Heartbeat { ballot, chosen } => {
                 it.on_heartbeat(cx, from, (*ballot, *chosen), fx);
             }
-            Message::Behind { after } => it.on_behind(from, *after, fx),
+            Message::CatchUp { after } => it.on_catch_up(from, *after, fx),
             Message::Chosen { entries } => it.on_chosen(entries, fx),
-            Message::Ask(request) => it.on_ask(cx, *request, fx),
-            Message::Done { number, value } => it.on_done(*number, *value, fx),
-            Message::Elsewhere { number, leader } => it.on_elsewhere(cx, *number, *leader, fx),
+            Message::ClientRequest(request) => it.on_client_request(cx, *request, fx),
+            Message::ClientReply { number, value } => it.on_reply(*number, *value, fx),
+            Message::NotLeader { number, leader } => it.on_not_leader(cx, *number, *leader, fx),
         });
     }
 
     fn timer(&mut self, cx: Context, timer: Timer, fx: &mut Effects<Self>) {
-        self.react(fx, |it, fx| match timer {
-            Timer::Lead => it.prepare(cx, fx),
-            Timer::Beat => it.remind(cx, fx),
-            Timer::Next => it.begin(cx, None, fx),
-            Timer::Again => it.repeat(cx, fx),
+        self.with_persistence(fx, |it, fx| match timer {
+            Timer::Election => it.prepare(cx, fx),
+            Timer::Heartbeat => it.on_heartbeat_timer(cx, fx),
+            Timer::NextOperation => it.invoke(cx, None, fx),
+            Timer::ClientRetry => it.retry(cx, fx),
         });
     }
 
-    fn is_ordinary(timer: Timer) -> bool {
-        timer == Timer::Next
+    fn is_routine_timer(timer: Timer) -> bool {
+        timer == Timer::NextOperation
     }
 
-    fn needs(&self, timer: Timer) -> bool {
-        timer == Timer::Again && self.client.is_refused
+    fn needs_timeout(&self, timer: Timer) -> bool {
+        timer == Timer::ClientRetry && self.client.is_refused
     }
 
     fn input(&mut self, cx: Context, input: &Input, fx: &mut Effects<Self>) {
-        self.react(fx, |it, fx| match *input {
-            Input::Command(value) if it.leads() => it.take(cx, Content::Command(value), fx),
-            Input::Command(_) => fx.ignored(Reason::NoLeader(it.leader)),
+        self.with_persistence(fx, |it, fx| match *input {
+            Input::Command(value) if it.is_leader() => {
+                it.propose_next(cx, SlotValue::Command(value), fx)
+            }
+            Input::Command(_) => fx.ignored(Reason::NotLeader(it.leader)),
             Input::Lead => it.prepare(cx, fx),
-            Input::Client(input) => it.begin(cx, Some(input), fx),
+            Input::Client(input) => it.invoke(cx, Some(input), fx),
         });
     }
 
@@ -539,20 +546,20 @@ impl Process for Server {
     }
 
     fn rebooted(&self) -> Self {
-        Self { client: self.client.rebooted(), ..Self::new(self.rules) }
+        Self { client: self.client.rebooted(), ..Self::new(self.config) }
     }
 
     fn recover(&mut self, cx: Context, disk: &Disk, fx: &mut Effects<Self>) {
         self.disk = disk.clone();
         self.apply(fx);
-        self.wait(cx, fx);
-        self.rest(fx);
+        self.reset_election_timer(cx, fx);
+        self.schedule_next_operation(fx);
     }
 }
 
-impl Hosts for Server {
-    const NEXT: Timer = Timer::Next;
-    const AGAIN: Timer = Timer::Again;
+impl ClientHost for Server {
+    const NEXT_OPERATION_TIMER: Timer = Timer::NextOperation;
+    const RETRY_TIMER: Timer = Timer::ClientRetry;
 
     fn client(&mut self) -> &mut Client {
         &mut self.client
@@ -562,29 +569,29 @@ impl Hosts for Server {
         self.leader
     }
 
-    fn habit(&self) -> Habit {
-        self.rules.habit
+    fn workload(&self) -> Workload {
+        self.config.workload
     }
 
-    fn patience(&self) -> Option<Time> {
-        self.rules.has_clients.then(|| Time::millis(4 * u64::from(self.rules.timeout)))
+    fn client_timeout(&self) -> Option<Time> {
+        self.config.has_clients.then(|| Time::millis(4 * u64::from(self.config.timeout)))
     }
 
-    fn ask(request: Request) -> Message {
-        Message::Ask(request)
+    fn request_message(request: Request) -> Message {
+        Message::ClientRequest(request)
     }
 
-    fn notice(output: Output) -> Notice {
-        Notice::Client(output)
+    fn client_output(output: Output) -> ServerOutput {
+        ServerOutput::Client(output)
     }
 
-    fn refusal(why: Refusal) -> Reason {
+    fn ignore_reason(why: ClientIgnoreReason) -> Reason {
         Reason::Client(why)
     }
 }
 
-impl Registers for Server {
-    fn event(output: &Notice) -> Option<(Key, Event)> {
+impl RegisterProtocol for Server {
+    fn event(output: &ServerOutput) -> Option<(StoreKey, RegisterEvent)> {
         output.event()
     }
 }

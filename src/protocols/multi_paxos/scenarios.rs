@@ -1,20 +1,20 @@
 //! Built-in scenarios for Multi-Paxos: leaders, slots, clients, and one run per seeded bug.
 
 use super::MultiPaxos;
-use bivalent_engine::check::Status::{self, Holds, Impossible, Pending, Violated};
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const LEADERS: Phrase = phrase!("Who leads", "谁来领导");
-const PLACES: Phrase = phrase!("Place by place", "逐处达成一致");
+const SLOTS: Phrase = phrase!("Place by place", "逐处达成一致");
 const BROADCAST: Phrase = phrase!("Atomic broadcast", "原子广播");
 const CLIENTS: Phrase = phrase!("What clients read", "客户端读到什么");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
 /// The property names, in the order of the monitors. Runs without clients have only the first
 /// `WITHOUT_CLIENTS`.
-const LANES: &[&str] = &[
+const PROPERTIES: &[&str] = &[
     "one-value",
     "order",
     "progress",
@@ -29,27 +29,31 @@ const WITHOUT_CLIENTS: usize = 3;
 
 /// Settings for a manually driven run: nothing happens automatically, and leaders propose only
 /// explicit commands.
-pub const BY_HAND: [(&str, &str); 2] = [("schedule", "async"), ("commands", "0")];
+pub const MANUAL: [(&str, &str); 2] = [("schedule", "async"), ("commands", "0")];
 
-fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
-    MultiPaxos.arranged(set, acts, at)
+fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
+    MultiPaxos.scripted_scenario(set, interventions, at)
 }
 
-fn by_hand(set: &[(&str, &str)], acts: &str) -> Scenario {
-    scenario(&[&BY_HAND[..], set].concat(), acts, acts.split(';').count() as u32)
+fn manual(set: &[(&str, &str)], interventions: &str) -> Scenario {
+    scenario(&[&MANUAL[..], set].concat(), interventions, interventions.split(';').count() as u32)
 }
 
-pub fn all() -> Vec<BuiltIn> {
-    let without = working().into_iter().chain(broken()).map(|mut one| {
+pub fn all() -> Vec<BuiltInScenario> {
+    let without = working().into_iter().chain(seeded_bugs()).map(|mut one| {
         one.expect.truncate(WITHOUT_CLIENTS);
         one
     });
     without.chain(with_clients()).collect()
 }
 
-fn working() -> Vec<BuiltIn> {
-    let one = BuiltIn::judged_by(LANES);
-    let beside = |scenes, one: BuiltIn| BuiltIn { beside: Some(("raft", one.name)), scenes, ..one };
+fn working() -> Vec<BuiltInScenario> {
+    let one = BuiltInScenario::with_properties(PROPERTIES);
+    let beside = |scenes, one: BuiltInScenario| BuiltInScenario {
+        counterpart: Some(("raft", one.name)),
+        scenes,
+        ..one
+    };
     let well = |progress| [Holds, Holds, progress];
     let stop = ("crashes", "stop");
     vec![
@@ -112,8 +116,8 @@ fn working() -> Vec<BuiltIn> {
                 "接下来谁领导？p0 已崩溃，而索引 2 处只有 p0 有条目：p2 在那里补上空条目。索引 1 和 3 处三个中有两个接受过，\
                  p2 只能重新提出。请手动继续。",
             ),
-            PLACES,
-            by_hand(
+            SLOTS,
+            manual(
                 &[("n", "3"), ("logs", "42/402/102"), ("heartbeats", "off")],
                 "crash.0;ask.2.lead;next.2-2;next.1-1;next.2-4;next.2-6;next.2-8;next.1-2;next.1-3;next.1-4",
             ),
@@ -130,8 +134,8 @@ fn working() -> Vec<BuiltIn> {
                     "p0 再次领导，用新的轮次重新提出自己的旧条目。五个中有三个接受，它就选定了。p4 在那里原有别的条目，只好放弃。\
                  在 Raft 里条目保留旧任期，p0 还得等。",
                 ),
-                PLACES,
-                by_hand(&[], FIGURE_8),
+                SLOTS,
+                manual(&[], FIGURE_8),
                 well(Pending),
             ),
         ),
@@ -179,10 +183,17 @@ const FIGURE_8: &str = "ask.0.lead;next.0-1;next.0-2;next.1-1;next.2-1;ask.0.com
      next.3-5;next.4-24;next.4-25;next.2-10;next.3-6";
 
 /// Returns one scenario per seeded bug.
-fn broken() -> Vec<BuiltIn> {
-    let one = |name, title, about, n, acts: &str, lanes: [Status; 3]| {
+fn seeded_bugs() -> Vec<BuiltInScenario> {
+    let one = |name, title, about, n, interventions: &str, statuses: [VerdictStatus; 3]| {
         let set = [("n", n), ("bug", name)];
-        BuiltIn::judged_by(LANES)(name, title, about, RULES, by_hand(&set, acts), lanes)
+        BuiltInScenario::with_properties(PROPERTIES)(
+            name,
+            title,
+            about,
+            RULES,
+            manual(&set, interventions),
+            statuses,
+        )
     };
     let two_values = [Violated, Violated, Pending];
     let mut all = vec![
@@ -301,12 +312,12 @@ fn broken() -> Vec<BuiltIn> {
     let mut control = leaves.scenario.clone();
     let done = control.set("bug", "none");
     debug_assert!(done.is_ok());
-    all.push(BuiltIn { control: Some(control), ..leaves });
+    all.push(BuiltInScenario { control: Some(control), ..leaves });
     all
 }
 
-fn with_clients() -> Vec<BuiltIn> {
-    let one = BuiltIn::judged_by(LANES);
+fn with_clients() -> Vec<BuiltInScenario> {
+    let one = BuiltInScenario::with_properties(PROPERTIES);
     let asked = [("n", "3"), ("clients", "log"), ("commands", "0"), ("operations", "0")];
     vec![
         one(
@@ -354,7 +365,7 @@ fn with_clients() -> Vec<BuiltIn> {
                 "p1 的客户端没等到应答，就重发写入请求，结果覆盖了此后写入的值。",
             ),
             CLIENTS,
-            by_hand(
+            manual(
                 &[("n", "3"), ("clients", "log"), ("operations", "0"), ("bug", "run-twice")],
                 "ask.0.lead;next.0-1;next.1-1;next.0-3;ask.1.write;next.1-2;next.0-5;next.1-3;ask.0.read;next.0-8;next.0-9;\
                  next.1-4;next.0-11;ask.0.write;next.0-12;next.0-13;next.1-5;next.0-15;fire.1-4;next.1-6;next.1-7;next.1-8;\

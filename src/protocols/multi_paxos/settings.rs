@@ -1,13 +1,13 @@
 //! The parameters of Multi-Paxos, and the server configuration derived from them.
 
-use super::given;
-use super::process::{Bug, Rules};
-use crate::access::Habit;
-use bivalent_engine::run::{Choice, Parameter, Settings, named};
-use bivalent_wire::Group;
+use super::initial_logs;
+use super::process::{Bug, Config};
+use crate::access::Workload;
+use bivalent_engine::run::{EnumOption, Parameter, ProtocolSettings, option_names};
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 
-pub const BUGS: [Choice<Bug>; 11] = [
+pub const BUGS: [EnumOption<Bug>; 11] = [
     (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
     (
         Bug::PromiseAmnesia,
@@ -28,7 +28,7 @@ pub const BUGS: [Choice<Bug>; 11] = [
         ),
     ),
     (
-        Bug::WrongPick,
+        Bug::PicksOldestValue,
         "wrong-pick",
         phrase!(
             "a new leader proposes the oldest accepted entry again, not the newest",
@@ -36,7 +36,7 @@ pub const BUGS: [Choice<Bug>; 11] = [
         ),
     ),
     (
-        Bug::NoRaise,
+        Bug::AcceptKeepsPromise,
         "no-raise",
         phrase!(
             "accepting an entry does not rule out older ballots",
@@ -73,13 +73,13 @@ pub const BUGS: [Choice<Bug>; 11] = [
         phrase!("a new leader does not fill gaps", "新的领导者不填补空缺"),
     ),
     (
-        Bug::RunTwice,
+        Bug::ExecutesTwice,
         "run-twice",
         phrase!("what a client repeats is executed again", "客户端重发的请求会再执行一次"),
     ),
 ];
 
-pub const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+pub const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 pub const COMMANDS: Parameter = Parameter::number(
     "commands",
@@ -88,7 +88,7 @@ pub const COMMANDS: Parameter = Parameter::number(
     (0, 1000),
     1,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 pub const LOGS: Parameter = Parameter::text(
     "logs",
@@ -98,9 +98,9 @@ pub const LOGS: Parameter = Parameter::text(
          at index 2.",
         "p0、p1……开始时各条目的轮次，0 表示空缺。42/402/102 表示 p0 有两个条目，p1 在索引 2 处没有条目。"
     ),
-    given::FORM,
+    initial_logs::FORM,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 pub const CLIENTS: Parameter = Parameter::choice(
     "clients",
@@ -109,10 +109,10 @@ pub const CLIENTS: Parameter = Parameter::choice(
         "Whether a client beside each server reads and writes a register.",
         "每个服务器旁是否有客户端读写一个寄存器。"
     ),
-    &named(ALL_CLIENTS),
+    &option_names(ALL_CLIENTS),
 );
 
-const ALL_CLIENTS: [Choice<bool>; 2] = [
+const ALL_CLIENTS: [EnumOption<bool>; 2] = [
     (false, "none", phrase!("none", "没有")),
     (true, "log", phrase!("reads go through the log", "读取也写入日志")),
 ];
@@ -130,7 +130,7 @@ pub const TIMEOUT: Parameter = Parameter::number(
     (3, 60_000),
     150,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
 pub const HEARTBEATS: Parameter = Parameter {
     default: 1,
@@ -146,21 +146,21 @@ pub const HEARTBEATS: Parameter = Parameter {
 };
 
 /// True if the run has clients. The bug `run-twice` needs them and enables them.
-pub fn has_clients(settings: &Settings) -> bool {
-    settings.choice(&CLIENTS, &ALL_CLIENTS) || settings.choice(&BUG, &BUGS) == Bug::RunTwice
+pub fn has_clients(settings: &ProtocolSettings) -> bool {
+    settings.choice(&CLIENTS, &ALL_CLIENTS) || settings.choice(&BUG, &BUGS) == Bug::ExecutesTwice
 }
 
-pub fn rules(settings: &Settings) -> Rules {
+pub fn config(settings: &ProtocolSettings) -> Config {
     let has_clients = has_clients(settings);
-    Rules {
+    Config {
         bug: settings.choice(&BUG, &BUGS),
         commands: settings.get(&COMMANDS),
         timeout: settings.get(&TIMEOUT),
         heartbeats: settings.is_on(&HEARTBEATS),
         has_clients,
-        habit: match has_clients {
-            true => Habit::of(settings, &OPERATIONS),
-            false => Habit::default(),
+        workload: match has_clients {
+            true => Workload::from_settings(settings, &OPERATIONS),
+            false => Workload::default(),
         },
     }
 }

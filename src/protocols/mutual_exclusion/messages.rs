@@ -1,19 +1,19 @@
 //! The messages, timers, input and outputs of Lamport's mutual exclusion.
 
-use crate::ordering::{self, Stamp};
+use crate::ordering::{self, Timestamp};
 use std::sync::Arc;
 
 pub type Message = ordering::Message<Body>;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Body {
-    pub kind: Kind,
+    pub kind: MessageKind,
     /// The requests that happened before this message. Only the monitors use it.
-    pub past: Past,
+    pub past: RequestClock,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Kind {
+pub enum MessageKind {
     Request,
     Ack,
     Release,
@@ -23,12 +23,12 @@ pub enum Kind {
 
 /// A vector clock of requests: the number of each process's requests that happened before. The
 /// monitor uses it to check the order of grants.
-pub type Past = Arc<[u32]>;
+pub type RequestClock = Arc<[u32]>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The process makes its next request.
-    Next,
+    NextRequest,
     /// The process releases the resource.
     Leave,
     /// The process withdraws its request.
@@ -37,16 +37,16 @@ pub enum Timer {
 
 /// The input that makes a process request the resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Ask;
+pub struct RequestInput;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Notice {
-    Requests(Stamp),
+pub enum MutexOutput {
+    Requests(Timestamp),
     Enters,
     Leaves,
     GivesUp,
     /// A message arrived out of order and was buffered.
-    KeepsBack,
+    Buffered,
 }
 
 /// The reason why a message, timer or input was ignored.
@@ -55,6 +55,6 @@ pub enum Reason {
     /// The process is already waiting for the resource, or holds it.
     Busy,
     /// The message was already received.
-    Again,
-    Forgotten,
+    Duplicate,
+    LostState,
 }

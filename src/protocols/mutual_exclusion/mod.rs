@@ -33,28 +33,29 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::access::Habit;
-use crate::ordering::FORGOTTEN;
+use crate::access::Workload;
+use crate::ordering::LOST_STATE;
 use bivalent_engine::check::{Monitor, always, always_eventually_together, at_most_one, invariant};
 use bivalent_engine::run::{
-    About, BadInput, BuiltIn, Choice, Entry, InputForm, Parameter, Portrait, Price, Protocol,
-    Settings, Tariff, Words, gathering, named,
+    BuiltInScenario, EnumOption, InputError, InputSpec, MessageComplexity, MessageCount, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry,
+    option_names, quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, Time};
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
-use messages::{Ask, Kind, Message, Notice, Reason, Timer};
-use process::{Bug, Member, Rules, is_content, obstacles};
-use properties::InOrder;
+use messages::{Message, MessageKind, MutexOutput, Reason, RequestInput, Timer};
+use process::{Bug, Config, MutexProcess, is_satisfied, obstacles};
+use properties::GrantOrder;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct MutualExclusion;
 
-const BUGS: [Choice<Bug>; 6] = [
+const BUGS: [EnumOption<Bug>; 6] = [
     (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
     (
-        Bug::Overtaking,
+        Bug::NonFifo,
         "overtaking",
         phrase!("messages can overtake each other", "后发的消息可以超过先发的"),
     ),
@@ -67,7 +68,7 @@ const BUGS: [Choice<Bug>; 6] = [
         ),
     ),
     (
-        Bug::NoJump,
+        Bug::NoClockUpdate,
         "no-jump",
         phrase!(
             "a receipt does not move the clock past the message's timestamp",
@@ -83,13 +84,13 @@ const BUGS: [Choice<Bug>; 6] = [
         ),
     ),
     (
-        Bug::Scheduler,
+        Bug::CentralScheduler,
         "scheduler",
         phrase!("p0 alone decides, by what arrives first", "只由 p0 决定，先到先得"),
     ),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 const TURNS: Parameter = Parameter::number(
     "turns",
@@ -98,9 +99,9 @@ const TURNS: Parameter = Parameter::number(
     (0, 20),
     2,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
-const STAY: Parameter = Parameter::number(
+const HOLD_TIME: Parameter = Parameter::number(
     "stay",
     phrase!("use (ms)", "使用时长（毫秒）"),
     phrase!(
@@ -110,9 +111,9 @@ const STAY: Parameter = Parameter::number(
     (1, 10_000),
     20,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
-const PATIENCE: Parameter = Parameter::number(
+const GIVE_UP_AFTER: Parameter = Parameter::number(
     "patience",
     phrase!("gives up after (ms)", "多久后放弃（毫秒）"),
     phrase!(
@@ -123,9 +124,9 @@ const PATIENCE: Parameter = Parameter::number(
     (0, 10_000),
     0,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
-const SPARES: Parameter = Parameter::flag(
+const OMIT_ACKS: Parameter = Parameter::flag(
     "spare",
     phrase!("fewer ACKs", "省去多余的确认"),
     phrase!(
@@ -134,7 +135,7 @@ const SPARES: Parameter = Parameter::flag(
     ),
 );
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "mutex",
     title: phrase!("Mutual exclusion", "互斥"),
     summary: phrase!(
@@ -143,8 +144,8 @@ pub const ABOUT: About = About {
     ),
     paper: "Lamport, Time, Clocks, and the Ordering of Events in a \
         Distributed System, CACM 21(7), 1978",
-    parameters: &[TURNS, BUG, SPARES, Parameter::PAUSE, STAY, PATIENCE],
-    inputs: &[InputForm {
+    parameters: &[TURNS, BUG, OMIT_ACKS, Parameter::PAUSE, HOLD_TIME, GIVE_UP_AFTER],
+    inputs: &[InputSpec {
         name: "request",
         title: phrase!("request the resource", "请求资源"),
         number: None,
@@ -157,124 +158,144 @@ pub const ABOUT: About = About {
         ("release", phrase!("release", "释放")),
         ("grant", phrase!("grant", "许可")),
     ],
-    answers: false,
+    is_store: false,
     lesson: Some("mutex"),
     milestone: None,
 };
 
 impl Protocol for MutualExclusion {
-    type Process = Member;
+    type Process = MutexProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn companions(&self, parameter: &str, value: &str) -> &'static [(&'static str, &'static str)] {
+    fn implied_settings(
+        &self,
+        parameter: &str,
+        value: &str,
+    ) -> &'static [(&'static str, &'static str)] {
         match (parameter, value) {
             ("bug", "removes-first") => &[("patience", "100")],
             _ => &[],
         }
     }
 
-    fn process(&self, _: ProcessId, n: u32, settings: &Settings) -> Member {
+    fn process(&self, _: ProcessId, n: u32, settings: &ProtocolSettings) -> MutexProcess {
         let bug = settings.choice(&BUG, &BUGS);
-        let patience = Some(settings.get(&PATIENCE)).filter(|it| *it > 0 && bug != Bug::Scheduler);
-        let rules = Rules {
+        let patience =
+            Some(settings.get(&GIVE_UP_AFTER)).filter(|it| *it > 0 && bug != Bug::CentralScheduler);
+        let rules = Config {
             bug,
-            spares: settings.is_on(&SPARES),
-            habit: Habit::of(settings, &TURNS),
-            stay: Time::millis(settings.get(&STAY).into()),
-            patience: patience.map(|it| Time::millis(it.into())),
+            omits_acks: settings.is_on(&OMIT_ACKS),
+            workload: Workload::from_settings(settings, &TURNS),
+            hold_time: Time::millis(settings.get(&HOLD_TIME).into()),
+            give_up_after: patience.map(|it| Time::millis(it.into())),
         };
-        Member::new(rules, n)
+        MutexProcess::new(rules, n)
     }
 
-    fn logical_clock(&self, member: &Member) -> Option<u64> {
+    fn logical_clock(&self, member: &MutexProcess) -> Option<u64> {
         Some(member.peer.clock)
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<MutexProcess>>> {
         let exclusion = phrase!("one at a time", "互斥");
         let granted = phrase!("everybody gets a turn", "人人有份");
         vec![
             always(
                 "exclusion",
                 exclusion,
-                |it| it.process.is_inside() && !it.status.is_down(),
+                |it| it.process.holds_resource() && !it.status.is_down(),
                 at_most_one,
             ),
-            invariant::<_, InOrder>(),
-            always_eventually_together("progress", granted, is_content, obstacles),
+            invariant::<_, GrantOrder>(),
+            always_eventually_together("progress", granted, is_satisfied, obstacles),
         ]
     }
 
-    fn parse_input(&self, text: &str) -> Result<Ask, BadInput> {
-        InputForm::read(ABOUT.inputs, text).map(|_| Ask)
+    fn parse_input(&self, text: &str) -> Result<RequestInput, InputError> {
+        InputSpec::parse(ABOUT.inputs, text).map(|_| RequestInput)
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
-impl Words for MutualExclusion {
-    fn portrait(&self, it: &Member, (): &(), n: u32, language: Language) -> Portrait {
-        let inside = it.is_inside().then(|| say!(language, "in use", "使用中"));
+impl ProtocolText for MutualExclusion {
+    fn process_summary(
+        &self,
+        it: &MutexProcess,
+        (): &(),
+        n: u32,
+        language: Language,
+    ) -> ProcessSummary {
+        let inside = it.holds_resource().then(|| say!(language, "in use", "使用中"));
         let queue = it.queue.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
         let state = vec![
-            Entry::new(phrase!("C", "C"), it.peer.clock),
-            Entry::new(phrase!("queue", "队列"), or_dash(Some(queue).filter(|it| !it.is_empty()))),
-            Entry::new(phrase!("resource", "资源"), or_dash(inside)),
+            StateEntry::new(phrase!("C", "C"), it.peer.clock),
+            StateEntry::new(
+                phrase!("queue", "队列"),
+                or_dash(Some(queue).filter(|it| !it.is_empty())),
+            ),
+            StateEntry::new(phrase!("resource", "资源"), or_dash(inside)),
         ];
-        let gathering = it.waiting().filter(|_| it.rules.bug != Bug::Scheduler).map(|request| {
-            let later = phrase!("later messages", "更晚的消息");
-            let others = (0..n).map(ProcessId).filter(|q| *q != request.stamp.process);
-            let have = others.filter(|q| it.peer.is_past(*q, request.stamp));
-            gathering(later, have, n - 1, None, language)
-        });
-        Portrait {
-            glance: state.clone(),
+        let quorum =
+            it.waiting().filter(|_| it.config.bug != Bug::CentralScheduler).map(|request| {
+                let later = phrase!("later messages", "更晚的消息");
+                let others = (0..n).map(ProcessId).filter(|q| *q != request.stamp.process);
+                let have = others.filter(|q| it.peer.is_past(*q, request.stamp));
+                quorum_progress(later, have, n - 1, None, language)
+            });
+        ProcessSummary {
+            highlights: state.clone(),
             state,
-            gathering,
+            quorum,
             clock: Some(it.peer.clock),
-            ..Portrait::default()
+            ..ProcessSummary::default()
         }
     }
 
     fn kind_of(&self, message: &Message) -> usize {
         match message.body.kind {
-            Kind::Request => 0,
-            Kind::Ack => 1,
-            Kind::Release => 2,
-            Kind::Grant => 3,
+            MessageKind::Request => 0,
+            MessageKind::Ack => 1,
+            MessageKind::Release => 2,
+            MessageKind::Grant => 3,
         }
     }
 
-    fn message(&self, message: &Message, _: Language) -> String {
+    fn describe_message(&self, message: &Message, _: Language) -> String {
         format!("Tm = {}", message.timestamp)
     }
 
-    fn timer(&self, timer: Timer) -> Phrase {
+    fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
-            Timer::Next => phrase!("next request", "下一次请求"),
+            Timer::NextRequest => phrase!("next request", "下一次请求"),
             Timer::Leave => phrase!("done with the resource", "用完资源"),
             Timer::GiveUp => phrase!("gives up", "放弃等待"),
         }
     }
 
-    fn input(&self, p: ProcessId, _: &Ask, language: Language) -> String {
+    fn describe_input(&self, p: ProcessId, _: &RequestInput, language: Language) -> String {
         say!(language, "{p} is asked to request the resource", "要求 {p} 请求资源")
     }
 
-    fn output(&self, _: ProcessId, notice: &Notice, language: Language) -> Option<String> {
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        notice: &MutexOutput,
+        language: Language,
+    ) -> Option<String> {
         Some(match notice {
-            Notice::Requests(stamp) => {
+            MutexOutput::Requests(stamp) => {
                 say!(language, "requests the resource at {stamp}", "请求资源，时间戳为 {stamp}")
             }
-            Notice::Enters => say!(language, "has the resource", "得到资源"),
-            Notice::Leaves => say!(language, "is done with the resource", "用完了资源"),
-            Notice::GivesUp => say!(language, "gives up waiting", "放弃等待"),
-            Notice::KeepsBack => say!(
+            MutexOutput::Enters => say!(language, "has the resource", "得到资源"),
+            MutexOutput::Leaves => say!(language, "is done with the resource", "用完了资源"),
+            MutexOutput::GivesUp => say!(language, "gives up waiting", "放弃等待"),
+            MutexOutput::Buffered => say!(
                 language,
                 "keeps it back until an earlier one has arrived",
                 "先留着，等更早的消息到了再处理"
@@ -282,31 +303,33 @@ impl Words for MutualExclusion {
         })
     }
 
-    fn timestamp(&self, notice: &Notice) -> Option<u64> {
-        if let Notice::Requests(stamp) = notice { Some(stamp.clock) } else { None }
+    fn timestamp(&self, notice: &MutexOutput) -> Option<u64> {
+        if let MutexOutput::Requests(stamp) = notice { Some(stamp.clock) } else { None }
     }
 
-    fn tariff(&self, all: &dyn GlobalState<Member>) -> Option<Tariff> {
-        let rules = all.slot(ProcessId(0)).process.rules;
-        let is_plain = rules.bug != Bug::Scheduler && !rules.spares;
+    fn message_complexity(&self, all: &dyn GlobalState<MutexProcess>) -> Option<MessageComplexity> {
+        let rules = all.state_of(ProcessId(0)).process.config;
+        let is_plain = rules.bug != Bug::CentralScheduler && !rules.omits_acks;
         let count = all.processes() - 1;
-        let prices = (0..3).map(|kind| Price { kind, formula: "n-1", count }).collect();
-        is_plain.then_some(Tariff { prices, formula: "3(n-1)" })
+        let counts = (0..3).map(|kind| MessageCount { kind, formula: "n-1", count }).collect();
+        is_plain.then_some(MessageComplexity { counts, formula: "3(n-1)" })
     }
 
-    fn begins(&self, notice: &Notice) -> bool {
-        matches!(notice, Notice::Requests(_))
+    fn starts_request(&self, notice: &MutexOutput) -> bool {
+        matches!(notice, MutexOutput::Requests(_))
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
             Reason::Busy => say!(
                 language,
                 "it waits for the resource already, or has it",
                 "它已经在等待或使用资源"
             ),
-            Reason::Again => say!(language, "it has this message already", "这条消息已经收到过"),
-            Reason::Forgotten => FORGOTTEN.say(language).to_owned(),
+            Reason::Duplicate => {
+                say!(language, "it has this message already", "这条消息已经收到过")
+            }
+            Reason::LostState => LOST_STATE.say(language).to_owned(),
         }
     }
 }

@@ -1,8 +1,12 @@
 //! A process of Lamport's mutual exclusion algorithm.
 
-use super::messages::{Ask, Body, Kind, Message, Notice, Past, Reason, Timer};
-use crate::access::Habit;
-use crate::ordering::{Arrival, FORGOTTEN, Ordered, Peer, Stamp, coming, silence, suspects};
+use super::messages::{
+    Body, Message, MessageKind, MutexOutput, Reason, RequestClock, RequestInput, Timer,
+};
+use crate::access::Workload;
+use crate::ordering::{
+    Arrival, FifoProcess, LOST_STATE, Peer, Timestamp, blocked_reason, senders_in_flight, suspects,
+};
 use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
 };
@@ -14,157 +18,165 @@ use std::collections::BTreeSet;
 pub enum Bug {
     None,
     /// Channels are not FIFO.
-    Overtaking,
+    NonFifo,
     /// Omits the "greater than Tm" condition of rule IR2.
-    NoJump,
+    NoClockUpdate,
     /// Each process breaks timestamp ties in its own favour.
     OwnFirst,
     /// A RELEASE removes the first request in the queue, regardless of its sender.
     RemovesFirst,
     /// p0 grants requests as they arrive.
-    Scheduler,
+    CentralScheduler,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub struct Config {
     pub bug: Bug,
     /// True if an ACK is omitted when a later message was already sent to the requester (footnote
     /// 5).
-    pub spares: bool,
+    pub omits_acks: bool,
     /// The number and pace of automatic requests.
-    pub habit: Habit,
+    pub workload: Workload,
     /// The minimum time for which the resource is held. The maximum is twice as long.
-    pub stay: Time,
+    pub hold_time: Time,
     /// The minimum time after which a request is withdrawn, or `None` to wait forever. The maximum
     /// is twice as long.
-    pub patience: Option<Time>,
+    pub give_up_after: Option<Time>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
-    pub stamp: Stamp,
+    pub stamp: Timestamp,
     /// The requests that happened before this one.
-    pub past: Past,
+    pub past: RequestClock,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
     Idle,
-    Waits(Request),
+    Waiting(Request),
     /// The process holds the resource.
-    Inside(Request),
+    Holding(Request),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Member {
-    pub rules: Rules,
+pub struct MutexProcess {
+    pub config: Config,
     pub peer: Peer<Body>,
     /// The request queue, including the process's own request.
-    pub queue: BTreeSet<Stamp>,
+    pub queue: BTreeSet<Timestamp>,
     pub phase: Phase,
     /// The number of requests made so far.
-    pub asked: u32,
-    past: Past,
+    pub request_count: u32,
+    past: RequestClock,
     /// The latest timestamp sent to each process. Empty unless ACKs are omitted.
-    told: Vec<u64>,
+    last_sent: Vec<u64>,
     /// At the central scheduler: the requesters in arrival order. The first holds the grant.
-    line: Vec<ProcessId>,
+    scheduler_queue: Vec<ProcessId>,
 }
 
-impl Member {
-    pub fn new(rules: Rules, processes: u32) -> Self {
+impl MutexProcess {
+    pub fn new(config: Config, processes: u32) -> Self {
         let mut peer = Peer::new(processes);
-        peer.is_fifo = rules.bug != Bug::Overtaking;
-        peer.jumps = rules.bug != Bug::NoJump;
+        peer.is_fifo = config.bug != Bug::NonFifo;
+        peer.advances_on_receive = config.bug != Bug::NoClockUpdate;
         Self {
-            rules,
+            config,
             peer,
             queue: BTreeSet::new(),
             phase: Phase::Idle,
-            asked: 0,
+            request_count: 0,
             past: vec![0; processes as usize].into(),
-            told: if rules.spares { vec![0; processes as usize] } else { Vec::new() },
-            line: Vec::new(),
+            last_sent: if config.omits_acks { vec![0; processes as usize] } else { Vec::new() },
+            scheduler_queue: Vec::new(),
         }
     }
 
-    pub fn is_inside(&self) -> bool {
-        matches!(self.phase, Phase::Inside(_))
+    pub fn holds_resource(&self) -> bool {
+        matches!(self.phase, Phase::Holding(_))
     }
 
     /// Returns the pending request, if any.
     pub fn waiting(&self) -> Option<&Request> {
-        if let Phase::Waits(request) = &self.phase { Some(request) } else { None }
+        if let Phase::Waiting(request) = &self.phase { Some(request) } else { None }
     }
 
-    fn send(&mut self, to: ProcessId, kind: Kind, fx: &mut Effects<Self>) {
-        if let Some(told) = self.told.get_mut(to.0 as usize) {
-            *told = self.peer.clock;
+    fn send(&mut self, to: ProcessId, kind: MessageKind, fx: &mut Effects<Self>) {
+        if let Some(last_sent) = self.last_sent.get_mut(to.0 as usize) {
+            *last_sent = self.peer.clock;
         }
         self.peer.send(to, Body { kind, past: self.past.clone() }, fx);
     }
 
     /// Sends a message to all others as one event, with one timestamp (rule IR1).
-    fn tell_all(&mut self, cx: Context, kind: Kind, fx: &mut Effects<Self>) {
+    fn broadcast(&mut self, cx: Context, kind: MessageKind, fx: &mut Effects<Self>) {
         cx.others().for_each(|p| self.send(p, kind, fx));
     }
 
-    fn rest(&self, fx: &mut Effects<Self>) {
-        self.rules.habit.rest(self.asked, Timer::Next, fx);
+    fn schedule_next_request(&self, fx: &mut Effects<Self>) {
+        self.config.workload.schedule_next(self.request_count, Timer::NextRequest, fx);
     }
 
     /// Rule 1: requests the resource.
     fn request(&mut self, cx: Context, fx: &mut Effects<Self>) {
         self.peer.clock += 1;
-        let stamp = Stamp { clock: self.peer.clock, process: cx.me };
-        fx.output(Notice::Requests(stamp));
-        self.phase = Phase::Waits(Request { stamp, past: self.past.clone() });
+        let stamp = Timestamp { clock: self.peer.clock, process: cx.me };
+        fx.output(MutexOutput::Requests(stamp));
+        self.phase = Phase::Waiting(Request { stamp, past: self.past.clone() });
         self.queue.insert(stamp);
-        self.asked += 1;
-        let own =
-            |(p, count): (usize, &u32)| if p == cx.me.0 as usize { self.asked } else { *count };
+        self.request_count += 1;
+        let own = |(p, count): (usize, &u32)| {
+            if p == cx.me.0 as usize { self.request_count } else { *count }
+        };
         self.past = self.past.iter().enumerate().map(own).collect();
-        self.tell_all(cx, Kind::Request, fx);
-        if let Some(patience) = self.rules.patience {
-            fx.set_timer(Timer::GiveUp, patience, Time(2 * patience.0));
+        self.broadcast(cx, MessageKind::Request, fx);
+        if let Some(timeout) = self.config.give_up_after {
+            fx.set_timer(Timer::GiveUp, timeout, Time(2 * timeout.0));
         }
-        match self.rules.bug {
-            Bug::Scheduler => self.line_up(cx, cx.me, fx),
+        match self.config.bug {
+            Bug::CentralScheduler => self.scheduler_enqueue(cx, cx.me, fx),
             _ => self.enter_if_granted(cx, fx),
         }
     }
 
     /// Handles a message that the FIFO channel has delivered.
-    fn take(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
-        self.peer.hear(from, message.timestamp);
+    fn on_deliver(
+        &mut self,
+        cx: Context,
+        from: ProcessId,
+        message: &Message,
+        fx: &mut Effects<Self>,
+    ) {
+        self.peer.observe_timestamp(from, message.timestamp);
         let known = message.body.past.iter().zip(self.past.iter());
         self.past = known.map(|(theirs, mine)| *theirs.max(mine)).collect();
-        match (message.body.kind, self.rules.bug) {
-            (Kind::Request, Bug::Scheduler) => self.line_up(cx, from, fx),
-            (Kind::Release, Bug::Scheduler) => self.go_on(cx, fx),
-            (Kind::Grant, _) => self.enter(fx),
+        match (message.body.kind, self.config.bug) {
+            (MessageKind::Request, Bug::CentralScheduler) => self.scheduler_enqueue(cx, from, fx),
+            (MessageKind::Release, Bug::CentralScheduler) => self.scheduler_grant_next(cx, fx),
+            (MessageKind::Grant, _) => self.enter(fx),
             // Rule 2.
-            (Kind::Request, _) => {
-                let stamp = Stamp { clock: message.timestamp, process: from };
+            (MessageKind::Request, _) => {
+                let stamp = Timestamp { clock: message.timestamp, process: from };
                 self.queue.insert(stamp);
-                let told = self.told.get(from.0 as usize);
-                let knows = told.is_some_and(|&clock| Stamp { clock, process: cx.me } > stamp);
+                let last_sent = self.last_sent.get(from.0 as usize);
+                let knows =
+                    last_sent.is_some_and(|&clock| Timestamp { clock, process: cx.me } > stamp);
                 if !knows {
                     self.peer.clock += 1;
-                    self.send(from, Kind::Ack, fx);
+                    self.send(from, MessageKind::Ack, fx);
                 }
             }
             // Rule 4.
-            (Kind::Release, Bug::RemovesFirst) => drop(self.queue.pop_first()),
-            (Kind::Release, _) => self.queue.retain(|it| it.process != from),
-            (Kind::Ack, _) => {}
+            (MessageKind::Release, Bug::RemovesFirst) => drop(self.queue.pop_first()),
+            (MessageKind::Release, _) => self.queue.retain(|it| it.process != from),
+            (MessageKind::Ack, _) => {}
         }
         self.enter_if_granted(cx, fx);
     }
 
     /// True if the queued request `other` precedes the process's `own`.
-    fn is_before(&self, other: Stamp, own: Stamp) -> bool {
-        match self.rules.bug {
+    fn is_before(&self, other: Timestamp, own: Timestamp) -> bool {
+        match self.config.bug {
             Bug::OwnFirst => other.clock < own.clock,
             _ => other < own,
         }
@@ -176,58 +188,58 @@ impl Member {
         let Some(&Request { stamp, .. }) = self.waiting() else { return };
         let is_first = !self.queue.iter().any(|other| self.is_before(*other, stamp));
         let is_settled = cx.others().all(|q| self.peer.is_past(q, stamp));
-        if is_first && is_settled && self.rules.bug != Bug::Scheduler {
+        if is_first && is_settled && self.config.bug != Bug::CentralScheduler {
             self.enter(fx);
         }
     }
 
     fn enter(&mut self, fx: &mut Effects<Self>) {
         let Some(request) = self.waiting().cloned() else { return };
-        self.phase = Phase::Inside(request);
-        if self.rules.patience.is_some() {
+        self.phase = Phase::Holding(request);
+        if self.config.give_up_after.is_some() {
             fx.cancel_timer(Timer::GiveUp);
         }
-        fx.output(Notice::Enters);
-        fx.set_timer(Timer::Leave, self.rules.stay, Time(2 * self.rules.stay.0));
+        fx.output(MutexOutput::Enters);
+        fx.set_timer(Timer::Leave, self.config.hold_time, Time(2 * self.config.hold_time.0));
     }
 
     /// Rule 3: releases the resource, or withdraws the request.
-    fn release(&mut self, cx: Context, notice: Notice, fx: &mut Effects<Self>) {
+    fn release(&mut self, cx: Context, notice: MutexOutput, fx: &mut Effects<Self>) {
         self.phase = Phase::Idle;
         self.queue.retain(|it| it.process != cx.me);
         self.peer.clock += 1;
         fx.output(notice);
-        self.tell_all(cx, Kind::Release, fx);
-        if self.rules.bug == Bug::Scheduler {
-            self.go_on(cx, fx);
+        self.broadcast(cx, MessageKind::Release, fx);
+        if self.config.bug == Bug::CentralScheduler {
+            self.scheduler_grant_next(cx, fx);
         }
-        self.rest(fx);
+        self.schedule_next_request(fx);
     }
 
     /// At the central scheduler: queues a request.
-    fn line_up(&mut self, cx: Context, who: ProcessId, fx: &mut Effects<Self>) {
+    fn scheduler_enqueue(&mut self, cx: Context, who: ProcessId, fx: &mut Effects<Self>) {
         if cx.me.0 == 0 {
-            self.line.push(who);
-            if self.line.len() == 1 {
+            self.scheduler_queue.push(who);
+            if self.scheduler_queue.len() == 1 {
                 self.grant(cx, fx);
             }
         }
     }
 
     /// At the central scheduler: passes the released resource to the next requester.
-    fn go_on(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        if !self.line.is_empty() {
-            self.line.remove(0);
+    fn scheduler_grant_next(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        if !self.scheduler_queue.is_empty() {
+            self.scheduler_queue.remove(0);
             self.grant(cx, fx);
         }
     }
 
     fn grant(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        match self.line.first() {
+        match self.scheduler_queue.first() {
             Some(&me) if me == cx.me => self.enter(fx),
             Some(&next) => {
                 self.peer.clock += 1;
-                self.send(next, Kind::Grant, fx);
+                self.send(next, MessageKind::Grant, fx);
             }
             None => {}
         }
@@ -237,15 +249,15 @@ impl Member {
     /// from `q`.
     fn is_served_by(&self, me: ProcessId, q: ProcessId, messages: &[Message]) -> bool {
         let mut later = self.clone();
-        self.rules.bug == Bug::Scheduler
+        self.config.bug == Bug::CentralScheduler
             || messages.iter().any(|it| {
-                later.peer.hear(q, it.timestamp);
+                later.peer.observe_timestamp(q, it.timestamp);
                 match it.body.kind {
-                    Kind::Request => {
-                        _ = later.queue.insert(Stamp { clock: it.timestamp, process: q })
+                    MessageKind::Request => {
+                        _ = later.queue.insert(Timestamp { clock: it.timestamp, process: q })
                     }
-                    Kind::Release => later.queue.retain(|other| other.process != q),
-                    Kind::Ack | Kind::Grant => {}
+                    MessageKind::Release => later.queue.retain(|other| other.process != q),
+                    MessageKind::Ack | MessageKind::Grant => {}
                 }
                 !later.needs(me, q)
             })
@@ -254,10 +266,10 @@ impl Member {
     /// True if the pending request needs another message from `q`.
     fn needs(&self, me: ProcessId, q: ProcessId) -> bool {
         let Some(&Request { stamp, .. }) = self.waiting() else { return false };
-        let blocks = |other: &Stamp| other.process == q && self.is_before(*other, stamp);
-        match self.rules.bug {
-            Bug::Scheduler if me.0 == 0 => self.line.first() == Some(&q),
-            Bug::Scheduler => q.0 == 0,
+        let blocks = |other: &Timestamp| other.process == q && self.is_before(*other, stamp);
+        match self.config.bug {
+            Bug::CentralScheduler if me.0 == 0 => self.scheduler_queue.first() == Some(&q),
+            Bug::CentralScheduler => q.0 == 0,
             // Another RELEASE may remove the request of `q`.
             Bug::RemovesFirst => !self.peer.is_past(q, stamp),
             _ => !self.peer.is_past(q, stamp) || self.queue.iter().any(blocks),
@@ -265,46 +277,46 @@ impl Member {
     }
 }
 
-impl Process for Member {
+impl Process for MutexProcess {
     type Message = Message;
     type Timer = Timer;
     type Stable = ();
-    type Input = Ask;
-    type Output = Notice;
+    type Input = RequestInput;
+    type Output = MutexOutput;
     type Reason = Reason;
 
     fn start(&mut self, _: Context, fx: &mut Effects<Self>) {
-        self.rest(fx);
+        self.schedule_next_request(fx);
     }
 
     fn receive(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
-        if self.peer.is_out {
-            return fx.ignored(Reason::Forgotten);
+        if self.peer.has_restarted {
+            return fx.ignored(Reason::LostState);
         }
         match self.peer.receive(from, message) {
-            Arrival::Counts(all) => all.iter().for_each(|it| self.take(cx, from, it, fx)),
-            Arrival::Early => fx.output(Notice::KeepsBack),
-            Arrival::Again => fx.ignored(Reason::Again),
+            Arrival::Delivered(all) => all.iter().for_each(|it| self.on_deliver(cx, from, it, fx)),
+            Arrival::Buffered => fx.output(MutexOutput::Buffered),
+            Arrival::Duplicate => fx.ignored(Reason::Duplicate),
         }
     }
 
     fn timer(&mut self, cx: Context, timer: Timer, fx: &mut Effects<Self>) {
         match (timer, &self.phase) {
-            _ if self.peer.is_out => fx.ignored(Reason::Forgotten),
-            (Timer::Next, Phase::Idle) => self.request(cx, fx),
-            (Timer::Leave, Phase::Inside(_)) => self.release(cx, Notice::Leaves, fx),
-            (Timer::GiveUp, Phase::Waits(_)) => self.release(cx, Notice::GivesUp, fx),
+            _ if self.peer.has_restarted => fx.ignored(Reason::LostState),
+            (Timer::NextRequest, Phase::Idle) => self.request(cx, fx),
+            (Timer::Leave, Phase::Holding(_)) => self.release(cx, MutexOutput::Leaves, fx),
+            (Timer::GiveUp, Phase::Waiting(_)) => self.release(cx, MutexOutput::GivesUp, fx),
             _ => fx.ignored(Reason::Busy),
         }
     }
 
-    fn is_ordinary(timer: Timer) -> bool {
+    fn is_routine_timer(timer: Timer) -> bool {
         timer != Timer::GiveUp
     }
 
-    fn input(&mut self, cx: Context, _: &Ask, fx: &mut Effects<Self>) {
+    fn input(&mut self, cx: Context, _: &RequestInput, fx: &mut Effects<Self>) {
         match self.phase {
-            _ if self.peer.is_out => fx.ignored(Reason::Forgotten),
+            _ if self.peer.has_restarted => fx.ignored(Reason::LostState),
             Phase::Idle => self.request(cx, fx),
             _ => fx.ignored(Reason::Busy),
         }
@@ -312,13 +324,13 @@ impl Process for Member {
 
     fn rebooted(&self) -> Self {
         let peer = self.peer.rebooted();
-        Self { peer, ..Self::new(self.rules, self.past.len() as u32) }
+        Self { peer, ..Self::new(self.config, self.past.len() as u32) }
     }
 
     fn recover(&mut self, _: Context, (): &(), _: &mut Effects<Self>) {}
 }
 
-impl Ordered for Member {
+impl FifoProcess for MutexProcess {
     type Body = Body;
 
     fn peer(&self) -> &Peer<Body> {
@@ -327,29 +339,34 @@ impl Ordered for Member {
 }
 
 /// True if a process is running, has not lost its state, and has no pending request.
-pub fn is_content(it: LocalState<'_, Member>) -> bool {
-    !it.status.is_down() && !it.process.peer.is_out && it.process.waiting().is_none()
+pub fn is_satisfied(it: LocalState<'_, MutexProcess>) -> bool {
+    !it.status.is_down() && !it.process.peer.has_restarted && it.process.waiting().is_none()
 }
 
 /// Returns the waiting processes that can never get the resource, each with the reason.
-pub fn obstacles(all: &dyn GlobalState<Member>, waiting: ProcessSet) -> Vec<(ProcessId, Phrase)> {
+pub fn obstacles(
+    all: &dyn GlobalState<MutexProcess>,
+    waiting: ProcessSet,
+) -> Vec<(ProcessId, Phrase)> {
     let suspects = suspects(all);
     if suspects.is_empty() {
         return Vec::new();
     }
-    let coming = coming(all);
+    let coming = senders_in_flight(all);
     let why = |p: ProcessId| {
-        let LocalState { process, status, .. } = all.slot(p);
-        if status.is_down() || process.peer.is_out {
-            return Some(FORGOTTEN);
+        let LocalState { process, status, .. } = all.state_of(p);
+        if status.is_down() || process.peer.has_restarted {
+            return Some(LOST_STATE);
         }
         // A process that eventually withdraws its request does not wait forever.
-        if process.rules.patience.is_some() {
+        if process.config.give_up_after.is_some() {
             return None;
         }
         let mut others = suspects.iter().filter(|q| *q != p && process.needs(p, *q));
         others.find_map(|q| {
-            silence(all, (p, coming[p.0 as usize]), q, |last| process.is_served_by(p, q, last))
+            blocked_reason(all, (p, coming[p.0 as usize]), q, |last| {
+                process.is_served_by(p, q, last)
+            })
         })
     };
     waiting.iter().filter_map(|p| Some((p, why(p)?))).collect()

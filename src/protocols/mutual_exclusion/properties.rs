@@ -1,6 +1,6 @@
 //! Monitors the order in which requests are granted.
 
-use super::process::{Member, Phase, Request};
+use super::process::{MutexProcess, Phase, Request};
 use bivalent_engine::check::Invariant;
 use bivalent_engine::sim::{LocalState, ProcessId, digest_of};
 use bivalent_wire::words::{Language, Phrase};
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 /// The paper's condition II: requests are granted in the order in which they are made. The order is
 /// happened-before, so concurrent requests may be granted in either order.
 #[derive(Clone, Debug, Default)]
-pub struct InOrder {
+pub struct GrantOrder {
     /// The waiting request of each process: its number, and the step that made it.
     waiting: BTreeMap<ProcessId, (u32, u32)>,
 }
@@ -22,24 +22,29 @@ pub struct Overtaken {
     granted: (ProcessId, u32),
 }
 
-impl Invariant<Member> for InOrder {
+impl Invariant<MutexProcess> for GrantOrder {
     const NAME: &'static str = "order";
     const TITLE: Phrase = phrase!("happened-before order", "遵守先于关系");
-    type Breach = Overtaken;
+    type Violation = Overtaken;
 
-    fn look(&mut self, step: u32, p: ProcessId, it: LocalState<'_, Member>) -> Option<Overtaken> {
+    fn check(
+        &mut self,
+        step: u32,
+        p: ProcessId,
+        it: LocalState<'_, MutexProcess>,
+    ) -> Option<Overtaken> {
         let before = self.waiting.remove(&p);
         match &it.process.phase {
             // The request of a crashed process is dropped.
             _ if it.status.is_down() => None,
             Phase::Idle => None,
-            Phase::Waits(_) => {
-                let nth = it.process.asked;
+            Phase::Waiting(_) => {
+                let nth = it.process.request_count;
                 let made = before.filter(|(known, _)| *known == nth);
                 self.waiting.insert(p, made.unwrap_or((nth, step)));
                 None
             }
-            Phase::Inside(Request { past, .. }) => {
+            Phase::Holding(Request { past, .. }) => {
                 let is_earlier = |q: &ProcessId, nth: u32| past[q.0 as usize] >= nth;
                 let mut others = self.waiting.iter().filter(|_| before.is_some());
                 let (q, (_, made)) = others.find(|(q, (nth, _))| is_earlier(q, *nth))?;
@@ -48,7 +53,7 @@ impl Invariant<Member> for InOrder {
         }
     }
 
-    fn told(breach: &Overtaken, language: Language) -> (String, Vec<u32>) {
+    fn describe(breach: &Overtaken, language: Language) -> (String, Vec<u32>) {
         let Overtaken { earlier: (q, made), granted: (p, step) } = *breach;
         let why = say!(
             language,
@@ -58,11 +63,11 @@ impl Invariant<Member> for InOrder {
         (why, vec![made, step])
     }
 
-    fn heeds(it: LocalState<'_, Member>) -> u128 {
-        digest_of(&(&it.process.phase, it.process.asked, it.status))
+    fn input_digest(it: LocalState<'_, MutexProcess>) -> u128 {
+        digest_of(&(&it.process.phase, it.process.request_count, it.status))
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         let waiting: Vec<(&ProcessId, u32)> =
             self.waiting.iter().map(|(p, (nth, _))| (p, *nth)).collect();
         digest_of(&waiting)

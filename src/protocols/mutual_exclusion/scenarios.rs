@@ -1,20 +1,20 @@
 //! Built-in scenarios for mutual exclusion: normal runs, faults, and one run per seeded bug.
 
 use super::MutualExclusion;
-use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const TURNS: Phrase = phrase!("One at a time", "一次一个");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
-fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
-    MutualExclusion.arranged(set, acts, at)
+fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
+    MutualExclusion.scripted_scenario(set, interventions, at)
 }
 
-pub fn all() -> Vec<BuiltIn> {
-    let one = BuiltIn::judged_by(&["exclusion", "order", "progress"]);
+pub fn all() -> Vec<BuiltInScenario> {
+    let one = BuiltInScenario::with_properties(&["exclusion", "order", "progress"]);
     vec![
         one(
             "in-turn",

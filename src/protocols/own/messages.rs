@@ -1,7 +1,7 @@
 //! The messages, inputs, outputs and interned names of user-written programs.
 
-use bivalent_engine::check::{Notice, Stamp};
-use bivalent_language::{self as language, Mistake, Value};
+use bivalent_engine::check::{ConsensusEvent, StampedEvent};
+use bivalent_language::{self as language, Diagnostic, Value};
 use std::collections::BTreeSet;
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -10,9 +10,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 /// An interned identifier from a program. The page needs `'static` names, so each is allocated once
 /// and never freed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Name(pub &'static str);
+pub struct InternedName(pub &'static str);
 
-impl Name {
+impl InternedName {
     pub fn new(text: &str) -> Self {
         static KNOWN: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
         let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
@@ -25,7 +25,7 @@ impl Name {
     }
 }
 
-impl fmt::Debug for Name {
+impl fmt::Debug for InternedName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.0)
     }
@@ -57,30 +57,30 @@ impl Hash for Message {
 
 /// An input from the user: the name of a handler and an optional numeric argument.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Request {
-    pub name: Name,
+pub struct ScriptInput {
+    pub name: InternedName,
     pub number: Option<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Output {
-    Notice(Notice),
+    Notice(ConsensusEvent),
     /// An event was assigned a timestamp.
-    Stamped(Stamp),
+    Stamped(StampedEvent),
     /// A broadcast message was delivered to the application.
     Delivered(Value),
     Log(Arc<str>),
     /// The program hit a runtime error, and the process has halted.
-    Failed(Arc<Mistake>),
+    Failed(Arc<Diagnostic>),
 }
 
 /// The reason why an event was ignored.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// The reason given by the program.
-    Told(Arc<str>),
+    Custom(Arc<str>),
     /// The program has no handler with this name.
-    Unknown(Name),
+    Unknown(InternedName),
     /// The process has halted after a runtime error.
     Stopped,
 }

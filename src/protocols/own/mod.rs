@@ -23,19 +23,19 @@ mod tests;
 
 use bivalent_engine::check::{ClockCondition, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, About, BadInput, BuiltIn, Entry, InputForm, Parameter, Portrait, Protocol, Scenario,
-    Settings, TextForm, Words,
+    self, BuiltInScenario, InputError, InputSpec, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, TextSyntax,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_language::{self as language, Quorum, Storage};
 use bivalent_wire::fragment::unpack;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{MistakeView, ProgramView};
+use bivalent_wire::{DiagnosticView, ProgramView};
 use bivalent_wire::{phrase, say};
-use messages::{Message, Name, Output, Reason, Request};
-use process::{Disk, Script};
-use program::{program, title};
-use properties::{NoErrors, Promised, TotalOrder, told};
+use messages::{InternedName, Message, Output, Reason, ScriptInput};
+use process::{Disk, ScriptProcess};
+use program::{load_program, title};
+use properties::{NoErrors, TotalOrder, UserProperty, describe_diagnostic};
 use std::collections::BTreeSet;
 
 pub use bivalent_language::operations;
@@ -48,10 +48,10 @@ pub const CODE: Parameter = Parameter::text(
     "code",
     phrase!("program", "程序"),
     phrase!("The program that every process runs.", "每个进程运行的程序。"),
-    TextForm {
+    TextSyntax {
         expected: phrase!("a program as this page writes it", "由本页面写出的程序"),
         parse: |text| unpack(text).map(|_| text.to_owned()).map_err(|_| run::TextError::Syntax),
-        program: Some(|text| program(text).parameters),
+        program: Some(|text| load_program(text).parameters),
     },
 );
 
@@ -64,7 +64,7 @@ const LANGUAGE: Parameter = Parameter::number(
     1,
 );
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "own",
     title: phrase!("Your own protocol", "你自己的协议"),
     summary: phrase!(
@@ -75,39 +75,39 @@ pub const ABOUT: About = About {
     parameters: &[LANGUAGE, CODE],
     inputs: &[],
     kinds: &[],
-    answers: false,
+    is_store: false,
     lesson: Some("own"),
     milestone: None,
 };
 
 impl Protocol for Own {
-    type Process = Script;
+    type Process = ScriptProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, p: ProcessId, n: u32, settings: &Settings) -> Script {
-        Script::new(&program(settings.text(&CODE)), p, n, settings)
+    fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> ScriptProcess {
+        ScriptProcess::new(&load_program(settings.text(&CODE)), p, n, settings)
     }
 
-    fn inputs(&self, settings: &Settings) -> &'static [InputForm] {
-        program(settings.text(&CODE)).inputs
+    fn inputs(&self, settings: &ProtocolSettings) -> &'static [InputSpec] {
+        load_program(settings.text(&CODE)).inputs
     }
 
-    fn kinds(&self, settings: &Settings) -> &'static [(&'static str, Phrase)] {
-        program(settings.text(&CODE)).kinds
+    fn kinds(&self, settings: &ProtocolSettings) -> &'static [(&'static str, Phrase)] {
+        load_program(settings.text(&CODE)).kinds
     }
 
-    fn logical_clock(&self, script: &Script) -> Option<u64> {
+    fn logical_clock(&self, script: &ScriptProcess) -> Option<u64> {
         script.program().stamps.then(|| bivalent_engine::check::LogicalClock::clock(script))
     }
 
-    fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Script>>> {
-        let described = program(settings.text(&CODE));
-        let program = match &described.program {
+    fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<ScriptProcess>>> {
+        let loaded = load_program(settings.text(&CODE));
+        let program = match &loaded.program {
             Ok(program) => program,
-            Err(mistakes) => return vec![Box::new(NoErrors::new(mistakes.first().cloned()))],
+            Err(diagnostics) => return vec![Box::new(NoErrors::new(diagnostics.first().cloned()))],
         };
         let mut all = if program.decides { consensus_monitors() } else { Vec::new() };
         if program.stamps {
@@ -116,9 +116,9 @@ impl Protocol for Own {
         if program.delivers {
             all.push(Box::new(TotalOrder::default()));
         }
-        let promised = program.promises.iter();
-        all.extend(promised.map(|promise| -> Box<dyn Monitor<Script>> {
-            Box::new(Promised::new(program.clone(), promise.clone()))
+        let properties = program.properties.iter();
+        all.extend(properties.map(|property| -> Box<dyn Monitor<ScriptProcess>> {
+            Box::new(UserProperty::new(program.clone(), property.clone()))
         }));
         all.push(Box::new(NoErrors::default()));
         all
@@ -126,26 +126,26 @@ impl Protocol for Own {
 
     /// Accepts any well-formed name, because the valid inputs depend on the program. A process
     /// ignores an unknown one with a reason.
-    fn parse_input(&self, text: &str) -> Result<Request, BadInput> {
+    fn parse_input(&self, text: &str) -> Result<ScriptInput, InputError> {
         let (verb, number) = text.split_once('.').unwrap_or((text, ""));
         let is_name = |c: char| c.is_alphanumeric() || c == '_';
         let number = if number.is_empty() { Some(None) } else { number.parse().ok().map(Some) };
         match number.filter(|_| !verb.is_empty() && verb.len() <= 100 && verb.chars().all(is_name))
         {
-            Some(number) => Ok(Request { name: Name::new(verb), number }),
-            None => Err(BadInput::Unknown {
+            Some(number) => Ok(ScriptInput { name: InternedName::new(verb), number }),
+            None => Err(InputError::Unknown {
                 text: text.to_owned(),
                 known: "NAME, NAME.NUMBER".to_owned(),
             }),
         }
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 
-    fn plain(&self) -> Scenario {
-        scenarios::first()
+    fn default_scenario(&self) -> Scenario {
+        scenarios::default_scenario()
     }
 }
 
@@ -156,33 +156,33 @@ pub fn is_program(scenario: &Scenario) -> bool {
 
 /// Returns the source of the functions that define the program's properties, or `None` if it has
 /// errors.
-pub fn judges(code: &str) -> Option<BTreeSet<String>> {
-    program(code).program.as_ref().ok().map(|program| program.judges())
+pub fn property_sources(code: &str) -> Option<BTreeSet<String>> {
+    load_program(code).program.as_ref().ok().map(|program| program.property_sources())
 }
 
 /// Returns the handlers that run only when their message, timer or input occurs, as (first line,
 /// function name).
 pub fn handlers(code: &str) -> Vec<(u32, String)> {
-    let Ok(program) = &program(code).program else { return Vec::new() };
+    let Ok(program) = &load_program(code).program else { return Vec::new() };
     let all = program.messages.iter().chain(&program.timers).chain(&program.inputs);
     all.filter(|it| !it.is_called).map(|it| (it.at.line, format!("on_{}", it.name))).collect()
 }
 
 /// Returns the warnings for a program. Empty if it has errors.
-pub fn warnings(code: &str, language: Language) -> Vec<MistakeView> {
-    let Ok(program) = &program(code).program else { return Vec::new() };
-    program.warnings.iter().map(|warning| mistake_view(warning, language)).collect()
+pub fn warnings(code: &str, language: Language) -> Vec<DiagnosticView> {
+    let Ok(program) = &load_program(code).program else { return Vec::new() };
+    program.warnings.iter().map(|warning| diagnostic_view(warning, language)).collect()
 }
 
 /// Returns the program without comments, for comparisons, or `None` if it has errors.
-pub fn bare(code: &str) -> Option<String> {
-    program(code).program.as_ref().ok().map(|program| program.bare())
+pub fn without_comments(code: &str) -> Option<String> {
+    load_program(code).program.as_ref().ok().map(|program| program.without_comments())
 }
 
 /// The maximum number of characters of a value in a process's short summary.
-const BRIEF: usize = 24;
+const MAX_SUMMARY_CHARS: usize = 24;
 
-fn entry(name: &str, value: &language::Value) -> Entry {
+fn entry(name: &str, value: &language::Value) -> StateEntry {
     let text = match value {
         language::Value::None => "–".to_owned(),
         other => other.to_string(),
@@ -193,51 +193,62 @@ fn entry(name: &str, value: &language::Value) -> Entry {
         }
         _ => None,
     };
-    Entry::new(title(name), text).marked(mark)
+    StateEntry::new(title(name), text).with_proposed_value(mark)
 }
 
 /// True if a variable is worth displaying. Constants are hidden, as are `decided` and `proposed`
 /// while they are unset.
 fn is_shown(variable: &language::Variable, value: &language::Value) -> bool {
     let is_given = matches!(variable.name.as_str(), "decided" | "proposed");
-    variable.changes && !(is_given && *value == language::Value::None)
+    variable.is_mutated && !(is_given && *value == language::Value::None)
 }
 
-impl Words for Own {
-    fn portrait(&self, script: &Script, disk: &Disk, _: u32, language: Language) -> Portrait {
+impl ProtocolText for Own {
+    fn process_summary(
+        &self,
+        script: &ScriptProcess,
+        disk: &Disk,
+        _: u32,
+        language: Language,
+    ) -> ProcessSummary {
         let variables = || script.program().variables.iter();
-        let all: Vec<Entry> = variables()
+        let all: Vec<StateEntry> = variables()
             .zip(script.inner.variables())
             .filter(|(variable, value)| is_shown(variable, value))
             .map(|(variable, value)| entry(&variable.name, value))
             .collect();
-        let kept = variables().filter(|variable| variable.storage == Storage::Disk).zip(disk);
-        let stable = kept
+        let persistent = variables().filter(|variable| variable.storage == Storage::Disk).zip(disk);
+        let stable = persistent
             .filter(|(variable, value)| is_shown(variable, value))
             .map(|(variable, value)| entry(&variable.name, value));
-        let failed = script
-            .inner
-            .failure()
-            .map(|mistake| Entry::new(phrase!("stopped", "已停下"), told(mistake, language)));
-        let of_program = |entry: &&Entry| !matches!(entry.name.en, "decided" | "proposed");
-        let short = |entry: &Entry| {
+        let failed = script.inner.failure().map(|diagnostic| {
+            StateEntry::new(phrase!("stopped", "已停下"), describe_diagnostic(diagnostic, language))
+        });
+        let of_program = |entry: &&StateEntry| !matches!(entry.name.en, "decided" | "proposed");
+        let short = |entry: &StateEntry| {
             let mut entry = entry.clone();
-            if let Some((end, _)) = entry.value.char_indices().nth(BRIEF) {
+            if let Some((end, _)) = entry.value.char_indices().nth(MAX_SUMMARY_CHARS) {
                 entry.value.replace_range(end.., "…");
             }
             entry
         };
-        let glance =
+        let highlights =
             failed.iter().chain(all.iter().filter(of_program)).take(3).map(short).collect();
-        let gathering =
+        let quorum =
             script.inner.quorums().into_iter().next().map(|Quorum { name, have, need }| {
-                run::gathering(title(&name), have.into_iter().map(ProcessId), need, None, language)
+                run::quorum_progress(
+                    title(&name),
+                    have.into_iter().map(ProcessId),
+                    need,
+                    None,
+                    language,
+                )
             });
-        Portrait {
-            glance,
+        ProcessSummary {
+            highlights,
             state: failed.into_iter().chain(all).collect(),
             stable: stable.collect(),
-            gathering,
+            quorum,
             decided: script.inner.decision().map(Value),
             clock: script
                 .program()
@@ -251,10 +262,10 @@ impl Words for Own {
     }
 
     fn kind(&self, message: &Message) -> (&'static str, Phrase) {
-        (Name::new(&message.inner.kind).0, title(&message.inner.kind))
+        (InternedName::new(&message.inner.kind).0, title(&message.inner.kind))
     }
 
-    fn message(&self, message: &Message, _: Language) -> String {
+    fn describe_message(&self, message: &Message, _: Language) -> String {
         let fields = message.fields.iter().zip(message.inner.fields.iter());
         match message.fields.len() {
             1 => message.inner.fields.iter().map(ToString::to_string).collect(),
@@ -264,19 +275,19 @@ impl Words for Own {
         }
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
-        let place = message.fields.iter().position(|name| name == "value")?;
-        match message.inner.fields.get(place) {
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
+        let index = message.fields.iter().position(|name| name == "value")?;
+        match message.inner.fields.get(index) {
             Some(language::Value::Int(number)) => u32::try_from(*number).ok().map(Value),
             _ => None,
         }
     }
 
-    fn timer(&self, timer: Name) -> Phrase {
+    fn timer_title(&self, timer: InternedName) -> Phrase {
         title(timer.0)
     }
 
-    fn input(&self, p: ProcessId, request: &Request, language: Language) -> String {
+    fn describe_input(&self, p: ProcessId, request: &ScriptInput, language: Language) -> String {
         let name = title(request.name.0).say(language);
         let what = match request.number {
             Some(number) => format!("{name} {number}"),
@@ -285,19 +296,19 @@ impl Words for Own {
         say!(language, "{p} is asked to {what}", "要求 {p} 执行“{what}”")
     }
 
-    fn output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
+    fn describe_output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
         Some(match output {
-            Output::Notice(notice) => notice.told(language),
+            Output::Notice(notice) => notice.describe(language),
             Output::Stamped(stamp) => {
                 let clock = stamp.clock;
                 say!(language, "timestamp {clock}", "时间戳 {clock}")
             }
             Output::Delivered(value) => say!(language, "delivers {value}", "交付 {value}"),
             Output::Log(text) => text.to_string(),
-            Output::Failed(mistake) => {
-                let told = told(mistake, language);
-                let told = told.trim_end_matches(['.', '。']);
-                say!(language, "stops, {told}", "停下，{told}")
+            Output::Failed(diagnostic) => {
+                let description = describe_diagnostic(diagnostic, language);
+                let description = description.trim_end_matches(['.', '。']);
+                say!(language, "stops, {description}", "停下，{description}")
             }
         })
     }
@@ -312,25 +323,27 @@ impl Words for Own {
 
     fn program(
         &self,
-        settings: &Settings,
-        all: &dyn GlobalState<Script>,
+        settings: &ProtocolSettings,
+        all: &dyn GlobalState<ScriptProcess>,
         acted: Option<ProcessId>,
         language: Language,
     ) -> Option<ProgramView> {
-        let described = program(settings.text(&CODE));
-        let mistakes = described.program.as_ref().err().into_iter().flatten();
-        let ran = acted.filter(|p| p.0 < all.processes()).and_then(|p| all.slot(p).process.ran);
+        let loaded = load_program(settings.text(&CODE));
+        let diagnostics = loaded.program.as_ref().err().into_iter().flatten();
+        let ran = acted
+            .filter(|p| p.0 < all.processes())
+            .and_then(|p| all.state_of(p).process.last_lines);
         Some(ProgramView {
-            source: shown(&described.source, language),
-            mistakes: mistakes.map(|mistake| mistake_view(mistake, language)).collect(),
+            source: displayed_source(&loaded.source, language),
+            mistakes: diagnostics.map(|diagnostic| diagnostic_view(diagnostic, language)).collect(),
             warnings: warnings(settings.text(&CODE), language),
             ran,
         })
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Told(why) => why.to_string(),
+            Reason::Custom(why) => why.to_string(),
             Reason::Unknown(name) => {
                 say!(language, "the program has no `on_{name:?}`", "程序里没有 `on_{name:?}`")
             }
@@ -347,7 +360,7 @@ impl Words for Own {
 
 /// Returns the source to display. The default program must give the same run in every language, so
 /// its comments are translated only here.
-fn shown(source: &str, language: Language) -> String {
+fn displayed_source(source: &str, language: Language) -> String {
     let first = &language::EXAMPLES[0];
     match source == first.source(Language::English) {
         true => first.source(language),
@@ -355,13 +368,13 @@ fn shown(source: &str, language: Language) -> String {
     }
 }
 
-fn mistake_view(mistake: &language::Mistake, language: Language) -> MistakeView {
-    let language::Spot { line, column } = mistake.at;
-    MistakeView { line, column, text: mistake.sentence(language).to_owned() }
+fn diagnostic_view(diagnostic: &language::Diagnostic, language: Language) -> DiagnosticView {
+    let language::SourceLocation { line, column } = diagnostic.at;
+    DiagnosticView { line, column, text: diagnostic.message(language).to_owned() }
 }
 
 /// Returns the errors in a program's source.
-pub fn mistakes(source: &str, language: Language) -> Vec<MistakeView> {
-    let mistakes = language::read(source).err().unwrap_or_default();
-    mistakes.iter().map(|mistake| mistake_view(mistake, language)).collect()
+pub fn diagnostics(source: &str, language: Language) -> Vec<DiagnosticView> {
+    let diagnostics = language::compile(source).err().unwrap_or_default();
+    diagnostics.iter().map(|diagnostic| diagnostic_view(diagnostic, language)).collect()
 }

@@ -1,14 +1,15 @@
 //! A process that runs a user-written program.
 
-use super::messages::{Message, Name, Output, Reason, Request};
-use super::program::Described;
+use super::messages::{InternedName, Message, Output, Reason, ScriptInput};
+use super::program::LoadedProgram;
 use bivalent_engine::check::{
-    Ballot, Consensus, Local, LogicalClock, Missing, Notice, Obstacle, Prospect, Stamp, Value,
+    Ballot, ClockEventKind, Consensus, ConsensusEvent, DecisionProspect, LogicalClock,
+    ProgressObstacle, StampedEvent, Value, WaitingFor,
 };
-use bivalent_engine::run::Settings;
+use bivalent_engine::run::ProtocolSettings;
 use bivalent_engine::sim::{
-    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Source, StateSize,
-    Time,
+    Context, EffectSource, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet,
+    StateSize, Time,
 };
 use bivalent_language::{self as language, Effect, Program, Reaction, Stimulus};
 use bivalent_wire::words::Language;
@@ -19,36 +20,37 @@ use std::sync::Arc;
 pub type Disk = Vec<language::Value>;
 
 #[derive(Clone, Debug)]
-pub struct Script {
+pub struct ScriptProcess {
     pub inner: language::Process,
     /// The most recent timestamp assigned.
     clock: u64,
     /// The range of source lines that the last step ran. Not part of the state for comparison or
     /// hashing.
-    pub ran: Option<(u32, u32)>,
+    pub last_lines: Option<(u32, u32)>,
 }
 
-impl PartialEq for Script {
+impl PartialEq for ScriptProcess {
     fn eq(&self, other: &Self) -> bool {
         (&self.inner, self.clock) == (&other.inner, other.clock)
     }
 }
 
-impl Eq for Script {}
+impl Eq for ScriptProcess {}
 
-impl Hash for Script {
+impl Hash for ScriptProcess {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         (&self.inner, self.clock).hash(hasher);
     }
 }
 
-impl Script {
+impl ScriptProcess {
     /// Creates process `p` of `n`. If the program has errors, the process does nothing.
-    pub fn new(described: &Described, p: ProcessId, n: u32, settings: &Settings) -> Self {
-        let nothing = || language::read("").unwrap_or_else(|_| unreachable!("it has no mistakes"));
-        let program = described.program.clone().unwrap_or_else(|_| nothing());
+    pub fn new(loaded: &LoadedProgram, p: ProcessId, n: u32, settings: &ProtocolSettings) -> Self {
+        let nothing =
+            || language::compile("").unwrap_or_else(|_| unreachable!("it has no mistakes"));
+        let program = loaded.program.clone().unwrap_or_else(|_| nothing());
         let value = |(variable, usual): (&language::Variable, language::Value)| {
-            let Some(parameter) = described.parameters.iter().find(|one| one.name == variable.name)
+            let Some(parameter) = loaded.parameters.iter().find(|one| one.name == variable.name)
             else {
                 return usual;
             };
@@ -71,15 +73,15 @@ impl Script {
         }
         let is_receipt = matches!(stimulus, Stimulus::Receive(..));
         let Reaction { effects, effect_lines, lines } = self.inner.react(stimulus);
-        self.ran = lines;
-        let events = events(&effects, is_receipt);
+        self.last_lines = lines;
+        let events = event_kinds(&effects, is_receipt);
         for ((effect, event), line) in effects.into_iter().zip(events).zip(effect_lines) {
             let bytes = self.payload_bytes(&effect);
             self.perform(effect, event, fx);
-            fx.attribute(Source { line, bytes });
+            fx.attribute(EffectSource { line, bytes });
         }
-        if let Some(mistake) = self.inner.failure() {
-            fx.output(Output::Failed(Arc::new(mistake.clone())));
+        if let Some(diagnostic) = self.inner.failure() {
+            fx.output(Output::Failed(Arc::new(diagnostic.clone())));
         }
     }
 
@@ -101,7 +103,7 @@ impl Script {
         }
     }
 
-    fn perform(&mut self, effect: Effect, event: Local, fx: &mut Effects<Self>) {
+    fn perform(&mut self, effect: Effect, event: ClockEventKind, fx: &mut Effects<Self>) {
         let ballot = Ballot { round: 0, leader: ProcessId(0) };
         match effect {
             Effect::Send { to, message } => {
@@ -113,21 +115,23 @@ impl Script {
             }
             Effect::SetTimer { name, from, to } => {
                 let [from, to] = [from, to].map(|time| Time::millis(time.into()));
-                fx.set_timer(Name::new(&name), from, to);
+                fx.set_timer(InternedName::new(&name), from, to);
             }
-            Effect::CancelTimer(name) => fx.cancel_timer(Name::new(&name)),
+            Effect::CancelTimer(name) => fx.cancel_timer(InternedName::new(&name)),
             Effect::Persist(disk) => fx.persist(disk),
-            Effect::Propose(value) => fx.output(Output::Notice(Notice::Proposed(Value(value)))),
+            Effect::Propose(value) => {
+                fx.output(Output::Notice(ConsensusEvent::Proposed(Value(value))))
+            }
             Effect::Decide(value) => {
                 let (value, voters) = (Value(value), ProcessSet::default());
-                fx.output(Output::Notice(Notice::Decided { value, ballot, voters }));
+                fx.output(Output::Notice(ConsensusEvent::Decided { value, ballot, voters }));
             }
             Effect::Deliver(value) => fx.output(Output::Delivered(value)),
             Effect::Stamp(clock) => {
                 self.clock = clock.into();
-                fx.output(Output::Stamped(Stamp { event, clock: self.clock }));
+                fx.output(Output::Stamped(StampedEvent { event, clock: self.clock }));
             }
-            Effect::Ignore(why) => fx.ignored(Reason::Told(why)),
+            Effect::Ignore(why) => fx.ignored(Reason::Custom(why)),
             Effect::Log(text) => fx.output(Output::Log(text)),
             Effect::Choose(options) => fx.choose(options),
         }
@@ -137,30 +141,30 @@ impl Script {
 /// Returns, for each effect, the kind of event that a timestamp there belongs to. The first
 /// timestamp after a receipt belongs to the receipt, and one followed by a message belongs to the
 /// send.
-fn events(effects: &[Effect], mut is_receipt: bool) -> Vec<Local> {
+fn event_kinds(effects: &[Effect], mut is_receipt: bool) -> Vec<ClockEventKind> {
     let is_stamp = |effect: &Effect| matches!(effect, Effect::Stamp(_));
-    let event = |(place, effect)| {
+    let event = |(index, effect)| {
         if is_stamp(effect) && std::mem::take(&mut is_receipt) {
-            return Local::Receive;
+            return ClockEventKind::Receive;
         }
-        let mut until_next = effects[place + 1..].iter().take_while(|later| !is_stamp(later));
+        let mut until_next = effects[index + 1..].iter().take_while(|later| !is_stamp(later));
         let is_sending = until_next.any(|later| matches!(later, Effect::Send { .. }));
-        if is_sending { Local::Send } else { Local::Internal }
+        if is_sending { ClockEventKind::Send } else { ClockEventKind::Internal }
     };
     effects.iter().enumerate().map(event).collect()
 }
 
-impl From<language::Process> for Script {
+impl From<language::Process> for ScriptProcess {
     fn from(inner: language::Process) -> Self {
-        Self { inner, clock: 0, ran: None }
+        Self { inner, clock: 0, last_lines: None }
     }
 }
 
-impl Process for Script {
+impl Process for ScriptProcess {
     type Message = Message;
-    type Timer = Name;
+    type Timer = InternedName;
     type Stable = Disk;
-    type Input = Request;
+    type Input = ScriptInput;
     type Output = Output;
     type Reason = Reason;
 
@@ -177,12 +181,12 @@ impl Process for Script {
         self.react(Stimulus::Receive(from.0, message.inner.clone()), fx);
     }
 
-    fn timer(&mut self, _: Context, timer: Name, fx: &mut Effects<Self>) {
+    fn timer(&mut self, _: Context, timer: InternedName, fx: &mut Effects<Self>) {
         self.react(Stimulus::Timer(timer.0.into()), fx);
     }
 
-    fn input(&mut self, _: Context, request: &Request, fx: &mut Effects<Self>) {
-        let Request { name, number } = *request;
+    fn input(&mut self, _: Context, request: &ScriptInput, fx: &mut Effects<Self>) {
+        let ScriptInput { name, number } = *request;
         if !self.program().inputs.iter().any(|one| *one.name == *name.0) {
             return fx.ignored(Reason::Unknown(name));
         }
@@ -194,14 +198,14 @@ impl Process for Script {
     }
 
     fn last_handler(&self) -> Option<u32> {
-        self.ran.map(|(first, _)| first)
+        self.last_lines.map(|(first, _)| first)
     }
 
     fn rebooted(&self) -> Self {
         self.inner.recovered(&[]).into()
     }
 
-    fn blank(&self) -> Disk {
+    fn empty_storage(&self) -> Disk {
         self.inner.recovered(&[]).disk()
     }
 
@@ -212,52 +216,52 @@ impl Process for Script {
 }
 
 /// Reads a consensus value from the persistent variable at `index`.
-fn on_disk(disk: &[language::Value], place: usize) -> Option<Value> {
-    match disk.get(place) {
+fn on_disk(disk: &[language::Value], index: usize) -> Option<Value> {
+    match disk.get(index) {
         Some(language::Value::Int(number)) => u32::try_from(*number).ok().map(Value),
         _ => None,
     }
 }
 
-impl Consensus for Script {
-    fn notice(output: &Output) -> Option<Notice> {
+impl Consensus for ScriptProcess {
+    fn consensus_event(output: &Output) -> Option<ConsensusEvent> {
         if let Output::Notice(notice) = output { Some(*notice) } else { None }
     }
 
-    fn decision(slot: LocalState<'_, Self>) -> Option<Value> {
-        match slot.status.is_down() {
-            true => on_disk(slot.stable, 0),
-            false => slot.process.inner.decision().map(Value),
+    fn decision(local_state: LocalState<'_, Self>) -> Option<Value> {
+        match local_state.status.is_down() {
+            true => on_disk(local_state.stable, 0),
+            false => local_state.process.inner.decision().map(Value),
         }
     }
 
-    fn proposal(slot: LocalState<'_, Self>) -> Option<Value> {
-        match slot.status.is_down() {
-            true => on_disk(slot.stable, 1),
-            false => slot.process.inner.proposal().map(Value),
+    fn proposal(local_state: LocalState<'_, Self>) -> Option<Value> {
+        match local_state.status.is_down() {
+            true => on_disk(local_state.stable, 1),
+            false => local_state.process.inner.proposal().map(Value),
         }
     }
 
     /// The monitor cannot infer what a user's program is waiting for.
-    fn missing(_: &dyn GlobalState<Self>, _: ProcessId) -> Missing {
-        Missing::Outcome(ProcessSet::default())
+    fn waiting_for(_: &dyn GlobalState<Self>, _: ProcessId) -> WaitingFor {
+        WaitingFor::Decision(ProcessSet::default())
     }
 
-    fn prospect(_: &dyn GlobalState<Self>, _: ProcessId) -> Prospect {
-        Prospect::Open
+    fn prospect(_: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
+        DecisionProspect::Possible
     }
 
     fn is_sound(_: &dyn GlobalState<Self>) -> bool {
         false
     }
 
-    fn obstacle(_: &dyn GlobalState<Self>, _: ProcessId, _: Language) -> Obstacle {
-        Obstacle::of_crashes(String::new(), ProcessSet::default())
+    fn obstacle(_: &dyn GlobalState<Self>, _: ProcessId, _: Language) -> ProgressObstacle {
+        ProgressObstacle::of_crashes(String::new(), ProcessSet::default())
     }
 }
 
-impl LogicalClock for Script {
-    fn stamp(output: &Output) -> Option<Stamp> {
+impl LogicalClock for ScriptProcess {
+    fn stamp(output: &Output) -> Option<StampedEvent> {
         if let Output::Stamped(stamp) = output { Some(*stamp) } else { None }
     }
 

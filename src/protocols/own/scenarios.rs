@@ -1,8 +1,8 @@
 //! The built-in example programs and exercises.
 
 use super::{CODE, Own};
-use bivalent_engine::check::Status;
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_language::{EXAMPLES, Example};
 use bivalent_wire::fragment::pack;
 use bivalent_wire::phrase;
@@ -22,8 +22,8 @@ const MISSING: Phrase = phrase!(
 );
 
 /// Returns the scenario with the default program.
-pub fn first() -> Scenario {
-    let about = Own.about();
+pub fn default_scenario() -> Scenario {
+    let about = Own.info();
     let mut scenario = Scenario::new(about.name, about.parameters);
     let set = scenario.set(CODE.name, &pack(&EXAMPLES[0].source(Language::English)));
     debug_assert!(set.is_ok(), "{set:?}");
@@ -35,32 +35,32 @@ const EMPTY: &str = "def on_start():\n    pass\n";
 
 /// For each built-in program: its name, the interventions, the step at which it is checked, and the
 /// properties violated there. All others hold.
-const JUDGED: [(&str, &str, u32, &[&str]); 18] = [
+const EXPECTATIONS: [(&str, &str, u32, &[&str]); 18] = [
     ("lamport-clocks", "", 60, &[]),
     ("ring-election", "", 8, &[]),
     ("two-phase-commit", "", 9, &[]),
     ("failure-detector", "", 60, &[]),
     ("broadcast", "1:ask.0.tell.7", 6, &[]),
-    ("total-order", SAY, 10, &[]),
-    ("lamport-order", SAY, 14, &[]),
+    ("total-order", CONCURRENT_BROADCASTS, 10, &[]),
+    ("lamport-order", CONCURRENT_BROADCASTS, 14, &[]),
     ("snapshot", "", 120, &[]),
-    (OVERTAKEN, "", 70, &["never_miscounted"]),
+    (REORDERED_SNAPSHOT, "", 70, &["never_miscounted"]),
     ("raft-election", "", 60, &[]),
     ("raft-log", "", 60, &[]),
     ("paxos", "", 26, &[]),
     ("empty", "", 0, &[]),
     ("write-lamport-clocks", "", 60, &["clock-condition"]),
     ("write-two-phase-commit", "", 15, &["agreement", "integrity", "never_overruled"]),
-    ("write-lamport-order", SAY, 8, &["total-order"]),
+    ("write-lamport-order", CONCURRENT_BROADCASTS, 8, &["total-order"]),
     ("write-raft-election", "", 60, &["never_two_leaders_in_a_term"]),
     ("write-paxos", "", 33, &["agreement", "integrity"]),
 ];
 
 /// Two processes broadcast concurrently.
-const SAY: &str = "1:ask.0.say.7;ask.1.say.8";
+const CONCURRENT_BROADCASTS: &str = "1:ask.0.say.7;ask.1.say.8";
 
 /// The name of the snapshot scenario with non-FIFO channels.
-const OVERTAKEN: &str = "snapshot-overtaken";
+const REORDERED_SNAPSHOT: &str = "snapshot-overtaken";
 
 /// The network and program settings of each scenario that needs any.
 const SETTINGS: [(&str, &[(&str, &str)]); 5] = [
@@ -68,31 +68,39 @@ const SETTINGS: [(&str, &[(&str, &str)]); 5] = [
     ("lamport-order", &[("fifo", "1")]),
     ("write-lamport-order", &[("fifo", "1")]),
     ("snapshot", &[("fifo", "1")]),
-    (OVERTAKEN, &[("reorder", "500"), ("seed", "7")]),
+    (REORDERED_SNAPSHOT, &[("reorder", "500"), ("seed", "7")]),
 ];
 
-fn built_in(title: Phrase, source: &str, name: String, about: Phrase, idea: Phrase) -> BuiltIn {
-    let name = super::Name::new(&name).0;
-    let judged = JUDGED.iter().find(|(of, ..)| *of == name);
-    let (_, acts, at, broken) = judged.copied().unwrap_or_default();
+fn built_in(
+    title: Phrase,
+    source: &str,
+    name: String,
+    about: Phrase,
+    idea: Phrase,
+) -> BuiltInScenario {
+    let name = super::InternedName::new(&name).0;
+    let judged = EXPECTATIONS.iter().find(|(of, ..)| *of == name);
+    let (_, interventions, at, broken) = judged.copied().unwrap_or_default();
     let (code, settings) = (pack(source), SETTINGS.iter().find(|(of, _)| *of == name));
     let settings = settings.map_or(&[][..], |(_, set)| set);
     let set = [&[("n", "3"), (CODE.name, &*code)], settings].concat();
-    let scenario = Own.arranged(&set, acts, at);
-    let status = |lane| if broken.contains(&lane) { Status::Violated } else { Status::Holds };
+    let scenario = Own.scripted_scenario(&set, interventions, at);
+    let status = |property| {
+        if broken.contains(&property) { VerdictStatus::Violated } else { VerdictStatus::Holds }
+    };
     let monitors = Own.monitors(&scenario.settings);
     let expect = monitors.iter().map(|one| (one.name(), status(one.name()))).collect();
-    BuiltIn::new(name, title, about, idea, scenario, expect)
+    BuiltInScenario::new(name, title, about, idea, scenario, expect)
 }
 
-pub fn all() -> Vec<BuiltIn> {
+pub fn all() -> Vec<BuiltInScenario> {
     // Cached, because every view of a run searches these for its title, and packing a program takes
     // longer than a step.
-    static ALL: OnceLock<Vec<BuiltIn>> = OnceLock::new();
+    static ALL: OnceLock<Vec<BuiltInScenario>> = OnceLock::new();
     ALL.get_or_init(build).clone()
 }
 
-fn build() -> Vec<BuiltIn> {
+fn build() -> Vec<BuiltInScenario> {
     let name = |example: &Example| example.name.replace('_', "-");
     let run = EXAMPLES.iter().map(|example| {
         built_in(example.title, &example.source(Language::English), name(example), READ, RUN)
@@ -116,13 +124,13 @@ fn build() -> Vec<BuiltIn> {
             "这里硬币会越过标记，标记也会越过硬币。快照要求链路保持先后顺序。"
         );
         let source = example.source(Language::English);
-        built_in(title, &source, OVERTAKEN.to_owned(), about, RUN)
+        built_in(title, &source, REORDERED_SNAPSHOT.to_owned(), about, RUN)
     });
     run.chain(overtaken).chain([empty]).chain(finish).collect()
 }
 
 /// Maps a protocol to the exercise that implements it.
-const ABOUT: [(&str, &str); 5] = [
+const EXERCISES: [(&str, &str); 5] = [
     ("lamport", "write-lamport-clocks"),
     ("commit", "write-two-phase-commit"),
     ("paxos", "write-paxos"),
@@ -131,8 +139,8 @@ const ABOUT: [(&str, &str); 5] = [
 ];
 
 /// Returns the programming exercise for a protocol, if there is one.
-pub fn exercise_on(protocol: &str) -> Option<BuiltIn> {
-    let (_, name) = ABOUT.iter().find(|(of, _)| *of == protocol)?;
+pub fn exercise_on(protocol: &str) -> Option<BuiltInScenario> {
+    let (_, name) = EXERCISES.iter().find(|(of, _)| *of == protocol)?;
     all().into_iter().find(|one| one.name == *name)
 }
 
@@ -148,7 +156,7 @@ pub fn in_language(scenario: &Scenario, language: Language) -> Scenario {
     };
     let same =
         texts(Language::English).position(|text| text.is_some_and(|text| pack(&text) == code));
-    if let Some(text) = same.and_then(|place| texts(language).nth(place)).flatten() {
+    if let Some(text) = same.and_then(|index| texts(language).nth(index)).flatten() {
         let set = scenario.set(CODE.name, &pack(&text));
         debug_assert!(set.is_ok(), "{set:?}");
     }

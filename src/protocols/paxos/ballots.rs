@@ -5,7 +5,7 @@ use bivalent_engine::sim::{ProcessId, ProcessSet};
 
 /// A ballot as the paper defines it: a number, a value, a quorum and the set of voters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Held {
+pub struct BallotRecord {
     pub number: u32,
     pub value: Value,
     /// The processes whose votes the ballot needs.
@@ -14,7 +14,7 @@ pub struct Held {
     pub voted: ProcessSet,
 }
 
-impl Held {
+impl BallotRecord {
     /// True if the whole quorum voted.
     pub fn is_successful(&self) -> bool {
         self.quorum.without(self.voted).is_empty()
@@ -23,28 +23,28 @@ impl Held {
 
 /// A violated condition, with the numbers of the ballots involved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Breach {
+pub enum BallotViolation {
     /// B1: two ballots have this number.
-    Number(u32),
+    DuplicateNumber(u32),
     /// B2: the quorums of these two ballots are disjoint.
-    Quorums(u32, u32),
+    DisjointQuorums(u32, u32),
     /// B3: the first ballot must have the value of the second, in which a member of its quorum
     /// voted.
-    Value(u32, u32),
+    WrongValue(u32, u32),
 }
 
 /// Checks B1, B2 and B3 on a set of ballots.
 ///
 /// # Errors
 /// Returns the first violated condition.
-pub fn check(ballots: &[Held]) -> Result<(), Breach> {
+pub fn check(ballots: &[BallotRecord]) -> Result<(), BallotViolation> {
     for (i, a) in ballots.iter().enumerate() {
         for b in &ballots[i + 1..] {
             if a.number == b.number {
-                return Err(Breach::Number(a.number));
+                return Err(BallotViolation::DuplicateNumber(a.number));
             }
             if a.quorum.and(b.quorum).is_empty() {
-                return Err(Breach::Quorums(a.number, b.number));
+                return Err(BallotViolation::DisjointQuorums(a.number, b.number));
             }
         }
     }
@@ -53,14 +53,17 @@ pub fn check(ballots: &[Held]) -> Result<(), Breach> {
         if let Some(latest) = latest
             && latest.value != ballot.value
         {
-            return Err(Breach::Value(ballot.number, latest.number));
+            return Err(BallotViolation::WrongValue(ballot.number, latest.number));
         }
     }
     Ok(())
 }
 
 /// Returns the latest earlier ballot in which a member of this ballot's quorum voted.
-fn latest_before<'a>(ballots: &'a [Held], ballot: &Held) -> Option<&'a Held> {
+fn latest_before<'a>(
+    ballots: &'a [BallotRecord],
+    ballot: &BallotRecord,
+) -> Option<&'a BallotRecord> {
     let earlier = ballots
         .iter()
         .filter(|b| b.number < ballot.number && !b.voted.and(ballot.quorum).is_empty());

@@ -1,6 +1,6 @@
 //! The messages, timers, inputs and persistent state of Paxos.
 
-use bivalent_engine::check::{Ballot, Notice, Value};
+use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::sim::ProcessSet;
 
 /// A vote: the latest proposal that an acceptor accepted (`prevVote`).
@@ -24,9 +24,9 @@ pub enum Message {
     /// `Success(d)`: the chosen value, with its ballot and voters.
     Chosen(Ballot, Value, ProcessSet),
     /// A heartbeat. The highest process ID heard from becomes the distinguished proposer.
-    Here,
+    Heartbeat,
     /// Forwards a value to the distinguished proposer.
-    Suggest(Value),
+    Forward(Value),
 }
 
 /// A timer of a Paxos process.
@@ -35,17 +35,17 @@ pub enum Timer {
     /// Starts a new ballot, because no outcome was reached in time.
     Retry,
     /// Sends the next heartbeat.
-    Beat,
+    Heartbeat,
     /// No higher process was heard from within the timeout, so this one becomes the distinguished
     /// proposer.
-    Silence,
+    Election,
 }
 
 /// The persistent state of a process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     /// The highest round that this proposer has tried (`lastTried`).
-    pub tried: u32,
+    pub last_tried: u32,
     /// The highest ballot that this acceptor has promised (`nextBal`).
     pub promised: Option<Ballot>,
     /// The acceptor's latest vote (`prevVote`).
@@ -59,27 +59,27 @@ pub struct Disk {
 pub enum Input {
     Propose(Value),
     /// Starts a ballot immediately.
-    Ballot,
+    StartBallot,
 }
 
 /// An output of a process.
-pub type Output = Notice;
+pub type Output = ConsensusEvent;
 
 /// The reason why a message, timer or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// The acceptor has already promised this ballot, which is at least as high.
-    Promised(Ballot),
+    AlreadyPromised(Ballot),
     /// A strict acceptor has not promised the ballot in which it is asked to vote.
     NotPromised,
     /// The reply belongs to a ballot that is no longer in progress.
     Stale(Ballot),
     /// A majority has already replied.
-    Enough,
+    QuorumReached,
     /// The sender's reply has already been counted.
-    Counted,
+    AlreadyCounted,
     /// The outcome is known.
-    Decided(Value),
+    AlreadyDecided(Value),
     /// The proposer has no value of its own, and no promise reported one.
     NothingToPropose,
     /// Another process is the distinguished proposer.

@@ -13,7 +13,7 @@
 //! * **B3**: if any process in a ballot's quorum voted in an earlier ballot, the ballot has the
 //!   value of the latest such ballot.
 //!
-//! A ballot has six steps ([`process::Priest`] has one handler per message):
+//! A ballot has six steps ([`process::PaxosProcess`] has one handler per message):
 //!
 //! 1. A proposer picks a number higher than any that it has tried (`lastTried`) and sends
 //!    *prepare*.
@@ -33,40 +33,40 @@
 //! has not heard the outcome for a long time starts a ballot to learn it, where the paper's
 //! learners would ask.
 //!
-//! Each of the nine seeded bugs in [`variants`] breaks one rule. For each, a scenario violates
+//! Each of the nine seeded bugs in [`bugs`] breaks one rule. For each, a scenario violates
 //! agreement with the bug and satisfies it without.
 
 pub mod ballots;
+pub mod bugs;
 pub mod messages;
 pub mod process;
 mod scenarios;
 #[cfg(test)]
 mod tests;
-pub mod variants;
 
 use crate::proposals::{self, DISTINCT, Proposal, SAME};
-use bivalent_engine::check::{Monitor, Notice, Value, consensus_monitors};
+use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait,
-    Protocol, Settings, Words, named,
+    self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use bivalent_wire::{Gathering, Group};
+use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
+use bugs::BUGS;
 use messages::{Disk, Input, Message, Reason, Timer, Vote};
-use process::{Attempt, Priest, Rules};
-use variants::VARIANTS;
+use process::{Config, PaxosProcess, ProposerState};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Paxos;
 
-const ACCEPTORS: [Choice<bool>; 2] = [
+const ACCEPTORS: [EnumOption<bool>; 2] = [
     (false, "simple", phrase!("unless they promised a higher ballot", "除非已承诺更高的轮次")),
     (true, "strict", phrase!("only in the ballot that they promised last", "只在最近承诺的那一轮")),
 ];
 
-const PROPOSALS: [Choice<Proposal>; 2] = [DISTINCT, SAME];
+const PROPOSALS: [EnumOption<Proposal>; 2] = [DISTINCT, SAME];
 
 const PROPOSERS: Parameter = Parameter::processes(
     "proposers",
@@ -74,11 +74,11 @@ const PROPOSERS: Parameter = Parameter::processes(
     phrase!("How many processes propose a value when they start.", "启动时有多少个进程提出值。",),
     2,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
-const VALUES: Parameter = proposals::values(&named(PROPOSALS));
+const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
-const BUG: Parameter = Parameter::broken_rule(&named(VARIANTS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 const ELECT: Parameter = Parameter::flag(
     "elect",
@@ -108,7 +108,7 @@ const ACCEPTOR: Parameter = Parameter::choice(
         "Paxos Made Simple has the first rule, The Part-Time Parliament the second.",
         "前一条出自《Paxos Made Simple》，后一条出自《The Part-Time Parliament》。",
     ),
-    &named(ACCEPTORS),
+    &option_names(ACCEPTORS),
 );
 
 const RETRY: Parameter = Parameter::number(
@@ -118,7 +118,7 @@ const RETRY: Parameter = Parameter::number(
     (1, 60_000),
     150,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
 const SPREAD: Parameter = Parameter::number(
     "spread",
@@ -127,9 +127,9 @@ const SPREAD: Parameter = Parameter::number(
     (0, 60_000),
     150,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "paxos",
     title: phrase!("Paxos", "Paxos"),
     summary: phrase!(
@@ -140,14 +140,14 @@ pub const ABOUT: About = About {
         Paxos Made Simple, 2001",
     parameters: &[PROPOSERS, VALUES, BUG, ELECT, LEARN, ACCEPTOR, RETRY, SPREAD],
     inputs: &[
-        InputForm {
+        InputSpec {
             name: "propose",
             title: phrase!("propose a value", "提出一个值"),
             number: Some(phrase!("value", "值")),
             high: 999,
             is_process: false,
         },
-        InputForm {
+        InputSpec {
             name: "ballot",
             title: phrase!("begin a ballot", "发起新的一轮"),
             number: None,
@@ -164,7 +164,7 @@ pub const ABOUT: About = About {
         ("here", phrase!("heartbeat", "心跳")),
         ("suggest", phrase!("suggest", "建议")),
     ],
-    answers: false,
+    is_store: false,
     lesson: Some("paxos"),
     milestone: Some(Milestone {
         year: 1998,
@@ -177,17 +177,17 @@ pub const ABOUT: About = About {
 };
 
 impl Protocol for Paxos {
-    type Process = Priest;
+    type Process = PaxosProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, p: ProcessId, _: u32, settings: &Settings) -> Priest {
+    fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> PaxosProcess {
         let value = settings.choice(&VALUES, &PROPOSALS)(p);
         let (retry, spread) = (settings.get(&RETRY), settings.get(&SPREAD));
-        Priest::new(Rules {
-            variant: settings.choice(&BUG, &VARIANTS),
+        PaxosProcess::new(Config {
+            bug: settings.choice(&BUG, &BUGS),
             retry: (retry, retry + spread),
             learn: settings.is_on(&LEARN),
             elect: settings.is_on(&ELECT),
@@ -196,45 +196,46 @@ impl Protocol for Paxos {
         })
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Priest>>> {
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<PaxosProcess>>> {
         consensus_monitors()
     }
 
-    fn parse_input(&self, text: &str) -> Result<Input, BadInput> {
-        Ok(match InputForm::read(ABOUT.inputs, text)? {
+    fn parse_input(&self, text: &str) -> Result<Input, InputError> {
+        Ok(match InputSpec::parse(ABOUT.inputs, text)? {
             ("propose", value) => Input::Propose(Value(value)),
-            _ => Input::Ballot,
+            _ => Input::StartBallot,
         })
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
-fn show_vote(vote: Option<Vote>) -> String {
+fn format_vote(vote: Option<Vote>) -> String {
     or_dash(vote.map(|Vote { ballot, value }| format!("{ballot}: {value}")))
 }
 
-fn disk(disk: &Disk) -> Vec<Entry> {
+fn disk_entries(disk: &Disk) -> Vec<StateEntry> {
     vec![
-        Entry::new(phrase!("last tried", "最近使用的轮次"), disk.tried),
-        Entry::new(phrase!("promised", "已承诺"), or_dash(disk.promised)),
-        Entry::new(phrase!("accepted", "已接受"), show_vote(disk.accepted))
-            .marked(disk.accepted.map(|vote| vote.value)),
-        Entry::new(phrase!("outcome", "结果"), or_dash(disk.outcome)).marked(disk.outcome),
+        StateEntry::new(phrase!("last tried", "最近使用的轮次"), disk.last_tried),
+        StateEntry::new(phrase!("promised", "已承诺"), or_dash(disk.promised)),
+        StateEntry::new(phrase!("accepted", "已接受"), format_vote(disk.accepted))
+            .with_proposed_value(disk.accepted.map(|vote| vote.value)),
+        StateEntry::new(phrase!("outcome", "结果"), or_dash(disk.outcome))
+            .with_proposed_value(disk.outcome),
     ]
 }
 
-fn attempt(attempt: &Attempt, language: Language) -> String {
+fn describe_ballot(attempt: &ProposerState, language: Language) -> String {
     match attempt {
-        Attempt::Idle => say!(language, "none", "无"),
-        Attempt::Preparing { ballot, promises, .. } => {
-            let who = voters(promises, language);
+        ProposerState::Idle => say!(language, "none", "无"),
+        ProposerState::Preparing { ballot, promises, .. } => {
+            let who = format_voters(promises, language);
             say!(language, "{ballot}, promises: {who}", "第 {ballot} 轮，承诺：{who}")
         }
-        Attempt::Proposing { ballot, value, votes, .. } => {
-            let who = voters(votes, language);
+        ProposerState::Proposing { ballot, value, votes, .. } => {
+            let who = format_voters(votes, language);
             say!(
                 language,
                 "{ballot} for {value}, votes: {who}",
@@ -244,66 +245,81 @@ fn attempt(attempt: &Attempt, language: Language) -> String {
     }
 }
 
-fn voters(who: &ProcessSet, language: Language) -> String {
+fn format_voters(who: &ProcessSet, language: Language) -> String {
     or_dash((!who.is_empty()).then(|| list(language, who.iter())))
 }
 
 /// Returns the display entry for the process's proposer role, if it is active. Every process is
 /// also an acceptor.
-fn part(process: &Priest) -> Option<Entry> {
-    match process.attempt {
-        Attempt::Preparing { ballot, .. } => {
-            Some(Entry::new(phrase!("prepares", "正在准备"), ballot))
+fn proposer_entry(process: &PaxosProcess) -> Option<StateEntry> {
+    match process.proposer {
+        ProposerState::Preparing { ballot, .. } => {
+            Some(StateEntry::new(phrase!("prepares", "正在准备"), ballot))
         }
-        Attempt::Proposing { ballot, value, .. } => {
-            let proposal = show_vote(Some(Vote { ballot, value }));
-            Some(Entry::new(phrase!("proposes", "正在提议"), proposal).marked(Some(value)))
+        ProposerState::Proposing { ballot, value, .. } => {
+            let proposal = format_vote(Some(Vote { ballot, value }));
+            Some(
+                StateEntry::new(phrase!("proposes", "正在提议"), proposal)
+                    .with_proposed_value(Some(value)),
+            )
         }
-        Attempt::Idle => {
-            let wanted = process.wanted.filter(|_| process.disk.outcome.is_none())?;
-            Some(Entry::new(phrase!("wants", "想提出"), wanted).marked(Some(wanted)))
+        ProposerState::Idle => {
+            let wanted = process.own_value.filter(|_| process.disk.outcome.is_none())?;
+            Some(
+                StateEntry::new(phrase!("wants", "想提出"), wanted)
+                    .with_proposed_value(Some(wanted)),
+            )
         }
     }
 }
 
-fn gathering(attempt: &Attempt, n: u32, language: Language) -> Option<Gathering> {
+fn quorum_progress(attempt: &ProposerState, n: u32, language: Language) -> Option<QuorumProgress> {
     let ring = |title, have: ProcessSet, mark| {
-        run::gathering(title, have.iter(), n / 2 + 1, mark, language)
+        run::quorum_progress(title, have.iter(), n / 2 + 1, mark, language)
     };
     match *attempt {
-        Attempt::Idle => None,
-        Attempt::Preparing { promises, bound, .. } => {
-            Some(ring(phrase!("promises", "承诺"), promises, bound.map(|vote| vote.value)))
+        ProposerState::Idle => None,
+        ProposerState::Preparing { promises, highest_vote, .. } => {
+            Some(ring(phrase!("promises", "承诺"), promises, highest_vote.map(|vote| vote.value)))
         }
-        Attempt::Proposing { votes, value, .. } => {
+        ProposerState::Proposing { votes, value, .. } => {
             Some(ring(phrase!("votes", "得票"), votes, Some(value)))
         }
     }
 }
 
-impl Words for Paxos {
-    fn portrait(&self, process: &Priest, stable: &Disk, n: u32, language: Language) -> Portrait {
-        let mut state = disk(&process.disk);
+impl ProtocolText for Paxos {
+    fn process_summary(
+        &self,
+        process: &PaxosProcess,
+        stable: &Disk,
+        n: u32,
+        language: Language,
+    ) -> ProcessSummary {
+        let mut state = disk_entries(&process.disk);
         state.push(
-            Entry::new(phrase!("wants", "希望的值"), or_dash(process.wanted))
-                .marked(process.wanted),
+            StateEntry::new(phrase!("wants", "希望的值"), or_dash(process.own_value))
+                .with_proposed_value(process.own_value),
         );
-        state.push(Entry::new(phrase!("ballot", "当前轮次"), attempt(&process.attempt, language)));
+        state.push(StateEntry::new(
+            phrase!("ballot", "当前轮次"),
+            describe_ballot(&process.proposer, language),
+        ));
         if let Some(leader) = process.leader {
-            state.push(Entry::new(phrase!("distinguished", "主提案者"), leader));
+            state.push(StateEntry::new(phrase!("distinguished", "主提案者"), leader));
         }
         let promised = process.disk.promised;
-        let mut glance: Vec<Entry> = part(process).into_iter().collect();
-        glance.push(Entry::new(phrase!("promised", "承诺"), or_dash(promised)));
-        glance.push(
-            Entry::new(phrase!("accepted", "接受"), show_vote(process.disk.accepted))
-                .marked(process.disk.accepted.map(|vote| vote.value)),
+        let mut highlights: Vec<StateEntry> = proposer_entry(process).into_iter().collect();
+        highlights.push(StateEntry::new(phrase!("promised", "承诺"), or_dash(promised)));
+        highlights.push(
+            StateEntry::new(phrase!("accepted", "接受"), format_vote(process.disk.accepted))
+                .with_proposed_value(process.disk.accepted.map(|vote| vote.value)),
         );
-        Portrait {
-            glance,
+        ProcessSummary {
+            highlights,
             state,
-            stable: disk(stable),
-            gathering: gathering(&process.attempt, n, language),
+            stable: disk_entries(stable),
+            quorum: quorum_progress(&process.proposer, n, language),
             decided: stable.outcome,
             clock: None,
         }
@@ -316,12 +332,12 @@ impl Words for Paxos {
             Message::Accept(..) => 2,
             Message::Accepted(..) => 3,
             Message::Chosen(..) => 4,
-            Message::Here => 5,
-            Message::Suggest(..) => 6,
+            Message::Heartbeat => 5,
+            Message::Forward(..) => 6,
         }
     }
 
-    fn message(&self, message: &Message, language: Language) -> String {
+    fn describe_message(&self, message: &Message, language: Language) -> String {
         match message {
             Message::Prepare(ballot) => format!("{ballot}"),
             Message::Promise(ballot, None) => {
@@ -337,52 +353,57 @@ impl Words for Paxos {
             Message::Accept(ballot, value) | Message::Accepted(ballot, value) => {
                 format!("{ballot}: {value}")
             }
-            Message::Chosen(_, value, _) | Message::Suggest(value) => format!("{value}"),
-            Message::Here => String::new(),
+            Message::Chosen(_, value, _) | Message::Forward(value) => format!("{value}"),
+            Message::Heartbeat => String::new(),
         }
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
         match message {
-            Message::Accept(_, value) | Message::Accepted(_, value) | Message::Suggest(value) => {
+            Message::Accept(_, value) | Message::Accepted(_, value) | Message::Forward(value) => {
                 Some(*value)
             }
             Message::Chosen(_, value, _) => Some(*value),
             Message::Promise(_, vote) => vote.map(|vote| vote.value),
-            Message::Prepare(_) | Message::Here => None,
+            Message::Prepare(_) | Message::Heartbeat => None,
         }
     }
 
-    fn timer(&self, timer: Timer) -> Phrase {
+    fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
             Timer::Retry => phrase!("try a new ballot", "再发起一轮"),
-            Timer::Beat => phrase!("heartbeat", "心跳"),
-            Timer::Silence => phrase!("take the lead", "成为主提案者"),
+            Timer::Heartbeat => phrase!("heartbeat", "心跳"),
+            Timer::Election => phrase!("take the lead", "成为主提案者"),
         }
     }
 
-    fn input(&self, p: ProcessId, input: &Input, language: Language) -> String {
+    fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         match input {
             Input::Propose(value) => {
                 say!(language, "{p} is asked to propose {value}", "要求 {p} 提出 {value}")
             }
-            Input::Ballot => {
+            Input::StartBallot => {
                 say!(language, "{p} is asked to begin a ballot", "要求 {p} 发起新的一轮")
             }
         }
     }
 
-    fn output(&self, _: ProcessId, notice: &Notice, language: Language) -> Option<String> {
-        Some(notice.told(language))
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        notice: &ConsensusEvent,
+        language: Language,
+    ) -> Option<String> {
+        Some(notice.describe(language))
     }
 
-    fn values(&self, notice: &Notice) -> (Option<Value>, Option<Value>) {
+    fn values(&self, notice: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
         notice.values()
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Promised(ballot) => {
+            Reason::AlreadyPromised(ballot) => {
                 say!(language, "it has promised ballot {ballot}", "它已承诺第 {ballot} 轮")
             }
             Reason::NotPromised => {
@@ -391,11 +412,13 @@ impl Words for Paxos {
             Reason::Stale(ballot) => {
                 say!(language, "ballot {ballot} is over", "第 {ballot} 轮已经结束")
             }
-            Reason::Enough => say!(language, "a majority has already answered", "多数派已经答复"),
-            Reason::Counted => {
+            Reason::QuorumReached => {
+                say!(language, "a majority has already answered", "多数派已经答复")
+            }
+            Reason::AlreadyCounted => {
                 say!(language, "this answer has already been counted", "这个答复已经计入")
             }
-            Reason::Decided(value) => {
+            Reason::AlreadyDecided(value) => {
                 say!(
                     language,
                     "it already knows that {value} is chosen",

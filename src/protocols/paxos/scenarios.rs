@@ -1,8 +1,8 @@
 //! Built-in scenarios for Paxos: normal runs, runs without progress, and one run per seeded bug.
 
 use super::Paxos;
-use bivalent_engine::check::Status;
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
@@ -11,26 +11,36 @@ const STUCK: Phrase = phrase!("Safe, but not live", "安全，却没有进展");
 const BROKEN: Phrase = phrase!("Paxos with a rule missing", "缺少一条规则的 Paxos");
 
 /// Returns the expected statuses of the four properties. Validity and integrity always hold.
-fn expect(agreement: Status, termination: Status) -> Vec<(&'static str, Status)> {
+fn expect(
+    agreement: VerdictStatus,
+    termination: VerdictStatus,
+) -> Vec<(&'static str, VerdictStatus)> {
     vec![
         ("agreement", agreement),
-        ("validity", Status::Holds),
+        ("validity", VerdictStatus::Holds),
         ("termination", termination),
-        ("integrity", Status::Holds),
+        ("integrity", VerdictStatus::Holds),
     ]
 }
 
-fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
-    Paxos.arranged(set, acts, at)
+fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
+    Paxos.scripted_scenario(set, interventions, at)
 }
 
-pub fn all() -> Vec<BuiltIn> {
-    working().into_iter().chain(stuck()).chain(broken()).collect()
+pub fn all() -> Vec<BuiltInScenario> {
+    working().into_iter().chain(stuck()).chain(seeded_bugs()).collect()
 }
 
-fn working() -> Vec<BuiltIn> {
+fn working() -> Vec<BuiltInScenario> {
     let one = |name, title, about, scenario| {
-        BuiltIn::new(name, title, about, WORKING, scenario, expect(Status::Holds, Status::Holds))
+        BuiltInScenario::new(
+            name,
+            title,
+            about,
+            WORKING,
+            scenario,
+            expect(VerdictStatus::Holds, VerdictStatus::Holds),
+        )
     };
     vec![
         one(
@@ -90,12 +100,19 @@ fn working() -> Vec<BuiltIn> {
     ]
 }
 
-fn stuck() -> Vec<BuiltIn> {
+fn stuck() -> Vec<BuiltInScenario> {
     let one = |name, title, about, scenario, termination| {
-        BuiltIn::new(name, title, about, STUCK, scenario, expect(Status::Holds, termination))
+        BuiltInScenario::new(
+            name,
+            title,
+            about,
+            STUCK,
+            scenario,
+            expect(VerdictStatus::Holds, termination),
+        )
     };
     // With p2 down, a majority needs both proposers. Without a rival, p0 finishes at step 12.
-    let duel = |acts| {
+    let duel = |interventions| {
         let set = [
             ("n", "3"),
             ("crashes", "stop"),
@@ -105,7 +122,7 @@ fn stuck() -> Vec<BuiltIn> {
             ("spread", "0"),
             ("jitter", "0"),
         ];
-        scenario(&set, acts, 150)
+        scenario(&set, interventions, 150)
     };
     vec![
         one(
@@ -116,9 +133,9 @@ fn stuck() -> Vec<BuiltIn> {
                 "没有崩溃，消息也不会丢失。你只决定谁暂时停住；每个选项旁边，是这样下去会决定的值。",
             ),
             scenario(&[("n", "3"), ("jitter", "0")], "", 0),
-            Status::Pending,
+            VerdictStatus::Pending,
         ),
-        BuiltIn {
+        BuiltInScenario {
             control: Some(duel("1:crash.2")),
             ..one(
                 "duel",
@@ -128,7 +145,7 @@ fn stuck() -> Vec<BuiltIn> {
                     "每发起新的一轮，对方那一轮就作废：谁都没有错，却永远选不出结果。",
                 ),
                 duel("1:crash.2;7:ask.1.propose.2"),
-                Status::Pending,
+                VerdictStatus::Pending,
             )
         },
         one(
@@ -139,7 +156,7 @@ fn stuck() -> Vec<BuiltIn> {
                 "在崩溃-停止模型中，五个进程里有三个不再恢复，于是无法做出决定。",
             ),
             scenario(&[("crashes", "stop")], "1:crash.2;2:crash.3;3:crash.4", 60),
-            Status::Impossible,
+            VerdictStatus::Impossible,
         ),
         one(
             "waiting",
@@ -149,20 +166,20 @@ fn stuck() -> Vec<BuiltIn> {
                 "五个进程中有三个崩溃但可能恢复：在那之前一切都在等待。",
             ),
             scenario(&[], "1:crash.2;2:crash.3;3:crash.4", 60),
-            Status::Pending,
+            VerdictStatus::Pending,
         ),
     ]
 }
 
 /// Returns a counterexample for each seeded bug. The schedule is asynchronous and every step is an
 /// intervention, taken from a search ([`crate::explore`]) or from the paper's argument.
-fn broken() -> Vec<BuiltIn> {
-    let one = |name, title, about, more: &[(&str, &str)], acts: &str| {
+fn seeded_bugs() -> Vec<BuiltInScenario> {
+    let one = |name, title, about, more: &[(&str, &str)], interventions: &str| {
         let bug = [("n", "3"), ("schedule", "async"), ("learn", "off"), ("bug", name)];
         let set = [&bug[..], more].concat();
-        let at = acts.split(';').count() as u32;
-        let expect = expect(Status::Violated, Status::Pending);
-        BuiltIn::new(name, title, about, BROKEN, scenario(&set, acts, at), expect)
+        let at = interventions.split(';').count() as u32;
+        let expect = expect(VerdictStatus::Violated, VerdictStatus::Pending);
+        BuiltInScenario::new(name, title, about, BROKEN, scenario(&set, interventions, at), expect)
     };
     vec![
         one(

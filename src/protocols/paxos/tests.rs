@@ -1,10 +1,10 @@
 //! Unit tests for each rule of Paxos, and for the paper's example ballots.
 
 use super::Paxos;
-use super::ballots::{Breach, Held, check, priests};
+use super::ballots::{BallotRecord, BallotViolation, check, priests};
 use super::messages::{Disk, Input, Message, Reason, Vote};
-use super::process::{Attempt, Priest};
-use bivalent_engine::check::{Ballot, Notice, Value};
+use super::process::{PaxosProcess, ProposerState};
+use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Context, Effect, Effects, Process, ProcessId, ProcessSet};
 
@@ -18,8 +18,8 @@ fn ballot(round: u32, leader: u32) -> Ballot {
     Ballot { round, leader: ProcessId(leader) }
 }
 
-fn priest(bug: &str) -> Priest {
-    let mut scenario = Paxos.plain();
+fn paxos_process(bug: &str) -> PaxosProcess {
+    let mut scenario = Paxos.default_scenario();
     for (name, value) in [("n", "3"), ("proposers", "0"), ("bug", bug)] {
         scenario.set(name, value).expect("these can be set");
     }
@@ -27,13 +27,13 @@ fn priest(bug: &str) -> Priest {
 }
 
 /// Delivers a message to a process and returns its effects.
-fn receive(process: &mut Priest, from: u32, message: Message) -> Vec<Effect<Priest>> {
+fn receive(process: &mut PaxosProcess, from: u32, message: Message) -> Vec<Effect<PaxosProcess>> {
     let mut fx = Effects::default();
     process.receive(cx(), ProcessId(from), &message, &mut fx);
     fx.list().to_vec()
 }
 
-fn sends(effects: &[Effect<Priest>]) -> Vec<Message> {
+fn sends(effects: &[Effect<PaxosProcess>]) -> Vec<Message> {
     let sent = effects.iter().filter_map(|effect| match effect {
         Effect::Send { message, .. } => Some(*message),
         _ => None,
@@ -41,14 +41,14 @@ fn sends(effects: &[Effect<Priest>]) -> Vec<Message> {
     sent.collect()
 }
 
-fn ignored(effects: &[Effect<Priest>]) -> Option<Reason> {
+fn ignored(effects: &[Effect<PaxosProcess>]) -> Option<Reason> {
     effects.iter().find_map(|effect| match effect {
         Effect::Ignored(reason) => Some(*reason),
         _ => None,
     })
 }
 
-fn last_written(effects: &[Effect<Priest>]) -> Option<Disk> {
+fn last_written(effects: &[Effect<PaxosProcess>]) -> Option<Disk> {
     effects.iter().rev().find_map(|effect| match effect {
         Effect::Persist(disk) => Some(*disk),
         _ => None,
@@ -56,13 +56,13 @@ fn last_written(effects: &[Effect<Priest>]) -> Option<Disk> {
 }
 
 #[test]
-fn an_acceptor_promises_only_higher_ballots() {
-    let mut p = priest("none");
+fn acceptor_promises_only_higher_ballots() {
+    let mut p = paxos_process("none");
     let promised = receive(&mut p, 1, Message::Prepare(ballot(2, 1)));
     assert_eq!(sends(&promised), [Message::Promise(ballot(2, 1), None)]);
     for lower in [ballot(1, 2), ballot(2, 0), ballot(2, 1)] {
         let effects = receive(&mut p, 1, Message::Prepare(lower));
-        assert_eq!(ignored(&effects), Some(Reason::Promised(ballot(2, 1))), "{lower}");
+        assert_eq!(ignored(&effects), Some(Reason::AlreadyPromised(ballot(2, 1))), "{lower}");
         assert!(sends(&effects).is_empty());
     }
     let higher = receive(&mut p, 2, Message::Prepare(ballot(2, 2)));
@@ -70,11 +70,11 @@ fn an_acceptor_promises_only_higher_ballots() {
 }
 
 #[test]
-fn an_acceptor_votes_unless_it_promised_a_higher_ballot_and_then_takes_part_in_none_below() {
-    let mut p = priest("none");
+fn acceptor_vote_respects_and_raises_its_promise() {
+    let mut p = paxos_process("none");
     receive(&mut p, 1, Message::Prepare(ballot(2, 1)));
     let below = receive(&mut p, 1, Message::Accept(ballot(1, 1), Value(7)));
-    assert_eq!(ignored(&below), Some(Reason::Promised(ballot(2, 1))));
+    assert_eq!(ignored(&below), Some(Reason::AlreadyPromised(ballot(2, 1))));
     let above = receive(&mut p, 2, Message::Accept(ballot(3, 2), Value(7)));
     assert_eq!(
         sends(&above),
@@ -82,15 +82,19 @@ fn an_acceptor_votes_unless_it_promised_a_higher_ballot_and_then_takes_part_in_n
         "it was not asked before"
     );
     let between = receive(&mut p, 0, Message::Prepare(ballot(3, 0)));
-    assert_eq!(ignored(&between), Some(Reason::Promised(ballot(3, 2))), "its vote is a promise");
-    let told = receive(&mut p, 2, Message::Prepare(ballot(4, 2)));
+    assert_eq!(
+        ignored(&between),
+        Some(Reason::AlreadyPromised(ballot(3, 2))),
+        "its vote is a promise"
+    );
+    let reply = receive(&mut p, 2, Message::Prepare(ballot(4, 2)));
     let vote = Vote { ballot: ballot(3, 2), value: Value(7) };
-    assert_eq!(sends(&told), [Message::Promise(ballot(4, 2), Some(vote))]);
+    assert_eq!(sends(&reply), [Message::Promise(ballot(4, 2), Some(vote))]);
 }
 
 #[test]
-fn a_strict_acceptor_votes_only_in_the_ballot_it_promised_last() {
-    let mut scenario = Paxos.plain();
+fn strict_acceptor_votes_only_in_its_promised_ballot() {
+    let mut scenario = Paxos.default_scenario();
     for (name, value) in [("proposers", "0"), ("acceptor", "strict")] {
         scenario.set(name, value).expect("these can be set");
     }
@@ -103,15 +107,15 @@ fn a_strict_acceptor_votes_only_in_the_ballot_it_promised_last() {
 }
 
 #[test]
-fn what_an_answer_rests_on_is_written_before_it_is_sent() {
-    let order = |effects: &[Effect<Priest>]| {
-        let place = |wanted: fn(&Effect<Priest>) -> bool| effects.iter().position(wanted);
-        let written = place(|e| matches!(e, Effect::Persist(_)));
-        let sent = place(|e| matches!(e, Effect::Send { .. }));
+fn acceptor_persists_before_replying() {
+    let order = |effects: &[Effect<PaxosProcess>]| {
+        let position = |wanted: fn(&Effect<PaxosProcess>) -> bool| effects.iter().position(wanted);
+        let written = position(|e| matches!(e, Effect::Persist(_)));
+        let sent = position(|e| matches!(e, Effect::Send { .. }));
         written.expect("it is written") < sent.expect("it is sent")
     };
     for (bug, first) in [("none", true), ("late-persist", false)] {
-        let mut p = priest(bug);
+        let mut p = paxos_process(bug);
         let promised = receive(&mut p, 1, Message::Prepare(ballot(2, 1)));
         assert_eq!(order(&promised), first, "{bug}: promise");
         assert_eq!(last_written(&promised).and_then(|d| d.promised), Some(ballot(2, 1)));
@@ -121,10 +125,10 @@ fn what_an_answer_rests_on_is_written_before_it_is_sent() {
 }
 
 #[test]
-fn a_proposer_is_bound_by_the_latest_vote_of_its_majority() {
+fn proposer_adopts_the_highest_reported_vote() {
     let vote = |round, value| Some(Vote { ballot: ballot(round, 1), value: Value(value) });
     for (bug, chosen) in [("none", Value(5)), ("wrong-pick", Value(4))] {
-        let mut p = priest(bug);
+        let mut p = paxos_process(bug);
         receive(&mut p, 1, Message::Prepare(ballot(6, 1)));
         let mut fx = Effects::default();
         p.input(cx(), &Input::Propose(Value(1)), &mut fx);
@@ -137,30 +141,30 @@ fn a_proposer_is_bound_by_the_latest_vote_of_its_majority() {
 }
 
 #[test]
-fn a_ballot_succeeds_by_votes_of_a_majority_and_nothing_else() {
-    let mut p = priest("none");
+fn ballot_needs_a_majority_of_distinct_current_votes() {
+    let mut p = paxos_process("none");
     let mut fx = Effects::default();
     p.input(cx(), &Input::Propose(Value(1)), &mut fx);
     let mine = ballot(1, 0);
     receive(&mut p, 1, Message::Promise(mine, None));
     let again = receive(&mut p, 1, Message::Promise(mine, None));
-    assert_eq!(ignored(&again), Some(Reason::Counted));
+    assert_eq!(ignored(&again), Some(Reason::AlreadyCounted));
     receive(&mut p, 2, Message::Promise(mine, None));
     let stale = receive(&mut p, 1, Message::Accepted(ballot(0, 0), Value(1)));
     assert_eq!(ignored(&stale), Some(Reason::Stale(ballot(0, 0))));
     receive(&mut p, 1, Message::Accepted(mine, Value(1)));
     let twice = receive(&mut p, 1, Message::Accepted(mine, Value(1)));
-    assert_eq!(ignored(&twice), Some(Reason::Counted));
+    assert_eq!(ignored(&twice), Some(Reason::AlreadyCounted));
     let decided = receive(&mut p, 2, Message::Accepted(mine, Value(1)));
     let voters: ProcessSet = [ProcessId(1), ProcessId(2)].into_iter().collect();
-    let notice = Notice::Decided { value: Value(1), ballot: mine, voters };
+    let notice = ConsensusEvent::Decided { value: Value(1), ballot: mine, voters };
     assert!(decided.contains(&Effect::Output(notice)));
-    assert_eq!(p.attempt, Attempt::Idle);
+    assert_eq!(p.proposer, ProposerState::Idle);
 }
 
 /// Figure 1 of *The Part-Time Parliament*, with the five priests A, B, Γ, Δ, E as A to E.
-fn figure_1() -> Vec<Held> {
-    let held = |number, value: u32, quorum, voted| Held {
+fn figure_1() -> Vec<BallotRecord> {
+    let record = |number, value: u32, quorum, voted| BallotRecord {
         number,
         value: Value(value),
         quorum: priests(quorum),
@@ -168,11 +172,11 @@ fn figure_1() -> Vec<Held> {
     };
     let (a, b) = (1, 2);
     vec![
-        held(2, a, "ABCD", "D"),
-        held(5, b, "ABCE", "C"),
-        held(14, a, "BDE", "BE"),
-        held(27, b, "ACD", "ACD"),
-        held(29, b, "BCD", "B"),
+        record(2, a, "ABCD", "D"),
+        record(5, b, "ABCE", "C"),
+        record(14, a, "BDE", "BE"),
+        record(27, b, "ACD", "ACD"),
+        record(29, b, "BCD", "B"),
     ]
 }
 
@@ -186,15 +190,18 @@ fn figure_1_of_the_paper_meets_the_three_conditions() {
 }
 
 #[test]
-fn each_condition_is_noticed_when_figure_1_is_spoiled() {
-    let spoiled = |spoil: fn(&mut Vec<Held>)| {
+fn check_detects_each_violated_condition() {
+    let spoiled = |spoil: fn(&mut Vec<BallotRecord>)| {
         let mut ballots = figure_1();
         spoil(&mut ballots);
         check(&ballots)
     };
-    assert_eq!(spoiled(|b| b[1].number = 2), Err(Breach::Number(2)));
-    assert_eq!(spoiled(|b| b[4].quorum = priests("BE")), Err(Breach::Quorums(27, 29)));
-    assert_eq!(spoiled(|b| b[2].value = Value(2)), Err(Breach::Value(14, 2)));
-    assert_eq!(spoiled(|b| b[3].value = Value(1)), Err(Breach::Value(27, 5)));
-    assert_eq!(spoiled(|b| b[4].value = Value(1)), Err(Breach::Value(29, 27)));
+    assert_eq!(spoiled(|b| b[1].number = 2), Err(BallotViolation::DuplicateNumber(2)));
+    assert_eq!(
+        spoiled(|b| b[4].quorum = priests("BE")),
+        Err(BallotViolation::DisjointQuorums(27, 29))
+    );
+    assert_eq!(spoiled(|b| b[2].value = Value(2)), Err(BallotViolation::WrongValue(14, 2)));
+    assert_eq!(spoiled(|b| b[3].value = Value(1)), Err(BallotViolation::WrongValue(27, 5)));
+    assert_eq!(spoiled(|b| b[4].value = Value(1)), Err(BallotViolation::WrongValue(29, 27)));
 }

@@ -1,36 +1,38 @@
 //! PBFT checkpoints, garbage collection, state transfer and retransmission.
 
 use super::digest::Digest;
-use super::memory::State;
-use super::messages::{Checkpoint, Lack, Message, Output, Progress, Reason, SignedRequest};
-use super::replica::{Step, log_signed};
-use bivalent_engine::check::{Deed, Sequence};
+use super::messages::{
+    Checkpoint, FetchTarget, Message, Output, Reason, ReplicaStatus, SignedRequest,
+};
+use super::replica::{ReplicaStep, log_signed};
+use super::state::ServiceState;
+use bivalent_engine::check::{ReplicationEvent, SequenceNumber};
 use bivalent_engine::sim::{ProcessId, Signed};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// The maximum number of sequence numbers for which CHECKPOINT messages are stored.
-const MOST_VOTES: usize = 32;
+const MAX_PENDING_CHECKPOINTS: usize = 32;
 
-impl Step<'_> {
+impl ReplicaStep<'_> {
     /// Takes a checkpoint and multicasts CHECKPOINT(n, d, i). Called every K sequence numbers.
-    pub fn take_checkpoint(&mut self, place: Sequence) {
-        let state = Arc::clone(&self.memory.state);
+    pub fn take_checkpoint(&mut self, sequence: SequenceNumber) {
+        let state = Arc::clone(&self.state.service);
         let digest = Digest::of_state(&state);
-        self.edit().checkpoints.insert(place, (digest, state));
-        let vote = self.cx.sign(Checkpoint { place, digest });
+        self.state_mut().checkpoints.insert(sequence, (digest, state));
+        let vote = self.cx.sign(Checkpoint { sequence, digest });
         self.send_to_others(&Message::Checkpoint(vote));
         self.count_checkpoint(vote);
     }
 
     /// Handles CHECKPOINT. 2f+1 matching ones make the checkpoint stable.
     pub fn on_checkpoint(&mut self, vote: Signed<Checkpoint>) {
-        let votes = self.memory.votes.get(&vote.place);
+        let votes = self.state.checkpoint_votes.get(&vote.sequence);
         let is_known = votes.is_some_and(|all| all.iter().any(|known| known.by() == vote.by()));
-        let reason = match vote.place {
-            place if place <= self.memory.low => Some(Reason::Known),
-            _ if is_known => Some(Reason::Counted),
-            _ if !self.rules.is_replica(vote.by()) || vote.by() == self.cx.me => {
+        let reason = match vote.sequence {
+            sequence if sequence <= self.state.low_water_mark => Some(Reason::AlreadyKnown),
+            _ if is_known => Some(Reason::AlreadyCounted),
+            _ if !self.config.is_replica(vote.by()) || vote.by() == self.cx.me => {
                 Some(Reason::WrongRole)
             }
             _ => None,
@@ -42,111 +44,113 @@ impl Step<'_> {
     }
 
     fn count_checkpoint(&mut self, vote: Signed<Checkpoint>) {
-        let memory = self.edit();
-        log_signed(memory.votes.entry(vote.place).or_default(), vote);
-        if memory.votes.len() > MOST_VOTES {
-            memory.votes.pop_last();
+        let replica = self.state_mut();
+        log_signed(replica.checkpoint_votes.entry(vote.sequence).or_default(), vote);
+        if replica.checkpoint_votes.len() > MAX_PENDING_CHECKPOINTS {
+            replica.checkpoint_votes.pop_last();
         }
-        let Some((digest, _)) = self.memory.checkpoints.get(&vote.place) else { return };
-        let own = Checkpoint { place: vote.place, digest: *digest };
-        let votes = self.memory.votes.get(&vote.place).into_iter().flatten();
+        let Some((digest, _)) = self.state.checkpoints.get(&vote.sequence) else { return };
+        let own = Checkpoint { sequence: vote.sequence, digest: *digest };
+        let votes = self.state.checkpoint_votes.get(&vote.sequence).into_iter().flatten();
         let proof: Vec<Signed<Checkpoint>> = votes.filter(|vote| ***vote == own).copied().collect();
-        if proof.len() as u32 >= self.rules.quorum {
-            self.stabilise(vote.place, proof);
+        if proof.len() as u32 >= self.config.quorum {
+            self.stabilise(vote.sequence, proof);
         }
     }
 
     /// Makes a checkpoint stable: discards the log up to it and advances the water marks.
-    pub fn stabilise(&mut self, place: Sequence, proof: Vec<Signed<Checkpoint>>) {
-        let memory = self.edit();
-        memory.low = place;
-        memory.proof = proof;
-        memory.log = memory.log.split_off(&(place + 1));
-        memory.votes = memory.votes.split_off(&(place + 1));
-        memory.checkpoints = memory.checkpoints.split_off(&place);
-        memory.target = memory.target.filter(|target| target.place > place);
-        memory.assigned = memory.assigned.max(place);
-        let mut needed: BTreeSet<Digest> = memory.waiting.iter().map(|(_, d)| *d).collect();
-        for entry in memory.log.values() {
-            needed.extend(entry.proposal.iter().map(|vote| vote.digest));
+    pub fn stabilise(&mut self, sequence: SequenceNumber, proof: Vec<Signed<Checkpoint>>) {
+        let replica = self.state_mut();
+        replica.low_water_mark = sequence;
+        replica.proof = proof;
+        replica.log = replica.log.split_off(&(sequence + 1));
+        replica.checkpoint_votes = replica.checkpoint_votes.split_off(&(sequence + 1));
+        replica.checkpoints = replica.checkpoints.split_off(&sequence);
+        replica.fetch_target = replica.fetch_target.filter(|target| target.sequence > sequence);
+        replica.last_assigned = replica.last_assigned.max(sequence);
+        let mut needed: BTreeSet<Digest> = replica.waiting.iter().map(|(_, d)| *d).collect();
+        for entry in replica.log.values() {
+            needed.extend(entry.pre_prepare.iter().map(|vote| vote.digest));
             needed.extend(entry.prepared.iter().map(|prepared| prepared.digest));
             needed.extend(entry.committed);
         }
-        memory.bodies.retain(|digest, _| needed.contains(digest));
-        self.tell(Output::Stable(place));
-        self.take_order();
+        replica.bodies.retain(|digest, _| needed.contains(digest));
+        self.output(Output::CheckpointStable(sequence));
+        self.log_new_view_pre_prepares();
         self.propose_waiting();
     }
 
     /// Returns the latest checkpoint ahead of this replica that at least one correct replica is
     /// known to have.
-    pub fn certified(&self) -> Option<Checkpoint> {
-        let memory = &self.memory;
-        let mut later = memory.votes.range(memory.executed + 1..).rev();
+    pub fn latest_certified_checkpoint(&self) -> Option<Checkpoint> {
+        let replica = &self.state;
+        let mut later = replica.checkpoint_votes.range(replica.last_executed + 1..).rev();
         let found = later.find_map(|(_, votes)| {
             let vouched = |vote: &&Signed<Checkpoint>| {
                 let same = votes.iter().filter(|other| ***other == ***vote).count();
-                same as u32 >= self.rules.weak()
+                same as u32 >= self.config.weak_quorum()
             };
             votes.iter().find(vouched).map(|vote| **vote)
         });
-        let target = memory.target.filter(|target| target.place > memory.executed);
-        found.into_iter().chain(target).max_by_key(|checkpoint| checkpoint.place)
+        let target = replica.fetch_target.filter(|target| target.sequence > replica.last_executed);
+        found.into_iter().chain(target).max_by_key(|checkpoint| checkpoint.sequence)
     }
 
-    pub fn fetch_state(&mut self, place: Sequence) {
-        let fetch = self.cx.sign(Lack::State(place));
+    pub fn fetch_state(&mut self, sequence: SequenceNumber) {
+        let fetch = self.cx.sign(FetchTarget::State(sequence));
         self.send_to_others(&Message::Fetch(fetch));
     }
 
     /// Requests the missing bodies of the requests that this replica knows only by digest.
     pub fn fetch_bodies(&mut self) {
-        let memory = &self.memory;
-        let proposed = memory.log.values().filter(|entry| entry.owes).map(|entry| entry.proposal);
-        let committed = memory.log.values().filter_map(|entry| entry.committed);
+        let replica = &self.state;
+        let proposed =
+            replica.log.values().filter(|entry| entry.awaits_body).map(|entry| entry.pre_prepare);
+        let committed = replica.log.values().filter_map(|entry| entry.committed);
         let all = proposed.flatten().map(|vote| vote.digest).chain(committed);
-        let lacking: BTreeSet<Digest> = all.filter(|digest| !memory.knows(*digest)).collect();
-        for digest in lacking {
-            let fetch = self.cx.sign(Lack::Request(digest));
+        let missing: BTreeSet<Digest> = all.filter(|digest| !replica.knows(*digest)).collect();
+        for digest in missing {
+            let fetch = self.cx.sign(FetchTarget::Request(digest));
             self.send_to_others(&Message::Fetch(fetch));
         }
     }
 
     /// Replies to a `Fetch` with the request or state, if this replica has it.
-    pub fn on_fetch(&mut self, lack: Signed<Lack>) {
-        let memory = &self.memory;
-        let found = match *lack {
-            Lack::Request(digest) => memory.bodies.get(&digest).cloned().map(Message::Body),
-            Lack::State(place) => {
-                let held = memory.checkpoints.get(&place);
-                held.map(|(_, state)| Message::State(place, Arc::clone(state)))
+    pub fn on_fetch(&mut self, missing: Signed<FetchTarget>) {
+        let replica = &self.state;
+        let found = match *missing {
+            FetchTarget::Request(digest) => replica.bodies.get(&digest).cloned().map(Message::Body),
+            FetchTarget::State(sequence) => {
+                let held = replica.checkpoints.get(&sequence);
+                held.map(|(_, state)| Message::State(sequence, Arc::clone(state)))
             }
         };
         match found {
-            Some(message) => self.fx.send(lack.by(), message),
-            None => self.fx.ignored(Reason::HaveNot),
+            Some(message) => self.fx.send(missing.by(), message),
+            None => self.fx.ignored(Reason::NotAvailable),
         }
     }
 
     /// Handles a fetched request, and resumes the log entries that were waiting for it.
     pub fn on_body(&mut self, request: &SignedRequest) {
         let digest = Digest::of_request(request);
-        let memory = &self.memory;
-        let is_lacking = memory.log.values().any(|entry| {
-            let proposed = entry.proposal.map(|vote| vote.digest);
+        let replica = &self.state;
+        let is_lacking = replica.log.values().any(|entry| {
+            let proposed = entry.pre_prepare.map(|vote| vote.digest);
             proposed == Some(digest) || entry.committed == Some(digest)
         });
-        if memory.knows(digest) || !is_lacking {
-            return self.fx.ignored(Reason::Known);
+        if replica.knows(digest) || !is_lacking {
+            return self.fx.ignored(Reason::AlreadyKnown);
         }
-        self.edit().bodies.insert(digest, Arc::clone(request));
-        let owing = self.memory.log.values().filter(|entry| entry.owes);
-        let owing: Vec<_> =
-            owing.filter_map(|entry| entry.proposal.filter(|vote| vote.digest == digest)).collect();
+        self.state_mut().bodies.insert(digest, Arc::clone(request));
+        let owing = self.state.log.values().filter(|entry| entry.awaits_body);
+        let owing: Vec<_> = owing
+            .filter_map(|entry| entry.pre_prepare.filter(|vote| vote.digest == digest))
+            .collect();
         for proposal in owing {
             if self.is_primary() {
-                self.edit().entry(proposal.place).owes = false;
-                self.check_prepared(proposal.place);
+                self.state_mut().entry_mut(proposal.sequence).awaits_body = false;
+                self.check_prepared(proposal.sequence);
             } else {
                 self.prepare(proposal);
             }
@@ -155,25 +159,26 @@ impl Step<'_> {
     }
 
     /// Handles a fetched state. It is installed only if f+1 replicas vouch for its digest.
-    pub fn on_state(&mut self, place: Sequence, state: &Arc<State>) {
-        if place <= self.memory.executed {
-            return self.fx.ignored(Reason::Known);
+    pub fn on_state(&mut self, sequence: SequenceNumber, state: &Arc<ServiceState>) {
+        if sequence <= self.state.last_executed {
+            return self.fx.ignored(Reason::AlreadyKnown);
         }
         let digest = Digest::of_state(state);
-        let vote = Checkpoint { place, digest };
-        let votes = self.memory.votes.get(&place).into_iter().flatten();
-        let vouched = votes.filter(|known| ***known == vote).count() as u32 >= self.rules.weak();
-        if !vouched && self.memory.target != Some(vote) {
+        let vote = Checkpoint { sequence, digest };
+        let votes = self.state.checkpoint_votes.get(&sequence).into_iter().flatten();
+        let vouched =
+            votes.filter(|known| ***known == vote).count() as u32 >= self.config.weak_quorum();
+        if !vouched && self.state.fetch_target != Some(vote) {
             return self.fx.ignored(Reason::WrongDigest);
         }
-        let memory = self.edit();
-        memory.state = Arc::clone(state);
-        memory.executed = place;
-        memory.ahead = None;
-        memory.asked = 0;
-        memory.target = memory.target.filter(|target| target.place > place);
-        memory.checkpoints.insert(place, (digest, Arc::clone(state)));
-        self.deed(Deed::Restored { place });
+        let replica = self.state_mut();
+        replica.service = Arc::clone(state);
+        replica.last_executed = sequence;
+        replica.tentative = None;
+        replica.status_attempts = 0;
+        replica.fetch_target = replica.fetch_target.filter(|target| target.sequence > sequence);
+        replica.checkpoints.insert(sequence, (digest, Arc::clone(state)));
+        self.emit_event(ReplicationEvent::Restored { sequence });
         self.forget_executed();
         let vote = self.cx.sign(vote);
         self.send_to_others(&Message::Checkpoint(vote));
@@ -183,59 +188,60 @@ impl Step<'_> {
 
     /// Handles the status timer: multicasts this replica's status and fetches whatever it knows to
     /// be missing.
-    pub fn ask(&mut self) {
-        let memory = &self.memory;
-        let (view, stable, executed) = (memory.view, memory.low, memory.executed);
-        let status = self.cx.sign(Progress { view, stable, executed });
-        self.send_to_others(&Message::Status(status));
-        if !self.memory.active
-            && let Some(change) = self.memory.changes.get(&self.cx.me).cloned()
+    pub fn on_status_timer(&mut self) {
+        let replica = &self.state;
+        let (view, stable, executed) =
+            (replica.view, replica.low_water_mark, replica.last_executed);
+        let status = self.cx.sign(ReplicaStatus { view, stable, executed });
+        self.send_to_others(&Message::ProcessStatus(status));
+        if !self.state.active
+            && let Some(change) = self.state.view_changes.get(&self.cx.me).cloned()
         {
             self.send_to_others(&Message::ViewChange(change));
         }
-        if let Some(checkpoint) = self.certified() {
-            self.fetch_state(checkpoint.place);
+        if let Some(checkpoint) = self.latest_certified_checkpoint() {
+            self.fetch_state(checkpoint.sequence);
         }
         self.fetch_bodies();
-        let memory = self.edit();
-        memory.asked += 1;
-        memory.restless = true;
-        self.ask_later();
+        let replica = self.state_mut();
+        replica.status_attempts += 1;
+        replica.is_status_timer_set = true;
+        self.schedule_status();
     }
 
     /// Retransmits the messages that the sender of a status seems to be missing.
-    pub fn on_status(&mut self, status: Signed<Progress>) {
+    pub fn on_status(&mut self, status: Signed<ReplicaStatus>) {
         let from = status.by();
-        if !self.rules.is_replica(from) || from == self.cx.me {
+        if !self.config.is_replica(from) || from == self.cx.me {
             return self.fx.ignored(Reason::WrongRole);
         }
-        let memory = Arc::clone(self.memory);
-        for (&place, &(digest, _)) in memory.checkpoints.range(status.stable + 1..) {
-            let vote = self.cx.sign(Checkpoint { place, digest });
+        let replica = Arc::clone(self.state);
+        for (&sequence, &(digest, _)) in replica.checkpoints.range(status.stable + 1..) {
+            let vote = self.cx.sign(Checkpoint { sequence, digest });
             self.fx.send(from, Message::Checkpoint(vote));
         }
-        if !memory.active {
-            let own = memory.changes.get(&self.cx.me).cloned();
+        if !replica.active {
+            let own = replica.view_changes.get(&self.cx.me).cloned();
             if let Some(change) = own.filter(|change| change.view >= status.view) {
                 self.fx.send(from, Message::ViewChange(change));
             }
-        } else if status.view < memory.view {
-            if let Some(new_view) = memory.new_view.clone() {
+        } else if status.view < replica.view {
+            if let Some(new_view) = replica.new_view.clone() {
                 self.fx.send(from, Message::NewView(new_view));
             }
-        } else if status.view == memory.view {
+        } else if status.view == replica.view {
             self.send_votes_again(from, status.executed);
         }
     }
 
     /// Retransmits this replica's messages of the current view for sequence numbers after
     /// `executed`.
-    fn send_votes_again(&mut self, to: ProcessId, executed: Sequence) {
-        let (memory, me) = (Arc::clone(self.memory), self.cx.me);
-        for entry in memory.log.range(executed + 1..).map(|(_, entry)| entry) {
-            let Some(proposal) = entry.proposal else { continue };
+    fn send_votes_again(&mut self, to: ProcessId, executed: SequenceNumber) {
+        let (replica, me) = (Arc::clone(self.state), self.cx.me);
+        for entry in replica.log.range(executed + 1..).map(|(_, entry)| entry) {
+            let Some(proposal) = entry.pre_prepare else { continue };
             if proposal.by() == me {
-                let body = memory.bodies.get(&proposal.digest).cloned();
+                let body = replica.bodies.get(&proposal.digest).cloned();
                 self.fx.send(to, Message::PrePrepare(proposal, body));
             }
             let own = entry.prepares.iter().chain(&entry.commits).filter(|vote| vote.by() == me);

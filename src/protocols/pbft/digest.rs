@@ -1,8 +1,8 @@
 //! Message digests: SHA-256, truncated to 128 bits.
 
-use super::memory::State;
 use super::messages::Request;
-use bivalent_engine::check::Operation;
+use super::state::ServiceState;
+use bivalent_engine::check::KeyValueOperation;
 use bivalent_engine::sim::{ProcessId, Signed};
 use sha2::{Digest as _, Sha256};
 use std::fmt;
@@ -26,21 +26,21 @@ impl Digest {
     /// It excludes the designated replier, so it does not change on retransmission.
     pub fn of_request(request: &Signed<Request>) -> Self {
         let (kind, key, value) = match request.operation {
-            Operation::Put(key, value) => (0, key, value),
-            Operation::Add(key, value) => (1, key, value),
-            Operation::Get(key) => (2, key, 0),
+            KeyValueOperation::Put(key, value) => (0, key, value),
+            KeyValueOperation::Add(key, value) => (1, key, value),
+            KeyValueOperation::Get(key) => (2, key, 0),
         };
         let mut bytes = [0; 15];
         bytes[0..4].copy_from_slice(&request.by().0.to_le_bytes());
         bytes[4..8].copy_from_slice(&request.timestamp.to_le_bytes());
         bytes[8..10].copy_from_slice(&[kind, key.0]);
         bytes[10..14].copy_from_slice(&value.to_le_bytes());
-        bytes[14] = u8::from(request.read);
+        bytes[14] = u8::from(request.read_only);
         Self::of(&bytes)
     }
 
     /// Returns the digest of a service state: the store and the last reply to each client.
-    pub fn of_state(state: &State) -> Self {
+    pub fn of_state(state: &ServiceState) -> Self {
         let mut bytes = Vec::with_capacity(12 + 8 * state.replies.len());
         state.store.0.iter().for_each(|value| bytes.extend(value.to_le_bytes()));
         for reply in &state.replies {
@@ -56,12 +56,12 @@ impl Digest {
     }
 
     /// Returns a fabricated digest that matches no request or state.
-    pub fn made_up(by: ProcessId, number: u32) -> Self {
+    pub fn fabricated(by: ProcessId, number: u32) -> Self {
         Self::of(format!("{by} made up {number}").as_bytes())
     }
 
     /// Returns the first 64 bits, for equality checks.
-    pub fn word(self) -> u64 {
+    pub fn prefix_u64(self) -> u64 {
         let [a, b, c, d, e, f, g, h, ..] = self.0;
         u64::from_le_bytes([a, b, c, d, e, f, g, h])
     }

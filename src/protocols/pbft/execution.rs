@@ -1,78 +1,85 @@
 //! Executes requests in sequence number order, finally or tentatively, and replies to clients.
 
 use super::digest::Digest;
-use super::memory::{Ahead, LastReply, State};
-use super::messages::{Message, Outcome, Output, Reply, SignedRequest};
-use super::replica::Step;
-use bivalent_engine::check::{Deed, RequestId, Sequence};
+use super::messages::{Message, Output, Reply, ReplyResult, SignedRequest};
+use super::replica::ReplicaStep;
+use super::state::{LastReply, ServiceState, TentativeState};
+use bivalent_engine::check::{ReplicationEvent, RequestId, SequenceNumber};
 use bivalent_engine::sim::ProcessId;
 use std::sync::Arc;
 
-impl Step<'_> {
+impl ReplicaStep<'_> {
     /// Executes the committed requests in sequence number order.
     pub fn execute(&mut self) {
         loop {
-            let place = self.memory.executed + 1;
-            let Some(digest) = self.memory.log.get(&place).and_then(|entry| entry.committed) else {
+            let sequence = self.state.last_executed + 1;
+            let Some(digest) = self.state.log.get(&sequence).and_then(|entry| entry.committed)
+            else {
                 break;
             };
-            if !self.memory.knows(digest) {
+            if !self.state.knows(digest) {
                 break;
             }
-            self.execute_for_good(place, digest);
+            self.execute_committed(sequence, digest);
         }
-        if self.rules.tentative {
+        if self.config.tentative {
             self.execute_tentatively();
         }
     }
 
-    fn execute_for_good(&mut self, place: Sequence, digest: Digest) {
-        let request = self.memory.bodies.get(&digest).cloned();
-        let before = Arc::clone(&self.memory.state);
-        let ahead = self.memory.ahead.as_ref();
-        let ahead = ahead.filter(|ahead| ahead.digest == digest).map(|ahead| ahead.state.clone());
-        let is_answered = ahead.is_some();
-        let after = ahead.unwrap_or_else(|| self.after(&before, request.as_ref()));
-        let state = Digest::of_state(&after).word();
-        if self.memory.ahead.is_some() && !is_answered {
-            self.tell(Output::Undone(place));
+    fn execute_committed(&mut self, sequence: SequenceNumber, digest: Digest) {
+        let request = self.state.bodies.get(&digest).cloned();
+        let before = Arc::clone(&self.state.service);
+        let tentative = self.state.tentative.as_ref();
+        let tentative = tentative
+            .filter(|tentative| tentative.digest == digest)
+            .map(|tentative| tentative.state.clone());
+        let is_answered = tentative.is_some();
+        let after = tentative.unwrap_or_else(|| self.state_after(&before, request.as_ref()));
+        let state = Digest::of_state(&after).prefix_u64();
+        if self.state.tentative.is_some() && !is_answered {
+            self.output(Output::RolledBack(sequence));
         }
-        let memory = self.edit();
-        memory.state = after;
-        memory.executed = place;
-        memory.ahead = None;
-        (memory.attempts, memory.asked) = (0, 0);
-        if self.rules.rests_after_any_request() {
-            self.edit().watched = None;
+        let replica = self.state_mut();
+        replica.service = after;
+        replica.last_executed = sequence;
+        replica.tentative = None;
+        (replica.view_change_attempts, replica.status_attempts) = (0, 0);
+        if self.config.resets_timer_on_any_execution() {
+            self.state_mut().timed_request = None;
         }
         let id = request.as_ref().map(|r| RequestId { client: r.by(), timestamp: r.timestamp });
         let is_new =
             id.is_some_and(|id| self.last_reply(&before, id.client).timestamp < id.timestamp);
-        let done = request.as_ref().filter(|_| is_new).map(|request| request.operation);
-        self.deed(Deed::Executed { place, request: id, done, state });
+        let operation = request.as_ref().filter(|_| is_new).map(|request| request.operation);
+        self.emit_event(ReplicationEvent::Executed { sequence, request: id, operation, state });
         if let Some(request) = request.filter(|_| !is_answered) {
-            let last = self.last_reply(&self.memory.state, request.by());
+            let last = self.last_reply(&self.state.service, request.by());
             if last.timestamp == request.timestamp {
-                self.answer(&request, last.result, false);
+                self.reply(&request, last.result, false);
             }
         }
         self.forget_executed();
         self.release_reads();
-        if place.is_multiple_of(self.rules.interval) {
-            self.take_checkpoint(place);
+        if sequence.is_multiple_of(self.config.checkpoint_interval) {
+            self.take_checkpoint(sequence);
         }
     }
 
     /// Returns the state after executing a request. It is unchanged if that request, or a later one
     /// from the same client, was already executed.
-    fn after(&self, before: &Arc<State>, request: Option<&SignedRequest>) -> Arc<State> {
+    fn state_after(
+        &self,
+        before: &Arc<ServiceState>,
+        request: Option<&SignedRequest>,
+    ) -> Arc<ServiceState> {
         let mut after = Arc::clone(before);
         let Some(request) = request else { return after };
         if self.last_reply(before, request.by()).timestamp < request.timestamp {
             let state = Arc::make_mut(&mut after);
             let result = state.store.apply(request.operation);
-            let place = (request.by().0 - self.rules.replicas) as usize;
-            if let Some(reply) = state.replies.get_mut(place) {
+            let client_index = (request.by().0 - self.config.replicas) as usize;
+            if let Some(reply) = state.replies.get_mut(client_index) {
                 *reply = LastReply { timestamp: request.timestamp, result };
             }
         }
@@ -82,48 +89,48 @@ impl Step<'_> {
     /// Tentatively executes the request prepared at the next sequence number. All earlier ones have
     /// committed and executed.
     fn execute_tentatively(&mut self) {
-        let place = self.memory.executed + 1;
-        let Some(entry) = self.memory.log.get(&place) else { return };
+        let sequence = self.state.last_executed + 1;
+        let Some(entry) = self.state.log.get(&sequence) else { return };
         let Some(prepared) = entry.prepared.as_ref() else { return };
         let digest = prepared.digest;
-        let is_now = self.memory.active && prepared.view == self.memory.view;
-        if !is_now || self.memory.ahead.is_some() || !self.memory.knows(digest) {
+        let is_now = self.state.active && prepared.view == self.state.view;
+        if !is_now || self.state.tentative.is_some() || !self.state.knows(digest) {
             return;
         }
-        let request = self.memory.bodies.get(&digest).cloned();
-        let state = self.after(&self.memory.state, request.as_ref());
-        self.edit().ahead = Some(Ahead { digest, state });
-        self.tell(Output::Tentative(place));
+        let request = self.state.bodies.get(&digest).cloned();
+        let state = self.state_after(&self.state.service, request.as_ref());
+        self.state_mut().tentative = Some(TentativeState { digest, state });
+        self.output(Output::Tentative(sequence));
         if let Some(request) = request {
             let last = self.reply_of(request.by());
             if last.timestamp == request.timestamp {
-                self.answer(&request, last.result, true);
+                self.reply(&request, last.result, true);
             }
         }
     }
 
     /// Removes executed requests from the waiting queue.
     pub fn forget_executed(&mut self) {
-        let state = Arc::clone(&self.memory.state);
+        let state = Arc::clone(&self.state.service);
         let last = |id: &RequestId| self.last_reply(&state, id.client).timestamp;
-        if self.memory.waiting.iter().any(|(id, _)| id.timestamp <= last(id)) {
-            let replicas = self.rules.replicas;
-            self.edit().waiting.retain(|(id, _)| {
-                let place = (id.client.0 - replicas) as usize;
-                state.replies.get(place).is_some_and(|reply| id.timestamp > reply.timestamp)
+        if self.state.waiting.iter().any(|(id, _)| id.timestamp <= last(id)) {
+            let replicas = self.config.replicas;
+            self.state_mut().waiting.retain(|(id, _)| {
+                let client_index = (id.client.0 - replicas) as usize;
+                state.replies.get(client_index).is_some_and(|reply| id.timestamp > reply.timestamp)
             });
         }
     }
 
     /// Sends REPLY, with the full result or only its digest.
-    pub fn answer(&mut self, request: &SignedRequest, result: u32, tentative: bool) {
-        let only_digest =
-            self.rules.digests && request.full.is_some_and(|replica| replica != self.cx.me);
+    pub fn reply(&mut self, request: &SignedRequest, result: u32, tentative: bool) {
+        let only_digest = self.config.digest_replies
+            && request.designated_replier.is_some_and(|replica| replica != self.cx.me);
         let outcome = match only_digest {
-            true => Outcome::Digest(Digest::of_result(result)),
-            false => Outcome::Full(result),
+            true => ReplyResult::Digest(Digest::of_result(result)),
+            false => ReplyResult::Full(result),
         };
-        let (client, timestamp, view) = (request.by(), request.timestamp, self.memory.view);
+        let (client, timestamp, view) = (request.by(), request.timestamp, self.state.view);
         let reply = self.cx.sign(Reply { view, timestamp, client, outcome, tentative });
         self.fx.send(client, Message::Reply(reply));
     }
@@ -131,43 +138,44 @@ impl Step<'_> {
     /// Handles a read-only request. The reply is delayed until all requests prepared here, in any
     /// view, have executed, because a client may already have seen their results.
     pub fn on_read(&mut self, request: &SignedRequest) {
-        let after = self.memory.log.range(self.memory.executed + 1..);
+        let after = self.state.log.range(self.state.last_executed + 1..);
         let mut prepared = after.filter(|(_, entry)| entry.prepared.is_some());
-        match prepared.next_back().map(|(place, _)| *place) {
-            Some(place) if !self.rules.reads_cheaply() => {
-                self.edit().reads.push((Arc::clone(request), place));
+        match prepared.next_back().map(|(sequence, _)| *sequence) {
+            Some(sequence) if !self.config.reads_cheaply() => {
+                self.state_mut().reads.push((Arc::clone(request), sequence));
             }
             _ => self.read(request),
         }
     }
 
     fn read(&mut self, request: &SignedRequest) {
-        let mut store = self.memory.state.store;
+        let mut store = self.state.service.store;
         let result = store.apply(request.operation);
-        self.answer(request, result, true);
+        self.reply(request, result, true);
     }
 
     fn release_reads(&mut self) {
-        if self.memory.reads.is_empty() {
+        if self.state.reads.is_empty() {
             return;
         }
-        let executed = self.memory.executed;
-        let reads = std::mem::take(&mut self.edit().reads);
-        let (ready, later) = reads.into_iter().partition(|(_, place)| *place <= executed);
-        self.edit().reads = later;
-        let ready: Vec<(SignedRequest, Sequence)> = ready;
+        let executed = self.state.last_executed;
+        let reads = std::mem::take(&mut self.state_mut().reads);
+        let (ready, later) = reads.into_iter().partition(|(_, sequence)| *sequence <= executed);
+        self.state_mut().reads = later;
+        let ready: Vec<(SignedRequest, SequenceNumber)> = ready;
         ready.iter().for_each(|(request, _)| self.read(request));
     }
 
     /// Returns the last reply to a client, including tentative ones.
     pub fn reply_of(&self, client: ProcessId) -> LastReply {
-        let state = self.memory.ahead.as_ref().map_or(&self.memory.state, |ahead| &ahead.state);
+        let state =
+            self.state.tentative.as_ref().map_or(&self.state.service, |tentative| &tentative.state);
         self.last_reply(state, client)
     }
 
     /// Returns the last reply to a client that is recorded in `state`.
-    pub fn last_reply(&self, state: &State, client: ProcessId) -> LastReply {
-        let place = client.0.checked_sub(self.rules.replicas);
-        place.and_then(|place| state.replies.get(place as usize)).copied().unwrap_or_default()
+    pub fn last_reply(&self, state: &ServiceState, client: ProcessId) -> LastReply {
+        let index = client.0.checked_sub(self.config.replicas);
+        index.and_then(|index| state.replies.get(index as usize)).copied().unwrap_or_default()
     }
 }

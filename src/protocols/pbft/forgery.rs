@@ -1,15 +1,15 @@
 //! Manual editing of a Byzantine process's messages. Fields signed by other processes cannot be
 //! changed.
 
+use super::byzantine::corrupt;
 use super::digest::Digest;
-use super::memory::Memory;
 use super::messages::{
-    Checkpoint, Lack, Message, NewView, Outcome, Phase, Prepared, Request, SignedRequest,
-    ViewChange, Vote,
+    Checkpoint, FetchTarget, Message, NewView, Phase, PreparedClaim, ReplyResult, Request,
+    SignedRequest, ViewChange, Vote,
 };
-use super::traitor::corrupt;
-use bivalent_engine::check::{KEYS, Key, Operation};
-use bivalent_engine::sim::{Context, Editable, ProcessId, Signed, Unforgeable};
+use super::state::ReplicaState;
+use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, StoreKey};
+use bivalent_engine::sim::{Context, ForgeError, MessageField, ProcessId, Signed};
 use std::sync::Arc;
 
 /// The signer of a message's signed part.
@@ -21,69 +21,79 @@ fn signer(message: &Message) -> Option<ProcessId> {
         Message::Checkpoint(vote) => vote.by(),
         Message::ViewChange(change) => change.by(),
         Message::NewView(new_view) => new_view.by(),
-        Message::Status(status) => status.by(),
-        Message::Fetch(lack) => lack.by(),
+        Message::ProcessStatus(status) => status.by(),
+        Message::Fetch(missing) => missing.by(),
         Message::State(..) => return None,
     })
 }
 
 /// Returns the fields of a message. Those signed by a process other than `sender` are marked as
 /// sealed.
-pub fn editable(sender: ProcessId, message: &Message) -> Vec<Editable> {
+pub fn editable(sender: ProcessId, message: &Message) -> Vec<MessageField> {
     let sealed = signer(message).filter(|signer| *signer != sender);
-    let part = |name, value: u32| Editable { name, value: Some(value), sealed };
-    let choice = |name, sealed| Editable { name, value: None, sealed };
+    let part = |name, value: u32| MessageField { name, value: Some(value), signer: sealed };
+    let choice = |name, sealed| MessageField { name, value: None, signer: sealed };
     match message {
         Message::Request(request) | Message::Body(request) => {
             let (key, value) = match request.operation {
-                Operation::Put(key, value) | Operation::Add(key, value) => (key, value),
-                Operation::Get(key) => (key, 0),
+                KeyValueOperation::Put(key, value) | KeyValueOperation::Add(key, value) => {
+                    (key, value)
+                }
+                KeyValueOperation::Get(key) => (key, 0),
             };
             vec![
                 part("timestamp", request.timestamp),
                 part("operation", kind(request.operation)),
                 part("key", key.0.into()),
                 part("value", value),
-                part("read", request.read.into()),
+                part("read", request.read_only.into()),
             ]
         }
         Message::PrePrepare(vote, body) => vec![
             part("view", vote.view),
-            part("place", vote.place),
+            part("place", vote.sequence),
             choice("digest", sealed),
-            Editable { name: "request", value: body.as_ref().map(|r| r.by().0), sealed },
+            MessageField {
+                name: "request",
+                value: body.as_ref().map(|r| r.by().0),
+                signer: sealed,
+            },
             // The request is piggybacked outside the signed part.
-            Editable { name: "body", value: body.as_ref().map(|r| r.by().0), sealed: None },
+            MessageField { name: "body", value: body.as_ref().map(|r| r.by().0), signer: None },
         ],
         Message::Vote(vote) => {
             let phase = u32::from(vote.phase == Phase::Commit);
             vec![
                 part("view", vote.view),
-                part("place", vote.place),
+                part("place", vote.sequence),
                 choice("digest", sealed),
                 part("phase", phase),
             ]
         }
         Message::Reply(reply) => {
             let result = match reply.outcome {
-                Outcome::Full(result) => Some(result),
-                Outcome::Digest(_) => None,
+                ReplyResult::Full(result) => Some(result),
+                ReplyResult::Digest(_) => None,
             };
             vec![
                 part("view", reply.view),
                 part("timestamp", reply.timestamp),
-                Editable { name: "result", value: result, sealed },
+                MessageField { name: "result", value: result, signer: sealed },
                 part("tentative", reply.tentative.into()),
             ]
         }
-        Message::Checkpoint(vote) => vec![part("place", vote.place), choice("digest", sealed)],
+        Message::Checkpoint(vote) => vec![part("place", vote.sequence), choice("digest", sealed)],
         Message::ViewChange(change) => {
             let proof = change.prepared.iter().find_map(|one| one.proof.as_ref());
-            let certified = proof.map(|proof| proof.proposal.by());
+            let certified = proof.map(|proof| proof.pre_prepare.by());
             let stable = change.proof.iter().map(Signed::by).find(|signer| *signer != sender);
             let mut parts = vec![
                 part("view", change.view),
-                Editable { name: "stable", value: Some(change.stable), sealed: sealed.or(stable) },
+                MessageField {
+                    name: "stable",
+                    value: Some(change.stable),
+                    signer: sealed.or(stable),
+                },
                 choice("omit", sealed),
                 choice("claim", sealed.or(certified)),
             ];
@@ -96,7 +106,7 @@ pub fn editable(sender: ProcessId, message: &Message) -> Vec<Editable> {
             parts
         }
         Message::NewView(new_view) => {
-            let change = new_view.changes.iter().map(|change| change.by());
+            let change = new_view.view_changes.iter().map(|change| change.by());
             let others = change.into_iter().find(|signer| *signer != sender);
             vec![
                 part("view", new_view.view),
@@ -106,20 +116,20 @@ pub fn editable(sender: ProcessId, message: &Message) -> Vec<Editable> {
                 choice("changes", sealed.or(others)),
             ]
         }
-        Message::Status(status) => {
+        Message::ProcessStatus(status) => {
             vec![
                 part("view", status.view),
                 part("place", status.executed),
                 part("stable", status.stable),
             ]
         }
-        Message::Fetch(lack) => match **lack {
-            Lack::Request(_) => vec![choice("digest", sealed)],
-            Lack::State(place) => vec![part("place", place)],
+        Message::Fetch(missing) => match **missing {
+            FetchTarget::Request(_) => vec![choice("digest", sealed)],
+            FetchTarget::State(sequence) => vec![part("place", sequence)],
         },
-        Message::State(place, state) => {
+        Message::State(sequence, state) => {
             let [a, b, c] = state.store.0;
-            vec![part("place", *place), part("value", a), part("b", b), part("c", c)]
+            vec![part("place", *sequence), part("value", a), part("b", b), part("c", c)]
         }
     }
 }
@@ -130,24 +140,24 @@ pub fn editable(sender: ProcessId, message: &Message) -> Vec<Editable> {
 /// Returns an error if the field does not exist, another process signed it, or `value` refers to no
 /// known request.
 pub fn forge(
-    memory: Option<&Memory>,
+    replica: Option<&ReplicaState>,
     cx: Context,
     message: &Message,
     field: &str,
     value: u32,
-) -> Result<Message, Unforgeable> {
+) -> Result<Message, ForgeError> {
     let parts = editable(cx.me, message);
-    let part = parts.iter().find(|part| part.name == field).ok_or(Unforgeable::NoSuchField)?;
-    if let Some(signer) = part.sealed {
-        return Err(Unforgeable::SignedBy(signer));
+    let part = parts.iter().find(|part| part.name == field).ok_or(ForgeError::NoSuchField)?;
+    if let Some(signer) = part.signer {
+        return Err(ForgeError::SignedBy(signer));
     }
     Ok(match message {
         Message::Request(request) => {
             Message::Request(Arc::new(cx.sign(forge_request(request, field, value))))
         }
         Message::PrePrepare(vote, _) if field == "request" || field == "body" => {
-            let other = memory.and_then(|memory| other_request(memory, vote.digest, value));
-            let (digest, request) = other.ok_or(Unforgeable::Unknown)?;
+            let other = replica.and_then(|replica| other_request(replica, vote.digest, value));
+            let (digest, request) = other.ok_or(ForgeError::Unknown)?;
             let digest = if field == "body" { vote.digest } else { digest };
             Message::PrePrepare(cx.sign(Vote { digest, ..**vote }), Some(request))
         }
@@ -161,14 +171,14 @@ pub fn forge(
                 "view" => forged.view = value,
                 "timestamp" => forged.timestamp = value,
                 "tentative" => forged.tentative = value != 0,
-                _ => forged.outcome = Outcome::Full(value),
+                _ => forged.outcome = ReplyResult::Full(value),
             }
             Message::Reply(cx.sign(forged))
         }
         Message::Checkpoint(vote) => {
             let mut forged = **vote;
             match field {
-                "place" => forged.place = value,
+                "place" => forged.sequence = value,
                 _ => forged.digest = digest(cx, value),
             }
             Message::Checkpoint(cx.sign(forged))
@@ -181,84 +191,90 @@ pub fn forge(
             let forged = forge_new_view(cx, new_view, field, value);
             Message::NewView(Arc::new(cx.sign(forged)))
         }
-        Message::Status(status) => {
+        Message::ProcessStatus(status) => {
             let mut forged = **status;
             match field {
                 "view" => forged.view = value,
                 "stable" => forged.stable = value,
                 _ => forged.executed = value,
             }
-            Message::Status(cx.sign(forged))
+            Message::ProcessStatus(cx.sign(forged))
         }
-        Message::Fetch(lack) => Message::Fetch(cx.sign(match **lack {
-            Lack::Request(_) => Lack::Request(digest(cx, value)),
-            Lack::State(_) => Lack::State(value),
+        Message::Fetch(missing) => Message::Fetch(cx.sign(match **missing {
+            FetchTarget::Request(_) => FetchTarget::Request(digest(cx, value)),
+            FetchTarget::State(_) => FetchTarget::State(value),
         })),
-        Message::State(place, state) => match field {
+        Message::State(sequence, state) => match field {
             "place" => Message::State(value, Arc::clone(state)),
-            "b" => Message::State(*place, corrupt(state, 1, value)),
-            "c" => Message::State(*place, corrupt(state, 2, value)),
-            _ => Message::State(*place, corrupt(state, 0, value)),
+            "b" => Message::State(*sequence, corrupt(state, 1, value)),
+            "c" => Message::State(*sequence, corrupt(state, 2, value)),
+            _ => Message::State(*sequence, corrupt(state, 0, value)),
         },
-        Message::Body(_) => return Err(Unforgeable::NoSuchField),
+        Message::Body(_) => return Err(ForgeError::NoSuchField),
     })
 }
 
 fn digest(cx: Context, value: u32) -> Digest {
-    if value == 0 { Digest::NULL } else { Digest::made_up(cx.me, value) }
+    if value == 0 { Digest::NULL } else { Digest::fabricated(cx.me, value) }
 }
 
 fn forge_vote(cx: Context, vote: &Vote, field: &str, value: u32) -> Signed<Vote> {
     let mut forged = *vote;
     match field {
         "view" => forged.view = value,
-        "place" => forged.place = value,
+        "place" => forged.sequence = value,
         "phase" => forged.phase = if value == 0 { Phase::Prepare } else { Phase::Commit },
         _ => forged.digest = digest(cx, value),
     }
     cx.sign(forged)
 }
 
-fn key_of(value: u32) -> Key {
-    Key((value as usize % KEYS) as u8)
+fn key_of(value: u32) -> StoreKey {
+    StoreKey((value as usize % KEY_COUNT) as u8)
 }
 
 fn forge_request(request: &Request, field: &str, value: u32) -> Request {
     let operation = match (request.operation, field) {
-        (Operation::Put(_, of), "key") => Operation::Put(key_of(value), of),
-        (Operation::Add(_, of), "key") => Operation::Add(key_of(value), of),
-        (Operation::Get(_), "key") => Operation::Get(key_of(value)),
-        (Operation::Put(key, _), "value") => Operation::Put(key, value),
-        (Operation::Add(key, _), "value") => Operation::Add(key, value),
-        (Operation::Put(key, of) | Operation::Add(key, of), "operation") => asked(value, key, of),
-        (Operation::Get(key), "operation") => asked(value, key, 0),
+        (KeyValueOperation::Put(_, of), "key") => KeyValueOperation::Put(key_of(value), of),
+        (KeyValueOperation::Add(_, of), "key") => KeyValueOperation::Add(key_of(value), of),
+        (KeyValueOperation::Get(_), "key") => KeyValueOperation::Get(key_of(value)),
+        (KeyValueOperation::Put(key, _), "value") => KeyValueOperation::Put(key, value),
+        (KeyValueOperation::Add(key, _), "value") => KeyValueOperation::Add(key, value),
+        (KeyValueOperation::Put(key, of) | KeyValueOperation::Add(key, of), "operation") => {
+            operation_of_kind(value, key, of)
+        }
+        (KeyValueOperation::Get(key), "operation") => operation_of_kind(value, key, 0),
         (operation, _) => operation,
     };
     let timestamp = if field == "timestamp" { value } else { request.timestamp };
-    let read = if field == "read" { value != 0 } else { request.read };
-    Request { operation, timestamp, read, ..*request }
+    let read_only = if field == "read" { value != 0 } else { request.read_only };
+    Request { operation, timestamp, read_only, ..*request }
 }
 
 /// Returns the number that encodes the kind of operation: 0 for put, 1 for add, 2 for get.
-fn kind(operation: Operation) -> u32 {
+fn kind(operation: KeyValueOperation) -> u32 {
     match operation {
-        Operation::Put(..) => 0,
-        Operation::Add(..) => 1,
-        Operation::Get(_) => 2,
+        KeyValueOperation::Put(..) => 0,
+        KeyValueOperation::Add(..) => 1,
+        KeyValueOperation::Get(_) => 2,
     }
 }
 
-fn asked(kind: u32, key: Key, value: u32) -> Operation {
+fn operation_of_kind(kind: u32, key: StoreKey, value: u32) -> KeyValueOperation {
     match kind {
-        0 => Operation::Put(key, value),
-        1 => Operation::Add(key, value),
-        _ => Operation::Get(key),
+        0 => KeyValueOperation::Put(key, value),
+        1 => KeyValueOperation::Add(key, value),
+        _ => KeyValueOperation::Get(key),
     }
 }
 
 /// Returns the latest known request of `client`, other than the one with the digest `besides`.
-fn other_request(memory: &Memory, besides: Digest, client: u32) -> Option<(Digest, SignedRequest)> {
-    let known = memory.bodies.iter();
+fn other_request(
+    replica: &ReplicaState,
+    besides: Digest,
+    client: u32,
+) -> Option<(Digest, SignedRequest)> {
+    let known = replica.bodies.iter();
     let known = known.filter(|(digest, r)| r.by() == ProcessId(client) && **digest != besides);
     let latest = known.max_by_key(|(_, request)| request.timestamp);
     latest.map(|(digest, request)| (*digest, Arc::clone(request)))
@@ -271,18 +287,18 @@ fn forge_change(cx: Context, change: &ViewChange, field: &str, value: u32) -> Vi
         "stable" => forged.stable = value,
         "checkpoint" => {
             let digest = digest(cx, value);
-            forged.checkpoints.retain(|one| one.place != value);
-            forged.checkpoints.push(Checkpoint { place: value, digest });
+            forged.checkpoints.retain(|one| one.sequence != value);
+            forged.checkpoints.push(Checkpoint { sequence: value, digest });
         }
-        "omit" => forged.prepared.retain(|one| one.place != value),
+        "omit" => forged.prepared.retain(|one| one.sequence != value),
         _ => {
             let (view, digest) = (forged.view.saturating_sub(1), Digest::NULL);
-            let claim = Arc::new(Prepared { view, place: value, digest, proof: None });
+            let claim = Arc::new(PreparedClaim { view, sequence: value, digest, proof: None });
             let claims = match field {
-                "vouch" => &mut forged.proposed,
+                "vouch" => &mut forged.pre_prepared,
                 _ => &mut forged.prepared,
             };
-            claims.retain(|one| one.place != value);
+            claims.retain(|one| one.sequence != value);
             claims.push(claim);
         }
     }
@@ -293,10 +309,11 @@ fn forge_new_view(cx: Context, new_view: &NewView, field: &str, value: u32) -> N
     let mut forged = new_view.clone();
     match field {
         "view" => forged.view = value,
-        "leave-out" => forged.changes.retain(|change| change.by() != ProcessId(value)),
+        "leave-out" => forged.view_changes.retain(|change| change.by() != ProcessId(value)),
         _ => {
-            let digest = if field == "null" { Digest::NULL } else { Digest::made_up(cx.me, value) };
-            for vote in forged.order.iter_mut().filter(|vote| vote.place == value) {
+            let digest =
+                if field == "null" { Digest::NULL } else { Digest::fabricated(cx.me, value) };
+            for vote in forged.pre_prepares.iter_mut().filter(|vote| vote.sequence == value) {
                 *vote = cx.sign(Vote { digest, ..**vote });
             }
         }

@@ -1,8 +1,8 @@
 //! The messages, timers, inputs and outputs of PBFT.
 
 use super::digest::Digest;
-use super::memory::State;
-use bivalent_engine::check::{Deed, Operation, Sequence};
+use super::state::ServiceState;
+use bivalent_engine::check::{KeyValueOperation, ReplicationEvent, SequenceNumber};
 use bivalent_engine::sim::{ProcessId, ProcessSet, Signed};
 use std::sync::Arc;
 
@@ -15,13 +15,13 @@ pub struct Request {
     /// t: a client's requests have increasing timestamps.
     pub timestamp: u32,
     /// o: the operation.
-    pub operation: Operation,
+    pub operation: KeyValueOperation,
     /// True for a read-only request, which is answered without being assigned a sequence number.
-    pub read: bool,
+    pub read_only: bool,
     /// The replica designated to send the full result. If `None`, all do.
-    pub full: Option<ProcessId>,
+    pub designated_replier: Option<ProcessId>,
     /// With MACs: the replicas for which the authenticator is invalid. Empty for a correct client.
-    pub unreadable: ProcessSet,
+    pub invalid_macs: ProcessSet,
 }
 
 /// A request with its client's signature.
@@ -46,14 +46,14 @@ pub struct Vote {
     /// v: the view.
     pub view: View,
     /// n: the sequence number.
-    pub place: Sequence,
+    pub sequence: SequenceNumber,
     /// d: the digest D(m) of the request.
     pub digest: Digest,
 }
 
 /// The result in a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Outcome {
+pub enum ReplyResult {
     /// The result itself.
     Full(u32),
     /// Only its digest: another replica sends the result.
@@ -70,7 +70,7 @@ pub struct Reply {
     /// c: the client.
     pub client: ProcessId,
     /// r: the result.
-    pub outcome: Outcome,
+    pub outcome: ReplyResult,
     /// True for a tentative execution or a read-only request. The result may not be committed.
     pub tentative: bool,
 }
@@ -79,29 +79,29 @@ pub struct Reply {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Checkpoint {
     /// n: the last sequence number reflected in the state.
-    pub place: Sequence,
+    pub sequence: SequenceNumber,
     /// d: the digest of the state.
     pub digest: Digest,
 }
 
 /// A claim that a request prepared, or pre-prepared, at a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Prepared {
+pub struct PreparedClaim {
     /// The view in which the request prepared.
     pub view: View,
     /// The request's sequence number.
-    pub place: Sequence,
+    pub sequence: SequenceNumber,
     /// The request's digest.
     pub digest: Digest,
     /// The PRE-PREPARE and 2f PREPAREs that prove the claim. `None` with MACs, which prove nothing
     /// to third parties.
-    pub proof: Option<Certificate>,
+    pub proof: Option<PreparedCertificate>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Certificate {
+pub struct PreparedCertificate {
     /// The PRE-PREPARE, without the request.
-    pub proposal: Signed<Vote>,
+    pub pre_prepare: Signed<Vote>,
     /// Matching PREPAREs of different backups.
     pub prepares: Vec<Signed<Vote>>,
 }
@@ -112,14 +112,14 @@ pub struct ViewChange {
     /// v: the requested view.
     pub view: View,
     /// n: the last stable checkpoint.
-    pub stable: Sequence,
+    pub stable: SequenceNumber,
     /// C: 2f+1 CHECKPOINTs that prove it.
     pub proof: Vec<Signed<Checkpoint>>,
     /// P: the requests that prepared after n.
-    pub prepared: Vec<Arc<Prepared>>,
+    pub prepared: Vec<Arc<PreparedClaim>>,
     /// Q (MACs only, as in TOCS'02): the requests that pre-prepared after n, with the latest view
     /// for each digest.
-    pub proposed: Vec<Arc<Prepared>>,
+    pub pre_prepared: Vec<Arc<PreparedClaim>>,
     /// The checkpoints that the sender holds (MACs only, as in TOCS'02).
     pub checkpoints: Vec<Checkpoint>,
 }
@@ -130,31 +130,31 @@ pub struct NewView {
     /// v: the new view.
     pub view: View,
     /// V: the VIEW-CHANGEs that justify the new view.
-    pub changes: Vec<Arc<Signed<ViewChange>>>,
+    pub view_changes: Vec<Arc<Signed<ViewChange>>>,
     /// O: a PRE-PREPARE for each sequence number between the last stable checkpoint and the highest
     /// prepared request.
-    pub order: Vec<Signed<Vote>>,
+    pub pre_prepares: Vec<Signed<Vote>>,
 }
 
 /// A replica's status, from which the others infer what to retransmit. It comes from TOCS'02: the
 /// OSDI'99 library did not retransmit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Progress {
+pub struct ReplicaStatus {
     /// The sender's view.
     pub view: View,
     /// The sender's last stable checkpoint.
-    pub stable: Sequence,
+    pub stable: SequenceNumber,
     /// The last sequence number that the sender executed.
-    pub executed: Sequence,
+    pub executed: SequenceNumber,
 }
 
 /// Data that a replica is missing and can verify by its digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Lack {
+pub enum FetchTarget {
     /// A request of which the replica has only the digest.
     Request(Digest),
     /// The service state at this sequence number.
-    State(Sequence),
+    State(SequenceNumber),
 }
 
 /// A PBFT message.
@@ -175,14 +175,14 @@ pub enum Message {
     /// NEW-VIEW.
     NewView(Arc<Signed<NewView>>),
     /// The sender's status, which triggers retransmissions.
-    Status(Signed<Progress>),
+    ProcessStatus(Signed<ReplicaStatus>),
     /// Asks for a missing request or state.
-    Fetch(Signed<Lack>),
+    Fetch(Signed<FetchTarget>),
     /// Reply to `Fetch`: the body of a request.
     Body(SignedRequest),
     /// Reply to `Fetch`: the service state at this sequence number. The receiver verifies its
     /// digest.
-    State(Sequence, Arc<State>),
+    State(SequenceNumber, Arc<ServiceState>),
 }
 
 /// A timer of a replica or a client.
@@ -191,36 +191,36 @@ pub enum Timer {
     /// A backup waited too long for a request to be executed.
     Request,
     /// A view change took too long.
-    Change,
+    ViewChange,
     /// The replica is still missing messages, and multicasts its status.
-    Status,
+    ProcessStatus,
     /// A client waited too long for replies.
     Retry,
     /// A deliberately slow Byzantine primary sends its delayed proposal.
-    Dawdle,
+    DelayedProposal,
 }
 
 /// An operation that the user asks a client to request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Input(pub Operation);
+pub struct Input(pub KeyValueOperation);
 
 /// An output of a replica or a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Output {
     /// An event that the property monitors observe.
-    Deed(Deed),
+    Event(ReplicationEvent),
     /// A request prepared: (view, sequence number, digest).
-    Prepared(View, Sequence, Digest),
+    Prepared(View, SequenceNumber, Digest),
     /// The request at this sequence number was executed tentatively.
-    Tentative(Sequence),
+    Tentative(SequenceNumber),
     /// The tentative execution at this sequence number was rolled back.
-    Undone(Sequence),
+    RolledBack(SequenceNumber),
     /// The replica started a view change to this view.
-    Suspects(View),
+    StartedViewChange(View),
     /// The replica entered this view.
-    Entered(View),
+    EnteredView(View),
     /// This checkpoint became stable, and the log up to it was discarded.
-    Stable(Sequence),
+    CheckpointStable(SequenceNumber),
 }
 
 /// The reason why a message, timer or input was ignored.
@@ -229,32 +229,32 @@ pub enum Reason {
     /// The message is for a view other than this one.
     OtherView(View),
     /// The replica is in a view change, during which it ignores normal-case messages.
-    Changing(View),
+    ChangingView(View),
     /// The sequence number is not between these water marks.
-    OutsideMarks(Sequence, Sequence),
+    OutsideWaterMarks(SequenceNumber, SequenceNumber),
     /// The sender's role does not allow this message. For example, only the primary sends
     /// PRE-PREPARE, and it sends no PREPARE.
     WrongRole,
     /// A different request was proposed for this view and sequence number.
-    OtherProposal,
+    ConflictingProposal,
     /// The request or state does not match the signed digest.
     WrongDigest,
     /// The sender's message has already been counted.
-    Counted,
+    AlreadyCounted,
     /// The message has no new information.
-    Known,
+    AlreadyKnown,
     /// The request is older than the last one executed for its client.
-    Old,
+    StaleRequest,
     /// The message is incomplete, or its proof does not justify it.
     Invalid,
     /// The VIEW-CHANGEs do not yet determine the new view's initial requests.
     Undecided,
     /// The MAC authenticator is invalid for this replica.
-    Unreadable,
+    InvalidMac,
     /// The message is not meant for this kind of process.
-    NotForMe,
+    WrongRecipient,
     /// The replica does not have the requested data.
-    HaveNot,
+    NotAvailable,
     /// The reply does not match an outstanding request of the client.
-    NotAsked,
+    UnexpectedReply,
 }

@@ -42,8 +42,8 @@
 //! Safety never depends on timing. Liveness requires that messages eventually arrive before the
 //! timers expire.
 //!
-//! **Signatures** are symbolic: only the signer's own [`Context`](crate::sim::Context) can create a
-//! [`Signed`](crate::sim::Signed). A Byzantine process, whether scripted ([`traitor`]) or
+//! **Signatures** are symbolic: only the signer's own [`Context`](bivalent_engine::sim::Context) can create a
+//! [`Signed`](bivalent_engine::sim::Signed). A Byzantine process, whether scripted ([`byzantine`]) or
 //! controlled by the user ([`forgery`]), can copy, withhold and replay what others signed, but
 //! cannot forge it. Digests are SHA-256.
 //!
@@ -73,49 +73,51 @@
 //! Each of the fifteen seeded bugs breaks one rule, and has a scenario that shows why the rule is
 //! needed.
 
+pub mod byzantine;
 pub mod checkpoints;
 pub mod client;
+pub mod config;
 pub mod digest;
 mod execution;
 pub mod forgery;
-pub mod memory;
 pub mod messages;
 mod normal;
-mod outlook;
-mod pages;
 pub mod process;
 pub mod replica;
-pub mod rules;
 mod scenarios;
+pub mod state;
+mod termination;
 #[cfg(test)]
 mod tests;
+mod text;
 mod timers;
 mod totality;
-pub mod traitor;
 pub mod view_change;
-mod words;
+mod views;
 
 use bivalent_engine::check::{
-    Answered, Assumptions, BoundedLog, ExactlyOnce, Key, Monitor, OneExecution, Operation,
-    Requested, SameRequest, TotalOrder, Watch, consistency_monitors,
+    AssumptionMonitor, BoundedLog, CommitAgreement, ExactlyOnce, KeyValueOperation, Monitor,
+    ReplyConsistency, RequestTermination, RequestValidity, RuleMonitor, StoreKey, TotalOrder,
+    consistency_monitors,
 };
 use bivalent_engine::run::{
-    About, BadInput, BuiltIn, Choice, InputForm, Milestone, Parameter, Protocol, Settings, named,
+    BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, Protocol,
+    ProtocolInfo, ProtocolSettings, option_names,
 };
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
+use config::{Bug, Config, QuorumRule};
 use messages::Input;
-use process::Node;
-use rules::{Bug, Quorum, Rules};
+use process::PbftProcess;
 use totality::Totality;
 
 /// Practical Byzantine fault tolerance.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Pbft;
 
-const BUGS: [Choice<Option<Bug>>; 16] = [
+const BUGS: [EnumOption<Option<Bug>>; 16] = [
     (None, "none", phrase!("none, as in the paper", "无，与论文一致")),
     (
         Some(Bug::CommitOnPrepared),
@@ -209,25 +211,25 @@ const BUGS: [Choice<Option<Bug>>; 16] = [
     ),
 ];
 
-const QUORUMS: [Choice<Quorum>; 2] = [
+const QUORUMS: [EnumOption<QuorumRule>; 2] = [
     (
-        Quorum::Safe,
+        QuorumRule::Safe,
         "safe",
         phrase!(
             "more than (n+f)/2: any two share a correct replica",
             "多于 (n+f)/2：任意两个都含有同一正确副本"
         ),
     ),
-    (Quorum::Live, "live", phrase!("n-f: never waits for a traitor", "n-f：从不等待叛徒")),
+    (QuorumRule::Live, "live", phrase!("n-f: never waits for a traitor", "n-f：从不等待叛徒")),
 ];
 
-const AUTHENTICATION: [Choice<bool>; 2] = [
+const AUTHENTICATION: [EnumOption<bool>; 2] = [
     (false, "signatures", phrase!("signatures", "签名")),
     (true, "macs", phrase!("MAC authenticators", "MAC 认证码")),
 ];
 
-const fn asks(name: &'static str, title: Phrase, number: Option<Phrase>) -> InputForm {
-    InputForm { name, title, number, high: 9999, is_process: false }
+const fn input_form(name: &'static str, title: Phrase, number: Option<Phrase>) -> InputSpec {
+    InputSpec { name, title, number, high: 9999, is_process: false }
 }
 
 const CLIENTS: Parameter = Parameter::number(
@@ -240,7 +242,7 @@ const CLIENTS: Parameter = Parameter::number(
     (0, 10),
     1,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 const F: Parameter = Parameter::number(
     "f",
@@ -260,7 +262,7 @@ const QUORUM: Parameter = Parameter::choice(
         "With 3f+1 replicas both are the same. With fewer, one is unsafe and the other gets stuck.",
         "有 3f+1 个副本时两者相同；更少时，一个不安全，另一个会卡住。",
     ),
-    &named(QUORUMS),
+    &option_names(QUORUMS),
 );
 
 const REQUESTS: Parameter = Parameter::number(
@@ -270,7 +272,7 @@ const REQUESTS: Parameter = Parameter::number(
     (0, 10_000),
     1,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 const INTERVAL: Parameter = Parameter::number(
     "interval",
@@ -301,7 +303,7 @@ const TIMEOUT: Parameter = Parameter::number(
     (1, 60_000),
     600,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
 const RETRY: Parameter = Parameter::number(
     "retry",
@@ -313,7 +315,7 @@ const RETRY: Parameter = Parameter::number(
     (1, 60_000),
     600,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
 const AUTH: Parameter = Parameter::choice(
     "auth",
@@ -322,7 +324,7 @@ const AUTH: Parameter = Parameter::choice(
         "MACs are cheaper, but prove nothing to third parties.",
         "MAC 的开销更小，但无法向第三方证明什么。",
     ),
-    &named(AUTHENTICATION),
+    &option_names(AUTHENTICATION),
 );
 
 const TENTATIVE: Parameter = Parameter::flag(
@@ -352,9 +354,9 @@ const DIGESTS: Parameter = Parameter::flag(
     ),
 );
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "pbft",
     title: phrase!("PBFT", "PBFT"),
     summary: phrase!(
@@ -368,18 +370,18 @@ pub const ABOUT: About = About {
         DIGESTS, BUG,
     ],
     inputs: &[
-        asks("put-a", phrase!("set a to", "将 a 设为"), Some(phrase!("value", "值"))),
-        asks("put-b", phrase!("set b to", "将 b 设为"), Some(phrase!("value", "值"))),
-        asks("put-c", phrase!("set c to", "将 c 设为"), Some(phrase!("value", "值"))),
-        asks("add-a", phrase!("add to a", "给 a 加上"), Some(phrase!("number", "数"))),
-        asks("add-b", phrase!("add to b", "给 b 加上"), Some(phrase!("number", "数"))),
-        asks("add-c", phrase!("add to c", "给 c 加上"), Some(phrase!("number", "数"))),
-        asks("get-a", phrase!("read a", "读取 a"), None),
-        asks("get-b", phrase!("read b", "读取 b"), None),
-        asks("get-c", phrase!("read c", "读取 c"), None),
+        input_form("put-a", phrase!("set a to", "将 a 设为"), Some(phrase!("value", "值"))),
+        input_form("put-b", phrase!("set b to", "将 b 设为"), Some(phrase!("value", "值"))),
+        input_form("put-c", phrase!("set c to", "将 c 设为"), Some(phrase!("value", "值"))),
+        input_form("add-a", phrase!("add to a", "给 a 加上"), Some(phrase!("number", "数"))),
+        input_form("add-b", phrase!("add to b", "给 b 加上"), Some(phrase!("number", "数"))),
+        input_form("add-c", phrase!("add to c", "给 c 加上"), Some(phrase!("number", "数"))),
+        input_form("get-a", phrase!("read a", "读取 a"), None),
+        input_form("get-b", phrase!("read b", "读取 b"), None),
+        input_form("get-c", phrase!("read c", "读取 c"), None),
     ],
-    kinds: words::KINDS,
-    answers: true,
+    kinds: text::KINDS,
+    is_store: true,
     lesson: Some("liars"),
     milestone: Some(Milestone {
         year: 1999,
@@ -392,17 +394,21 @@ pub const ABOUT: About = About {
 };
 
 impl Protocol for Pbft {
-    type Process = Node;
+    type Process = PbftProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, p: ProcessId, n: u32, settings: &Settings) -> Node {
-        Node::new(p, Rules::new(n, settings))
+    fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> PbftProcess {
+        PbftProcess::new(p, Config::new(n, settings))
     }
 
-    fn companions(&self, parameter: &str, value: &str) -> &'static [(&'static str, &'static str)] {
+    fn implied_settings(
+        &self,
+        parameter: &str,
+        value: &str,
+    ) -> &'static [(&'static str, &'static str)] {
         match (parameter, value) {
             ("bug", "believe-claims") => &[("auth", "macs")],
             ("bug", "cheap-reads") => &[("reads", "on")],
@@ -412,39 +418,39 @@ impl Protocol for Pbft {
         }
     }
 
-    fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Node>>> {
+    fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<PbftProcess>>> {
         let [linearizable, sequential] = consistency_monitors();
         vec![
-            Box::new(SameRequest::default()),
+            Box::new(CommitAgreement::default()),
             Box::new(TotalOrder::default()),
             Box::new(Totality),
-            Box::new(Watch::over(Requested::default())),
-            Box::new(Watch::over(ExactlyOnce::default())),
-            Box::new(OneExecution::default()),
+            Box::new(RuleMonitor::new(RequestValidity::default())),
+            Box::new(RuleMonitor::new(ExactlyOnce::default())),
+            Box::new(ReplyConsistency::default()),
             linearizable,
             sequential,
-            Box::new(Answered::default()),
-            Box::new(Watch::over(BoundedLog)),
-            Box::new(Assumptions::new(settings.has_bug())),
+            Box::new(RequestTermination::default()),
+            Box::new(RuleMonitor::new(BoundedLog)),
+            Box::new(AssumptionMonitor::new(settings.has_bug())),
         ]
     }
 
-    fn parse_input(&self, text: &str) -> Result<Input, BadInput> {
-        let (name, value) = InputForm::read(ABOUT.inputs, text)?;
+    fn parse_input(&self, text: &str) -> Result<Input, InputError> {
+        let (name, value) = InputSpec::parse(ABOUT.inputs, text)?;
         let (verb, key) = name.split_once('-').unwrap_or((name, "a"));
-        let key = Key(match key {
+        let key = StoreKey(match key {
             "a" => 0,
             "b" => 1,
             _ => 2,
         });
         Ok(Input(match verb {
-            "put" => Operation::Put(key, value),
-            "add" => Operation::Add(key, value),
-            _ => Operation::Get(key),
+            "put" => KeyValueOperation::Put(key, value),
+            "add" => KeyValueOperation::Add(key, value),
+            _ => KeyValueOperation::Get(key),
         }))
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }

@@ -1,73 +1,73 @@
 //! PBFT's normal-case operation: a request gets its sequence number in three phases, PRE-PREPARE,
 //! PREPARE and COMMIT.
 
+use super::byzantine::Behaviour;
 use super::digest::Digest;
-use super::memory::Entry;
 use super::messages::{
-    Certificate, Message, Output, Phase, Prepared, Reason, SignedRequest, View, Vote,
+    Message, Output, Phase, PreparedCertificate, PreparedClaim, Reason, SignedRequest, View, Vote,
 };
-use super::replica::{Step, log_signed, matches};
-use super::traitor::Conduct;
-use bivalent_engine::check::{Deed, RequestId, Sequence};
+use super::replica::{ReplicaStep, log_signed, matches};
+use super::state::LogEntry;
+use bivalent_engine::check::{ReplicationEvent, RequestId, SequenceNumber};
 use bivalent_engine::sim::{ProcessId, Signed};
 use std::sync::Arc;
 
 /// The maximum number of buffered votes for future views.
-const MOST_EARLY: usize = 512;
+const MAX_FUTURE_VOTES: usize = 512;
 
-impl Step<'_> {
+impl ReplicaStep<'_> {
     /// Handles REQUEST. The primary assigns it a sequence number. A backup relays it to the primary
     /// and starts its timer.
     pub fn on_request(&mut self, from: ProcessId, request: &SignedRequest) {
-        if let Err(reason) = self.readable(request) {
+        if let Err(reason) = self.authenticate(request) {
             return self.fx.ignored(reason);
         }
-        if request.read && self.rules.reads {
+        if request.read_only && self.config.fast_reads {
             return self.on_read(request);
         }
         let (client, last) = (request.by(), self.reply_of(request.by()));
         if request.timestamp < last.timestamp {
-            return self.fx.ignored(Reason::Old);
+            return self.fx.ignored(Reason::StaleRequest);
         }
         if request.timestamp == last.timestamp {
-            return self.answer(request, last.result, self.memory.ahead.is_some());
+            return self.reply(request, last.result, self.state.tentative.is_some());
         }
         let digest = Digest::of_request(request);
-        let passes_on = self.memory.active && !self.is_primary() && from == client;
+        let passes_on = self.state.active && !self.is_primary() && from == client;
         if passes_on {
-            let primary = self.rules.primary(self.memory.view);
+            let primary = self.config.primary(self.state.view);
             self.fx.send(primary, Message::Request(Arc::clone(request)));
-            if self.rules.forgets_what_it_forwards() {
+            if self.config.skips_timer_when_relaying() {
                 return;
             }
         }
-        self.want(request, digest);
+        self.enqueue(request, digest);
         self.propose_waiting();
     }
 
     /// Stores a request and queues it for execution.
-    fn want(&mut self, request: &SignedRequest, digest: Digest) {
-        if !self.memory.bodies.contains_key(&digest) {
-            self.edit().bodies.insert(digest, Arc::clone(request));
+    fn enqueue(&mut self, request: &SignedRequest, digest: Digest) {
+        if !self.state.bodies.contains_key(&digest) {
+            self.state_mut().bodies.insert(digest, Arc::clone(request));
         }
         let id = RequestId { client: request.by(), timestamp: request.timestamp };
-        let last = self.last_reply(&self.memory.state, id.client);
-        let is_known = self.memory.waiting.iter().any(|(known, _)| *known == id);
+        let last = self.last_reply(&self.state.service, id.client);
+        let is_known = self.state.waiting.iter().any(|(known, _)| *known == id);
         if id.timestamp > last.timestamp && !is_known {
-            self.edit().waiting.push((id, digest));
+            self.state_mut().waiting.push((id, digest));
         }
     }
 
     /// At the primary: proposes the queued requests that have no sequence number yet, up to the
     /// high water mark.
     pub fn propose_waiting(&mut self) {
-        if !self.memory.active || !self.is_primary() || self.memory.waiting.is_empty() {
+        if !self.state.active || !self.is_primary() || self.state.waiting.is_empty() {
             return;
         }
-        if self.treachery.does(Conduct::Slow) {
-            return self.dawdle();
+        if self.byzantine.has(Behaviour::Slow) {
+            return self.delay_proposal();
         }
-        if self.treachery.equivocates() && self.rules.clients > 1 && self.memory.bodies.len() < 2 {
+        if self.byzantine.equivocates() && self.config.clients > 1 && self.state.bodies.len() < 2 {
             // Equivocation needs two different requests, so wait for a second one.
             return;
         }
@@ -78,87 +78,93 @@ impl Step<'_> {
 
     /// Returns the first queued request without a sequence number, unless the log is full.
     pub fn next_to_propose(&self) -> Option<Digest> {
-        let memory = &self.memory;
-        self.between_marks(memory.assigned + 1).ok()?;
+        let replica = &self.state;
+        self.check_water_marks(replica.last_assigned + 1).ok()?;
         let starved = |id: &RequestId| {
-            self.treachery.does(Conduct::Starve) && id.client.0 == self.rules.replicas
+            self.byzantine.has(Behaviour::Starve) && id.client.0 == self.config.replicas
         };
-        let has_place = |digest: Digest| {
-            let mut proposals = memory.log.values().filter_map(|entry| entry.proposal);
+        let has_sequence = |digest: Digest| {
+            let mut proposals = replica.log.values().filter_map(|entry| entry.pre_prepare);
             proposals.any(|proposal| proposal.digest == digest)
         };
-        let mut waiting = memory.waiting.iter();
-        waiting.find(|(id, digest)| !starved(id) && !has_place(*digest)).map(|(_, digest)| *digest)
+        let mut waiting = replica.waiting.iter();
+        waiting
+            .find(|(id, digest)| !starved(id) && !has_sequence(*digest))
+            .map(|(_, digest)| *digest)
     }
 
     /// Assigns the next sequence number and multicasts PRE-PREPARE with the request.
     pub fn propose(&mut self, digest: Digest) {
-        let place = self.memory.assigned + 1;
-        let (view, high) = (self.memory.view, self.high());
-        let body = self.memory.bodies.get(&digest).cloned();
-        let vote = self.cx.sign(Vote { phase: Phase::PrePrepare, view, place, digest });
-        let memory = self.edit();
-        memory.assigned = place;
-        memory.entry(place).proposal = Some(vote);
-        self.note_proposed(vote);
-        if self.treachery.equivocates() {
+        let sequence = self.state.last_assigned + 1;
+        let (view, high) = (self.state.view, self.high_water_mark());
+        let body = self.state.bodies.get(&digest).cloned();
+        let vote = self.cx.sign(Vote { phase: Phase::PrePrepare, view, sequence, digest });
+        let replica = self.state_mut();
+        replica.last_assigned = sequence;
+        replica.entry_mut(sequence).pre_prepare = Some(vote);
+        self.record_pre_prepared(vote);
+        if self.byzantine.equivocates() {
             self.equivocate(vote);
         } else {
             self.send_to_others(&Message::PrePrepare(vote, body));
         }
-        self.deed(Deed::Took { place, high });
-        self.check_prepared(place);
+        self.emit_event(ReplicationEvent::Assigned { sequence, high });
+        self.check_prepared(sequence);
     }
 
     /// Handles PRE-PREPARE. It is accepted if no other was for this view and sequence number, and
     /// the request matches its digest.
     pub fn on_pre_prepare(&mut self, vote: Signed<Vote>, body: Option<&SignedRequest>) {
-        if self.conspire(vote) {
+        if self.collude(vote) {
             return;
         }
-        if let Err(reason) = self.acceptable(vote, body) {
-            self.keep_early(vote);
+        if let Err(reason) = self.validate_pre_prepare(vote, body) {
+            self.buffer_future_vote(vote);
             return self.fx.ignored(reason);
         }
         if let Some(body) = body {
-            self.want(body, vote.digest);
+            self.enqueue(body, vote.digest);
         }
         self.accept(vote);
     }
 
-    fn acceptable(&self, vote: Signed<Vote>, body: Option<&SignedRequest>) -> Result<(), Reason> {
-        let Vote { phase, view, place, digest } = *vote;
-        self.takes_part(view)?;
-        let primary = self.rules.primary(view);
+    fn validate_pre_prepare(
+        &self,
+        vote: Signed<Vote>,
+        body: Option<&SignedRequest>,
+    ) -> Result<(), Reason> {
+        let Vote { phase, view, sequence, digest } = *vote;
+        self.check_view(view)?;
+        let primary = self.config.primary(view);
         if vote.by() != primary || self.cx.me == primary || phase != Phase::PrePrepare {
             return Err(Reason::WrongRole);
         }
-        self.between_marks(place)?;
-        match self.memory.log.get(&place).and_then(|entry| entry.proposal) {
-            Some(known) if known.digest == digest => return Err(Reason::Known),
-            Some(_) => return Err(Reason::OtherProposal),
+        self.check_water_marks(sequence)?;
+        match self.state.log.get(&sequence).and_then(|entry| entry.pre_prepare) {
+            Some(known) if known.digest == digest => return Err(Reason::AlreadyKnown),
+            Some(_) => return Err(Reason::ConflictingProposal),
             None => {}
         }
-        let body = body.or_else(|| self.memory.bodies.get(&digest)).ok_or(Reason::Invalid)?;
-        self.readable(body)?;
-        let fits = Digest::of_request(body) == digest || self.rules.takes_any_body();
+        let body = body.or_else(|| self.state.bodies.get(&digest)).ok_or(Reason::Invalid)?;
+        self.authenticate(body)?;
+        let fits = Digest::of_request(body) == digest || self.config.skips_digest_check();
         if fits { Ok(()) } else { Err(Reason::WrongDigest) }
     }
 
     /// Logs a PRE-PREPARE of the current view, and sends PREPARE unless the request body is
     /// missing.
     pub fn accept(&mut self, vote: Signed<Vote>) {
-        let Vote { place, digest, .. } = *vote;
-        let knows = self.memory.knows(digest);
-        if let Some(body) = self.memory.bodies.get(&digest).cloned() {
-            self.want(&body, digest);
+        let Vote { sequence, digest, .. } = *vote;
+        let knows = self.state.knows(digest);
+        if let Some(body) = self.state.bodies.get(&digest).cloned() {
+            self.enqueue(&body, digest);
         }
-        let entry = self.edit().entry(place);
-        entry.proposal = Some(vote);
-        entry.owes = !knows;
-        self.note_proposed(vote);
-        let high = self.high();
-        self.deed(Deed::Took { place, high });
+        let entry = self.state_mut().entry_mut(sequence);
+        entry.pre_prepare = Some(vote);
+        entry.awaits_body = !knows;
+        self.record_pre_prepared(vote);
+        let high = self.high_water_mark();
+        self.emit_event(ReplicationEvent::Assigned { sequence, high });
         if knows {
             self.prepare(vote);
         }
@@ -167,136 +173,151 @@ impl Step<'_> {
     /// Logs this replica's PREPARE and multicasts it.
     pub fn prepare(&mut self, proposal: Signed<Vote>) {
         let vote = self.cx.sign(Vote { phase: Phase::Prepare, ..*proposal });
-        let entry = self.edit().entry(vote.place);
-        entry.owes = false;
+        let entry = self.state_mut().entry_mut(vote.sequence);
+        entry.awaits_body = false;
         log_signed(&mut entry.prepares, vote);
         self.send_to_others(&Message::Vote(vote));
-        self.check_prepared(vote.place);
+        self.check_prepared(vote.sequence);
     }
 
     /// With MACs: records a pre-prepared request in the set Q.
-    pub fn note_proposed(&mut self, vote: Signed<Vote>) {
-        if self.rules.macs {
-            let Vote { view, place, digest, .. } = *vote;
-            let proposed = &mut self.edit().entry(place).proposed;
+    pub fn record_pre_prepared(&mut self, vote: Signed<Vote>) {
+        if self.config.macs {
+            let Vote { view, sequence, digest, .. } = *vote;
+            let proposed = &mut self.state_mut().entry_mut(sequence).pre_prepared;
             proposed.retain(|known| known.digest != digest);
-            proposed.push(Arc::new(Prepared { view, place, digest, proof: None }));
+            proposed.push(Arc::new(PreparedClaim { view, sequence, digest, proof: None }));
         }
     }
 
     /// Handles PREPARE or COMMIT: logs at most one per replica, and checks for a quorum.
     pub fn on_vote(&mut self, vote: Signed<Vote>) {
-        if let Err(reason) = self.countable(vote) {
-            self.keep_early(vote);
+        if let Err(reason) = self.validate_vote(vote) {
+            self.buffer_future_vote(vote);
             return self.fx.ignored(reason);
         }
-        let entry = self.edit().entry(vote.place);
+        let entry = self.state_mut().entry_mut(vote.sequence);
         match vote.phase {
             Phase::Prepare => log_signed(&mut entry.prepares, vote),
             _ => log_signed(&mut entry.commits, vote),
         }
         match vote.phase {
-            Phase::Prepare => self.check_prepared(vote.place),
-            _ => self.check_committed(vote.place),
+            Phase::Prepare => self.check_prepared(vote.sequence),
+            _ => self.check_committed(vote.sequence),
         }
     }
 
-    fn countable(&self, vote: Signed<Vote>) -> Result<(), Reason> {
-        self.takes_part(vote.view)?;
-        if !self.rules.is_replica(vote.by()) || vote.by() == self.cx.me {
+    fn validate_vote(&self, vote: Signed<Vote>) -> Result<(), Reason> {
+        self.check_view(vote.view)?;
+        if !self.config.is_replica(vote.by()) || vote.by() == self.cx.me {
             return Err(Reason::WrongRole);
         }
-        self.between_marks(vote.place)?;
-        let entry = self.memory.log.get(&vote.place);
-        let counted = |votes: fn(&Entry) -> &Vec<Signed<Vote>>| {
+        self.check_water_marks(vote.sequence)?;
+        let entry = self.state.log.get(&vote.sequence);
+        let counted = |votes: fn(&LogEntry) -> &Vec<Signed<Vote>>| {
             entry.is_some_and(|entry| votes(entry).iter().any(|known| known.by() == vote.by()))
         };
         match vote.phase {
             Phase::PrePrepare => Err(Reason::WrongRole),
             // The PRE-PREPARE stands in for the primary's PREPARE, so none from the primary is
             // counted.
-            Phase::Prepare if vote.by() == self.rules.primary(vote.view) => Err(Reason::WrongRole),
-            Phase::Prepare if counted(|entry| &entry.prepares) => Err(Reason::Counted),
-            Phase::Commit if counted(|entry| &entry.commits) => Err(Reason::Counted),
+            Phase::Prepare if vote.by() == self.config.primary(vote.view) => Err(Reason::WrongRole),
+            Phase::Prepare if counted(|entry| &entry.prepares) => Err(Reason::AlreadyCounted),
+            Phase::Commit if counted(|entry| &entry.commits) => Err(Reason::AlreadyCounted),
             _ => Ok(()),
         }
     }
 
     /// Buffers a vote for a view that this replica has not entered yet.
-    fn keep_early(&mut self, vote: Signed<Vote>) {
-        let memory = &self.memory;
-        let is_early = vote.view > memory.view || vote.view == memory.view && !memory.active;
-        if is_early && memory.early.len() < MOST_EARLY && !memory.early.contains(&vote) {
-            let early = &mut self.edit().early;
-            let place = early.partition_point(|known| (**known, known.by()) < (*vote, vote.by()));
-            early.insert(place, vote);
+    fn buffer_future_vote(&mut self, vote: Signed<Vote>) {
+        let replica = &self.state;
+        let is_early = vote.view > replica.view || vote.view == replica.view && !replica.active;
+        if is_early
+            && replica.future_votes.len() < MAX_FUTURE_VOTES
+            && !replica.future_votes.contains(&vote)
+        {
+            let early = &mut self.state_mut().future_votes;
+            let index = early.partition_point(|known| (**known, known.by()) < (*vote, vote.by()));
+            early.insert(index, vote);
         }
     }
 
     /// Checks prepared(m, v, n, i): the request, its PRE-PREPARE and matching PREPAREs from 2f
     /// backups. If it holds, multicasts COMMIT.
-    pub fn check_prepared(&mut self, place: Sequence) {
-        let Some(entry) = self.memory.log.get(&place) else { return };
-        let Some(proposal) = entry.proposal else { return };
-        let Vote { view, digest, .. } = *proposal;
+    pub fn check_prepared(&mut self, sequence: SequenceNumber) {
+        let Some(entry) = self.state.log.get(&sequence) else { return };
+        let Some(pre_prepare) = entry.pre_prepare else { return };
+        let Vote { view, digest, .. } = *pre_prepare;
         let is_done = entry.prepared.as_ref().is_some_and(|known| known.view == view);
-        let matching = entry.prepares.iter().filter(|vote| matches(vote, &proposal)).copied();
-        let prepares: Vec<Signed<Vote>> = matching.take(self.rules.quorum as usize - 1).collect();
-        let has_enough = prepares.len() as u32 + 1 >= self.rules.quorum;
-        if is_done || entry.owes || !has_enough {
+        let matching = entry.prepares.iter().filter(|vote| matches(vote, &pre_prepare)).copied();
+        let prepares: Vec<Signed<Vote>> = matching.take(self.config.quorum as usize - 1).collect();
+        let has_enough = prepares.len() as u32 + 1 >= self.config.quorum;
+        if is_done || entry.awaits_body || !has_enough {
             return;
         }
-        let proof = (!self.rules.macs).then_some(Certificate { proposal, prepares });
-        let vote = self.cx.sign(Vote { phase: Phase::Commit, ..*proposal });
-        let is_enough = self.rules.skips_commits();
-        let entry = self.edit().entry(place);
-        entry.prepared = Some(Arc::new(Prepared { view, place, digest, proof }));
+        let proof = (!self.config.macs).then_some(PreparedCertificate { pre_prepare, prepares });
+        let vote = self.cx.sign(Vote { phase: Phase::Commit, ..*pre_prepare });
+        let is_enough = self.config.skips_commits();
+        let entry = self.state_mut().entry_mut(sequence);
+        entry.prepared = Some(Arc::new(PreparedClaim { view, sequence, digest, proof }));
         log_signed(&mut entry.commits, vote);
         if is_enough && entry.committed.is_none() {
             entry.committed = Some(digest);
-            self.deed(Deed::Committed { place, view, digest: digest.word() });
+            self.emit_event(ReplicationEvent::Committed {
+                sequence,
+                view,
+                digest: digest.prefix_u64(),
+            });
         }
-        self.tell(Output::Prepared(view, place, digest));
+        self.output(Output::Prepared(view, sequence, digest));
         self.send_to_others(&Message::Vote(vote));
-        self.check_committed(place);
+        self.check_committed(sequence);
         self.execute();
     }
 
     /// Checks committed-local(m, v, n, i): prepared, and matching COMMITs from 2f+1 replicas. If it
     /// holds, executes.
-    fn check_committed(&mut self, place: Sequence) {
-        let Some(entry) = self.memory.log.get(&place) else { return };
-        let Some(proposal) = entry.proposal else { return };
+    fn check_committed(&mut self, sequence: SequenceNumber) {
+        let Some(entry) = self.state.log.get(&sequence) else { return };
+        let Some(proposal) = entry.pre_prepare else { return };
         let Vote { view, digest, .. } = *proposal;
         let is_prepared = entry.prepared.as_ref().is_some_and(|known| known.view == view);
         let count = entry.commits.iter().filter(|vote| matches(vote, &proposal)).count() as u32;
-        if !is_prepared || count < self.rules.quorum || entry.committed == Some(digest) {
+        if !is_prepared || count < self.config.quorum || entry.committed == Some(digest) {
             return;
         }
-        self.edit().entry(place).committed = Some(digest);
-        self.deed(Deed::Committed { place, view, digest: digest.word() });
+        self.state_mut().entry_mut(sequence).committed = Some(digest);
+        self.emit_event(ReplicationEvent::Committed {
+            sequence,
+            view,
+            digest: digest.prefix_u64(),
+        });
         self.execute();
     }
 
     /// Checks that normal-case messages of `view` are accepted now.
-    fn takes_part(&self, view: View) -> Result<(), Reason> {
-        let memory = &self.memory;
-        if memory.active {
-            return if view == memory.view { Ok(()) } else { Err(Reason::OtherView(memory.view)) };
+    fn check_view(&self, view: View) -> Result<(), Reason> {
+        let replica = &self.state;
+        if replica.active {
+            return if view == replica.view {
+                Ok(())
+            } else {
+                Err(Reason::OtherView(replica.view))
+            };
         }
-        if self.rules.lingers() && view == memory.last_active {
+        if self.config.stays_in_old_view() && view == replica.last_active {
             return Ok(());
         }
-        Err(Reason::Changing(memory.view))
+        Err(Reason::ChangingView(replica.view))
     }
 
     /// Checks that a request comes from a client and, with MACs, is authentic for this replica.
-    fn readable(&self, request: &SignedRequest) -> Result<(), Reason> {
+    fn authenticate(&self, request: &SignedRequest) -> Result<(), Reason> {
         let client = request.by();
-        if self.rules.is_replica(client) || client.0 >= self.cx.processes {
+        if self.config.is_replica(client) || client.0 >= self.cx.processes {
             return Err(Reason::Invalid);
         }
-        let spoiled = self.rules.macs && request.unreadable.contains(self.cx.me);
-        if spoiled { Err(Reason::Unreadable) } else { Ok(()) }
+        let spoiled = self.config.macs && request.invalid_macs.contains(self.cx.me);
+        if spoiled { Err(Reason::InvalidMac) } else { Ok(()) }
     }
 }

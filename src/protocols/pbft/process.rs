@@ -1,19 +1,20 @@
 //! A PBFT process: a replica or a client.
 
-use super::client::{Client, Notebook};
+use super::byzantine::{self, Behaviour};
+use super::client::{Client, ClientState};
+use super::config::Config;
 use super::forgery;
-use super::memory::Memory;
 use super::messages::{Input, Message, Output, Reason, Timer};
-use super::outlook;
-use super::replica::{Replica, Step};
-use super::rules::Rules;
-use super::traitor::{self, Conduct};
+use super::replica::{Replica, ReplicaStep};
+use super::state::ReplicaState;
+use super::termination;
 use bivalent_engine::check::{
-    Asks, Deed, Event, Key, Registers, Replication, RequestId, Tolerance, Wait, faulty_by,
+    FaultTolerance, MessageWait, RegisterEvent, RegisterProtocol, Replication, ReplicationEvent,
+    RequestId, RequestedOperation, StoreKey, describe_faulty_replicas,
 };
 use bivalent_engine::sim::{
-    Context, Editable, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
-    Unforgeable,
+    Context, Effects, ForgeError, GlobalState, LocalState, MessageField, Process, ProcessId,
+    ProcessSet, Time,
 };
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
@@ -21,7 +22,7 @@ use std::sync::Arc;
 
 /// A replica or a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Node {
+pub enum PbftProcess {
     Replica(Replica),
     Client(Client),
 }
@@ -32,31 +33,31 @@ pub enum Disk {
     /// The disk is empty.
     #[default]
     Blank,
-    Replica(Arc<Memory>),
-    Client(Box<Notebook>),
+    Replica(Arc<ReplicaState>),
+    Client(Box<ClientState>),
 }
 
-impl Node {
-    pub(super) fn new(p: ProcessId, rules: Rules) -> Self {
+impl PbftProcess {
+    pub(super) fn new(p: ProcessId, rules: Config) -> Self {
         match rules.is_replica(p) {
-            true => Node::Replica(Replica::new(rules)),
-            false => Node::Client(Client::new(rules)),
+            true => PbftProcess::Replica(Replica::new(rules)),
+            false => PbftProcess::Client(Client::new(rules)),
         }
     }
 
     /// Returns the process's configuration.
-    pub fn rules(&self) -> &Rules {
+    pub fn config(&self) -> &Config {
         match self {
-            Node::Replica(replica) => &replica.rules,
-            Node::Client(client) => &client.rules,
+            PbftProcess::Replica(replica) => &replica.config,
+            PbftProcess::Client(client) => &client.config,
         }
     }
 
     /// Returns the replica, or `None` for a client.
     pub fn replica(&self) -> Option<&Replica> {
         match self {
-            Node::Replica(replica) => Some(replica),
-            Node::Client(_) => None,
+            PbftProcess::Replica(replica) => Some(replica),
+            PbftProcess::Client(_) => None,
         }
     }
 }
@@ -65,21 +66,21 @@ impl Client {
     /// Runs a client's event handler and persists any changes.
     fn step(
         &mut self,
-        fx: &mut Effects<Node>,
-        react: impl FnOnce(&mut Client, &mut Effects<Node>),
+        fx: &mut Effects<PbftProcess>,
+        react: impl FnOnce(&mut Client, &mut Effects<PbftProcess>),
     ) {
-        let (before, first) = (self.notebook.clone(), fx.list().len());
+        let (before, first) = (self.state.clone(), fx.list().len());
         react(self, fx);
-        if self.conduct == Some(Conduct::Silent) {
-            fx.censor(first, |_, _| None);
+        if self.behaviour == Some(Behaviour::Silent) {
+            fx.tamper(first, |_, _| None);
         }
-        if before != self.notebook {
+        if before != self.state {
             fx.persist_first(self.disk());
         }
     }
 }
 
-impl Step<'_> {
+impl ReplicaStep<'_> {
     fn receive(&mut self, from: ProcessId, message: &Message) {
         match message {
             Message::Request(request) => self.on_request(from, request),
@@ -88,30 +89,30 @@ impl Step<'_> {
             Message::Checkpoint(vote) => self.on_checkpoint(*vote),
             Message::ViewChange(change) => self.on_view_change(change),
             Message::NewView(new_view) => self.on_new_view(new_view),
-            Message::Status(status) => self.on_status(*status),
-            Message::Fetch(lack) => self.on_fetch(*lack),
+            Message::ProcessStatus(status) => self.on_status(*status),
+            Message::Fetch(missing) => self.on_fetch(*missing),
             Message::Body(request) => self.on_body(request),
-            Message::State(place, state) => self.on_state(*place, state),
-            Message::Reply(_) => self.fx.ignored(Reason::NotForMe),
+            Message::State(sequence, state) => self.on_state(*sequence, state),
+            Message::Reply(_) => self.fx.ignored(Reason::WrongRecipient),
         }
     }
 
     fn timer(&mut self, timer: Timer) {
         match timer {
-            Timer::Request | Timer::Change => {
-                self.edit().watched = None;
-                self.edit().hurried = false;
-                let next = self.memory.view.saturating_add(1);
-                self.suspect(next);
+            Timer::Request | Timer::ViewChange => {
+                self.state_mut().timed_request = None;
+                self.state_mut().is_view_change_timer_set = false;
+                let next = self.state.view.saturating_add(1);
+                self.start_view_change(next);
             }
-            Timer::Status => self.ask(),
-            Timer::Dawdle => self.propose_at_last(),
-            Timer::Retry => self.fx.ignored(Reason::NotForMe),
+            Timer::ProcessStatus => self.on_status_timer(),
+            Timer::DelayedProposal => self.propose_after_delay(),
+            Timer::Retry => self.fx.ignored(Reason::WrongRecipient),
         }
     }
 }
 
-impl Process for Node {
+impl Process for PbftProcess {
     type Message = Message;
     type Timer = Timer;
     type Stable = Disk;
@@ -119,46 +120,46 @@ impl Process for Node {
     type Output = Output;
     type Reason = Reason;
 
-    fn conducts(&self) -> &'static [&'static str] {
-        traitor::NAMES
+    fn behaviours(&self) -> &'static [&'static str] {
+        byzantine::NAMES
     }
 
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>) {
         match self {
-            Node::Replica(replica) => fx.persist(Disk::Replica(Arc::clone(&replica.memory))),
-            Node::Client(client) => client.step(fx, |client, fx| client.go_on(cx, fx)),
+            PbftProcess::Replica(replica) => fx.persist(Disk::Replica(Arc::clone(&replica.state))),
+            PbftProcess::Client(client) => client.step(fx, |client, fx| client.issue_next(cx, fx)),
         }
     }
 
     fn receive(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
         match (self, message) {
-            (Node::Replica(replica), message) => {
+            (PbftProcess::Replica(replica), message) => {
                 replica.step(cx, fx, |step| step.receive(from, message));
             }
-            (Node::Client(client), Message::Reply(reply)) => {
+            (PbftProcess::Client(client), Message::Reply(reply)) => {
                 client.step(fx, |client, fx| client.on_reply(cx, *reply, fx));
             }
-            (Node::Client(_), _) => fx.ignored(Reason::NotForMe),
+            (PbftProcess::Client(_), _) => fx.ignored(Reason::WrongRecipient),
         }
     }
 
     fn timer(&mut self, cx: Context, timer: Timer, fx: &mut Effects<Self>) {
         match self {
-            Node::Replica(replica) => replica.step(cx, fx, |step| step.timer(timer)),
-            Node::Client(client) => client.step(fx, |client, fx| client.retry(cx, fx)),
+            PbftProcess::Replica(replica) => replica.step(cx, fx, |step| step.timer(timer)),
+            PbftProcess::Client(client) => client.step(fx, |client, fx| client.retry(cx, fx)),
         }
     }
 
     fn is_client(&self) -> bool {
-        matches!(self, Node::Client(_))
+        matches!(self, PbftProcess::Client(_))
     }
 
     fn input(&mut self, cx: Context, input: &Input, fx: &mut Effects<Self>) {
         match self {
-            Node::Replica(_) => fx.ignored(Reason::NotForMe),
-            Node::Client(client) => client.step(fx, |client, fx| {
-                client.notebook.queue.push(input.0);
-                client.go_on(cx, fx);
+            PbftProcess::Replica(_) => fx.ignored(Reason::WrongRecipient),
+            PbftProcess::Client(client) => client.step(fx, |client, fx| {
+                client.state.queue.push(input.0);
+                client.issue_next(cx, fx);
             }),
         }
     }
@@ -166,75 +167,80 @@ impl Process for Node {
     /// A change of Byzantine behaviour takes effect even if the process crashes during that step.
     fn interrupted(&mut self, after: &Self) {
         match (self, after) {
-            (Node::Replica(replica), Node::Replica(after))
-                if replica.treachery.conduct != after.treachery.conduct =>
+            (PbftProcess::Replica(replica), PbftProcess::Replica(after))
+                if replica.byzantine.behaviour != after.byzantine.behaviour =>
             {
-                replica.treachery = after.treachery.clone();
+                replica.byzantine = after.byzantine.clone();
             }
-            (Node::Client(client), Node::Client(after)) => client.conduct = after.conduct,
+            (PbftProcess::Client(client), PbftProcess::Client(after)) => {
+                client.behaviour = after.behaviour
+            }
             _ => {}
         }
     }
 
     fn rebooted(&self) -> Self {
         match self {
-            Node::Replica(replica) => Node::Replica(Replica {
-                treachery: replica.treachery.clone(),
-                ..Replica::new(replica.rules)
+            PbftProcess::Replica(replica) => PbftProcess::Replica(Replica {
+                byzantine: replica.byzantine.clone(),
+                ..Replica::new(replica.config)
             }),
-            Node::Client(client) => {
-                Node::Client(Client { conduct: client.conduct, ..Client::new(client.rules) })
-            }
+            PbftProcess::Client(client) => PbftProcess::Client(Client {
+                behaviour: client.behaviour,
+                ..Client::new(client.config)
+            }),
         }
     }
 
     fn recover(&mut self, cx: Context, stable: &Disk, fx: &mut Effects<Self>) {
         match (&mut *self, stable) {
-            (Node::Replica(replica), Disk::Replica(memory)) => {
-                replica.memory = Arc::clone(memory);
-                replica.step(cx, fx, |step| step.wake());
+            (PbftProcess::Replica(replica), Disk::Replica(memory)) => {
+                replica.state = Arc::clone(memory);
+                replica.step(cx, fx, |step| step.resume());
             }
-            (Node::Replica(replica), _) => {
-                fx.persist(Disk::Replica(Arc::clone(&replica.memory)));
-                fx.output(Output::Deed(Deed::Forgot));
-                replica.step(cx, fx, |step| step.ask());
+            (PbftProcess::Replica(replica), _) => {
+                fx.persist(Disk::Replica(Arc::clone(&replica.state)));
+                fx.output(Output::Event(ReplicationEvent::LostStorage));
+                replica.step(cx, fx, |step| step.on_status_timer());
             }
-            (Node::Client(client), Disk::Client(notebook)) => {
-                client.notebook = (**notebook).clone();
-                client.step(fx, |client, fx| client.wake(cx, fx));
+            (PbftProcess::Client(client), Disk::Client(state)) => {
+                client.state = (**state).clone();
+                client.step(fx, |client, fx| client.resume(cx, fx));
             }
-            (Node::Client(client), _) => {
-                fx.output(Output::Deed(Deed::Forgot));
-                client.step(fx, |client, fx| client.go_on(cx, fx));
+            (PbftProcess::Client(client), _) => {
+                fx.output(Output::Event(ReplicationEvent::LostStorage));
+                client.step(fx, |client, fx| client.issue_next(cx, fx));
             }
         }
     }
 
-    fn can_turn(&self, conduct: u8) -> bool {
-        let conduct = Conduct::at(conduct);
+    fn supports_behaviour(&self, behaviour: u8) -> bool {
+        let behaviour = Behaviour::from_index(behaviour);
         match self {
-            Node::Replica(_) => conduct.is_some_and(|conduct| conduct != Conduct::Unreadable),
-            Node::Client(_) => conduct.is_some_and(Conduct::suits_a_client),
+            PbftProcess::Replica(_) => {
+                behaviour.is_some_and(|behaviour| behaviour != Behaviour::InvalidMacs)
+            }
+            PbftProcess::Client(_) => behaviour.is_some_and(Behaviour::applies_to_clients),
         }
     }
 
-    fn turn(
+    fn set_behaviour(
         &mut self,
         cx: Context,
-        conduct: Option<u8>,
+        behaviour: Option<u8>,
         accomplices: ProcessSet,
         fx: &mut Effects<Self>,
     ) {
-        let conduct = conduct.and_then(Conduct::at);
+        let behaviour = behaviour.and_then(Behaviour::from_index);
         match self {
-            Node::Replica(replica) => {
-                replica.step(cx, fx, |step| step.turn(conduct, accomplices));
+            PbftProcess::Replica(replica) => {
+                replica.step(cx, fx, |step| step.set_behaviour(behaviour, accomplices));
             }
-            Node::Client(client) => client.conduct = conduct,
+            PbftProcess::Client(client) => client.behaviour = behaviour,
         }
     }
 
-    fn editable(sender: ProcessId, message: &Message) -> Vec<Editable> {
+    fn forgeable_fields(sender: ProcessId, message: &Message) -> Vec<MessageField> {
         forgery::editable(sender, message)
     }
 
@@ -244,34 +250,34 @@ impl Process for Node {
         message: &Message,
         field: &str,
         value: u32,
-    ) -> Result<Message, Unforgeable> {
-        let memory = self.replica().map(|replica| &*replica.memory);
-        forgery::forge(memory, cx, message, field, value)
+    ) -> Result<Message, ForgeError> {
+        let state = self.replica().map(|replica| &*replica.state);
+        forgery::forge(state, cx, message, field, value)
     }
 }
 
 /// Describes the clients that had lost their disks by `step`, and returns the steps at which they
 /// did.
-fn forgetful_by(
-    engine: &dyn GlobalState<Node>,
+fn wiped_clients_by(
+    engine: &dyn GlobalState<PbftProcess>,
     step: u32,
     language: Language,
 ) -> Option<(String, Vec<u32>)> {
-    let is_client = |p: ProcessId| matches!(engine.slot(p).process, Node::Client(_));
-    let forgot = engine.forgotten().iter().filter(|(at, p)| *at <= step && is_client(*p));
+    let is_client = |p: ProcessId| matches!(engine.state_of(p).process, PbftProcess::Client(_));
+    let forgot = engine.storage_losses().iter().filter(|(at, p)| *at <= step && is_client(*p));
     let forgot: Vec<(u32, ProcessId)> = forgot.copied().collect();
     let one = |(at, p): &(u32, ProcessId)| say!(language, "{p} (step {at})", "{p}（第 {at} 步）");
     let who = list(language, forgot.iter().map(one));
-    let told = say!(
+    let description = say!(
         language,
         "By then {who} had forgotten what was requested before, and can take an old answer for a new one",
         "在此之前 {who}忘了以前请求过什么，可能把旧的应答当作新的",
     );
-    (!forgot.is_empty()).then(|| (told, forgot.iter().map(|(at, _)| *at).collect()))
+    (!forgot.is_empty()).then(|| (description, forgot.iter().map(|(at, _)| *at).collect()))
 }
 
-impl Registers for Node {
-    // `OneExecution` checks the replies more strictly.
+impl RegisterProtocol for PbftProcess {
+    // `ReplyConsistency` checks the replies more strictly.
     const IS_SEARCHED: bool = false;
 
     fn cause(
@@ -279,75 +285,90 @@ impl Registers for Node {
         step: u32,
         language: Language,
     ) -> Option<(String, Vec<u32>)> {
-        let causes = [faulty_by(engine, step, language), forgetful_by(engine, step, language)];
+        let causes = [
+            describe_faulty_replicas(engine, step, language),
+            wiped_clients_by(engine, step, language),
+        ];
         causes.into_iter().flatten().reduce(|(one, steps), (other, more)| {
             (say!(language, "{one}. {other}", "{one}。{other}"), [steps, more].concat())
         })
     }
 
-    fn event(output: &Output) -> Option<(Key, Event)> {
+    fn event(output: &Output) -> Option<(StoreKey, RegisterEvent)> {
         match output {
-            Output::Deed(Deed::Issued { request, asks: Asks(operation), .. }) => {
-                Some((operation.key(), Event::Asks(request.timestamp, operation.asked())))
-            }
-            Output::Deed(Deed::Accepted { operation, result, .. }) => {
-                Some((operation.key(), operation.answered(*result)))
+            Output::Event(ReplicationEvent::Issued {
+                request,
+                operation: RequestedOperation(operation),
+                ..
+            }) => Some((
+                operation.key(),
+                RegisterEvent::InvokeNumbered(request.timestamp, operation.to_invocation()),
+            )),
+            Output::Event(ReplicationEvent::Accepted { operation, result, .. }) => {
+                Some((operation.key(), operation.to_response(*result)))
             }
             _ => None,
         }
     }
 }
 
-impl Replication for Node {
-    fn deed(output: &Output) -> Option<Deed> {
+impl Replication for PbftProcess {
+    fn replication_event(output: &Output) -> Option<ReplicationEvent> {
         match output {
-            Output::Deed(deed) => Some(*deed),
+            Output::Event(event) => Some(*event),
             _ => None,
         }
     }
 
-    fn tolerance(&self) -> Tolerance {
-        let rules = self.rules();
-        let Rules { replicas, faults, quorum, timeout, .. } = *rules;
-        let (answers, patience) = (rules.answers(), Time::millis(timeout.into()));
-        Tolerance { replicas, faults, quorum, answers, patience }
+    fn tolerance(&self) -> FaultTolerance {
+        let rules = self.config();
+        let Config { replicas, faults, quorum, timeout, .. } = *rules;
+        let (matching_replies, view_timeout) = (rules.reply_quorum(), Time::millis(timeout.into()));
+        FaultTolerance {
+            replicas,
+            faults,
+            quorum,
+            matching_replies,
+            suspicion_timeout: view_timeout,
+        }
     }
 
-    fn awaits(slot: LocalState<'_, Self>) -> Option<RequestId> {
-        match (&slot.process, &slot.stable) {
-            (Node::Client(_), Disk::Client(notebook)) => notebook.awaits(),
+    fn pending_request(local_state: LocalState<'_, Self>) -> Option<RequestId> {
+        match (&local_state.process, &local_state.stable) {
+            (PbftProcess::Client(_), Disk::Client(state)) => state.pending_id(),
             _ => None,
         }
     }
 
     fn can_answer(configuration: &dyn GlobalState<Self>, request: RequestId) -> bool {
-        outlook::can_answer(configuration, request)
+        termination::can_answer(configuration, request)
     }
 
-    fn missing(configuration: &dyn GlobalState<Self>, request: RequestId) -> Vec<Wait> {
-        let Some(Node::Client(client)) = configuration.get(request.client).map(|slot| slot.process)
+    fn wait_chain(configuration: &dyn GlobalState<Self>, request: RequestId) -> Vec<MessageWait> {
+        let Some(PbftProcess::Client(client)) =
+            configuration.get(request.client).map(|local_state| local_state.process)
         else {
             return Vec::new();
         };
         let Some((need, from)) = client.missing() else { return Vec::new() };
         let kind = phrase!("matching answer", "个一致的应答");
-        let wait = Wait::new(request.client, kind, need, from);
-        let behind = client.rules.everyone().find_map(|p| {
-            let slot = configuration.slot(p);
+        let wait = MessageWait::new(request.client, kind, need, from);
+        let behind = client.config.replica_ids().find_map(|p| {
+            let local_state = configuration.state_of(p);
             // There is no telling what a Byzantine replica waits for.
-            let is_sound = !slot.status.is_down() && !slot.is_traitor;
-            let replica = slot.process.replica().filter(|_| is_sound && from.contains(p))?;
+            let is_sound = !local_state.status.is_down() && !local_state.is_byzantine;
+            let replica = local_state.process.replica().filter(|_| is_sound && from.contains(p))?;
             replica.missing(p)
         });
         // From a permanently crashed replica, only in-flight messages can still arrive.
-        let left = outlook::left(configuration, &client.rules);
+        let left = termination::surviving_replicas(configuration, &client.config);
         let sent = |to: ProcessId| -> ProcessSet {
             let under_way = configuration.messages().filter(|(_, sent)| sent.to == to);
             under_way.map(|(_, sent)| sent.id.from).collect()
         };
-        let can_come = |wait: Wait| {
+        let can_come = |wait: MessageWait| {
             let sent = sent(wait.who).and(wait.from);
-            Wait { from: wait.from.and(left).or(sent), sent, ..wait }
+            MessageWait { from: wait.from.and(left).or(sent), sent, ..wait }
         };
         let waits = [wait].into_iter().chain(behind).map(can_come);
         waits.filter(|wait| wait.from.len() >= wait.need).collect()

@@ -1,27 +1,27 @@
 //! A PBFT replica, and the context shared by its event handlers.
 
-use super::memory::Memory;
+use super::byzantine::Misbehaviour;
+use super::config::Config;
 use super::messages::{Message, Output, Reason, Vote};
-use super::process::{Disk, Node};
-use super::rules::Rules;
-use super::traitor::Treachery;
-use bivalent_engine::check::{Deed, Sequence, Wait};
+use super::process::{Disk, PbftProcess};
+use super::state::ReplicaState;
+use bivalent_engine::check::{MessageWait, ReplicationEvent, SequenceNumber};
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed};
 use bivalent_wire::phrase;
 use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replica {
-    pub rules: Rules,
-    pub memory: Arc<Memory>,
+    pub config: Config,
+    pub state: Arc<ReplicaState>,
     /// The Byzantine behaviour, if any, and its state.
-    pub treachery: Treachery,
+    pub byzantine: Misbehaviour,
 }
 
 impl Replica {
-    pub(super) fn new(rules: Rules) -> Self {
-        let memory = Arc::new(Memory::new(&rules));
-        Self { rules, memory, treachery: Treachery::default() }
+    pub(super) fn new(config: Config) -> Self {
+        let state = Arc::new(ReplicaState::new(&config));
+        Self { config, state, byzantine: Misbehaviour::default() }
     }
 
     /// Runs an event handler, applies any Byzantine behaviour to its messages, and persists changes
@@ -29,66 +29,71 @@ impl Replica {
     pub(super) fn step(
         &mut self,
         cx: Context,
-        fx: &mut Effects<Node>,
-        react: impl FnOnce(&mut Step<'_>),
+        fx: &mut Effects<PbftProcess>,
+        react: impl FnOnce(&mut ReplicaStep<'_>),
     ) {
-        let before = Arc::clone(&self.memory);
+        let before = Arc::clone(&self.state);
         let first = fx.list().len();
-        let Self { rules, memory, treachery } = self;
-        let mut step = Step { rules, memory, treachery, cx, fx };
+        let Self { config, state, byzantine } = self;
+        let mut step = ReplicaStep { config, state, byzantine, cx, fx };
         react(&mut step);
-        step.watch();
-        self.treachery.distort(&self.rules, cx, fx, first);
-        if !Arc::ptr_eq(&before, &self.memory) {
-            fx.persist_first(Disk::Replica(Arc::clone(&self.memory)));
+        step.update_timers();
+        self.byzantine.distort(&self.config, cx, fx, first);
+        if !Arc::ptr_eq(&before, &self.state) {
+            fx.persist_first(Disk::Replica(Arc::clone(&self.state)));
         }
     }
 
     /// Returns the water marks (h, H). A sequence number n is accepted if h < n ≤ H.
-    pub fn marks(&self) -> (Sequence, Sequence) {
-        (self.memory.settled(), self.memory.high(&self.rules))
+    pub fn water_marks(&self) -> (SequenceNumber, SequenceNumber) {
+        (self.state.settled(), self.state.high_water_mark(&self.config))
     }
 
     /// Returns the messages that the replica needs for the next sequence number or the pending view
     /// change.
-    pub(super) fn missing(&self, me: ProcessId) -> Option<Wait> {
-        let memory = &self.memory;
-        let all = ProcessSet::first(self.rules.replicas);
-        let wait = |kind, have: ProcessSet, need: u32, place| {
+    pub(super) fn missing(&self, me: ProcessId) -> Option<MessageWait> {
+        let state = &self.state;
+        let all = ProcessSet::first(self.config.replicas);
+        let wait = |kind, have: ProcessSet, need: u32, sequence| {
             let need = need.saturating_sub(have.len()).max(1);
-            Wait { view: Some(memory.view), place, ..Wait::new(me, kind, need, all.without(have)) }
+            MessageWait {
+                view: Some(state.view),
+                sequence,
+                ..MessageWait::new(me, kind, need, all.without(have))
+            }
         };
-        if !memory.active {
-            let changes = memory.changes.iter().filter(|(_, change)| change.view == memory.view);
+        if !state.active {
+            let changes = state.view_changes.iter().filter(|(_, change)| change.view == state.view);
             let have: ProcessSet = changes.map(|(p, _)| *p).collect();
-            let primary: ProcessSet = [self.rules.primary(memory.view)].into_iter().collect();
-            return Some(match have.len() < self.rules.quorum {
+            let primary: ProcessSet = [self.config.primary(state.view)].into_iter().collect();
+            return Some(match have.len() < self.config.quorum {
                 true => {
                     let kind = phrase!("view-change", "条视图切换消息");
-                    wait(kind, have, self.rules.quorum, None)
+                    wait(kind, have, self.config.quorum, None)
                 }
                 false => wait(phrase!("new-view", "条新视图消息"), all.without(primary), 0, None),
             });
         }
-        let place = memory.executed + 1;
-        let primary: ProcessSet = [self.rules.primary(memory.view)].into_iter().collect();
-        let entry = memory.log.get(&place);
-        let Some((entry, proposal)) = entry.and_then(|entry| Some((entry, entry.proposal?))) else {
+        let sequence = state.last_executed + 1;
+        let primary: ProcessSet = [self.config.primary(state.view)].into_iter().collect();
+        let entry = state.log.get(&sequence);
+        let Some((entry, proposal)) = entry.and_then(|entry| Some((entry, entry.pre_prepare?)))
+        else {
             let kind = phrase!("pre-prepare", "条预准备消息");
-            let is_waiting = !memory.waiting.is_empty() && !primary.contains(me);
-            return is_waiting.then(|| wait(kind, all.without(primary), 0, Some(place)));
+            let is_waiting = !state.waiting.is_empty() && !primary.contains(me);
+            return is_waiting.then(|| wait(kind, all.without(primary), 0, Some(sequence)));
         };
         let have = |votes: &[Signed<Vote>]| -> ProcessSet {
             votes.iter().filter(|vote| matches(vote, &proposal)).map(Signed::by).collect()
         };
-        let is_prepared = entry.prepared.as_ref().is_some_and(|one| one.view == memory.view);
+        let is_prepared = entry.prepared.as_ref().is_some_and(|one| one.view == state.view);
         Some(match is_prepared {
             false => {
                 let mut wait = wait(
                     phrase!("prepare", "条准备消息"),
                     have(&entry.prepares),
-                    self.rules.quorum - 1,
-                    Some(place),
+                    self.config.quorum - 1,
+                    Some(sequence),
                 );
                 wait.from = wait.from.without(primary);
                 wait
@@ -96,53 +101,53 @@ impl Replica {
             true => wait(
                 phrase!("commit", "条提交消息"),
                 have(&entry.commits),
-                self.rules.quorum,
-                Some(place),
+                self.config.quorum,
+                Some(sequence),
             ),
         })
     }
 }
 
 /// A replica while it handles one event.
-pub(super) struct Step<'a> {
-    pub rules: &'a Rules,
-    pub memory: &'a mut Arc<Memory>,
-    pub treachery: &'a mut Treachery,
+pub(super) struct ReplicaStep<'a> {
+    pub config: &'a Config,
+    pub state: &'a mut Arc<ReplicaState>,
+    pub byzantine: &'a mut Misbehaviour,
     pub cx: Context,
-    pub fx: &'a mut Effects<Node>,
+    pub fx: &'a mut Effects<PbftProcess>,
 }
 
-impl Step<'_> {
+impl ReplicaStep<'_> {
     /// Returns the state for modification, copying it first if it is shared.
-    pub fn edit(&mut self) -> &mut Memory {
-        Arc::make_mut(self.memory)
+    pub fn state_mut(&mut self) -> &mut ReplicaState {
+        Arc::make_mut(self.state)
     }
 
     pub fn send_to_others(&mut self, message: &Message) {
-        self.fx.send_all(self.rules.others(self.cx.me), message);
+        self.fx.send_all(self.config.others(self.cx.me), message);
     }
 
-    pub fn tell(&mut self, output: Output) {
+    pub fn output(&mut self, output: Output) {
         self.fx.output(output);
     }
 
-    pub fn deed(&mut self, deed: Deed) {
-        self.fx.output(Output::Deed(deed));
+    pub fn emit_event(&mut self, event: ReplicationEvent) {
+        self.fx.output(Output::Event(event));
     }
 
     pub fn is_primary(&self) -> bool {
-        self.rules.primary(self.memory.view) == self.cx.me
+        self.config.primary(self.state.view) == self.cx.me
     }
 
     /// Returns H, the high water mark.
-    pub fn high(&self) -> Sequence {
-        self.memory.high(self.rules)
+    pub fn high_water_mark(&self) -> SequenceNumber {
+        self.state.high_water_mark(self.config)
     }
 
-    pub fn between_marks(&self, place: Sequence) -> Result<(), Reason> {
-        let (low, high) = (self.memory.settled(), self.high());
-        let has_room = place <= high || self.rules.takes_any_place();
-        if low < place && has_room { Ok(()) } else { Err(Reason::OutsideMarks(low, high)) }
+    pub fn check_water_marks(&self, sequence: SequenceNumber) -> Result<(), Reason> {
+        let (low, high) = (self.state.settled(), self.high_water_mark());
+        let has_room = sequence <= high || self.config.ignores_high_water_mark();
+        if low < sequence && has_room { Ok(()) } else { Err(Reason::OutsideWaterMarks(low, high)) }
     }
 }
 
@@ -154,8 +159,8 @@ pub(super) fn matches(vote: &Signed<Vote>, proposal: &Signed<Vote>) -> bool {
 /// Inserts a signed message, sorted by signer so that the state does not depend on the arrival
 /// order.
 pub(super) fn log_signed<T>(signed: &mut Vec<Signed<T>>, one: Signed<T>) {
-    let place = signed.partition_point(|known| known.by() <= one.by());
-    signed.insert(place, one);
+    let index = signed.partition_point(|known| known.by() <= one.by());
+    signed.insert(index, one);
 }
 
 pub(super) fn signers<T>(signed: &[Signed<T>]) -> ProcessSet {

@@ -2,18 +2,18 @@
 //! one run per seeded bug.
 
 use super::Pbft;
-use bivalent_engine::check::Status;
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const WORKING: Phrase = phrase!("Agreeing among liars", "在说谎者中达成一致");
-const TRAITORS: Phrase = phrase!("Traitors, within f", "不超过 f 个叛徒");
+const BYZANTINE: Phrase = phrase!("Traitors, within f", "不超过 f 个叛徒");
 const LIMITS: Phrase = phrase!("Where the guarantee ends", "保证到此为止");
 const BROKEN: Phrase = phrase!("PBFT with a rule missing", "缺少一条规则的 PBFT");
 
 /// The property names, in the order of the monitors.
-const LANES: [&str; 8] = [
+const PROPERTIES: [&str; 8] = [
     "agreement",
     "order",
     "validity",
@@ -25,41 +25,43 @@ const LANES: [&str; 8] = [
 ];
 
 /// Returns expected statuses in which every property holds, apart from `except`.
-fn all_but(except: &[(&'static str, Status)]) -> Vec<(&'static str, Status)> {
-    let status = |lane| {
-        let found = except.iter().find(|(name, _)| *name == lane);
-        found.map_or(Status::Holds, |(_, status)| *status)
+fn all_but(except: &[(&'static str, VerdictStatus)]) -> Vec<(&'static str, VerdictStatus)> {
+    let status = |property| {
+        let found = except.iter().find(|(name, _)| *name == property);
+        found.map_or(VerdictStatus::Holds, |(_, status)| *status)
     };
-    LANES.iter().map(|lane| (*lane, status(*lane))).collect()
+    PROPERTIES.iter().map(|property| (*property, status(*property))).collect()
 }
 
 /// Builds a scenario from parameters in link syntax (`n=7&f=2`) and interventions, to be checked at
 /// step `at`.
-fn scenario(set: &str, acts: &str, at: u32) -> Scenario {
+fn scenario(set: &str, interventions: &str, at: u32) -> Scenario {
     let set: Vec<_> = set.split('&').filter_map(|field| field.split_once('=')).collect();
-    Pbft.arranged(&set, acts, at)
+    Pbft.scripted_scenario(&set, interventions, at)
 }
 
 /// A scenario's (name, title, description).
-type Told = (&'static str, Phrase, Phrase);
+type ScenarioHeader = (&'static str, Phrase, Phrase);
 
-fn built(
+fn built_in(
     idea: Phrase,
-    (name, title, about): Told,
+    (name, title, about): ScenarioHeader,
     scenario: Scenario,
-    except: &[(&'static str, Status)],
-) -> BuiltIn {
-    BuiltIn::new(name, title, about, idea, scenario, all_but(except))
+    except: &[(&'static str, VerdictStatus)],
+) -> BuiltInScenario {
+    BuiltInScenario::new(name, title, about, idea, scenario, all_but(except))
 }
 
-pub fn all() -> Vec<BuiltIn> {
-    working().into_iter().chain(traitors()).chain(limits()).chain(broken()).collect()
+pub fn all() -> Vec<BuiltInScenario> {
+    working().into_iter().chain(byzantine()).chain(limits()).chain(seeded_bugs()).collect()
 }
 
-fn working() -> Vec<BuiltIn> {
-    let one = |told, set, acts, at| built(WORKING, told, scenario(set, acts, at), &[]);
-    let catches_up = |mut one: BuiltIn| {
-        one.expect.push(("totality", Status::Holds));
+fn working() -> Vec<BuiltInScenario> {
+    let one = |header, set, interventions, at| {
+        built_in(WORKING, header, scenario(set, interventions, at), &[])
+    };
+    let catches_up = |mut one: BuiltInScenario| {
+        one.expect.push(("totality", VerdictStatus::Holds));
         one
     };
     vec![
@@ -167,8 +169,10 @@ fn working() -> Vec<BuiltIn> {
     ]
 }
 
-fn traitors() -> Vec<BuiltIn> {
-    let one = |told, set, acts, at| built(TRAITORS, told, scenario(set, acts, at), &[]);
+fn byzantine() -> Vec<BuiltInScenario> {
+    let one = |header, set, interventions, at| {
+        built_in(BYZANTINE, header, scenario(set, interventions, at), &[])
+    };
     vec![
         one(
             (
@@ -250,8 +254,8 @@ fn traitors() -> Vec<BuiltIn> {
         ),
         // The crashed primary counts as faulty, like the Byzantine replica. Progress is then not
         // guaranteed, but it happens here.
-        built(
-            TRAITORS,
+        built_in(
+            BYZANTINE,
             (
                 "liar-in-view-change",
                 phrase!("A liar in a view change", "视图切换中的说谎者"),
@@ -261,7 +265,7 @@ fn traitors() -> Vec<BuiltIn> {
                 ),
             ),
             scenario("requests=2", "turn.2.lie;14:crash.0", 102),
-            &[("assumptions", Status::Pending)],
+            &[("assumptions", VerdictStatus::Pending)],
         ),
         one(
             (
@@ -356,12 +360,13 @@ fn traitors() -> Vec<BuiltIn> {
     ]
 }
 
-fn limits() -> Vec<BuiltIn> {
-    let off = ("assumptions", Status::Impossible);
-    let violated = |lane| (lane, Status::Violated);
-    let pending = ("termination", Status::Pending);
-    let one =
-        |told, set, acts, at, except: &[_]| built(LIMITS, told, scenario(set, acts, at), except);
+fn limits() -> Vec<BuiltInScenario> {
+    let off = ("assumptions", VerdictStatus::Impossible);
+    let violated = |property| (property, VerdictStatus::Violated);
+    let pending = ("termination", VerdictStatus::Pending);
+    let one = |header, set, interventions, at, except: &[_]| {
+        built_in(LIMITS, header, scenario(set, interventions, at), except)
+    };
     let parted = [violated("agreement"), violated("order"), pending, off];
     vec![
         one(
@@ -403,7 +408,7 @@ fn limits() -> Vec<BuiltIn> {
             71,
             &parted,
         ),
-        BuiltIn {
+        BuiltInScenario {
             control: Some(scenario("interval=1", "turn.0.exclude", 300)),
             ..one(
                 (
@@ -437,14 +442,14 @@ fn limits() -> Vec<BuiltIn> {
     ]
 }
 
-fn broken() -> Vec<BuiltIn> {
-    let violated = |lane| (lane, Status::Violated);
-    let pending = ("termination", Status::Pending);
+fn seeded_bugs() -> Vec<BuiltInScenario> {
+    let violated = |property| (property, VerdictStatus::Violated);
+    let pending = ("termination", VerdictStatus::Pending);
     let parted = [violated("agreement"), violated("order"), pending];
     let apart = [violated("agreement"), pending];
-    let one = |told: Told, set: &str, acts, at, except: &[_]| {
-        let set = format!("{set}&bug={}", told.0);
-        built(BROKEN, told, scenario(&set, acts, at), except)
+    let one = |header: ScenarioHeader, set: &str, interventions, at, except: &[_]| {
+        let set = format!("{set}&bug={}", header.0);
+        built_in(BROKEN, header, scenario(&set, interventions, at), except)
     };
     vec![
         one(
@@ -647,7 +652,7 @@ fn broken() -> Vec<BuiltIn> {
             "turn.1.hand;ask.4.put-a.7;12:cut.1-2;cut.1-3;slow.0-2.400;slow.0-3.400;32:ask.5.get-a;\
              36:forge.1-8.result.0",
             41,
-            &[violated("replies"), ("assumptions", Status::Pending)],
+            &[violated("replies"), ("assumptions", VerdictStatus::Pending)],
         ),
         one(
             (

@@ -1,22 +1,22 @@
 //! Unit tests for each rule of PBFT.
 
 use super::Pbft;
+use super::byzantine::Behaviour;
+use super::config::{Bug, Config};
 use super::digest::Digest;
 use super::forgery;
-use super::memory::Memory;
 use super::messages::{
-    Certificate, Checkpoint, Lack, Message, NewView, Outcome, Output, Phase, Prepared, Progress,
-    Reason, Reply, Request, SignedRequest, ViewChange, Vote,
+    Checkpoint, FetchTarget, Message, NewView, Output, Phase, PreparedCertificate, PreparedClaim,
+    Reason, ReplicaStatus, Reply, ReplyResult, Request, SignedRequest, ViewChange, Vote,
 };
-use super::process::Node;
+use super::process::PbftProcess;
 use super::replica::Replica;
-use super::rules::{Bug, Rules};
-use super::traitor::Conduct;
-use super::view_change::{Beginning, beginning, is_valid};
-use bivalent_engine::check::{Deed, Key, Operation, Status};
-use bivalent_engine::run::{Machine, Protocol};
+use super::state::ReplicaState;
+use super::view_change::{ViewStart, compute_view_start, is_valid};
+use bivalent_engine::check::{KeyValueOperation, ReplicationEvent, StoreKey, VerdictStatus};
+use bivalent_engine::run::{Protocol, TimeMachine};
 use bivalent_engine::sim::{
-    Context, Effect, Effects, Process, ProcessId, ProcessSet, Signed, Unforgeable,
+    Context, Effect, Effects, ForgeError, Process, ProcessId, ProcessSet, Signed,
 };
 use bivalent_wire::words::Language;
 use std::sync::Arc;
@@ -28,91 +28,96 @@ fn cx(p: u32) -> Context {
     Context::in_test(ProcessId(p), N)
 }
 
-fn rules(set: &[(&str, &str)]) -> Rules {
-    let mut scenario = Pbft.plain();
+fn config_with(set: &[(&str, &str)]) -> Config {
+    let mut scenario = Pbft.default_scenario();
     for (name, value) in [("n", "6"), ("clients", "2")].iter().chain(set) {
         scenario.set(name, value).expect("these can be set");
     }
-    *Pbft.process(ProcessId(0), scenario.processes, &scenario.settings).rules()
+    *Pbft.process(ProcessId(0), scenario.processes, &scenario.settings).config()
 }
 
-fn node(p: u32, set: &[(&str, &str)]) -> Node {
-    Node::new(ProcessId(p), rules(set))
+fn node(p: u32, set: &[(&str, &str)]) -> PbftProcess {
+    PbftProcess::new(ProcessId(p), config_with(set))
 }
 
 fn request(client: u32, value: u32) -> SignedRequest {
     Arc::new(cx(client).sign(Request {
         timestamp: 1,
-        operation: Operation::Put(Key(0), value),
-        read: false,
-        full: None,
-        unreadable: ProcessSet::default(),
+        operation: KeyValueOperation::Put(StoreKey(0), value),
+        read_only: false,
+        designated_replier: None,
+        invalid_macs: ProcessSet::default(),
     }))
 }
 
-fn vote(by: u32, phase: Phase, view: u32, place: u32, digest: Digest) -> Signed<Vote> {
-    cx(by).sign(Vote { phase, view, place, digest })
+fn vote(by: u32, phase: Phase, view: u32, sequence: u32, digest: Digest) -> Signed<Vote> {
+    cx(by).sign(Vote { phase, view, sequence, digest })
 }
 
 /// Returns the primary's PRE-PREPARE in view 0 for a request, with the request attached.
-fn proposal(place: u32, request: &SignedRequest) -> Message {
+fn pre_prepare(sequence: u32, request: &SignedRequest) -> Message {
     let digest = Digest::of_request(request);
-    Message::PrePrepare(vote(0, Phase::PrePrepare, 0, place, digest), Some(Arc::clone(request)))
+    Message::PrePrepare(vote(0, Phase::PrePrepare, 0, sequence, digest), Some(Arc::clone(request)))
 }
 
 /// Delivers a message from `from` to process `p` and returns its effects.
-fn receive(node: &mut Node, p: u32, from: u32, message: &Message) -> Vec<Effect<Node>> {
+fn receive(
+    node: &mut PbftProcess,
+    p: u32,
+    from: u32,
+    message: &Message,
+) -> Vec<Effect<PbftProcess>> {
     let mut fx = Effects::default();
     node.receive(cx(p), ProcessId(from), message, &mut fx);
     fx.list().to_vec()
 }
 
-fn votes(effects: &[Effect<Node>], phase: Phase) -> usize {
-    let is_one = |effect: &&Effect<Node>| matches!(effect, Effect::Send { message: Message::Vote(vote), .. } if vote.phase == phase);
+fn votes(effects: &[Effect<PbftProcess>], phase: Phase) -> usize {
+    let is_one = |effect: &&Effect<PbftProcess>| matches!(effect, Effect::Send { message: Message::Vote(vote), .. } if vote.phase == phase);
     effects.iter().filter(is_one).count()
 }
 
-fn ignored(effects: &[Effect<Node>]) -> Option<Reason> {
+fn ignored(effects: &[Effect<PbftProcess>]) -> Option<Reason> {
     effects.iter().find_map(|effect| match effect {
         Effect::Ignored(reason) => Some(*reason),
         _ => None,
     })
 }
 
-fn memory(node: &Node) -> &Memory {
-    &node.replica().expect("it is a replica").memory
+fn state_of(node: &PbftProcess) -> &ReplicaState {
+    &node.replica().expect("it is a replica").state
 }
 
 #[test]
-fn quorums_are_those_of_the_paper() {
+fn quorum_sizes_match_the_paper() {
     for faults in 1..=3u32 {
         let n = (3 * faults + 3).to_string();
-        let rules = rules(&[("n", &n)]);
+        let rules = config_with(&[("n", &n)]);
         assert_eq!((rules.replicas, rules.faults), (3 * faults + 1, faults));
-        assert_eq!((rules.quorum, rules.weak()), (2 * faults + 1, faults + 1));
+        assert_eq!((rules.quorum, rules.weak_quorum()), (2 * faults + 1, faults + 1));
         // Any two quorums share a correct replica, and a quorum is left when f are silent.
         assert!(2 * rules.quorum - rules.replicas > faults);
         assert!(rules.quorum <= rules.replicas - faults);
     }
-    let few = |quorum| rules(&[("n", "5"), ("f", "1"), ("quorum", quorum)]).quorum;
+    let few = |quorum| config_with(&[("n", "5"), ("f", "1"), ("quorum", quorum)]).quorum;
     assert_eq!((few("live"), few("safe")), (2, 3), "with 3f replicas no quorum is both");
 }
 
 #[test]
-fn a_backup_prepares_the_first_proposal_for_a_place_and_no_other() {
+fn backup_prepares_only_the_first_proposal_per_sequence_number() {
     let mut backup = node(1, &[]);
     let (one, other) = (request(4, 1), request(5, 2));
-    let first = receive(&mut backup, 1, 0, &proposal(1, &one));
+    let first = receive(&mut backup, 1, 0, &pre_prepare(1, &one));
     assert_eq!(votes(&first, Phase::Prepare), 3, "to all other replicas");
-    let second = receive(&mut backup, 1, 0, &proposal(1, &other));
-    assert_eq!(ignored(&second), Some(Reason::OtherProposal));
-    let again = receive(&mut backup, 1, 0, &proposal(1, &one));
-    assert_eq!(ignored(&again), Some(Reason::Known));
+    let second = receive(&mut backup, 1, 0, &pre_prepare(1, &other));
+    assert_eq!(ignored(&second), Some(Reason::ConflictingProposal));
+    let again = receive(&mut backup, 1, 0, &pre_prepare(1, &one));
+    assert_eq!(ignored(&again), Some(Reason::AlreadyKnown));
     assert_eq!(votes(&again, Phase::Prepare), 0);
 }
 
 #[test]
-fn a_backup_takes_proposals_of_the_primary_only_with_a_request_that_fits_between_the_marks() {
+fn backup_rejects_invalid_pre_prepares() {
     let mut backup = node(1, &[]);
     let (one, digest) = (request(4, 1), Digest::of_request(&request(4, 1)));
     let mut refused = |message: Message| ignored(&receive(&mut backup, 1, 0, &message));
@@ -123,8 +128,12 @@ fn a_backup_takes_proposals_of_the_primary_only_with_a_request_that_fits_between
     let other = Some(request(5, 2));
     assert_eq!(refused(Message::PrePrepare(unfit, other)), Some(Reason::WrongDigest));
     assert_eq!(refused(Message::PrePrepare(unfit, None)), Some(Reason::Invalid), "no request");
-    for place in [0, 9] {
-        assert_eq!(refused(proposal(place, &one)), Some(Reason::OutsideMarks(0, 8)), "{place}");
+    for sequence in [0, 9] {
+        assert_eq!(
+            refused(pre_prepare(sequence, &one)),
+            Some(Reason::OutsideWaterMarks(0, 8)),
+            "{sequence}"
+        );
     }
     let null = vote(0, Phase::PrePrepare, 0, 1, Digest::NULL);
     assert!(refused(Message::PrePrepare(null, None)).is_some(), "null is for new views");
@@ -133,72 +142,81 @@ fn a_backup_takes_proposals_of_the_primary_only_with_a_request_that_fits_between
 }
 
 #[test]
-fn prepared_takes_2f_prepares_of_different_backups_and_none_of_the_primary() {
+fn prepared_needs_2f_prepares_from_distinct_backups() {
     let mut backup = node(1, &[]);
     let one = request(4, 1);
     let digest = Digest::of_request(&one);
-    receive(&mut backup, 1, 0, &proposal(1, &one));
+    receive(&mut backup, 1, 0, &pre_prepare(1, &one));
     let by_primary = Message::Vote(vote(0, Phase::Prepare, 0, 1, digest));
     assert_eq!(ignored(&receive(&mut backup, 1, 0, &by_primary)), Some(Reason::WrongRole));
-    let other = Message::Vote(vote(3, Phase::Prepare, 0, 1, Digest::made_up(ProcessId(3), 1)));
+    let other = Message::Vote(vote(3, Phase::Prepare, 0, 1, Digest::fabricated(ProcessId(3), 1)));
     assert_eq!(votes(&receive(&mut backup, 1, 3, &other), Phase::Commit), 0, "does not match");
     let second = Message::Vote(vote(2, Phase::Prepare, 0, 1, digest));
     let prepared = receive(&mut backup, 1, 2, &second);
     assert_eq!(votes(&prepared, Phase::Commit), 3, "its own and another's are 2f");
     assert!(prepared.contains(&Effect::Output(Output::Prepared(0, 1, digest))));
-    assert_eq!(ignored(&receive(&mut backup, 1, 2, &second)), Some(Reason::Counted));
+    assert_eq!(ignored(&receive(&mut backup, 1, 2, &second)), Some(Reason::AlreadyCounted));
 }
 
 #[test]
-fn committed_takes_2f_plus_1_and_what_rests_on_it_is_written_first() {
+fn commit_needs_2f_plus_1_and_persists_before_replying() {
     let mut backup = node(1, &[]);
     let one = request(4, 7);
     let digest = Digest::of_request(&one);
-    receive(&mut backup, 1, 0, &proposal(1, &one));
+    receive(&mut backup, 1, 0, &pre_prepare(1, &one));
     receive(&mut backup, 1, 2, &Message::Vote(vote(2, Phase::Prepare, 0, 1, digest)));
     let commit = |by| Message::Vote(vote(by, Phase::Commit, 0, 1, digest));
     receive(&mut backup, 1, 0, &commit(0));
-    assert_eq!(memory(&backup).executed, 0, "two are not enough");
+    assert_eq!(state_of(&backup).last_executed, 0, "two are not enough");
     let done = receive(&mut backup, 1, 3, &commit(3));
-    assert_eq!((memory(&backup).executed, memory(&backup).state.store.0[0]), (1, 7));
+    assert_eq!((state_of(&backup).last_executed, state_of(&backup).service.store.0[0]), (1, 7));
     assert!(matches!(done[0], Effect::Persist(_)), "written before anything is sent");
-    let told = done.iter().any(|effect| {
+    let replied = done.iter().any(|effect| {
         matches!(effect, Effect::Send { to: ProcessId(4), message: Message::Reply(_), .. })
     });
-    assert!(told, "and the client is told");
+    assert!(replied, "and the client is told");
     let once_more = receive(&mut backup, 1, 4, &Message::Request(one));
     let replies = once_more.iter().filter(|e| matches!(e, Effect::Send { .. })).count();
-    assert_eq!((replies, memory(&backup).executed), (1, 1), "the stored reply, no execution");
+    assert_eq!(
+        (replies, state_of(&backup).last_executed),
+        (1, 1),
+        "the stored reply, no execution"
+    );
 }
 
 #[test]
-fn a_replica_that_asks_for_a_view_takes_part_in_no_other() {
+fn replica_in_view_change_ignores_the_old_view() {
     let mut backup = node(2, &[]);
     let one = request(4, 1);
     let mut fx = Effects::default();
     receive(&mut backup, 2, 4, &Message::Request(Arc::clone(&one)));
     backup.timer(cx(2), super::messages::Timer::Request, &mut fx);
-    assert!(fx.list().contains(&Effect::Output(Output::Suspects(1))));
-    let late = receive(&mut backup, 2, 0, &proposal(1, &one));
-    assert_eq!(ignored(&late), Some(Reason::Changing(1)));
+    assert!(fx.list().contains(&Effect::Output(Output::StartedViewChange(1))));
+    let late = receive(&mut backup, 2, 0, &pre_prepare(1, &one));
+    assert_eq!(ignored(&late), Some(Reason::ChangingView(1)));
     let checkpoint = Message::Checkpoint(
-        cx(0).sign(Checkpoint { place: 4, digest: Digest::made_up(ProcessId(0), 1) }),
+        cx(0).sign(Checkpoint { sequence: 4, digest: Digest::fabricated(ProcessId(0), 1) }),
     );
     assert_eq!(ignored(&receive(&mut backup, 2, 0, &checkpoint)), None, "these it takes");
 }
 
 /// Returns a certificate that `digest` prepared at `sequence` in `view`.
-fn certificate(view: u32, place: u32, digest: Digest, backups: &[u32]) -> Arc<Prepared> {
-    let proposal = vote(view % 4, Phase::PrePrepare, view, place, digest);
+fn certificate(view: u32, sequence: u32, digest: Digest, backups: &[u32]) -> Arc<PreparedClaim> {
+    let pre_prepare = vote(view % 4, Phase::PrePrepare, view, sequence, digest);
     let prepares =
-        backups.iter().map(|by| vote(*by, Phase::Prepare, view, place, digest)).collect();
-    Arc::new(Prepared { view, place, digest, proof: Some(Certificate { proposal, prepares }) })
+        backups.iter().map(|by| vote(*by, Phase::Prepare, view, sequence, digest)).collect();
+    Arc::new(PreparedClaim {
+        view,
+        sequence,
+        digest,
+        proof: Some(PreparedCertificate { pre_prepare, prepares }),
+    })
 }
 
-fn change(by: u32, view: u32, prepared: Vec<Arc<Prepared>>) -> Arc<Signed<ViewChange>> {
-    let (proof, proposed, checkpoints) = (Vec::new(), Vec::new(), Vec::new());
+fn change(by: u32, view: u32, prepared: Vec<Arc<PreparedClaim>>) -> Arc<Signed<ViewChange>> {
+    let (proof, pre_prepared, checkpoints) = (Vec::new(), Vec::new(), Vec::new());
     let stable = 0;
-    Arc::new(cx(by).sign(ViewChange { view, stable, proof, prepared, proposed, checkpoints }))
+    Arc::new(cx(by).sign(ViewChange { view, stable, proof, prepared, pre_prepared, checkpoints }))
 }
 
 fn digest(number: u32) -> Digest {
@@ -206,7 +224,7 @@ fn digest(number: u32) -> Digest {
 }
 
 #[test]
-fn a_new_view_takes_the_highest_certificate_and_null_for_gaps() {
+fn new_view_selects_highest_certificate_and_fills_gaps_with_null() {
     let (old, new, late) = (digest(1), digest(2), digest(3));
     let changes = [
         change(1, 2, vec![certificate(0, 1, old, &[2, 3])]),
@@ -214,8 +232,8 @@ fn a_new_view_takes_the_highest_certificate_and_null_for_gaps() {
         change(3, 2, vec![certificate(1, 3, late, &[2, 3])]),
     ];
     let order = |bug: Option<Bug>| {
-        let rules = Rules { bug, ..rules(&[]) };
-        beginning(&rules, &changes).expect("signatures always suffice").order
+        let rules = Config { bug, ..config_with(&[]) };
+        compute_view_start(&rules, &changes).expect("signatures always suffice").order
     };
     assert_eq!(order(None), [(1, new), (2, Digest::NULL), (3, late)]);
     assert_eq!(order(Some(Bug::NotHighestView))[0], (1, old));
@@ -223,28 +241,28 @@ fn a_new_view_takes_the_highest_certificate_and_null_for_gaps() {
 }
 
 #[test]
-fn a_new_view_begins_after_the_last_stable_checkpoint() {
+fn new_view_starts_after_the_last_stable_checkpoint() {
     let state = digest(9);
-    let checkpoint = |by| cx(by).sign(Checkpoint { place: 4, digest: state });
+    let checkpoint = |by| cx(by).sign(Checkpoint { sequence: 4, digest: state });
     let stable = Arc::new(cx(1).sign(ViewChange {
         view: 1,
         stable: 4,
         proof: vec![checkpoint(0), checkpoint(1), checkpoint(2)],
         prepared: vec![certificate(0, 5, digest(5), &[1, 2])],
-        proposed: Vec::new(),
+        pre_prepared: Vec::new(),
         checkpoints: Vec::new(),
     }));
     let behind = change(2, 1, vec![certificate(0, 4, digest(4), &[1, 2])]);
-    let rules = rules(&[]);
+    let rules = config_with(&[]);
     assert!(is_valid(&rules, &stable) && is_valid(&rules, &behind));
-    let begins = beginning(&rules, &[stable, behind, change(3, 1, Vec::new())]);
-    let expected = Beginning { stable: 4, state: Some(state), order: vec![(5, digest(5))] };
+    let begins = compute_view_start(&rules, &[stable, behind, change(3, 1, Vec::new())]);
+    let expected = ViewStart { stable: 4, state: Some(state), order: vec![(5, digest(5))] };
     assert_eq!(begins, Some(expected), "min-s + 1 is the first place");
 }
 
 #[test]
-fn a_view_change_is_believed_only_with_its_proofs() {
-    let rules = rules(&[]);
+fn view_change_is_valid_only_with_its_proofs() {
+    let rules = config_with(&[]);
     let valid = |prepared| is_valid(&rules, &change(3, 2, vec![prepared]));
     assert!(valid(certificate(1, 1, digest(1), &[2, 3])));
     assert!(!valid(certificate(1, 1, digest(1), &[2])), "one PREPARE too few");
@@ -271,60 +289,65 @@ fn claims(
 ) -> Arc<Signed<ViewChange>> {
     let all = |claims: &[(u32, Digest)]| {
         let one = |&(view, digest): &(u32, Digest)| {
-            Arc::new(Prepared { view, place: 1, digest, proof: None })
+            Arc::new(PreparedClaim { view, sequence: 1, digest, proof: None })
         };
         claims.iter().map(one).collect()
     };
-    let genesis = memory(&node(0, &[])).checkpoints[&0].0;
+    let genesis = state_of(&node(0, &[])).checkpoints[&0].0;
     Arc::new(cx(by).sign(ViewChange {
         view: 4,
         stable: 0,
         proof: Vec::new(),
         prepared: all(prepared),
-        proposed: all(proposed),
-        checkpoints: vec![Checkpoint { place: 0, digest: genesis }],
+        pre_prepared: all(proposed),
+        checkpoints: vec![Checkpoint { sequence: 0, digest: genesis }],
     }))
 }
 
 #[test]
-fn with_macs_a_claim_needs_a_correct_voucher_and_no_contradiction() {
+fn mac_claims_must_satisfy_conditions_a1_and_a2() {
     let (m, lie) = (digest(1), digest(2));
-    let rules = rules(&[("auth", "macs")]);
+    let rules = config_with(&[("auth", "macs")]);
     let at_1 = |changes: &[Arc<Signed<ViewChange>>]| {
-        beginning(&rules, changes).map(|begins| begins.order.first().map(|(_, digest)| *digest))
+        compute_view_start(&rules, changes)
+            .map(|begins| begins.order.first().map(|(_, digest)| *digest))
     };
     let honest = |by| claims(by, &[(0, m)], &[(0, m)]);
     let nothing = |by| claims(by, &[], &[]);
-    let liar = claims(3, &[(3, lie)], &[(3, lie)]);
+    let byzantine = claims(3, &[(3, lie)], &[(3, lie)]);
     assert_eq!(at_1(&[honest(0), honest(1), nothing(2)]), Some(Some(m)), "A1 and A2");
     assert_eq!(
         at_1(&[nothing(0), nothing(1), nothing(2)]),
         Some(None),
         "B: null, and nothing else"
     );
-    assert_eq!(at_1(&[honest(0), honest(1), liar.clone()]), None, "A1 fails for m, A2 for the lie");
-    let all = [honest(0), honest(1), nothing(2), liar.clone()];
+    assert_eq!(
+        at_1(&[honest(0), honest(1), byzantine.clone()]),
+        None,
+        "A1 fails for m, A2 for the lie"
+    );
+    let all = [honest(0), honest(1), nothing(2), byzantine.clone()];
     assert_eq!(at_1(&all), Some(Some(m)), "with the fourth there is a quorum without the liar");
     let alone = claims(0, &[(0, m)], &[(0, m)]);
     assert_eq!(at_1(&[alone, nothing(1), nothing(2)]), None, "one voucher may be a liar");
-    let believing = Rules { bug: Some(Bug::BelieveClaims), ..rules };
-    let believed = beginning(&believing, &all).map(|begins| begins.order[0].1);
+    let believing = Config { bug: Some(Bug::BelieveClaims), ..rules };
+    let believed = compute_view_start(&believing, &all).map(|begins| begins.order[0].1);
     assert_eq!(believed, Some(lie), "what A2 is for");
 }
 
 #[test]
-fn a_backup_computes_the_new_view_again() {
+fn backup_recomputes_the_new_view() {
     let changes: Vec<_> =
         [1, 2, 3].map(|by| change(by, 1, vec![certificate(0, 1, digest(1), &[1, 2])])).to_vec();
     let new_view = |said: Digest, changes: &[Arc<Signed<ViewChange>>]| {
-        let order = vec![vote(1, Phase::PrePrepare, 1, 1, said)];
-        let new_view = NewView { view: 1, changes: changes.to_vec(), order };
+        let pre_prepares = vec![vote(1, Phase::PrePrepare, 1, 1, said)];
+        let new_view = NewView { view: 1, view_changes: changes.to_vec(), pre_prepares };
         Message::NewView(Arc::new(cx(1).sign(new_view)))
     };
     let enters = |message: &Message, bug| {
         let mut backup = node(2, &[("bug", bug)]);
         let effects = receive(&mut backup, 2, 1, message);
-        effects.contains(&Effect::Output(Output::Entered(1)))
+        effects.contains(&Effect::Output(Output::EnteredView(1)))
     };
     assert!(enters(&new_view(digest(1), &changes), "none"));
     assert!(!enters(&new_view(Digest::NULL, &changes), "none"), "O does not follow from V");
@@ -335,26 +358,26 @@ fn a_backup_computes_the_new_view_again() {
 }
 
 #[test]
-fn a_replica_joins_the_smallest_view_that_f_plus_1_later_ones_are_asked_for() {
+fn replica_joins_smallest_view_after_f_plus_1_view_changes() {
     let mut replica = node(0, &[]);
     receive(&mut replica, 0, 1, &Message::ViewChange(change(1, 5, Vec::new())));
-    assert!(memory(&replica).active, "one may be a traitor");
+    assert!(state_of(&replica).active, "one may be a traitor");
     receive(&mut replica, 0, 2, &Message::ViewChange(change(2, 3, Vec::new())));
-    assert_eq!((memory(&replica).active, memory(&replica).view), (false, 3));
+    assert_eq!((state_of(&replica).active, state_of(&replica).view), (false, 3));
     let mut stubborn = node(0, &[("bug", "no-join")]);
     for (by, view) in [(1, 5), (2, 3), (3, 3)] {
         receive(&mut stubborn, 0, by, &Message::ViewChange(change(by, view, Vec::new())));
     }
-    assert!(memory(&stubborn).active);
+    assert!(state_of(&stubborn).active);
 }
 
 #[test]
-fn checkpoints_are_stable_with_2f_plus_1_and_a_state_is_proved_by_its_digest() {
+fn state_transfer_checks_the_digest_and_stabilizes_the_checkpoint() {
     let mut replica = node(3, &[]);
-    let mut state = (*memory(&replica).state).clone();
+    let mut state = (*state_of(&replica).service).clone();
     state.store.0[0] = 42;
     let digest = Digest::of_state(&state);
-    let vote = |by| Message::Checkpoint(cx(by).sign(Checkpoint { place: 4, digest }));
+    let vote = |by| Message::Checkpoint(cx(by).sign(Checkpoint { sequence: 4, digest }));
     receive(&mut replica, 3, 0, &vote(0));
     let early = Message::State(4, Arc::new(state.clone()));
     let refused = receive(&mut replica, 3, 0, &early);
@@ -365,15 +388,18 @@ fn checkpoints_are_stable_with_2f_plus_1_and_a_state_is_proved_by_its_digest() {
     let forged = receive(&mut replica, 3, 2, &Message::State(4, Arc::new(false_state)));
     assert_eq!(ignored(&forged), Some(Reason::WrongDigest));
     let restored = receive(&mut replica, 3, 0, &early);
-    assert!(restored.contains(&Effect::Output(Output::Deed(Deed::Restored { place: 4 }))));
-    assert_eq!(memory(&replica).low, 4, "its own makes 2f+1");
-    assert_eq!(memory(&replica).state.store.0[0], 42);
+    assert!(
+        restored
+            .contains(&Effect::Output(Output::Event(ReplicationEvent::Restored { sequence: 4 })))
+    );
+    assert_eq!(state_of(&replica).low_water_mark, 4, "its own makes 2f+1");
+    assert_eq!(state_of(&replica).service.store.0[0], 42);
 }
 
 #[test]
-fn a_client_believes_what_f_plus_1_replicas_say_whatever_their_views() {
+fn client_accepts_f_plus_1_matching_replies_from_any_views() {
     let reply = |by: u32, view, result, tentative| {
-        let outcome = Outcome::Full(result);
+        let outcome = ReplyResult::Full(result);
         let reply = Reply { view, timestamp: 1, client: ProcessId(4), outcome, tentative };
         Message::Reply(cx(by).sign(reply))
     };
@@ -384,7 +410,9 @@ fn a_client_believes_what_f_plus_1_replicas_say_whatever_their_views() {
         let all = replies.iter().flat_map(|reply| receive(&mut client, 4, 0, reply));
         let results: Vec<u32> = all
             .filter_map(|effect| match effect {
-                Effect::Output(Output::Deed(Deed::Accepted { result, .. })) => Some(result),
+                Effect::Output(Output::Event(ReplicationEvent::Accepted { result, .. })) => {
+                    Some(result)
+                }
                 _ => None,
             })
             .collect();
@@ -402,24 +430,24 @@ fn a_client_believes_what_f_plus_1_replicas_say_whatever_their_views() {
 }
 
 #[test]
-fn digests_are_sha_256_and_tell_requests_and_states_apart() {
+fn digests_are_sha_256_and_distinguish_requests_and_states() {
     // The digest of p4's request 1 (a := 1), as computed with Python's hashlib.
     assert_eq!(digest(1).to_string(), "41f5");
     assert_eq!(Digest::of(b"abc").to_string(), "ba78", "FIPS 180-2, appendix B.1");
     assert_ne!(digest(1), digest(2));
     let mut full = **request(4, 1);
-    full.full = Some(ProcessId(2));
+    full.designated_replier = Some(ProcessId(2));
     assert_eq!(Digest::of_request(&cx(4).sign(full)), digest(1), "asked again it is the same");
     assert_ne!(Digest::of_request(&cx(5).sign(full)), digest(1), "another's is not");
-    let replica = Replica::new(rules(&[]));
-    let mut state = (*replica.memory.state).clone();
+    let replica = Replica::new(config_with(&[]));
+    let mut state = (*replica.state.service).clone();
     let before = Digest::of_state(&state);
     state.replies[1].timestamp = 1;
     assert_ne!(Digest::of_state(&state), before, "the last replies belong to the state");
 }
 
 #[test]
-fn a_hand_forges_what_the_traitor_signed_and_nothing_else() {
+fn forgery_cannot_change_what_others_signed() {
     let body = request(4, 1);
     let own = vote(1, Phase::Prepare, 0, 1, digest(1));
     let forged = forgery::forge(None, cx(1), &Message::Vote(own), "view", 7);
@@ -431,57 +459,56 @@ fn a_hand_forges_what_the_traitor_signed_and_nothing_else() {
         "view",
         7,
     );
-    assert_eq!(by_another, Err(Unforgeable::SignedBy(ProcessId(2))));
+    assert_eq!(by_another, Err(ForgeError::SignedBy(ProcessId(2))));
     let passed_on = forgery::forge(None, cx(1), &Message::Request(Arc::clone(&body)), "value", 9);
-    assert_eq!(passed_on, Err(Unforgeable::SignedBy(ProcessId(4))));
+    assert_eq!(passed_on, Err(ForgeError::SignedBy(ProcessId(4))));
     let nothing = forgery::forge(None, cx(1), &Message::Vote(own), "colour", 1);
-    assert_eq!(nothing, Err(Unforgeable::NoSuchField));
+    assert_eq!(nothing, Err(ForgeError::NoSuchField));
     let certified = change(2, 1, vec![certificate(0, 1, digest(1), &[1, 3])]);
     let claim = forgery::forge(None, cx(2), &Message::ViewChange(certified.clone()), "claim", 1);
-    assert_eq!(claim, Err(Unforgeable::SignedBy(ProcessId(0))), "the primary signed it");
+    assert_eq!(claim, Err(ForgeError::SignedBy(ProcessId(0))), "the primary signed it");
     let omit = forgery::forge(None, cx(2), &Message::ViewChange(certified), "omit", 1);
     assert_eq!(omit, Ok(Message::ViewChange(change(2, 1, Vec::new()))), "but it can be left out");
 }
 
 #[test]
-fn a_hand_can_make_every_part_say_something_else_that_the_traitor_signed() {
+fn forgery_can_change_every_field_that_the_sender_signed() {
     let me = cx(1);
     let own = vote(1, Phase::Prepare, 0, 1, digest(1));
     let proposal = vote(1, Phase::PrePrepare, 1, 1, digest(1));
     let body = Some(Arc::new(me.sign(**request(4, 1))));
-    let outcome = Outcome::Full(3);
+    let outcome = ReplyResult::Full(3);
     let reply = Reply { view: 1, timestamp: 1, client: ProcessId(4), outcome, tentative: false };
-    let state = (*memory(&node(1, &[])).state).clone();
+    let state = (*state_of(&node(1, &[])).service).clone();
     let shown = vec![change(1, 1, Vec::new()), change(2, 1, Vec::new())];
-    let new_view = NewView { view: 1, changes: shown, order: vec![proposal] };
+    let new_view = NewView { view: 1, view_changes: shown, pre_prepares: vec![proposal] };
     let all = [
         Message::Request(Arc::new(me.sign(**request(4, 1)))),
         Message::PrePrepare(proposal, body),
         Message::Vote(own),
         Message::Reply(me.sign(reply)),
-        Message::Checkpoint(me.sign(Checkpoint { place: 4, digest: digest(1) })),
+        Message::Checkpoint(me.sign(Checkpoint { sequence: 4, digest: digest(1) })),
         Message::ViewChange(change(1, 1, Vec::new())),
         Message::ViewChange(claims(1, &[(0, digest(1))], &[])),
         Message::NewView(Arc::new(me.sign(new_view))),
-        Message::Status(me.sign(Progress { view: 0, stable: 0, executed: 0 })),
-        Message::Fetch(me.sign(Lack::State(4))),
-        Message::Fetch(me.sign(Lack::Request(digest(1)))),
+        Message::ProcessStatus(me.sign(ReplicaStatus { view: 0, stable: 0, executed: 0 })),
+        Message::Fetch(me.sign(FetchTarget::State(4))),
+        Message::Fetch(me.sign(FetchTarget::Request(digest(1)))),
         Message::State(4, Arc::new(state)),
     ];
-    let mut replica = Replica::new(rules(&[]));
-    Arc::make_mut(&mut replica.memory).bodies.insert(digest(2), request(4, 2));
+    let mut replica = Replica::new(config_with(&[]));
+    Arc::make_mut(&mut replica.state).bodies.insert(digest(2), request(4, 2));
     for message in &all {
         let parts = forgery::editable(ProcessId(1), message);
         assert!(!parts.is_empty(), "{message:?} has no parts");
         for part in parts {
             // Meaningful values: a client, a sequence number, a flag, a process.
             let values = [4, 1, 0, 2, 9];
-            let forge =
-                |value| forgery::forge(Some(&replica.memory), me, message, part.name, value);
+            let forge = |value| forgery::forge(Some(&replica.state), me, message, part.name, value);
             let forged: Vec<_> = values.into_iter().map(forge).collect();
-            match part.sealed {
+            match part.signer {
                 Some(signer) => assert!(
-                    forged.iter().all(|one| *one == Err(Unforgeable::SignedBy(signer))),
+                    forged.iter().all(|one| *one == Err(ForgeError::SignedBy(signer))),
                     "{}: {forged:?}",
                     part.name
                 ),
@@ -497,26 +524,27 @@ fn a_hand_can_make_every_part_say_something_else_that_the_traitor_signed() {
 }
 
 #[test]
-fn reads_that_are_too_cheap_come_late_but_in_order() {
+fn cheap_reads_are_sequentially_consistent_but_not_linearizable() {
     let all = Pbft.scenarios();
     let scenario = all.iter().find(|one| one.name == "cheap-reads");
     let mut machine =
-        Machine::new(Pbft, &scenario.expect("there is one").scenario).expect("it is a run");
+        TimeMachine::new(Pbft, &scenario.expect("there is one").scenario).expect("it is a run");
     while machine.advance() {}
-    let lanes: Vec<_> = machine.moment().statuses().collect();
-    assert!(lanes.contains(&("linearizable", Status::Violated)), "{lanes:?}");
-    assert!(lanes.contains(&("sequential", Status::Holds)), "{lanes:?}");
+    let statuses: Vec<_> = machine.state().statuses().collect();
+    assert!(statuses.contains(&("linearizable", VerdictStatus::Violated)), "{statuses:?}");
+    assert!(statuses.contains(&("sequential", VerdictStatus::Holds)), "{statuses:?}");
 }
 
 #[test]
-fn every_conduct_has_a_name_and_clients_only_those_that_suit_them() {
-    let names = super::traitor::NAMES;
+fn every_behaviour_is_named_and_clients_support_a_subset() {
+    let names = super::byzantine::NAMES;
     let (replica, client) = (node(0, &[]), node(4, &[]));
-    let all: Vec<Conduct> = (0..names.len()).filter_map(|i| Conduct::at(i as u8)).collect();
+    let all: Vec<Behaviour> =
+        (0..names.len()).filter_map(|i| Behaviour::from_index(i as u8)).collect();
     assert_eq!(all.len(), names.len());
-    assert_eq!(Conduct::at(names.len() as u8), None);
-    let can = |node: &Node| -> Vec<&str> {
-        let able = names.iter().enumerate().filter(|(i, _)| node.can_turn(*i as u8));
+    assert_eq!(Behaviour::from_index(names.len() as u8), None);
+    let can = |node: &PbftProcess| -> Vec<&str> {
+        let able = names.iter().enumerate().filter(|(i, _)| node.supports_behaviour(*i as u8));
         able.map(|(_, name)| *name).collect()
     };
     assert_eq!(can(&replica).len(), names.len() - 1);
@@ -524,26 +552,36 @@ fn every_conduct_has_a_name_and_clients_only_those_that_suit_them() {
 }
 
 /// Returns the status of the totality property at a step, and its explanation.
-fn totality(set: &[(&str, &str)], acts: &str, at: u32) -> (Status, String) {
-    let mut machine = Machine::new(Pbft, &Pbft.arranged(set, acts, at)).expect("it is a run");
+fn totality(set: &[(&str, &str)], interventions: &str, at: u32) -> (VerdictStatus, String) {
+    let mut machine = TimeMachine::new(Pbft, &Pbft.scripted_scenario(set, interventions, at))
+        .expect("it is a run");
     machine.seek(at);
-    let lanes = machine.lanes(Language::English);
-    let lane = lanes.into_iter().find(|lane| lane.name == "totality").expect("there is one");
-    (lane.verdict.status, lane.verdict.why)
+    let statuses = machine.properties(Language::English);
+    let property =
+        statuses.into_iter().find(|property| property.name == "totality").expect("there is one");
+    (property.verdict.status, property.verdict.why)
 }
 
 #[test]
-fn what_one_executes_all_execute_or_it_is_said_why_not_yet() {
+fn totality_verdict_explains_why_replicas_lag() {
     let cut_off = (&[("requests", "9")][..], "split.3;137:join");
     let alone = (&[("crashes", "stop")][..], "split.3;30:crash.0;crash.1;join");
     let down = (&[][..], "13:crash.3;60:recover.3");
-    for ((set, acts), at, status, why) in [
-        (cut_off, 10, Status::Holds, "Nothing has been executed yet."),
-        (cut_off, 100, Status::Pending, "6 was executed, but not yet by p3 (p3 not aware of it"),
-        (down, 59, Status::Pending, "1 was executed, but not yet by p3 (p3 down)."),
-        (alone, 100, Status::Impossible, "never will be by p3: p0 and p1 crashed for good"),
+    for ((set, interventions), at, status, why) in [
+        (cut_off, 10, VerdictStatus::Holds, "Nothing has been executed yet."),
+        (
+            cut_off,
+            100,
+            VerdictStatus::Pending,
+            "6 was executed, but not yet by p3 (p3 not aware of it",
+        ),
+        (down, 59, VerdictStatus::Pending, "1 was executed, but not yet by p3 (p3 down)."),
+        (alone, 100, VerdictStatus::Impossible, "never will be by p3: p0 and p1 crashed for good"),
     ] {
-        let told = totality(set, acts, at);
-        assert!(told.0 == status && told.1.contains(why), "{acts} at {at}: {told:?}");
+        let verdict = totality(set, interventions, at);
+        assert!(
+            verdict.0 == status && verdict.1.contains(why),
+            "{interventions} at {at}: {verdict:?}"
+        );
     }
 }

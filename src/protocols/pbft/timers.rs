@@ -1,63 +1,65 @@
 //! A PBFT replica's request timer and status timer.
 
 use super::messages::Timer;
-use super::replica::Step;
+use super::replica::ReplicaStep;
 use bivalent_engine::sim::Time;
 
-impl Step<'_> {
+impl ReplicaStep<'_> {
     /// Sets and cancels timers after each event. A backup times the first request in its queue. A
     /// replica that is missing messages sends its status repeatedly, with exponential backoff.
     ///
     /// The paper gives the primary no timer. Without one, a correct primary would be stuck if fewer
     /// than f+1 backups had left its view and the rest had executed everything. The primary
     /// therefore also runs a timer, twice as long.
-    pub fn watch(&mut self) {
-        let memory = &self.memory;
-        let head = memory.waiting.first().map(|(id, _)| *id).filter(|_| memory.active);
-        if head != memory.watched {
+    pub fn update_timers(&mut self) {
+        let replica = &self.state;
+        let head = replica.waiting.first().map(|(id, _)| *id).filter(|_| replica.active);
+        if head != replica.timed_request {
             match head {
                 Some(_) => {
                     let more = u32::from(self.is_primary());
-                    let patience = self.rules.patience(self.memory.attempts + more);
-                    self.fx.set_timer(Timer::Request, patience, patience);
+                    let timeout =
+                        self.config.view_change_timeout(self.state.view_change_attempts + more);
+                    self.fx.set_timer(Timer::Request, timeout, timeout);
                 }
                 None => self.fx.cancel_timer(Timer::Request),
             }
-            self.edit().watched = head;
+            self.state_mut().timed_request = head;
         }
-        let lacks = self.lacks_something();
-        if lacks != self.memory.restless {
+        let lacks = self.is_missing_messages();
+        if lacks != self.state.is_status_timer_set {
             match lacks {
-                true => self.ask_later(),
-                false => self.fx.cancel_timer(Timer::Status),
+                true => self.schedule_status(),
+                false => self.fx.cancel_timer(Timer::ProcessStatus),
             }
-            self.edit().restless = lacks;
+            self.state_mut().is_status_timer_set = lacks;
         }
     }
 
     /// Resumes after a crash. The timers were lost, so they are set again as needed.
-    pub fn wake(&mut self) {
-        let memory = self.edit();
-        (memory.watched, memory.hurried, memory.restless) = (None, false, false);
-        self.count_changes();
+    pub fn resume(&mut self) {
+        let replica = self.state_mut();
+        (replica.timed_request, replica.is_view_change_timer_set, replica.is_status_timer_set) =
+            (None, false, false);
+        self.check_view_change_quorum();
     }
 
-    pub fn ask_later(&mut self) {
-        let half = Time(self.rules.patience(self.memory.asked).0 / 2);
-        self.fx.set_timer(Timer::Status, half, half);
+    pub fn schedule_status(&mut self) {
+        let half = Time(self.config.view_change_timeout(self.state.status_attempts).0 / 2);
+        self.fx.set_timer(Timer::ProcessStatus, half, half);
     }
 
-    fn lacks_something(&self) -> bool {
-        let memory = &self.memory;
-        let mut after = memory.log.range(memory.executed + 1..);
-        !memory.active
-            || !memory.waiting.is_empty()
-            || memory.target.is_some()
-            || self.certified().is_some()
-            || memory.floor > memory.low
+    fn is_missing_messages(&self) -> bool {
+        let replica = &self.state;
+        let mut after = replica.log.range(replica.last_executed + 1..);
+        !replica.active
+            || !replica.waiting.is_empty()
+            || replica.fetch_target.is_some()
+            || self.latest_certified_checkpoint().is_some()
+            || replica.view_start > replica.low_water_mark
             || after.any(|(_, entry)| {
                 let votes = entry.prepares.len().max(entry.commits.len()) as u32;
-                entry.proposal.is_some() || votes >= self.rules.weak()
+                entry.pre_prepare.is_some() || votes >= self.config.weak_quorum()
             })
     }
 }

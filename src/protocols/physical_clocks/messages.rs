@@ -9,15 +9,15 @@ pub struct Message {
 
 /// The periodic timer for sending the time to the neighbours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Tell;
+pub struct SyncTimer;
 
 /// The input type, which is empty: this protocol takes no requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Ask {}
+pub enum Input {}
 
 /// The output that the clock was adjusted by this many microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Set(pub i64);
+pub struct ClockAdjusted(pub i64);
 
 /// The reason for ignoring a message: the receiver's clock is not behind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -25,27 +25,28 @@ mod tests;
 
 use bivalent_engine::check::{Monitor, invariant};
 use bivalent_engine::run::{
-    About, BuiltIn, Choice, Entry, Parameter, Portrait, Protocol, Settings, Words, named,
+    BuiltInScenario, EnumOption, Parameter, ProcessSummary, Protocol, ProtocolInfo,
+    ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::{LocalClock, ProcessId, Time};
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
-use messages::{Ask, Message, NotBehind, Set, Tell};
-use process::{Bug, Node, Rules, is_neighbour};
-use properties::{Forward, Together};
+use messages::{ClockAdjusted, Input, Message, NotBehind, SyncTimer};
+use process::{Bug, Node, SyncConfig, is_neighbour};
+use properties::{BoundedSkew, MonotonicClocks};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct PhysicalClocks;
 
-const BUGS: [Choice<Bug>; 3] = [
+const BUGS: [EnumOption<Bug>; 3] = [
     (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
     (Bug::Silent, "silent", phrase!("nobody tells the time", "谁也不告诉别人时间")),
     (Bug::SetBack, "set-back", phrase!("clocks are also set back", "时钟也会往回拨")),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 const DRIFT: Parameter = Parameter::number(
     "drift",
@@ -57,7 +58,7 @@ const DRIFT: Parameter = Parameter::number(
     (0, 100_000),
     10_000,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 const PERIOD: Parameter = Parameter::number(
     "period",
@@ -69,9 +70,9 @@ const PERIOD: Parameter = Parameter::number(
     (1, 10_000),
     200,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
-const APART: Parameter = Parameter::number(
+const INITIAL_SKEW: Parameter = Parameter::number(
     "apart",
     phrase!("apart at first (ms)", "起初相差（毫秒）"),
     phrase!(
@@ -81,7 +82,7 @@ const APART: Parameter = Parameter::number(
     (0, 10_000),
     300,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 const RELAYS: Parameter = Parameter::flag(
     "relay",
@@ -92,7 +93,7 @@ const RELAYS: Parameter = Parameter::flag(
     ),
 );
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "physical-clocks",
     title: phrase!("Physical clocks", "物理时钟"),
     summary: phrase!(
@@ -101,10 +102,10 @@ pub const ABOUT: About = About {
     ),
     paper: "Lamport, Time, Clocks, and the Ordering of Events in a \
         Distributed System, CACM 21(7), 1978",
-    parameters: &[DRIFT, PERIOD, APART, BUG, RELAYS],
+    parameters: &[DRIFT, PERIOD, INITIAL_SKEW, BUG, RELAYS],
     inputs: &[],
     kinds: &[("time", phrase!("time", "时间"))],
-    answers: false,
+    is_store: false,
     lesson: Some("time"),
     milestone: None,
 };
@@ -112,12 +113,12 @@ pub const ABOUT: About = About {
 impl Protocol for PhysicalClocks {
     type Process = Node;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, _: ProcessId, _: u32, settings: &Settings) -> Node {
-        Node::new(Rules {
+    fn process(&self, _: ProcessId, _: u32, settings: &ProtocolSettings) -> Node {
+        Node::new(SyncConfig {
             bug: settings.choice(&BUG, &BUGS),
             drift: settings.get(&DRIFT),
             period: Time::millis(settings.get(&PERIOD).into()),
@@ -125,9 +126,9 @@ impl Protocol for PhysicalClocks {
         })
     }
 
-    fn clocks(&self, n: u32, settings: &Settings) -> BTreeMap<ProcessId, LocalClock> {
+    fn clocks(&self, n: u32, settings: &ProtocolSettings) -> BTreeMap<ProcessId, LocalClock> {
         let drift = settings.get(&DRIFT) as i32;
-        let ahead = i64::from(settings.get(&APART)) * 1000;
+        let ahead = i64::from(settings.get(&INITIAL_SKEW)) * 1000;
         let clock = |p: u32| match p {
             0 => LocalClock { offset: ahead, drift },
             _ => LocalClock { offset: 0, drift: -drift },
@@ -139,11 +140,11 @@ impl Protocol for PhysicalClocks {
         is_neighbour(from, to)
     }
 
-    fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Node>>> {
-        vec![Box::new(Together::new(settings.has_bug())), invariant::<_, Forward>()]
+    fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Node>>> {
+        vec![Box::new(BoundedSkew::new(settings.has_bug())), invariant::<_, MonotonicClocks>()]
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
@@ -154,36 +155,48 @@ fn signed(by: i64) -> String {
     format!("{sign}{}", Time(by.unsigned_abs()))
 }
 
-impl Words for PhysicalClocks {
-    fn portrait(&self, it: &Node, stable: &i64, _: u32, language: Language) -> Portrait {
-        let entry = |by: i64| vec![Entry::new(phrase!("set by (ms)", "拨动（毫秒）"), signed(by))];
+impl ProtocolText for PhysicalClocks {
+    fn process_summary(
+        &self,
+        it: &Node,
+        stable: &i64,
+        _: u32,
+        language: Language,
+    ) -> ProcessSummary {
+        let entry =
+            |by: i64| vec![StateEntry::new(phrase!("set by (ms)", "拨动（毫秒）"), signed(by))];
         // The summary shows whole milliseconds, which fit on a phone.
         let sign = if it.correction < 0 { "-" } else { "+" };
         let by = it.correction.unsigned_abs() / 1000;
         let by = say!(language, "{sign}{by} ms", "{sign}{by} 毫秒");
-        let glance = vec![Entry::new(phrase!("set", "拨动"), by)];
+        let highlights = vec![StateEntry::new(phrase!("set", "拨动"), by)];
         let state = entry(it.correction);
-        Portrait { glance, state, stable: entry(*stable), ..Portrait::default() }
+        ProcessSummary { highlights, state, stable: entry(*stable), ..ProcessSummary::default() }
     }
 
     fn kind_of(&self, _: &Message) -> usize {
         0
     }
 
-    fn message(&self, message: &Message, _: Language) -> String {
+    fn describe_message(&self, message: &Message, _: Language) -> String {
         let by = message.timestamp;
         format!("Tm = {}{}", if by < 0 { "-" } else { "" }, Time(by.unsigned_abs()))
     }
 
-    fn timer(&self, _: Tell) -> Phrase {
+    fn timer_title(&self, _: SyncTimer) -> Phrase {
         phrase!("tells the time", "告诉邻居时间")
     }
 
-    fn input(&self, _: ProcessId, ask: &Ask, _: Language) -> String {
+    fn describe_input(&self, _: ProcessId, ask: &Input, _: Language) -> String {
         match *ask {}
     }
 
-    fn output(&self, _: ProcessId, set: &Set, language: Language) -> Option<String> {
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        set: &ClockAdjusted,
+        language: Language,
+    ) -> Option<String> {
         let by = Time(set.0.unsigned_abs());
         Some(match set.0 >= 0 {
             true => say!(language, "sets its clock forward by {by} ms", "把时钟向前拨 {by} 毫秒"),
@@ -191,7 +204,7 @@ impl Words for PhysicalClocks {
         })
     }
 
-    fn reason(&self, _: &NotBehind, language: Language) -> String {
+    fn describe_reason(&self, _: &NotBehind, language: Language) -> String {
         say!(language, "its clock is not behind", "它的时钟并不落后")
     }
 }

@@ -1,11 +1,11 @@
 //! Monitors for the clock skew and its bound, and for monotonic clocks.
 
-use super::process::{LEAST, Node, shows};
-use bivalent_engine::check::{Invariant, Monitor, Status, Verdict};
+use super::process::{MIN_DELAY, Node, corrected_time};
+use bivalent_engine::check::{Invariant, Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{
-    GlobalState, LocalState, ProcessId, ProcessSet, Status as Life, Time, digest_of,
+    GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, Time, digest_of,
 };
-use bivalent_wire::CurveView;
+use bivalent_wire::TimeSeriesView;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 const MILLION: u64 = 1_000_000;
 
 /// The maximum number of points in the skew curve.
-const POINTS: usize = 400;
+const MAX_POINTS: usize = 400;
 
 /// The rounding error in microseconds that each hop may add to the skew, since readings are whole
 /// microseconds.
@@ -21,7 +21,7 @@ const ROUNDING: u64 = 4;
 
 /// The parameters of the skew bound. Times are in microseconds, drifts in parts per million.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Network {
+pub struct BoundParameters {
     /// d: the diameter of the network, in links.
     pub diameter: u64,
     /// κ: the maximum drift.
@@ -29,18 +29,18 @@ pub struct Network {
     /// τ: the maximum time between two messages on a link.
     pub period: u64,
     /// ν: the maximum message delay.
-    pub longest: u64,
+    pub max_delay: u64,
 }
 
-impl Network {
+impl BoundParameters {
     /// ξ: the unpredictable part of a message's delay.
     fn uncertainty(self) -> u64 {
-        self.longest.saturating_sub(LEAST.0)
+        self.max_delay.saturating_sub(MIN_DELAY.0)
     }
 
     /// The time until every process has heard from every other, directly or indirectly.
-    fn round(self) -> u64 {
-        self.diameter * (self.period + self.longest)
+    fn convergence_time(self) -> u64 {
+        self.diameter * (self.period + self.max_delay)
     }
 
     /// The paper's d(2κτ + ξ).
@@ -51,8 +51,8 @@ impl Network {
 
     /// The exact bound, which includes message delays: inequality (10) of the paper's appendix.
     pub fn bound(self) -> u64 {
-        let least = LEAST.0 * MILLION / (MILLION - self.drift) + 1;
-        let drifted = (2 * self.drift * (self.round() + least)).div_ceil(MILLION);
+        let least = MIN_DELAY.0 * MILLION / (MILLION - self.drift) + 1;
+        let drifted = (2 * self.drift * (self.convergence_time() + least)).div_ceil(MILLION);
         self.diameter * self.uncertainty() + drifted + ROUNDING * (self.diameter + 1)
     }
 }
@@ -63,64 +63,64 @@ impl Network {
 /// not apply while a process is down, messages are lost or held, or a clock drifts more than
 /// allowed.
 #[derive(Clone, Debug, Default)]
-pub struct Together {
+pub struct BoundedSkew {
     /// True if a bug is seeded, so that the theorem does not apply.
     has_bug: bool,
-    network: Network,
+    parameters: BoundParameters,
     /// The number of interventions when the bound's parameters were last computed.
-    acts: Option<u32>,
+    interventions: Option<u32>,
     /// The time since which the theorem's assumptions have held.
     since: Time,
-    is_promised: bool,
+    bound_applies: bool,
     /// The clock corrections after the previous step.
     corrections: Vec<i64>,
     /// The skew after the latest step.
-    apart: u64,
+    skew: u64,
     /// The maximum skew while the bound applied.
-    worst: u64,
-    broken: Option<(u32, u64)>,
-    curve: Curve,
+    max_skew: u64,
+    violation: Option<(u32, u64)>,
+    curve: SkewCurve,
 }
 
 /// The maximum skew in each time bucket.
 #[derive(Clone, Debug)]
-struct Curve {
-    piece: u64,
+struct SkewCurve {
+    bucket_width: u64,
     points: Vec<(u64, u64)>,
 }
 
-impl Default for Curve {
+impl Default for SkewCurve {
     fn default() -> Self {
-        Self { piece: 1000, points: Vec::new() }
+        Self { bucket_width: 1000, points: Vec::new() }
     }
 }
 
-impl Curve {
+impl SkewCurve {
     fn add(&mut self, time: u64, value: u64) {
-        let piece = self.piece;
+        let piece = self.bucket_width;
         match self.points.last_mut().filter(|(last, _)| last / piece == time / piece) {
             Some((_, most)) => *most = value.max(*most),
             None => self.points.push((time, value)),
         }
-        if self.points.len() > POINTS {
-            self.piece *= 2;
+        if self.points.len() > MAX_POINTS {
+            self.bucket_width *= 2;
             std::mem::take(&mut self.points).into_iter().for_each(|(at, it)| self.add(at, it));
         }
     }
 }
 
-impl Together {
+impl BoundedSkew {
     pub fn new(has_bug: bool) -> Self {
         Self { has_bug, ..Self::default() }
     }
 
     /// Returns the difference between the highest and the lowest clock of the running processes,
     /// given these corrections.
-    fn spread(&self, all: &dyn GlobalState<Node>, corrections: &[i64]) -> u64 {
-        let is_up = |p: &ProcessId| !all.slot(*p).status.is_down();
+    fn skew_with(&self, all: &dyn GlobalState<Node>, corrections: &[i64]) -> u64 {
+        let is_up = |p: &ProcessId| !all.state_of(*p).status.is_down();
         let reading = |p: ProcessId| {
             let correction = corrections.get(p.0 as usize).copied().unwrap_or_default();
-            shows(all.clock(p).reading(all.now()), correction)
+            corrected_time(all.clock(p).reading(all.now()), correction)
         };
         let readings = || all.ids().filter(is_up).map(reading);
         let (first, last) = (readings().max().unwrap_or(0), readings().min().unwrap_or(0));
@@ -135,40 +135,40 @@ impl Together {
         })
     }
 
-    fn measure(&self, all: &dyn GlobalState<Node>) -> Network {
+    fn measure(&self, all: &dyn GlobalState<Node>) -> BoundParameters {
         let network = all.network();
         let longest = |(p, q): (ProcessId, ProcessId)| {
-            network.longest(p, q, all.place(p).distance(all.place(q))).0
+            network.max_latency(p, q, all.position(p).distance(all.position(q))).0
         };
-        let rules = all.slot(ProcessId(0)).process.rules;
-        Network {
+        let rules = all.state_of(ProcessId(0)).process.config;
+        BoundParameters {
             diameter: u64::from(all.processes()) - 1,
             drift: rules.drift.into(),
             period: rules.period.0,
-            longest: Self::links(all).map(longest).max().unwrap_or(0),
+            max_delay: Self::links(all).map(longest).max().unwrap_or(0),
         }
     }
 
     /// True if the theorem's assumptions hold.
-    fn is_calm(&self, all: &dyn GlobalState<Node>) -> bool {
+    fn assumptions_hold(&self, all: &dyn GlobalState<Node>) -> bool {
         let network = all.network();
         let is_whole = |(p, q)| !network.is_cut(p, q) && network.quality(p, q).loss == 0;
         let is_right = |p: ProcessId| {
             let drift = u64::from(all.clock(p).drift.unsigned_abs());
-            all.slot(p).status == Life::Up && drift <= self.network.drift
+            all.state_of(p).status == ProcessStatus::Up && drift <= self.parameters.drift
         };
         let is_late = |key| {
-            let flight = all.flight(key);
-            flight.held || flight.due.since(flight.sent).0 > self.network.longest
+            let flight = all.delivery(key);
+            flight.held || flight.due.since(flight.sent).0 > self.parameters.max_delay
         };
         all.is_timed()
             && all.ids().all(is_right)
             && Self::links(all).all(is_whole)
-            && !(all.is_arranged() && all.messages().any(|(key, _)| is_late(key)))
+            && !(all.has_rescheduled() && all.messages().any(|(key, _)| is_late(key)))
     }
 }
 
-impl Monitor<Node> for Together {
+impl Monitor<Node> for BoundedSkew {
     fn name(&self) -> &'static str {
         "together"
     }
@@ -177,77 +177,77 @@ impl Monitor<Node> for Together {
         phrase!("clocks stay together", "时钟之差有界")
     }
 
-    fn settled(&mut self, all: &dyn GlobalState<Node>) {
+    fn on_step_end(&mut self, all: &dyn GlobalState<Node>) {
         let now = all.now();
-        let corrections: Vec<i64> = all.ids().map(|p| all.slot(p).process.correction).collect();
-        let is_new = self.acts != Some(all.acts());
+        let corrections: Vec<i64> = all.ids().map(|p| all.state_of(p).process.correction).collect();
+        let is_new = self.interventions != Some(all.intervention_count());
         if is_new {
-            self.network = self.measure(all);
-            self.acts = Some(all.acts());
+            self.parameters = self.measure(all);
+            self.interventions = Some(all.intervention_count());
         }
-        if is_new || !self.is_calm(all) {
+        if is_new || !self.assumptions_hold(all) {
             self.since = now;
         }
-        self.is_promised = now.since(self.since).0 > self.network.round();
+        self.bound_applies = now.since(self.since).0 > self.parameters.convergence_time();
         // Between two steps, the skew is largest at the start or the end of the interval.
-        let before = if is_new { 0 } else { self.spread(all, &self.corrections) };
-        let after = self.spread(all, &corrections);
+        let before = if is_new { 0 } else { self.skew_with(all, &self.corrections) };
+        let after = self.skew_with(all, &corrections);
         self.corrections = corrections;
-        self.apart = after;
+        self.skew = after;
         let most = before.max(after);
         self.curve.add(now.0, most);
-        if self.is_promised {
-            self.worst = most.max(self.worst);
-            if most > self.network.bound() && self.broken.is_none() {
-                self.broken = Some((all.steps(), most));
+        if self.bound_applies {
+            self.max_skew = most.max(self.max_skew);
+            if most > self.parameters.bound() && self.violation.is_none() {
+                self.violation = Some((all.steps(), most));
             }
         }
     }
 
-    fn status(&self, all: &dyn GlobalState<Node>) -> Status {
-        match (self.broken, self.is_promised) {
-            (Some(_), _) => Status::Violated,
-            (None, true) => Status::Holds,
-            (None, false) if all.left().len() < all.processes() => Status::Impossible,
-            (None, false) => Status::Pending,
+    fn status(&self, all: &dyn GlobalState<Node>) -> VerdictStatus {
+        match (self.violation, self.bound_applies) {
+            (Some(_), _) => VerdictStatus::Violated,
+            (None, true) => VerdictStatus::Holds,
+            (None, false) if all.surviving().len() < all.processes() => VerdictStatus::Impossible,
+            (None, false) => VerdictStatus::Pending,
         }
     }
 
-    fn verdict(&self, all: &dyn GlobalState<Node>, language: Language) -> Verdict {
-        let (status, bound) = (self.status(all), Time(self.network.bound()));
-        if let Some((step, apart)) = self.broken {
+    fn verdict(&self, all: &dyn GlobalState<Node>, language: Language) -> PropertyVerdict {
+        let (status, bound) = (self.status(all), Time(self.parameters.bound()));
+        if let Some((step, apart)) = self.violation {
             let apart = Time(apart);
             let why = say!(
                 language,
                 "At step {step} two clocks differed by {apart} ms. At most {bound} ms is promised.",
                 "第 {step} 步时，两个时钟相差 {apart} 毫秒，而保证的是不超过 {bound} 毫秒。",
             );
-            return Verdict { status, why, witness: vec![step] };
+            return PropertyVerdict { status, why, witness: vec![step] };
         }
-        let (apart, worst) = (Time(self.apart), Time(self.worst));
-        let why = if self.is_promised {
+        let (apart, worst) = (Time(self.skew), Time(self.max_skew));
+        let why = if self.bound_applies {
             say!(
                 language,
                 "The clocks differ by {apart} ms, and since the promise holds by {worst} ms at most. The bound is {bound} ms.",
                 "各时钟现在最多相差 {apart} 毫秒，保证生效以来最多相差 {worst} 毫秒；上界为 {bound} 毫秒。",
             )
-        } else if status == Status::Impossible {
+        } else if status == VerdictStatus::Impossible {
             let gone =
-                list(language, ProcessSet::first(all.processes()).without(all.left()).iter());
+                list(language, ProcessSet::first(all.processes()).without(all.surviving()).iter());
             say!(
                 language,
                 "The clocks differ by {apart} ms. The bound needs every process, and {gone} crashed for good.",
                 "各时钟现在最多相差 {apart} 毫秒。这个上界要求所有进程都在运行，而 {gone} 已永久停止。",
             )
-        } else if self.is_calm(all) && self.has_bug {
-            let from = self.since + Time(self.network.round());
+        } else if self.assumptions_hold(all) && self.has_bug {
+            let from = self.since + Time(self.parameters.convergence_time());
             say!(
                 language,
                 "The clocks differ by {apart} ms. The paper's bound of {bound} ms is checked from {from} ms on. With the injected bug it may be exceeded.",
                 "各时钟现在最多相差 {apart} 毫秒。从 {from} 毫秒起检查论文给出的上界 {bound} 毫秒。由于引入了缺陷，可能会超过这个上界。",
             )
-        } else if self.is_calm(all) {
-            let from = self.since + Time(self.network.round());
+        } else if self.assumptions_hold(all) {
+            let from = self.since + Time(self.parameters.convergence_time());
             say!(
                 language,
                 "The clocks differ by {apart} ms. At most {bound} ms is promised once everybody has heard of everybody: from {from} ms on.",
@@ -260,66 +260,71 @@ impl Monitor<Node> for Together {
                 "各时钟现在最多相差 {apart} 毫秒。只要有进程停下、消息丢失或迟到、时钟走得太偏，就没有任何保证。",
             )
         };
-        Verdict { status, why, witness: Vec::new() }
+        PropertyVerdict { status, why, witness: Vec::new() }
     }
 
-    fn curve(&self, language: Language) -> Option<CurveView> {
-        let Network { diameter: d, drift, period, .. } = self.network;
+    fn time_series(&self, language: Language) -> Option<TimeSeriesView> {
+        let BoundParameters { diameter: d, drift, period, .. } = self.parameters;
         let (drift, period) = (Time(drift), Time(period));
-        let (xi, bound) = (Time(self.network.uncertainty()), self.network.bound());
-        let total = Time(self.network.approximate_bound());
+        let (xi, bound) = (Time(self.parameters.uncertainty()), self.parameters.bound());
+        let total = Time(self.parameters.approximate_bound());
         let promised = say!(
             language,
             "d(2κτ + ξ) = {total} ms, and a little for the time that messages take. Here d = {d}, κ = {drift} ‰, τ = {period} ms and ξ = {xi} ms.",
             "d(2κτ + ξ) = {total} 毫秒，再加上消息途中的一点时间。这里 d = {d}，κ = {drift}‰，τ = {period} 毫秒，ξ = {xi} 毫秒。",
         );
-        Some(CurveView {
+        Some(TimeSeriesView {
             title: phrase!("The largest difference between two clocks", "任意两个时钟的最大差距")
                 .say(language)
                 .to_owned(),
             points: self.curve.points.clone(),
             bound,
-            since: self.since.0 + self.network.round(),
+            since: self.since.0 + self.parameters.convergence_time(),
             promised,
         })
     }
 
-    fn memory(&self) -> u128 {
-        digest_of(&self.broken.is_some())
+    fn fingerprint(&self) -> u128 {
+        digest_of(&self.violation.is_some())
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<Node>> {
+    fn clone_box(&self) -> Box<dyn Monitor<Node>> {
         Box::new(self.clone())
     }
 }
 
 /// Checks that no clock is ever set back, which would give later events earlier times.
 #[derive(Clone, Debug, Default)]
-pub struct Forward {
+pub struct MonotonicClocks {
     corrections: BTreeMap<ProcessId, i64>,
 }
 
 /// A violation: process `who` set its clock back by `by` microseconds at `step`.
 #[derive(Clone, Copy, Debug)]
-pub struct Back {
+pub struct ClockSetBack {
     who: ProcessId,
     step: u32,
     by: u64,
 }
 
-impl Invariant<Node> for Forward {
+impl Invariant<Node> for MonotonicClocks {
     const NAME: &'static str = "forward";
     const TITLE: Phrase = phrase!("no clock is set back", "时钟从不回拨");
-    type Breach = Back;
+    type Violation = ClockSetBack;
 
-    fn look(&mut self, step: u32, who: ProcessId, it: LocalState<'_, Node>) -> Option<Back> {
+    fn check(
+        &mut self,
+        step: u32,
+        who: ProcessId,
+        it: LocalState<'_, Node>,
+    ) -> Option<ClockSetBack> {
         let now = it.process.correction;
         let before = self.corrections.insert(who, now).unwrap_or(now);
-        (now < before).then(|| Back { who, step, by: now.abs_diff(before) })
+        (now < before).then(|| ClockSetBack { who, step, by: now.abs_diff(before) })
     }
 
-    fn told(breach: &Back, language: Language) -> (String, Vec<u32>) {
-        let Back { who, step, by } = *breach;
+    fn describe(breach: &ClockSetBack, language: Language) -> (String, Vec<u32>) {
+        let ClockSetBack { who, step, by } = *breach;
         let by = Time(by);
         let why = say!(
             language,
@@ -329,7 +334,7 @@ impl Invariant<Node> for Forward {
         (why, vec![step])
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         digest_of(&self.corrections)
     }
 }

@@ -1,8 +1,8 @@
 //! Built-in scenarios: the skew bound, when it starts to apply, and the seeded bugs.
 
 use super::PhysicalClocks;
-use bivalent_engine::check::Status::{Holds, Violated};
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus::{Holds, Violated};
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
@@ -10,11 +10,11 @@ const TOGETHER: Phrase = phrase!("Who is right about now", "现在几点，谁�
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
 fn scenario(set: &[(&str, &str)], at: u32) -> Scenario {
-    PhysicalClocks.arranged(set, "", at)
+    PhysicalClocks.scripted_scenario(set, "", at)
 }
 
-pub fn all() -> Vec<BuiltIn> {
-    let one = BuiltIn::judged_by(&["together", "forward"]);
+pub fn all() -> Vec<BuiltInScenario> {
+    let one = BuiltInScenario::with_properties(&["together", "forward"]);
     vec![
         one(
             "together",

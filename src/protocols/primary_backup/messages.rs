@@ -1,31 +1,31 @@
 //! The messages and timers of primary-backup replication.
 
-use crate::access::KEYS;
-use bivalent_engine::check::{Key, Value};
+use crate::access::KEY_COUNT;
+use bivalent_engine::check::{StoreKey, Value};
 
 /// The whole store after a number of writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct State {
+pub struct VersionedStore {
     /// The number of writes applied.
-    pub number: u32,
-    pub values: [u32; KEYS],
+    pub version: u32,
+    pub values: [u32; KEY_COUNT],
 }
 
-impl State {
-    pub fn get(&self, Key(key): Key) -> Value {
-        Value(self.values[usize::from(key) % KEYS])
+impl VersionedStore {
+    pub fn get(&self, StoreKey(key): StoreKey) -> Value {
+        Value(self.values[usize::from(key) % KEY_COUNT])
     }
 
-    pub fn set(&mut self, Key(key): Key, Value(value): Value) {
-        self.number += 1;
-        self.values[usize::from(key) % KEYS] = value;
+    pub fn set(&mut self, StoreKey(key): StoreKey, Value(value): Value) {
+        self.version += 1;
+        self.values[usize::from(key) % KEY_COUNT] = value;
     }
 }
 
 /// A read or write of one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Wish {
-    pub key: Key,
+pub struct StoreOperation {
+    pub key: StoreKey,
     /// The value to write, or `None` for a read.
     pub writes: Option<Value>,
 }
@@ -33,23 +33,23 @@ pub struct Wish {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     /// An operation, with the sender's serial number for it.
-    Request(u32, Wish),
+    Request(u32, StoreOperation),
     /// The reply to the request with this serial number: the value read or written.
     Reply(u32, Value),
     /// The primary's store, sent to a backup.
-    Copy(State),
+    Replicate(VersionedStore),
     /// The backup has stored this version.
-    Kept(u32),
+    Ack(u32),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The process invokes its next operation.
-    Next,
+    NextOperation,
     /// The process resends its request to the primary.
-    Again,
+    Retry,
     /// The primary resends its store to the backups that lack it.
-    Spread,
+    Replicate,
 }
 
 /// The reason why a message, timer or input was ignored.
@@ -58,7 +58,7 @@ pub enum Reason {
     /// Another operation is pending.
     Busy,
     /// The reply is for an operation that has already completed.
-    NotNeeded,
+    StaleReply,
     /// The local store is at least as new.
-    Old,
+    Outdated,
 }

@@ -25,26 +25,26 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use super::access::{self, Habit, INPUTS, Input, Output, mark};
+use super::access::{self, INPUTS, Input, Output, Workload, mark};
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::{
-    About, BadInput, BuiltIn, Choice, Entry, Milestone, Parameter, Portrait, Protocol, Settings,
-    Words, named,
+    BuiltInScenario, EnumOption, InputError, Milestone, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
-use messages::{Message, Reason, State, Timer, Wish};
-use process::{Bug, Disk, Member, Rules};
+use messages::{Message, Reason, StoreOperation, Timer, VersionedStore};
+use process::{Bug, Config, Disk, PrimaryBackupProcess};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct PrimaryBackup;
 
-const BUGS: [Choice<Bug>; 3] = [
+const BUGS: [EnumOption<Bug>; 3] = [
     (Bug::None, "none", phrase!("none", "无")),
     (
-        Bug::OwnCopy,
+        Bug::LocalReads,
         "own-copy",
         phrase!(
             "a read takes the copy at hand and asks nobody",
@@ -52,7 +52,7 @@ const BUGS: [Choice<Bug>; 3] = [
         ),
     ),
     (
-        Bug::LastArrival,
+        Bug::LastArrivalWins,
         "last-arrival",
         phrase!(
             "a read takes the copy at hand, and that can become older again",
@@ -61,9 +61,9 @@ const BUGS: [Choice<Bug>; 3] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
-const WAITING: [Choice<bool>; 2] = [
+const WAITING: [EnumOption<bool>; 2] = [
     (false, "no", phrase!("for the primary alone", "只等主副本")),
     (true, "yes", phrase!("for every backup", "等每个备份")),
 ];
@@ -72,13 +72,13 @@ const WAITS: Parameter = Parameter::choice(
     "waits",
     phrase!("a write waits", "写操作等待"),
     phrase!("For whom a write waits before it returns.", "写操作返回之前要等谁。"),
-    &named(WAITING),
+    &option_names(WAITING),
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 const OPERATIONS: Parameter = Parameter::operations(3);
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "primary-backup",
     title: phrase!("A store with a primary", "主从复制的存储"),
     summary: phrase!(
@@ -95,7 +95,7 @@ pub const ABOUT: About = About {
         ("copy", phrase!("copy", "副本")),
         ("kept", phrase!("kept", "已保存")),
     ],
-    answers: true,
+    is_store: true,
     lesson: Some("registers"),
     milestone: Some(Milestone {
         year: 1976,
@@ -108,55 +108,62 @@ pub const ABOUT: About = About {
 };
 
 impl Protocol for PrimaryBackup {
-    type Process = Member;
+    type Process = PrimaryBackupProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, _: ProcessId, n: u32, settings: &Settings) -> Member {
-        let rules = Rules {
+    fn process(&self, _: ProcessId, n: u32, settings: &ProtocolSettings) -> PrimaryBackupProcess {
+        let rules = Config {
             bug: settings.choice(&BUG, &BUGS),
-            waits: settings.choice(&WAITS, &WAITING),
-            habit: Habit::of(settings, &OPERATIONS),
+            is_synchronous: settings.choice(&WAITS, &WAITING),
+            workload: Workload::from_settings(settings, &OPERATIONS),
         };
-        Member::new(rules, n)
+        PrimaryBackupProcess::new(rules, n)
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<PrimaryBackupProcess>>> {
         register_monitors()
     }
 
-    fn parse_input(&self, text: &str) -> Result<Input, BadInput> {
+    fn parse_input(&self, text: &str) -> Result<Input, InputError> {
         access::parse(ABOUT.inputs, text)
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
-fn wish(Wish { key, writes }: &Wish) -> String {
+fn format_operation(StoreOperation { key, writes }: &StoreOperation) -> String {
     writes.map_or_else(|| format!("{key}?"), |value| format!("{key} := {value}"))
 }
 
-fn store(state: &State) -> Vec<Entry> {
+fn store_entries(state: &VersionedStore) -> Vec<StateEntry> {
     access::entries(state.values.map(Value))
 }
 
-impl Words for PrimaryBackup {
-    fn portrait(&self, member: &Member, disk: &Disk, _: u32, _: Language) -> Portrait {
-        let written = |state: &State| Entry::new(phrase!("writes", "写入次数"), state.number);
-        let does = member
-            .wish
-            .iter()
-            .map(|one| Entry::new(phrase!("operation", "操作"), wish(one)).marked(one.writes));
-        let state = &member.disk.state;
-        Portrait {
-            glance: store(state).into_iter().chain(does.clone()).collect(),
-            state: store(state).into_iter().chain([written(state)]).chain(does).collect(),
-            stable: store(&disk.state).into_iter().chain([written(&disk.state)]).collect(),
-            ..Portrait::default()
+impl ProtocolText for PrimaryBackup {
+    fn process_summary(
+        &self,
+        member: &PrimaryBackupProcess,
+        disk: &Disk,
+        _: u32,
+        _: Language,
+    ) -> ProcessSummary {
+        let written =
+            |state: &VersionedStore| StateEntry::new(phrase!("writes", "写入次数"), state.version);
+        let does = member.pending.iter().map(|one| {
+            StateEntry::new(phrase!("operation", "操作"), format_operation(one))
+                .with_proposed_value(one.writes)
+        });
+        let state = &member.disk.store;
+        ProcessSummary {
+            highlights: store_entries(state).into_iter().chain(does.clone()).collect(),
+            state: store_entries(state).into_iter().chain([written(state)]).chain(does).collect(),
+            stable: store_entries(&disk.store).into_iter().chain([written(&disk.store)]).collect(),
+            ..ProcessSummary::default()
         }
     }
 
@@ -164,55 +171,57 @@ impl Words for PrimaryBackup {
         match message {
             Message::Request(..) => 0,
             Message::Reply(..) => 1,
-            Message::Copy(_) => 2,
-            Message::Kept(_) => 3,
+            Message::Replicate(_) => 2,
+            Message::Ack(_) => 3,
         }
     }
 
-    fn message(&self, message: &Message, _: Language) -> String {
+    fn describe_message(&self, message: &Message, _: Language) -> String {
         match message {
-            Message::Request(_, one) => wish(one),
+            Message::Request(_, one) => format_operation(one),
             Message::Reply(_, value) => value.to_string(),
-            Message::Copy(State { values: [a, b], .. }) => format!("a={a} b={b}"),
-            Message::Kept(number) => number.to_string(),
+            Message::Replicate(VersionedStore { values: [a, b], .. }) => format!("a={a} b={b}"),
+            Message::Ack(number) => number.to_string(),
         }
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
         match message {
             Message::Request(_, one) => one.writes,
             Message::Reply(_, value) => mark(*value),
-            Message::Copy(_) | Message::Kept(_) => None,
+            Message::Replicate(_) | Message::Ack(_) => None,
         }
     }
 
-    fn timer(&self, timer: Timer) -> Phrase {
+    fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
-            Timer::Next => phrase!("next operation", "下一次操作"),
-            Timer::Again => phrase!("asking again", "再次询问"),
-            Timer::Spread => phrase!("sending copies again", "重发副本"),
+            Timer::NextOperation => phrase!("next operation", "下一次操作"),
+            Timer::Retry => phrase!("asking again", "再次询问"),
+            Timer::Replicate => phrase!("sending copies again", "重发副本"),
         }
     }
 
-    fn input(&self, p: ProcessId, input: &Input, language: Language) -> String {
-        access::asked(p, *input, language)
+    fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
+        access::describe_input(p, *input, language)
     }
 
-    fn output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
-        Some(output.told(language))
+    fn describe_output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
+        Some(output.describe(language))
     }
 
-    fn settles(&self, output: &Output) -> Option<Value> {
-        output.answer()
+    fn final_value(&self, output: &Output) -> Option<Value> {
+        output.value_read()
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
             Reason::Busy => say!(language, "it is at another operation", "它正在进行另一个操作"),
-            Reason::NotNeeded => {
+            Reason::StaleReply => {
                 say!(language, "it does not need this answer any more", "它已不需要这个应答")
             }
-            Reason::Old => say!(language, "its own copy is as new", "它自己的副本同样新或更新"),
+            Reason::Outdated => {
+                say!(language, "its own copy is as new", "它自己的副本同样新或更新")
+            }
         }
     }
 }

@@ -1,18 +1,19 @@
 //! A primary-backup process: a client and a replica of the store. p0 is the primary.
 
-use super::messages::{Message, Reason, State, Timer, Wish};
-use crate::access::{Habit, Input, Of, Output, would_write, written};
+use super::messages::{Message, Reason, StoreOperation, Timer, VersionedStore};
+use crate::access::{Input, OptionalKey, Output, Workload, is_next_write, value_to_write};
 use bivalent_engine::check::{
-    Event, Key, Moment, Obstacle, Registers, SharedRegister, Value, Wait, under_way,
+    MessageWait, ProgressObstacle, ReadWriteEvent, RegisterEvent, RegisterProtocol, SharedRegister,
+    StoreKey, Value, senders_in_transit,
 };
 use bivalent_engine::sim::{
-    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Status, Time,
+    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, Time,
 };
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 
 /// The time that a process waits for a reply before it retransmits.
-const PATIENCE: Time = Time::millis(400);
+const RETRY_TIMEOUT: Time = Time::millis(400);
 
 pub const PRIMARY: ProcessId = ProcessId(0);
 
@@ -21,139 +22,164 @@ pub const PRIMARY: ProcessId = ProcessId(0);
 pub enum Bug {
     None,
     /// Reads use the local replica instead of asking the primary.
-    OwnCopy,
+    LocalReads,
     /// Reads are local, and a backup keeps the last store that arrives, even if it is older.
-    LastArrival,
+    LastArrivalWins,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub struct Config {
     pub bug: Bug,
     /// True if a write waits until every backup has it.
-    pub waits: bool,
+    pub is_synchronous: bool,
     /// The operations that each process issues automatically.
-    pub habit: Habit,
+    pub workload: Workload,
 }
 
 /// The persistent state of a process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    pub state: State,
+    pub store: VersionedStore,
     /// At the primary: each process's last write, as (request serial number, store version).
-    pub served: Vec<(u32, u32)>,
+    pub last_writes: Vec<(u32, u32)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Member {
-    pub rules: Rules,
+pub struct PrimaryBackupProcess {
+    pub config: Config,
     pub disk: Disk,
     /// The pending operation, if any.
-    pub wish: Option<Wish>,
+    pub pending: Option<StoreOperation>,
     /// The number of operations invoked. It survives crashes, because replies refer to these
     /// numbers.
     pub begun: u32,
     /// At the primary: the store version that each process has acknowledged.
-    pub copies: Vec<u32>,
+    pub acked_versions: Vec<u32>,
 }
 
-impl Member {
-    pub fn new(rules: Rules, processes: u32) -> Self {
+impl PrimaryBackupProcess {
+    pub fn new(config: Config, processes: u32) -> Self {
         let everyone = processes as usize;
-        let disk = Disk { state: State::default(), served: vec![(0, 0); everyone] };
-        Self { rules, disk, wish: None, begun: 0, copies: vec![0; everyone] }
+        let disk = Disk { store: VersionedStore::default(), last_writes: vec![(0, 0); everyone] };
+        Self { config, disk, pending: None, begun: 0, acked_versions: vec![0; everyone] }
     }
 
-    fn begin(&mut self, cx: Context, key: Key, writes: bool, fx: &mut Effects<Self>) {
+    fn invoke(&mut self, cx: Context, key: StoreKey, writes: bool, fx: &mut Effects<Self>) {
         self.begun += 1;
-        let wish = Wish { key, writes: writes.then(|| written(cx, cx.me, self.begun)) };
-        fx.output(Output(Of(Some(key)), wish.writes.map_or(Moment::Reads, Moment::Writes)));
-        self.wish = Some(wish);
-        if !writes && self.rules.bug != Bug::None {
-            return self.end(self.disk.state.get(key), fx);
+        let operation =
+            StoreOperation { key, writes: writes.then(|| value_to_write(cx, cx.me, self.begun)) };
+        fx.output(Output(
+            OptionalKey(Some(key)),
+            operation.writes.map_or(ReadWriteEvent::InvokeRead, ReadWriteEvent::InvokeWrite),
+        ));
+        self.pending = Some(operation);
+        if !writes && self.config.bug != Bug::None {
+            return self.complete(self.disk.store.get(key), fx);
         }
-        self.ask(cx, fx);
+        self.send_request(cx, fx);
     }
 
     /// Sends the pending operation to the primary, or serves it locally at the primary.
-    fn ask(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let Some(wish) = self.wish else { return };
+    fn send_request(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        let Some(operation) = self.pending else { return };
         if cx.me == PRIMARY {
-            return self.serve(cx, PRIMARY, self.begun, wish, fx);
+            return self.serve(cx, PRIMARY, self.begun, operation, fx);
         }
-        fx.send(PRIMARY, Message::Request(self.begun, wish));
-        fx.set_timer(Timer::Again, PATIENCE, PATIENCE);
+        fx.send(PRIMARY, Message::Request(self.begun, operation));
+        fx.set_timer(Timer::Retry, RETRY_TIMEOUT, RETRY_TIMEOUT);
     }
 
     /// At the primary: executes an operation. A duplicate write is not applied again.
-    fn serve(&mut self, cx: Context, p: ProcessId, nth: u32, wish: Wish, fx: &mut Effects<Self>) {
-        let Some(value) = wish.writes else {
-            let found = self.disk.state.get(wish.key);
-            return self.reply(cx, p, nth, found, fx);
+    fn serve(
+        &mut self,
+        cx: Context,
+        p: ProcessId,
+        serial: u32,
+        operation: StoreOperation,
+        fx: &mut Effects<Self>,
+    ) {
+        let Some(value) = operation.writes else {
+            let found = self.disk.store.get(operation.key);
+            return self.reply(cx, p, serial, found, fx);
         };
-        let served = &mut self.disk.served[p.0 as usize];
-        if served.0 < nth {
-            self.disk.state.set(wish.key, value);
-            *served = (nth, self.disk.state.number);
+        let served = &mut self.disk.last_writes[p.0 as usize];
+        if served.0 < serial {
+            self.disk.store.set(operation.key, value);
+            *served = (serial, self.disk.store.version);
             fx.persist(self.disk.clone());
-            self.spread(cx, fx);
+            self.replicate(cx, fx);
         }
-        if !self.rules.waits || self.is_everywhere(cx, self.disk.served[p.0 as usize].1) {
-            self.reply(cx, p, nth, value, fx);
+        if !self.config.is_synchronous
+            || self.is_fully_replicated(cx, self.disk.last_writes[p.0 as usize].1)
+        {
+            self.reply(cx, p, serial, value, fx);
         }
     }
 
-    fn reply(&mut self, cx: Context, p: ProcessId, nth: u32, value: Value, fx: &mut Effects<Self>) {
+    fn reply(
+        &mut self,
+        cx: Context,
+        p: ProcessId,
+        serial: u32,
+        value: Value,
+        fx: &mut Effects<Self>,
+    ) {
         match p == cx.me {
-            false => fx.send(p, Message::Reply(nth, value)),
-            true if nth == self.begun => self.end(value, fx),
+            false => fx.send(p, Message::Reply(serial, value)),
+            true if serial == self.begun => self.complete(value, fx),
             true => {}
         }
     }
 
-    fn is_everywhere(&self, cx: Context, number: u32) -> bool {
-        cx.others().all(|p| self.copies[p.0 as usize] >= number)
+    fn is_fully_replicated(&self, cx: Context, number: u32) -> bool {
+        cx.others().all(|p| self.acked_versions[p.0 as usize] >= number)
     }
 
     /// At the primary: sends the store to the backups that have not acknowledged it.
-    fn spread(&self, cx: Context, fx: &mut Effects<Self>) {
-        let state = self.disk.state;
-        let lacks = |p: &ProcessId| self.copies[p.0 as usize] < state.number;
+    fn replicate(&self, cx: Context, fx: &mut Effects<Self>) {
+        let state = self.disk.store;
+        let lacks = |p: &ProcessId| self.acked_versions[p.0 as usize] < state.version;
         let behind: Vec<ProcessId> = cx.others().filter(lacks).collect();
         if !behind.is_empty() {
-            fx.set_timer(Timer::Spread, PATIENCE, PATIENCE);
+            fx.set_timer(Timer::Replicate, RETRY_TIMEOUT, RETRY_TIMEOUT);
         }
-        fx.send_all(behind, &Message::Copy(state));
+        fx.send_all(behind, &Message::Replicate(state));
     }
 
-    fn end(&mut self, value: Value, fx: &mut Effects<Self>) {
-        let Some(Wish { key, writes }) = self.wish.take() else { return };
-        let how = if writes.is_some() { Moment::HasWritten } else { Moment::HasRead };
-        fx.output(Output(Of(Some(key)), how(value)));
-        fx.cancel_timer(Timer::Again);
-        self.rest(fx);
+    fn complete(&mut self, value: Value, fx: &mut Effects<Self>) {
+        let Some(StoreOperation { key, writes }) = self.pending.take() else { return };
+        let how = if writes.is_some() {
+            ReadWriteEvent::WriteReturned
+        } else {
+            ReadWriteEvent::ReadReturned
+        };
+        fx.output(Output(OptionalKey(Some(key)), how(value)));
+        fx.cancel_timer(Timer::Retry);
+        self.schedule_next_operation(fx);
     }
 
-    fn rest(&self, fx: &mut Effects<Self>) {
-        self.rules.habit.rest(self.begun, Timer::Next, fx);
+    fn schedule_next_operation(&self, fx: &mut Effects<Self>) {
+        self.config.workload.schedule_next(self.begun, Timer::NextOperation, fx);
     }
 
     /// At the primary: replies to the writes that have just become fully replicated.
-    fn answer_waiting(&mut self, cx: Context, before: u32, fx: &mut Effects<Self>) {
+    fn reply_to_replicated_writes(&mut self, cx: Context, before: u32, fx: &mut Effects<Self>) {
         for p in cx.everyone() {
-            let (nth, number) = self.disk.served[p.0 as usize];
-            if self.rules.waits && number > before && self.is_everywhere(cx, number) {
-                self.reply(cx, p, nth, written(cx, p, nth), fx);
+            let (serial, number) = self.disk.last_writes[p.0 as usize];
+            if self.config.is_synchronous && number > before && self.is_fully_replicated(cx, number)
+            {
+                self.reply(cx, p, serial, value_to_write(cx, p, serial), fx);
             }
         }
     }
 
     /// Returns the highest version that every backup has acknowledged.
-    fn everywhere(&self, cx: Context) -> u32 {
-        cx.others().map(|p| self.copies[p.0 as usize]).min().unwrap_or(u32::MAX)
+    fn min_acked_version(&self, cx: Context) -> u32 {
+        cx.others().map(|p| self.acked_versions[p.0 as usize]).min().unwrap_or(u32::MAX)
     }
 }
 
-impl Process for Member {
+impl Process for PrimaryBackupProcess {
     type Message = Message;
     type Timer = Timer;
     type Stable = Disk;
@@ -162,59 +188,59 @@ impl Process for Member {
     type Reason = Reason;
 
     fn start(&mut self, _: Context, fx: &mut Effects<Self>) {
-        self.rest(fx);
+        self.schedule_next_operation(fx);
     }
 
     fn receive(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
         match *message {
-            Message::Request(nth, wish) => self.serve(cx, from, nth, wish, fx),
-            Message::Reply(nth, value) if nth == self.begun && self.wish.is_some() => {
-                self.end(value, fx);
+            Message::Request(serial, operation) => self.serve(cx, from, serial, operation, fx),
+            Message::Reply(serial, value) if serial == self.begun && self.pending.is_some() => {
+                self.complete(value, fx);
             }
-            Message::Reply(..) => fx.ignored(Reason::NotNeeded),
-            Message::Copy(state) => {
-                let is_news = state.number > self.disk.state.number;
-                if is_news || self.rules.bug == Bug::LastArrival {
-                    self.disk.state = state;
+            Message::Reply(..) => fx.ignored(Reason::StaleReply),
+            Message::Replicate(state) => {
+                let is_news = state.version > self.disk.store.version;
+                if is_news || self.config.bug == Bug::LastArrivalWins {
+                    self.disk.store = state;
                     fx.persist(self.disk.clone());
                 } else {
-                    fx.ignored(Reason::Old);
+                    fx.ignored(Reason::Outdated);
                 }
-                fx.send(from, Message::Kept(state.number));
+                fx.send(from, Message::Ack(state.version));
             }
-            Message::Kept(number) => {
-                let before = self.everywhere(cx);
-                let known = &mut self.copies[from.0 as usize];
+            Message::Ack(number) => {
+                let before = self.min_acked_version(cx);
+                let known = &mut self.acked_versions[from.0 as usize];
                 if *known >= number {
-                    return fx.ignored(Reason::NotNeeded);
+                    return fx.ignored(Reason::StaleReply);
                 }
                 *known = number;
-                self.answer_waiting(cx, before, fx);
+                self.reply_to_replicated_writes(cx, before, fx);
             }
         }
     }
 
     fn timer(&mut self, cx: Context, timer: Timer, fx: &mut Effects<Self>) {
         match timer {
-            Timer::Again => self.ask(cx, fx),
-            Timer::Spread => self.spread(cx, fx),
-            Timer::Next if self.wish.is_none() => {
-                let key = Key((self.begun % 2) as u8);
-                self.begin(cx, key, would_write(cx.me, self.begun), fx);
+            Timer::Retry => self.send_request(cx, fx),
+            Timer::Replicate => self.replicate(cx, fx),
+            Timer::NextOperation if self.pending.is_none() => {
+                let key = StoreKey((self.begun % 2) as u8);
+                self.invoke(cx, key, is_next_write(cx.me, self.begun), fx);
             }
-            Timer::Next => fx.ignored(Reason::Busy),
+            Timer::NextOperation => fx.ignored(Reason::Busy),
         }
     }
 
-    fn is_ordinary(timer: Timer) -> bool {
-        timer == Timer::Next
+    fn is_routine_timer(timer: Timer) -> bool {
+        timer == Timer::NextOperation
     }
 
     fn input(&mut self, cx: Context, input: &Input, fx: &mut Effects<Self>) {
-        match (self.wish, *input) {
+        match (self.pending, *input) {
             (Some(_), _) => fx.ignored(Reason::Busy),
-            (None, Input::Read(of)) => self.begin(cx, of.key(), false, fx),
-            (None, Input::Write(of)) => self.begin(cx, of.key(), true, fx),
+            (None, Input::Read(of)) => self.invoke(cx, of.key(), false, fx),
+            (None, Input::Write(of)) => self.invoke(cx, of.key(), true, fx),
         }
     }
 
@@ -223,51 +249,51 @@ impl Process for Member {
     }
 
     fn rebooted(&self) -> Self {
-        Self { begun: self.begun, ..Self::new(self.rules, self.copies.len() as u32) }
+        Self { begun: self.begun, ..Self::new(self.config, self.acked_versions.len() as u32) }
     }
 
     fn recover(&mut self, cx: Context, stable: &Disk, fx: &mut Effects<Self>) {
         // A blank disk has no per-process entries, so keep the initial ones.
-        if !stable.served.is_empty() {
+        if !stable.last_writes.is_empty() {
             self.disk = stable.clone();
         }
         if cx.me == PRIMARY {
-            self.spread(cx, fx);
+            self.replicate(cx, fx);
         }
-        self.rest(fx);
+        self.schedule_next_operation(fx);
     }
 }
 
-impl Registers for Member {
-    fn event(output: &Output) -> Option<(Key, Event)> {
+impl RegisterProtocol for PrimaryBackupProcess {
+    fn event(output: &Output) -> Option<(StoreKey, RegisterEvent)> {
         Some(output.event())
     }
 }
 
-impl SharedRegister for Member {
+impl SharedRegister for PrimaryBackupProcess {
     fn is_busy(LocalState { process, status, .. }: LocalState<'_, Self>) -> bool {
         // An operation interrupted by a crash is not resumed.
-        let is_at_one = process.wish.is_some() && !status.is_down();
-        status != Status::Stopped
-            && (is_at_one || !process.rules.habit.left(process.begun).is_empty())
+        let is_at_one = process.pending.is_some() && !status.is_down();
+        status != ProcessStatus::Stopped
+            && (is_at_one || !process.config.workload.remaining(process.begun).is_empty())
     }
 
     fn is_due(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
-        configuration.is_set(p, Timer::Next)
+        configuration.is_timer_set(p, Timer::NextOperation)
     }
 
-    fn is_hopeless(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
-        let LocalState { process, status, .. } = configuration.slot(p);
-        let is_stuck = process.wish.filter(|_| !status.is_down()).is_some_and(|wish| {
+    fn can_never_finish(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
+        let LocalState { process, status, .. } = configuration.state_of(p);
+        let is_stuck = process.pending.filter(|_| !status.is_down()).is_some_and(|operation| {
             let is_answer =
-                |one: &Message| matches!(one, Message::Reply(nth, _) if *nth == process.begun);
+                |one: &Message| matches!(one, Message::Reply(serial, _) if *serial == process.begun);
             let mut under_way = configuration.messages().filter(|(_, one)| one.to == p);
-            !can_end(configuration, process, p, wish.writes.is_some())
+            !can_complete_pending(configuration, process, p, operation.writes.is_some())
                 && !under_way.any(|(_, one)| is_answer(one.message))
         });
         // The user can still ask it to read instead of its next operation.
-        let has_more = !process.rules.habit.left(process.begun).is_empty();
-        let can_begin = |writes| can_begin(configuration, process, writes);
+        let has_more = !process.config.workload.remaining(process.begun).is_empty();
+        let can_begin = |writes| can_complete_new(configuration, process, writes);
         is_stuck || has_more && !can_begin(true) && !can_begin(false)
     }
 
@@ -275,8 +301,8 @@ impl SharedRegister for Member {
         configuration: &dyn GlobalState<Self>,
         _: ProcessId,
         language: Language,
-    ) -> Obstacle {
-        let gone = ProcessSet::first(configuration.processes()).without(configuration.left());
+    ) -> ProgressObstacle {
+        let gone = ProcessSet::first(configuration.processes()).without(configuration.surviving());
         let primary = ProcessSet::from_iter([PRIMARY]);
         if gone.contains(PRIMARY) {
             let why = say!(
@@ -284,7 +310,7 @@ impl SharedRegister for Member {
                 "{PRIMARY} is the primary, it crashed for good, and here nobody takes its place",
                 "{PRIMARY} 是主副本，它已永久停止，而这里没有谁接替它",
             );
-            return Obstacle::of_crashes(why, primary);
+            return ProgressObstacle::of_crashes(why, primary);
         }
         let who = list(language, gone.iter());
         let why = say!(
@@ -292,64 +318,72 @@ impl SharedRegister for Member {
             "a write waits for every backup, and {who} crashed for good",
             "写入要等每个备份，而 {who} 已永久停止",
         );
-        Obstacle::of_crashes(why, gone)
+        ProgressObstacle::of_crashes(why, gone)
     }
 
-    fn missing(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Vec<Wait> {
-        let process = &configuration.slot(p).process;
-        if process.wish.is_none() {
+    fn wait_chain(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Vec<MessageWait> {
+        let process = &configuration.state_of(p).process;
+        if process.pending.is_none() {
             return Vec::new();
         }
-        let is_reply = |it: &Message| matches!(it, Message::Reply(nth, _) if *nth == process.begun);
-        let sent = under_way(configuration, p, is_reply);
+        let is_reply =
+            |it: &Message| matches!(it, Message::Reply(serial, _) if *serial == process.begun);
+        let sent = senders_in_transit(configuration, p, is_reply);
         let (kind, primary) = (phrase!("answer", "个应答"), ProcessSet::from_iter([PRIMARY]));
-        let answer = Wait { sent, ..Wait::new(p, kind, 1, primary) };
+        let answer = MessageWait { sent, ..MessageWait::new(p, kind, 1, primary) };
         // The primary may wait for the backups before it answers.
-        let Member { rules, disk, copies, .. } = &configuration.slot(PRIMARY).process;
-        let (nth, number) = disk.served[p.0 as usize];
-        let lacks = |q: &ProcessId| *q != PRIMARY && copies[q.0 as usize] < number;
+        let PrimaryBackupProcess { config, disk, acked_versions, .. } =
+            &configuration.state_of(PRIMARY).process;
+        let (serial, number) = disk.last_writes[p.0 as usize];
+        let lacks = |q: &ProcessId| *q != PRIMARY && acked_versions[q.0 as usize] < number;
         let lacking: ProcessSet = configuration.ids().filter(lacks).collect();
-        let is_served = rules.waits && nth == process.begun && sent.is_empty();
+        let is_served = config.is_synchronous && serial == process.begun && sent.is_empty();
         let kept = (is_served && !lacking.is_empty()).then(|| {
-            let is_kept = |it: &Message| matches!(it, Message::Kept(kept) if *kept >= number);
-            let sent = under_way(configuration, PRIMARY, is_kept).and(lacking);
+            let is_kept = |it: &Message| matches!(it, Message::Ack(kept) if *kept >= number);
+            let sent = senders_in_transit(configuration, PRIMARY, is_kept).and(lacking);
             let kind = phrase!("confirmation", "个确认");
-            Wait { sent, ..Wait::new(PRIMARY, kind, lacking.len(), lacking) }
+            MessageWait { sent, ..MessageWait::new(PRIMARY, kind, lacking.len(), lacking) }
         });
         Some(answer).filter(|_| p != PRIMARY).into_iter().chain(kept).collect()
     }
 }
 
 /// True if an operation invoked from now on can complete.
-fn can_begin(configuration: &dyn GlobalState<Member>, process: &Member, writes: bool) -> bool {
-    let is_gone = |p: ProcessId| configuration.slot(p).status == Status::Stopped;
+fn can_complete_new(
+    configuration: &dyn GlobalState<PrimaryBackupProcess>,
+    process: &PrimaryBackupProcess,
+    writes: bool,
+) -> bool {
+    let is_gone = |p: ProcessId| configuration.state_of(p).status == ProcessStatus::Stopped;
     match writes {
-        true if process.rules.waits => !configuration.ids().any(is_gone),
+        true if process.config.is_synchronous => !configuration.ids().any(is_gone),
         true => !is_gone(PRIMARY),
-        false => process.rules.bug != Bug::None || !is_gone(PRIMARY),
+        false => process.config.bug != Bug::None || !is_gone(PRIMARY),
     }
 }
 
 /// True if the pending operation of `p` can complete. Crashed backups may have acknowledged its
 /// write before they crashed.
-fn can_end(
-    configuration: &dyn GlobalState<Member>,
-    process: &Member,
+fn can_complete_pending(
+    configuration: &dyn GlobalState<PrimaryBackupProcess>,
+    process: &PrimaryBackupProcess,
     p: ProcessId,
     writes: bool,
 ) -> bool {
-    let primary = configuration.slot(PRIMARY);
-    let (nth, number) = primary.process.disk.served[p.0 as usize];
-    let is_served =
-        writes && process.rules.waits && nth == process.begun && !primary.status.is_down();
+    let primary = configuration.state_of(PRIMARY);
+    let (serial, number) = primary.process.disk.last_writes[p.0 as usize];
+    let is_served = writes
+        && process.config.is_synchronous
+        && serial == process.begun
+        && !primary.status.is_down();
     if !is_served {
-        return can_begin(configuration, process, writes);
+        return can_complete_new(configuration, process, writes);
     }
-    let has_told = |q: ProcessId| {
-        let mut told = configuration.messages().filter(|(_, one)| one.id.from == q);
-        told.any(|(_, one)| matches!(*one.message, Message::Kept(kept) if kept >= number))
+    let has_acked = |q: ProcessId| {
+        let mut sent_by = configuration.messages().filter(|(_, one)| one.id.from == q);
+        sent_by.any(|(_, one)| matches!(*one.message, Message::Ack(kept) if kept >= number))
     };
-    let is_gone = |q: &ProcessId| configuration.slot(*q).status == Status::Stopped;
+    let is_gone = |q: &ProcessId| configuration.state_of(*q).status == ProcessStatus::Stopped;
     let mut gone = configuration.ids().filter(is_gone);
-    gone.all(|q| primary.process.copies[q.0 as usize] >= number || has_told(q))
+    gone.all(|q| primary.process.acked_versions[q.0 as usize] >= number || has_acked(q))
 }

@@ -4,28 +4,28 @@
 //! leader therefore first confirms its leadership with a majority (ReadIndex), or relies on a
 //! lease, during which a majority will not elect another leader.
 
-use super::messages::{Content, Message, Notice, Reason, Timer};
+use super::messages::{EntryPayload, Message, Reason, ServerOutput, Timer};
 use super::process::{Bug, Server};
-use crate::access::{Habit, Output};
-use crate::service::{Client, Hosts, Refusal, Request};
-use bivalent_engine::check::{Event, Key, Registers};
+use crate::access::{Output, Workload};
+use crate::service::{Client, ClientHost, ClientIgnoreReason, Request};
+use bivalent_engine::check::{RegisterEvent, RegisterProtocol, StoreKey};
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Time};
 use std::collections::BTreeMap;
 
 /// The way in which a leader serves reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Reads {
+pub enum ReadMode {
     /// Reads are appended to the log, like writes.
     Log,
     /// The leader confirms its leadership with a majority for each read.
-    Index,
+    ReadIndex,
     /// The leader confirms its leadership once per lease period.
     Lease,
 }
 
 /// A read that the leader has not answered yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Waiting {
+struct PendingRead {
     client: ProcessId,
     number: u32,
     /// The confirmation round that this read waits for. `None` until the leader knows its commit
@@ -35,8 +35,8 @@ struct Waiting {
 
 /// A leader's state for ReadIndex and lease reads.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Reading {
-    waiting: Vec<Waiting>,
+pub struct ReadState {
+    pending: Vec<PendingRead>,
     /// The latest confirmation round started.
     round: u32,
     /// The latest round that each server has confirmed.
@@ -45,22 +45,22 @@ pub struct Reading {
     lease: Option<u32>,
 }
 
-impl Reading {
+impl ReadState {
     /// The servers that have confirmed the oldest round that a waiting read or the lease depends on.
     pub fn confirmers(&self) -> ProcessSet {
-        let rounds = self.waiting.iter().filter_map(|it| it.round).chain(self.lease);
-        rounds.min().map(|round| self.confirmed(round)).unwrap_or_default()
+        let rounds = self.pending.iter().filter_map(|it| it.round).chain(self.lease);
+        rounds.min().map(|round| self.confirmed_by(round)).unwrap_or_default()
     }
 
     /// Returns the servers that have confirmed `round` or a later one.
-    fn confirmed(&self, round: u32) -> ProcessSet {
+    fn confirmed_by(&self, round: u32) -> ProcessSet {
         self.confirmed.iter().filter(|(_, it)| **it >= round).map(|(p, _)| *p).collect()
     }
 }
 
-impl Hosts for Server {
-    const NEXT: Timer = Timer::Next;
-    const AGAIN: Timer = Timer::Again;
+impl ClientHost for Server {
+    const NEXT_OPERATION_TIMER: Timer = Timer::NextOperation;
+    const RETRY_TIMER: Timer = Timer::ClientRetry;
 
     fn client(&mut self) -> &mut Client {
         &mut self.client
@@ -70,23 +70,23 @@ impl Hosts for Server {
         self.leader
     }
 
-    fn habit(&self) -> Habit {
-        self.rules.habit
+    fn workload(&self) -> Workload {
+        self.config.workload
     }
 
-    fn patience(&self) -> Option<Time> {
-        self.rules.reads.map(|_| Time::millis(2 * u64::from(self.rules.timeout.1)))
+    fn client_timeout(&self) -> Option<Time> {
+        self.config.read_mode.map(|_| Time::millis(2 * u64::from(self.config.election_timeout.1)))
     }
 
-    fn ask(request: Request) -> Message {
-        Message::Ask(request)
+    fn request_message(request: Request) -> Message {
+        Message::ClientRequest(request)
     }
 
-    fn notice(output: Output) -> Notice {
-        Notice::Client(output)
+    fn client_output(output: Output) -> ServerOutput {
+        ServerOutput::Client(output)
     }
 
-    fn refusal(why: Refusal) -> Reason {
+    fn ignore_reason(why: ClientIgnoreReason) -> Reason {
         Reason::Client(why)
     }
 }
@@ -95,100 +95,107 @@ impl Hosts for Server {
 impl Server {
     /// Applies a client request to the state machine. The leader also replies.
     pub fn execute(&mut self, request: Request, fx: &mut Effects<Self>) {
-        let value = self.store.execute(request, self.has(Bug::RunTwice));
-        if self.leads() {
-            fx.send(request.client, Message::Done { number: request.number, value });
+        let value = self.store.execute(request, self.has_bug(Bug::ExecutesTwice));
+        if self.is_leader() {
+            fx.send(request.client, Message::ClientReply { number: request.number, value });
         }
     }
 
-    pub fn on_ask(&mut self, cx: Context, request: Request, fx: &mut Effects<Self>) {
+    pub fn on_client_request(&mut self, cx: Context, request: Request, fx: &mut Effects<Self>) {
         let Request { client, number, writes } = request;
-        if !self.leads() || self.duty.successor.is_some() {
-            let leader = self.leader.filter(|_| !self.leads());
-            return fx.send(client, Message::Elsewhere { number, leader });
+        if !self.is_leader() || self.leader_state.transfer_target.is_some() {
+            let leader = self.leader.filter(|_| !self.is_leader());
+            return fx.send(client, Message::NotLeader { number, leader });
         }
-        match self.rules.reads {
-            _ if writes.is_none() && self.has(Bug::ReadLocal) => {
-                fx.send(client, Message::Done { number, value: self.store.value });
+        match self.config.read_mode {
+            _ if writes.is_none() && self.has_bug(Bug::ReadLocal) => {
+                fx.send(client, Message::ClientReply { number, value: self.store.value });
             }
-            Some(Reads::Index | Reads::Lease) if writes.is_none() => {
-                self.duty.reading.waiting.push(Waiting { client, number, round: None });
-                self.confirm(cx, fx);
+            Some(ReadMode::ReadIndex | ReadMode::Lease) if writes.is_none() => {
+                self.leader_state.reads.pending.push(PendingRead { client, number, round: None });
+                self.start_read_round(cx, fx);
             }
-            _ => self.take(cx, Content::Request(request), fx),
+            _ => self.append_and_replicate(cx, EntryPayload::Request(request), fx),
         }
     }
 
     /// Assigns a confirmation round to the reads that have none, once the leader has committed an
     /// entry of its own term.
-    pub fn confirm(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let is_new = self.duty.reading.waiting.iter().any(|it| it.round.is_none());
-        if !is_new || !(self.has_committed_own() || self.has(Bug::ReadIndexEarly)) {
+    pub fn start_read_round(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        let is_new = self.leader_state.reads.pending.iter().any(|it| it.round.is_none());
+        if !is_new || !(self.has_committed_in_term() || self.has_bug(Bug::ReadIndexEarly)) {
             return;
         }
-        let may_lease = !self.duty.has_offered || self.has(Bug::LeaseAfterTransfer);
-        let reading = &mut self.duty.reading;
+        let may_lease =
+            !self.leader_state.sent_any_timeout_now || self.has_bug(Bug::LeaseAfterTransfer);
+        let reads = &mut self.leader_state.reads;
         // A lease also serves reads that arrive after its round.
-        if reading.lease.is_none() {
-            reading.round += 1;
+        if reads.lease.is_none() {
+            reads.round += 1;
         }
-        let round = reading.round;
-        reading.waiting.iter_mut().for_each(|it| it.round = it.round.or(Some(round)));
-        if self.rules.reads == Some(Reads::Lease) && reading.lease.is_none() && may_lease {
-            reading.lease = Some(round);
+        let round = reads.round;
+        reads.pending.iter_mut().for_each(|it| it.round = it.round.or(Some(round)));
+        if self.config.read_mode == Some(ReadMode::Lease) && reads.lease.is_none() && may_lease {
+            reads.lease = Some(round);
             // Shorter than the minimum election timeout, to allow for clock drift.
-            let span = Time::millis(u64::from(self.rules.timeout.0) * 4 / 5);
+            let span = Time::millis(u64::from(self.config.election_timeout.0) * 4 / 5);
             fx.set_timer(Timer::Lease, span, span);
         }
         self.answer_reads(cx, fx);
-        self.ask_again(cx, fx);
+        self.request_confirmations(cx, fx);
     }
 
     /// Ends the lease. Pending reads need a new round, including those that the lease was to serve.
     pub fn end_lease(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        if self.duty.reading.lease.take().is_some() {
-            self.duty.reading.waiting.iter_mut().for_each(|it| it.round = None);
-            self.confirm(cx, fx);
+        if self.leader_state.reads.lease.take().is_some() {
+            self.leader_state.reads.pending.iter_mut().for_each(|it| it.round = None);
+            self.start_read_round(cx, fx);
         }
     }
 
     /// True if a majority has confirmed the lease's round, and will therefore not elect another
     /// leader yet.
     pub fn holds_lease(&self, me: ProcessId, n: u32) -> bool {
-        let reading = &self.duty.reading;
+        let reads = &self.leader_state.reads;
         let mine = ProcessSet::from_iter([me]);
-        let has = |round| self.members(n).agree(reading.confirmed(round).or(mine));
-        self.leads() && reading.lease.is_some_and(has)
+        let has = |round| self.members(n).is_quorum(reads.confirmed_by(round).or(mine));
+        self.is_leader() && reads.lease.is_some_and(has)
     }
 
     /// Asks the servers that have not confirmed the current round, if any read is waiting.
-    pub fn ask_again(&self, cx: Context, fx: &mut Effects<Self>) {
-        let reading = &self.duty.reading;
-        if reading.waiting.iter().any(|it| it.round.is_some()) {
-            let silent = self.others(cx).without(reading.confirmed(reading.round));
-            let (term, round) = (self.disk.term, reading.round);
-            fx.send_all(silent.iter(), &Message::Confirm { term, round });
+    pub fn request_confirmations(&self, cx: Context, fx: &mut Effects<Self>) {
+        let reads = &self.leader_state.reads;
+        if reads.pending.iter().any(|it| it.round.is_some()) {
+            let silent = self.others(cx).without(reads.confirmed_by(reads.round));
+            let (term, round) = (self.disk.current_term, reads.round);
+            fx.send_all(silent.iter(), &Message::ConfirmLeader { term, round });
         }
     }
 
-    pub fn on_confirm(&mut self, from: ProcessId, term: u32, round: u32, fx: &mut Effects<Self>) {
-        if term == self.disk.term {
-            self.hear(from, fx);
+    pub fn on_confirm_leader(
+        &mut self,
+        from: ProcessId,
+        term: u32,
+        round: u32,
+        fx: &mut Effects<Self>,
+    ) {
+        if term == self.disk.current_term {
+            self.follow_leader(from, fx);
         }
-        fx.send(from, Message::Confirmed { term: self.disk.term, round });
+        fx.send(from, Message::ConfirmLeaderReply { term: self.disk.current_term, round });
     }
 
-    pub fn on_confirmed(
+    pub fn on_confirm_leader_reply(
         &mut self,
         cx: Context,
         from: ProcessId,
         round: u32,
         fx: &mut Effects<Self>,
     ) {
-        if !self.leads() {
-            return fx.ignored(Reason::NoLeader(self.leader));
+        if !self.is_leader() {
+            return fx.ignored(Reason::NotLeader(self.leader));
         }
-        let last = self.duty.reading.confirmed.entry(from).or_default();
+        let last = self.leader_state.reads.confirmed.entry(from).or_default();
         *last = round.max(*last);
         self.answer_reads(cx, fx);
     }
@@ -196,22 +203,22 @@ impl Server {
     /// Answers the reads whose round a majority has confirmed.
     fn answer_reads(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let (members, value) = (self.members(cx.processes), self.store.value);
-        let reading = &mut self.duty.reading;
+        let reads = &mut self.leader_state.reads;
         let mine = ProcessSet::from_iter([cx.me]);
-        let waiting = std::mem::take(&mut reading.waiting);
-        let is_due = |it: &Waiting| {
-            it.round.is_some_and(|round| members.agree(reading.confirmed(round).or(mine)))
+        let waiting = std::mem::take(&mut reads.pending);
+        let is_due = |it: &PendingRead| {
+            it.round.is_some_and(|round| members.is_quorum(reads.confirmed_by(round).or(mine)))
         };
         let (due, left): (Vec<_>, Vec<_>) = waiting.into_iter().partition(is_due);
-        reading.waiting = left;
-        for Waiting { client, number, .. } in due {
-            fx.send(client, Message::Done { number, value });
+        reads.pending = left;
+        for PendingRead { client, number, .. } in due {
+            fx.send(client, Message::ClientReply { number, value });
         }
     }
 }
 
-impl Registers for Server {
-    fn event(output: &Notice) -> Option<(Key, Event)> {
+impl RegisterProtocol for Server {
+    fn event(output: &ServerOutput) -> Option<(StoreKey, RegisterEvent)> {
         output.event()
     }
 }

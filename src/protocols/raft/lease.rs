@@ -1,7 +1,7 @@
 //! Monitors the assumptions of lease reads: bounded clock drift, punctual timers and intact disks.
 
 use super::process::{Role, Server};
-use bivalent_engine::check::{Monitor, Status, Verdict};
+use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use bivalent_wire::phrase;
 use bivalent_wire::property::ASSUMPTIONS;
@@ -11,16 +11,16 @@ use std::collections::BTreeMap;
 
 /// Checks that no leader is elected while another server holds a lease, and that no disk is lost.
 #[derive(Clone, Debug, Default)]
-pub struct Promise {
+pub struct LeaseAssumptions {
     /// The latest term that had a leader.
-    latest: u32,
+    latest_term: u32,
     /// The current lease holders, with their terms.
     holders: BTreeMap<ProcessId, u32>,
     /// The step of the first violation, with the stale lease holder, or `None` if a disk was lost.
-    broken: Option<(u32, Option<ProcessId>)>,
+    violation: Option<(u32, Option<ProcessId>)>,
 }
 
-impl Monitor<Server> for Promise {
+impl Monitor<Server> for LeaseAssumptions {
     fn name(&self) -> &'static str {
         ASSUMPTIONS
     }
@@ -29,43 +29,49 @@ impl Monitor<Server> for Promise {
         phrase!("assumptions", "前提")
     }
 
-    fn state(&mut self, step: u32, p: ProcessId, it: LocalState<'_, Server>) {
+    fn on_state(&mut self, step: u32, p: ProcessId, it: LocalState<'_, Server>) {
         self.holders.remove(&p);
-        let (server, term) = (it.process, it.process.disk.term);
-        let Role::Leader { next, .. } = &server.role else { return };
+        let (server, term) = (it.process, it.process.disk.current_term);
+        let Role::Leader { next_index, .. } = &server.role else { return };
         if it.status.is_down() {
             return;
         }
-        self.latest = self.latest.max(term);
+        self.latest_term = self.latest_term.max(term);
         // A leader that sent TimeoutNow has released the followers from the lease itself, so the
         // clocks are not at fault.
-        if server.holds_lease(p, next.len() as u32) && !server.duty.has_offered {
+        if server.holds_lease(p, next_index.len() as u32)
+            && !server.leader_state.sent_any_timeout_now
+        {
             self.holders.insert(p, term);
         }
-        let late = self.holders.iter().find(|(_, term)| **term < self.latest);
-        self.broken = self.broken.or(late.map(|(p, _)| (step, Some(*p))));
+        let late = self.holders.iter().find(|(_, term)| **term < self.latest_term);
+        self.violation = self.violation.or(late.map(|(p, _)| (step, Some(*p))));
     }
 
-    fn settled(&mut self, all: &dyn GlobalState<Server>) {
-        if !all.forgotten().is_empty() {
-            self.broken.get_or_insert((all.steps(), None));
+    fn on_step_end(&mut self, all: &dyn GlobalState<Server>) {
+        if !all.storage_losses().is_empty() {
+            self.violation.get_or_insert((all.steps(), None));
         }
     }
 
-    fn is_untimely(&self) -> Option<bool> {
-        Some(matches!(self.broken, Some((_, Some(_)))))
+    fn violates_timing(&self) -> Option<bool> {
+        Some(matches!(self.violation, Some((_, Some(_)))))
     }
 
-    fn heeds(&self, _: &[super::messages::Notice], _: LocalState<'_, Server>) -> Option<u128> {
+    fn input_digest(
+        &self,
+        _: &[super::messages::ServerOutput],
+        _: LocalState<'_, Server>,
+    ) -> Option<u128> {
         None
     }
 
-    fn status(&self, _: &dyn GlobalState<Server>) -> Status {
-        if self.broken.is_some() { Status::Impossible } else { Status::Holds }
+    fn status(&self, _: &dyn GlobalState<Server>) -> VerdictStatus {
+        if self.violation.is_some() { VerdictStatus::Impossible } else { VerdictStatus::Holds }
     }
 
-    fn verdict(&self, all: &dyn GlobalState<Server>, language: Language) -> Verdict {
-        let why = match self.broken {
+    fn verdict(&self, all: &dyn GlobalState<Server>, language: Language) -> PropertyVerdict {
+        let why = match self.violation {
             None => say!(
                 language,
                 "Nobody was elected while another server held a lease.",
@@ -83,15 +89,15 @@ impl Monitor<Server> for Promise {
                 "第 {step} 步时，有服务器丢失了磁盘数据，也忘了自己的承诺。"
             ),
         };
-        let witness = self.broken.map(|(step, _)| step).into_iter().collect();
-        Verdict { status: self.status(all), why, witness }
+        let witness = self.violation.map(|(step, _)| step).into_iter().collect();
+        PropertyVerdict { status: self.status(all), why, witness }
     }
 
-    fn memory(&self) -> u128 {
-        digest_of(&self.broken.is_some())
+    fn fingerprint(&self) -> u128 {
+        digest_of(&self.violation.is_some())
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<Server>> {
+    fn clone_box(&self) -> Box<dyn Monitor<Server>> {
         Box::new(self.clone())
     }
 }

@@ -1,27 +1,27 @@
 //! A Raft server's log.
 
-use super::members::Change;
-use super::messages::{Content, Entry, Position};
-use crate::blocks::Blocks;
+use super::membership::MembershipChange;
+use super::messages::{Entry, EntryPayload, LogPosition};
+use crate::blocks::BlockList;
 use std::sync::Arc;
 
 /// A log, indexed from 1. The entries up to `start` have been compacted into the snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
-    start: Position,
-    entries: Blocks<Entry>,
+    start: LogPosition,
+    entries: BlockList<Entry>,
     /// The membership changes in the log, as (index, change).
-    changes: Arc<Vec<(u32, Change)>>,
+    changes: Arc<Vec<(u32, MembershipChange)>>,
 }
 
 impl Log {
     /// Creates an empty log that follows a snapshot.
-    pub fn behind(start: Position) -> Self {
+    pub fn after_snapshot(start: LogPosition) -> Self {
         Self { start, ..Self::default() }
     }
 
     /// Returns the position of the last entry included in the snapshot.
-    pub fn start(&self) -> Position {
+    pub fn start(&self) -> LogPosition {
         self.start
     }
 
@@ -29,24 +29,24 @@ impl Log {
         self.start.index + self.entries.len() as u32
     }
 
-    fn place(&self, index: u32) -> Option<usize> {
-        index.checked_sub(self.start.index + 1).map(|place| place as usize)
+    fn offset(&self, index: u32) -> Option<usize> {
+        index.checked_sub(self.start.index + 1).map(|offset| offset as usize)
     }
 
     /// Returns the entry at `index`, or `None` if there is none or it has been compacted.
     pub fn get(&self, index: u32) -> Option<Entry> {
-        self.entries.get(self.place(index)?).copied()
+        self.entries.get(self.offset(index)?).copied()
     }
 
     /// Returns the index and term of the entry at `index`. The term is 0 if the entry is unknown.
-    pub fn at(&self, index: u32) -> Position {
+    pub fn at(&self, index: u32) -> LogPosition {
         if index == self.start.index {
             return self.start;
         }
-        Position { term: self.get(index).map_or(0, |entry| entry.term), index }
+        LogPosition { term: self.get(index).map_or(0, |entry| entry.term), index }
     }
 
-    pub fn last(&self) -> Position {
+    pub fn last(&self) -> LogPosition {
         self.at(self.length())
     }
 
@@ -72,13 +72,13 @@ impl Log {
     }
 
     /// Returns the membership changes, with their indices.
-    pub fn changes(&self) -> &[(u32, Change)] {
+    pub fn changes(&self) -> &[(u32, MembershipChange)] {
         &self.changes
     }
 
     pub fn push(&mut self, entry: Entry) {
         self.entries.push(entry);
-        if let Content::Change(change) = entry.content {
+        if let EntryPayload::Change(change) = entry.content {
             let index = self.length();
             Arc::make_mut(&mut self.changes).push((index, change));
         }
@@ -94,16 +94,16 @@ impl Log {
 
     /// Discards the entries up to `index`, which a snapshot now covers.
     pub fn compact(&mut self, index: u32) {
-        let mut rest = Self::behind(self.at(index));
+        let mut rest = Self::after_snapshot(self.at(index));
         self.after(index).for_each(|entry| rest.push(entry));
         *self = rest;
     }
 
     /// Returns the last index up to which both logs match, given that they match up to `known`.
     /// Compacted entries are assumed to match.
-    pub fn shared(&self, other: &Self, known: u32) -> u32 {
+    pub fn common_prefix_end(&self, other: &Self, known: u32) -> u32 {
         if self.start == other.start && known <= self.start.index {
-            return self.start.index + self.entries.shared(&other.entries) as u32;
+            return self.start.index + self.entries.common_prefix_len(&other.entries) as u32;
         }
         let from = known.max(self.start.index).max(other.start.index);
         let last = self.length().min(other.length());
@@ -113,24 +113,24 @@ impl Log {
     }
 
     /// True if both logs share all their storage.
-    pub fn is(&self, other: &Self) -> bool {
-        self.start == other.start && self.entries.is(&other.entries)
+    pub fn ptr_eq(&self, other: &Self) -> bool {
+        self.start == other.start && self.entries.ptr_eq(&other.entries)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::messages::Content;
+    use crate::raft::messages::EntryPayload;
 
     fn log(terms: impl IntoIterator<Item = u32>) -> Log {
         let mut log = Log::default();
-        terms.into_iter().for_each(|term| log.push(Entry { term, content: Content::Empty }));
+        terms.into_iter().for_each(|term| log.push(Entry { term, content: EntryPayload::NoOp }));
         log
     }
 
     #[test]
-    fn it_is_the_same_as_a_list_whatever_its_length() {
+    fn log_behaves_like_a_vec_across_block_boundaries() {
         for length in [0, 1, 127, 128, 129, 256, 1000] {
             let terms: Vec<u32> = (0..length).map(|nth| 1 + nth / 3).collect();
             let whole = log(terms.clone());
@@ -143,7 +143,7 @@ mod tests {
                     log(terms.iter().copied().take(cut as usize)),
                     "{length} cut to {cut}"
                 );
-                assert_eq!(part.shared(&whole, 0), cut.min(length));
+                assert_eq!(part.common_prefix_end(&whole, 0), cut.min(length));
             }
             for term in [1, 2, 50, 1000] {
                 let before = terms.iter().filter(|it| **it < term).count() as u32;

@@ -1,11 +1,11 @@
 //! The messages, timers, inputs and persistent state of Raft.
 
 use super::log::Log;
-use super::members::Change;
+use super::membership::MembershipChange;
 use super::snapshots::Snapshot;
 use crate::access;
-pub use crate::service::Notice;
-use crate::service::{Refusal, Request};
+pub use crate::service::ServerOutput;
+use crate::service::{ClientIgnoreReason, Request};
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::ProcessId;
 use std::hash::{Hash, Hasher};
@@ -15,28 +15,28 @@ use std::sync::Arc;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     pub term: u32,
-    pub content: Content,
+    pub content: EntryPayload,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Content {
+pub enum EntryPayload {
     /// The no-op by which a new leader learns which entries are committed.
-    Empty,
+    NoOp,
     /// A command submitted directly to the leader.
     Command(Value),
     /// A client request. After retries, it may appear at several indices.
     Request(Request),
     /// A membership change, which takes effect from this entry on.
-    Change(Change),
+    Change(MembershipChange),
 }
 
 impl Entry {
     /// Returns the value written to the state machine, if any.
     pub fn command(&self) -> Option<Value> {
         match self.content {
-            Content::Command(value) => Some(value),
-            Content::Request(request) => request.writes,
-            Content::Empty | Content::Change(_) => None,
+            EntryPayload::Command(value) => Some(value),
+            EntryPayload::Request(request) => request.writes,
+            EntryPayload::NoOp | EntryPayload::Change(_) => None,
         }
     }
 }
@@ -44,7 +44,7 @@ impl Entry {
 /// The term and index of a log entry. The ordering is Raft's "up to date" comparison of last
 /// entries: by term, then by index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Position {
+pub struct LogPosition {
     pub term: u32,
     /// The index, from 1. 0 precedes the first entry.
     pub index: u32,
@@ -53,9 +53,9 @@ pub struct Position {
 /// The persistent state of a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    pub term: u32,
+    pub current_term: u32,
     /// The candidate that received this server's vote in the current term.
-    pub voted: Option<ProcessId>,
+    pub voted_for: Option<ProcessId>,
     pub log: Log,
     /// The state that results from the compacted entries.
     pub snapshot: Arc<Snapshot>,
@@ -68,31 +68,31 @@ pub enum Message {
     RequestVote {
         term: u32,
         /// The paper's `lastLogIndex` and `lastLogTerm`.
-        last: Position,
+        last_log: LogPosition,
     },
-    Vote {
+    RequestVoteReply {
         term: u32,
         granted: bool,
     },
     /// Replicates the entries that follow `prev_log`. Without entries, it is a heartbeat.
-    Append {
+    AppendEntries {
         term: u32,
-        previous: Position,
+        prev_log: LogPosition,
         entries: Arc<Vec<Entry>>,
         /// The leader's commit index.
-        commit: u32,
+        leader_commit: u32,
     },
-    Appended {
+    AppendEntriesReply {
         term: u32,
-        answer: Answer,
+        result: AppendResult,
     },
     /// Asks whether the receiver would vote for the sender in `term`, which the sender has not
     /// entered yet.
     PreVote {
         term: u32,
-        last: Position,
+        last_log: LogPosition,
     },
-    PreVoted {
+    PreVoteReply {
         /// The requested term if granted, otherwise the sender's current term.
         term: u32,
         granted: bool,
@@ -102,34 +102,34 @@ pub enum Message {
         term: u32,
     },
     /// A RequestVote that follows a TimeoutNow. It overrides leader stickiness.
-    RequestSuccession {
+    RequestTransferVote {
         term: u32,
-        last: Position,
+        last_log: LogPosition,
     },
     /// Asks a follower to confirm that the sender is still leader, for ReadIndex and lease reads.
-    Confirm {
+    ConfirmLeader {
         term: u32,
         round: u32,
     },
-    Confirmed {
+    ConfirmLeaderReply {
         term: u32,
         round: u32,
     },
     /// Sends a snapshot in place of entries that the leader has compacted.
-    Install {
+    InstallSnapshot {
         term: u32,
-        last: Position,
+        last_included: LogPosition,
         snapshot: Arc<Snapshot>,
     },
     /// A client request, or a retry of one.
-    Ask(Request),
+    ClientRequest(Request),
     /// The reply to a client, with the value read or written.
-    Done {
+    ClientReply {
         number: u32,
         value: Value,
     },
     /// The sender cannot serve the request. It redirects the client to `leader`, if it knows one.
-    Elsewhere {
+    NotLeader {
         number: u32,
         leader: Option<ProcessId>,
     },
@@ -137,9 +137,9 @@ pub enum Message {
 
 /// A follower's result for AppendEntries or InstallSnapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Answer {
+pub enum AppendResult {
     /// The follower's log matches the leader's up to this index.
-    Matches(u32),
+    Success(u32),
     /// The consistency check failed. `term` is that of the conflicting entry, if any, and `first`
     /// is the follower's first index of that term, or its first free index. They let the leader
     /// skip a whole term at once.
@@ -155,20 +155,20 @@ impl Message {
     pub fn term(&self) -> Option<u32> {
         match self {
             Self::RequestVote { term, .. }
-            | Self::Vote { term, .. }
-            | Self::Append { term, .. }
-            | Self::Appended { term, .. }
-            | Self::PreVoted { term, granted: false }
+            | Self::RequestVoteReply { term, .. }
+            | Self::AppendEntries { term, .. }
+            | Self::AppendEntriesReply { term, .. }
+            | Self::PreVoteReply { term, granted: false }
             | Self::TimeoutNow { term }
-            | Self::RequestSuccession { term, .. }
-            | Self::Confirm { term, .. }
-            | Self::Install { term, .. }
-            | Self::Confirmed { term, .. } => Some(*term),
+            | Self::RequestTransferVote { term, .. }
+            | Self::ConfirmLeader { term, .. }
+            | Self::InstallSnapshot { term, .. }
+            | Self::ConfirmLeaderReply { term, .. } => Some(*term),
             Self::PreVote { .. }
-            | Self::PreVoted { .. }
-            | Self::Ask(_)
-            | Self::Done { .. }
-            | Self::Elsewhere { .. } => None,
+            | Self::PreVoteReply { .. }
+            | Self::ClientRequest(_)
+            | Self::ClientReply { .. }
+            | Self::NotLeader { .. } => None,
         }
     }
 }
@@ -180,17 +180,17 @@ pub enum Timer {
     /// The leader sends heartbeats.
     Heartbeat,
     /// The minimum election timeout has passed since the last contact with a leader.
-    Silence,
+    LeaderContact,
     /// The leader checks that a majority still replies.
-    Quorum,
+    CheckQuorum,
     /// The leader's read lease expires.
     Lease,
     /// The leadership transfer has not completed in time.
     Transfer,
     /// The client invokes its next operation.
-    Next,
+    NextOperation,
     /// The client retries its request.
-    Again,
+    ClientRetry,
 }
 
 /// A request from the user to a server or its client.
@@ -225,34 +225,34 @@ impl Hash for Input {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// The message is from this earlier term.
-    Stale(u32),
+    StaleTerm(u32),
     /// The server is no longer a candidate or pre-candidate.
-    NoCandidate,
+    NotCandidate,
     /// The server is not the leader. The field is the leader, if known.
-    NoLeader(Option<ProcessId>),
+    NotLeader(Option<ProcessId>),
     /// The server has a recent leader, so it ignores RequestVote.
-    Loyal,
+    LeaderStickiness,
     /// The leader is transferring leadership to this server.
-    Leaves(ProcessId),
+    TransferInProgress(ProcessId),
     /// The previous membership change is incomplete, or the leader has not committed an entry of
     /// its own term.
-    NotYet,
+    ChangeNotAllowedYet,
     /// The server does not exist, or the change would have no effect.
     NoChange,
     /// The server's client ignored the event.
-    Client(Refusal),
+    Client(ClientIgnoreReason),
     /// The pre-vote is for this term, which is not the one that the server is asking about.
-    OtherPreVote(u32),
+    WrongPreVoteTerm(u32),
     /// The request is from an earlier term, or is a pre-vote for a term that has already begun. The
     /// field is the server's current term.
-    InTerm(u32),
+    TermTooLow(u32),
     /// The server has already voted for this candidate in its current term.
-    Voted(ProcessId),
+    AlreadyVoted(ProcessId),
     /// The server's log, which ends here, is more up to date than the candidate's.
-    NewerLog(Position),
+    NewerLog(LogPosition),
     /// The server is the leader, or has heard from one within the minimum election timeout.
-    HasLeader,
+    HasRecentLeader,
     /// The server lacks this preceding entry. The second field is the term of its own entry at that
     /// index, if any.
-    Lacks(Position, Option<u32>),
+    LogMismatch(LogPosition, Option<u32>),
 }

@@ -28,12 +28,12 @@
 //! [`properties`] detect those that violate safety.
 
 mod clients;
+mod durability;
 mod elections;
-mod fate;
-mod given;
+mod initial_logs;
 mod lease;
 mod log;
-mod members;
+mod membership;
 pub mod messages;
 pub mod process;
 mod progress;
@@ -44,47 +44,48 @@ mod settings;
 mod snapshots;
 #[cfg(test)]
 mod tests;
-mod words;
+mod text;
 
 use crate::access;
 use crate::broadcast::{TotalOrder, broadcast_monitors};
 use crate::service;
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant};
 use bivalent_engine::run::{
-    About, BadInput, BuiltIn, InputForm, MAX_PROCESSES, Milestone, Parameter, Protocol, Settings,
+    BuiltInScenario, InputError, InputSpec, MAX_PROCESSES, Milestone, Parameter, Protocol,
+    ProtocolInfo, ProtocolSettings,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use clients::Reads;
+use clients::ReadMode;
 use messages::Input;
 use process::Server;
-use properties::{AppendOnly, ElectionSafety, LeaderCompleteness, LogMatching};
+use properties::{ElectionSafety, LeaderAppendOnly, LeaderCompleteness, LogMatching};
 use settings::{
-    BUG, CHECK_QUORUM, COMMANDS, LOGS, LOYAL, MEMBERS, NO_OP, OPERATIONS, PRE_VOTE, READS,
-    SNAPSHOTS, SPREAD, TIMEOUT,
+    BUG, CHECK_QUORUM, COMMANDS, LEADER_STICKINESS, LOGS, MEMBERS, NO_OP, OPERATIONS, PRE_VOTE,
+    READS, SNAPSHOTS, SPREAD, TIMEOUT,
 };
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Raft;
 
-const fn asks_for(name: &'static str, title: Phrase) -> InputForm {
+const fn server_input(name: &'static str, title: Phrase) -> InputSpec {
     let number = Some(phrase!("server", "服务器"));
-    InputForm { name, title, number, high: MAX_PROCESSES - 1, is_process: true }
+    InputSpec { name, title, number, high: MAX_PROCESSES - 1, is_process: true }
 }
 
 /// The inputs of a server, followed by those of its client, if there are clients.
-const INPUTS: [InputForm; 7] = [
+const INPUTS: [InputSpec; 7] = [
     service::COMMAND,
-    asks_for("transfer", phrase!("hand over to", "移交给")),
-    asks_for("add", phrase!("add server", "加入服务器")),
-    asks_for("remove", phrase!("remove server", "移除服务器")),
-    asks_for("replace", phrase!("replace server", "换下服务器")),
+    server_input("transfer", phrase!("hand over to", "移交给")),
+    server_input("add", phrase!("add server", "加入服务器")),
+    server_input("remove", phrase!("remove server", "移除服务器")),
+    server_input("replace", phrase!("replace server", "换下服务器")),
     access::INPUTS[0],
     access::INPUTS[1],
 ];
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "raft",
     title: phrase!("Raft", "Raft"),
     summary: phrase!(
@@ -102,7 +103,7 @@ pub const ABOUT: About = About {
         NO_OP,
         PRE_VOTE,
         CHECK_QUORUM,
-        LOYAL,
+        LEADER_STICKINESS,
         SNAPSHOTS,
         MEMBERS,
         TIMEOUT,
@@ -126,7 +127,7 @@ pub const ABOUT: About = About {
         ("done", phrase!("reply", "答复")),
         ("elsewhere", phrase!("ask another", "问别人")),
     ],
-    answers: true,
+    is_store: true,
     lesson: Some("log"),
     milestone: Some(Milestone {
         year: 2014,
@@ -141,16 +142,24 @@ pub const ABOUT: About = About {
 impl Protocol for Raft {
     type Process = Server;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn inputs(&self, settings: &Settings) -> &'static [InputForm] {
-        const CLIENTS: usize = 5;
-        if settings::reads(settings).is_some() { ABOUT.inputs } else { &ABOUT.inputs[..CLIENTS] }
+    fn inputs(&self, settings: &ProtocolSettings) -> &'static [InputSpec] {
+        const FIRST_CLIENT_INPUT: usize = 5;
+        if settings::read_mode(settings).is_some() {
+            ABOUT.inputs
+        } else {
+            &ABOUT.inputs[..FIRST_CLIENT_INPUT]
+        }
     }
 
-    fn companions(&self, parameter: &str, value: &str) -> &'static [(&'static str, &'static str)] {
+    fn implied_settings(
+        &self,
+        parameter: &str,
+        value: &str,
+    ) -> &'static [(&'static str, &'static str)] {
         match (parameter, value) {
             // A new leader's own entry is sent along with all older ones, which would mask these
             // bugs.
@@ -161,33 +170,33 @@ impl Protocol for Raft {
         }
     }
 
-    fn process(&self, p: ProcessId, _: u32, settings: &Settings) -> Server {
-        let disk = given::disk(settings.text(&LOGS), p.0);
-        Server { disk, ..Server::new(settings::rules(settings)) }
+    fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> Server {
+        let disk = initial_logs::disk(settings.text(&LOGS), p.0);
+        Server { disk, ..Server::new(settings::config(settings)) }
     }
 
-    fn monitors(&self, settings: &Settings) -> Vec<Box<dyn Monitor<Server>>> {
+    fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Server>>> {
         let mut all = vec![
             invariant::<_, ElectionSafety>(),
-            invariant::<_, AppendOnly>(),
+            invariant::<_, LeaderAppendOnly>(),
             invariant::<_, LogMatching>(),
             invariant::<_, LeaderCompleteness>(),
             invariant::<_, TotalOrder<_>>(),
             crate::progress::monitor(),
         ];
-        let reads = settings::reads(settings);
+        let reads = settings::read_mode(settings);
         if reads.is_some() {
             all.extend(consistency_monitors());
             all.extend(broadcast_monitors());
         }
-        if reads == Some(Reads::Lease) {
-            all.push(Box::new(lease::Promise::default()));
+        if reads == Some(ReadMode::Lease) {
+            all.push(Box::new(lease::LeaseAssumptions::default()));
         }
         all
     }
 
-    fn parse_input(&self, text: &str) -> Result<Input, BadInput> {
-        let (name, value) = InputForm::read(ABOUT.inputs, text)?;
+    fn parse_input(&self, text: &str) -> Result<Input, InputError> {
+        let (name, value) = InputSpec::parse(ABOUT.inputs, text)?;
         let server = ProcessId(value);
         Ok(match name {
             "command" => Input::Command(Value(value)),
@@ -199,7 +208,7 @@ impl Protocol for Raft {
         })
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }

@@ -1,10 +1,10 @@
 //! A Raft server: its state, and the dispatch of messages, timers and inputs to their handlers.
 
-use super::clients::{Reading, Reads};
-use super::members::Change;
-use super::messages::{Content, Disk, Entry, Input, Message, Notice, Reason, Timer};
-use crate::access::Habit;
-use crate::service::{Client, Hosts, Store};
+use super::clients::{ReadMode, ReadState};
+use super::membership::MembershipChange;
+use super::messages::{Disk, Entry, EntryPayload, Input, Message, Reason, ServerOutput, Timer};
+use crate::access::Workload;
+use crate::service::{Client, ClientHost, StateMachine};
 use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet};
 
 /// A seeded bug. `settings::BUGS` describes each one.
@@ -16,20 +16,20 @@ pub enum Bug {
     ForgetTerm,
     AnswerBeforeDisk,
     LongestLogWins,
-    VoteForAnybody,
-    CutAlways,
-    CommitUnsent,
+    NoLogCheckOnVote,
+    AlwaysTruncate,
+    CommitsUncheckedEntries,
     HeartbeatUnchecked,
     AckWholeLog,
     MatchFromNow,
     OldRepliesCount,
-    CountVotes,
+    CountDuplicateVotes,
     VotesSurvive,
     VoteForgottenOnHeartbeat,
     RelabelledEntry,
     TimerByAnyRequest,
-    PrevoteDeaf,
-    RunTwice,
+    IgnoreStalePreVote,
+    ExecutesTwice,
     ReadLocal,
     ReadIndexEarly,
     LeaseAfterTransfer,
@@ -41,27 +41,27 @@ pub enum Bug {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub struct Config {
     pub bug: Bug,
     /// True if a new leader appends a no-op entry, by which it learns what is committed.
     pub no_op: bool,
     /// The number of commands that each new leader appends.
     pub commands: u32,
     /// The minimum and maximum election timeout, in milliseconds.
-    pub timeout: (u32, u32),
+    pub election_timeout: (u32, u32),
     /// True if a server runs a PreVote round before an election.
     pub pre_vote: bool,
     /// True if a leader steps down when no majority replies.
     pub check_quorum: bool,
     /// True if a server with a recent leader ignores RequestVote.
-    pub is_loyal: bool,
+    pub leader_stickiness: bool,
     /// The way in which reads are served, or `None` if there are no clients.
-    pub reads: Option<Reads>,
-    pub habit: Habit,
+    pub read_mode: Option<ReadMode>,
+    pub workload: Workload,
     /// The number of applied entries after which a server takes a snapshot. 0 disables snapshots.
-    pub snapshots: u32,
+    pub snapshot_interval: u32,
     /// The number of servers in the initial configuration.
-    pub members: u32,
+    pub initial_members: u32,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -74,106 +74,106 @@ pub enum Role {
     },
     Leader {
         /// For each server, the index of the next entry to send.
-        next: Vec<u32>,
+        next_index: Vec<u32>,
         /// For each server, the highest index known to be replicated on it.
-        matched: Vec<u32>,
+        match_index: Vec<u32>,
     },
     /// The server is collecting pre-votes, and has not incremented its term.
-    Asking {
+    PreCandidate {
         votes: ProcessSet,
     },
 }
 
 /// A leader's state for the extensions beyond figure 2.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Duty {
+pub struct LeaderState {
     /// The servers that have replied since the last CheckQuorum.
-    pub heard: ProcessSet,
+    pub recently_active: ProcessSet,
     /// The target of the leadership transfer in progress.
-    pub successor: Option<ProcessId>,
+    pub transfer_target: Option<ProcessId>,
     /// True if TimeoutNow was sent to the current target.
-    pub is_told: bool,
+    pub sent_timeout_now: bool,
     /// True if TimeoutNow was sent to any server in this term. It may still arrive.
-    pub has_offered: bool,
-    pub reading: Reading,
+    pub sent_any_timeout_now: bool,
+    pub reads: ReadState,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
-    pub rules: Rules,
+    pub config: Config,
     pub disk: Disk,
     pub role: Role,
     /// The highest index known to be committed. Entries are applied at once, so this is also
     /// `lastApplied`.
-    pub commit: u32,
+    pub commit_index: u32,
     /// The leader of the current term, if known.
     pub leader: Option<ProcessId>,
     /// True if a leader was heard from within the minimum election timeout. Tracked only with
     /// PreVote or leader stickiness.
-    pub is_led: bool,
-    pub duty: Duty,
-    pub store: Store,
+    pub heard_from_leader: bool,
+    pub leader_state: LeaderState,
+    pub store: StateMachine,
     pub client: Client,
 }
 
 impl Server {
-    pub fn new(rules: Rules) -> Self {
+    pub fn new(config: Config) -> Self {
         Self {
-            rules,
+            config,
             disk: Disk::default(),
             role: Role::Follower,
-            commit: 0,
+            commit_index: 0,
             leader: None,
-            is_led: false,
-            duty: Duty::default(),
-            store: Store::default(),
+            heard_from_leader: false,
+            leader_state: LeaderState::default(),
+            store: StateMachine::default(),
             client: Client::default(),
         }
     }
 
-    pub fn leads(&self) -> bool {
+    pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader { .. })
     }
 
-    pub fn has(&self, bug: Bug) -> bool {
-        self.rules.bug == bug
+    pub fn has_bug(&self, bug: Bug) -> bool {
+        self.config.bug == bug
     }
 
     /// Returns the state to persist, given the state `before` this step. Some seeded bugs omit
     /// parts of it.
-    fn written(&self, before: &Disk) -> Disk {
+    fn state_to_persist(&self, before: &Disk) -> Disk {
         let disk = self.disk.clone();
-        match self.rules.bug {
-            Bug::ForgetVote => Disk { voted: None, ..disk },
-            Bug::ForgetTerm => Disk { term: 0, voted: None, ..disk },
+        match self.config.bug {
+            Bug::ForgetVote => Disk { voted_for: None, ..disk },
+            Bug::ForgetTerm => Disk { current_term: 0, voted_for: None, ..disk },
             Bug::AnswerBeforeDisk => Disk { log: before.log.clone(), ..disk },
             _ => disk,
         }
     }
 
     /// Runs a handler, and persists any changes before the handler's messages are sent.
-    fn react(
+    fn with_persistence(
         &mut self,
         cx: Context,
         fx: &mut Effects<Self>,
-        act: impl FnOnce(&mut Self, &mut Effects<Self>),
+        handler: impl FnOnce(&mut Self, &mut Effects<Self>),
     ) {
         let before = self.disk.clone();
         self.compact(cx);
-        act(self, fx);
+        handler(self, fx);
         if self.disk != before {
-            fx.persist_first(self.written(&before));
+            fx.persist_first(self.state_to_persist(&before));
         }
     }
 
     /// Adopts a later term and converts to follower.
-    fn adopt(&mut self, cx: Context, term: u32, fx: &mut Effects<Self>) {
-        if self.has(Bug::RelabelledEntry) && self.leads() {
-            let content = self.command(cx, term, 0);
+    fn adopt_term(&mut self, cx: Context, term: u32, fx: &mut Effects<Self>) {
+        if self.has_bug(Bug::RelabelledEntry) && self.is_leader() {
+            let content = self.generate_command(cx, term, 0);
             self.disk.log.push(Entry { term, content });
         }
-        (self.disk.term, self.disk.voted, self.leader) = (term, None, None);
-        self.follow(fx);
+        (self.disk.current_term, self.disk.voted_for, self.leader) = (term, None, None);
+        self.become_follower(fx);
     }
 }
 
@@ -182,7 +182,7 @@ impl Process for Server {
     type Timer = Timer;
     type Stable = Disk;
     type Input = Input;
-    type Output = Notice;
+    type Output = ServerOutput;
     type Reason = Reason;
 
     fn size(&self) -> bivalent_engine::sim::StateSize {
@@ -197,102 +197,120 @@ impl Process for Server {
         if self.disk != Disk::default() {
             fx.persist(self.disk.clone());
         }
-        self.wait(fx);
-        self.rest(fx);
+        self.reset_election_timer(fx);
+        self.schedule_next_operation(fx);
     }
 
     fn receive(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
-        self.react(cx, fx, |it, fx| {
+        self.with_persistence(cx, fx, |it, fx| {
             if matches!(message, Message::RequestVote { .. })
-                && it.rules.is_loyal
-                && it.is_content()
+                && it.config.leader_stickiness
+                && it.has_recent_leader()
             {
-                return fx.ignored(Reason::Loyal);
+                return fx.ignored(Reason::LeaderStickiness);
             }
-            let shown = message.term().unwrap_or(it.disk.term);
-            if shown > it.disk.term {
-                it.adopt(cx, shown, fx);
+            let message_term = message.term().unwrap_or(it.disk.current_term);
+            if message_term > it.disk.current_term {
+                it.adopt_term(cx, message_term, fx);
             }
-            let is_stale = shown < it.disk.term;
+            let is_stale = message_term < it.disk.current_term;
             match message {
-                Message::RequestVote { term, last } | Message::RequestSuccession { term, last } => {
-                    it.on_request_vote(from, *term, *last, fx);
+                Message::RequestVote { term, last_log }
+                | Message::RequestTransferVote { term, last_log } => {
+                    it.on_request_vote(from, *term, *last_log, fx);
                 }
-                Message::Append { term, previous, entries, commit } => {
-                    it.on_append(from, (*term, *previous, entries, *commit), fx);
+                Message::AppendEntries { term, prev_log, entries, leader_commit } => {
+                    it.on_append_entries(from, (*term, *prev_log, entries, *leader_commit), fx);
                 }
-                Message::Vote { granted, .. } if !is_stale || it.has(Bug::VotesSurvive) => {
-                    it.on_vote(cx, from, *granted, fx);
+                Message::RequestVoteReply { granted, .. }
+                    if !is_stale || it.has_bug(Bug::VotesSurvive) =>
+                {
+                    it.on_request_vote_reply(cx, from, *granted, fx);
                 }
-                Message::Appended { answer, .. } if !is_stale || it.has(Bug::OldRepliesCount) => {
-                    it.on_appended(cx, from, *answer, fx);
+                Message::AppendEntriesReply { result, .. }
+                    if !is_stale || it.has_bug(Bug::OldRepliesCount) =>
+                {
+                    it.on_append_entries_reply(cx, from, *result, fx);
                 }
-                Message::PreVote { term, last } => it.on_pre_vote(from, *term, *last, fx),
-                Message::PreVoted { term, granted: true } => it.on_pre_voted(cx, from, *term, fx),
-                Message::PreVoted { .. } => {}
-                Message::Install { term, last, snapshot } => {
-                    it.on_install(from, (*term, *last, snapshot), fx);
+                Message::PreVote { term, last_log } => it.on_pre_vote(from, *term, *last_log, fx),
+                Message::PreVoteReply { term, granted: true } => {
+                    it.on_pre_vote_reply(cx, from, *term, fx)
                 }
-                Message::Confirm { term, round } => it.on_confirm(from, *term, *round, fx),
-                Message::Confirmed { round, .. } if !is_stale => {
-                    it.on_confirmed(cx, from, *round, fx)
+                Message::PreVoteReply { .. } => {}
+                Message::InstallSnapshot { term, last_included: last_log, snapshot } => {
+                    it.on_install_snapshot(from, (*term, *last_log, snapshot), fx);
                 }
-                Message::TimeoutNow { .. } if !is_stale && !it.leads() => it.stand(cx, true, fx),
-                Message::Ask(request) => it.on_ask(cx, *request, fx),
-                Message::Done { number, value } => it.on_done(*number, *value, fx),
-                Message::Elsewhere { number, leader } => it.on_elsewhere(cx, *number, *leader, fx),
-                Message::Vote { term, .. }
-                | Message::Appended { term, .. }
-                | Message::Confirmed { term, .. }
-                | Message::TimeoutNow { term } => fx.ignored(Reason::Stale(*term)),
+                Message::ConfirmLeader { term, round } => {
+                    it.on_confirm_leader(from, *term, *round, fx)
+                }
+                Message::ConfirmLeaderReply { round, .. } if !is_stale => {
+                    it.on_confirm_leader_reply(cx, from, *round, fx)
+                }
+                Message::TimeoutNow { .. } if !is_stale && !it.is_leader() => {
+                    it.start_election(cx, true, fx)
+                }
+                Message::ClientRequest(request) => it.on_client_request(cx, *request, fx),
+                Message::ClientReply { number, value } => it.on_reply(*number, *value, fx),
+                Message::NotLeader { number, leader } => it.on_not_leader(cx, *number, *leader, fx),
+                Message::RequestVoteReply { term, .. }
+                | Message::AppendEntriesReply { term, .. }
+                | Message::ConfirmLeaderReply { term, .. }
+                | Message::TimeoutNow { term } => fx.ignored(Reason::StaleTerm(*term)),
             }
         });
     }
 
     fn timer(&mut self, cx: Context, timer: Timer, fx: &mut Effects<Self>) {
-        self.react(cx, fx, |it, fx| match timer {
-            Timer::Election => it.lose_patience(cx, fx),
+        self.with_persistence(cx, fx, |it, fx| match timer {
+            Timer::Election => it.on_election_timeout(cx, fx),
             // These bugs show only in heartbeats without entries.
-            Timer::Heartbeat if it.has(Bug::HeartbeatUnchecked) || it.has(Bug::CommitUnsent) => {
-                it.others(cx).iter().for_each(|p| it.send_beat(p, fx));
-                it.beat(fx);
+            Timer::Heartbeat
+                if it.has_bug(Bug::HeartbeatUnchecked)
+                    || it.has_bug(Bug::CommitsUncheckedEntries) =>
+            {
+                it.others(cx).iter().for_each(|p| it.send_empty_heartbeat(p, fx));
+                it.schedule_heartbeat(fx);
             }
             Timer::Heartbeat => it.replicate(cx, fx),
-            Timer::Silence => it.is_led = false,
-            Timer::Quorum => it.count_followers(cx, fx),
-            Timer::Transfer => it.duty.successor = None,
+            Timer::LeaderContact => it.heard_from_leader = false,
+            Timer::CheckQuorum => it.check_quorum(cx, fx),
+            Timer::Transfer => it.leader_state.transfer_target = None,
             Timer::Lease => it.end_lease(cx, fx),
-            Timer::Next => it.begin(cx, None, fx),
-            Timer::Again => it.repeat(cx, fx),
+            Timer::NextOperation => it.invoke(cx, None, fx),
+            Timer::ClientRetry => it.retry(cx, fx),
         });
     }
 
-    fn is_ordinary(timer: Timer) -> bool {
-        timer == Timer::Next
+    fn is_routine_timer(timer: Timer) -> bool {
+        timer == Timer::NextOperation
     }
 
-    fn needs(&self, timer: Timer) -> bool {
-        timer == Timer::Again && self.client.is_refused
+    fn needs_timeout(&self, timer: Timer) -> bool {
+        timer == Timer::ClientRetry && self.client.is_refused
     }
 
     fn input(&mut self, cx: Context, input: &Input, fx: &mut Effects<Self>) {
         if let Input::Client(input) = input {
-            return self.begin(cx, Some(*input), fx);
+            return self.invoke(cx, Some(*input), fx);
         }
-        if !self.leads() {
-            return fx.ignored(Reason::NoLeader(self.leader));
+        if !self.is_leader() {
+            return fx.ignored(Reason::NotLeader(self.leader));
         }
-        if let Some(successor) = self.duty.successor {
-            return fx.ignored(Reason::Leaves(successor));
+        if let Some(successor) = self.leader_state.transfer_target {
+            return fx.ignored(Reason::TransferInProgress(successor));
         }
-        self.react(cx, fx, |it, fx| match *input {
-            Input::Command(value) => it.take(cx, Content::Command(value), fx),
-            Input::Transfer(to) => it.hand_over(cx, to, fx),
-            Input::Add(p) => it.change(cx, Change::Add(p), fx),
-            Input::Remove(p) => it.change(cx, Change::Remove(p), fx),
+        self.with_persistence(cx, fx, |it, fx| match *input {
+            Input::Command(value) => it.append_and_replicate(cx, EntryPayload::Command(value), fx),
+            Input::Transfer(to) => it.transfer_leadership(cx, to, fx),
+            Input::Add(p) => it.propose_membership_change(cx, MembershipChange::Add(p), fx),
+            Input::Remove(p) => it.propose_membership_change(cx, MembershipChange::Remove(p), fx),
             Input::Replace(p) => {
-                let unused = it.unused(cx);
-                it.change(cx, Change::Replace(unused.unwrap_or(p), p), fx);
+                let unused = it.first_non_member(cx);
+                it.propose_membership_change(
+                    cx,
+                    MembershipChange::Replace(unused.unwrap_or(p), p),
+                    fx,
+                );
             }
             Input::Client(_) => {}
         });
@@ -303,27 +321,28 @@ impl Process for Server {
     }
 
     fn rebooted(&self) -> Self {
-        Self { client: self.client.rebooted(), ..Self::new(self.rules) }
+        Self { client: self.client.rebooted(), ..Self::new(self.config) }
     }
 
     fn recover(&mut self, cx: Context, disk: &Disk, fx: &mut Effects<Self>) {
         self.disk = disk.clone();
-        if self.has(Bug::SameNameNewDisk) && !self.members(cx.processes).now.contains(cx.me) {
+        if self.has_bug(Bug::SameNameNewDisk) && !self.members(cx.processes).current.contains(cx.me)
+        {
             self.disk = Disk::default();
             fx.persist(Disk::default());
         }
-        self.load();
-        self.wait(fx);
+        self.restore_snapshot();
+        self.reset_election_timer(fx);
         // Before the crash, it may have confirmed a leader's lease, so it must not vote yet.
-        self.listen(fx);
-        self.rest(fx);
+        self.note_leader_contact(fx);
+        self.schedule_next_operation(fx);
     }
 }
 
 /// Returns the running members whose logs allow them to vote for `candidate` in a new term.
-pub fn voters(all: &dyn GlobalState<Server>, candidate: ProcessId) -> ProcessSet {
-    let last = |p: ProcessId| all.slot(p).process.disk.log.last();
-    let votes = |p: &ProcessId| !all.slot(*p).status.is_down() && last(candidate) >= last(*p);
-    let members = all.slot(candidate).process.members(all.processes()).all();
+pub fn possible_voters(all: &dyn GlobalState<Server>, candidate: ProcessId) -> ProcessSet {
+    let last = |p: ProcessId| all.state_of(p).process.disk.log.last();
+    let votes = |p: &ProcessId| !all.state_of(*p).status.is_down() && last(candidate) >= last(*p);
+    let members = all.state_of(candidate).process.members(all.processes()).all();
     members.iter().filter(votes).collect()
 }

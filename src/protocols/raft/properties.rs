@@ -2,11 +2,11 @@
 //! [`crate::broadcast`].
 
 use super::log::Log;
-use super::messages::{Content, Entry};
+use super::messages::{Entry, EntryPayload};
 use super::process::Server;
-use crate::blocks::Blocks;
-use crate::broadcast::Delivers;
-use crate::service::{Client, Request, Store};
+use crate::blocks::BlockList;
+use crate::broadcast::AtomicBroadcast;
+use crate::service::{Client, Request, StateMachine};
 use bivalent_engine::check::Invariant;
 use bivalent_engine::run::MAX_PROCESSES;
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
@@ -16,19 +16,19 @@ use std::collections::BTreeMap;
 
 /// Returns a digest of the state that the properties depend on: leadership, term, log and commit
 /// index.
-fn heeded(state: LocalState<'_, Server>) -> u128 {
-    let Server { disk, commit, .. } = state.process;
-    digest_of(&(state.process.leads(), disk.term, &disk.log, commit))
+fn safety_digest(state: LocalState<'_, Server>) -> u128 {
+    let Server { disk, commit_index, .. } = state.process;
+    digest_of(&(state.process.is_leader(), disk.current_term, &disk.log, commit_index))
 }
 
-impl Delivers for Server {
+impl AtomicBroadcast for Server {
     type Entry = Entry;
 
-    const ORDER: (&'static str, Phrase) =
+    const ORDER_PROPERTY: (&'static str, Phrase) =
         ("state-machine-safety", phrase!("state machine safety", "状态机安全性"));
 
     fn delivered(&self) -> u32 {
-        self.commit
+        self.commit_index
     }
 
     fn entry(&self, index: u32) -> Option<Entry> {
@@ -41,10 +41,10 @@ impl Delivers for Server {
 
     fn carries(message: &Self::Message, index: u32) -> bool {
         match message {
-            Self::Message::Append { previous, entries, .. } => {
-                previous.index < index && index - previous.index <= entries.len() as u32
+            Self::Message::AppendEntries { prev_log, entries, .. } => {
+                prev_log.index < index && index - prev_log.index <= entries.len() as u32
             }
-            Self::Message::Install { last, .. } => last.index >= index,
+            Self::Message::InstallSnapshot { last_included, .. } => last_included.index >= index,
             _ => false,
         }
     }
@@ -58,14 +58,14 @@ impl Delivers for Server {
     }
 
     fn is_reply(message: &Self::Message) -> bool {
-        matches!(message, Self::Message::Done { .. })
+        matches!(message, Self::Message::ClientReply { .. })
     }
 
     fn request(entry: Entry) -> Option<Request> {
-        if let Content::Request(request) = entry.content { Some(request) } else { None }
+        if let EntryPayload::Request(request) = entry.content { Some(request) } else { None }
     }
 
-    fn store(&self) -> &Store {
+    fn store(&self) -> &StateMachine {
         &self.store
     }
 
@@ -73,59 +73,59 @@ impl Delivers for Server {
         &self.client
     }
 
-    fn takes_part(&self, p: ProcessId) -> bool {
+    fn is_member(&self, p: ProcessId) -> bool {
         self.members(MAX_PROCESSES).all().contains(p)
     }
 
-    fn heeded(state: LocalState<'_, Self>) -> u128 {
-        heeded(state)
+    fn order_digest(state: LocalState<'_, Self>) -> u128 {
+        safety_digest(state)
     }
 }
 
 /// A leader, and the step at which it was first seen.
-type Seen = (ProcessId, u32);
+type LeaderSince = (ProcessId, u32);
 
 /// Election Safety: at most one leader is elected in a term.
 #[derive(Clone, Debug, Default)]
-pub struct ElectionSafety(BTreeMap<u32, Seen>);
+pub struct ElectionSafety(BTreeMap<u32, LeaderSince>);
 
 impl Invariant<Server> for ElectionSafety {
     const NAME: &'static str = "election-safety";
     const TITLE: Phrase = phrase!("election safety", "选举安全性");
     /// The term, and its two leaders.
-    type Breach = (u32, Seen, Seen);
+    type Violation = (u32, LeaderSince, LeaderSince);
 
-    fn look(
+    fn check(
         &mut self,
         step: u32,
         p: ProcessId,
         state: LocalState<'_, Server>,
-    ) -> Option<Self::Breach> {
-        let term = state.process.disk.term;
-        if !state.process.leads() {
+    ) -> Option<Self::Violation> {
+        let term = state.process.disk.current_term;
+        if !state.process.is_leader() {
             return None;
         }
         let first = *self.0.entry(term).or_insert((p, step));
         (first.0 != p).then_some((term, first, (p, step)))
     }
 
-    fn told(
-        (term, (p, first), (q, second)): &Self::Breach,
+    fn describe(
+        (term, (p, first), (q, second)): &Self::Violation,
         language: Language,
     ) -> (String, Vec<u32>) {
-        let told = say!(
+        let description = say!(
             language,
             "Term {term} has two leaders: {p} since step {first}, and {q} since step {second}.",
             "任期 {term} 有两个领导者：{p}（自第 {first} 步）和 {q}（自第 {second} 步）。"
         );
-        (told, vec![*first, *second])
+        (description, vec![*first, *second])
     }
 
-    fn heeds(state: LocalState<'_, Server>) -> u128 {
-        digest_of(&(state.process.leads(), state.process.disk.term))
+    fn input_digest(state: LocalState<'_, Server>) -> u128 {
+        digest_of(&(state.process.is_leader(), state.process.disk.current_term))
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         let leaders: Vec<(u32, ProcessId)> =
             self.0.iter().map(|(term, it)| (*term, it.0)).collect();
         digest_of(&leaders)
@@ -134,44 +134,44 @@ impl Invariant<Server> for ElectionSafety {
 
 /// Leader Append-Only: a leader never overwrites or deletes entries in its log.
 #[derive(Clone, Debug, Default)]
-pub struct AppendOnly(BTreeMap<ProcessId, (u32, Log)>);
+pub struct LeaderAppendOnly(BTreeMap<ProcessId, (u32, Log)>);
 
-impl Invariant<Server> for AppendOnly {
+impl Invariant<Server> for LeaderAppendOnly {
     const NAME: &'static str = "append-only";
     const TITLE: Phrase = phrase!("leader append-only", "领导者只追加");
     /// The step, and the leader.
-    type Breach = (u32, ProcessId);
+    type Violation = (u32, ProcessId);
 
-    fn look(
+    fn check(
         &mut self,
         step: u32,
         p: ProcessId,
         state: LocalState<'_, Server>,
-    ) -> Option<Self::Breach> {
+    ) -> Option<Self::Violation> {
         let disk = &state.process.disk;
-        if !state.process.leads() {
+        if !state.process.is_leader() {
             self.0.remove(&p);
             return None;
         }
-        let (term, before) = self.0.insert(p, (disk.term, disk.log.clone()))?;
-        let is_kept = before.shared(&disk.log, 0) >= before.length();
-        (term == disk.term && !is_kept).then_some((step, p))
+        let (term, before) = self.0.insert(p, (disk.current_term, disk.log.clone()))?;
+        let is_kept = before.common_prefix_end(&disk.log, 0) >= before.length();
+        (term == disk.current_term && !is_kept).then_some((step, p))
     }
 
-    fn told((step, p): &Self::Breach, language: Language) -> (String, Vec<u32>) {
-        let told = say!(
+    fn describe((step, p): &Self::Violation, language: Language) -> (String, Vec<u32>) {
+        let description = say!(
             language,
             "{p} leads, and changed its own log at step {step}.",
             "{p} 是领导者，却在第 {step} 步改动了自己的日志。"
         );
-        (told, vec![*step])
+        (description, vec![*step])
     }
 
-    fn heeds(state: LocalState<'_, Server>) -> u128 {
-        heeded(state)
+    fn input_digest(state: LocalState<'_, Server>) -> u128 {
+        safety_digest(state)
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         digest_of(&self.0)
     }
 }
@@ -182,59 +182,59 @@ impl Invariant<Server> for AppendOnly {
 pub struct LogMatching {
     logs: BTreeMap<ProcessId, Log>,
     /// The index up to which each pair of logs is identical. The lower server ID comes first.
-    equal: BTreeMap<(ProcessId, ProcessId), u32>,
+    common_prefix: BTreeMap<(ProcessId, ProcessId), u32>,
 }
 
 impl Invariant<Server> for LogMatching {
     const NAME: &'static str = "log-matching";
     const TITLE: Phrase = phrase!("log matching", "日志匹配");
     /// The step, the two servers, and the first index at which they differ.
-    type Breach = (u32, ProcessId, ProcessId, u32);
+    type Violation = (u32, ProcessId, ProcessId, u32);
 
-    fn look(
+    fn check(
         &mut self,
         step: u32,
         p: ProcessId,
         state: LocalState<'_, Server>,
-    ) -> Option<Self::Breach> {
+    ) -> Option<Self::Violation> {
         let log = &state.process.disk.log;
         let before = self.logs.get(&p);
-        if before.is_some_and(|before| before.is(log)) {
+        if before.is_some_and(|before| before.ptr_eq(log)) {
             return None;
         }
-        let kept = before.map_or(0, |before| before.shared(log, 0));
+        let kept = before.map_or(0, |before| before.common_prefix_end(log, 0));
         self.logs.insert(p, log.clone());
         let others = self.logs.iter().filter(|(q, _)| **q != p);
         others.fold(None, |breach, (q, other)| {
-            let equal = self.equal.entry((p.min(*q), p.max(*q))).or_default();
-            *equal = log.shared(other, kept.min(*equal));
+            let equal = self.common_prefix.entry((p.min(*q), p.max(*q))).or_default();
+            *equal = log.common_prefix_end(other, kept.min(*equal));
             let mut behind = *equal + 1..=log.length().min(other.length());
             let is_same = |index| log.at(index).term == other.at(index).term;
             breach.or(behind.any(is_same).then_some((step, p, *q, *equal + 1)))
         })
     }
 
-    fn told((step, p, q, index): &Self::Breach, language: Language) -> (String, Vec<u32>) {
-        let told = say!(
+    fn describe((step, p, q, index): &Self::Violation, language: Language) -> (String, Vec<u32>) {
+        let description = say!(
             language,
             "Since step {step} the logs of {p} and {q} agree in a later term, and differ at index {index}.",
             "自第 {step} 步起，{p} 与 {q} 的日志在后面的条目上任期相同，却在索引 {index} 处不同。"
         );
-        (told, vec![*step])
+        (description, vec![*step])
     }
 
-    fn heeds(state: LocalState<'_, Server>) -> u128 {
+    fn input_digest(state: LocalState<'_, Server>) -> u128 {
         digest_of(&state.process.disk.log)
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         digest_of(&self.logs)
     }
 }
 
 /// The committed entries as (term of commitment, entry, step), with index 1 at position 0. `None`
 /// if the entry was not seen.
-type Committed = Blocks<Option<(u32, Entry, u32)>>;
+type Committed = BlockList<Option<(u32, Entry, u32)>>;
 
 /// Leader Completeness: an entry committed in a term is in the log of every leader of a later term.
 #[derive(Clone, Debug, Default)]
@@ -246,7 +246,7 @@ pub struct LeaderCompleteness {
 impl LeaderCompleteness {
     /// Returns the first committed entry at or after `from` that a leader lacks, as (index, step,
     /// term of commitment).
-    fn lacks(&self, from: u32, (term, log): &(u32, Log)) -> Option<(u32, u32, u32)> {
+    fn first_missing(&self, from: u32, (term, log): &(u32, Log)) -> Option<(u32, u32, u32)> {
         (from.max(log.start().index + 1)..=self.committed.len() as u32).find_map(|index| {
             let (since, entry, then) = (*self.committed.get(index as usize - 1)?)?;
             (since < *term && log.get(index) != Some(entry)).then_some((index, then, since))
@@ -258,52 +258,52 @@ impl Invariant<Server> for LeaderCompleteness {
     const NAME: &'static str = "leader-completeness";
     const TITLE: Phrase = phrase!("leader completeness", "领导者完整性");
     /// The step, the leader, its term, and the missing entry as (index, step, term of commitment).
-    type Breach = (u32, ProcessId, u32, (u32, u32, u32));
+    type Violation = (u32, ProcessId, u32, (u32, u32, u32));
 
-    fn look(
+    fn check(
         &mut self,
         step: u32,
         p: ProcessId,
         state: LocalState<'_, Server>,
-    ) -> Option<Self::Breach> {
-        let Server { disk, commit, .. } = state.process;
-        if !state.process.leads() {
+    ) -> Option<Self::Violation> {
+        let Server { disk, commit_index, .. } = state.process;
+        if !state.process.is_leader() {
             self.leaders.remove(&p);
             return None;
         }
         let known = self.committed.len() as u32;
-        for index in known + 1..=*commit {
-            self.committed.push(disk.log.get(index).map(|entry| (disk.term, entry, step)));
+        for index in known + 1..=*commit_index {
+            self.committed.push(disk.log.get(index).map(|entry| (disk.current_term, entry, step)));
         }
-        let before = self.leaders.insert(p, (disk.term, disk.log.clone()));
-        let is_new = before.is_none_or(|(term, _)| term != disk.term);
+        let before = self.leaders.insert(p, (disk.current_term, disk.log.clone()));
+        let is_new = before.is_none_or(|(term, _)| term != disk.current_term);
         // A new leader is checked against all committed entries, and a newly committed entry
         // against all leaders.
         self.leaders.iter().find_map(|(q, leader)| {
             let from = if *q == p && is_new { 1 } else { known + 1 };
-            Some((step, *q, leader.0, self.lacks(from, leader)?))
+            Some((step, *q, leader.0, self.first_missing(from, leader)?))
         })
     }
 
-    fn told(
-        (step, p, term, (index, then, since)): &Self::Breach,
+    fn describe(
+        (step, p, term, (index, then, since)): &Self::Violation,
         language: Language,
     ) -> (String, Vec<u32>) {
-        let told = say!(
+        let description = say!(
             language,
             "Entry {index} was committed in term {since} at step {then}, and {p}, which leads term {term}, does not have it.",
             "条目 {index} 在任期 {since} 的第 {then} 步已提交，而任期 {term} 的领导者 {p} 却没有它。"
         );
         let mut steps = vec![*then, *step];
         steps.dedup();
-        (told, steps)
+        (description, steps)
     }
 
-    fn heeds(state: LocalState<'_, Server>) -> u128 {
-        heeded(state)
+    fn input_digest(state: LocalState<'_, Server>) -> u128 {
+        safety_digest(state)
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         let committed = self.committed.iter().map(|it| it.map(|(term, entry, _)| (term, entry)));
         digest_of(&(committed.collect::<Vec<_>>(), &self.leaders))
     }

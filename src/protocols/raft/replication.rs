@@ -1,156 +1,172 @@
 //! Log replication: figure 2's rules for AppendEntries and for advancing the commit index.
 
-use super::messages::{Answer, Content, Entry, Message, Notice, Position, Reason, Timer};
+use super::messages::{
+    AppendResult, Entry, EntryPayload, LogPosition, Message, Reason, ServerOutput, Timer,
+};
 use super::process::{Bug, Role, Server};
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Time};
 use std::sync::Arc;
 
 impl Server {
-    pub fn beat(&self, fx: &mut Effects<Self>) {
-        let pause = Time::millis(u64::from(self.rules.timeout.0 / 3).max(1));
+    pub fn schedule_heartbeat(&self, fx: &mut Effects<Self>) {
+        let pause = Time::millis(u64::from(self.config.election_timeout.0 / 3).max(1));
         fx.set_timer(Timer::Heartbeat, pause, pause);
     }
 
     /// Returns a generated command that is unique to this server, term and `nth`.
-    pub fn command(&self, cx: Context, term: u32, nth: u32) -> Content {
-        let before = (term - 1).wrapping_mul(self.rules.commands.max(1)).wrapping_add(nth);
-        Content::Command(Value(before.wrapping_mul(cx.processes).wrapping_add(cx.me.0 + 1)))
+    pub fn generate_command(&self, cx: Context, term: u32, nth: u32) -> EntryPayload {
+        let before = (term - 1).wrapping_mul(self.config.commands.max(1)).wrapping_add(nth);
+        EntryPayload::Command(Value(before.wrapping_mul(cx.processes).wrapping_add(cx.me.0 + 1)))
     }
 
     /// At the leader: appends an entry and replicates it.
-    pub fn take(&mut self, cx: Context, content: Content, fx: &mut Effects<Self>) {
-        self.disk.log.push(Entry { term: self.disk.term, content });
+    pub fn append_and_replicate(
+        &mut self,
+        cx: Context,
+        content: EntryPayload,
+        fx: &mut Effects<Self>,
+    ) {
+        self.disk.log.push(Entry { term: self.disk.current_term, content });
         self.replicate(cx, fx);
     }
 
     /// Sends AppendEntries to all followers. For one that is up to date, it is a heartbeat.
     pub fn replicate(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let mut last = None;
-        self.others(cx).iter().for_each(|p| self.send_behind(p, &mut last, fx));
-        self.beat(fx);
-        self.ask_again(cx, fx);
-        self.advance(cx, fx);
+        self.others(cx).iter().for_each(|p| self.send_entries_cached(p, &mut last, fx));
+        self.schedule_heartbeat(fx);
+        self.request_confirmations(cx, fx);
+        self.advance_commit_index(cx, fx);
     }
 
     pub fn send_entries(&self, to: ProcessId, fx: &mut Effects<Self>) {
-        self.send_behind(to, &mut None, fx);
+        self.send_entries_cached(to, &mut None, fx);
     }
 
     /// Sends a follower the entries from its `next_index` on, or the snapshot if those are
-    /// compacted. `last` caches the previous follower's entries and their preceding index, because
+    /// compacted. `last_included` caches the previous follower's entries and their preceding index, because
     /// most followers need the same ones.
-    fn send_behind(
+    fn send_entries_cached(
         &self,
         to: ProcessId,
-        last: &mut Option<(u32, Arc<Vec<Entry>>)>,
+        last_included: &mut Option<(u32, Arc<Vec<Entry>>)>,
         fx: &mut Effects<Self>,
     ) {
-        let Role::Leader { next, .. } = &self.role else { return };
-        let (log, index) = (&self.disk.log, next[to.0 as usize] - 1);
-        let (term, commit) = (self.disk.term, self.commit);
+        let Role::Leader { next_index, .. } = &self.role else { return };
+        let (log, index) = (&self.disk.log, next_index[to.0 as usize] - 1);
+        let (term, leader_commit) = (self.disk.current_term, self.commit_index);
         if index < log.start().index {
-            let (last, snapshot) = (log.start(), self.disk.snapshot.clone());
-            return fx.send(to, Message::Install { term, last, snapshot });
+            let (last_included, snapshot) = (log.start(), self.disk.snapshot.clone());
+            return fx.send(to, Message::InstallSnapshot { term, last_included, snapshot });
         }
-        let same = last.take().filter(|(from, _)| *from == index).map(|(_, entries)| entries);
+        let same =
+            last_included.take().filter(|(from, _)| *from == index).map(|(_, entries)| entries);
         let entries = same.unwrap_or_else(|| Arc::new(log.after(index).collect()));
-        *last = Some((index, entries.clone()));
-        let previous = log.at(index);
-        fx.send(to, Message::Append { term, previous, entries, commit });
+        *last_included = Some((index, entries.clone()));
+        let prev_log = log.at(index);
+        fx.send(to, Message::AppendEntries { term, prev_log, entries, leader_commit });
     }
 
     /// Sends an AppendEntries without entries, even if the follower is behind.
-    pub fn send_beat(&self, to: ProcessId, fx: &mut Effects<Self>) {
-        let Role::Leader { next, .. } = &self.role else { return };
+    pub fn send_empty_heartbeat(&self, to: ProcessId, fx: &mut Effects<Self>) {
+        let Role::Leader { next_index, .. } = &self.role else { return };
         let log = &self.disk.log;
-        let previous = match self.has(Bug::HeartbeatUnchecked) {
+        let prev_log = match self.has_bug(Bug::HeartbeatUnchecked) {
             true => log.last(),
-            false => log.at(next[to.0 as usize] - 1),
+            false => log.at(next_index[to.0 as usize] - 1),
         };
-        let (term, commit) = (self.disk.term, self.commit);
-        fx.send(to, Message::Append { term, previous, entries: Arc::default(), commit });
+        let (term, leader_commit) = (self.disk.current_term, self.commit_index);
+        fx.send(
+            to,
+            Message::AppendEntries { term, prev_log, entries: Arc::default(), leader_commit },
+        );
     }
 
     /// Advances the commit index to the highest entry of the current term that a majority stores.
     /// Earlier entries are committed with it.
-    pub fn advance(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let Role::Leader { matched, .. } = &self.role else { return };
+    pub fn advance_commit_index(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        let Role::Leader { match_index, .. } = &self.role else { return };
         let (log, members) = (&self.disk.log, self.members(cx.processes));
-        let is_known = |p: &ProcessId, index| *p == cx.me || matched[p.0 as usize] >= index;
+        let is_known = |p: &ProcessId, index| *p == cx.me || match_index[p.0 as usize] >= index;
         let is_on_majority = |index: &u32| {
             let have: ProcessSet = members.all().iter().filter(|p| is_known(p, *index)).collect();
-            members.agree(have)
+            members.is_quorum(have)
         };
-        let counts =
-            |index: &u32| self.has(Bug::CountOldTerms) || log.at(*index).term == self.disk.term;
-        let last =
-            (self.commit + 1..=log.length()).rev().find(|it| counts(it) && is_on_majority(it));
+        let counts = |index: &u32| {
+            self.has_bug(Bug::CountOldTerms) || log.at(*index).term == self.disk.current_term
+        };
+        let last = (self.commit_index + 1..=log.length())
+            .rev()
+            .find(|it| counts(it) && is_on_majority(it));
         if let Some(index) = last {
-            self.apply(index, fx);
-            self.confirm(cx, fx);
-            self.settle(cx, fx);
+            self.commit_and_apply(index, fx);
+            self.start_read_round(cx, fx);
+            self.finish_membership_change(cx, fx);
         }
     }
 
     /// True if the leader has committed an entry of its own term, and therefore knows all committed
     /// entries.
-    pub fn has_committed_own(&self) -> bool {
-        self.disk.log.at(self.commit).term == self.disk.term
+    pub fn has_committed_in_term(&self) -> bool {
+        self.disk.log.at(self.commit_index).term == self.disk.current_term
     }
 
     /// Raises the commit index to `index` and applies the new entries.
-    fn apply(&mut self, index: u32, fx: &mut Effects<Self>) {
-        if index > self.commit {
-            let (log, before) = (self.disk.log.clone(), self.commit);
+    fn commit_and_apply(&mut self, index: u32, fx: &mut Effects<Self>) {
+        if index > self.commit_index {
+            let (log, before) = (self.disk.log.clone(), self.commit_index);
             let new = || (before + 1..=index).filter_map(|index| log.get(index));
-            self.commit = index;
-            fx.output(Notice::Commits(index, new().rev().find_map(|entry| entry.command())));
+            self.commit_index = index;
+            fx.output(ServerOutput::Applied(index, new().rev().find_map(|entry| entry.command())));
             for entry in new() {
-                if let Content::Request(request) = entry.content {
+                if let EntryPayload::Request(request) = entry.content {
                     self.execute(request, fx);
                 }
             }
         }
     }
 
-    pub fn on_append(
+    pub fn on_append_entries(
         &mut self,
         from: ProcessId,
-        (term, previous, entries, commit): (u32, Position, &[Entry], u32),
+        (term, prev_log, entries, commit): (u32, LogPosition, &[Entry], u32),
         fx: &mut Effects<Self>,
     ) {
-        let own = self.disk.term;
+        let own = self.disk.current_term;
         if term < own {
-            let answer = Answer::Conflict { term: None, first: previous.index };
-            fx.send(from, Message::Appended { term: own, answer });
-            return fx.rejected(Reason::InTerm(own));
+            let result = AppendResult::Conflict { term: None, first: prev_log.index };
+            fx.send(from, Message::AppendEntriesReply { term: own, result });
+            return fx.rejected(Reason::TermTooLow(own));
         }
-        if self.has(Bug::VoteForgottenOnHeartbeat) {
-            self.disk.voted = None;
+        if self.has_bug(Bug::VoteForgottenOnHeartbeat) {
+            self.disk.voted_for = None;
         }
-        self.hear(from, fx);
-        let is_trusted = self.has(Bug::HeartbeatUnchecked) && entries.is_empty();
+        self.follow_leader(from, fx);
+        let is_trusted = self.has_bug(Bug::HeartbeatUnchecked) && entries.is_empty();
         let log = &mut self.disk.log;
         // Entries in the snapshot are committed, so they match the leader's.
         let start = log.start().index;
-        let has_previous = previous.index < start || log.at(previous.index) == previous;
+        let has_previous = prev_log.index < start || log.at(prev_log.index) == prev_log;
         if !has_previous && !is_trusted {
-            let conflict = log.get(previous.index).map(|entry| entry.term);
+            let conflict = log.get(prev_log.index).map(|entry| entry.term);
             let first = conflict.map_or(log.length() + 1, |term| log.first_of(term));
-            let is_lost = previous.term == term;
-            let answer =
-                if is_lost { Answer::LogLost } else { Answer::Conflict { term: conflict, first } };
-            fx.send(from, Message::Appended { term: own, answer });
+            let is_lost = prev_log.term == term;
+            let result = if is_lost {
+                AppendResult::LogLost
+            } else {
+                AppendResult::Conflict { term: conflict, first }
+            };
+            fx.send(from, Message::AppendEntriesReply { term: own, result });
             if is_lost {
-                fx.output(Notice::Corrected);
+                fx.output(ServerOutput::Corrected);
             }
-            return fx.rejected(Reason::Lacks(previous, conflict));
+            return fx.rejected(Reason::LogMismatch(prev_log, conflict));
         }
-        if self.rules.bug == Bug::CutAlways {
-            log.truncate(previous.index);
+        if self.config.bug == Bug::AlwaysTruncate {
+            log.truncate(prev_log.index);
         }
-        let new = (previous.index + 1..).zip(entries);
+        let new = (prev_log.index + 1..).zip(entries);
         for (index, entry) in new.filter(|(index, _)| *index > start) {
             match log.get(index) {
                 Some(known) if known.term == entry.term => continue,
@@ -159,38 +175,42 @@ impl Server {
             }
             log.push(*entry);
         }
-        let (known, length) = (previous.index + entries.len() as u32, log.length());
-        let most = if self.has(Bug::CommitUnsent) { length } else { known.min(length) };
-        self.apply(commit.min(most), fx);
-        let matches = if self.has(Bug::AckWholeLog) { length } else { known };
-        fx.send(from, Message::Appended { term: own, answer: Answer::Matches(matches) });
+        let (known, length) = (prev_log.index + entries.len() as u32, log.length());
+        let most =
+            if self.has_bug(Bug::CommitsUncheckedEntries) { length } else { known.min(length) };
+        self.commit_and_apply(commit.min(most), fx);
+        let matches = if self.has_bug(Bug::AckWholeLog) { length } else { known };
+        fx.send(
+            from,
+            Message::AppendEntriesReply { term: own, result: AppendResult::Success(matches) },
+        );
     }
 
-    pub fn on_appended(
+    pub fn on_append_entries_reply(
         &mut self,
         cx: Context,
         from: ProcessId,
-        answer: Answer,
+        result: AppendResult,
         fx: &mut Effects<Self>,
     ) {
-        let (is_hasty, length) = (self.has(Bug::MatchFromNow), self.disk.log.length());
+        let (assumes_whole_log, length) = (self.has_bug(Bug::MatchFromNow), self.disk.log.length());
         let log = &self.disk.log;
-        let Role::Leader { next, matched } = &mut self.role else {
-            return fx.ignored(Reason::NoLeader(self.leader));
+        let Role::Leader { next_index, match_index } = &mut self.role else {
+            return fx.ignored(Reason::NotLeader(self.leader));
         };
-        if self.rules.check_quorum {
-            self.duty.heard.insert(from);
+        if self.config.check_quorum {
+            self.leader_state.recently_active.insert(from);
         }
-        let place = from.0 as usize;
-        match answer {
-            Answer::Matches(index) => {
-                let index = if is_hasty { length } else { index.min(length) };
-                matched[place] = matched[place].max(index);
-                next[place] = next[place].max(matched[place] + 1);
-                self.offer(cx, fx);
-                self.advance(cx, fx);
+        let follower = from.0 as usize;
+        match result {
+            AppendResult::Success(index) => {
+                let index = if assumes_whole_log { length } else { index.min(length) };
+                match_index[follower] = match_index[follower].max(index);
+                next_index[follower] = next_index[follower].max(match_index[follower] + 1);
+                self.try_send_timeout_now(cx, fx);
+                self.advance_commit_index(cx, fx);
             }
-            Answer::Conflict { term, first } => {
+            AppendResult::Conflict { term, first } => {
                 // If the leader has entries of the conflicting term, the follower may share them.
                 let own = term.map(|term| log.last_of(term));
                 let has =
@@ -199,19 +219,19 @@ impl Server {
                 // Once an entry of this term is acknowledged, a conflict can only be a delayed
                 // reply. Before that, the follower may also have lost its disk, so `next_index`
                 // backs up as in figure 2.
-                let acknowledged = matched[place];
-                let may_be_lost =
-                    acknowledged >= log.start().index && log.at(acknowledged).term < self.disk.term;
+                let acknowledged = match_index[follower];
+                let may_be_lost = acknowledged >= log.start().index
+                    && log.at(acknowledged).term < self.disk.current_term;
                 let lowest = if may_be_lost { 1 } else { acknowledged + 1 };
-                next[place] = back.min(next[place] - 1).max(lowest);
-                let is_below_match = next[place] <= acknowledged;
+                next_index[follower] = back.min(next_index[follower] - 1).max(lowest);
+                let is_below_match = next_index[follower] <= acknowledged;
                 self.send_entries(from, fx);
                 if is_below_match {
-                    fx.output(Notice::Corrected);
+                    fx.output(ServerOutput::Corrected);
                 }
             }
-            Answer::LogLost => {
-                (next[place], matched[place]) = (1, 0);
+            AppendResult::LogLost => {
+                (next_index[follower], match_index[follower]) = (1, 0);
                 self.send_entries(from, fx);
             }
         }

@@ -2,14 +2,14 @@
 //! one run per seeded bug.
 
 use super::Raft;
-use bivalent_engine::check::Status::{self, Holds, Impossible, Pending, Violated};
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const LEADERS: Phrase = phrase!("Who leads", "谁来领导");
 const LOGS: Phrase = phrase!("Logs that part, and meet again", "日志分岔，又合到一起");
-const PEACE: Phrase = phrase!("Elections that disturb nobody", "不打扰别人的选举");
+const STABLE_LEADERSHIP: Phrase = phrase!("Elections that disturb nobody", "不打扰别人的选举");
 const CLIENTS: Phrase = phrase!("What clients read", "客户端读到什么");
 const CHANGES: Phrase = phrase!("Short logs, and other servers", "更短的日志，不同的服务器");
 const EXAMS: Phrase = phrase!("Exam questions", "考试题");
@@ -19,7 +19,7 @@ const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用
 
 /// The property names, in the order of the monitors. Those from linearizability onwards require
 /// clients.
-const LANES: &[&str] = &[
+const PROPERTIES: &[&str] = &[
     "election-safety",
     "append-only",
     "log-matching",
@@ -38,40 +38,42 @@ const WITHOUT_CLIENTS: usize = 6;
 
 /// Settings for a manually driven run: nothing happens automatically, and leaders append only
 /// explicit commands.
-pub const BY_HAND: [(&str, &str); 3] = [("schedule", "async"), ("no-op", "off"), ("commands", "0")];
+pub const MANUAL: [(&str, &str); 3] = [("schedule", "async"), ("no-op", "off"), ("commands", "0")];
 
-fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
-    Raft.arranged(set, acts, at)
+fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
+    Raft.scripted_scenario(set, interventions, at)
 }
 
-pub fn all() -> Vec<BuiltIn> {
+pub fn all() -> Vec<BuiltInScenario> {
     let without =
-        working().into_iter().chain(lab()).chain(exams()).chain(broken()).map(|mut one| {
-            one.expect.truncate(WITHOUT_CLIENTS);
-            one
-        });
-    without.chain(beyond()).collect()
+        working().into_iter().chain(course_tests()).chain(exams()).chain(seeded_bugs()).map(
+            |mut one| {
+                one.expect.truncate(WITHOUT_CLIENTS);
+                one
+            },
+        );
+    without.chain(extensions()).collect()
 }
 
 /// Returns the scenarios for the extensions beyond figure 2, and for their seeded bugs.
-fn beyond() -> Vec<BuiltIn> {
-    let one = |name, title, about, idea, scenario: Scenario, lanes: &[Status]| {
-        let expect = LANES.iter().copied().zip(lanes.iter().copied()).collect();
-        BuiltIn::new(name, title, about, idea, scenario, expect)
+fn extensions() -> Vec<BuiltInScenario> {
+    let one = |name, title, about, idea, scenario: Scenario, statuses: &[VerdictStatus]| {
+        let expect = PROPERTIES.iter().copied().zip(statuses.iter().copied()).collect();
+        BuiltInScenario::new(name, title, about, idea, scenario, expect)
     };
-    let without = |one: BuiltIn, name: &str, value: &str| {
+    let without = |one: BuiltInScenario, name: &str, value: &str| {
         let mut control = one.scenario.clone();
         let done = control.set(name, value);
         debug_assert!(done.is_ok(), "{name}={value}");
-        BuiltIn { control: Some(control), ..one }
+        BuiltInScenario { control: Some(control), ..one }
     };
     let well = |progress| [Holds, Holds, Holds, Holds, Holds, progress];
-    let by_hand = |set: &[(&str, &str)], acts: &str| {
-        let at = acts.split(';').count() as u32;
-        scenario(&[&BY_HAND[..], &[("n", "3")], set].concat(), acts, at)
+    let by_hand = |set: &[(&str, &str)], interventions: &str| {
+        let at = interventions.split(';').count() as u32;
+        scenario(&[&MANUAL[..], &[("n", "3")], set].concat(), interventions, at)
     };
-    let goes_on = |set: &[(&str, &str)], acts: &str| {
-        let mut scenario = by_hand(set, acts);
+    let goes_on = |set: &[(&str, &str)], interventions: &str| {
+        let mut scenario = by_hand(set, interventions);
         scenario.at += 200;
         scenario
     };
@@ -85,7 +87,7 @@ fn beyond() -> Vec<BuiltIn> {
                      pre-vote it would ask first.",
                     "p3 只听得到 p1，p4 只听得到 p2。谁听不到领导者，谁就提高任期，把它赶下台。有预投票时会先问一问。",
                 ),
-                PEACE,
+                STABLE_LEADERSHIP,
                 scenario(&[], "60:cut.0-3;cut.0-4;cut.1-4;cut.2-3;cut.3-4", 400),
                 &well(Pending),
             ),
@@ -100,7 +102,7 @@ fn beyond() -> Vec<BuiltIn> {
                     "p3 leads and reaches only p0, which ignores all others. A leader that checks its quorum steps down.",
                     "p3 是领导者，却只联系得到 p0，而 p0 不理会别人。会检查多数的领导者会退位。",
                 ),
-                PEACE,
+                STABLE_LEADERSHIP,
                 scenario(
                     &[("loyal", "on")],
                     "60:cut.3-1;cut.3-2;cut.3-4;cut.4-0;cut.4-1;cut.4-2;ask.3.command.7",
@@ -118,7 +120,7 @@ fn beyond() -> Vec<BuiltIn> {
                 "p3 has p1 stand for election at once. Nobody waits for a timeout.",
                 "p3 让 p1 立刻参选，谁也不必等到超时。",
             ),
-            PEACE,
+            STABLE_LEADERSHIP,
             scenario(&[], "60:ask.3.transfer.1", 160),
             &well(Holds),
         ),
@@ -354,11 +356,18 @@ fn beyond() -> Vec<BuiltIn> {
 
 /// Returns scenarios modelled on the tests of MIT 6.5840, lab 3. Those expect the first command at
 /// index 1, so the no-op is disabled.
-fn lab() -> Vec<BuiltIn> {
-    let one = |name, title, about, set: &[(&str, &str)], acts: &str, at| {
+fn course_tests() -> Vec<BuiltInScenario> {
+    let one = |name, title, about, set: &[(&str, &str)], interventions: &str, at| {
         let set = [&[("no-op", "off"), ("commands", "0")], set].concat();
-        let scenario = scenario(&set, acts, at);
-        BuiltIn::judged_by(LANES)(name, title, about, LAB, scenario, [Holds; WITHOUT_CLIENTS])
+        let scenario = scenario(&set, interventions, at);
+        BuiltInScenario::with_properties(PROPERTIES)(
+            name,
+            title,
+            about,
+            LAB,
+            scenario,
+            [Holds; WITHOUT_CLIENTS],
+        )
     };
     vec![
         one(
@@ -438,12 +447,19 @@ fn lab() -> Vec<BuiltIn> {
 }
 
 /// Returns scenarios that start from the logs of an exam question and show its answer.
-fn exams() -> Vec<BuiltIn> {
-    let one = |name, title, about, (n, logs): (&str, &str), acts: &str| {
-        let set = [&BY_HAND[..], &[("n", n), ("logs", logs)]].concat();
-        let lanes = [Holds, Holds, Holds, Holds, Holds, Pending];
-        let at = acts.split(';').count() as u32;
-        BuiltIn::judged_by(LANES)(name, title, about, EXAMS, scenario(&set, acts, at), lanes)
+fn exams() -> Vec<BuiltInScenario> {
+    let one = |name, title, about, (n, logs): (&str, &str), interventions: &str| {
+        let set = [&MANUAL[..], &[("n", n), ("logs", logs)]].concat();
+        let statuses = [Holds, Holds, Holds, Holds, Holds, Pending];
+        let at = interventions.split(';').count() as u32;
+        BuiltInScenario::with_properties(PROPERTIES)(
+            name,
+            title,
+            about,
+            EXAMS,
+            scenario(&set, interventions, at),
+            statuses,
+        )
     };
     vec![
         one(
@@ -493,10 +509,13 @@ fn exams() -> Vec<BuiltIn> {
     ]
 }
 
-fn working() -> Vec<BuiltIn> {
-    let one = BuiltIn::judged_by(LANES);
-    let beside =
-        |scenes, one: BuiltIn| BuiltIn { beside: Some(("multi-paxos", one.name)), scenes, ..one };
+fn working() -> Vec<BuiltInScenario> {
+    let one = BuiltInScenario::with_properties(PROPERTIES);
+    let beside = |scenes, one: BuiltInScenario| BuiltInScenario {
+        counterpart: Some(("multi-paxos", one.name)),
+        scenes,
+        ..one
+    };
     let well = |progress| [Holds, Holds, Holds, Holds, Holds, progress];
     let stop = ("crashes", "stop");
     vec![
@@ -575,7 +594,7 @@ fn working() -> Vec<BuiltIn> {
                     "任期 2 的条目已在五个服务器中的三个上。p0 没有把它当作已提交，这是对的：p4 仍能把它替换掉，后来也这样做了。",
                 ),
                 LOGS,
-                scenario(&BY_HAND, FIGURE_8, 79),
+                scenario(&MANUAL, FIGURE_8, 79),
                 well(Pending),
             ),
         ),
@@ -626,11 +645,18 @@ const FIGURE_8: &str = "fire.0-1;next.0-1;next.1-1;next.0-2;next.2-1;ask.0.comma
      next.3-5;next.4-32;next.3-6";
 
 /// Returns a manually driven counterexample for each seeded bug in the rules of figure 2.
-fn broken() -> Vec<BuiltIn> {
-    let one = |name, title, about, n, acts: &str, lanes: [Status; 6]| {
-        let set = [&BY_HAND[..], &[("n", n), ("bug", name)]].concat();
-        let at = acts.split(';').count() as u32;
-        BuiltIn::judged_by(LANES)(name, title, about, RULES, scenario(&set, acts, at), lanes)
+fn seeded_bugs() -> Vec<BuiltInScenario> {
+    let one = |name, title, about, n, interventions: &str, statuses: [VerdictStatus; 6]| {
+        let set = [&MANUAL[..], &[("n", n), ("bug", name)]].concat();
+        let at = interventions.split(';').count() as u32;
+        BuiltInScenario::with_properties(PROPERTIES)(
+            name,
+            title,
+            about,
+            RULES,
+            scenario(&set, interventions, at),
+            statuses,
+        )
     };
     vec![
         one(

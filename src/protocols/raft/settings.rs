@@ -1,14 +1,14 @@
 //! The parameters of Raft, and the server configuration derived from them.
 
-use super::clients::Reads;
-use super::given;
-use super::process::{Bug, Rules};
-use crate::access::Habit;
-use bivalent_engine::run::{Choice, Parameter, Settings, named};
-use bivalent_wire::Group;
+use super::clients::ReadMode;
+use super::initial_logs;
+use super::process::{Bug, Config};
+use crate::access::Workload;
+use bivalent_engine::run::{EnumOption, Parameter, ProtocolSettings, option_names};
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 
-pub const BUGS: [Choice<Bug>; 28] = [
+pub const BUGS: [EnumOption<Bug>; 28] = [
     (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
     (
         Bug::CountOldTerms,
@@ -31,12 +31,12 @@ pub const BUGS: [Choice<Bug>; 28] = [
         phrase!("voters compare only the lengths of logs", "投票时只比较日志的长度"),
     ),
     (
-        Bug::VoteForAnybody,
+        Bug::NoLogCheckOnVote,
         "vote-for-anybody",
         phrase!("voters do not look at the candidate's log", "投票时不看候选人的日志"),
     ),
     (
-        Bug::CutAlways,
+        Bug::AlwaysTruncate,
         "cut-always",
         phrase!(
             "a follower cuts its log behind what it is sent, conflict or not",
@@ -44,7 +44,7 @@ pub const BUGS: [Choice<Bug>; 28] = [
         ),
     ),
     (
-        Bug::CommitUnsent,
+        Bug::CommitsUncheckedEntries,
         "commit-unsent",
         phrase!(
             "a follower applies what the leader committed, though it may have something else there",
@@ -75,7 +75,7 @@ pub const BUGS: [Choice<Bug>; 28] = [
         phrase!("answers of earlier terms still count", "以前任期的应答仍然算数"),
     ),
     (
-        Bug::CountVotes,
+        Bug::CountDuplicateVotes,
         "count-votes",
         phrase!("a vote that arrives twice counts twice", "收到两次的票算两票"),
     ),
@@ -106,7 +106,7 @@ pub const BUGS: [Choice<Bug>; 28] = [
         ),
     ),
     (
-        Bug::PrevoteDeaf,
+        Bug::IgnoreStalePreVote,
         "prevote-deaf",
         phrase!(
             "who asks for votes from an earlier term gets no answer",
@@ -114,7 +114,7 @@ pub const BUGS: [Choice<Bug>; 28] = [
         ),
     ),
     (
-        Bug::RunTwice,
+        Bug::ExecutesTwice,
         "run-twice",
         phrase!("what a client repeats is executed again", "客户端重发的请求会再执行一次"),
     ),
@@ -178,7 +178,7 @@ pub const BUGS: [Choice<Bug>; 28] = [
     ),
 ];
 
-pub const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+pub const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 pub const NO_OP: Parameter = Parameter {
     default: 1,
@@ -199,7 +199,7 @@ pub const COMMANDS: Parameter = Parameter::number(
     (0, 100_000),
     1,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 pub const TIMEOUT: Parameter = Parameter::number(
     "timeout",
@@ -211,7 +211,7 @@ pub const TIMEOUT: Parameter = Parameter::number(
     (3, 60_000),
     150,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
 pub const SPREAD: Parameter = Parameter::number(
     "spread",
@@ -223,7 +223,7 @@ pub const SPREAD: Parameter = Parameter::number(
     (0, 60_000),
     150,
 )
-.of(Group::Timing);
+.in_group(ParameterGroup::Timing);
 
 pub const LOGS: Parameter = Parameter::text(
     "logs",
@@ -232,9 +232,9 @@ pub const LOGS: Parameter = Parameter::text(
         "The terms of the entries that p0, p1, ... begin with. 1112/113 gives p0 four entries and p1 three.",
         "p0、p1……开始时各条目的任期。1112/113 表示 p0 有四个条目，p1 有三个。"
     ),
-    given::FORM,
+    initial_logs::FORM,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 pub const PRE_VOTE: Parameter = Parameter::flag(
     "pre-vote",
@@ -254,7 +254,7 @@ pub const CHECK_QUORUM: Parameter = Parameter::flag(
     ),
 );
 
-pub const LOYAL: Parameter = Parameter::flag(
+pub const LEADER_STICKINESS: Parameter = Parameter::flag(
     "loyal",
     phrase!("loyal followers", "忠于领导者"),
     phrase!(
@@ -270,19 +270,19 @@ pub const READS: Parameter = Parameter::choice(
         "Whether a client beside each server reads and writes a register, and how the leader answers reads.",
         "每个服务器旁是否有客户端读写一个寄存器，以及领导者怎样应答读取。"
     ),
-    &named(ALL_READS),
+    &option_names(READ_MODES),
 );
 
-pub const ALL_READS: [Choice<Option<Reads>>; 4] = [
+pub const READ_MODES: [EnumOption<Option<ReadMode>>; 4] = [
     (None, "none", phrase!("none", "没有")),
-    (Some(Reads::Log), "log", phrase!("reads go through the log", "读取也写入日志")),
+    (Some(ReadMode::Log), "log", phrase!("reads go through the log", "读取也写入日志")),
     (
-        Some(Reads::Index),
+        Some(ReadMode::ReadIndex),
         "index",
         phrase!("for a read the leader asks a majority", "每次读取，领导者先询问多数"),
     ),
     (
-        Some(Reads::Lease),
+        Some(ReadMode::Lease),
         "lease",
         phrase!("the leader reads alone while it has a lease", "领导者有租约时独自应答读取"),
     ),
@@ -313,35 +313,35 @@ pub const MEMBERS: Parameter = Parameter::processes(
 
 /// Returns the read mode, or `None` if there are no clients. Seeded bugs that need clients enable
 /// them.
-pub fn reads(settings: &Settings) -> Option<Reads> {
-    let reads = settings.choice(&READS, &ALL_READS);
+pub fn read_mode(settings: &ProtocolSettings) -> Option<ReadMode> {
+    let reads = settings.choice(&READS, &READ_MODES);
     match settings.choice(&BUG, &BUGS) {
-        Bug::RunTwice | Bug::ReadLocal => reads.or(Some(Reads::Log)),
-        Bug::ReadIndexEarly => Some(Reads::Index),
-        Bug::LeaseAfterTransfer => Some(Reads::Lease),
+        Bug::ExecutesTwice | Bug::ReadLocal => reads.or(Some(ReadMode::Log)),
+        Bug::ReadIndexEarly => Some(ReadMode::ReadIndex),
+        Bug::LeaseAfterTransfer => Some(ReadMode::Lease),
         _ => reads,
     }
 }
 
-pub fn rules(settings: &Settings) -> Rules {
+pub fn config(settings: &ProtocolSettings) -> Config {
     let (timeout, bug, reads) =
-        (settings.get(&TIMEOUT), settings.choice(&BUG, &BUGS), reads(settings));
+        (settings.get(&TIMEOUT), settings.choice(&BUG, &BUGS), read_mode(settings));
     let needs_snapshots = matches!(bug, Bug::SnapshotCutsTail | Bug::SnapshotKeepsConflict);
-    Rules {
+    Config {
         bug,
         no_op: settings.is_on(&NO_OP),
         commands: settings.get(&COMMANDS),
-        timeout: (timeout, timeout + settings.get(&SPREAD)),
-        pre_vote: settings.is_on(&PRE_VOTE) || bug == Bug::PrevoteDeaf,
+        election_timeout: (timeout, timeout + settings.get(&SPREAD)),
+        pre_vote: settings.is_on(&PRE_VOTE) || bug == Bug::IgnoreStalePreVote,
         check_quorum: settings.is_on(&CHECK_QUORUM),
         // A lease is safe only with leader stickiness.
-        is_loyal: settings.is_on(&LOYAL) || reads == Some(Reads::Lease),
-        reads,
-        habit: match reads {
-            Some(_) => Habit::of(settings, &OPERATIONS),
-            None => Habit::default(),
+        leader_stickiness: settings.is_on(&LEADER_STICKINESS) || reads == Some(ReadMode::Lease),
+        read_mode: reads,
+        workload: match reads {
+            Some(_) => Workload::from_settings(settings, &OPERATIONS),
+            None => Workload::default(),
         },
-        snapshots: settings.get(&SNAPSHOTS).max(u32::from(needs_snapshots)),
-        members: settings.get(&MEMBERS).max(1),
+        snapshot_interval: settings.get(&SNAPSHOTS).max(u32::from(needs_snapshots)),
+        initial_members: settings.get(&MEMBERS).max(1),
     }
 }

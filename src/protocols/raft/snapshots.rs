@@ -2,69 +2,75 @@
 //! snapshot of the resulting state.
 
 use super::log::Log;
-use super::members::Members;
-use super::messages::{Answer, Message, Position, Reason};
+use super::membership::Membership;
+use super::messages::{AppendResult, LogPosition, Message, Reason};
 use super::process::{Bug, Server};
-use crate::service::Store;
+use crate::service::StateMachine;
 use bivalent_engine::sim::{Context, Effects, ProcessId};
 use std::sync::Arc;
 
 /// The state that results from the compacted entries. Its last included index is the log's `start`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Snapshot {
-    pub store: Store,
+    pub store: StateMachine,
     /// The cluster configuration at that index. `None` before the first snapshot.
-    pub members: Option<Members>,
+    pub members: Option<Membership>,
 }
 
 impl Server {
     /// Takes a snapshot if enough entries were applied since the last one.
     pub fn compact(&mut self, cx: Context) {
-        let (start, often) = (self.disk.log.start().index, self.rules.snapshots);
-        if often > 0 && self.commit >= start + often {
-            let members = Some(self.members_at(cx.processes, self.commit));
+        let (start, interval) = (self.disk.log.start().index, self.config.snapshot_interval);
+        if interval > 0 && self.commit_index >= start + interval {
+            let members = Some(self.members_at(cx.processes, self.commit_index));
             self.disk.snapshot = Arc::new(Snapshot { store: self.store.clone(), members });
-            self.disk.log.compact(self.commit);
+            self.disk.log.compact(self.commit_index);
         }
     }
 
     /// Resets the state machine and the commit index from the stored snapshot.
-    pub fn load(&mut self) {
+    pub fn restore_snapshot(&mut self) {
         self.store = self.disk.snapshot.store.clone();
-        self.commit = self.disk.log.start().index;
+        self.commit_index = self.disk.log.start().index;
     }
 
     /// Handles InstallSnapshot, which the leader sends when it has compacted the entries that this
     /// server lacks.
-    pub fn on_install(
+    pub fn on_install_snapshot(
         &mut self,
         from: ProcessId,
-        (term, last, snapshot): (u32, Position, &Arc<Snapshot>),
+        (term, last_included, snapshot): (u32, LogPosition, &Arc<Snapshot>),
         fx: &mut Effects<Self>,
     ) {
-        let own = self.disk.term;
+        let own = self.disk.current_term;
         if term < own {
-            let answer = Answer::Conflict { term: None, first: last.index };
-            fx.send(from, Message::Appended { term: own, answer });
-            return fx.rejected(Reason::InTerm(own));
+            let result = AppendResult::Conflict { term: None, first: last_included.index };
+            fx.send(from, Message::AppendEntriesReply { term: own, result });
+            return fx.rejected(Reason::TermTooLow(own));
         }
-        self.hear(from, fx);
+        self.follow_leader(from, fx);
         let log = &mut self.disk.log;
-        let has_last = log.at(last.index) == last;
-        if self.rules.bug == Bug::SnapshotCutsTail || last.index > self.commit {
-            let is_kept = match self.rules.bug {
+        let has_last = log.at(last_included.index) == last_included;
+        if self.config.bug == Bug::SnapshotCutsTail || last_included.index > self.commit_index {
+            let is_kept = match self.config.bug {
                 Bug::SnapshotCutsTail => false,
-                Bug::SnapshotKeepsConflict => log.get(last.index).is_some(),
+                Bug::SnapshotKeepsConflict => log.get(last_included.index).is_some(),
                 _ => has_last,
             };
             if is_kept {
-                log.compact(last.index)
+                log.compact(last_included.index)
             } else {
-                *log = Log::behind(last)
+                *log = Log::after_snapshot(last_included)
             }
             self.disk.snapshot = snapshot.clone();
-            self.load();
+            self.restore_snapshot();
         }
-        fx.send(from, Message::Appended { term: own, answer: Answer::Matches(last.index) });
+        fx.send(
+            from,
+            Message::AppendEntriesReply {
+                term: own,
+                result: AppendResult::Success(last_included.index),
+            },
+        );
     }
 }

@@ -1,39 +1,40 @@
 //! Tests of Raft's elections and logs against the paper.
 
 use super::Raft;
-use super::fate::{Fate, Outlook, stretches};
-use super::given;
+use super::durability::{ClusterLogs, Durability, durability_ranges};
+use super::initial_logs;
 use super::messages::{Disk, Entry};
-use super::process::{Role, Server, voters};
-use super::scenarios::BY_HAND;
-use bivalent_engine::check::Status;
-use bivalent_engine::run::{Machine, Protocol, Words};
+use super::process::{Role, Server, possible_voters};
+use super::scenarios::MANUAL;
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{Protocol, ProtocolText, TimeMachine};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
 
-fn run(set: &[(&str, &str)], acts: &str, steps: u32) -> Machine<Raft> {
-    let mut machine = Machine::new(Raft, &Raft.arranged(set, acts, 0)).expect("it is a run");
+fn run(set: &[(&str, &str)], interventions: &str, steps: u32) -> TimeMachine<Raft> {
+    let mut machine = TimeMachine::new(Raft, &Raft.scripted_scenario(set, interventions, 0))
+        .expect("it is a run");
     machine.seek(steps);
     machine
 }
 
-fn servers(machine: &Machine<Raft>) -> Vec<&Server> {
+fn servers(machine: &TimeMachine<Raft>) -> Vec<&Server> {
     let configuration = machine.engine().configuration();
-    configuration.ids().map(|p| &configuration.slot(p).process).collect()
+    configuration.ids().map(|p| &configuration.state_of(p).process).collect()
 }
 
 /// Returns the terms of the entries in each log.
-fn terms(machine: &Machine<Raft>) -> Vec<Vec<u32>> {
+fn terms(machine: &TimeMachine<Raft>) -> Vec<Vec<u32>> {
     let terms = |server: &Server| server.disk.log.after(0).map(|it| it.term).collect();
     servers(machine).into_iter().map(terms).collect()
 }
 
 /// Runs a built-in scenario up to the step that it illustrates.
-fn built_in(name: &str) -> Machine<Raft> {
+fn built_in(name: &str) -> TimeMachine<Raft> {
     let found = Raft.scenarios().into_iter().find(|one| one.name == name);
     let scenario = found.expect("it is there").scenario;
-    let mut machine = Machine::new(Raft, &scenario).expect("it is a run");
+    let mut machine = TimeMachine::new(Raft, &scenario).expect("it is a run");
     machine.seek(scenario.at);
     machine
 }
@@ -41,27 +42,27 @@ fn built_in(name: &str) -> Machine<Raft> {
 const FIGURE_7: &str = "1114455666/111445566/1114/11144556666/111445566677/1114444/11122233333";
 
 #[test]
-fn figure_7_says_which_logs_can_win_and_how_often_followers_refuse() {
+fn figure_7_vote_and_rejection_counts_match() {
     let machine = built_in("figure-7");
     let leader = servers(&machine)[0];
-    assert!(leader.leads() && leader.disk.term == 8);
+    assert!(leader.is_leader() && leader.disk.current_term == 8);
     let all = machine.engine().configuration().ids();
-    let votes: Vec<u32> = all.map(|p| voters(machine.engine(), p).len()).collect();
+    let votes: Vec<u32> = all.map(|p| possible_voters(machine.engine(), p).len()).collect();
     assert_eq!(votes, [5, 4, 2, 6, 7, 3, 1]);
 
     // Delivers the first heartbeat to each follower, then each reply and retry in turn.
     let refusals = (1..7).map(|follower| {
         let won = "fire.0-1;next.0-1;next.1-1;next.0-2;next.2-1;next.0-5;next.5-1";
-        let (mut acts, mut sent, mut step) = (won.to_owned(), 6 + follower, 7);
+        let (mut interventions, mut sent, mut step) = (won.to_owned(), 6 + follower, 7);
         let answered = [0, 1, 1, 0, 0, 1, 0][follower];
         for nth in 1.. {
-            acts += &format!(";next.0-{sent};next.{follower}-{}", answered + nth);
+            interventions += &format!(";next.0-{sent};next.{follower}-{}", answered + nth);
             step += 2;
             sent = 12 + nth;
-            let set = [&BY_HAND[..], &[("n", "7"), ("logs", FIGURE_7)]].concat();
-            let machine = run(&set, &acts, step);
-            let Role::Leader { matched, .. } = &servers(&machine)[0].role else { panic!() };
-            if matched[follower] == 10 || matched[follower] == 9 {
+            let set = [&MANUAL[..], &[("n", "7"), ("logs", FIGURE_7)]].concat();
+            let machine = run(&set, &interventions, step);
+            let Role::Leader { match_index, .. } = &servers(&machine)[0].role else { panic!() };
+            if match_index[follower] == 10 || match_index[follower] == 9 {
                 return nth - 1;
             }
         }
@@ -71,7 +72,7 @@ fn figure_7_says_which_logs_can_win_and_how_often_followers_refuse() {
 }
 
 #[test]
-fn exam_questions_end_in_their_answers() {
+fn exam_scenarios_end_with_the_expected_logs() {
     let logs = |name| terms(&built_in(name));
     assert_eq!(logs("exam-applied")[1..], vec![vec![1, 1, 1, 3]; 4]);
     assert_eq!(logs("exam-three-requests"), [vec![1, 1], vec![1, 2, 2, 2], vec![1, 2, 2, 2]]);
@@ -79,58 +80,59 @@ fn exam_questions_end_in_their_answers() {
 }
 
 #[test]
-fn given_logs_are_on_the_disk_from_the_start() {
-    let set = [&BY_HAND[..], &[("n", "3"), ("logs", "112")]].concat();
+fn initial_logs_are_persisted() {
+    let set = [&MANUAL[..], &[("n", "3"), ("logs", "112")]].concat();
     let machine = run(&set, "crash.0;recover.0", 2);
     assert_eq!(terms(&machine), [vec![1, 1, 2], vec![], vec![]]);
-    assert!(servers(&machine).iter().all(|server| server.disk.term == 2));
+    assert!(servers(&machine).iter().all(|server| server.disk.current_term == 2));
 }
 
 #[test]
-fn figure_8_leaves_an_entry_on_a_majority_uncommitted_until_it_is_replaced() {
+fn figure_8_entry_on_a_majority_is_uncommitted_and_replaced() {
     let figure = Raft.scenarios().into_iter().find(|one| one.name == "figure-8");
     let scenario = figure.expect("it is there").scenario;
-    let mut machine = Machine::new(Raft, &scenario).expect("it is a run");
+    let mut machine = TimeMachine::new(Raft, &scenario).expect("it is a run");
     machine.seek(53);
     assert_eq!(terms(&machine), [vec![1, 2], vec![1, 2], vec![1, 2], vec![1], vec![1, 3]]);
-    assert_eq!(servers(&machine)[0].commit, 0, "the entry of term 2 is on three of five");
+    assert_eq!(servers(&machine)[0].commit_index, 0, "the entry of term 2 is on three of five");
     machine.seek(scenario.at);
     assert_eq!(terms(&machine)[1..], [[1, 3], [1, 3], [1, 3], [1, 3]]);
 }
 
 #[test]
-fn who_could_win_is_told_at_every_step() {
+fn analysis_reports_electable_servers_and_losable_entries() {
     let figure = Raft.scenarios().into_iter().find(|one| one.name == "figure-8");
-    let mut machine = Machine::new(Raft, &figure.expect("it is there").scenario).expect("it runs");
+    let mut machine =
+        TimeMachine::new(Raft, &figure.expect("it is there").scenario).expect("it runs");
     machine.seek(53);
-    let account = Raft.account(machine.engine(), Language::English).expect("there is one");
-    let told = account.parts[0].lines.iter().map(|line| line.text.starts_with("yes"));
+    let account = Raft.progress_summary(machine.engine(), Language::English).expect("there is one");
+    let answers = account.parts[0].lines.iter().map(|line| line.text.starts_with("yes"));
     // The logs are 1 2, 1 2, 1 2, 1 and 1 3. The last one can win, although a majority has the
     // entry of term 2.
-    assert_eq!(told.collect::<Vec<_>>(), [true, true, true, false, true]);
-    let told: Vec<&str> = account.parts[1].lines.iter().map(|line| &*line.text).collect();
-    assert!(told[0].starts_with("entry 1 of term 1: no"), "{told:?}");
+    assert_eq!(answers.collect::<Vec<_>>(), [true, true, true, false, true]);
+    let answers: Vec<&str> = account.parts[1].lines.iter().map(|line| &*line.text).collect();
+    assert!(answers[0].starts_with("entry 1 of term 1: no"), "{answers:?}");
     assert!(
-        told[1].starts_with("entry 2 of term 2: yes, p4 could be elected without it"),
-        "{told:?}"
+        answers[1].starts_with("entry 2 of term 2: yes, p4 could be elected without it"),
+        "{answers:?}"
     );
 }
 
 /// A reference model of elections and replication, without delayed messages.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct World {
+struct ElectionModel {
     /// Each server's (log terms, current term, is leader).
     servers: Vec<(Vec<u32>, u32, bool)>,
 }
 
-impl World {
+impl ElectionModel {
     fn last(&self, p: usize) -> (u32, usize) {
         let log = &self.servers[p].0;
         (log.last().copied().unwrap_or_default(), log.len())
     }
 
     /// Returns all successor states, up to term `latest` and log length `longest`.
-    fn next(&self, latest: u32, longest: usize) -> Vec<Self> {
+    fn successors(&self, latest: u32, longest: usize) -> Vec<Self> {
         let n = self.servers.len();
         let mut all = Vec::new();
         for p in 0..n {
@@ -179,7 +181,7 @@ impl World {
                 return true;
             }
             if seen.insert(one.clone()) {
-                left.extend(one.next(latest, longest));
+                left.extend(one.successors(latest, longest));
             }
         }
         false
@@ -195,35 +197,36 @@ fn small_logs(length: usize) -> Vec<String> {
         all.sort();
         all.dedup();
     }
-    all.retain(|log| (given::FORM.parse)(log).is_ok());
+    all.retain(|log| (initial_logs::FORM.parse)(log).is_ok());
     all
 }
 
 #[test]
-fn an_entry_can_be_lost_just_if_some_course_of_elections_loses_it() {
+fn durability_matches_an_exhaustive_search_of_elections() {
     let (logs, mut tried) = (small_logs(2), [0, 0]);
     let triples = logs.iter().flat_map(|a| logs.iter().map(move |b| (a, b)));
     for (a, b, c) in triples.flat_map(|(a, b)| logs.iter().map(move |c| (a, b, c))) {
         let given = format!("{a}/{b}/{c}");
         // The servers are symmetric, so sorted triples suffice.
-        if !(a <= b && b <= c && (given::FORM.parse)(&given).is_ok()) {
+        if !(a <= b && b <= c && (initial_logs::FORM.parse)(&given).is_ok()) {
             continue;
         }
-        let machine = run(&[&BY_HAND[..], &[("n", "3"), ("logs", &given)]].concat(), "", 0);
-        let outlook = Outlook::of(machine.engine()).expect("all is plain");
-        let start =
-            |it: &&Server| (it.disk.log.after(0).map(|it| it.term).collect(), it.disk.term, false);
-        let world = World { servers: servers(&machine).iter().map(start).collect() };
+        let machine = run(&[&MANUAL[..], &[("n", "3"), ("logs", &given)]].concat(), "", 0);
+        let cluster = ClusterLogs::new(machine.engine()).expect("all is plain");
+        let start = |it: &&Server| {
+            (it.disk.log.after(0).map(|it| it.term).collect(), it.disk.current_term, false)
+        };
+        let world = ElectionModel { servers: servers(&machine).iter().map(start).collect() };
         for server in servers(&machine) {
             for (index, entry) in (1..).zip(server.disk.log.after(0)) {
-                let fate = outlook.fate(index, entry);
+                let durability = cluster.durability(index, entry);
                 let can = world.can_lose(index as usize, entry.term);
                 assert_eq!(
-                    matches!(fate, Fate::CanBeLost(..)),
+                    matches!(durability, Durability::CanBeLost(..)),
                     can,
-                    "{given}: {index} {entry:?} {fate:?}"
+                    "{given}: {index} {entry:?} {durability:?}"
                 );
-                assert_ne!(fate, Fate::Depends, "{given}: nothing is under way");
+                assert_ne!(durability, Durability::Undetermined, "{given}: nothing is under way");
                 tried[usize::from(can)] += 1;
             }
         }
@@ -232,27 +235,27 @@ fn an_entry_can_be_lost_just_if_some_course_of_elections_loses_it() {
 }
 
 #[test]
-fn what_is_said_to_stay_stays_in_every_storm() {
+fn entries_classified_as_safe_survive_random_faults() {
     let back = "2500:join;link.all.0.0.0;recover.0;recover.1;recover.2;recover.3;recover.4";
     let mut tried = 0;
     for seed in 0..40 {
         let seed = seed.to_string();
         let set = [("storm", "30"), ("loss", "100"), ("dup", "100"), ("seed", &*seed)];
         let mut machine = run(&set, back, 0);
-        let mut staying: Vec<(u32, Entry)> = Vec::new();
+        let mut safe: Vec<(u32, Entry)> = Vec::new();
         for step in (100..2500).step_by(60) {
             machine.seek(step);
-            for stretch in stretches(machine.engine(), 4).expect("all is plain") {
+            for range in durability_ranges(machine.engine(), 4).expect("all is plain") {
                 let entry = servers(&machine).iter().find_map(|it| {
-                    it.disk.log.get(stretch.last).filter(|entry| entry.term == stretch.term)
+                    it.disk.log.get(range.last).filter(|entry| entry.term == range.term)
                 });
-                if stretch.fate == Fate::Stays {
-                    staying.extend(entry.map(|entry| (stretch.last, entry)));
+                if range.durability == Durability::Safe {
+                    safe.extend(entry.map(|entry| (range.last, entry)));
                 }
             }
         }
         machine.seek(4_500);
-        for (index, entry) in staying {
+        for (index, entry) in safe {
             let kept = servers(&machine).iter().all(|it| it.disk.log.get(index) == Some(entry));
             assert!(kept, "{seed}: entry {index} {entry:?} was lost");
             tried += 1;
@@ -262,7 +265,7 @@ fn what_is_said_to_stay_stays_in_every_storm() {
 }
 
 /// Calls `check` at every step of seeded runs with late, lost and duplicated messages, crashes and partitions.
-fn in_random_runs(mut check: impl FnMut(&str, &Machine<Raft>)) {
+fn in_random_runs(mut check: impl FnMut(&str, &TimeMachine<Raft>)) {
     let settings: [&[(&str, &str)]; 4] = [
         &[("n", "3"), ("schedule", "async"), ("no-op", "off")],
         &[("n", "3"), ("schedule", "async"), ("dup", "100"), ("storm", "10")],
@@ -280,14 +283,18 @@ fn in_random_runs(mut check: impl FnMut(&str, &Machine<Raft>)) {
 }
 
 #[test]
-fn committed_entries_are_said_to_stay() {
+fn committed_entries_are_classified_as_safe() {
     let mut checked = 0;
     in_random_runs(|name, machine| {
-        let outlook = Outlook::of(machine.engine()).expect("all is plain");
-        for Server { disk, commit, .. } in servers(machine) {
-            let Some(entry) = disk.log.get(*commit) else { continue };
+        let cluster = ClusterLogs::new(machine.engine()).expect("all is plain");
+        for Server { disk, commit_index, .. } in servers(machine) {
+            let Some(entry) = disk.log.get(*commit_index) else { continue };
             let step = machine.step();
-            assert_eq!(outlook.fate(*commit, entry), Fate::Stays, "{name}, step {step}: {commit}");
+            assert_eq!(
+                cluster.durability(*commit_index, entry),
+                Durability::Safe,
+                "{name}, step {step}: {commit_index}"
+            );
             checked += 1;
         }
     });
@@ -295,22 +302,28 @@ fn committed_entries_are_said_to_stay() {
 }
 
 #[test]
-fn an_entry_that_is_said_to_stay_is_never_said_to_be_losable_again() {
-    let (mut staying, mut checked) = (Vec::new(), 0);
+fn safe_classification_is_permanent() {
+    let (mut safe, mut checked) = (Vec::new(), 0);
     in_random_runs(|name, machine| {
-        let (outlook, step) =
-            (Outlook::of(machine.engine()).expect("all is plain"), machine.step());
+        let (cluster, step) =
+            (ClusterLogs::new(machine.engine()).expect("all is plain"), machine.step());
         if step == 1 {
-            staying.clear();
+            safe.clear();
         }
-        for &(index, entry) in &staying {
-            assert_eq!(outlook.fate(index, entry), Fate::Stays, "{name}, step {step}: {index}");
+        for &(index, entry) in &safe {
+            assert_eq!(
+                cluster.durability(index, entry),
+                Durability::Safe,
+                "{name}, step {step}: {index}"
+            );
             checked += 1;
         }
         for server in servers(machine) {
             for (index, entry) in (1..).zip(server.disk.log.after(0)) {
-                if !staying.contains(&(index, entry)) && outlook.fate(index, entry) == Fate::Stays {
-                    staying.push((index, entry));
+                if !safe.contains(&(index, entry))
+                    && cluster.durability(index, entry) == Durability::Safe
+                {
+                    safe.push((index, entry));
                 }
             }
         }
@@ -319,7 +332,7 @@ fn an_entry_that_is_said_to_stay_is_never_said_to_be_losable_again() {
 }
 
 #[test]
-fn a_follower_that_lost_its_disk_is_repaired_without_a_flood() {
+fn wiped_follower_is_repaired_without_a_message_flood() {
     let options: [&[(&str, &str)]; 4] = [
         &[],
         &[("snapshots", "2")],
@@ -339,29 +352,33 @@ fn a_follower_that_lost_its_disk_is_repaired_without_a_flood() {
 
 #[test]
 fn joint_consensus_ends_if_its_entry_is_in_a_snapshot() {
-    let acts = "60:cut.0-3;ask.0.replace.2;70:cut.0-1;cut.0-2;heal.0-3;81:crash.0;fire.3-2;300:crash.2;ask.3.command.7";
-    let machine = run(&[("n", "4"), ("members", "3"), ("snapshots", "1")], acts, 400);
+    let interventions = "60:cut.0-3;ask.0.replace.2;70:cut.0-1;cut.0-2;heal.0-3;81:crash.0;fire.3-2;300:crash.2;ask.3.command.7";
+    let machine = run(&[("n", "4"), ("members", "3"), ("snapshots", "1")], interventions, 400);
     let leader = servers(&machine)[3];
-    assert!(leader.leads() && leader.members(4).before.is_none(), "{leader:?}");
-    assert_eq!(leader.commit, leader.disk.log.length(), "two of the three new members suffice");
+    assert!(leader.is_leader() && leader.members(4).old.is_none(), "{leader:?}");
+    assert_eq!(
+        leader.commit_index,
+        leader.disk.log.length(),
+        "two of the three new members suffice"
+    );
 }
 
 #[test]
-fn a_pre_vote_for_another_term_does_not_count() {
+fn pre_vote_for_another_term_does_not_count() {
     let set = [("n", "3"), ("pre-vote", "on"), ("seed", "2")];
     let machine = run(&set, "7:hold.1-2;40:cut.2-0;66:next.1-2", 74);
-    assert!(servers(&machine).iter().all(|it| it.disk.term == 1));
-    assert!(servers(&machine).iter().any(|it| it.leads()));
+    assert!(servers(&machine).iter().all(|it| it.disk.current_term == 1));
+    assert!(servers(&machine).iter().any(|it| it.is_leader()));
 }
 
 #[test]
-fn a_hundred_thousand_commands_are_no_burden() {
+fn log_scales_to_100_000_commands() {
     let machine = run(&[("n", "3"), ("commands", "100000")], "", 60);
-    assert!(servers(&machine).iter().all(|it| it.commit == 100_001));
+    assert!(servers(&machine).iter().all(|it| it.commit_index == 100_001));
 }
 
 #[test]
-fn options_break_nothing_in_storms() {
+fn extensions_preserve_safety_under_random_faults() {
     let back = "2500:join;link.all.0.0.0;recover.0;recover.1;recover.2;recover.3;recover.4";
     let options: [&[(&str, &str)]; 7] = [
         &[("pre-vote", "on"), ("check-quorum", "on"), ("loyal", "on")],
@@ -377,12 +394,12 @@ fn options_break_nothing_in_storms() {
             let seed = seed.to_string();
             let storm = [("storm", "20"), ("loss", "100"), ("dup", "100"), ("seed", &*seed)];
             let machine = run(&[&storm, options, &[("operations", "8")]].concat(), back, 4_500);
-            let lanes: Vec<_> = machine.moment().statuses().collect();
-            let is_well = lanes.iter().all(|(_, status)| *status != Status::Violated);
-            assert!(is_well, "{options:?} {seed}: {lanes:?}");
+            let statuses: Vec<_> = machine.state().statuses().collect();
+            let is_well = statuses.iter().all(|(_, status)| *status != VerdictStatus::Violated);
+            assert!(is_well, "{options:?} {seed}: {statuses:?}");
             let all = servers(&machine);
             let is_idle = all.iter().all(|one| one.client.operation.is_none());
-            assert!(is_idle && all[0].commit > 1, "{options:?} {seed}: {all:?}");
+            assert!(is_idle && all[0].commit_index > 1, "{options:?} {seed}: {all:?}");
             let most = if options.contains(&("members", "3")) { 3 } else { 5 };
             assert!(all[..most].iter().all(|one| one.store == all[0].store), "{options:?} {seed}");
         }
@@ -390,22 +407,25 @@ fn options_break_nothing_in_storms() {
 }
 
 #[test]
-fn storms_break_nothing_and_all_logs_are_the_same_once_everybody_is_back() {
+fn random_faults_preserve_safety_and_logs_converge() {
     let back = "2500:join;link.all.0.0.0;recover.0;recover.1;recover.2;recover.3;recover.4";
     for seed in 0..100 {
         let seed = seed.to_string();
         let set = [("storm", "20"), ("loss", "100"), ("dup", "100"), ("seed", &*seed)];
         let machine = run(&set, back, 4_500);
-        let lanes: Vec<_> = machine.moment().statuses().collect();
-        assert!(lanes.iter().all(|(_, status)| *status == Status::Holds), "{seed}: {lanes:?}");
+        let statuses: Vec<_> = machine.state().statuses().collect();
+        assert!(
+            statuses.iter().all(|(_, status)| *status == VerdictStatus::Holds),
+            "{seed}: {statuses:?}"
+        );
         let all = servers(&machine);
         assert!(all.iter().all(|one| one.disk.log == all[0].disk.log), "{seed}");
-        assert!(all[0].commit > 1, "{seed}: something was committed");
+        assert!(all[0].commit_index > 1, "{seed}: something was committed");
     }
 }
 
 #[test]
-fn a_command_takes_a_round_trip_and_as_many_messages_as_the_paper_counts() {
+fn command_commits_in_one_round_trip_to_a_majority() {
     let set = [("n", "5"), ("schedule", "async"), ("no-op", "off"), ("commands", "0")];
     let elected = "fire.0-1;next.0-1;next.1-1;next.0-2;next.2-1";
     let machine = run(&set, &format!("{elected};ask.0.command.7"), 6);
@@ -420,15 +440,15 @@ fn a_command_takes_a_round_trip_and_as_many_messages_as_the_paper_counts() {
         "one to each other server, after the requests for votes and the first heartbeats"
     );
     let machine = run(&set, &format!("{elected};ask.0.command.7;next.0-9;next.1-2"), 8);
-    assert_eq!(servers(&machine)[0].commit, 0, "two of five");
-    let acts = format!("{elected};ask.0.command.7;next.0-9;next.1-2;next.0-10;next.2-2");
-    assert_eq!(servers(&run(&set, &acts, 10))[0].commit, 1, "three of five");
+    assert_eq!(servers(&machine)[0].commit_index, 0, "two of five");
+    let interventions = format!("{elected};ask.0.command.7;next.0-9;next.1-2;next.0-10;next.2-2");
+    assert_eq!(servers(&run(&set, &interventions, 10))[0].commit_index, 1, "three of five");
 }
 
 #[test]
-fn what_is_on_the_disk_comes_back_and_what_is_committed_does_not() {
+fn restart_keeps_term_and_log_but_not_commit_index() {
     let machine = run(&[("n", "3")], "100:crash.0;recover.0", 101);
     let server = servers(&machine)[0];
-    let Disk { term, log, .. } = &server.disk;
-    assert!(*term > 0 && log.length() == 2 && server.commit == 0, "{server:?}");
+    let Disk { current_term, log, .. } = &server.disk;
+    assert!(*current_term > 0 && log.length() == 2 && server.commit_index == 0, "{server:?}");
 }

@@ -1,24 +1,24 @@
 //! The messages, timers and persistent state of the ABD register.
 
-use crate::access::{KEYS, Of};
+use crate::access::{KEY_COUNT, OptionalKey};
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::ProcessId;
 
 /// The persistent state of a replica: one version per key. A single register uses the first.
-pub type Copies = [Version; KEYS];
+pub type Disk = [Version; KEY_COUNT];
 
 /// A register's value, with the tag of the write that produced it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
     /// The write's (sequence number, writer). A greater tag is newer.
-    pub number: (u32, ProcessId),
+    pub tag: (u32, ProcessId),
     pub value: u32,
 }
 
 impl Default for Version {
     /// Returns the initial version, before any write.
     fn default() -> Self {
-        Self { number: (0, ProcessId(0)), value: 0 }
+        Self { tag: (0, ProcessId(0)), value: 0 }
     }
 }
 
@@ -30,7 +30,7 @@ impl Version {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
-    pub of: Of,
+    pub key: OptionalKey,
     /// The serial number of the client operation that this message belongs to.
     pub operation: u32,
     pub body: Body,
@@ -40,8 +40,8 @@ impl Message {
     /// Returns the version in the message, if any.
     pub fn version(&self) -> Option<Version> {
         match self.body {
-            Body::Answer(version) | Body::Store(version) => Some(version),
-            Body::Ask | Body::Stored => None,
+            Body::QueryReply(version) | Body::Update(version) => Some(version),
+            Body::Query | Body::UpdateAck => None,
         }
     }
 }
@@ -49,21 +49,21 @@ impl Message {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Body {
     /// Phase 1: asks for the replica's version.
-    Ask,
+    Query,
     /// Reply to `Query`: the replica's version.
-    Answer(Version),
+    QueryReply(Version),
     /// Phase 2: asks the replica to store this version, unless its own is newer.
-    Store(Version),
+    Update(Version),
     /// Reply to `Update`: the replica's version is now at least as new.
-    Stored,
+    UpdateAck,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// The process invokes its next operation.
-    Next,
+    NextOperation,
     /// The process resends its request to the replicas that have not replied.
-    Again,
+    Retry,
 }
 
 /// The reason why a message, timer or input was ignored.
@@ -72,5 +72,5 @@ pub enum Reason {
     /// Another operation is pending.
     Busy,
     /// The reply is a duplicate, or belongs to a completed phase.
-    NotNeeded,
+    StaleReply,
 }

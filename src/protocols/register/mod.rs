@@ -35,23 +35,23 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use super::access::{self, Habit, INPUTS, Input, Of, Output, mark};
+use super::access::{self, INPUTS, Input, OptionalKey, Output, Workload, mark};
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::{
-    self, About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait,
-    Protocol, Settings, Words, named,
+    self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
-use messages::{Body, Copies, Message, Reason, Timer, Version};
-use process::{Bug, Member, Operation, Phase, Rules};
+use messages::{Body, Disk, Message, Reason, Timer, Version};
+use process::{AbdProcess, Bug, Config, PendingOperation, Phase};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Register;
 
-const BUGS: [Choice<Bug>; 5] = [
+const BUGS: [EnumOption<Bug>; 5] = [
     (Bug::None, "none", phrase!("none", "无")),
     (
         Bug::NoWriteBack,
@@ -62,7 +62,7 @@ const BUGS: [Choice<Bug>; 5] = [
         ),
     ),
     (
-        Bug::OwnCopy,
+        Bug::LocalReads,
         "own-copy",
         phrase!(
             "a read takes the copy at hand and asks nobody",
@@ -75,15 +75,15 @@ const BUGS: [Choice<Bug>; 5] = [
         phrase!("a write does not wait until others have it", "写操作不等别的副本收到就返回"),
     ),
     (
-        Bug::SharedNumber,
+        Bug::NoWriterId,
         "shared-number",
         phrase!("two writes can have the same number", "两次写入可能使用同一个编号"),
     ),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
-const COPIES: Parameter = Parameter::processes(
+const REPLICAS: Parameter = Parameter::processes(
     "copies",
     phrase!("copies", "副本数"),
     phrase!(
@@ -92,9 +92,9 @@ const COPIES: Parameter = Parameter::processes(
     ),
     run::MAX_PROCESSES,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
-const STORES: [Choice<bool>; 2] = [
+const STORES: [EnumOption<bool>; 2] = [
     (false, "one", phrase!("one", "一个")),
     (true, "two", phrase!("two: a and b", "两个：a 和 b")),
 ];
@@ -106,13 +106,13 @@ const REGISTERS: Parameter = Parameter::choice(
         "One, or a store with two keys: a register for each, by the same algorithm.",
         "只有一个，或是一个有两个键的存储：每个键各是一个寄存器，算法相同。",
     ),
-    &named(STORES),
+    &option_names(STORES),
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 const OPERATIONS: Parameter = Parameter::operations(2);
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "register",
     title: phrase!("A register with copies", "多副本寄存器"),
     summary: phrase!(
@@ -122,7 +122,7 @@ pub const ABOUT: About = About {
     paper: "Attiya, Bar-Noy, Dolev, Sharing Memory Robustly in Message-Passing \
         Systems, JACM 42(1), 1995; Attiya, Welch, Sequential Consistency versus Linearizability, \
         TOCS 12(2), 1994",
-    parameters: &[COPIES, REGISTERS, OPERATIONS, BUG, Parameter::PAUSE],
+    parameters: &[REPLICAS, REGISTERS, OPERATIONS, BUG, Parameter::PAUSE],
     inputs: &INPUTS,
     kinds: &[
         ("ask", phrase!("ask", "询问")),
@@ -130,7 +130,7 @@ pub const ABOUT: About = About {
         ("store", phrase!("store", "存储")),
         ("stored", phrase!("stored", "已存储")),
     ],
-    answers: true,
+    is_store: true,
     lesson: Some("registers"),
     milestone: Some(Milestone {
         year: 1995,
@@ -143,46 +143,46 @@ pub const ABOUT: About = About {
 };
 
 impl Protocol for Register {
-    type Process = Member;
+    type Process = AbdProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, _: ProcessId, n: u32, settings: &Settings) -> Member {
-        Member::new(Rules {
+    fn process(&self, _: ProcessId, n: u32, settings: &ProtocolSettings) -> AbdProcess {
+        AbdProcess::new(Config {
             bug: settings.choice(&BUG, &BUGS),
-            copies: settings.get(&COPIES).clamp(1, n),
+            replicas: settings.get(&REPLICAS).clamp(1, n),
             has_keys: settings.choice(&REGISTERS, &STORES),
-            habit: Habit::of(settings, &OPERATIONS),
+            workload: Workload::from_settings(settings, &OPERATIONS),
         })
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<AbdProcess>>> {
         register_monitors()
     }
 
-    fn inputs(&self, settings: &Settings) -> &'static [InputForm] {
+    fn inputs(&self, settings: &ProtocolSettings) -> &'static [InputSpec] {
         let (one, store) = INPUTS.split_at(2);
         if settings.choice(&REGISTERS, &STORES) { store } else { one }
     }
 
-    fn parse_input(&self, text: &str) -> Result<Input, BadInput> {
+    fn parse_input(&self, text: &str) -> Result<Input, InputError> {
         access::parse(ABOUT.inputs, text)
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
-fn number(Version { number: (number, writer), .. }: Version) -> String {
+fn format_tag(Version { tag: (number, writer), .. }: Version) -> String {
     if number == 0 { "0".to_owned() } else { format!("{number}.{}", writer.0) }
 }
 
 /// Formats the key and the version that a message carries.
-fn told(of: Of, version: Option<Version>) -> String {
-    match (of.0, version) {
+fn format_message(target: OptionalKey, version: Option<Version>) -> String {
+    match (target.0, version) {
         (None, None) => String::new(),
         (Some(key), None) => format!("{key}?"),
         (None, Some(version)) => version.value.to_string(),
@@ -190,92 +190,104 @@ fn told(of: Of, version: Option<Version>) -> String {
     }
 }
 
-fn doing(Operation { of, writes, .. }: &Operation, language: Language) -> String {
+fn describe_operation(
+    PendingOperation { key, writes, .. }: &PendingOperation,
+    language: Language,
+) -> String {
     match writes {
         Some(value) => {
-            let value = of.holds(":=", *value);
+            let value = key.format_value(":=", *value);
             say!(language, "write {value}", "写入 {value}")
         }
-        None => say!(language, "read{of}", "读取{of}"),
+        None => say!(language, "read{key}", "读取{key}"),
     }
 }
 
-impl Words for Register {
-    fn portrait(&self, member: &Member, disk: &Copies, _: u32, language: Language) -> Portrait {
-        let values = |copies: &Copies| match member.rules.has_keys {
-            true => access::entries(copies.map(Version::value)),
+impl ProtocolText for Register {
+    fn process_summary(
+        &self,
+        member: &AbdProcess,
+        disk: &Disk,
+        _: u32,
+        language: Language,
+    ) -> ProcessSummary {
+        let values = |replicas: &Disk| match member.config.has_keys {
+            true => access::entries(replicas.map(Version::value)),
             false => {
-                let value = copies[0].value();
-                vec![Entry::new(phrase!("copy", "副本"), value).marked(mark(value))]
+                let value = replicas[0].value();
+                vec![
+                    StateEntry::new(phrase!("copy", "副本"), value)
+                        .with_proposed_value(mark(value)),
+                ]
             }
         };
-        let numbered = |copies: &Copies| {
-            let count = if member.rules.has_keys { copies.len() } else { 1 };
-            let numbers: Vec<String> = copies[..count].iter().copied().map(number).collect();
-            Entry::new(phrase!("number", "编号"), numbers.join(" "))
+        let numbered = |replicas: &Disk| {
+            let count = if member.config.has_keys { replicas.len() } else { 1 };
+            let numbers: Vec<String> = replicas[..count].iter().copied().map(format_tag).collect();
+            StateEntry::new(phrase!("number", "编号"), numbers.join(" "))
         };
         let does = member.operation.iter().map(|operation| {
-            Entry::new(phrase!("operation", "操作"), doing(operation, language))
-                .marked(operation.writes)
+            StateEntry::new(phrase!("operation", "操作"), describe_operation(operation, language))
+                .with_proposed_value(operation.writes)
         });
-        let gathering =
-            member.operation.map(|Operation { phase, heard, version, writes, .. }| {
+        let quorum =
+            member.operation.map(|PendingOperation { phase, replied, version, writes, .. }| {
                 let (title, mark) = match phase {
-                    Phase::Asks => (phrase!("answers", "应答"), writes),
-                    Phase::Spreads => (phrase!("copies", "副本"), mark(version.value())),
+                    Phase::Query => (phrase!("answers", "应答"), writes),
+                    Phase::Update => (phrase!("copies", "副本"), mark(version.value())),
                 };
-                run::gathering(title, heard.iter(), member.majority(), mark, language)
+                run::quorum_progress(title, replied.iter(), member.majority(), mark, language)
             });
-        let copies = &member.copies;
-        Portrait {
-            glance: values(copies).into_iter().chain(does.clone()).collect(),
-            state: values(copies).into_iter().chain([numbered(copies)]).chain(does).collect(),
+        let replicas = &member.versions;
+        ProcessSummary {
+            highlights: values(replicas).into_iter().chain(does.clone()).collect(),
+            state: values(replicas).into_iter().chain([numbered(replicas)]).chain(does).collect(),
             stable: values(disk).into_iter().chain([numbered(disk)]).collect(),
-            gathering,
-            ..Portrait::default()
+            quorum,
+            ..ProcessSummary::default()
         }
     }
 
     fn kind_of(&self, message: &Message) -> usize {
         match message.body {
-            Body::Ask => 0,
-            Body::Answer(_) => 1,
-            Body::Store(_) => 2,
-            Body::Stored => 3,
+            Body::Query => 0,
+            Body::QueryReply(_) => 1,
+            Body::Update(_) => 2,
+            Body::UpdateAck => 3,
         }
     }
 
-    fn message(&self, message: &Message, _: Language) -> String {
-        told(message.of, message.version())
+    fn describe_message(&self, message: &Message, _: Language) -> String {
+        format_message(message.key, message.version())
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
         message.version().and_then(|version| mark(version.value()))
     }
 
-    fn timer(&self, timer: Timer) -> Phrase {
+    fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
-            Timer::Next => phrase!("next operation", "下一次操作"),
-            Timer::Again => phrase!("asking again", "再次询问"),
+            Timer::NextOperation => phrase!("next operation", "下一次操作"),
+            Timer::Retry => phrase!("asking again", "再次询问"),
         }
     }
 
-    fn input(&self, p: ProcessId, input: &Input, language: Language) -> String {
-        access::asked(p, *input, language)
+    fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
+        access::describe_input(p, *input, language)
     }
 
-    fn output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
-        Some(output.told(language))
+    fn describe_output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
+        Some(output.describe(language))
     }
 
-    fn settles(&self, output: &Output) -> Option<Value> {
-        output.answer()
+    fn final_value(&self, output: &Output) -> Option<Value> {
+        output.value_read()
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
             Reason::Busy => say!(language, "it is at another operation", "它正在进行另一个操作"),
-            Reason::NotNeeded => {
+            Reason::StaleReply => {
                 say!(language, "it does not need this answer any more", "它已不需要这个应答")
             }
         }

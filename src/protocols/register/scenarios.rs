@@ -2,20 +2,20 @@
 //! causes.
 
 use super::Register;
-use bivalent_engine::check::Status::{Holds, Impossible, Pending, Violated};
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const MAJORITIES: Phrase = phrase!("Like a single copy", "宛如只有一个副本");
 const FASTER: Phrase = phrase!("Faster, and no longer the same", "更快，但不再一样");
 
-fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
-    Register.arranged(&[&[("n", "3")], set].concat(), acts, at)
+fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
+    Register.scripted_scenario(&[&[("n", "3")], set].concat(), interventions, at)
 }
 
-pub fn all() -> Vec<BuiltIn> {
-    let one = BuiltIn::judged_by(&["linearizable", "sequential", "termination"]);
+pub fn all() -> Vec<BuiltInScenario> {
+    let one = BuiltInScenario::with_properties(&["linearizable", "sequential", "termination"]);
     vec![
         one(
             "majority",

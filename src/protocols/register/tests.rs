@@ -1,47 +1,53 @@
 //! Consistency tests of the ABD register under random delays, message loss and duplication.
 
 use super::Register;
-use bivalent_engine::check::Status;
-use bivalent_engine::run::{Machine, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
 
-fn at_the_end(scenario: &Scenario) -> Vec<(&'static str, Status)> {
-    let mut machine = Machine::new(Register, scenario).expect("it is a run of a register");
+fn final_statuses(scenario: &Scenario) -> Vec<(&'static str, VerdictStatus)> {
+    let mut machine = TimeMachine::new(Register, scenario).expect("it is a run of a register");
     while machine.step() < 2000 && machine.advance() {}
-    machine.moment().statuses().collect()
+    machine.state().statuses().collect()
 }
 
 fn scenario(seed: u32, set: &[(&str, &str)]) -> Scenario {
     let seed = seed.to_string();
-    Register.arranged(&[&[("seed", seed.as_str())], set].concat(), "", 0)
+    Register.scripted_scenario(&[&[("seed", seed.as_str())], set].concat(), "", 0)
 }
 
 #[test]
-fn copies_look_like_one_whatever_is_lost_or_comes_twice() {
+fn register_is_linearizable_despite_loss_and_duplicates() {
     for seed in 0..60 {
         let storm = [("n", "5"), ("operations", "8"), ("loss", "150"), ("dup", "150")];
-        let lanes = at_the_end(&scenario(seed, &storm));
-        assert!(lanes.iter().all(|(_, status)| *status == Status::Holds), "seed {seed}: {lanes:?}");
+        let statuses = final_statuses(&scenario(seed, &storm));
+        assert!(
+            statuses.iter().all(|(_, status)| *status == VerdictStatus::Holds),
+            "seed {seed}: {statuses:?}"
+        );
     }
 }
 
 #[test]
-fn a_store_with_keys_looks_like_one_copy_too() {
+fn key_value_store_is_linearizable() {
     for seed in 0..30 {
         let storm = [("n", "5"), ("registers", "two"), ("operations", "8"), ("loss", "150")];
-        let lanes = at_the_end(&scenario(seed, &storm));
-        assert!(lanes.iter().all(|(_, status)| *status == Status::Holds), "seed {seed}: {lanes:?}");
+        let statuses = final_statuses(&scenario(seed, &storm));
+        assert!(
+            statuses.iter().all(|(_, status)| *status == VerdictStatus::Holds),
+            "seed {seed}: {statuses:?}"
+        );
     }
 }
 
 #[test]
-fn own_copies_are_sequentially_consistent_and_often_not_linearizable() {
+fn local_reads_are_sequentially_consistent_but_not_linearizable() {
     let set =
         [("n", "4"), ("operations", "20"), ("pause", "1"), ("jitter", "200"), ("bug", "own-copy")];
     let mut late = 0;
     for seed in 0..60 {
-        let lanes = at_the_end(&scenario(seed, &set));
-        assert_ne!(lanes[1], ("sequential", Status::Violated), "seed {seed}");
-        late += u32::from(lanes[0] == ("linearizable", Status::Violated));
+        let statuses = final_statuses(&scenario(seed, &set));
+        assert_ne!(statuses[1], ("sequential", VerdictStatus::Violated), "seed {seed}");
+        late += u32::from(statuses[0] == ("linearizable", VerdictStatus::Violated));
     }
     assert!(late > 10, "{late} of 60 runs are not linearizable");
 }

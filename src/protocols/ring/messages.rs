@@ -3,24 +3,24 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     /// A candidate's number, travelling round the ring.
-    Number(u32),
+    Election(u32),
     /// The process with this number is elected.
     Elected(u32),
 }
 
 impl Message {
     pub fn number(self) -> u32 {
-        let (Self::Number(number) | Self::Elected(number)) = self;
+        let (Self::Election(number) | Self::Elected(number)) = self;
         number
     }
 }
 
 /// The input that makes a process start an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Begin;
+pub struct StartElection;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Notice {
+pub enum RingOutput {
     /// The process is elected, with this number.
     Elected(u32),
     /// The process has learned the leader's number.
@@ -31,6 +31,6 @@ pub enum Notice {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// The process has already sent its own number, which is higher.
-    Lower(u32),
+    OwnNumberIsHigher(u32),
     RoundTrip,
 }

@@ -25,36 +25,40 @@ mod tests;
 
 use bivalent_engine::check::{Monitor, Value, always, at_most_one, eventually};
 use bivalent_engine::run::{
-    About, BadInput, BuiltIn, Choice, Entry, InputForm, Milestone, Parameter, Portrait, Protocol,
-    Settings, Words, named,
+    BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::Group;
+use bivalent_wire::ParameterGroup;
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
-use messages::{Begin, Message, Notice, Reason};
-use process::{Bug, Member, Rules, next, obstacle};
+use messages::{Message, Reason, RingOutput, StartElection};
+use process::{Bug, Config, RingProcess, obstacle, successor};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Ring;
 
-const BUGS: [Choice<Bug>; 3] = [
+const BUGS: [EnumOption<Bug>; 3] = [
     (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
     (
-        Bug::PassesAll,
+        Bug::ForwardsAll,
         "passes-all",
         phrase!("lower numbers are passed on as well", "较小的编号也继续传递"),
     ),
-    (Bug::Twins, "twins", phrase!("the two highest numbers are the same", "最大的两个编号相同")),
+    (
+        Bug::DuplicateNumbers,
+        "twins",
+        phrase!("the two highest numbers are the same", "最大的两个编号相同"),
+    ),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 /// Maps process `p` of `n` to its number, from 1 to `n`.
 type Numbering = fn(u32, u32) -> u32;
 
-const NUMBERINGS: [Choice<Numbering>; 3] = [
+const NUMBERINGS: [EnumOption<Numbering>; 3] = [
     (
         |p, n| if p.is_multiple_of(2) { n - p / 2 } else { p.div_ceil(2) },
         "mixed",
@@ -68,11 +72,11 @@ const NUMBERS: Parameter = Parameter::choice(
     "numbers",
     phrase!("numbers", "编号"),
     phrase!("How the numbers stand in the ring.", "编号在环上如何排列。"),
-    &named(NUMBERINGS),
+    &option_names(NUMBERINGS),
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
-const BEGINNERS: Parameter = Parameter::processes(
+const INITIATORS: Parameter = Parameter::processes(
     "beginners",
     phrase!("beginners", "发起者数"),
     phrase!(
@@ -81,9 +85,9 @@ const BEGINNERS: Parameter = Parameter::processes(
     ),
     bivalent_engine::run::MAX_PROCESSES,
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "ring",
     title: phrase!("Election in a ring", "环上选举"),
     summary: phrase!(
@@ -92,8 +96,8 @@ pub const ABOUT: About = About {
     ),
     paper: "Chang, Roberts, An Improved Algorithm for Decentralized Extrema-Finding in Circular \
         Configurations of Processes, CACM 22(5), 1979",
-    parameters: &[NUMBERS, BEGINNERS, BUG],
-    inputs: &[InputForm {
+    parameters: &[NUMBERS, INITIATORS, BUG],
+    inputs: &[InputSpec {
         name: "begin",
         title: phrase!("begin an election", "发起选举"),
         number: None,
@@ -101,7 +105,7 @@ pub const ABOUT: About = About {
         is_process: false,
     }],
     kinds: &[("number", phrase!("number", "编号")), ("elected", phrase!("elected", "当选"))],
-    answers: false,
+    is_store: false,
     lesson: None,
     milestone: Some(Milestone {
         year: 1979,
@@ -114,24 +118,24 @@ pub const ABOUT: About = About {
 };
 
 impl Protocol for Ring {
-    type Process = Member;
+    type Process = RingProcess;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, p: ProcessId, n: u32, settings: &Settings) -> Member {
+    fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> RingProcess {
         let bug = settings.choice(&BUG, &BUGS);
         let number = settings.choice(&NUMBERS, &NUMBERINGS)(p.0, n);
-        let number = if bug == Bug::Twins { number.min(n.max(2) - 1) } else { number };
-        Member::new(Rules { bug, number, begins: p.0 < settings.get(&BEGINNERS) })
+        let number = if bug == Bug::DuplicateNumbers { number.min(n.max(2) - 1) } else { number };
+        RingProcess::new(Config { bug, number, is_initiator: p.0 < settings.get(&INITIATORS) })
     }
 
     fn sends(&self, from: ProcessId, to: ProcessId, n: u32) -> bool {
-        to == next(from, n)
+        to == successor(from, n)
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Member>>> {
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<RingProcess>>> {
         let one = phrase!("one leader", "领导者唯一");
         let known = phrase!("termination", "可终止性");
         vec![
@@ -140,66 +144,85 @@ impl Protocol for Ring {
         ]
     }
 
-    fn parse_input(&self, text: &str) -> Result<Begin, BadInput> {
-        InputForm::read(ABOUT.inputs, text).map(|_| Begin)
+    fn parse_input(&self, text: &str) -> Result<StartElection, InputError> {
+        InputSpec::parse(ABOUT.inputs, text).map(|_| StartElection)
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
-impl Words for Ring {
-    fn portrait(&self, member: &Member, (): &(), _: u32, _: Language) -> Portrait {
+impl ProtocolText for Ring {
+    fn process_summary(
+        &self,
+        member: &RingProcess,
+        (): &(),
+        _: u32,
+        _: Language,
+    ) -> ProcessSummary {
         let leader = member.leader.map(Value);
         let known = vec![
-            Entry::new(phrase!("number", "编号"), member.rules.number)
-                .marked(Some(Value(member.rules.number))),
-            Entry::new(phrase!("leader", "领导者"), or_dash(leader)).marked(leader),
+            StateEntry::new(phrase!("number", "编号"), member.config.number)
+                .with_proposed_value(Some(Value(member.config.number))),
+            StateEntry::new(phrase!("leader", "领导者"), or_dash(leader))
+                .with_proposed_value(leader),
         ];
-        Portrait { glance: known.clone(), state: known, decided: leader, ..Portrait::default() }
+        ProcessSummary {
+            highlights: known.clone(),
+            state: known,
+            decided: leader,
+            ..ProcessSummary::default()
+        }
     }
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {
-            Message::Number(_) => 0,
+            Message::Election(_) => 0,
             Message::Elected(_) => 1,
         }
     }
 
-    fn message(&self, message: &Message, _: Language) -> String {
+    fn describe_message(&self, message: &Message, _: Language) -> String {
         message.number().to_string()
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
         Some(Value(message.number()))
     }
 
-    fn timer(&self, (): ()) -> Phrase {
+    fn timer_title(&self, (): ()) -> Phrase {
         phrase!("none", "无")
     }
 
-    fn input(&self, p: ProcessId, _: &Begin, language: Language) -> String {
+    fn describe_input(&self, p: ProcessId, _: &StartElection, language: Language) -> String {
         say!(language, "{p} is asked to begin an election", "要求 {p} 发起选举")
     }
 
-    fn output(&self, _: ProcessId, notice: &Notice, language: Language) -> Option<String> {
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        notice: &RingOutput,
+        language: Language,
+    ) -> Option<String> {
         Some(match notice {
-            Notice::Elected(_) => say!(language, "is elected", "当选"),
-            Notice::Follows(leader) => {
+            RingOutput::Elected(_) => say!(language, "is elected", "当选"),
+            RingOutput::Follows(leader) => {
                 say!(language, "learns that {leader} is elected", "得知 {leader} 当选")
             }
         })
     }
 
-    fn values(&self, notice: &Notice) -> (Option<Value>, Option<Value>) {
-        let (Notice::Elected(leader) | Notice::Follows(leader)) = notice;
+    fn values(&self, notice: &RingOutput) -> (Option<Value>, Option<Value>) {
+        let (RingOutput::Elected(leader) | RingOutput::Follows(leader)) = notice;
         (Some(Value(*leader)), None)
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Lower(own) => say!(language, "its own is higher: {own}", "它自己的更大：{own}"),
+            Reason::OwnNumberIsHigher(own) => {
+                say!(language, "its own is higher: {own}", "它自己的更大：{own}")
+            }
             Reason::RoundTrip => {
                 say!(language, "this has gone round the whole ring", "这条消息已经绕环一周")
             }

@@ -1,20 +1,20 @@
 //! Built-in scenarios for the ring election: normal runs, a crash, and the seeded bugs.
 
 use super::Ring;
-use bivalent_engine::check::Status::{Holds, Impossible, Violated};
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Violated};
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const ROUNDS: Phrase = phrase!("Once round the ring", "绕环一周");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
-fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
-    Ring.arranged(set, acts, at)
+fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
+    Ring.scripted_scenario(set, interventions, at)
 }
 
-pub fn all() -> Vec<BuiltIn> {
-    let one = BuiltIn::judged_by(&["one-leader", "termination"]);
+pub fn all() -> Vec<BuiltInScenario> {
+    let one = BuiltInScenario::with_properties(&["one-leader", "termination"]);
     vec![
         one(
             "highest-wins",

@@ -1,7 +1,7 @@
 //! The messages, timer, inputs and outputs of totally ordered multicast.
 
 use crate::access::{Input, Output};
-use crate::ordering::{self, Stamp};
+use crate::ordering::{self, Timestamp};
 use bivalent_engine::check::Value;
 
 pub type Message = ordering::Message<Body>;
@@ -21,32 +21,32 @@ pub enum Command {
 
 /// The timer on which a process invokes its next operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Next;
+pub struct NextOperationTimer;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Ask {
+pub struct ClientInput {
     pub operation: Input,
-    pub call: Option<Call>,
+    pub call: Option<PhoneCall>,
 }
 
 /// A telephone call from the user who issued the last command. It happens outside the system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Call {
+pub struct PhoneCall {
     /// The timestamp that the caller passes on, if any.
-    pub names: Option<u32>,
+    pub timestamp: Option<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Notice {
+pub enum ReplicaOutput {
     Client(Output),
     /// A command was issued with this timestamp.
-    Issues {
-        stamp: Stamp,
+    Issued {
+        stamp: Timestamp,
         /// True if the command was prompted by a telephone call.
-        is_called: bool,
+        after_call: bool,
     },
     /// A message arrived out of order and was buffered.
-    KeepsBack,
+    Buffered,
 }
 
 /// The reason why a message, timer or input was ignored.
@@ -55,6 +55,6 @@ pub enum Reason {
     /// The process's previous command has not been executed yet.
     Busy,
     /// The message was already received.
-    Again,
-    Forgotten,
+    Duplicate,
+    LostState,
 }

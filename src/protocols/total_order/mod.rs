@@ -25,30 +25,33 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::access::{self, Habit, INPUTS, mark};
-use crate::ordering::FORGOTTEN;
+use crate::access::{self, INPUTS, Workload, mark};
+use crate::ordering::LOST_STATE;
 use bivalent_engine::check::{
     Monitor, Value, always_eventually_together, consistency_monitors, invariant,
 };
 use bivalent_engine::run::{
-    About, BadInput, BuiltIn, Choice, Entry, InputForm, Parameter, Portrait, Price, Protocol,
-    Settings, Tariff, Words, gathering, named,
+    BuiltInScenario, EnumOption, InputError, InputSpec, MessageComplexity, MessageCount, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry,
+    option_names, quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Group, HolderView, HoldingView, LedgerView, RowView};
+use bivalent_wire::{LogEntryView, LogRowView, ParameterGroup, ReplicaView, ReplicatedLogView};
 use bivalent_wire::{phrase, say};
-use messages::{Ask, Body, Call, Command, Message, Next, Notice, Reason};
-use process::{Bug, Replica, Rules, is_content, obstacles};
-use properties::{SameOrder, Telephone};
+use messages::{
+    Body, ClientInput, Command, Message, NextOperationTimer, PhoneCall, Reason, ReplicaOutput,
+};
+use process::{Bug, Config, Replica, is_satisfied, obstacles};
+use properties::{ExternalOrder, SameOrder};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct TotalOrder;
 
-const BUGS: [Choice<Bug>; 4] = [
+const BUGS: [EnumOption<Bug>; 4] = [
     (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
     (
-        Bug::Hasty,
+        Bug::ExecutesEarly,
         "hasty",
         phrase!(
             "a command is executed although an earlier one may come",
@@ -64,15 +67,15 @@ const BUGS: [Choice<Bug>; 4] = [
         ),
     ),
     (
-        Bug::Overtaking,
+        Bug::NonFifo,
         "overtaking",
         phrase!("messages can overtake each other", "后发的消息可以超过先发的"),
     ),
 ];
 
-const BUG: Parameter = Parameter::broken_rule(&named(BUGS));
+const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
-const CLOCKS: [Choice<bool>; 2] = [
+const CLOCKS: [EnumOption<bool>; 2] = [
     (false, "logical", phrase!("logical clocks", "逻辑时钟")),
     (true, "physical", phrase!("physical clocks", "物理时钟")),
 ];
@@ -84,15 +87,15 @@ const STAMPS: Parameter = Parameter::choice(
         "What orders the commands. A physical clock is set forward where a message came from later.",
         "命令按什么排序。消息的时间戳更晚时，物理时钟会向前拨。"
     ),
-    &named(CLOCKS),
+    &option_names(CLOCKS),
 )
-.of(Group::Basics);
+.in_group(ParameterGroup::Basics);
 
 const OPERATIONS: Parameter = Parameter::operations(2);
 
-const MOST_PLACES: usize = 12;
+const MAX_ROWS: usize = 12;
 
-pub const ABOUT: About = About {
+pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "total-order",
     title: phrase!("One order for everybody", "全序"),
     summary: phrase!(
@@ -105,14 +108,14 @@ pub const ABOUT: About = About {
     inputs: &[
         INPUTS[0],
         INPUTS[1],
-        InputForm {
+        InputSpec {
             name: "called",
             title: phrase!("write, after a telephone call", "接到电话后写入"),
             number: None,
             high: 0,
             is_process: false,
         },
-        InputForm {
+        InputSpec {
             name: "told",
             title: phrase!("write, told a timestamp by telephone", "电话里得知时间戳后写入"),
             number: Some(phrase!("timestamp", "时间戳")),
@@ -121,7 +124,7 @@ pub const ABOUT: About = About {
         },
     ],
     kinds: &[("command", phrase!("command", "命令")), ("ack", phrase!("ack", "确认"))],
-    answers: true,
+    is_store: true,
     lesson: Some("mutex"),
     milestone: None,
 };
@@ -129,15 +132,15 @@ pub const ABOUT: About = About {
 impl Protocol for TotalOrder {
     type Process = Replica;
 
-    fn about(&self) -> &About {
+    fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
 
-    fn process(&self, _: ProcessId, n: u32, settings: &Settings) -> Replica {
-        let rules = Rules {
+    fn process(&self, _: ProcessId, n: u32, settings: &ProtocolSettings) -> Replica {
+        let rules = Config {
             bug: settings.choice(&BUG, &BUGS),
             is_physical: settings.choice(&STAMPS, &CLOCKS),
-            habit: Habit::of(settings, &OPERATIONS),
+            workload: Workload::from_settings(settings, &OPERATIONS),
         };
         Replica::new(rules, n)
     }
@@ -146,60 +149,66 @@ impl Protocol for TotalOrder {
         Some(replica.peer.clock)
     }
 
-    fn monitors(&self, _: &Settings) -> Vec<Box<dyn Monitor<Replica>>> {
+    fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<Replica>>> {
         let [linearizable, sequential] = consistency_monitors();
         let executed = phrase!("everything is executed", "命令都会执行");
         vec![
             invariant::<_, SameOrder>(),
             linearizable,
             sequential,
-            always_eventually_together("progress", executed, is_content, obstacles),
-            Box::new(Telephone::default()),
+            always_eventually_together("progress", executed, is_satisfied, obstacles),
+            Box::new(ExternalOrder::default()),
         ]
     }
 
-    fn parse_input(&self, text: &str) -> Result<Ask, BadInput> {
-        let (verb, number) = InputForm::read(ABOUT.inputs, text)?;
+    fn parse_input(&self, text: &str) -> Result<ClientInput, InputError> {
+        let (verb, number) = InputSpec::parse(ABOUT.inputs, text)?;
         let call = match verb {
-            "called" => Some(Call { names: None }),
-            "told" => Some(Call { names: Some(number) }),
-            _ => return Ok(Ask { operation: access::parse(&INPUTS, text)?, call: None }),
+            "called" => Some(PhoneCall { timestamp: None }),
+            "told" => Some(PhoneCall { timestamp: Some(number) }),
+            _ => return Ok(ClientInput { operation: access::parse(&INPUTS, text)?, call: None }),
         };
-        Ok(Ask { operation: access::parse(&INPUTS, "write")?, call })
+        Ok(ClientInput { operation: access::parse(&INPUTS, "write")?, call })
     }
 
-    fn scenarios(&self) -> Vec<BuiltIn> {
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
         scenarios::all()
     }
 }
 
 /// Returns the colour mark of the value that a command writes, if any.
-fn written(command: Command) -> Option<Value> {
+fn write_mark(command: Command) -> Option<Value> {
     if let Command::Write(value) = command { mark(value) } else { None }
 }
 
-fn content(command: Command, language: Language) -> String {
+fn describe_command(command: Command, language: Language) -> String {
     match command {
         Command::Read => say!(language, "read", "读取"),
         Command::Write(value) => format!(":= {value}"),
     }
 }
 
-impl Words for TotalOrder {
-    fn portrait(&self, it: &Replica, (): &(), n: u32, language: Language) -> Portrait {
+impl ProtocolText for TotalOrder {
+    fn process_summary(&self, it: &Replica, (): &(), n: u32, language: Language) -> ProcessSummary {
         let state = vec![
-            Entry::new(phrase!("C", "C"), it.peer.clock),
-            Entry::new(phrase!("value", "值"), it.value).marked(mark(it.value)),
-            Entry::new(phrase!("executed", "已执行"), it.log.len()),
+            StateEntry::new(phrase!("C", "C"), it.peer.clock),
+            StateEntry::new(phrase!("value", "值"), it.value).with_proposed_value(mark(it.value)),
+            StateEntry::new(phrase!("executed", "已执行"), it.log.len()),
         ];
-        let gathering = it.own.map(|stamp| {
+        let quorum = it.pending.map(|stamp| {
             let later = phrase!("later messages", "更晚的消息");
             let others = (0..n).map(ProcessId).filter(|q| *q != stamp.process);
             let have = others.filter(|q| it.peer.is_past(*q, stamp));
-            gathering(later, have, n - 1, None, language)
+            quorum_progress(later, have, n - 1, None, language)
         });
         let clock = Some(it.peer.clock);
-        Portrait { glance: state.clone(), state, gathering, clock, ..Portrait::default() }
+        ProcessSummary {
+            highlights: state.clone(),
+            state,
+            quorum,
+            clock,
+            ..ProcessSummary::default()
+        }
     }
 
     fn kind_of(&self, message: &Message) -> usize {
@@ -209,34 +218,34 @@ impl Words for TotalOrder {
         }
     }
 
-    fn message(&self, message: &Message, language: Language) -> String {
+    fn describe_message(&self, message: &Message, language: Language) -> String {
         let timestamp = message.timestamp;
         match message.body {
             Body::Command(command) => {
-                let command = content(command, language);
+                let command = describe_command(command, language);
                 say!(language, "{command}, Tm = {timestamp}", "{command}，Tm = {timestamp}")
             }
             Body::Ack => format!("Tm = {timestamp}"),
         }
     }
 
-    fn mark(&self, message: &Message) -> Option<Value> {
-        if let Body::Command(command) = message.body { written(command) } else { None }
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
+        if let Body::Command(command) = message.body { write_mark(command) } else { None }
     }
 
-    fn timer(&self, _: Next) -> Phrase {
+    fn timer_title(&self, _: NextOperationTimer) -> Phrase {
         phrase!("next operation", "下一次操作")
     }
 
-    fn input(&self, p: ProcessId, ask: &Ask, language: Language) -> String {
-        match ask.call {
-            None => access::asked(p, ask.operation, language),
-            Some(Call { names: None }) => say!(
+    fn describe_input(&self, p: ProcessId, request: &ClientInput, language: Language) -> String {
+        match request.call {
+            None => access::describe_input(p, request.operation, language),
+            Some(PhoneCall { timestamp: None }) => say!(
                 language,
                 "{p} is called by telephone, and is to write",
                 "{p} 接到电话，要求它写入"
             ),
-            Some(Call { names: Some(timestamp) }) => say!(
+            Some(PhoneCall { timestamp: Some(timestamp) }) => say!(
                 language,
                 "{p} is called by telephone, and is to write later than {timestamp}",
                 "{p} 接到电话，要求它写入，时间戳要晚于 {timestamp}"
@@ -244,13 +253,18 @@ impl Words for TotalOrder {
         }
     }
 
-    fn output(&self, _: ProcessId, notice: &Notice, language: Language) -> Option<String> {
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        notice: &ReplicaOutput,
+        language: Language,
+    ) -> Option<String> {
         Some(match notice {
-            Notice::Client(output) => output.told(language),
-            Notice::Issues { stamp, .. } => {
+            ReplicaOutput::Client(output) => output.describe(language),
+            ReplicaOutput::Issued { stamp, .. } => {
                 say!(language, "its timestamp is {stamp}", "时间戳为 {stamp}")
             }
-            Notice::KeepsBack => say!(
+            ReplicaOutput::Buffered => say!(
                 language,
                 "keeps it back until an earlier one has arrived",
                 "先留着，等更早的消息到了再处理"
@@ -258,70 +272,80 @@ impl Words for TotalOrder {
         })
     }
 
-    fn settles(&self, notice: &Notice) -> Option<Value> {
-        if let Notice::Client(output) = notice { output.answer().and_then(mark) } else { None }
+    fn final_value(&self, notice: &ReplicaOutput) -> Option<Value> {
+        if let ReplicaOutput::Client(output) = notice {
+            output.value_read().and_then(mark)
+        } else {
+            None
+        }
     }
 
-    fn timestamp(&self, notice: &Notice) -> Option<u64> {
-        if let Notice::Issues { stamp, .. } = notice { Some(stamp.clock) } else { None }
+    fn timestamp(&self, notice: &ReplicaOutput) -> Option<u64> {
+        if let ReplicaOutput::Issued { stamp, .. } = notice { Some(stamp.clock) } else { None }
     }
 
-    fn ledger(&self, all: &dyn GlobalState<Replica>, language: Language) -> Option<LedgerView> {
+    fn replicated_log(
+        &self,
+        all: &dyn GlobalState<Replica>,
+        language: Language,
+    ) -> Option<ReplicatedLogView> {
         let replicas: Vec<(ProcessId, &Replica)> =
-            all.ids().map(|p| (p, all.slot(p).process)).collect();
-        let length = |it: &Replica| it.log.len() + it.waiting.len();
+            all.ids().map(|p| (p, all.state_of(p).process)).collect();
+        let length = |it: &Replica| it.log.len() + it.queue.len();
         let last = replicas.iter().map(|(_, it)| length(it)).max()?;
-        let cell = |it: &Replica, place: usize| {
-            let (done, known) = (it.log.get(place), it.log.iter().chain(&it.waiting).nth(place));
-            known.map_or_else(HoldingView::default, |&(stamp, command)| HoldingView {
-                what: Some(format!("{stamp} {}", content(command, language))),
-                mark: written(command).map(|value| value.0),
+        let cell = |it: &Replica, index: usize| {
+            let (done, known) = (it.log.get(index), it.log.iter().chain(&it.queue).nth(index));
+            known.map_or_else(LogEntryView::default, |&(stamp, command)| LogEntryView {
+                what: Some(format!("{stamp} {}", describe_command(command, language))),
+                mark: write_mark(command).map(|value| value.0),
                 stage: 1 + u32::from(done.is_some()),
-                ..HoldingView::default()
+                ..LogEntryView::default()
             })
         };
-        let row = |place| RowView {
-            place: place as u32 + 1,
-            cells: replicas.iter().map(|(_, it)| cell(it, place)).collect(),
+        let row = |index| LogRowView {
+            place: index as u32 + 1,
+            cells: replicas.iter().map(|(_, it)| cell(it, index)).collect(),
         };
-        let holder = |(p, it): &(ProcessId, &Replica)| HolderView {
+        let holder = |(p, it): &(ProcessId, &Replica)| ReplicaView {
             process: p.0,
             part: String::new(),
             leads: false,
             room: (0, length(it).max(last) as u32),
         };
         let stages = [phrase!("waiting", "等待"), phrase!("executed", "已执行")];
-        Some(LedgerView {
+        Some(ReplicatedLogView {
             title: phrase!("Commands", "命令").say(language).to_owned(),
             stages: stages.map(|stage| stage.say(language).to_owned()).into(),
             holders: replicas.iter().map(holder).collect(),
-            rows: (last.saturating_sub(MOST_PLACES)..last).map(row).collect(),
+            rows: (last.saturating_sub(MAX_ROWS)..last).map(row).collect(),
             focus: (last > 0).then_some(last as u32),
             parts: false,
             number: String::new(),
         })
     }
 
-    fn tariff(&self, all: &dyn GlobalState<Replica>) -> Option<Tariff> {
+    fn message_complexity(&self, all: &dyn GlobalState<Replica>) -> Option<MessageComplexity> {
         let others = all.processes() - 1;
-        let price = |kind, formula, count| Price { kind, formula, count };
-        let prices = vec![price(0, "n-1", others), price(1, "(n-1)²", others * others)];
-        Some(Tariff { prices, formula: "n(n-1)" })
+        let price = |kind, formula, count| MessageCount { kind, formula, count };
+        let counts = vec![price(0, "n-1", others), price(1, "(n-1)²", others * others)];
+        Some(MessageComplexity { counts, formula: "n(n-1)" })
     }
 
-    fn begins(&self, notice: &Notice) -> bool {
-        matches!(notice, Notice::Issues { .. })
+    fn starts_request(&self, notice: &ReplicaOutput) -> bool {
+        matches!(notice, ReplicaOutput::Issued { .. })
     }
 
-    fn reason(&self, reason: &Reason, language: Language) -> String {
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
             Reason::Busy => say!(
                 language,
                 "its last command has not been executed yet",
                 "它的上一条命令还没有执行"
             ),
-            Reason::Again => say!(language, "it has this message already", "这条消息已经收到过"),
-            Reason::Forgotten => FORGOTTEN.say(language).to_owned(),
+            Reason::Duplicate => {
+                say!(language, "it has this message already", "这条消息已经收到过")
+            }
+            Reason::LostState => LOST_STATE.say(language).to_owned(),
         }
     }
 }

@@ -1,9 +1,13 @@
 //! A replica that executes the commands of all processes in timestamp order.
 
-use super::messages::{Ask, Body, Call, Command, Message, Next, Notice, Reason};
-use crate::access::{Habit, Input, Of, Output, would_write, written};
-use crate::ordering::{Arrival, FORGOTTEN, Ordered, Peer, Stamp, coming, silence, suspects};
-use bivalent_engine::check::{Event, Key, Moment, Registers, Value};
+use super::messages::{
+    Body, ClientInput, Command, Message, NextOperationTimer, PhoneCall, Reason, ReplicaOutput,
+};
+use crate::access::{Input, OptionalKey, Output, Workload, is_next_write, value_to_write};
+use crate::ordering::{
+    Arrival, FifoProcess, LOST_STATE, Peer, Timestamp, blocked_reason, senders_in_flight, suspects,
+};
+use bivalent_engine::check::{ReadWriteEvent, RegisterEvent, RegisterProtocol, StoreKey, Value};
 use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet,
 };
@@ -14,79 +18,91 @@ use bivalent_wire::words::Phrase;
 pub enum Bug {
     None,
     /// Channels are not FIFO.
-    Overtaking,
+    NonFifo,
     /// Each process breaks timestamp ties in its own favour.
     OwnFirst,
     /// A command is executed although an earlier one may still arrive.
-    Hasty,
+    ExecutesEarly,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub struct Config {
     pub bug: Bug,
     /// True if timestamps are never behind the process's physical clock.
     pub is_physical: bool,
-    pub habit: Habit,
+    pub workload: Workload,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replica {
-    pub rules: Rules,
+    pub config: Config,
     pub peer: Peer<Body>,
     /// The queued commands, in timestamp order.
-    pub waiting: Vec<(Stamp, Command)>,
+    pub queue: Vec<(Timestamp, Command)>,
     /// The executed commands.
-    pub log: Vec<(Stamp, Command)>,
+    pub log: Vec<(Timestamp, Command)>,
     pub value: Value,
     /// The timestamp of the replica's own pending command, if any.
-    pub own: Option<Stamp>,
+    pub pending: Option<Timestamp>,
     begun: u32,
 }
 
 impl Replica {
-    pub fn new(rules: Rules, processes: u32) -> Self {
+    pub fn new(config: Config, processes: u32) -> Self {
         let mut peer = Peer::new(processes);
-        peer.is_fifo = rules.bug != Bug::Overtaking;
-        let (waiting, log) = (Vec::new(), Vec::new());
-        Self { rules, peer, waiting, log, value: Value(0), own: None, begun: 0 }
+        peer.is_fifo = config.bug != Bug::NonFifo;
+        let (queue, log) = (Vec::new(), Vec::new());
+        Self { config, peer, queue, log, value: Value(0), pending: None, begun: 0 }
     }
 
-    fn rest(&self, fx: &mut Effects<Self>) {
-        self.rules.habit.rest(self.begun, Next, fx);
+    fn schedule_next_operation(&self, fx: &mut Effects<Self>) {
+        self.config.workload.schedule_next(self.begun, NextOperationTimer, fx);
     }
 
     /// Advances the clock (rule IR1). With physical timestamps, it also catches up with physical
     /// time, which orders it after events outside the system.
     fn tick(&mut self, cx: Context) {
         self.peer.clock += 1;
-        if self.rules.is_physical {
+        if self.config.is_physical {
             self.peer.clock = self.peer.clock.max(cx.clock.0);
         }
     }
 
-    fn begin(&mut self, cx: Context, writes: bool, call: Option<Call>, fx: &mut Effects<Self>) {
-        if let Some(Call { names: Some(timestamp) }) = call {
+    fn invoke(
+        &mut self,
+        cx: Context,
+        writes: bool,
+        call: Option<PhoneCall>,
+        fx: &mut Effects<Self>,
+    ) {
+        if let Some(PhoneCall { timestamp: Some(timestamp) }) = call {
             self.peer.clock = self.peer.clock.max(timestamp.into());
         }
         self.tick(cx);
         self.begun += 1;
-        let stamp = Stamp { clock: self.peer.clock, process: cx.me };
-        let (command, moment) = match writes.then(|| written(cx, cx.me, self.begun)) {
-            Some(value) => (Command::Write(value), Moment::Writes(value)),
-            None => (Command::Read, Moment::Reads),
+        let stamp = Timestamp { clock: self.peer.clock, process: cx.me };
+        let (command, moment) = match writes.then(|| value_to_write(cx, cx.me, self.begun)) {
+            Some(value) => (Command::Write(value), ReadWriteEvent::InvokeWrite(value)),
+            None => (Command::Read, ReadWriteEvent::InvokeRead),
         };
-        fx.output(Notice::Client(Output(Of(None), moment)));
-        fx.output(Notice::Issues { stamp, is_called: call.is_some() });
-        self.own = Some(stamp);
+        fx.output(ReplicaOutput::Client(Output(OptionalKey(None), moment)));
+        fx.output(ReplicaOutput::Issued { stamp, after_call: call.is_some() });
+        self.pending = Some(stamp);
         cx.others().for_each(|p| self.peer.send(p, Body::Command(command), fx));
         self.enqueue(cx, stamp, command);
         self.execute(cx, fx);
     }
 
-    fn take(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
-        self.peer.hear(from, message.timestamp);
+    fn on_deliver(
+        &mut self,
+        cx: Context,
+        from: ProcessId,
+        message: &Message,
+        fx: &mut Effects<Self>,
+    ) {
+        self.peer.observe_timestamp(from, message.timestamp);
         if let Body::Command(command) = message.body {
-            self.enqueue(cx, Stamp { clock: message.timestamp, process: from }, command);
+            self.enqueue(cx, Timestamp { clock: message.timestamp, process: from }, command);
             self.tick(cx);
             // The ACK tells all that this process will send no earlier command.
             cx.others().for_each(|p| self.peer.send(p, Body::Ack, fx));
@@ -94,32 +110,32 @@ impl Replica {
         self.execute(cx, fx);
     }
 
-    fn enqueue(&mut self, cx: Context, stamp: Stamp, command: Command) {
-        let is_own_last = |it: Stamp| self.rules.bug != Bug::OwnFirst || it.process != cx.me;
-        let order = |it: Stamp| (it.clock, is_own_last(it), it.process);
-        let place = self.waiting.partition_point(|(other, _)| order(*other) < order(stamp));
-        self.waiting.insert(place, (stamp, command));
+    fn enqueue(&mut self, cx: Context, stamp: Timestamp, command: Command) {
+        let is_own_last = |it: Timestamp| self.config.bug != Bug::OwnFirst || it.process != cx.me;
+        let order = |it: Timestamp| (it.clock, is_own_last(it), it.process);
+        let index = self.queue.partition_point(|(other, _)| order(*other) < order(stamp));
+        self.queue.insert(index, (stamp, command));
     }
 
     /// Executes the queued commands that no earlier command can still precede.
     fn execute(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        while let Some(&(stamp, command)) = self.waiting.first() {
+        while let Some(&(stamp, command)) = self.queue.first() {
             let is_settled = cx.others().all(|q| self.peer.is_past(q, stamp));
-            if !is_settled && self.rules.bug != Bug::Hasty {
+            if !is_settled && self.config.bug != Bug::ExecutesEarly {
                 return;
             }
-            self.log.push(self.waiting.remove(0));
+            self.log.push(self.queue.remove(0));
             let moment = match command {
-                Command::Read => Moment::HasRead(self.value),
+                Command::Read => ReadWriteEvent::ReadReturned(self.value),
                 Command::Write(value) => {
                     self.value = value;
-                    Moment::HasWritten(value)
+                    ReadWriteEvent::WriteReturned(value)
                 }
             };
-            if self.own == Some(stamp) {
-                self.own = None;
-                fx.output(Notice::Client(Output(Of(None), moment)));
-                self.rest(fx);
+            if self.pending == Some(stamp) {
+                self.pending = None;
+                fx.output(ReplicaOutput::Client(Output(OptionalKey(None), moment)));
+                self.schedule_next_operation(fx);
             }
         }
     }
@@ -127,56 +143,56 @@ impl Replica {
 
 impl Process for Replica {
     type Message = Message;
-    type Timer = Next;
+    type Timer = NextOperationTimer;
     type Stable = ();
-    type Input = Ask;
-    type Output = Notice;
+    type Input = ClientInput;
+    type Output = ReplicaOutput;
     type Reason = Reason;
 
     fn start(&mut self, _: Context, fx: &mut Effects<Self>) {
-        self.rest(fx);
+        self.schedule_next_operation(fx);
     }
 
     fn receive(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
-        if self.peer.is_out {
-            return fx.ignored(Reason::Forgotten);
+        if self.peer.has_restarted {
+            return fx.ignored(Reason::LostState);
         }
         match self.peer.receive(from, message) {
-            Arrival::Counts(all) => all.iter().for_each(|it| self.take(cx, from, it, fx)),
-            Arrival::Early => fx.output(Notice::KeepsBack),
-            Arrival::Again => fx.ignored(Reason::Again),
+            Arrival::Delivered(all) => all.iter().for_each(|it| self.on_deliver(cx, from, it, fx)),
+            Arrival::Buffered => fx.output(ReplicaOutput::Buffered),
+            Arrival::Duplicate => fx.ignored(Reason::Duplicate),
         }
     }
 
-    fn timer(&mut self, cx: Context, _: Next, fx: &mut Effects<Self>) {
-        match self.own {
-            _ if self.peer.is_out => fx.ignored(Reason::Forgotten),
-            None => self.begin(cx, would_write(cx.me, self.begun), None, fx),
+    fn timer(&mut self, cx: Context, _: NextOperationTimer, fx: &mut Effects<Self>) {
+        match self.pending {
+            _ if self.peer.has_restarted => fx.ignored(Reason::LostState),
+            None => self.invoke(cx, is_next_write(cx.me, self.begun), None, fx),
             Some(_) => fx.ignored(Reason::Busy),
         }
     }
 
-    fn is_ordinary(_: Next) -> bool {
+    fn is_routine_timer(_: NextOperationTimer) -> bool {
         true
     }
 
-    fn input(&mut self, cx: Context, ask: &Ask, fx: &mut Effects<Self>) {
-        match self.own {
-            _ if self.peer.is_out => fx.ignored(Reason::Forgotten),
-            None => self.begin(cx, matches!(ask.operation, Input::Write(_)), ask.call, fx),
+    fn input(&mut self, cx: Context, request: &ClientInput, fx: &mut Effects<Self>) {
+        match self.pending {
+            _ if self.peer.has_restarted => fx.ignored(Reason::LostState),
+            None => self.invoke(cx, matches!(request.operation, Input::Write(_)), request.call, fx),
             Some(_) => fx.ignored(Reason::Busy),
         }
     }
 
     fn rebooted(&self) -> Self {
         let peer = self.peer.rebooted();
-        Self { peer, ..Self::new(self.rules, 0) }
+        Self { peer, ..Self::new(self.config, 0) }
     }
 
     fn recover(&mut self, _: Context, (): &(), _: &mut Effects<Self>) {}
 }
 
-impl Ordered for Replica {
+impl FifoProcess for Replica {
     type Body = Body;
 
     fn peer(&self) -> &Peer<Body> {
@@ -184,15 +200,15 @@ impl Ordered for Replica {
     }
 }
 
-impl Registers for Replica {
-    fn event(notice: &Notice) -> Option<(Key, Event)> {
-        if let Notice::Client(output) = notice { Some(output.event()) } else { None }
+impl RegisterProtocol for Replica {
+    fn event(notice: &ReplicaOutput) -> Option<(StoreKey, RegisterEvent)> {
+        if let ReplicaOutput::Client(output) = notice { Some(output.event()) } else { None }
     }
 }
 
 /// True if a process is running, has not lost its state, and has no pending command.
-pub fn is_content(it: LocalState<'_, Replica>) -> bool {
-    !it.status.is_down() && !it.process.peer.is_out && it.process.own.is_none()
+pub fn is_satisfied(it: LocalState<'_, Replica>) -> bool {
+    !it.status.is_down() && !it.process.peer.has_restarted && it.process.pending.is_none()
 }
 
 /// Returns the waiting processes whose commands can never be executed, each with the reason.
@@ -201,17 +217,17 @@ pub fn obstacles(all: &dyn GlobalState<Replica>, waiting: ProcessSet) -> Vec<(Pr
     if suspects.is_empty() {
         return Vec::new();
     }
-    let coming = coming(all);
+    let coming = senders_in_flight(all);
     let why = |p: ProcessId| {
-        let LocalState { process, status, .. } = all.slot(p);
-        if status.is_down() || process.peer.is_out {
-            return Some(FORGOTTEN);
+        let LocalState { process, status, .. } = all.state_of(p);
+        if status.is_down() || process.peer.has_restarted {
+            return Some(LOST_STATE);
         }
-        let stamp = process.own?;
+        let stamp = process.pending?;
         let mut awaited = suspects.iter().filter(|q| *q != p && !process.peer.is_past(*q, stamp));
         awaited.find_map(|q| {
-            silence(all, (p, coming[p.0 as usize]), q, |last| {
-                last.iter().any(|it| Stamp { clock: it.timestamp, process: q } >= stamp)
+            blocked_reason(all, (p, coming[p.0 as usize]), q, |last| {
+                last.iter().any(|it| Timestamp { clock: it.timestamp, process: q } >= stamp)
             })
         })
     };

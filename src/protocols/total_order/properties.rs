@@ -1,10 +1,10 @@
 //! Monitors for totally ordered multicast: a common order, and consistency with causality outside
 //! the system.
 
-use super::messages::Notice;
+use super::messages::ReplicaOutput;
 use super::process::Replica;
-use crate::ordering::Stamp;
-use bivalent_engine::check::{Invariant, Monitor, Status, Verdict};
+use crate::ordering::Timestamp;
+use bivalent_engine::check::{Invariant, Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -14,42 +14,49 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default)]
 pub struct SameOrder {
     /// The longest log so far, with the process and step that first executed each command.
-    longest: Vec<(Stamp, ProcessId, u32)>,
+    longest: Vec<(Timestamp, ProcessId, u32)>,
     /// The number of commands already checked for each process.
     compared: BTreeMap<ProcessId, usize>,
 }
 
 /// Two replicas executed different commands at the same log position.
 #[derive(Clone, Copy, Debug)]
-pub struct Parted {
-    place: usize,
-    one: (Stamp, ProcessId, u32),
-    other: (Stamp, ProcessId, u32),
+pub struct Divergence {
+    index: usize,
+    one: (Timestamp, ProcessId, u32),
+    other: (Timestamp, ProcessId, u32),
 }
 
 impl Invariant<Replica> for SameOrder {
     const NAME: &'static str = "order";
     const TITLE: Phrase = phrase!("total order", "全序");
-    type Breach = Parted;
+    type Violation = Divergence;
 
-    fn look(&mut self, step: u32, p: ProcessId, it: LocalState<'_, Replica>) -> Option<Parted> {
+    fn check(
+        &mut self,
+        step: u32,
+        p: ProcessId,
+        it: LocalState<'_, Replica>,
+    ) -> Option<Divergence> {
         let compared = self.compared.entry(p).or_default();
-        let mut parted = None;
-        for (place, (stamp, _)) in it.process.log.iter().enumerate().skip(*compared) {
+        let mut divergence = None;
+        for (index, (stamp, _)) in it.process.log.iter().enumerate().skip(*compared) {
             let other = (*stamp, p, step);
-            match self.longest.get(place) {
-                Some(one) if one.0 != *stamp => parted = parted.or(Some((place, *one, other))),
+            match self.longest.get(index) {
+                Some(one) if one.0 != *stamp => {
+                    divergence = divergence.or(Some((index, *one, other)))
+                }
                 Some(_) => {}
                 None => self.longest.push(other),
             }
         }
         *compared = it.process.log.len().max(*compared);
-        parted.map(|(place, one, other)| Parted { place, one, other })
+        divergence.map(|(index, one, other)| Divergence { index, one, other })
     }
 
-    fn told(breach: &Parted, language: Language) -> (String, Vec<u32>) {
-        let Parted { place, one: (this, p, before), other: (that, q, after) } = *breach;
-        let nth = place + 1;
+    fn describe(breach: &Divergence, language: Language) -> (String, Vec<u32>) {
+        let Divergence { index, one: (this, p, before), other: (that, q, after) } = *breach;
+        let nth = index + 1;
         let why = say!(
             language,
             "The logs part at command {nth}: {p} executed {this}, and {q} executed {that}.",
@@ -58,30 +65,30 @@ impl Invariant<Replica> for SameOrder {
         (why, vec![before, after])
     }
 
-    fn heeds(it: LocalState<'_, Replica>) -> u128 {
+    fn input_digest(it: LocalState<'_, Replica>) -> u128 {
         digest_of(&it.process.log)
     }
 
-    fn memory(&self) -> u128 {
-        let longest: Vec<Stamp> = self.longest.iter().map(|(stamp, ..)| *stamp).collect();
+    fn fingerprint(&self) -> u128 {
+        let longest: Vec<Timestamp> = self.longest.iter().map(|(stamp, ..)| *stamp).collect();
         digest_of(&(longest, &self.compared))
     }
 }
 
 /// A command's timestamp, and the step at which it was issued.
-type Issued = (Stamp, u32);
+type Issued = (Timestamp, u32);
 
 /// Detects the paper's anomalous behaviour. A telephone call is not part of happened-before, so a
 /// command issued after a call can be ordered before the caller's.
 #[derive(Clone, Debug, Default)]
-pub struct Telephone {
+pub struct ExternalOrder {
     last: Option<Issued>,
     calls: u32,
     /// The caller's command, and the later command that was ordered before it.
     anomaly: Option<(Issued, Issued)>,
 }
 
-impl Monitor<Replica> for Telephone {
+impl Monitor<Replica> for ExternalOrder {
     fn name(&self) -> &'static str {
         "telephone"
     }
@@ -90,9 +97,9 @@ impl Monitor<Replica> for Telephone {
         phrase!("order told by telephone", "电话约定的先后")
     }
 
-    fn output(&mut self, step: u32, _: ProcessId, notice: &Notice) {
-        let Notice::Issues { stamp, is_called } = *notice else { return };
-        let caller = self.last.replace((stamp, step)).filter(|_| is_called);
+    fn on_output(&mut self, step: u32, _: ProcessId, notice: &ReplicaOutput) {
+        let ReplicaOutput::Issued { stamp, after_call } = *notice else { return };
+        let caller = self.last.replace((stamp, step)).filter(|_| after_call);
         self.calls += u32::from(caller.is_some());
         let is_anomalous = caller.is_some_and(|(before, _)| stamp < before);
         if is_anomalous && self.anomaly.is_none() {
@@ -100,11 +107,11 @@ impl Monitor<Replica> for Telephone {
         }
     }
 
-    fn status(&self, _: &dyn GlobalState<Replica>) -> Status {
-        if self.anomaly.is_some() { Status::Violated } else { Status::Holds }
+    fn status(&self, _: &dyn GlobalState<Replica>) -> VerdictStatus {
+        if self.anomaly.is_some() { VerdictStatus::Violated } else { VerdictStatus::Holds }
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<Replica>, language: Language) -> Verdict {
+    fn verdict(&self, engine: &dyn GlobalState<Replica>, language: Language) -> PropertyVerdict {
         let status = self.status(engine);
         let Some(((before, made), (after, step))) = self.anomaly else {
             let why = match self.calls {
@@ -115,7 +122,7 @@ impl Monitor<Replica> for Telephone {
                     "接到电话的进程，给出的命令时间戳都更晚。"
                 ),
             };
-            return Verdict { status, why, witness: Vec::new() };
+            return PropertyVerdict { status, why, witness: Vec::new() };
         };
         let (p, q) = (before.process, after.process);
         let why = say!(
@@ -123,18 +130,18 @@ impl Monitor<Replica> for Telephone {
             "{q} gave its command after a call from {p}, and still it comes first: {after} before {before}. No message told the system of the call.",
             "{q} 接到 {p} 的电话后才给出命令，但 {after} 却排在 {before} 之前。系统没有从任何消息得知这通电话。",
         );
-        Verdict { status, why, witness: vec![made, step] }
+        PropertyVerdict { status, why, witness: vec![made, step] }
     }
 
-    fn rests_on_rules(&self) -> bool {
+    fn depends_on_algorithm(&self) -> bool {
         false
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         digest_of(&(self.last.map(|(stamp, _)| stamp), self.anomaly.is_some()))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<Replica>> {
+    fn clone_box(&self) -> Box<dyn Monitor<Replica>> {
         Box::new(self.clone())
     }
 }

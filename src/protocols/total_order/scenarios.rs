@@ -2,8 +2,8 @@
 //! seeded bugs.
 
 use super::TotalOrder;
-use bivalent_engine::check::Status::{Holds, Impossible, Violated};
-use bivalent_engine::run::{BuiltIn, Protocol, Scenario};
+use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Violated};
+use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
@@ -11,17 +11,17 @@ const ORDER: Phrase = phrase!("One order for everybody", "所有进程，同一�
 const TELEPHONE: Phrase = phrase!("The telephone call", "一通电话");
 const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
-fn scenario(set: &[(&str, &str)], acts: &str, at: u32) -> Scenario {
-    TotalOrder.arranged(set, acts, at)
+fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
+    TotalOrder.scripted_scenario(set, interventions, at)
 }
 
 /// Disables the automatic workload.
 const QUIET: (&str, &str) = ("operations", "0");
 
-pub fn all() -> Vec<BuiltIn> {
-    let lanes = &["order", "linearizable", "sequential", "progress", "telephone"];
-    let one = BuiltIn::judged_by(lanes);
-    let told = scenario(&[("n", "3"), QUIET], "1:ask.1.write;ask.0.told.1", 60);
+pub fn all() -> Vec<BuiltInScenario> {
+    let statuses = &["order", "linearizable", "sequential", "progress", "telephone"];
+    let one = BuiltInScenario::with_properties(statuses);
+    let with_timestamp = scenario(&[("n", "3"), QUIET], "1:ask.1.write;ask.0.told.1", 60);
     vec![
         one(
             "same-order",
@@ -45,8 +45,8 @@ pub fn all() -> Vec<BuiltIn> {
             scenario(&[("n", "3"), ("crashes", "stop")], "1:crash.2", 200),
             [Holds, Holds, Holds, Impossible, Holds],
         ),
-        BuiltIn {
-            control: Some(told.clone()),
+        BuiltInScenario {
+            control: Some(with_timestamp.clone()),
             ..one(
                 "telephone",
                 phrase!("The system does not hear the telephone", "系统听不见电话"),
@@ -67,7 +67,7 @@ pub fn all() -> Vec<BuiltIn> {
                 "p1 说它的命令时间戳是 1，p0 就取一个更晚的。",
             ),
             TELEPHONE,
-            told,
+            with_timestamp,
             [Holds; 5],
         ),
         one(

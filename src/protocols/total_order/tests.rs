@@ -1,26 +1,26 @@
 //! Tests of the common order and the message count.
 
 use super::TotalOrder;
-use super::messages::Notice;
+use super::messages::ReplicaOutput;
 use super::process::Replica;
-use bivalent_engine::check::Status;
-use bivalent_engine::run::{Happening, Machine, Protocol};
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{LoggedEffect, Protocol, TimeMachine};
 use bivalent_engine::sim::ProcessId;
 
 /// Runs a scenario to its end.
-fn ended(set: &[(&str, &str)], acts: &str) -> Machine<TotalOrder> {
-    let scenario = TotalOrder.arranged(set, acts, 0);
-    let mut machine = Machine::new(TotalOrder, &scenario).expect("it is a run");
+fn run_to_end(set: &[(&str, &str)], interventions: &str) -> TimeMachine<TotalOrder> {
+    let scenario = TotalOrder.scripted_scenario(set, interventions, 0);
+    let mut machine = TimeMachine::new(TotalOrder, &scenario).expect("it is a run");
     while machine.advance() {}
     machine
 }
 
-fn replica(machine: &Machine<TotalOrder>, p: u32) -> &Replica {
-    &machine.engine().configuration().slot(ProcessId(p)).process
+fn replica(machine: &TimeMachine<TotalOrder>, p: u32) -> &Replica {
+    &machine.engine().configuration().state_of(ProcessId(p)).process
 }
 
 #[test]
-fn all_execute_the_same_commands_by_timestamp_whatever_the_network_does() {
+fn replicas_execute_in_timestamp_order_despite_reordering_and_duplicates() {
     for seed in 0..200u32 {
         let (n, seed_text) = (1 + seed % 5, seed.to_string());
         let n_text = n.to_string();
@@ -32,9 +32,9 @@ fn all_execute_the_same_commands_by_timestamp_whatever_the_network_does() {
             ("dup", "200"),
             ("reorder", "400"),
         ];
-        let machine = ended(&set, "");
-        let statuses: Vec<Status> = machine.moment().statuses().map(|(_, it)| it).collect();
-        assert_eq!(statuses, [Status::Holds; 5], "{set:?}");
+        let machine = run_to_end(&set, "");
+        let statuses: Vec<VerdictStatus> = machine.state().statuses().map(|(_, it)| it).collect();
+        assert_eq!(statuses, [VerdictStatus::Holds; 5], "{set:?}");
         let log = &replica(&machine, 0).log;
         assert_eq!(log.len() as u32, 2 * n);
         assert!(log.is_sorted_by_key(|(stamp, _)| *stamp), "{set:?}");
@@ -43,14 +43,15 @@ fn all_execute_the_same_commands_by_timestamp_whatever_the_network_does() {
 }
 
 #[test]
-fn each_command_takes_a_message_on_every_link() {
+fn each_command_costs_one_message_per_link() {
     for n in [1, 2, 3, 6] {
-        let machine = ended(&[("n", &n.to_string()), ("operations", "3")], "");
-        let all = (0..=machine.step()).flat_map(|step| machine.log().done(step));
+        let machine = run_to_end(&[("n", &n.to_string()), ("operations", "3")], "");
+        let all = (0..=machine.step()).flat_map(|step| machine.log().effects(step));
         let (mut sent, mut commands) = (0, 0);
         for done in all {
-            sent += u32::from(matches!(done, Happening::Sent { .. }));
-            commands += u32::from(matches!(done, Happening::Output(_, Notice::Issues { .. })));
+            sent += u32::from(matches!(done, LoggedEffect::Sent { .. }));
+            commands +=
+                u32::from(matches!(done, LoggedEffect::Output(_, ReplicaOutput::Issued { .. })));
         }
         assert_eq!((sent, commands), (n * (n - 1) * 3 * n, 3 * n));
     }

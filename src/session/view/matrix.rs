@@ -1,30 +1,30 @@
 //! The message matrix: the number and size of the messages between each pair of processes.
 
-use super::kinds;
-use bivalent_engine::run::{Happening, Machine, Tariff, Words};
+use super::message_kinds;
+use bivalent_engine::run::{LoggedEffect, MessageComplexity, ProtocolText, TimeMachine};
 use bivalent_engine::sim::{Event, ProcessId};
 use bivalent_protocols::{AnyMessage, AnyProcess, AnyProtocol};
 use bivalent_wire::words::Language;
-use bivalent_wire::{Cell, Matrix, TariffView};
+use bivalent_wire::{MessageComplexityView, MessageMatrix, MessageMatrixCell};
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
 /// Counts the messages sent, delivered and lost up to the current step of a run.
-pub fn matrix(machine: &Machine<AnyProtocol>, language: Language) -> Matrix {
+pub fn matrix(machine: &TimeMachine<AnyProtocol>, language: Language) -> MessageMatrix {
     let (log, step) = (machine.log(), machine.step());
     let mut cells = Cells::default();
     for at in 0..=step {
         if let Some(Event::Deliver { id, to, origin }) = log.record(at).map(|record| &record.event)
-            && let Some(sent) = log.passage(*origin)
+            && let Some(sent) = log.sent_message(*origin)
         {
             cells.of(machine.protocol(), id.from, *to, sent.message).delivered += 1;
         }
-        for done in log.done(at) {
+        for done in log.effects(at) {
             match done {
-                Happening::Sent { id, to, message, .. } if id.copy == 0 => {
+                LoggedEffect::Sent { id, to, message, .. } if id.copy == 0 => {
                     count(cells.of(machine.protocol(), id.from, *to, message), message);
                 }
-                Happening::Lost { id, to, message, origin, .. } => {
+                LoggedEffect::Lost { id, to, message, origin, .. } => {
                     let cell = cells.of(machine.protocol(), id.from, *to, message);
                     cell.lost += 1;
                     if origin.is_none() {
@@ -41,18 +41,19 @@ pub fn matrix(machine: &Machine<AnyProtocol>, language: Language) -> Matrix {
             }
         }
     }
-    let (kinds, cells) = (kinds(machine, language), cells.0.into_values().collect());
-    Matrix { step, kinds, cells, tariff: tariff(machine) }
+    let (kinds, cells) = (message_kinds(machine, language), cells.0.into_values().collect());
+    MessageMatrix { step, kinds, cells, tariff: message_complexity(machine) }
 }
 
 /// Returns the protocol's message complexity per request without faults, and the number of requests
 /// so far.
-fn tariff(machine: &Machine<AnyProtocol>) -> Option<TariffView> {
-    let Tariff { prices, formula } = machine.protocol().tariff(machine.engine())?;
-    let done = (0..=machine.step()).flat_map(|step| machine.log().done(step));
-    let begins = |done: &&Happening<AnyProcess>| matches!(done, Happening::Output(_, output) if machine.protocol().begins(output));
-    Some(TariffView {
-        prices: prices
+fn message_complexity(machine: &TimeMachine<AnyProtocol>) -> Option<MessageComplexityView> {
+    let MessageComplexity { counts, formula } =
+        machine.protocol().message_complexity(machine.engine())?;
+    let done = (0..=machine.step()).flat_map(|step| machine.log().effects(step));
+    let begins = |done: &&LoggedEffect<AnyProcess>| matches!(done, LoggedEffect::Output(_, output) if machine.protocol().starts_request(output));
+    Some(MessageComplexityView {
+        prices: counts
             .into_iter()
             .map(|price| (price.kind as u32, price.formula.to_owned(), price.count))
             .collect(),
@@ -62,7 +63,7 @@ fn tariff(machine: &Machine<AnyProtocol>) -> Option<TariffView> {
 }
 
 #[derive(Default)]
-struct Cells(BTreeMap<(u32, u32, u32), Cell>);
+struct Cells(BTreeMap<(u32, u32, u32), MessageMatrixCell>);
 
 impl Cells {
     fn of(
@@ -71,16 +72,16 @@ impl Cells {
         from: ProcessId,
         to: ProcessId,
         message: &AnyMessage,
-    ) -> &mut Cell {
+    ) -> &mut MessageMatrixCell {
         let (from, to, kind) = (from.0, to.0, protocol.kind_of(message) as u32);
-        let empty = Cell { from, to, kind, sent: 0, delivered: 0, lost: 0, bytes: 0 };
+        let empty = MessageMatrixCell { from, to, kind, sent: 0, delivered: 0, lost: 0, bytes: 0 };
         self.0.entry((from, to, kind)).or_insert(empty)
     }
 }
 
 /// Counts a message that was sent.
-fn count(cell: &mut Cell, message: &impl Hash) {
-    let mut size = Size(0);
+fn count(cell: &mut MessageMatrixCell, message: &impl Hash) {
+    let mut size = SizeCounter(0);
     message.hash(&mut size);
     cell.sent += 1;
     cell.bytes += size.0;
@@ -88,9 +89,9 @@ fn count(cell: &mut Cell, message: &impl Hash) {
 
 /// A hasher that measures a message's size in bytes: each number at its declared width and one byte
 /// per enum discriminant, identically on every platform.
-struct Size(u64);
+struct SizeCounter(u64);
 
-impl Hasher for Size {
+impl Hasher for SizeCounter {
     fn write(&mut self, bytes: &[u8]) {
         self.0 += bytes.len() as u64;
     }

@@ -1,29 +1,30 @@
 //! Builds the view of an open run at its current step.
 
-mod beside;
 mod branches;
+mod byzantine;
+pub mod describe;
 pub(crate) mod matrix;
 mod parameters;
-pub mod tell;
-mod treason;
+mod side_by_side;
 
-use super::run::{Earlier, Session};
+use super::run::{OpenRun, PreviousState};
 use crate::{LinkError, LoadError};
 use bivalent_engine::run::{
-    self, About, Departure, Entry, Happening, Intervention, Machine, Mismatch, Portrait, Protocol,
-    Scenario, Words, describe, describe_crashes, describe_schedule,
+    self, BranchCause, DigestMismatch, Intervention, LoggedEffect, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolText, Scenario, StateEntry, TimeMachine, describe_action,
+    describe_crashes, describe_schedule,
 };
 use bivalent_engine::sim::{
     Configuration, Envelope, Event, LinkQuality, Network, Process, ProcessId, Time,
 };
 use bivalent_history::lab;
 use bivalent_protocols::{AnyProcess, AnyProtocol};
-use bivalent_wire::fragment::{self, BadFragment};
+use bivalent_wire::fragment::{self, FragmentError};
 use bivalent_wire::say;
-use bivalent_wire::words::{Explain, Language, Phrase};
+use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
-    Coming, Field, InputView, Lane, LinkView, MessageView, Note, ProcessView, QualityView,
-    TimerView, View,
+    InputView, LinkQualityView, MessageView, NetworkLinkView, NextStep, ProcessView,
+    PropertyStatus, RunView, StateField, StepNote, TimerView,
 };
 use parameters::parameters;
 use std::collections::BTreeSet;
@@ -34,31 +35,31 @@ const MAX_WARNINGS: usize = 5;
 /// thousand.
 const MAX_MESSAGES: usize = 500;
 
-impl Session {
+impl OpenRun {
     /// Returns the view of the run at its current step.
-    pub fn view(&mut self, language: Language) -> View {
+    pub fn view(&mut self, language: Language) -> RunView {
         let stage = self.stage_view(language);
         let (title, about) = self.title(language);
         let machine = self.tree.machine();
         let engine = machine.engine();
-        let happened = tell::event(machine.log(), machine.step(), language);
+        let happened = describe::event(machine.log(), machine.step(), language);
         let acted = happened.as_ref().and_then(|event| event.process).map(ProcessId);
-        let note = |(step, text): (&u32, &String)| Note { step: *step, text: text.clone() };
-        View {
-            protocol: self.protocol().about().name.to_owned(),
-            lesson: self.protocol().about().lesson.map(str::to_owned),
+        let note = |(step, text): (&u32, &String)| StepNote { step: *step, text: text.clone() };
+        RunView {
+            protocol: self.protocol().info().name.to_owned(),
+            lesson: self.protocol().info().lesson.map(str::to_owned),
             title,
             about,
-            beside: self.beside(language),
-            broken_rules: self.scenario().settings.broken_rules(language),
+            beside: self.counterpart(language),
+            broken_rules: self.scenario().settings.seeded_bugs(language),
             scenario: self.scenario().name.clone(),
             program: self.protocol().program(&self.scenario().settings, engine, acted, language),
             steps: machine.log().last(),
             target: self.target,
             quiescent: machine.is_over(),
             digest: format!("{:016x}", engine.digest()),
-            lanes: lanes(machine, language),
-            by_hand: self.tree.is_drawing(),
+            lanes: property_statuses(machine, language),
+            by_hand: self.tree.is_manual(),
             clocks: self.scenario().clocks,
             jitter: self.scenario().jitter,
             fifo: self.scenario().fifo,
@@ -80,66 +81,69 @@ impl Session {
             schedule_title: describe_schedule(engine.schedule(), language),
             crashes: engine.crashes().to_string(),
             crashes_title: describe_crashes(engine.crashes(), language),
-            conducts: treason::conducts(
+            conducts: byzantine::behaviours(
                 self.protocol(),
-                engine.configuration().conducts(),
+                engine.configuration().behaviours(),
                 language,
             ),
-            tolerated: self.protocol().tolerated(engine),
-            account: self.protocol().account(engine, language),
-            curve: machine.moment().monitors().iter().find_map(|it| it.curve(language)),
+            tolerated: self.protocol().tolerated_faults(engine),
+            account: self.protocol().progress_summary(engine, language),
+            curve: machine.state().monitors().iter().find_map(|it| it.time_series(language)),
             ..stage
         }
     }
 
     /// The part of [`Self::view`] that the stage is drawn from. Its cost does not grow with the length of the run.
-    pub fn stage_view(&mut self, language: Language) -> View {
+    pub fn stage_view(&mut self, language: Language) -> RunView {
         let processes = self.processes(language);
         let machine = self.tree.machine();
         let engine = machine.engine();
         let names = self.protocol().value_names();
-        View {
+        RunView {
             step: machine.step(),
             now: engine.now().0,
-            coming: machine.coming().map(coming),
+            coming: machine.preview_next().map(coming),
             processes,
             messages: self.messages(language),
             under_way: engine.configuration().buffer.len() as u32,
             topology: topology(self.protocol(), engine.configuration()),
             cuts: engine.network().cuts.iter().map(|(a, b)| (a.0, b.0)).collect(),
-            quality: quality(engine.network().quality, engine.network().slow),
+            quality: quality(engine.network().quality, engine.network().extra_latency),
             links: links(engine.network()),
             base: engine.network().base.0,
             per_unit: engine.network().per_unit.0,
-            kinds: kinds(machine, language),
+            kinds: message_kinds(machine, language),
             values: names.iter().map(|name| name.say(language).to_owned()).collect(),
-            ledger: self.protocol().ledger(engine, language),
+            ledger: self.protocol().replicated_log(engine, language),
             timed: engine.is_timed(),
-            ..View::default()
+            ..RunView::default()
         }
     }
 
     /// Returns the process summaries of the previous step, to show what changed.
-    fn portraits_before(&mut self, language: Language) -> Option<Vec<Portrait>> {
+    fn previous_summaries(&mut self, language: Language) -> Option<Vec<ProcessSummary>> {
         let step = self.tree.machine().step();
         let (before, branch) = (step.checked_sub(1)?, self.tree.current().id);
-        let is_it = |earlier: &&Earlier| earlier.branch == branch && earlier.step == before;
-        if let Some(earlier) = self.earlier.as_ref().filter(is_it) {
-            return Some(portraits(self.protocol(), &earlier.configuration, language));
+        let is_it = |earlier: &&PreviousState| earlier.branch == branch && earlier.step == before;
+        if let Some(earlier) = self.previous.as_ref().filter(is_it) {
+            return Some(process_summaries(self.protocol(), &earlier.configuration, language));
         }
         self.tree.machine_mut().seek(before);
-        self.remember();
+        self.remember_previous();
         self.tree.machine_mut().seek(step);
-        self.portraits_before(language)
+        self.previous_summaries(language)
     }
 
     fn processes(&mut self, language: Language) -> Vec<ProcessView> {
-        let before = self.portraits_before(language);
-        let now =
-            portraits(self.protocol(), self.tree.machine().engine().configuration(), language);
-        let show = |(i, portrait): (usize, Portrait)| {
+        let before = self.previous_summaries(language);
+        let now = process_summaries(
+            self.protocol(),
+            self.tree.machine().engine().configuration(),
+            language,
+        );
+        let show = |(i, summary): (usize, ProcessSummary)| {
             let before = before.as_ref().and_then(|all| all.get(i));
-            self.process(ProcessId(i as u32), portrait, before, language)
+            self.process(ProcessId(i as u32), summary, before, language)
         };
         now.into_iter().enumerate().map(show).collect()
     }
@@ -147,16 +151,16 @@ impl Session {
     fn process(
         &self,
         p: ProcessId,
-        portrait: Portrait,
-        before: Option<&Portrait>,
+        summary: ProcessSummary,
+        before: Option<&ProcessSummary>,
         language: Language,
     ) -> ProcessView {
         let engine = self.tree.machine().engine();
-        let slot = engine.configuration().slot(p);
-        let (place, clock) = (engine.place(p), engine.clock(p));
+        let slot = engine.configuration().state_of(p);
+        let (index, clock) = (engine.position(p), engine.clock(p));
         let timers = slot.timers.iter().map(|pending| TimerView {
             id: format!("{}-{}", p.0, pending.nth),
-            title: self.protocol().timer(pending.timer).say(language).to_owned(),
+            title: self.protocol().timer_title(pending.timer).say(language).to_owned(),
             due: pending.due.0,
         });
         let options = slot.choices.first().copied().unwrap_or_default();
@@ -165,36 +169,36 @@ impl Session {
             name: p.to_string(),
             status: slot.status,
             status_title: slot.status.title().say(language).to_owned(),
-            x: place.x,
-            y: place.y,
+            x: index.x,
+            y: index.y,
             clock: clock.reading(engine.now()).0,
             clock_offset: clock.offset,
             clock_drift: clock.drift,
-            glance: fields(portrait.glance, before.map(|b| &b.glance), language),
-            state: fields(portrait.state, before.map(|b| &b.state), language),
-            stable: fields(portrait.stable, before.map(|b| &b.stable), language),
+            glance: fields(summary.highlights, before.map(|b| &b.highlights), language),
+            state: fields(summary.state, before.map(|b| &b.state), language),
+            stable: fields(summary.stable, before.map(|b| &b.stable), language),
             timers: timers.collect(),
             choices: (0..options)
-                .map(|option| self.protocol().choice(p, option, language))
+                .map(|option| self.protocol().describe_choice(p, option, language))
                 .collect(),
             // A quorum being collected is volatile state, so it is lost in a crash.
-            gathering: portrait.gathering.filter(|_| !slot.status.is_down()),
-            decided: portrait.decided.map(|v| v.0),
-            doomed: engine.doom(p),
+            gathering: summary.quorum.filter(|_| !slot.status.is_down()),
+            decided: summary.decided.map(|v| v.0),
+            doomed: engine.planned_crash(p),
             fails: engine.failures(p),
-            traitor: slot.treason.is_some(),
-            conduct: slot.conduct().and_then(|place| {
-                let name = *slot.process.conducts().get(usize::from(place))?;
-                Some((name.to_owned(), treason::conduct_title(self.protocol(), name, language)))
+            traitor: slot.byzantine.is_some(),
+            conduct: slot.behaviour().and_then(|index| {
+                let name = *slot.process.behaviours().get(usize::from(index))?;
+                Some((name.to_owned(), byzantine::behaviour_title(self.protocol(), name, language)))
             }),
-            seen: treason::mementos(self.protocol(), slot, language),
+            seen: byzantine::replayable_messages(self.protocol(), slot, language),
         }
     }
 
     fn messages(&self, language: Language) -> Vec<MessageView> {
         let (engine, log) = (self.tree.machine().engine(), self.tree.machine().log());
         let show = |(key, envelope): (u32, &Envelope<_>)| {
-            let flight = engine.flight(key);
+            let flight = engine.delivery(key);
             let (kind, title) = self.protocol().kind(&envelope.message);
             MessageView {
                 id: envelope.id.to_string(),
@@ -202,20 +206,25 @@ impl Session {
                 to: envelope.to.0,
                 kind: kind.to_owned(),
                 title: title.say(language).to_owned(),
-                text: self.protocol().message(&envelope.message, language),
-                mark: self.protocol().mark(&envelope.message).map(|v| v.0),
+                text: self.protocol().describe_message(&envelope.message, language),
+                mark: self.protocol().proposed_value(&envelope.message).map(|v| v.0),
                 sent: flight.sent.0,
                 due: flight.due.0,
                 held: flight.held,
                 sent_step: log.step_of(flight.origin),
                 forged: envelope.forged,
-                parts: treason::parts(self.protocol(), engine.configuration(), envelope, language),
+                parts: byzantine::forgeable_fields(
+                    self.protocol(),
+                    engine.configuration(),
+                    envelope,
+                    language,
+                ),
             }
         };
         let buffer = &engine.configuration().buffer;
         let mut listed: Vec<(bool, Time, u32)> = buffer
             .iter()
-            .map(|(key, _)| (!engine.flight(key).held, engine.flight(key).due, key))
+            .map(|(key, _)| (!engine.delivery(key).held, engine.delivery(key).due, key))
             .collect();
         if listed.len() <= MAX_MESSAGES {
             return buffer.iter().map(show).collect();
@@ -228,8 +237,10 @@ impl Session {
 
     fn warnings(&self, language: Language) -> Vec<String> {
         let machine = self.tree.machine();
-        let damage = self.damage.as_ref().map(|error| unread(error, self.target, language));
-        let differs = machine.mismatch().map(|mismatch| difference(machine, mismatch, language));
+        let damage =
+            self.damage.as_ref().map(|error| damaged_link_warning(error, self.target, language));
+        let differs =
+            machine.mismatch().map(|mismatch| digest_mismatch_warning(machine, mismatch, language));
         let Scenario { settings, processes, .. } = self.scenario();
         let about_settings = self.protocol().warnings(settings, *processes, language);
         let refused = self.scenario().interventions.iter().filter_map(|intervention| {
@@ -237,7 +248,7 @@ impl Session {
             match &machine.log().record(step)?.event {
                 Event::Refused(refused) => {
                     let (act, why) = &**refused;
-                    let act = tell::act_in_words(machine.log(), act, step, language);
+                    let act = describe::describe_intervention(machine.log(), act, step, language);
                     let why = why.explain(language);
                     Some(say!(
                         language,
@@ -248,7 +259,7 @@ impl Session {
                 _ => None,
             }
         });
-        let left_out = self.left_out(language);
+        let left_out = self.dropped_interventions_warning(language);
         self.memory_limit(language)
             .into_iter()
             .chain(damage)
@@ -261,11 +272,11 @@ impl Session {
     }
 
     /// Returns a warning if changing a parameter made interventions impossible.
-    fn left_out(&self, language: Language) -> Option<String> {
+    fn dropped_interventions_warning(&self, language: Language) -> Option<String> {
         let now = self.tree.current();
         let before = self.tree.branches().iter().find(|branch| Some(branch.id) == now.parent)?;
         let [before, now] = [before, now].map(|branch| branch.scenario.interventions.len());
-        let is_set = matches!(self.tree.current().departure, Departure::Set { .. });
+        let is_set = matches!(self.tree.current().cause, BranchCause::Set { .. });
         match before.checked_sub(now).filter(|_| is_set)? {
             0 => None,
             1 => Some(say!(
@@ -284,7 +295,7 @@ impl Session {
     /// Returns the run's title and description.
     fn title(&self, language: Language) -> (String, String) {
         let now = self.scenario();
-        let About { title, summary, .. } = *self.protocol().about();
+        let ProtocolInfo { title, summary, .. } = *self.protocol().info();
         let built_in =
             |name: &str| self.protocol().scenarios().into_iter().find(|one| one.name == name);
         let Some(original) = now.name.as_deref().and_then(built_in) else {
@@ -298,27 +309,33 @@ impl Session {
             return (title.to_owned(), about.to_owned());
         }
         let title = if invites { title } else { original.title };
-        run::retitled(title, &self.changes(&original.scenario, language), language)
+        run::title_with_changes(title, &self.changes(&original.scenario, language), language)
     }
 
     /// Describes how the scenario differs from the built-in one that it started from.
     fn changes(&self, original: &Scenario, language: Language) -> Vec<String> {
         let now = self.scenario();
         let before = parameters(original, language);
-        let reset = run::reset(&before, &parameters(now, language), language);
-        let acts = now.interventions.iter().filter(|act| !original.interventions.contains(act));
-        let told = acts.filter_map(|Intervention { step, action }| {
+        let reset = run::changed_parameters(&before, &parameters(now, language), language);
+        let interventions = now
+            .interventions
+            .iter()
+            .filter(|intervention| !original.interventions.contains(intervention));
+        let text = interventions.filter_map(|Intervention { step, action }| {
             let action =
                 action.clone().try_map(|input| self.protocol().parse_input(&input)).ok()?;
-            let act = describe(
+            let intervention = describe_action(
                 self.protocol(),
                 &action,
-                &|id| tell::some_message(id, language),
+                &|id| describe::message_by_id(id, language),
                 language,
             );
-            Some(say!(language, "step {step}: {act}", "第 {step} 步：{act}"))
+            Some(say!(language, "step {step}: {intervention}", "第 {step} 步：{intervention}"))
         });
-        let undone = original.interventions.iter().filter(|act| !now.interventions.contains(act));
+        let undone = original
+            .interventions
+            .iter()
+            .filter(|intervention| !now.interventions.contains(intervention));
         let undone = match undone.count() {
             0 => None,
             count => Some(say!(
@@ -327,13 +344,17 @@ impl Session {
                 "去掉了原有的 {count} 次干预"
             )),
         };
-        reset.into_iter().chain(told).chain(undone).collect()
+        reset.into_iter().chain(text).chain(undone).collect()
     }
 }
 
 /// The warning for a link whose check digests differ from the run's. The digests give a range of steps; a corrected rule
 /// that applies within it gives the exact step.
-fn difference(machine: &Machine<AnyProtocol>, mismatch: Mismatch, language: Language) -> String {
+fn digest_mismatch_warning(
+    machine: &TimeMachine<AnyProtocol>,
+    mismatch: DigestMismatch,
+    language: Language,
+) -> String {
     let (same, differs) = (mismatch.same_until, mismatch.differs_at);
     let range = say!(
         language,
@@ -341,11 +362,11 @@ fn difference(machine: &Machine<AnyProtocol>, mismatch: Mismatch, language: Lang
         "这个链接由另一版本的引擎生成，或在途中被改动。运行到第 {same} 步为止相同，最迟从第 {differs} 步起不同。",
     );
     let log = machine.log();
-    let is_mark = |done: &Happening<AnyProcess>| match done {
-        Happening::Output(_, output) => machine.protocol().marks_correction(output),
+    let is_mark = |done: &LoggedEffect<AnyProcess>| match done {
+        LoggedEffect::Output(_, output) => machine.protocol().marks_correction(output),
         _ => false,
     };
-    match (same + 1..=differs.min(log.last())).find(|step| log.done(*step).iter().any(is_mark)) {
+    match (same + 1..=differs.min(log.last())).find(|step| log.effects(*step).iter().any(is_mark)) {
         Some(step) => say!(
             language,
             "{range} Earlier versions differ from step {step} on, where a rule of the algorithm was corrected.",
@@ -356,13 +377,15 @@ fn difference(machine: &Machine<AnyProtocol>, mismatch: Mismatch, language: Lang
 }
 
 /// Returns the warning for a link that could be read only in part and is shown at step `at`.
-fn unread(damage: &LoadError, at: u32, language: Language) -> String {
+fn damaged_link_warning(damage: &LoadError, at: u32, language: Language) -> String {
     match damage {
-        LoadError::Link(LinkError::Fragment(BadFragment::Version(_))) => {
-            fragment::FROM_LATER.say(language).to_owned()
+        LoadError::Link(LinkError::Fragment(FragmentError::Version(_))) => {
+            fragment::NEWER_VERSION_WARNING.say(language).to_owned()
         }
-        LoadError::Link(LinkError::Scenario(_)) => fragment::READ_IN_PART.say(language).to_owned(),
-        _ if at == 0 => fragment::READ_IN_PART.say(language).to_owned(),
+        LoadError::Link(LinkError::Scenario(_)) => {
+            fragment::PARTIAL_LINK_WARNING.say(language).to_owned()
+        }
+        _ if at == 0 => fragment::PARTIAL_LINK_WARNING.say(language).to_owned(),
         _ => say!(
             language,
             "This link is incomplete; a chat program may have cut it off. Shown up to step {at}.",
@@ -371,65 +394,72 @@ fn unread(damage: &LoadError, at: u32, language: Language) -> String {
     }
 }
 
-pub fn portraits(
+pub fn process_summaries(
     protocol: &AnyProtocol,
     configuration: &Configuration<AnyProcess>,
     language: Language,
-) -> Vec<Portrait> {
+) -> Vec<ProcessSummary> {
     let n = configuration.processes();
-    let portrait = |p| {
-        let slot = configuration.slot(p);
-        protocol.portrait(&slot.process, &slot.stable, n, language)
+    let summary = |p| {
+        let slot = configuration.state_of(p);
+        protocol.process_summary(&slot.process, &slot.stable, n, language)
     };
-    configuration.ids().map(portrait).collect()
+    configuration.ids().map(summary).collect()
 }
 
-fn fields(now: Vec<Entry>, before: Option<&Vec<Entry>>, language: Language) -> Vec<Field> {
-    let show = |entry: Entry| {
+fn fields(
+    now: Vec<StateEntry>,
+    before: Option<&Vec<StateEntry>>,
+    language: Language,
+) -> Vec<StateField> {
+    let show = |entry: StateEntry| {
         let old = before.map(|all| all.iter().find(|old| old.name == entry.name));
         let old = old.map(|old| old.map(|old| old.value.clone()));
         let changed = old.as_ref().is_some_and(|old| old.as_ref() != Some(&entry.value));
-        Field {
+        StateField {
             changed,
             was: old.flatten().filter(|_| changed),
             name: entry.name.say(language).to_owned(),
             value: entry.value,
-            mark: entry.mark.map(|v| v.0),
+            mark: entry.proposed_value.map(|v| v.0),
         }
     };
     now.into_iter().map(show).collect()
 }
 
 /// Returns the status of each property at the current step of a run.
-pub(super) fn lanes(machine: &Machine<AnyProtocol>, language: Language) -> Vec<Lane> {
-    let show = |lane: bivalent_engine::run::Lane<'_>| Lane {
-        name: lane.name.to_owned(),
-        title: lane.title.say(language).to_owned(),
-        verdict: lane.verdict.status,
-        verdict_title: lane.verdict.status.title_on(lane.name).say(language).to_owned(),
-        why: lane.verdict.why,
-        witness: lane.verdict.witness,
-        strip: lane.strip.to_vec(),
-        history: lab::link_of(lane.history),
+pub(super) fn property_statuses(
+    machine: &TimeMachine<AnyProtocol>,
+    language: Language,
+) -> Vec<PropertyStatus> {
+    let show = |property: bivalent_engine::run::MonitoredProperty<'_>| PropertyStatus {
+        name: property.name.to_owned(),
+        title: property.title.say(language).to_owned(),
+        verdict: property.verdict.status,
+        verdict_title: property.verdict.status.title_on(property.name).say(language).to_owned(),
+        why: property.verdict.why,
+        witness: property.verdict.witness,
+        strip: property.timeline.to_vec(),
+        history: lab::link_of(property.history),
     };
-    machine.lanes(language).into_iter().map(show).collect()
+    machine.properties(language).into_iter().map(show).collect()
 }
 
-fn coming(coming: run::Coming) -> Coming {
-    Coming {
+fn coming(coming: run::StepPreview) -> NextStep {
+    NextStep {
         time: coming.time.0,
         message: coming.message.map(|id| id.to_string()),
         timer: coming.timer.map(|id| id.to_string()),
         process: coming.process.map(|p| p.0),
-        matters: coming.matters,
+        matters: coming.has_effect,
         violates: coming.violates,
     }
 }
 
-fn quality(quality: LinkQuality, slow: Time) -> QualityView {
+fn quality(quality: LinkQuality, slow: Time) -> LinkQualityView {
     let LinkQuality { loss, duplicate, reorder } = quality;
     let slow = u32::try_from(slow.0 / 1000).unwrap_or(u32::MAX);
-    QualityView { loss, duplicate, reorder, slow }
+    LinkQualityView { loss, duplicate, reorder, slow }
 }
 
 /// Returns the links that the protocol uses, or an empty list if it uses all.
@@ -442,17 +472,17 @@ fn topology(protocol: &AnyProtocol, configuration: &Configuration<AnyProcess>) -
 }
 
 /// Returns the links whose quality or delay is set individually.
-fn links(network: &Network) -> Vec<LinkView> {
-    let own: BTreeSet<_> = network.links.keys().chain(network.slow_links.keys()).collect();
-    let show = |&(from, to): &(ProcessId, ProcessId)| LinkView {
+fn links(network: &Network) -> Vec<NetworkLinkView> {
+    let own: BTreeSet<_> = network.links.keys().chain(network.link_extra_latency.keys()).collect();
+    let show = |&(from, to): &(ProcessId, ProcessId)| NetworkLinkView {
         from: from.0,
         to: to.0,
-        quality: quality(network.quality(from, to), network.slow(from, to)),
+        quality: quality(network.quality(from, to), network.extra_latency(from, to)),
     };
     own.into_iter().map(show).collect()
 }
 
-fn input(form: &bivalent_engine::run::InputForm, language: Language) -> InputView {
+fn input(form: &bivalent_engine::run::InputSpec, language: Language) -> InputView {
     InputView {
         name: form.name.to_owned(),
         title: form.title.say(language).to_owned(),
@@ -463,7 +493,10 @@ fn input(form: &bivalent_engine::run::InputForm, language: Language) -> InputVie
 }
 
 /// Returns (identifier, display name) for each message kind of the protocol.
-pub fn kinds(machine: &Machine<AnyProtocol>, language: Language) -> Vec<(String, String)> {
+pub fn message_kinds(
+    machine: &TimeMachine<AnyProtocol>,
+    language: Language,
+) -> Vec<(String, String)> {
     let words =
         |(name, title): &(&str, Phrase)| ((*name).to_owned(), title.say(language).to_owned());
     machine.kinds().iter().map(words).collect()

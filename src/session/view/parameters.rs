@@ -1,12 +1,12 @@
 //! The parameters of a scenario, with their display texts.
 
-use bivalent_engine::run::{FLAG, MAX_PROCESSES, Scenario, options, seed};
+use bivalent_engine::run::{FLAG_OPTIONS, MAX_PROCESSES, Scenario, option_views, seed_view};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Group, ParameterView};
+use bivalent_wire::{ParameterGroup, ParameterView};
 
-/// The values of the `fifo` parameter in a link, for the options of [`FLAG`].
-const IN_ORDER: [&str; 2] = ["0", "1"];
+/// The values of the `fifo` parameter in a link, for the options of [`FLAG_OPTIONS`].
+const FIFO_VALUES: [&str; 2] = ["0", "1"];
 
 const SCHEDULES: [(&str, Phrase); 2] =
     [("timed", phrase!("timed", "定时")), ("async", phrase!("asynchronous", "异步"))];
@@ -21,26 +21,27 @@ const CRASHES: [(&str, Phrase); 3] = [
 /// protocol's own parameters follow the number of processes.
 pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView> {
     let plain = Scenario::new(scenario.protocol, &[]);
-    let said = |name: &str, title: Phrase, help: Phrase, group: Group| ParameterView {
-        name: name.to_owned(),
-        title: title.say(language).to_owned(),
-        help: help.say(language).to_owned(),
-        group,
-        value: scenario.common(name),
-        usual: plain.common(name),
-        ..ParameterView::default()
-    };
+    let base_view =
+        |name: &str, title: Phrase, help: Phrase, group: ParameterGroup| ParameterView {
+            name: name.to_owned(),
+            title: title.say(language).to_owned(),
+            help: help.say(language).to_owned(),
+            group,
+            value: scenario.common(name),
+            usual: plain.common(name),
+            ..ParameterView::default()
+        };
     let number = |name, title, help, group, (low, high): (u32, u32)| ParameterView {
         low: low.into(),
         high: high.into(),
-        ..said(name, title, help, group)
+        ..base_view(name, title, help, group)
     };
     let share = |name, title, help| ParameterView {
         per_mille: true,
-        ..number(name, title, help, Group::Network, (0, 1000))
+        ..number(name, title, help, ParameterGroup::Network, (0, 1000))
     };
     let choice = |name, title, help, group, all: &[(&str, Phrase)]| {
-        let view = said(name, title, help, group);
+        let view = base_view(name, title, help, group);
         // The settings form offers only the part of the value before the first dot.
         let first = |value: &str| {
             let word = value.split('.').next().unwrap_or_default();
@@ -48,19 +49,19 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
             if is_known { word.to_owned() } else { value.to_owned() }
         };
         let (value, usual) = (first(&view.value), first(&view.usual));
-        ParameterView { value, usual, options: options(all, language), ..view }
+        ParameterView { value, usual, options: option_views(all, language), ..view }
     };
     let processes = number(
         "n",
         phrase!("processes", "进程数"),
         phrase!("How many processes there are.", "一共有多少个进程。"),
-        Group::Basics,
+        ParameterGroup::Basics,
         (1, MAX_PROCESSES),
     );
-    let flag = FLAG.iter().map(|(_, words)| *words);
-    let in_order: Vec<_> = IN_ORDER.into_iter().zip(flag).collect();
+    let flag = FLAG_OPTIONS.iter().map(|(_, words)| *words);
+    let in_order: Vec<_> = FIFO_VALUES.into_iter().zip(flag).collect();
     let others = [
-        seed(scenario.seed, language),
+        seed_view(scenario.seed, language),
         share(
             "loss",
             phrase!("lost messages", "丢失的消息"),
@@ -88,7 +89,7 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
                     "Whether links deliver messages in the order they were sent.",
                     "链路是否按发送的次序送达消息。"
                 ),
-                Group::Network,
+                ParameterGroup::Network,
                 &in_order,
             )
         },
@@ -96,14 +97,14 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
             "schedule",
             phrase!("schedule", "调度"),
             phrase!("How the next event is chosen.", "如何选出下一个事件。"),
-            Group::Timing,
+            ParameterGroup::Timing,
             &SCHEDULES,
         ),
         number(
             "jitter",
             phrase!("jitter (ms)", "抖动（毫秒）"),
             phrase!("The most that chance adds to a latency.", "随机因素最多使延迟增加多少。"),
-            Group::Timing,
+            ParameterGroup::Timing,
             (0, 10_000),
         ),
         choice(
@@ -113,14 +114,14 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
                 "Whether a crashed process can come back, and whether its disk survives.",
                 "崩溃的进程能否恢复，磁盘上的数据是否还在。"
             ),
-            Group::Failures,
+            ParameterGroup::Failures,
             &CRASHES,
         ),
         number(
             "storm",
             phrase!("random faults", "随机故障数"),
             phrase!("How many faults happen at random.", "随机发生多少次故障。"),
-            Group::Failures,
+            ParameterGroup::Failures,
             (0, 1000),
         ),
     ];

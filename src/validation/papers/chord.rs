@@ -1,8 +1,11 @@
 //! The figures of the Chord paper (SIGCOMM 2001).
 
-use super::series::{Run, Series, beside, beside_any, from_thousandths, measured, whole};
-use super::{Cell, Figure, Over, Row, Size};
-use bivalent_engine::sim::{Dice, Part, Time};
+use super::series::{
+    Measurement, MeasurementSeries, compared, compared_if_published, from_integer,
+    from_thousandths, measured,
+};
+use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
+use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use bivalent_overlay::Progress;
 use bivalent_overlay::chord::{Balance, Live, Ring, Settings, Variant, keys_per_node};
 use bivalent_overlay::id::Id;
@@ -12,8 +15,8 @@ use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Stoica et al., Chord, SIGCOMM 2001";
 
-pub(super) const FIGURES: &[Figure] = &[
-    Figure {
+pub(super) const FIGURES: &[PaperFigure] = &[
+    PaperFigure {
         name: "chord-figure-8a",
         title: phrase!(
             "Chord: keys per node, without virtual nodes",
@@ -24,10 +27,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "10,000 nodes and 100,000 to 1,000,000 keys; percentiles over all repetitions",
             "1 万个节点，10 万到 100 万个键；百分位数取自全部重复实验"
         ),
-        over: Over::Number(phrase!("keys", "键")),
-        start: |size, seed| Series::start(SPREAD, figure_8a(size, seed)),
+        x_axis: XAxis::Linear(phrase!("keys", "键")),
+        start: |size, seed| MeasurementSeries::start(SPREAD, figure_8a(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "chord-figure-8b",
         title: phrase!("Chord: the fullest node", "Chord：负载最重的节点"),
         source: SOURCE,
@@ -35,10 +38,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "10,000 nodes and 500,000 keys; the paper had 457 keys on its fullest node, of one draw",
             "1 万个节点，50 万个键；论文中最满的节点有 457 个键（单次抽样）"
         ),
-        over: Over::Number(phrase!("keys", "键")),
-        start: |_, seed| Series::start(FULLEST, figure_8b(seed)),
+        x_axis: XAxis::Linear(phrase!("keys", "键")),
+        start: |_, seed| MeasurementSeries::start(MAX_LOAD, figure_8b(seed)),
     },
-    Figure {
+    PaperFigure {
         name: "chord-figure-9",
         title: phrase!(
             "Chord: keys per node, with virtual nodes",
@@ -49,10 +52,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "10,000 nodes at 1 to 20 places each, 1,000,000 keys",
             "1 万个节点，每个占 1 到 20 个位置，100 万个键"
         ),
-        over: Over::Number(phrase!("virtual nodes", "虚拟节点")),
-        start: |size, seed| Series::start(SPREAD, figure_9(size, seed)),
+        x_axis: XAxis::Linear(phrase!("virtual nodes", "虚拟节点")),
+        start: |size, seed| MeasurementSeries::start(SPREAD, figure_9(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "chord-figure-10a",
         title: phrase!("Chord: path length", "Chord：路径长度"),
         source: SOURCE,
@@ -60,10 +63,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "Random keys from random nodes, perfect fingers; the last step to the successor is not counted, which is the reading that reproduces the figure from 64 nodes on",
             "随机节点查找随机键，指针表完美；不计到后继的最后一步——按这种读法，从 64 个节点起可重现原图"
         ),
-        over: Over::Magnitude(phrase!("nodes", "节点")),
-        start: |size, seed| Series::start(SPREAD, figure_10a(size, seed)),
+        x_axis: XAxis::Logarithmic(phrase!("nodes", "节点")),
+        start: |size, seed| MeasurementSeries::start(SPREAD, figure_10a(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "chord-figure-10b",
         title: phrase!(
             "Chord: distribution of the path length, 4096 nodes",
@@ -71,10 +74,10 @@ pub(super) const FIGURES: &[Figure] = &[
         ),
         source: SOURCE,
         setup: phrase!("As figure 10(a), at 4096 nodes", "同图 10(a)，4096 个节点"),
-        over: Over::Number(phrase!("path length", "路径长度")),
-        start: |size, seed| Series::start(DISTRIBUTION, figure_10b(size, seed)),
+        x_axis: XAxis::Linear(phrase!("path length", "路径长度")),
+        start: |size, seed| MeasurementSeries::start(DISTRIBUTION, figure_10b(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "chord-figure-11",
         title: phrase!(
             "Chord: lookups failed after massive failure",
@@ -85,10 +88,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "10,000 nodes of which a fraction dies at once; the others stabilize by messages; a key whose node died is lost",
             "1 万个节点中一部分同时失效；其余节点用消息稳定下来；所在节点失效的键即丢失"
         ),
-        over: Over::Number(phrase!("failed, of 1000", "每 1000 个中失效的个数")),
-        start: |size, seed| Series::start(FAILED, figure_11(size, seed)),
+        x_axis: XAxis::Linear(phrase!("failed, of 1000", "每 1000 个中失效的个数")),
+        start: |size, seed| MeasurementSeries::start(FAILED, figure_11(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "chord-figure-12",
         title: phrase!(
             "Chord: lookups failed while nodes join and fail",
@@ -99,8 +102,8 @@ pub(super) const FIGURES: &[Figure] = &[
             "500 nodes, a lookup a second, two hours, ten runs; nobody tries again, for a finger neither; each node stabilizes after exponential pauses of 30 s on average: with evenly spread pauses fewer fail",
             "500 个节点，每秒一次查找，两小时，十次运行；任何查找都不重试，刷新指针时也不；各节点稳定过程的间隔服从均值 30 秒的指数分布：若间隔均匀分布，失败更少"
         ),
-        over: Over::Number(phrase!("joins and failures in 100 s", "每 100 秒的加入与失效次数")),
-        start: |size, seed| Series::start(FAILED, figure_12(size, seed)),
+        x_axis: XAxis::Linear(phrase!("joins and failures in 100 s", "每 100 秒的加入与失效次数")),
+        start: |size, seed| MeasurementSeries::start(FAILED, figure_12(size, seed)),
     },
 ];
 
@@ -109,7 +112,7 @@ const SPREAD: &[Phrase] = &[
     phrase!("1st percentile", "第 1 百分位"),
     phrase!("99th percentile", "第 99 百分位"),
 ];
-const FULLEST: &[Phrase] = &[
+const MAX_LOAD: &[Phrase] = &[
     phrase!("99th percentile", "第 99 百分位"),
     phrase!("maximum", "最大值"),
     phrase!("nodes without keys, of 1", "无键节点的比例"),
@@ -117,80 +120,91 @@ const FULLEST: &[Phrase] = &[
 const DISTRIBUTION: &[Phrase] = &[phrase!("share of lookups", "查找的比例")];
 const FAILED: &[Phrase] = &[phrase!("share of lookups failed", "失败查找的比例")];
 
-fn dice(seed: u64, figure: u32, nth: u64) -> Dice {
-    Dice::keyed(seed, Part::Workload, figure, nth)
+fn figure_rng(seed: u64, figure: u32, nth: u64) -> KeyedRng {
+    KeyedRng::keyed(seed, RngStream::Workload, figure, nth)
 }
 
 /// Measures the number of keys per node over repeated random assignments.
-struct Keys {
+struct LoadBalance {
     at: u64,
-    places: u32,
+    virtual_nodes: u32,
     keys: u32,
     repeats: u64,
     loads: Vec<u32>,
     seed: u64,
     done: u64,
-    cells: fn(u64, &Balance, u32) -> Vec<Cell>,
+    cells: fn(u64, &Balance, u32) -> Vec<ResultCell>,
 }
 
 /// The number of physical nodes in the load balance experiments.
-const KEEPERS: u32 = 10_000;
+const LOAD_BALANCE_NODES: u32 = 10_000;
 
-impl Keys {
+impl LoadBalance {
     fn run(
         at: u64,
-        (places, keys): (u32, u32),
+        (virtual_nodes, keys): (u32, u32),
         repeats: u64,
         seed: u64,
-        cells: fn(u64, &Balance, u32) -> Vec<Cell>,
-    ) -> Box<dyn Run> {
-        Box::new(Self { at, places, keys, repeats, loads: Vec::new(), seed, done: 0, cells })
+        cells: fn(u64, &Balance, u32) -> Vec<ResultCell>,
+    ) -> Box<dyn Measurement> {
+        Box::new(Self { at, virtual_nodes, keys, repeats, loads: Vec::new(), seed, done: 0, cells })
     }
 }
 
-impl Run for Keys {
+impl Measurement for LoadBalance {
     fn advance(&mut self, _budget: u64) -> Progress {
-        let mut dice = dice(self.seed, 8, self.at << 16 | self.done);
-        self.loads.extend(keys_per_node(KEEPERS, self.places, self.keys, &mut dice));
+        let mut rng = figure_rng(self.seed, 8, self.at << 16 | self.done);
+        self.loads.extend(keys_per_node(
+            LOAD_BALANCE_NODES,
+            self.virtual_nodes,
+            self.keys,
+            &mut rng,
+        ));
         self.done += 1;
         Progress { done: self.done, total: self.repeats }
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<ResultRow> {
         let balance = Balance::of(self.loads.clone());
-        vec![Row { at: self.at, cells: (self.cells)(self.at, &balance, self.loads.len() as u32) }]
+        vec![ResultRow {
+            at: self.at,
+            cells: (self.cells)(self.at, &balance, self.loads.len() as u32),
+        }]
     }
 }
 
 /// Figure 8(a): the 99th percentile of keys per node, for 100,000 to 1,000,000 keys.
 const FIGURE_8A: [i64; 10] = [48, 91, 138, 181, 228, 273, 320, 364, 411, 463];
 
-fn figure_8a(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
+fn figure_8a(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     let (steps, repeats): (&[u32], _) = match size {
-        Size::Small => (&[1, 3], 2),
-        Size::Whole => (&[1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 20),
+        ExperimentSize::Small => (&[1, 3], 2),
+        ExperimentSize::Full => (&[1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 20),
     };
     let run = |&step: &u32| {
         let keys = step * 100_000;
-        Keys::run(keys.into(), (1, keys), repeats, seed, |at, balance, _| {
-            let paper = FIGURE_8A[at as usize / 100_000 - 1] * Cell::ONE;
+        LoadBalance::run(keys.into(), (1, keys), repeats, seed, |at, balance, _| {
+            let paper = FIGURE_8A[at as usize / 100_000 - 1] * ResultCell::ONE;
             let few = if at == 1_000_000 { 1 } else { 0 };
             vec![
                 measured(from_thousandths(balance.mean)),
-                beside(whole(balance.p1.into()), whole(few), Cell::ONE),
-                beside(whole(balance.p99.into()), paper, paper / 12),
+                compared(from_integer(balance.p1.into()), from_integer(few), ResultCell::ONE),
+                compared(from_integer(balance.p99.into()), paper, paper / 12),
             ]
         })
     };
     steps.iter().map(run).collect()
 }
 
-fn figure_8b(seed: u64) -> Vec<Box<dyn Run>> {
-    vec![Keys::run(500_000, (1, 500_000), 1, seed, |_, balance, nodes| {
+fn figure_8b(seed: u64) -> Vec<Box<dyn Measurement>> {
+    vec![LoadBalance::run(500_000, (1, 500_000), 1, seed, |_, balance, nodes| {
         vec![
-            beside(whole(balance.p99.into()), whole(230), whole(20)),
+            compared(from_integer(balance.p99.into()), from_integer(230), from_integer(20)),
             // The maximum of one random sample is not comparable with that of another.
-            Cell { paper: Some(whole(457)), ..measured(whole(balance.max.into())) },
+            ResultCell {
+                paper: Some(from_integer(457)),
+                ..measured(from_integer(balance.max.into()))
+            },
             measured(ratio(balance.empty.into(), nodes.into(), 10_000) as i64),
         ]
     })]
@@ -200,47 +214,57 @@ fn figure_8b(seed: u64) -> Vec<Box<dyn Run>> {
 const FIGURE_9: [(u64, u64, u64); 5] =
     [(1, 0, 477), (2, 7, 347), (5, 24, 220), (10, 38, 186), (20, 50, 161)];
 
-fn figure_9(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
+fn figure_9(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     let (some, repeats) = match size {
-        Size::Small => (3, 1),
-        Size::Whole => (5, 5),
+        ExperimentSize::Small => (3, 1),
+        ExperimentSize::Full => (5, 5),
     };
-    let run = |&(places, ..): &(u64, u64, u64)| {
-        Keys::run(places, (places as u32, 1_000_000), repeats, seed, |at, balance, _| {
-            let paper = FIGURE_9.iter().find(|(places, ..)| *places == at);
-            let &(_, p1, p99) = paper.unwrap_or(&FIGURE_9[0]);
-            vec![
-                measured(from_thousandths(balance.mean)),
-                beside(whole(balance.p1.into()), whole(p1), whole(4)),
-                beside(whole(balance.p99.into()), whole(p99), whole(p99) / 10),
-            ]
-        })
+    let run = |&(virtual_nodes, ..): &(u64, u64, u64)| {
+        LoadBalance::run(
+            virtual_nodes,
+            (virtual_nodes as u32, 1_000_000),
+            repeats,
+            seed,
+            |at, balance, _| {
+                let paper = FIGURE_9.iter().find(|(virtual_nodes, ..)| *virtual_nodes == at);
+                let &(_, p1, p99) = paper.unwrap_or(&FIGURE_9[0]);
+                vec![
+                    measured(from_thousandths(balance.mean)),
+                    compared(from_integer(balance.p1.into()), from_integer(p1), from_integer(4)),
+                    compared(
+                        from_integer(balance.p99.into()),
+                        from_integer(p99),
+                        from_integer(p99) / 10,
+                    ),
+                ]
+            },
+        )
     };
     FIGURE_9[..some].iter().map(run).collect()
 }
 
 /// Measures lookup path lengths on a static ring.
-struct Paths {
+struct PathLengths {
     bits: u32,
     lookups: u64,
     seed: u64,
-    ring: Option<(Ring, Dice)>,
+    ring: Option<(Ring, KeyedRng)>,
     lengths: Histogram,
-    rows: fn(u32, &Histogram) -> Vec<Row>,
+    rows: fn(u32, &Histogram) -> Vec<ResultRow>,
 }
 
-impl Paths {
+impl PathLengths {
     fn run(
         bits: u32,
         lookups: u64,
         seed: u64,
-        rows: fn(u32, &Histogram) -> Vec<Row>,
-    ) -> Box<dyn Run> {
+        rows: fn(u32, &Histogram) -> Vec<ResultRow>,
+    ) -> Box<dyn Measurement> {
         Box::new(Self { bits, lookups, seed, ring: None, lengths: Histogram::default(), rows })
     }
 }
 
-impl Run for Paths {
+impl Measurement for PathLengths {
     fn advance(&mut self, budget: u64) -> Progress {
         let nodes = 1 << self.bits;
         // Average over several small rings, because the placement of 64 nodes shifts the mean by
@@ -250,20 +274,20 @@ impl Run for Paths {
         if self.lengths.total().is_multiple_of(each) {
             self.ring = None;
         }
-        let (ring, dice) = self.ring.get_or_insert_with(|| {
-            let mut dice = dice(self.seed, 10, u64::from(self.bits) << 32 | nth);
-            let ids = (0..nodes).map(|_| Id::draw(&mut dice)).collect();
-            (Ring::new(ids, 1, Variant::AsDescribed), dice)
+        let (ring, rng) = self.ring.get_or_insert_with(|| {
+            let mut rng = figure_rng(self.seed, 10, u64::from(self.bits) << 32 | nth);
+            let ids = (0..nodes).map(|_| Id::draw(&mut rng)).collect();
+            (Ring::new(ids, 1, Variant::AsDescribed), rng)
         });
         let left = (each - self.lengths.total() % each).min(self.lookups - self.lengths.total());
         for _ in 0..budget.min(left) {
-            let route = ring.look_up(dice.below(nodes), Id::draw(dice));
+            let route = ring.look_up(rng.below(nodes), Id::draw(rng));
             self.lengths.add(route.path().into());
         }
         Progress { done: self.lengths.total(), total: self.lookups }
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<ResultRow> {
         (self.rows)(self.bits, &self.lengths)
     }
 }
@@ -285,24 +309,25 @@ const FIGURE_10A: [(i64, u64); 12] = [
     (687, 11),
 ];
 
-fn figure_10a(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
+fn figure_10a(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     let (bits, each): (&[u32], _) = match size {
-        Size::Small => (&[6, 8, 10, 12], 20_000),
-        Size::Whole => (&[3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14], u64::MAX),
+        ExperimentSize::Small => (&[6, 8, 10, 12], 20_000),
+        ExperimentSize::Full => (&[3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14], u64::MAX),
     };
     let run = |&bits: &u32| {
-        Paths::run(bits, each.min(100 << bits), seed, |bits, lengths| {
+        PathLengths::run(bits, each.min(100 << bits), seed, |bits, lengths| {
             let (mean, p99) = FIGURE_10A[bits as usize - 3];
             // With so few nodes their placement shifts the mean by 0.1, and the paper used one
             // sample.
-            let within = if bits < 8 { 1500 } else { 1000 };
-            let mean = beside(from_thousandths(lengths.mean()), mean * 100, within);
+            let tolerance = if bits < 8 { 1500 } else { 1000 };
+            let mean = compared(from_thousandths(lengths.mean()), mean * 100, tolerance);
             // Below 64 nodes the result depends on how hops are counted, which the paper does not
             // state.
-            let mean = if bits < 6 { Cell { within: None, ..mean } } else { mean };
-            let p99 = beside(whole(lengths.percentile(99)), whole(p99), Cell::ONE);
-            let cells = vec![mean, measured(whole(lengths.percentile(1))), p99];
-            vec![Row { at: 1 << bits, cells }]
+            let mean = if bits < 6 { ResultCell { tolerance: None, ..mean } } else { mean };
+            let p99 =
+                compared(from_integer(lengths.percentile(99)), from_integer(p99), ResultCell::ONE);
+            let cells = vec![mean, measured(from_integer(lengths.percentile(1))), p99];
+            vec![ResultRow { at: 1 << bits, cells }]
         })
     };
     bits.iter().map(run).collect()
@@ -311,13 +336,13 @@ fn figure_10a(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
 /// Figure 10(b): the share of lookups with path lengths 1 to 12, in ten-thousandths.
 const FIGURE_10B: [i64; 12] = [33, 180, 571, 1288, 2124, 2254, 1938, 1094, 412, 92, 12, 2];
 
-fn figure_10b(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
-    let lookups = if size == Size::Small { 30_000 } else { 409_600 };
-    vec![Paths::run(12, lookups, seed, |_, lengths| {
+fn figure_10b(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+    let lookups = if size == ExperimentSize::Small { 30_000 } else { 409_600 };
+    vec![PathLengths::run(12, lookups, seed, |_, lengths| {
         let row = |length: usize| {
             let share = lengths.share(length, 10_000) as i64;
-            let paper = length.checked_sub(1).map(|place| FIGURE_10B[place]);
-            Row { at: length as u64, cells: vec![beside_any(share, paper, 120)] }
+            let paper = length.checked_sub(1).map(|index| FIGURE_10B[index]);
+            ResultRow { at: length as u64, cells: vec![compared_if_published(share, paper, 120)] }
         };
         (0..=12).map(row).collect()
     })]
@@ -325,7 +350,7 @@ fn figure_10b(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
 
 /// Measures failed lookups after a fraction of the nodes fail simultaneously.
 struct MassFailure {
-    percent: u64,
+    per_mille: u64,
     paper: i64,
     nodes: u32,
     keys: u64,
@@ -337,11 +362,11 @@ struct MassFailure {
 }
 
 /// The time that the survivors get to stabilize, which covers many rounds.
-const MEND: Time = Time::millis(200_000);
+const STABILIZATION_TIME: Time = Time::millis(200_000);
 
 impl MassFailure {
     fn begin(&self) -> (Live, Vec<bool>) {
-        let mut dice = dice(self.seed, 11, self.percent);
+        let mut rng = figure_rng(self.seed, 11, self.per_mille);
         let mut ring = Live::new(Settings {
             nodes: self.nodes,
             session: Time::NEVER,
@@ -350,8 +375,8 @@ impl MassFailure {
         });
         let mut members: Vec<u32> = (0..ring.pool()).filter(|&node| ring.is_member(node)).collect();
         let mut dead = vec![false; ring.pool() as usize];
-        for _ in 0..members.len() as u64 * self.percent / 1000 {
-            let node = members.swap_remove(dice.below(members.len() as u32) as usize);
+        for _ in 0..members.len() as u64 * self.per_mille / 1000 {
+            let node = members.swap_remove(rng.below(members.len() as u32) as usize);
             ring.kill(node);
             dead[node as usize] = true;
         }
@@ -359,17 +384,17 @@ impl MassFailure {
     }
 
     /// Looks up keys stored before the failure. A key is lost if its node failed.
-    fn ask(&mut self, budget: u64) {
+    fn look_up_keys(&mut self, budget: u64) {
         let Some(ring) = &mut self.ring else { return };
         for _ in 0..budget.min(self.keys - self.asked) {
-            let mut dice = dice(self.seed, 12, self.percent << 32 | self.asked);
-            let key = Id::draw(&mut dice);
+            let mut rng = figure_rng(self.seed, 12, self.per_mille << 32 | self.asked);
+            let key = Id::draw(&mut rng);
             let Some(owner) = ring.owner(key) else { continue };
             let stored =
                 ring.owner_if(key, |node| ring.is_member(node) || self.dead[node as usize]);
             self.lost += u64::from(stored != Some(owner));
             let from = loop {
-                let node = dice.below(ring.pool());
+                let node = rng.below(ring.pool());
                 if ring.is_member(node) {
                     break node;
                 }
@@ -380,7 +405,7 @@ impl MassFailure {
     }
 }
 
-impl Run for MassFailure {
+impl Measurement for MassFailure {
     fn advance(&mut self, budget: u64) -> Progress {
         if self.ring.is_none() {
             let (ring, dead) = self.begin();
@@ -388,31 +413,31 @@ impl Run for MassFailure {
         }
         let total = 2 * self.keys;
         let Some(ring) = &mut self.ring else { return Progress { done: 0, total } };
-        let mending = ring.run_until(MEND, budget);
-        if !mending.is_done() {
-            let share =
-                u128::from(self.keys) * u128::from(mending.done) / u128::from(mending.total);
+        let stabilization = ring.run_until(STABILIZATION_TIME, budget);
+        if !stabilization.is_done() {
+            let share = u128::from(self.keys) * u128::from(stabilization.done)
+                / u128::from(stabilization.total);
             return Progress { done: share as u64, total };
         }
         if self.asked < self.keys {
             if self.asked == 0 {
                 ring.forget_counts();
             }
-            self.ask(budget.min(1000));
+            self.look_up_keys(budget.min(1000));
             return Progress { done: self.keys + self.asked - 1, total };
         }
         // Wait for the last replies.
-        let until = MEND + Time::millis(600_000);
+        let until = STABILIZATION_TIME + Time::millis(600_000);
         let answered = ring.run_until(until, budget).is_done();
         Progress { done: if answered { total } else { total - 1 }, total }
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<ResultRow> {
         let Some(ring) = &self.ring else { return Vec::new() };
         let failed = self.lost + ring.counts().met_dead + ring.counts().wrong;
         let share = ratio(failed.into(), self.asked.into(), 10_000) as i64;
-        let within = if self.keys < 10_000 { 250 } else { 100 };
-        vec![Row { at: self.percent, cells: vec![beside(share, self.paper, within)] }]
+        let tolerance = if self.keys < 10_000 { 250 } else { 100 };
+        vec![ResultRow { at: self.per_mille, cells: vec![compared(share, self.paper, tolerance)] }]
     }
 }
 
@@ -420,69 +445,69 @@ impl Run for MassFailure {
 const FIGURE_11: [(u64, i64); 6] =
     [(10, 93), (25, 211), (50, 467), (100, 944), (150, 1466), (200, 2006)];
 
-fn figure_11(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
+fn figure_11(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     let (points, nodes, keys) = match size {
-        Size::Small => (&FIGURE_11[3..4], 1_500, 4_000),
-        Size::Whole => (&FIGURE_11[..], 10_000, 100_000),
+        ExperimentSize::Small => (&FIGURE_11[3..4], 1_500, 4_000),
+        ExperimentSize::Full => (&FIGURE_11[..], 10_000, 100_000),
     };
-    let run = |&(percent, paper): &(u64, i64)| -> Box<dyn Run> {
+    let run = |&(per_mille, paper): &(u64, i64)| -> Box<dyn Measurement> {
         let dead = Vec::new();
         let (ring, lost, asked) = (None, 0, 0);
-        Box::new(MassFailure { percent, paper, nodes, keys, seed, ring, dead, lost, asked })
+        Box::new(MassFailure { per_mille, paper, nodes, keys, seed, ring, dead, lost, asked })
     };
     points.iter().map(run).collect()
 }
 
 /// Measures failed lookups under continuous churn, over several consecutive runs.
-struct ComingAndGoing {
+struct ChurnRuns {
     rate: u32,
     paper: i64,
     seed: u64,
     runs: u64,
-    hours: Time,
+    duration: Time,
     ring: Option<Live>,
     finished: u64,
     failed: u64,
     lookups: u64,
 }
 
-impl Run for ComingAndGoing {
+impl Measurement for ChurnRuns {
     fn advance(&mut self, budget: u64) -> Progress {
         let settings = Settings::figure_12(self.rate, self.seed + self.finished);
         let ring = self.ring.get_or_insert_with(|| Live::new(settings));
-        let here = ring.run_until(self.hours, budget);
-        let mut done = self.finished * self.hours.0 + here.done;
+        let here = ring.run_until(self.duration, budget);
+        let mut done = self.finished * self.duration.0 + here.done;
         if here.is_done() {
             self.failed += ring.counts().met_dead + ring.counts().wrong;
             self.lookups += ring.counts().lookups;
             self.finished += 1;
             self.ring = None;
-            done = self.finished * self.hours.0;
+            done = self.finished * self.duration.0;
         }
-        Progress { done, total: self.runs * self.hours.0 }
+        Progress { done, total: self.runs * self.duration.0 }
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<ResultRow> {
         let share = ratio(self.failed.into(), self.lookups.into(), 10_000) as i64;
         let at = u64::from(self.rate) / 10;
         // Allow a factor of 1.5, or the width of the paper's own confidence intervals.
-        let within = if self.runs < 3 { self.paper / 2 } else { self.paper / 3 }.max(26);
-        vec![Row { at, cells: vec![beside(share, self.paper, within)] }]
+        let tolerance = if self.runs < 3 { self.paper / 2 } else { self.paper / 3 }.max(26);
+        vec![ResultRow { at, cells: vec![compared(share, self.paper, tolerance)] }]
     }
 }
 
 /// Figure 12: joins (and as many failures) per 1,000 s, and failed lookups per ten thousand.
 const FIGURE_12: [(u32, i64); 4] = [(10, 30), (20, 95), (50, 245), (100, 645)];
 
-fn figure_12(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
-    let (points, runs, hours) = match size {
-        Size::Small => (&FIGURE_12[2..3], 1, Time::millis(2_400_000)),
-        Size::Whole => (&FIGURE_12[..], 10, Time::millis(7_200_000)),
+fn figure_12(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+    let (points, runs, duration) = match size {
+        ExperimentSize::Small => (&FIGURE_12[2..3], 1, Time::millis(2_400_000)),
+        ExperimentSize::Full => (&FIGURE_12[..], 10, Time::millis(7_200_000)),
     };
-    let run = |&(rate, paper): &(u32, i64)| -> Box<dyn Run> {
+    let run = |&(rate, paper): &(u32, i64)| -> Box<dyn Measurement> {
         let (finished, failed, lookups) = (0, 0, 0);
         let ring = None;
-        Box::new(ComingAndGoing { rate, paper, seed, runs, hours, ring, finished, failed, lookups })
+        Box::new(ChurnRuns { rate, paper, seed, runs, duration, ring, finished, failed, lookups })
     };
     points.iter().map(run).collect()
 }

@@ -1,8 +1,8 @@
 //! Compares the four overlays on the same nodes, keys, churn and failures. These figures are not
 //! from a paper.
 
-use super::series::{Run, Series, from_thousandths, measured};
-use super::{Cell, Figure, Over, Row, Size};
+use super::series::{Measurement, MeasurementSeries, from_thousandths, measured};
+use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::compare::{Coming, Comparison, Plan, Summary};
 use bivalent_overlay::measure::ratio;
@@ -12,8 +12,8 @@ use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Bivalent: no paper has this figure";
 
-pub(super) const FIGURES: &[Figure] = &[
-    Figure {
+pub(super) const FIGURES: &[PaperFigure] = &[
+    PaperFigure {
         name: "compare-rest",
         title: phrase!(
             "Four overlays, a tenth of the nodes just dead",
@@ -24,10 +24,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "The same nodes, keys and failures; tables as at rest, and nobody repairs anything",
             "同样的节点、键与故障；路由表为静止状态，无人修复"
         ),
-        over: Over::Names(phrase!("overlay", "覆盖网络"), OVERLAYS),
-        start: |size, seed| Series::start(&MEASURES[..6], rest(size, seed)),
+        x_axis: XAxis::Categorical(phrase!("overlay", "覆盖网络"), OVERLAYS),
+        start: |size, seed| MeasurementSeries::start(&MEASURES[..6], without_churn(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "compare-life",
         title: phrase!("Four overlays while nodes come and go", "节点进出时的四种覆盖网络"),
         source: SOURCE,
@@ -35,10 +35,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "Nodes stay for an hour on average; all learn of it, and mend their tables, by messages alone; 20 bytes a message and 10 for each node named in it, in all four",
             "节点平均在线一小时；各网络只通过消息得知变化并修复；四者均按每消息 20 字节、每个提到的节点 10 字节计"
         ),
-        over: Over::Names(phrase!("overlay", "覆盖网络"), OVERLAYS),
-        start: |size, seed| Series::start(&MEASURES, life(size, seed)),
+        x_axis: XAxis::Categorical(phrase!("overlay", "覆盖网络"), OVERLAYS),
+        start: |size, seed| MeasurementSeries::start(&MEASURES, with_churn(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "compare-churn",
         title: phrase!("Four overlays, by how long a node stays", "四种覆盖网络与节点在线时长"),
         source: SOURCE,
@@ -46,8 +46,8 @@ pub(super) const FIGURES: &[Figure] = &[
             "As the figure before it, for shorter and longer sessions; upkeep in bytes a second and node",
             "同上图，会话时长各异；维护开销为每节点每秒字节数"
         ),
-        over: Over::Magnitude(phrase!("mean session in minutes", "平均会话时长（分钟）")),
-        start: |size, seed| Series::start(CHURN, churn(size, seed)),
+        x_axis: XAxis::Logarithmic(phrase!("mean session in minutes", "平均会话时长（分钟）")),
+        start: |size, seed| MeasurementSeries::start(CHURN, by_session_length(size, seed)),
     },
 ];
 
@@ -79,36 +79,40 @@ const CHURN: &[Phrase] = &[
 ];
 
 /// One comparison, and the function that turns its results into rows.
-struct Compared {
+struct ComparisonRun {
     at: u64,
     plan: Plan,
     comparison: Option<Comparison>,
-    rows: fn(u64, &[Summary]) -> Vec<Row>,
+    rows: fn(u64, &[Summary]) -> Vec<ResultRow>,
 }
 
-impl Compared {
-    fn run(at: u64, plan: Plan, rows: fn(u64, &[Summary]) -> Vec<Row>) -> Box<dyn Run> {
+impl ComparisonRun {
+    fn run(
+        at: u64,
+        plan: Plan,
+        rows: fn(u64, &[Summary]) -> Vec<ResultRow>,
+    ) -> Box<dyn Measurement> {
         Box::new(Self { at, plan, comparison: None, rows })
     }
 }
 
-impl Run for Compared {
+impl Measurement for ComparisonRun {
     fn advance(&mut self, budget: u64) -> Progress {
         self.comparison.get_or_insert_with(|| Comparison::new(self.plan)).advance(budget)
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<ResultRow> {
         let summaries = self.comparison.as_ref().map(Comparison::summaries);
         summaries.map(|all| (self.rows)(self.at, all)).unwrap_or_default()
     }
 }
 
-fn share(part: u64, one: &Summary) -> Cell {
+fn share(part: u64, one: &Summary) -> ResultCell {
     measured(ratio(part.into(), one.found.total().into(), 10_000) as i64)
 }
 
 /// Returns one row per overlay.
-fn by_overlay(all: &[Summary], measures: usize) -> Vec<Row> {
+fn by_overlay(all: &[Summary], measures: usize) -> Vec<ResultRow> {
     let row = |(at, one): (u64, &Summary)| {
         let found = &one.found;
         let thousandths = |value| measured(from_thousandths(value));
@@ -123,37 +127,39 @@ fn by_overlay(all: &[Summary], measures: usize) -> Vec<Row> {
             thousandths(one.lookups),
         ];
         cells.truncate(measures);
-        Row { at, cells }
+        ResultRow { at, cells }
     };
     (0..).zip(all).map(row).collect()
 }
 
-fn rest(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
-    let (nodes, lookups) = if size == Size::Small { (500, 1_000) } else { (100_000, 50_000) };
+fn without_churn(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+    let (nodes, lookups) =
+        if size == ExperimentSize::Small { (500, 1_000) } else { (100_000, 50_000) };
     let plan = Plan { nodes, dead: 100, lookups, coming: None, seed };
-    vec![Compared::run(0, plan, |_, all| by_overlay(all, 6))]
+    vec![ComparisonRun::run(0, plan, |_, all| by_overlay(all, 6))]
 }
 
 /// Returns a plan with churn and a mean session length of `minutes`.
-fn alive(size: Size, minutes: u64, seed: u64) -> Plan {
+fn churn_plan(size: ExperimentSize, minutes: u64, seed: u64) -> Plan {
     let (nodes, time, lookups) =
-        if size == Size::Small { (120, 300, 200) } else { (1_000, 3_600, 5_000) };
-    let coming =
+        if size == ExperimentSize::Small { (120, 300, 200) } else { (1_000, 3_600, 5_000) };
+    let churn =
         Coming { session: Time::millis(minutes * 60_000), time: Time::millis(time * 1_000) };
-    Plan { nodes, dead: 0, lookups, coming: Some(coming), seed }
+    Plan { nodes, dead: 0, lookups, coming: Some(churn), seed }
 }
 
-fn life(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
-    vec![Compared::run(0, alive(size, 60, seed), |_, all| by_overlay(all, 8))]
+fn with_churn(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+    vec![ComparisonRun::run(0, churn_plan(size, 60, seed), |_, all| by_overlay(all, 8))]
 }
 
-fn churn(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
-    let sessions: &[u64] = if size == Size::Small { &[15, 174] } else { &[15, 30, 60, 174, 720] };
+fn by_session_length(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+    let sessions: &[u64] =
+        if size == ExperimentSize::Small { &[15, 174] } else { &[15, 30, 60, 174, 720] };
     let run = |&minutes: &u64| {
-        Compared::run(minutes, alive(size, minutes, seed), |at, all| {
+        ComparisonRun::run(minutes, churn_plan(size, minutes, seed), |at, all| {
             let failed = all.iter().map(|one| share(one.found.failed, one));
             let upkeep = all.iter().map(|one| measured(from_thousandths(one.upkeep)));
-            vec![Row { at, cells: failed.chain(upkeep).collect() }]
+            vec![ResultRow { at, cells: failed.chain(upkeep).collect() }]
         })
     };
     sessions.iter().map(run).collect()

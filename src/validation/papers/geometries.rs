@@ -2,7 +2,7 @@
 //! no repair. It follows Gummadi et al. (SIGCOMM 2003), as reported in secondary notes on the
 //! paper.
 
-use bivalent_engine::sim::{Dice, Part};
+use bivalent_engine::sim::{KeyedRng, RngStream};
 
 /// The number of bits in an identifier. Every identifier is a node.
 pub(super) const BITS: u32 = 16;
@@ -11,7 +11,7 @@ const NODES: u32 = 1 << BITS;
 
 /// A routing geometry: the rules for choosing neighbours and the next hop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Shape {
+pub(super) enum Geometry {
     /// Kademlia: the neighbour closest by XOR distance.
     Xor,
     /// Chord: the farthest neighbour that does not overshoot the destination.
@@ -24,36 +24,36 @@ pub(super) enum Shape {
     Hybrid,
 }
 
-impl Shape {
-    pub(super) const ALL: [Shape; 5] =
-        [Shape::Xor, Shape::Ring, Shape::Tree, Shape::Hypercube, Shape::Hybrid];
+impl Geometry {
+    pub(super) const ALL: [Geometry; 5] =
+        [Geometry::Xor, Geometry::Ring, Geometry::Tree, Geometry::Hypercube, Geometry::Hybrid];
 
     /// Returns a node's `nth` neighbour, chosen at random where the geometry allows a choice.
-    fn neighbour(self, node: u32, nth: u32, dice: &mut Dice) -> u32 {
-        let lower = dice.below(1 << nth);
+    fn neighbour(self, node: u32, nth: u32, rng: &mut KeyedRng) -> u32 {
+        let lower = rng.below(1 << nth);
         match self {
-            Shape::Ring => (node + (1 << nth) + lower) % NODES,
-            Shape::Hypercube => node ^ 1 << nth,
-            Shape::Xor | Shape::Tree | Shape::Hybrid => {
+            Geometry::Ring => (node + (1 << nth) + lower) % NODES,
+            Geometry::Hypercube => node ^ 1 << nth,
+            Geometry::Xor | Geometry::Tree | Geometry::Hybrid => {
                 (node ^ 1 << nth) & !((1 << nth) - 1) | lower
             }
         }
     }
 
     /// Ranks `next` as the next hop; lower is better. Returns `None` if it makes no progress.
-    fn merit(self, at: u32, next: u32, goal: u32) -> Option<u32> {
+    fn rank(self, at: u32, next: u32, goal: u32) -> Option<u32> {
         let ahead = |node: u32| goal.wrapping_sub(node) % NODES;
         let apart = |node: u32| ahead(node).min(NODES - ahead(node));
         let (before, after) = (at ^ goal, next ^ goal);
         let shares = |difference: u32| difference.leading_zeros();
         match self {
-            Shape::Xor => Some(after).filter(|_| after < before),
-            Shape::Ring => Some(ahead(next)).filter(|&left| left < ahead(at)),
-            Shape::Tree => Some(after).filter(|_| shares(after) > shares(before)),
+            Geometry::Xor => Some(after).filter(|_| after < before),
+            Geometry::Ring => Some(ahead(next)).filter(|&left| left < ahead(at)),
+            Geometry::Tree => Some(after).filter(|_| shares(after) > shares(before)),
             // Only differing bits are corrected, in any order.
-            Shape::Hypercube => Some(after).filter(|_| after.count_ones() < before.count_ones()),
-            Shape::Hybrid if shares(after) > shares(before) => Some(0),
-            Shape::Hybrid => {
+            Geometry::Hypercube => Some(after).filter(|_| after.count_ones() < before.count_ones()),
+            Geometry::Hybrid if shares(after) > shares(before) => Some(0),
+            Geometry::Hybrid => {
                 let closer = shares(after) == shares(before) && apart(next) < apart(at);
                 Some(1 + apart(next)).filter(|_| closer)
             }
@@ -62,29 +62,29 @@ impl Shape {
 }
 
 /// A network with one geometry, in which some nodes have failed.
-pub(super) struct Nodes {
-    shape: Shape,
+pub(super) struct GeometryNetwork {
+    geometry: Geometry,
     neighbours: Vec<u16>,
     dead: Vec<bool>,
 }
 
-impl Nodes {
+impl GeometryNetwork {
     /// Builds the network, and fails each node with a probability of `per_mille` in 1,000.
-    pub(super) fn new(shape: Shape, per_mille: u16, seed: u64) -> Self {
-        let mut dice = Dice::keyed(seed, Part::Workload, shape as u32, 20);
+    pub(super) fn new(geometry: Geometry, per_mille: u16, seed: u64) -> Self {
+        let mut rng = KeyedRng::keyed(seed, RngStream::Workload, geometry as u32, 20);
         let mut neighbours = Vec::with_capacity((NODES * BITS) as usize);
         for node in 0..NODES {
-            neighbours.extend((0..BITS).map(|nth| shape.neighbour(node, nth, &mut dice) as u16));
+            neighbours.extend((0..BITS).map(|nth| geometry.neighbour(node, nth, &mut rng) as u16));
         }
-        let mut dice = Dice::keyed(seed, Part::Workload, u32::from(per_mille), 21);
-        let dead = (0..NODES).map(|_| dice.chance(per_mille)).collect();
-        Self { shape, neighbours, dead }
+        let mut rng = KeyedRng::keyed(seed, RngStream::Workload, u32::from(per_mille), 21);
+        let dead = (0..NODES).map(|_| rng.chance(per_mille)).collect();
+        Self { geometry, neighbours, dead }
     }
 
     /// Picks two live nodes at random.
-    pub(super) fn pair(&self, dice: &mut Dice) -> (u32, u32) {
+    pub(super) fn pair(&self, rng: &mut KeyedRng) -> (u32, u32) {
         let mut draw = || loop {
-            let node = dice.below(NODES);
+            let node = rng.below(NODES);
             if !self.dead[node as usize] {
                 return node;
             }
@@ -99,7 +99,7 @@ impl Nodes {
             let first = (at * BITS) as usize;
             let neighbours = self.neighbours[first..first + BITS as usize].iter();
             let live = neighbours.map(|&next| u32::from(next)).filter(|&n| !self.dead[n as usize]);
-            let ranked = live.filter_map(|next| Some((self.shape.merit(at, next, goal)?, next)));
+            let ranked = live.filter_map(|next| Some((self.geometry.rank(at, next, goal)?, next)));
             at = ranked.min()?.1;
             hops += 1;
         }

@@ -1,10 +1,12 @@
 //! Measures Kademlia against the bound in its paper, which has no figure of hop counts, and
 //! compares five routing geometries.
 
-use super::geometries::{Nodes, Shape};
-use super::series::{Run, Series, beside, from_thousandths, measured, whole};
-use super::{Cell, Figure, Over, Row, Size};
-use bivalent_engine::sim::{Dice, Part, Time};
+use super::geometries::{Geometry, GeometryNetwork};
+use super::series::{
+    Measurement, MeasurementSeries, compared, from_integer, from_thousandths, measured,
+};
+use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
+use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use bivalent_overlay::Progress;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::kademlia::{Forest, Live, Settings};
@@ -16,8 +18,8 @@ const SOURCE: &str = "Maymounkov, Mazières, Kademlia, IPTPS 2002";
 const GEOMETRIES: &str =
     "Gummadi et al., The Impact of DHT Routing Geometry, SIGCOMM 2003, by notes on it";
 
-pub(super) const FIGURES: &[Figure] = &[
-    Figure {
+pub(super) const FIGURES: &[PaperFigure] = &[
+    PaperFigure {
         name: "kademlia-hops",
         title: phrase!("Kademlia: depth of a lookup", "Kademlia：查找深度"),
         source: "Maymounkov, Mazières, Kademlia, IPTPS 2002, section 3",
@@ -25,10 +27,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "k = 20, alpha = 3, full buckets; the paper states the bound log2 N and prints no measurement",
             "k = 20，alpha = 3，桶已填满；论文给出上界 log2 N，未给出测量值"
         ),
-        over: Over::Magnitude(phrase!("nodes", "节点")),
-        start: |size, seed| Series::start(DEPTH, depth(size, seed)),
+        x_axis: XAxis::Logarithmic(phrase!("nodes", "节点")),
+        start: |size, seed| MeasurementSeries::start(DEPTH, depth(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "kademlia-churn",
         title: phrase!(
             "Kademlia: lookups while nodes join and fail",
@@ -39,10 +41,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "Real messages, k = 20, alpha = 3; the paper has no such figure",
             "真实消息，k = 20，alpha = 3；论文中没有此图"
         ),
-        over: Over::Number(phrase!("mean session in minutes", "平均会话时长（分钟）")),
-        start: |size, seed| Series::start(CHURN, churn(size, seed)),
+        x_axis: XAxis::Linear(phrase!("mean session in minutes", "平均会话时长（分钟）")),
+        start: |size, seed| MeasurementSeries::start(CHURN, churn(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "kademlia-values",
         title: phrase!(
             "Kademlia: values found again after a while",
@@ -53,10 +55,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "Nodes stay for an hour on average, k = 8; what each value's holder had is lost with it. Published again after an hour without news, as the paper says, or never. That one of 8 who had it at first is still there is 1 - (1 - e^-t)^8; those who come are handed what belongs with them, so that more is left. All 8 leave within an hour with probability (1 - 1/e)^8 = 2.5 %; with the paper's 20, 0.01 %",
             "节点平均在线一小时，k = 8；持有者离开时其值随之丢失。按论文，一小时无更新即重新发布；或从不重新发布。最初 8 个持有者仍有一个在线的概率为 1 - (1 - e^-t)^8；新来的节点会接收应由它保存的值，故实际所余更多。8 个在一小时内全部离开的概率为 (1 - 1/e)^8 = 2.5%；取论文的 20 个则为 0.01%"
         ),
-        over: Over::Number(phrase!("hours since it was published", "发布后的小时数")),
-        start: |size, seed| Series::start(VALUES, values(size, seed)),
+        x_axis: XAxis::Linear(phrase!("hours since it was published", "发布后的小时数")),
+        start: |size, seed| MeasurementSeries::start(VALUES, values(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "geometries-hops",
         title: phrase!("Five geometries: hops", "五种几何结构：跳数"),
         source: GEOMETRIES,
@@ -64,10 +66,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "65,536 nodes with 16 neighbours each; every identifier is a node here, so that half of 16 bits are wrong: 8 hops where the notes have 7.7",
             "65,536 个节点，各 16 个邻居；此处每个标识符都是节点，16 位中平均错一半：8 跳，而笔记为 7.7"
         ),
-        over: Over::Names(phrase!("geometry", "几何结构"), STUCK),
-        start: |size, seed| Series::start(SHAPES, shapes(size, seed)),
+        x_axis: XAxis::Categorical(phrase!("geometry", "几何结构"), GEOMETRY_NAMES),
+        start: |size, seed| MeasurementSeries::start(HOP_COLUMNS, geometry_hops(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "geometries-failures",
         title: phrase!(
             "Five geometries: paths that fail before repair",
@@ -78,8 +80,8 @@ pub(super) const FIGURES: &[Figure] = &[
             "The same nodes, some of them dead, without a list of sequential neighbours. At 30 % the notes have about 90 % for the tree, about 20 % for XOR and hybrid, below 7 % for ring and hypercube. The order reproduces, the digits do not: a hypercube of which q are dead must fail 1 - (1 - q^2)(1 - q^3)... = 12 %, and does",
             "同样的节点，部分失效，没有顺序邻居表。在 30% 处，笔记称树约 90%，异或与混合约 20%，环与超立方体低于 7%。次序可重现，数值不能：失效比例为 q 的超立方体的失败率必为 1 - (1 - q²)(1 - q³)… = 12%，实测亦然"
         ),
-        over: Over::Number(phrase!("percent dead", "失效百分比")),
-        start: |size, seed| Series::start(STUCK, stuck(size, seed)),
+        x_axis: XAxis::Linear(phrase!("percent dead", "失效百分比")),
+        start: |size, seed| MeasurementSeries::start(GEOMETRY_NAMES, geometry_failures(size, seed)),
     },
 ];
 
@@ -98,12 +100,12 @@ const VALUES: &[Phrase] = &[
     phrase!("share found, published again", "找到的比例（重新发布）"),
     phrase!("share found, never again", "找到的比例（不再发布）"),
 ];
-const SHAPES: &[Phrase] = &[
+const HOP_COLUMNS: &[Phrase] = &[
     phrase!("mean", "均值"),
     phrase!("median", "中位数"),
     phrase!("90th percentile", "第 90 百分位"),
 ];
-const STUCK: &[Phrase] = &[
+const GEOMETRY_NAMES: &[Phrase] = &[
     phrase!("XOR", "异或"),
     phrase!("ring", "环"),
     phrase!("tree", "树"),
@@ -112,56 +114,56 @@ const STUCK: &[Phrase] = &[
 ];
 
 /// Measures lookup depth in a static network.
-struct Depth {
+struct LookupDepth {
     bits: u32,
     lookups: u64,
     seed: u64,
-    forest: Option<(Forest, Dice)>,
+    forest: Option<(Forest, KeyedRng)>,
     hops: Histogram,
-    questions: Histogram,
+    queries: Histogram,
 }
 
-impl Run for Depth {
+impl Measurement for LookupDepth {
     fn advance(&mut self, budget: u64) -> Progress {
         let nodes = 1 << self.bits;
-        let (forest, dice) = self.forest.get_or_insert_with(|| {
-            let mut dice = Dice::keyed(self.seed, Part::Workload, self.bits, 30);
-            let ids = (0..nodes).map(|_| Id::draw(&mut dice)).collect();
-            (Forest::new(ids, 20, 3, &mut dice), dice)
+        let (forest, rng) = self.forest.get_or_insert_with(|| {
+            let mut rng = KeyedRng::keyed(self.seed, RngStream::Workload, self.bits, 30);
+            let ids = (0..nodes).map(|_| Id::draw(&mut rng)).collect();
+            (Forest::new(ids, 20, 3, &mut rng), rng)
         });
         for _ in 0..budget.min(self.lookups - self.hops.total()) {
-            let route = forest.look_up(dice.below(nodes), Id::draw(dice));
+            let route = forest.look_up(rng.below(nodes), Id::draw(rng));
             self.hops.add(route.hops().into());
-            self.questions.add(route.questions.into());
+            self.queries.add(route.questions.into());
         }
         Progress { done: self.hops.total(), total: self.lookups }
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<ResultRow> {
         let cells = vec![
             measured(from_thousandths(self.hops.mean())),
-            measured(whole(self.hops.percentile(99))),
-            measured(whole(self.bits.into())),
-            measured(from_thousandths(self.questions.mean())),
+            measured(from_integer(self.hops.percentile(99))),
+            measured(from_integer(self.bits.into())),
+            measured(from_thousandths(self.queries.mean())),
         ];
-        vec![Row { at: 1 << self.bits, cells }]
+        vec![ResultRow { at: 1 << self.bits, cells }]
     }
 }
 
-fn depth(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
+fn depth(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     let (bits, lookups): (&[u32], _) = match size {
-        Size::Small => (&[6, 10], 2_000),
-        Size::Whole => (&[6, 8, 10, 12, 14, 16, 17, 20], 20_000),
+        ExperimentSize::Small => (&[6, 10], 2_000),
+        ExperimentSize::Full => (&[6, 8, 10, 12, 14, 16, 17, 20], 20_000),
     };
-    let run = |&bits: &u32| -> Box<dyn Run> {
-        let (hops, questions) = (Histogram::default(), Histogram::default());
-        Box::new(Depth { bits, lookups, seed, forest: None, hops, questions })
+    let run = |&bits: &u32| -> Box<dyn Measurement> {
+        let (hops, queries) = (Histogram::default(), Histogram::default());
+        Box::new(LookupDepth { bits, lookups, seed, forest: None, hops, queries })
     };
     bits.iter().map(run).collect()
 }
 
 /// Measures lookups under churn.
-struct Churning {
+struct ChurnRun {
     minutes: u64,
     nodes: u32,
     span: Time,
@@ -169,7 +171,7 @@ struct Churning {
     nodes_live: Option<Live>,
 }
 
-impl Run for Churning {
+impl Measurement for ChurnRun {
     fn advance(&mut self, budget: u64) -> Progress {
         let live = self.nodes_live.get_or_insert_with(|| {
             let session = Time::millis(self.minutes * 60_000);
@@ -178,7 +180,7 @@ impl Run for Churning {
         live.run_until(self.span, budget)
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<ResultRow> {
         let Some(live) = &self.nodes_live else { return Vec::new() };
         let counts = live.counts();
         let cells = vec![
@@ -186,23 +188,23 @@ impl Run for Churning {
             measured(from_thousandths(counts.hops.mean())),
             measured(from_thousandths(counts.questions.mean())),
         ];
-        vec![Row { at: self.minutes, cells }]
+        vec![ResultRow { at: self.minutes, cells }]
     }
 }
 
-fn churn(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
+fn churn(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     let (minutes, nodes, span): (&[u64], _, _) = match size {
-        Size::Small => (&[30], 200, Time::millis(300_000)),
-        Size::Whole => (&[15, 30, 60, 174], 1_000, Time::millis(3_600_000)),
+        ExperimentSize::Small => (&[30], 200, Time::millis(300_000)),
+        ExperimentSize::Full => (&[15, 30, 60, 174], 1_000, Time::millis(3_600_000)),
     };
-    let run = |&minutes: &u64| -> Box<dyn Run> {
-        Box::new(Churning { minutes, nodes, span, seed, nodes_live: None })
+    let run = |&minutes: &u64| -> Box<dyn Measurement> {
+        Box::new(ChurnRun { minutes, nodes, span, seed, nodes_live: None })
     };
     minutes.iter().map(run).collect()
 }
 
 /// Measures how many values, published once, can be found `hours` later.
-struct Kept {
+struct ValueSurvival {
     hours: u64,
     nodes: u32,
     seed: u64,
@@ -214,51 +216,51 @@ struct Kept {
 /// The number of values published.
 const VALUES_PUBLISHED: u64 = 200;
 /// The time allowed for publishing or finding the values.
-const SHORTLY: Time = Time::millis(30_000);
+const OPERATION_TIME: Time = Time::millis(30_000);
 
-impl Kept {
+impl ValueSurvival {
     fn key(&self, nth: u64) -> Id {
-        Id::draw(&mut Dice::keyed(self.seed, Part::Choice, 8, nth))
+        Id::draw(&mut KeyedRng::keyed(self.seed, RngStream::Choice, 8, nth))
     }
 
     fn begin(&self, republishes: bool) -> Live {
-        let usual = Settings::for_nodes(self.nodes);
-        let republish = if republishes { usual.republish } else { Time::NEVER };
+        let defaults = Settings::for_nodes(self.nodes);
+        let republish = if republishes { defaults.republish } else { Time::NEVER };
         let mut live = Live::new(Settings {
             k: 8,
             session: Time::millis(3_600_000),
             lookup_every: Time::NEVER,
             republish,
             seed: self.seed,
-            ..usual
+            ..defaults
         });
-        let from = somebody(&live);
+        let from = first_live_node(&live);
         (0..VALUES_PUBLISHED).for_each(|nth| live.publish(from, self.key(nth)));
         live
     }
 
     fn end(&self) -> Time {
-        Time(self.hours * 3_600_000_000 + 2 * SHORTLY.0)
+        Time(self.hours * 3_600_000_000 + 2 * OPERATION_TIME.0)
     }
 }
 
 /// Returns the first live node.
-fn somebody(live: &Live) -> u32 {
+fn first_live_node(live: &Live) -> u32 {
     (0..live.pool()).find(|&node| live.is_live(node)).unwrap_or(0)
 }
 
-impl Run for Kept {
+impl Measurement for ValueSurvival {
     fn advance(&mut self, budget: u64) -> Progress {
         if self.systems.is_empty() {
             self.systems = [true, false].map(|again| self.begin(again)).into();
         }
-        let until = if self.asked { self.end() } else { Time(self.end().0 - SHORTLY.0) };
+        let until = if self.asked { self.end() } else { Time(self.end().0 - OPERATION_TIME.0) };
         let arrived = self.systems.iter_mut().all(|live| live.run_until(until, budget).is_done());
         if arrived && !self.asked {
             self.asked = true;
             let keys: Vec<Id> = (0..VALUES_PUBLISHED).map(|nth| self.key(nth)).collect();
             for live in &mut self.systems {
-                let from = somebody(live);
+                let from = first_live_node(live);
                 keys.iter().for_each(|&key| live.find_value(from, key));
             }
             return Progress { done: 1, total: 2 };
@@ -268,85 +270,87 @@ impl Run for Kept {
         Progress { done, total: self.end().0 }
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<ResultRow> {
         let share = |live: &Live| {
             let [found, missing] = live.counts().values;
             measured(ratio(found.into(), (found + missing).into(), 10_000) as i64)
         };
-        vec![Row { at: self.hours, cells: self.systems.iter().map(share).collect() }]
+        vec![ResultRow { at: self.hours, cells: self.systems.iter().map(share).collect() }]
     }
 }
 
-fn values(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
+fn values(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     let (hours, nodes): (&[u64], _) = match size {
-        Size::Small => (&[4], 60),
-        Size::Whole => (&[0, 1, 2, 3, 4, 6, 8, 12], 300),
+        ExperimentSize::Small => (&[4], 60),
+        ExperimentSize::Full => (&[0, 1, 2, 3, 4, 6, 8, 12], 300),
     };
-    let run = |&hours: &u64| -> Box<dyn Run> {
-        Box::new(Kept { hours, nodes, seed, systems: Vec::new(), asked: false })
+    let run = |&hours: &u64| -> Box<dyn Measurement> {
+        Box::new(ValueSurvival { hours, nodes, seed, systems: Vec::new(), asked: false })
     };
     hours.iter().map(run).collect()
 }
 
 /// Measures path lengths in one geometry.
-struct Paths {
-    shape: Shape,
+struct PathLengths {
+    geometry: Geometry,
     pairs: u64,
     seed: u64,
-    nodes: Option<Nodes>,
+    nodes: Option<GeometryNetwork>,
     hops: Histogram,
 }
 
-impl Run for Paths {
+impl Measurement for PathLengths {
     fn advance(&mut self, budget: u64) -> Progress {
-        let nodes = self.nodes.get_or_insert_with(|| Nodes::new(self.shape, 0, self.seed));
+        let nodes =
+            self.nodes.get_or_insert_with(|| GeometryNetwork::new(self.geometry, 0, self.seed));
         for _ in 0..budget.min(self.pairs - self.hops.total()) {
             let nth = self.hops.total();
-            let mut dice = Dice::keyed(self.seed, Part::Choice, self.shape as u32, nth);
-            let (from, to) = nodes.pair(&mut dice);
+            let mut rng = KeyedRng::keyed(self.seed, RngStream::Choice, self.geometry as u32, nth);
+            let (from, to) = nodes.pair(&mut rng);
             self.hops.add(nodes.hops(from, to).map_or(u64::from(u16::MAX), u64::from));
         }
         Progress { done: self.hops.total(), total: self.pairs }
     }
 
-    fn rows(&self) -> Vec<Row> {
-        let (mean, median) = if self.shape == Shape::Ring { (74_000, 7) } else { (77_000, 8) };
+    fn rows(&self) -> Vec<ResultRow> {
+        let (mean, median) =
+            if self.geometry == Geometry::Ring { (74_000, 7) } else { (77_000, 8) };
         // On average half of the 16 bits differ, which gives 8 hops when every identifier is a
         // node.
-        let within = 4_000;
+        let tolerance = 4_000;
         let cells = vec![
-            beside(from_thousandths(self.hops.mean()), mean, within),
-            beside(whole(self.hops.percentile(50)), whole(median), Cell::ONE),
-            beside(whole(self.hops.percentile(90)), whole(10), Cell::ONE),
+            compared(from_thousandths(self.hops.mean()), mean, tolerance),
+            compared(from_integer(self.hops.percentile(50)), from_integer(median), ResultCell::ONE),
+            compared(from_integer(self.hops.percentile(90)), from_integer(10), ResultCell::ONE),
         ];
-        vec![Row { at: self.shape as u64, cells }]
+        vec![ResultRow { at: self.geometry as u64, cells }]
     }
 }
 
-fn shapes(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
-    let pairs = if size == Size::Small { 5_000 } else { 100_000 };
-    let run = |shape| -> Box<dyn Run> {
-        Box::new(Paths { shape, pairs, seed, nodes: None, hops: Histogram::default() })
+fn geometry_hops(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+    let pairs = if size == ExperimentSize::Small { 5_000 } else { 100_000 };
+    let run = |geometry| -> Box<dyn Measurement> {
+        Box::new(PathLengths { geometry, pairs, seed, nodes: None, hops: Histogram::default() })
     };
-    Shape::ALL.into_iter().map(run).collect()
+    Geometry::ALL.into_iter().map(run).collect()
 }
 
 /// Measures failed paths in each geometry when some nodes have failed.
-struct Stuck {
+struct StaticResilience {
     percent: u16,
     pairs: u64,
     seed: u64,
     failed: Vec<u64>,
 }
 
-impl Run for Stuck {
+impl Measurement for StaticResilience {
     fn advance(&mut self, _budget: u64) -> Progress {
-        let total = Shape::ALL.len() as u64;
-        if let Some(&shape) = Shape::ALL.get(self.failed.len()) {
-            let nodes = Nodes::new(shape, self.percent * 10, self.seed);
-            let mut dice = Dice::keyed(self.seed, Part::Workload, shape as u32, 50);
+        let total = Geometry::ALL.len() as u64;
+        if let Some(&geometry) = Geometry::ALL.get(self.failed.len()) {
+            let nodes = GeometryNetwork::new(geometry, self.percent * 10, self.seed);
+            let mut rng = KeyedRng::keyed(self.seed, RngStream::Workload, geometry as u32, 50);
             let stuck = (0..self.pairs).filter(|_| {
-                let (from, to) = nodes.pair(&mut dice);
+                let (from, to) = nodes.pair(&mut rng);
                 nodes.hops(from, to).is_none()
             });
             self.failed.push(stuck.count() as u64);
@@ -354,29 +358,29 @@ impl Run for Stuck {
         Progress { done: self.failed.len() as u64, total }
     }
 
-    fn rows(&self) -> Vec<Row> {
-        let cell = |(shape, failed): (Shape, &u64)| {
+    fn rows(&self) -> Vec<ResultRow> {
+        let cell = |(geometry, failed): (Geometry, &u64)| {
             let share = ratio((*failed).into(), self.pairs.into(), 10_000) as i64;
-            let noted = |paper| Cell { paper: Some(paper), ..measured(share) };
-            match (self.percent, shape) {
-                (30, Shape::Tree) => beside(share, 9_000, 700),
-                (30, Shape::Xor | Shape::Hybrid) => noted(2_000),
-                (30, Shape::Ring | Shape::Hypercube) => noted(700),
+            let noted = |paper| ResultCell { paper: Some(paper), ..measured(share) };
+            match (self.percent, geometry) {
+                (30, Geometry::Tree) => compared(share, 9_000, 700),
+                (30, Geometry::Xor | Geometry::Hybrid) => noted(2_000),
+                (30, Geometry::Ring | Geometry::Hypercube) => noted(700),
                 _ => measured(share),
             }
         };
-        let cells = Shape::ALL.into_iter().zip(&self.failed).map(cell).collect();
-        vec![Row { at: self.percent.into(), cells }]
+        let cells = Geometry::ALL.into_iter().zip(&self.failed).map(cell).collect();
+        vec![ResultRow { at: self.percent.into(), cells }]
     }
 }
 
-fn stuck(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
+fn geometry_failures(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     let (percents, pairs): (&[u16], _) = match size {
-        Size::Small => (&[30], 3_000),
-        Size::Whole => (&[0, 10, 20, 30, 40, 50, 60, 70, 80, 90], 30_000),
+        ExperimentSize::Small => (&[30], 3_000),
+        ExperimentSize::Full => (&[0, 10, 20, 30, 40, 50, 60, 70, 80, 90], 30_000),
     };
-    let run = |&percent: &u16| -> Box<dyn Run> {
-        Box::new(Stuck { percent, pairs, seed, failed: Vec::new() })
+    let run = |&percent: &u16| -> Box<dyn Measurement> {
+        Box::new(StaticResilience { percent, pairs, seed, failed: Vec::new() })
     };
     percents.iter().map(run).collect()
 }

@@ -1,6 +1,6 @@
 //! Reproduces figures from the papers: their published values, the experiments and the tolerances.
 //!
-//! A [`Figure`] is a description plus a function that starts its experiment. The integration tests
+//! A [`PaperFigure`] is a description plus a function that starts its experiment. The integration tests
 //! run small versions and `bivalent figures` runs the full ones. Both use the tolerances defined
 //! here.
 
@@ -18,15 +18,15 @@ use bivalent_wire::words::Phrase;
 
 /// The scale at which an experiment is run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Size {
+pub enum ExperimentSize {
     /// The smallest scale that is still conclusive: seconds in an unoptimized build.
     Small,
     /// The paper's own scale.
-    Whole,
+    Full,
 }
 
 /// A figure or table of a paper, with the experiment that reproduces it.
-pub struct Figure {
+pub struct PaperFigure {
     /// The name used on the command line and in file names: `pastry-figure-4`.
     pub name: &'static str,
     pub title: Phrase,
@@ -35,34 +35,34 @@ pub struct Figure {
     /// The experimental setup, including how the paper was interpreted.
     pub setup: Phrase,
     /// The independent variable.
-    pub over: Over,
+    pub x_axis: XAxis,
     /// Starts the experiment at a given scale and seed.
-    pub start: fn(Size, u64) -> Box<dyn Experiment>,
+    pub start: fn(ExperimentSize, u64) -> Box<dyn Experiment>,
 }
 
 /// The independent variable of a figure, with its label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Over {
+pub enum XAxis {
     /// A number on a linear scale: `hops`, `row`.
-    Number(Phrase),
+    Linear(Phrase),
     /// A number on a logarithmic scale: `nodes`.
-    Magnitude(Phrase),
+    Logarithmic(Phrase),
     /// Named categories. A row's x value is an index into the list.
-    Names(Phrase, &'static [Phrase]),
+    Categorical(Phrase, &'static [Phrase]),
 }
 
-impl Over {
+impl XAxis {
     /// Returns the axis label.
-    pub const fn axis(self) -> Phrase {
+    pub const fn label(self) -> Phrase {
         match self {
-            Self::Number(axis) | Self::Magnitude(axis) | Self::Names(axis, _) => axis,
+            Self::Linear(axis) | Self::Logarithmic(axis) | Self::Categorical(axis, _) => axis,
         }
     }
 
     /// Returns the name of category `at`, or `None` on a numeric axis.
-    pub fn name(self, at: u64) -> Option<Phrase> {
+    pub fn category(self, at: u64) -> Option<Phrase> {
         match self {
-            Self::Names(_, names) => names.get(at as usize).copied(),
+            Self::Categorical(_, names) => names.get(at as usize).copied(),
             _ => None,
         }
     }
@@ -71,49 +71,49 @@ impl Over {
 /// A running experiment.
 pub trait Experiment: Work {
     /// Returns the results so far.
-    fn table(&self) -> Table;
+    fn table(&self) -> ResultTable;
 }
 
 /// The measured and published values of a figure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Table {
+pub struct ResultTable {
     /// The column labels, without that of the x axis.
     pub columns: Vec<Phrase>,
     /// One row per x value.
-    pub rows: Vec<Row>,
+    pub rows: Vec<ResultRow>,
     /// Notes on what does not reproduce, and on the interpretation that does.
     pub notes: Vec<Phrase>,
 }
 
 /// One row of a [`ResultTable`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct ResultRow {
     /// The x value.
     pub at: u64,
     /// One cell per column.
-    pub cells: Vec<Cell>,
+    pub cells: Vec<ResultCell>,
 }
 
 /// A measured value and the published one, in ten-thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Cell {
+pub struct ResultCell {
     /// The measured value, or `None` if it is not yet measured.
     pub measured: Option<i64>,
     /// The published value, if there is one.
     pub paper: Option<i64>,
     /// The allowed absolute difference, or `None` if the values are not compared.
-    pub within: Option<i64>,
+    pub tolerance: Option<i64>,
 }
 
-impl Cell {
+impl ResultCell {
     /// The fixed-point representation of 1: values are in ten-thousandths.
     pub const ONE: i64 = 10_000;
 
     /// True unless there is a tolerance and the measurement is missing or outside it.
     pub fn agrees(&self) -> bool {
-        match (self.measured, self.paper, self.within) {
-            (Some(measured), Some(paper), Some(within)) => {
-                measured.abs_diff(paper) <= within as u64
+        match (self.measured, self.paper, self.tolerance) {
+            (Some(measured), Some(paper), Some(tolerance)) => {
+                measured.abs_diff(paper) <= tolerance as u64
             }
             (None, Some(_), Some(_)) => false,
             _ => true,
@@ -121,9 +121,9 @@ impl Cell {
     }
 }
 
-impl Table {
+impl ResultTable {
     /// Returns the cells that are outside their tolerance, with their x values and column indexes.
-    pub fn disagreements(&self) -> Vec<(u64, usize, Cell)> {
+    pub fn disagreements(&self) -> Vec<(u64, usize, ResultCell)> {
         let cells = self.rows.iter().flat_map(|row| {
             row.cells.iter().enumerate().map(|(column, cell)| (row.at, column, *cell))
         });
@@ -132,7 +132,7 @@ impl Table {
 }
 
 /// Returns all figures in printing order, grouped by paper.
-pub fn all() -> impl Iterator<Item = &'static Figure> {
+pub fn all() -> impl Iterator<Item = &'static PaperFigure> {
     let others =
         [one_hop::FIGURES, chord::FIGURES, kademlia::FIGURES, compare::FIGURES, raft::FIGURES];
     pastry::FIGURES.into_iter().chain(others).flatten()

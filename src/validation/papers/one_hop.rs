@@ -2,8 +2,10 @@
 //! project's own formulas. The figures of the papers' evaluation were not available, so none is
 //! quoted.
 
-use super::series::{Run, Series, beside, from_thousandths, measured, whole};
-use super::{Figure, Over, Row, Size};
+use super::series::{
+    Measurement, MeasurementSeries, compared, from_integer, from_thousandths, measured,
+};
+use super::{ExperimentSize, PaperFigure, ResultRow, XAxis};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::Progress;
 use bivalent_overlay::measure::ratio;
@@ -13,8 +15,8 @@ use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Gupta, Liskov, Rodrigues, One Hop Lookups, HotOS 2003; NSDI 2004";
 
-pub(super) const FIGURES: &[Figure] = &[
-    Figure {
+pub(super) const FIGURES: &[PaperFigure] = &[
+    PaperFigure {
         name: "one-hop-events",
         title: phrase!("One-Hop: changes of membership a second", "One-Hop：每秒成员变更次数"),
         source: SOURCE,
@@ -22,10 +24,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "Exponential sessions of 2.9 hours on average, an arrival and a departure each; the paper says about 19 at 100,000 nodes",
             "会话时长服从均值 2.9 小时的指数分布，每次会话含一次加入与一次离开；论文称 10 万节点时约为 19"
         ),
-        over: Over::Magnitude(phrase!("nodes", "节点")),
-        start: |size, seed| Series::start(EVENTS, events(size, seed)),
+        x_axis: XAxis::Logarithmic(phrase!("nodes", "节点")),
+        start: |size, seed| MeasurementSeries::start(EVENTS, events(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "one-hop-failures",
         title: phrase!("One-Hop: lookups whose first try failed", "One-Hop：首次尝试失败的查找"),
         source: SOURCE,
@@ -33,10 +35,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "The time that an event takes to everybody is varied by t_big; beside what is measured stands r t / N, which is this project's formula: 1 % at 52 s",
             "通过 t_big 改变事件传遍全体所需的时间；测量值旁为本项目的公式 r t / N：52 秒时为 1%"
         ),
-        over: Over::Number(phrase!("t_big in seconds", "t_big（秒）")),
-        start: |size, seed| Series::start(FAILURES, failures(size, seed)),
+        x_axis: XAxis::Linear(phrase!("t_big in seconds", "t_big（秒）")),
+        start: |size, seed| MeasurementSeries::start(FAILURES, failures(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "one-hop-bandwidth",
         title: phrase!("One-Hop: bytes a second by role", "One-Hop：各角色每秒字节数"),
         source: SOURCE,
@@ -44,10 +46,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "10 bytes an event and 20 a message are remembered, not read in the paper, and the formula is this project's",
             "每事件 10 字节、每消息 20 字节出自记忆而非论文原文，公式为本项目所推"
         ),
-        over: Over::Names(phrase!("role", "角色"), ROLES),
-        start: |size, seed| Series::start(BANDWIDTH, bandwidth(size, seed)),
+        x_axis: XAxis::Categorical(phrase!("role", "角色"), ROLES),
+        start: |size, seed| MeasurementSeries::start(BANDWIDTH, bandwidth(size, seed)),
     },
-    Figure {
+    PaperFigure {
         name: "one-hop-two-hops",
         title: phrase!("One-Hop: the two-hop scheme", "One-Hop：两跳方案"),
         source: SOURCE,
@@ -55,8 +57,8 @@ pub(super) const FIGURES: &[Figure] = &[
             "A node knows its own slice and so many representatives of each other; 0 stands for everybody knowing everybody",
             "节点只知道本切片成员及其他每个切片的若干代表；0 表示人人互知"
         ),
-        over: Over::Number(phrase!("representatives", "代表数")),
-        start: |size, seed| Series::start(TWO_HOPS, two_hops(size, seed)),
+        x_axis: XAxis::Linear(phrase!("representatives", "代表数")),
+        start: |size, seed| MeasurementSeries::start(TWO_HOPS, two_hops(size, seed)),
     },
 ];
 
@@ -86,7 +88,7 @@ const TWO_HOPS: &[Phrase] = &[
 ];
 
 /// A run that is measured after a warm-up.
-struct Measured {
+struct SteadyStateRun {
     at: u64,
     settings: Settings,
     span: Time,
@@ -94,24 +96,24 @@ struct Measured {
     warm: bool,
     events: u32,
     steps: u64,
-    rows: fn(&Measured, &OneHop) -> Vec<Row>,
+    rows: fn(&SteadyStateRun, &OneHop) -> Vec<ResultRow>,
 }
 
 /// The warm-up time, by which the first events have reached every node.
-const WARM: Time = Time::millis(150_000);
+const WARM_UP: Time = Time::millis(150_000);
 
-impl Measured {
+impl SteadyStateRun {
     fn run(
         at: u64,
         settings: Settings,
         span: Time,
-        rows: fn(&Measured, &OneHop) -> Vec<Row>,
-    ) -> Box<dyn Run> {
+        rows: fn(&SteadyStateRun, &OneHop) -> Vec<ResultRow>,
+    ) -> Box<dyn Measurement> {
         Box::new(Self { at, settings, span, system: None, warm: false, events: 0, steps: 0, rows })
     }
 
     /// Returns the simulator's steps per node and hour, in ten-thousandths.
-    fn steps_a_node_and_hour(&self, system: &OneHop) -> i64 {
+    fn steps_per_node_hour(&self, system: &OneHop) -> i64 {
         let steps = u128::from(system.done() - self.steps) * 3_600_000_000;
         let spent = u128::from(self.span.0) * u128::from(system.live().max(1));
         ratio(steps, spent, 10_000) as i64
@@ -131,13 +133,13 @@ impl Measured {
     }
 }
 
-impl Run for Measured {
+impl Measurement for SteadyStateRun {
     fn advance(&mut self, budget: u64) -> Progress {
         let settings = &self.settings;
         let system = self.system.get_or_insert_with(|| OneHop::new(settings.clone()));
-        let until = WARM + self.span;
+        let until = WARM_UP + self.span;
         if !self.warm {
-            let Progress { done, total } = system.run_until(WARM, budget);
+            let Progress { done, total } = system.run_until(WARM_UP, budget);
             if done < total {
                 return Progress { done, total: until.0 };
             }
@@ -148,7 +150,7 @@ impl Run for Measured {
         system.run_until(until, budget)
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<ResultRow> {
         self.system.as_ref().map(|system| (self.rows)(self, system)).unwrap_or_default()
     }
 }
@@ -161,79 +163,81 @@ fn per_node(bytes: u64, system: &OneHop) -> i64 {
     from_thousandths(bytes * 1000 / u64::from(system.live().max(1)))
 }
 
-fn events(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
+fn events(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     let sizes: &[(u32, u64)] = match size {
-        Size::Small => &[(2_000, 3_000), (18_000, 400)],
-        Size::Whole => &[(1_000, 7_200), (10_000, 1_800), (100_000, 600), (1_000_000, 60)],
+        ExperimentSize::Small => &[(2_000, 3_000), (18_000, 400)],
+        ExperimentSize::Full => &[(1_000, 7_200), (10_000, 1_800), (100_000, 600), (1_000_000, 60)],
     };
     let run = |&(nodes, span): &(u32, u64)| {
         let settings = Settings { seed, ..Settings::for_nodes(nodes) };
-        Measured::run(nodes.into(), settings, Time::millis(span * 1000), |run, system| {
+        SteadyStateRun::run(nodes.into(), settings, Time::millis(span * 1000), |run, system| {
             let rate = from_thousandths(run.rate(system));
             let events = match run.at {
-                100_000 => beside(rate, 191_600, 19_160),
+                100_000 => compared(rate, 191_600, 19_160),
                 _ => measured(rate),
             };
             let delay = measured(seconds(system.spread().mean_delay()));
             let bytes = measured(per_node(system.table_bytes(), system));
-            let steps = measured(run.steps_a_node_and_hour(system));
-            vec![Row { at: run.at, cells: vec![events, delay, bytes, steps] }]
+            let steps = measured(run.steps_per_node_hour(system));
+            vec![ResultRow { at: run.at, cells: vec![events, delay, bytes, steps] }]
         })
     };
     sizes.iter().map(run).collect()
 }
 
-fn failures(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
+fn failures(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     let (nodes, span, times): (_, _, &[u64]) = match size {
-        Size::Small => (1_000, 3_000_000, &[10, 80]),
-        Size::Whole => (20_000, 1_800_000, &[5, 10, 20, 40, 60, 80, 90]),
+        ExperimentSize::Small => (1_000, 3_000_000, &[10, 80]),
+        ExperimentSize::Full => (20_000, 1_800_000, &[5, 10, 20, 40, 60, 80, 90]),
     };
     let run = |&t_big: &u64| {
         let t_big = Time::millis(t_big * 1000);
         let settings = Settings { t_big, lookups: 1000, seed, ..Settings::for_nodes(nodes) };
-        Measured::run(t_big.0 / 1_000_000, settings, Time::millis(span), |run, system| {
+        SteadyStateRun::run(t_big.0 / 1_000_000, settings, Time::millis(span), |run, system| {
             let cells = vec![
                 measured(seconds(system.spread().mean_delay())),
                 measured(system.lookups().failed_in_a_million() as i64),
                 measured(run.predicted(system)),
             ];
-            vec![Row { at: run.at, cells }]
+            vec![ResultRow { at: run.at, cells }]
         })
     };
     times.iter().map(run).collect()
 }
 
-fn bandwidth(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
-    let (nodes, span) = if size == Size::Small { (2_000, 1_200_000) } else { (100_000, 600_000) };
+fn bandwidth(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+    let (nodes, span) =
+        if size == ExperimentSize::Small { (2_000, 1_200_000) } else { (100_000, 600_000) };
     let settings = Settings { seed, ..Settings::for_nodes(nodes) };
-    vec![Measured::run(0, settings, Time::millis(span), |run, system| {
+    vec![SteadyStateRun::run(0, settings, Time::millis(span), |run, system| {
         let settings = system.settings();
         let row = |role: Role| {
             let rate = |up| measured(from_thousandths(system.tally().rate(role, up, settings)));
             let formula = measured(from_thousandths(formula(role, settings, run.rate(system))));
-            Row { at: role as u64, cells: vec![rate(true), formula, rate(false)] }
+            ResultRow { at: role as u64, cells: vec![rate(true), formula, rate(false)] }
         };
         Role::ALL.into_iter().map(row).collect()
     })]
 }
 
-fn two_hops(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
-    let (nodes, span) = if size == Size::Small { (2_000, 600_000) } else { (100_000, 300_000) };
+fn two_hops(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+    let (nodes, span) =
+        if size == ExperimentSize::Small { (2_000, 600_000) } else { (100_000, 300_000) };
     let run = |&some: &u32| {
         let representatives = Some(some).filter(|&some| some > 0);
         let settings = Settings { representatives, seed, ..Settings::for_nodes(nodes) };
-        Measured::run(some.into(), settings, Time::millis(span), |run, system| {
+        SteadyStateRun::run(some.into(), settings, Time::millis(span), |run, system| {
             let hops = &system.lookups().hops;
             let asked: u64 = hops.iter().sum();
             let weighed: u64 = hops.iter().enumerate().map(|(hop, times)| hop as u64 * times).sum();
             let sent = system.tally().rate(Role::Ordinary, true, system.settings());
             let cells = vec![
-                measured(whole(system.table_entries() / u64::from(system.live().max(1)))),
+                measured(from_integer(system.table_entries() / u64::from(system.live().max(1)))),
                 measured(from_thousandths(sent)),
                 measured(system.lookups().failed_in_a_million() as i64),
                 measured(from_thousandths(weighed * 1000 / asked.max(1))),
             ];
-            vec![Row { at: run.at, cells }]
+            vec![ResultRow { at: run.at, cells }]
         })
     };
     [0, 2, 5, 10].iter().map(run).collect()

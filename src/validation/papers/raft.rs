@@ -1,22 +1,23 @@
 //! Reproduces results of the Raft paper: the elections of figure 7, message counts, and the time
 //! without a leader (figure 16).
 
-use super::series::{Run, Series, beside, whole};
-use super::{Cell, Figure, Over, Row, Size};
+use super::series::{Measurement, MeasurementSeries, compared, from_integer};
+use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
 use bivalent_engine::run::{Protocol, Scenario};
 use bivalent_engine::sim::{
-    Dice, Engine, EngineSettings, Event, Network, Observer, Part, Performed, ProcessId, Time,
+    Engine, EngineSettings, Event, KeyedRng, Network, ObservedEffect, Observer, ProcessId,
+    RngStream, Time,
 };
 use bivalent_overlay::Progress;
-use bivalent_protocols::raft::messages::{Answer, Message, Notice};
+use bivalent_protocols::raft::messages::{AppendResult, Message, ServerOutput};
 use bivalent_protocols::{AnyMessage, AnyOutput, AnyProcess, AnyProtocol};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const SOURCE: &str = "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, extended version, 2014";
 
-pub(super) const FIGURES: &[Figure] = &[
-    Figure {
+pub(super) const FIGURES: &[PaperFigure] = &[
+    PaperFigure {
         name: "raft-figure-7",
         title: phrase!("Raft: votes and refusals of figure 7", "Raft：图 7 中的得票与拒绝次数"),
         source: SOURCE,
@@ -24,10 +25,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "The seven logs of the figure; each server stands once, and then the leader of term 8 makes the others' logs its own. The paper draws the logs; these numbers follow from them",
             "图中的七份日志；每个服务器各参选一次，然后任期 8 的领导者让其他日志与自己的一致。论文只画出日志，这些数字由此得出"
         ),
-        over: Over::Names(phrase!("server", "服务器"), SERVERS),
-        start: |_, _| Series::start(ELECTED, vec![Box::new(Logs)]),
+        x_axis: XAxis::Categorical(phrase!("server", "服务器"), SERVERS),
+        start: |_, _| MeasurementSeries::start(ELECTED, vec![Box::new(Figure7Logs)]),
     },
-    Figure {
+    PaperFigure {
         name: "raft-messages",
         title: phrase!("Raft: messages without failures", "Raft：无故障时的消息数"),
         source: SOURCE,
@@ -35,13 +36,13 @@ pub(super) const FIGURES: &[Figure] = &[
             "An election with its first heartbeats, and one command; by the rules of figure 2 that is 4(n-1) and 2(n-1)",
             "一次选举连同首轮心跳，以及一条命令；按图 2 的规则应为 4(n-1) 和 2(n-1)"
         ),
-        over: Over::Number(phrase!("servers", "服务器数")),
+        x_axis: XAxis::Linear(phrase!("servers", "服务器数")),
         start: |_, _| {
-            let runs = [3, 5, 7, 9].map(|n| Box::new(Messages(n)) as Box<dyn Run>);
-            Series::start(MESSAGES, runs.into())
+            let runs = [3, 5, 7, 9].map(|n| Box::new(MessageCounts(n)) as Box<dyn Measurement>);
+            MeasurementSeries::start(MESSAGES, runs.into())
         },
     },
-    Figure {
+    PaperFigure {
         name: "raft-figure-16",
         title: phrase!("Raft: time without a leader", "Raft：没有领导者的时间"),
         source: SOURCE,
@@ -49,8 +50,8 @@ pub(super) const FIGURES: &[Figure] = &[
             "Five servers, two of the four that are left with too short a log; the leader crashes at a random moment between heartbeats; 1,000 trials; messages take 1.5 to 4.5 ms, the reading that reproduces the figure",
             "五个服务器，剩下的四个中有两个日志太短；领导者在两次心跳之间的随机时刻崩溃；1000 次试验；消息需 1.5 到 4.5 毫秒——按这种读法可重现原图"
         ),
-        over: Over::Names(phrase!("timeouts in ms", "超时（毫秒）"), TIMEOUTS),
-        start: |size, seed| Series::start(LEADERLESS, figure_16(size, seed)),
+        x_axis: XAxis::Categorical(phrase!("timeouts in ms", "超时（毫秒）"), TIMEOUTS),
+        start: |size, seed| MeasurementSeries::start(LEADERLESS, figure_16(size, seed)),
     },
 ];
 
@@ -73,7 +74,7 @@ const LEADERLESS: &[Phrase] = &[
 
 /// Observations collected during a run.
 #[derive(Default)]
-struct Seen {
+struct Observations {
     sent: u64,
     votes: u64,
     /// The servers that rejected entries, once per rejection.
@@ -81,22 +82,26 @@ struct Seen {
     leader: Option<ProcessId>,
 }
 
-impl Observer<AnyProcess> for Seen {
+impl Observer<AnyProcess> for Observations {
     fn event(&mut self, _: Time, _: &Event<AnyProcess>) {}
 
-    fn performed(&mut self, what: Performed<'_, AnyProcess>) -> u32 {
+    fn effect(&mut self, what: ObservedEffect<'_, AnyProcess>) -> u32 {
         match what {
-            Performed::Sent { id, message: AnyMessage::Raft(message), .. } => {
+            ObservedEffect::Sent { id, message: AnyMessage::Raft(message), .. } => {
                 self.sent += 1;
                 match &**message {
-                    Message::Vote { granted: true, .. } => self.votes += 1,
-                    Message::Appended { answer: Answer::Conflict { .. }, .. } => {
+                    Message::RequestVoteReply { granted: true, .. } => self.votes += 1,
+                    Message::AppendEntriesReply {
+                        result: AppendResult::Conflict { .. }, ..
+                    } => {
                         self.refused.push(id.from);
                     }
                     _ => {}
                 }
             }
-            Performed::Output(p, AnyOutput::Raft(Notice::Leads(_))) => self.leader = Some(p),
+            ObservedEffect::Output(p, AnyOutput::Raft(ServerOutput::BecameLeader(_))) => {
+                self.leader = Some(p)
+            }
             _ => {}
         }
         0
@@ -104,29 +109,29 @@ impl Observer<AnyProcess> for Seen {
 }
 
 /// A Raft cluster with no workload of its own, and its observations.
-struct Course {
+struct ObservedCluster {
     engine: Engine<AnyProcess>,
-    seen: Seen,
+    observations: Observations,
 }
 
 const RAFT: AnyProtocol = AnyProtocol::Raft;
 
-impl Course {
+impl ObservedCluster {
     fn begin(set: &[(&str, &str)], network: Network) -> Self {
         let set = [&[("no-op", "off"), ("commands", "0")], set].concat();
-        let scenario: Scenario = RAFT.arranged(&set, "", 0);
+        let scenario: Scenario = RAFT.scripted_scenario(&set, "", 0);
         let n = scenario.processes;
         let processes = scenario.ids().map(|p| RAFT.process(p, n, &scenario.settings));
-        let mut seen = Seen::default();
+        let mut observations = Observations::default();
         let settings = EngineSettings { network, ..scenario.surroundings() };
-        Self { engine: Engine::new(settings, processes, &mut seen), seen }
+        Self { engine: Engine::new(settings, processes, &mut observations), observations }
     }
 
     /// Applies interventions written in link syntax.
-    fn act(&mut self, act: &str) {
-        for one in RAFT.arranged(&[], act, 0).interventions {
+    fn intervene(&mut self, interventions: &str) {
+        for one in RAFT.scripted_scenario(&[], interventions, 0).interventions {
             if let Ok(action) = one.action.try_map(|text| RAFT.parse_input(&text)) {
-                self.engine.act(action, &mut self.seen);
+                self.engine.intervene(action, &mut self.observations);
             }
         }
     }
@@ -134,70 +139,72 @@ impl Course {
     /// Runs until no message is in flight.
     fn settle(&mut self) {
         while self.engine.configuration().buffer.iter().next().is_some()
-            && self.engine.step(&mut self.seen)
+            && self.engine.step(&mut self.observations)
         {}
     }
 }
 
 /// Figure 7's logs: measures each server's votes as a candidate, and how often it rejects the
 /// leader's `AppendEntries`.
-struct Logs;
+struct Figure7Logs;
 
 const FIGURE_7: &str = "1114455666/111445566/1114/11144556666/111445566677/1114444/11122233333";
 const VOTES: [u64; 7] = [5, 4, 2, 6, 7, 3, 1];
 const REFUSALS: [Option<u64>; 7] = [None, Some(1), Some(1), Some(0), Some(0), Some(2), Some(2)];
 
 /// An election timeout so long that no server starts an election by itself.
-const PATIENT: (&str, &str) = ("timeout", "60000");
+const LONG_TIMEOUT: (&str, &str) = ("timeout", "60000");
 
-impl Run for Logs {
+impl Measurement for Figure7Logs {
     fn advance(&mut self, _: u64) -> Progress {
         Progress { done: 1, total: 1 }
     }
 
-    fn rows(&self) -> Vec<Row> {
+    fn rows(&self) -> Vec<ResultRow> {
         let stand = |p: usize| {
-            let set = [("n", "7"), ("logs", FIGURE_7), PATIENT];
-            let mut course = Course::begin(&set, Network::default());
-            course.act(&format!("fire.{p}-1"));
-            course.settle();
-            course.seen
+            let set = [("n", "7"), ("logs", FIGURE_7), LONG_TIMEOUT];
+            let mut cluster = ObservedCluster::begin(&set, Network::default());
+            cluster.intervene(&format!("fire.{p}-1"));
+            cluster.settle();
+            cluster.observations
         };
         let refused = stand(0).refused;
         let row = |p: usize| {
             let refusals = refused.iter().filter(|q| q.0 as usize == p).count() as u64;
-            let refusals = REFUSALS[p]
-                .map_or(Cell::default(), |paper| beside(whole(refusals), whole(paper), 0));
+            let refusals = REFUSALS[p].map_or(ResultCell::default(), |paper| {
+                compared(from_integer(refusals), from_integer(paper), 0)
+            });
             // A candidate's vote for itself is not a message.
-            let votes = beside(whole(1 + stand(p).votes), whole(VOTES[p]), 0);
-            Row { at: p as u64, cells: vec![votes, refusals] }
+            let votes = compared(from_integer(1 + stand(p).votes), from_integer(VOTES[p]), 0);
+            ResultRow { at: p as u64, cells: vec![votes, refusals] }
         };
         (0..VOTES.len()).map(row).collect()
     }
 }
 
 /// Counts the messages of an election and of a command, for the given number of servers.
-struct Messages(u64);
+struct MessageCounts(u64);
 
-impl Run for Messages {
+impl Measurement for MessageCounts {
     fn advance(&mut self, _: u64) -> Progress {
         Progress { done: 1, total: 1 }
     }
 
-    fn rows(&self) -> Vec<Row> {
-        let mut course = Course::begin(&[("n", &self.0.to_string()), PATIENT], Network::default());
-        course.act("fire.0-1");
-        course.settle();
-        let election = course.seen.sent;
-        course.act("ask.0.command.1");
-        course.settle();
-        let command = course.seen.sent - election;
+    fn rows(&self) -> Vec<ResultRow> {
+        let mut cluster =
+            ObservedCluster::begin(&[("n", &self.0.to_string()), LONG_TIMEOUT], Network::default());
+        cluster.intervene("fire.0-1");
+        cluster.settle();
+        let election = cluster.observations.sent;
+        cluster.intervene("ask.0.command.1");
+        cluster.settle();
+        let command = cluster.observations.sent - election;
         let others = self.0 - 1;
         let cells = vec![
-            beside(whole(election), whole(4 * others), 0),
-            beside(whole(command), whole(2 * others), 0),
+            compared(from_integer(election), from_integer(4 * others), 0),
+            compared(from_integer(command), from_integer(2 * others), 0),
         ];
-        vec![Row { at: self.0, cells }]
+        vec![ResultRow { at: self.0, cells }]
     }
 }
 
@@ -227,33 +234,34 @@ const FIGURE_16: [(u32, u32, u64, u64); 9] = [
     (12, 12, 30, 53),
 ];
 
-fn figure_16(size: Size, seed: u64) -> Vec<Box<dyn Run>> {
+fn figure_16(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     let (rows, trials): (&[usize], _) = match size {
-        Size::Small => (&[2, 4, 7], 300),
-        Size::Whole => (&[0, 1, 2, 3, 4, 5, 6, 7, 8], 1000),
+        ExperimentSize::Small => (&[2, 4, 7], 300),
+        ExperimentSize::Full => (&[0, 1, 2, 3, 4, 5, 6, 7, 8], 1000),
     };
     let run = |row: &usize| {
-        Box::new(Leaderless { row: *row, trials, seed, took: Vec::new() }) as Box<dyn Run>
+        Box::new(LeaderDowntime { row: *row, trials, seed, downtimes: Vec::new() })
+            as Box<dyn Measurement>
     };
     rows.iter().map(run).collect()
 }
 
 /// Measures the time from a leader's crash to the next leader, over many trials.
-struct Leaderless {
+struct LeaderDowntime {
     /// An index into [`FIGURE_16`].
     row: usize,
     trials: usize,
     seed: u64,
     /// The downtime of each trial, in microseconds.
-    took: Vec<u64>,
+    downtimes: Vec<u64>,
 }
 
-impl Leaderless {
+impl LeaderDowntime {
     fn trial(&self) -> u64 {
         let (timeout, spread, ..) = FIGURE_16[self.row];
-        let nth = (self.row as u64) << 32 | self.took.len() as u64;
-        let mut dice = Dice::keyed(self.seed, Part::Workload, 16, nth);
-        let seed = dice.next_u32().to_string();
+        let nth = (self.row as u64) << 32 | self.downtimes.len() as u64;
+        let mut rng = KeyedRng::keyed(self.seed, RngStream::Workload, 16, nth);
+        let seed = rng.next_u32().to_string();
         let (timeout, spread) = (timeout.to_string(), spread.to_string());
         let set = [
             ("seed", &*seed),
@@ -270,35 +278,37 @@ impl Leaderless {
         };
         // The run starts when p0's last heartbeat arrives. p0 crashed between sending that one and
         // the next.
-        let mut course = Course::begin(&set, network);
-        course.act("crash.0");
-        while course.seen.leader.is_none() && course.engine.step(&mut course.seen) {}
-        let beat = u64::from(FIGURE_16[self.row].0) * 1000 / 2;
-        let (under_way, crash) = (dice.between(1_500, 4_500), dice.between(0, beat));
-        (course.engine.now().0 + under_way).saturating_sub(crash)
+        let mut cluster = ObservedCluster::begin(&set, network);
+        cluster.intervene("crash.0");
+        while cluster.observations.leader.is_none()
+            && cluster.engine.step(&mut cluster.observations)
+        {}
+        let heartbeat = u64::from(FIGURE_16[self.row].0) * 1000 / 2;
+        let (latency, crash) = (rng.between(1_500, 4_500), rng.between(0, heartbeat));
+        (cluster.engine.now().0 + latency).saturating_sub(crash)
     }
 }
 
-impl Run for Leaderless {
+impl Measurement for LeaderDowntime {
     fn advance(&mut self, budget: u64) -> Progress {
-        for _ in 0..budget.div_ceil(100).min((self.trials - self.took.len()) as u64) {
-            self.took.push(self.trial());
+        for _ in 0..budget.div_ceil(100).min((self.trials - self.downtimes.len()) as u64) {
+            self.downtimes.push(self.trial());
         }
-        Progress { done: self.took.len() as u64, total: self.trials as u64 }
+        Progress { done: self.downtimes.len() as u64, total: self.trials as u64 }
     }
 
-    fn rows(&self) -> Vec<Row> {
-        let mut took = self.took.clone();
-        took.sort_unstable();
-        let at = |hundredths: usize| (took[took.len() * hundredths / 100] * 10) as i64;
-        let (_, spread, median, most) = FIGURE_16[self.row];
+    fn rows(&self) -> Vec<ResultRow> {
+        let mut downtimes = self.downtimes.clone();
+        downtimes.sort_unstable();
+        let at = |hundredths: usize| (downtimes[downtimes.len() * hundredths / 100] * 10) as i64;
+        let (_, spread, median, p90) = FIGURE_16[self.row];
         // With only 1 ms of randomness the result depends on the latency, which the paper does not
         // state.
-        let within = (spread > 1).then_some(whole(median) / 4);
+        let tolerance = (spread > 1).then_some(from_integer(median) / 4);
         let cells = vec![
-            Cell { measured: Some(at(50)), paper: Some(whole(median)), within },
-            Cell { measured: Some(at(90)), paper: Some(whole(most)), within: None },
+            ResultCell { measured: Some(at(50)), paper: Some(from_integer(median)), tolerance },
+            ResultCell { measured: Some(at(90)), paper: Some(from_integer(p90)), tolerance: None },
         ];
-        vec![Row { at: self.row as u64, cells }]
+        vec![ResultRow { at: self.row as u64, cells }]
     }
 }

@@ -9,22 +9,24 @@
 //! Protocols come from the registry, so a new one is fuzzed without changes here. A failing run is
 //! shrunk and reported as an ordinary scenario.
 
-mod deeds;
-mod futures;
+mod interventions;
+mod liveness;
 mod reasons;
+mod safety;
 mod sentences;
 mod statements;
 #[cfg(test)]
 mod tests;
-mod truth;
 
-use bivalent_engine::run::{Kind, Machine, Parameter, Protocol, Scenario, Tree, Words};
-use bivalent_engine::sim::{Dice, Part};
+use bivalent_engine::run::{
+    Parameter, ParameterKind, Protocol, ProtocolText, RunTree, Scenario, TimeMachine,
+};
+use bivalent_engine::sim::{KeyedRng, RngStream};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Language;
-use futures::Futures;
-use statements::Statements;
-use truth::Truth;
+use liveness::LivenessOracle;
+use safety::SafetyOracle;
+use statements::StatementChecker;
 
 /// A false claim that the monitors make about a run, with the run that shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,46 +34,46 @@ pub struct Refutation {
     /// The kind of claim that is refuted.
     pub claim: &'static str,
     /// A description of what was claimed and what is true.
-    pub told: String,
+    pub description: String,
     /// The run, whose last step shows the false claim.
     pub scenario: Scenario,
 }
 
 /// A claim that is refuted at the current step of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Wrong {
+struct FalseClaim {
     claim: &'static str,
-    told: String,
+    description: String,
 }
 
 /// The reason why checking a run ended early.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Halt {
-    Wrong(Wrong),
+enum CheckAborted {
+    Refuted(FalseClaim),
     Stopped,
 }
 
-impl From<Wrong> for Halt {
-    fn from(wrong: Wrong) -> Self {
-        Self::Wrong(wrong)
+impl From<FalseClaim> for CheckAborted {
+    fn from(wrong: FalseClaim) -> Self {
+        Self::Refuted(wrong)
     }
 }
 
 /// A callback that returns true if checking should stop. It is polled every few milliseconds.
 #[derive(Clone, Copy)]
-struct Patience<'a>(&'a (dyn Fn() -> bool + Sync));
+struct StopSignal<'a>(&'a (dyn Fn() -> bool + Sync));
 
-impl Patience<'_> {
-    fn check(self) -> Result<(), Halt> {
-        if (self.0)() { Err(Halt::Stopped) } else { Ok(()) }
+impl StopSignal<'_> {
+    fn check(self) -> Result<(), CheckAborted> {
+        if (self.0)() { Err(CheckAborted::Stopped) } else { Ok(()) }
     }
 }
 
 /// The maximum number of random actions (interventions or advances) in a generated run.
-const DEEDS: u32 = 50;
+const MAX_ACTIONS: u32 = 50;
 
 /// The interval, in steps, at which explanations are checked. The last step is always checked.
-const READ_EVERY: u32 = 4;
+const TEXT_CHECK_INTERVAL: u32 = 4;
 
 /// Generates the random run for `seed` and tries to refute its verdicts.
 ///
@@ -87,28 +89,29 @@ pub fn refute_until(
     seed: u64,
     stop: &(dyn Fn() -> bool + Sync),
 ) -> Option<Result<(), Box<Refutation>>> {
-    let place = (seed % AnyProtocol::ALL.len() as u64) as usize;
-    let (protocol, mut dice) = (AnyProtocol::ALL[place], Dice::keyed(seed, Part::Workload, 7, 0));
-    smallest(&protocol, &draw(&protocol, &mut dice), Patience(stop))
+    let index = (seed % AnyProtocol::ALL.len() as u64) as usize;
+    let (protocol, mut rng) =
+        (AnyProtocol::ALL[index], KeyedRng::keyed(seed, RngStream::Workload, 7, 0));
+    check_and_shrink(&protocol, &random_scenario(&protocol, &mut rng), StopSignal(stop))
 }
 
 /// Tries to refute the verdicts of one scenario.
 ///
 /// # Errors
 /// Returns the false claim, with the smallest run found that shows it.
-pub fn examine(scenario: &Scenario) -> Result<(), Box<Refutation>> {
+pub fn refute_scenario(scenario: &Scenario) -> Result<(), Box<Refutation>> {
     let Some(protocol) = AnyProtocol::named(scenario.protocol) else { return Ok(()) };
-    smallest(&protocol, scenario, Patience(&|| false)).unwrap_or(Ok(()))
+    check_and_shrink(&protocol, scenario, StopSignal(&|| false)).unwrap_or(Ok(()))
 }
 
 /// Generates a scenario with random parameters and random interventions.
-fn draw<P: Protocol>(protocol: &P, dice: &mut Dice) -> Scenario {
-    let mut scenario = protocol.plain();
-    scenario.processes = dice.between(1, 8) as u32;
-    scenario.seed = dice.next_u32().into();
-    for parameter in protocol.about().parameters {
-        if dice.chance(200) {
-            let value = value(protocol, parameter, dice);
+fn random_scenario<P: Protocol>(protocol: &P, rng: &mut KeyedRng) -> Scenario {
+    let mut scenario = protocol.default_scenario();
+    scenario.processes = rng.between(1, 8) as u32;
+    scenario.seed = rng.next_u32().into();
+    for parameter in protocol.info().parameters {
+        if rng.chance(200) {
+            let value = random_value(protocol, parameter, rng);
             // A value within the parameter's range is always accepted.
             let _ = scenario.settings.set(parameter.name, &value);
         }
@@ -124,33 +127,35 @@ fn draw<P: Protocol>(protocol: &P, dice: &mut Dice) -> Scenario {
         ("storm", &["3", "12"]),
     ];
     for (name, values) in common {
-        if dice.chance(if name == "crashes" { 500 } else { 150 }) {
-            let value = values[dice.below(values.len() as u32) as usize];
+        if rng.chance(if name == "crashes" { 500 } else { 150 }) {
+            let value = values[rng.below(values.len() as u32) as usize];
             let _ = scenario.set(name, value);
         }
     }
-    let Ok(mut tree) = Tree::new(protocol.clone(), scenario.clone(), Vec::new()) else {
+    let Ok(mut tree) = RunTree::new(protocol.clone(), scenario.clone(), Vec::new()) else {
         return scenario;
     };
     let inputs = protocol.inputs(&scenario.settings);
-    for _ in 0..dice.below(DEEDS) {
-        if dice.chance(600) {
-            let on = tree.machine().step() + 1 + dice.below(4);
+    for _ in 0..rng.below(MAX_ACTIONS) {
+        if rng.chance(600) {
+            let on = tree.machine().step() + 1 + rng.below(4);
             tree.machine_mut().seek(on);
-        } else if let Some(deed) = deeds::any(tree.machine().moment(), inputs, dice) {
+        } else if let Some(intervention) =
+            interventions::random_possible(tree.machine().state(), inputs, rng)
+        {
             // A possible intervention fails only if the run has reached its maximum length.
-            let _ = tree.intervene(&[deed]);
+            let _ = tree.intervene(&[intervention]);
         }
     }
     Scenario { at: tree.machine().step(), ..tree.current().scenario.clone() }
 }
 
 /// Returns a random value for a parameter. Text values are taken from a built-in scenario.
-fn value<P: Protocol>(protocol: &P, parameter: &Parameter, dice: &mut Dice) -> String {
+fn random_value<P: Protocol>(protocol: &P, parameter: &Parameter, rng: &mut KeyedRng) -> String {
     match parameter.kind.options().len() {
-        _ if matches!(parameter.kind, Kind::Text(_)) => {
+        _ if matches!(parameter.kind, ParameterKind::Text(_)) => {
             let all = protocol.scenarios();
-            let nth = dice.below(all.len().max(1) as u32) as usize;
+            let nth = rng.below(all.len().max(1) as u32) as usize;
             all.get(nth)
                 .map(|it| it.scenario.settings.text(parameter).to_owned())
                 .unwrap_or_default()
@@ -158,9 +163,9 @@ fn value<P: Protocol>(protocol: &P, parameter: &Parameter, dice: &mut Dice) -> S
         0 => {
             let (low, high) = parameter.kind.range();
             let most = (2 * parameter.default + 2).clamp(low, high);
-            dice.between(low.into(), most.into()).to_string()
+            rng.between(low.into(), most.into()).to_string()
         }
-        options => parameter.show(dice.below(options as u32)),
+        options => parameter.format(rng.below(options as u32)),
     }
 }
 
@@ -168,51 +173,51 @@ fn value<P: Protocol>(protocol: &P, parameter: &Parameter, dice: &mut Dice) -> S
 /// known to be incorrect.
 fn is_correct<P: Protocol>(protocol: &P, scenario: &Scenario) -> bool {
     let has_variants =
-        protocol.about().parameters.iter().any(|p| matches!(p.kind, Kind::Variant(_)));
+        protocol.info().parameters.iter().any(|p| matches!(p.kind, ParameterKind::Variant(_)));
     has_variants && !scenario.settings.has_bug()
 }
 
 /// Checks every step of a run. The error holds the step at which a claim was refuted or checking
 /// was stopped.
-fn wrong<P: Protocol + Words>(
+fn check_run<P: Protocol + ProtocolText>(
     protocol: &P,
     scenario: &Scenario,
-    patience: Patience<'_>,
-) -> Result<(), (u32, Halt)> {
-    let Ok(mut machine) = Machine::new(protocol.clone(), scenario) else { return Ok(()) };
-    let mut truth = Truth::new(is_correct(protocol, scenario));
+    stop: StopSignal<'_>,
+) -> Result<(), (u32, CheckAborted)> {
+    let Ok(mut machine) = TimeMachine::new(protocol.clone(), scenario) else { return Ok(()) };
+    let mut truth = SafetyOracle::new(is_correct(protocol, scenario));
     let inputs = protocol.inputs(&scenario.settings);
-    let mut futures = Futures::new(is_correct(protocol, scenario), inputs, patience);
-    let mut statements = Statements::default();
+    let mut futures = LivenessOracle::new(is_correct(protocol, scenario), inputs, stop);
+    let mut statements = StatementChecker::default();
     loop {
         let step = machine.step();
         let mut look = || {
-            patience.check()?;
-            truth.look(&machine)?;
+            stop.check()?;
+            truth.check_step(&machine)?;
             statements.record(&machine);
-            if step % READ_EVERY == 0 || step >= scenario.at {
-                let lanes = machine.lanes(Language::English);
-                sentences::read(&machine, &lanes)?;
-                for lane in &lanes {
-                    statements.check_present(&machine, lane.name, &lane.verdict.why)?;
+            if step % TEXT_CHECK_INTERVAL == 0 || step >= scenario.at {
+                let properties = machine.properties(Language::English);
+                sentences::check_explanations(&machine, &properties)?;
+                for property in &properties {
+                    statements.check_present(&machine, property.name, &property.verdict.why)?;
                 }
             }
-            futures.look(&machine)
+            futures.check_step(&machine)
         };
         look().map_err(|halt| (step, halt))?;
         if step >= scenario.at || !machine.advance() {
             let end = || {
-                futures.end(&machine)?;
-                reasons::look(machine.moment(), inputs, patience)?;
-                for lane in machine.lanes(Language::English) {
+                futures.check_last_step(&machine)?;
+                reasons::check_claims(machine.state(), inputs, stop)?;
+                for property in machine.properties(Language::English) {
                     statements::check_future(
-                        machine.moment(),
-                        lane.name,
-                        &lane.verdict.why,
-                        patience,
+                        machine.state(),
+                        property.name,
+                        &property.verdict.why,
+                        stop,
                     )?;
                 }
-                Ok(sentences::read_page(scenario)?)
+                Ok(sentences::check_page_texts(scenario)?)
             };
             return end().map_err(|halt| (step, halt));
         }
@@ -221,40 +226,41 @@ fn wrong<P: Protocol + Words>(
 
 /// Checks a run and, if a claim is refuted, shrinks the run. Returns `None` if stopped before a
 /// result.
-fn smallest<P: Protocol + Words>(
+fn check_and_shrink<P: Protocol + ProtocolText>(
     protocol: &P,
     scenario: &Scenario,
-    patience: Patience<'_>,
+    stop: StopSignal<'_>,
 ) -> Option<Result<(), Box<Refutation>>> {
-    let (at, mut found) = match wrong(protocol, scenario, patience) {
+    let (at, mut found) = match check_run(protocol, scenario, stop) {
         Ok(()) => return Some(Ok(())),
-        Err((_, Halt::Stopped)) => return None,
-        Err((at, Halt::Wrong(found))) => (at, found),
+        Err((_, CheckAborted::Stopped)) => return None,
+        Err((at, CheckAborted::Refuted(found))) => (at, found),
     };
-    let mut scenario = cut(scenario, at);
-    let mut shows = |simpler: Scenario| match wrong(protocol, &simpler, patience) {
-        Err((at, Halt::Wrong(wrong))) if wrong.claim == found.claim => {
+    let mut scenario = truncate(scenario, at);
+    let mut still_fails = |simpler: Scenario| match check_run(protocol, &simpler, stop) {
+        Err((at, CheckAborted::Refuted(wrong))) if wrong.claim == found.claim => {
             found = wrong;
-            Some(cut(&simpler, at))
+            Some(truncate(&simpler, at))
         }
         _ => None,
     };
     loop {
         let before = scenario.clone();
-        scenario = fewer(scenario, &mut shows);
+        scenario = shrink_interventions(scenario, &mut still_fails);
         for (name, _) in scenario.changed() {
-            scenario = unset(&scenario, name).and_then(&mut shows).unwrap_or(scenario);
+            scenario =
+                reset_parameter(&scenario, name).and_then(&mut still_fails).unwrap_or(scenario);
         }
         if scenario == before {
             break;
         }
     }
-    let Wrong { claim, told } = found;
-    Some(Err(Box::new(Refutation { claim, told, scenario })))
+    let FalseClaim { claim, description } = found;
+    Some(Err(Box::new(Refutation { claim, description, scenario })))
 }
 
 /// Truncates the scenario at a step.
-fn cut(scenario: &Scenario, at: u32) -> Scenario {
+fn truncate(scenario: &Scenario, at: u32) -> Scenario {
     let mut scenario = Scenario { at, ..scenario.clone() };
     scenario.interventions.retain(|one| one.step <= at);
     scenario
@@ -262,7 +268,10 @@ fn cut(scenario: &Scenario, at: u32) -> Scenario {
 
 /// Removes as many interventions as possible while the run still fails, in chunks of halving size
 /// (delta debugging).
-fn fewer(mut scenario: Scenario, shows: &mut impl FnMut(Scenario) -> Option<Scenario>) -> Scenario {
+fn shrink_interventions(
+    mut scenario: Scenario,
+    still_fails: &mut impl FnMut(Scenario) -> Option<Scenario>,
+) -> Scenario {
     let mut size = scenario.interventions.len();
     while size > 0 {
         let mut end = scenario.interventions.len();
@@ -270,7 +279,7 @@ fn fewer(mut scenario: Scenario, shows: &mut impl FnMut(Scenario) -> Option<Scen
             let start = end.saturating_sub(size);
             let mut simpler = scenario.clone();
             simpler.interventions.drain(start..end);
-            scenario = shows(simpler).unwrap_or(scenario);
+            scenario = still_fails(simpler).unwrap_or(scenario);
             end = start.min(scenario.interventions.len());
         }
         size /= 2;
@@ -279,9 +288,9 @@ fn fewer(mut scenario: Scenario, shows: &mut impl FnMut(Scenario) -> Option<Scen
 }
 
 /// Returns the scenario with one parameter reset to its default.
-fn unset(scenario: &Scenario, name: &str) -> Option<Scenario> {
+fn reset_parameter(scenario: &Scenario, name: &str) -> Option<Scenario> {
     let usual = match Scenario::new(scenario.protocol, &[]).common(name) {
-        common if common.is_empty() => scenario.settings.usual(name)?,
+        common if common.is_empty() => scenario.settings.default_value(name)?,
         common => common,
     };
     let mut simpler = scenario.clone();

@@ -1,9 +1,9 @@
 //! Checks generated text: sentences must be complete, and both languages must mention the same
 //! numbers.
 
-use super::Wrong;
-use bivalent_engine::run::{Lane, Machine, Protocol, Scenario, Words};
-use bivalent_playground::{Link, arrive};
+use super::FalseClaim;
+use bivalent_engine::run::{MonitoredProperty, Protocol, ProtocolText, Scenario, TimeMachine};
+use bivalent_playground::{Link, open_at_link_step};
 use bivalent_wire::words::Language;
 
 /// Character sequences that indicate a missing word, in either language.
@@ -13,26 +13,32 @@ const GAPS: [&str; 16] = [
 ];
 
 /// Checks the explanation of each property at the current step.
-pub fn read<P: Protocol + Words>(machine: &Machine<P>, english: &[Lane<'_>]) -> Result<(), Wrong> {
-    let chinese = machine.lanes(Language::Chinese);
+pub fn check_explanations<P: Protocol + ProtocolText>(
+    machine: &TimeMachine<P>,
+    english: &[MonitoredProperty<'_>],
+) -> Result<(), FalseClaim> {
+    let chinese = machine.properties(Language::Chinese);
     for (english, chinese) in english.iter().zip(&chinese) {
-        let (here, there) = (&english.verdict.why, &chinese.verdict.why);
+        let (english_text, chinese_text) = (&english.verdict.why, &chinese.verdict.why);
         let wrong = |what: &str, text: &str| {
-            Err(Wrong { claim: "a sentence", told: format!("{}: {what}: {text}", english.name) })
+            Err(FalseClaim {
+                claim: "a sentence",
+                description: format!("{}: {what}: {text}", english.name),
+            })
         };
-        for text in [here, there] {
+        for text in [english_text, chinese_text] {
             if let Some(flaw) = flaw(text) {
                 return wrong(&flaw, text);
             }
         }
-        if !here.ends_with('.') || !there.ends_with('。') {
-            return wrong("no full stop", here);
+        if !english_text.ends_with('.') || !chinese_text.ends_with('。') {
+            return wrong("no full stop", english_text);
         }
-        if numbers(here) != numbers(there) {
-            return wrong("other numbers in Chinese", &format!("{here} {there}"));
+        if numbers(english_text) != numbers(chinese_text) {
+            return wrong("other numbers in Chinese", &format!("{english_text} {chinese_text}"));
         }
         if english.verdict.witness.iter().any(|step| *step > machine.step()) {
-            return wrong("a proof from the future", here);
+            return wrong("a proof from the future", english_text);
         }
     }
     Ok(())
@@ -40,9 +46,9 @@ pub fn read<P: Protocol + Words>(machine: &Machine<P>, english: &[Lane<'_>]) -> 
 
 /// Checks all other text that the page shows for a run: the event log and the view of the last
 /// step.
-pub fn read_page(scenario: &Scenario) -> Result<(), Wrong> {
+pub fn check_page_texts(scenario: &Scenario) -> Result<(), FalseClaim> {
     let link = Link { scenario: scenario.clone(), checks: Vec::new() };
-    let Ok(mut session) = arrive(link) else { return Ok(()) };
+    let Ok(mut session) = open_at_link_step(link) else { return Ok(()) };
     let last = session.at();
     let mut texts = [Language::English, Language::Chinese].map(|language| {
         let view = session.view(language);
@@ -58,13 +64,13 @@ pub fn read_page(scenario: &Scenario) -> Result<(), Wrong> {
         let all = events.chain(processes).chain(account).chain(messages);
         all.collect::<Vec<String>>()
     });
-    let [here, there] = &mut texts;
-    for (here, there) in here.iter().zip(there.iter()) {
-        let differs = numbers(here) != numbers(there);
+    let [english_text, chinese_text] = &mut texts;
+    for (english_text, chinese_text) in english_text.iter().zip(chinese_text.iter()) {
+        let differs = numbers(english_text) != numbers(chinese_text);
         let differs = differs.then(|| "other numbers in Chinese".to_owned());
-        if let Some(flaw) = flaw(here).or_else(|| flaw(there)).or(differs) {
-            let told = format!("{flaw}: {here} {there}");
-            return Err(Wrong { claim: "a text of the page", told });
+        if let Some(flaw) = flaw(english_text).or_else(|| flaw(chinese_text)).or(differs) {
+            let description = format!("{flaw}: {english_text} {chinese_text}");
+            return Err(FalseClaim { claim: "a text of the page", description });
         }
     }
     Ok(())
@@ -83,11 +89,11 @@ fn flaw(text: &str) -> Option<String> {
         return Some("something is missing between two characters".to_owned());
     }
     let words: Vec<&str> = text.split([' ', ';', ',', '.', '(', ')']).collect();
-    words.windows(3).find_map(|at| number_differs(at).then(|| format!("`{}`", at.join(" "))))
+    words.windows(3).find_map(|at| has_agreement_error(at).then(|| format!("`{}`", at.join(" "))))
 }
 
 /// True if a noun or verb does not agree in number with the word before it.
-fn number_differs(words: &[&str]) -> bool {
+fn has_agreement_error(words: &[&str]) -> bool {
     let is_name = |word: &str| word.strip_prefix('p').is_some_and(|it| it.parse::<u32>().is_ok());
     let plural = ["are", "were", "have", "all"];
     let [before, subject, next] = words else { return false };

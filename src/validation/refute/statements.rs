@@ -3,12 +3,12 @@
 //! It reads the text itself and not data supplied by the monitor, because an explanation can be
 //! false even if the data behind it are right.
 
-use super::futures::{help, only};
-use super::truth::violated_safety;
-use super::{Halt, Patience, Wrong};
-use bivalent_engine::check::Status;
-use bivalent_engine::run::{Machine, Moment, Protocol, Words};
-use bivalent_engine::sim::{Process, ProcessId, ProcessSet, Status as Life};
+use super::liveness::{heal_all, with_single_monitor};
+use super::safety::violated_safety;
+use super::{CheckAborted, FalseClaim, StopSignal};
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{Protocol, ProtocolText, RunState, TimeMachine};
+use bivalent_engine::sim::{Process, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::Language;
 
 /// The number of steps simulated to check a predicted bound.
@@ -18,31 +18,31 @@ const MAX_BLOCKED_STEPS: u32 = 100;
 
 /// A phrase, and the side of it on which the processes that it refers to are listed.
 #[derive(Clone, Copy)]
-enum Subjects {
+enum PhrasePattern {
     Before(&'static str),
     After(&'static str),
 }
 
-use Subjects::{After, Before};
+use PhrasePattern::{After, Before};
 
 /// A predicate over a process: its status, and whether it has ever crashed.
-type Predicate = fn(Life, bool) -> bool;
+type Predicate = fn(ProcessStatus, bool) -> bool;
 
 /// Statements about the present state of each listed process.
-const STATES: [(Subjects, Predicate); 9] = [
-    (Before(" crashed for good"), |life, _| life == Life::Stopped),
-    (After("crashed for good "), |life, _| life == Life::Stopped),
-    (After("and so excused: "), |life, _| life == Life::Stopped),
+const STATES: [(PhrasePattern, Predicate); 9] = [
+    (Before(" crashed for good"), |life, _| life == ProcessStatus::Stopped),
+    (After("crashed for good "), |life, _| life == ProcessStatus::Stopped),
+    (After("and so excused: "), |life, _| life == ProcessStatus::Stopped),
     (Before(" down"), |life, _| life.is_down()),
     (Before(" is down"), |life, _| life.is_down()),
-    (Before(" paused"), |life, _| life == Life::Paused),
-    (Before(" is paused"), |life, _| life == Life::Paused),
+    (Before(" paused"), |life, _| life == ProcessStatus::Paused),
+    (Before(" is paused"), |life, _| life == ProcessStatus::Paused),
     (Before(": it crashed"), |_, has_crashed| has_crashed),
     (Before(": it needs to hear"), |_, has_crashed| !has_crashed),
 ];
 
 /// Statements that each listed process can never finish.
-const BLOCKED: [Subjects; 4] =
+const BLOCKED: [PhrasePattern; 4] =
     [Before(" can never "), After("Never at "), After("never at "), After("never will be by ")];
 
 /// Statements that a property will not be violated, at least once the network is timely.
@@ -53,44 +53,44 @@ const GUARANTEES: [&str; 2] = ["afety is promised", "is still promised"];
 
 /// Checks explanations, and remembers the part of the run's past that they refer to.
 #[derive(Default)]
-pub struct Statements {
+pub struct StatementChecker {
     crashed: ProcessSet,
 }
 
-impl Statements {
+impl StatementChecker {
     /// Records the present step. To be called at every step.
-    pub fn record<P: Protocol>(&mut self, machine: &Machine<P>) {
+    pub fn record<P: Protocol>(&mut self, machine: &TimeMachine<P>) {
         let configuration = machine.engine().configuration();
-        let down = configuration.ids().filter(|p| configuration.slot(*p).status.is_down());
+        let down = configuration.ids().filter(|p| configuration.state_of(*p).status.is_down());
         self.crashed = self.crashed.or(down.collect());
     }
 
     /// Checks what a property's explanation says about the current step.
-    pub fn check_present<P: Protocol + Words>(
+    pub fn check_present<P: Protocol + ProtocolText>(
         &self,
-        machine: &Machine<P>,
-        lane: &str,
+        machine: &TimeMachine<P>,
+        property: &str,
         why: &str,
-    ) -> Result<(), Wrong> {
+    ) -> Result<(), FalseClaim> {
         let broken = || {
             let is_promised = GUARANTEES.iter().any(|phrase| why.contains(phrase));
-            let lane = is_promised.then(|| violated_safety(machine)).flatten()?;
-            Some(format!("{lane} is violated"))
+            let property = is_promised.then(|| violated_safety(machine)).flatten()?;
+            Some(format!("{property} is violated"))
         };
         let flaw = (self.false_state(machine, why))
-            .or_else(|| empty_some(machine, why))
+            .or_else(|| check_some_have(machine, why))
             .or_else(|| untimely_link(machine, why))
             .or_else(broken);
-        flaw.map_or(Ok(()), |flaw| Err(wrong(lane, why, &flaw)))
+        flaw.map_or(Ok(()), |flaw| Err(false_statement(property, why, &flaw)))
     }
 
-    fn false_state<P: Protocol>(&self, machine: &Machine<P>, why: &str) -> Option<String> {
+    fn false_state<P: Protocol>(&self, machine: &TimeMachine<P>, why: &str) -> Option<String> {
         let configuration = machine.engine().configuration();
         STATES.iter().find_map(|(subjects, holds)| {
             let named = subjects.named_in(why);
             let mut named = configuration.ids().filter(|p| named.contains(*p));
-            let p =
-                named.find(|p| !holds(configuration.slot(*p).status, self.crashed.contains(*p)))?;
+            let p = named
+                .find(|p| !holds(configuration.state_of(*p).status, self.crashed.contains(*p)))?;
             let (Before(phrase) | After(phrase)) = subjects;
             Some(format!("`{}` is not true of {p}", phrase.trim_matches([' ', ':'])))
         })
@@ -99,40 +99,49 @@ impl Statements {
 
 /// Checks what a property's explanation predicts.
 pub fn check_future<P: Protocol>(
-    now: &Moment<P>,
-    lane: &str,
+    now: &RunState<P>,
+    property: &str,
     why: &str,
-    patience: Patience<'_>,
-) -> Result<(), Halt> {
+    stop: StopSignal<'_>,
+) -> Result<(), CheckAborted> {
     let has_bound = BOUNDS.iter().any(|phrase| why.contains(phrase));
     let blocked_now = blocked(why);
     if !has_bound && blocked_now.is_empty() {
         return Ok(());
     }
-    let Some(untouched) = only(now, lane) else { return Ok(()) };
+    let Some(untouched) = with_single_monitor(now, property) else { return Ok(()) };
     let mut helped = untouched.clone();
-    help(&mut helped);
-    for mut moment in [untouched, helped] {
-        patience.check()?;
+    heal_all(&mut helped);
+    for mut run_state in [untouched, helped] {
+        stop.check()?;
         let steps = if has_bound { MAX_STEPS } else { MAX_BLOCKED_STEPS };
-        let steps = (0..steps).take_while(|_| moment.step()).count();
-        let later = moment.monitors()[0].verdict(moment.engine(), Language::English);
-        if has_bound && later.status == Status::Violated {
-            return Err(wrong(lane, why, &format!("it is violated within {steps} steps")).into());
+        let steps = (0..steps).take_while(|_| run_state.step()).count();
+        let later = run_state.monitors()[0].verdict(run_state.engine(), Language::English);
+        if has_bound && later.status == VerdictStatus::Violated {
+            return Err(false_statement(
+                property,
+                why,
+                &format!("it is violated within {steps} steps"),
+            )
+            .into());
         }
-        let configuration = moment.engine().configuration();
+        let configuration = run_state.engine().configuration();
         let freed = blocked_now.without(blocked(&later.why));
-        let freed = freed.iter().find(|p| configuration.slot(*p).status != Life::Stopped);
+        let freed =
+            freed.iter().find(|p| configuration.state_of(*p).status != ProcessStatus::Stopped);
         if let Some(p) = freed.filter(|_| !is_abridged(&later.why)) {
             let flaw = format!("{steps} steps later {p} is not blocked: {}", later.why);
-            return Err(wrong(lane, why, &flaw).into());
+            return Err(false_statement(property, why, &flaw).into());
         }
     }
     Ok(())
 }
 
-fn wrong(lane: &str, why: &str, flaw: &str) -> Wrong {
-    Wrong { claim: "a statement", told: format!("{lane} says \"{why}\", but {flaw}") }
+fn false_statement(property: &str, why: &str, flaw: &str) -> FalseClaim {
+    FalseClaim {
+        claim: "a statement",
+        description: format!("{property} says \"{why}\", but {flaw}"),
+    }
 }
 
 fn blocked(why: &str) -> ProcessSet {
@@ -140,26 +149,26 @@ fn blocked(why: &str) -> ProcessSet {
 }
 
 /// Refutes "Some have ...; not yet p0 and p1" if no other process is running.
-fn empty_some<P: Protocol>(machine: &Machine<P>, why: &str) -> Option<String> {
+fn check_some_have<P: Protocol>(machine: &TimeMachine<P>, why: &str) -> Option<String> {
     let configuration = machine.engine().configuration();
     let named = After("not yet ").named_in(why);
-    let is_other = |p: ProcessId| !named.contains(p) && !configuration.slot(p).status.is_down();
+    let is_other = |p: ProcessId| !named.contains(p) && !configuration.state_of(p).status.is_down();
     (why.starts_with("Some ") && !configuration.ids().any(is_other))
         .then(|| "no other process is running".to_owned())
 }
 
 /// Refutes "messages arrive in time" by a link that loses messages between two processes that it covers.
-fn untimely_link<P: Protocol>(machine: &Machine<P>, why: &str) -> Option<String> {
+fn untimely_link<P: Protocol>(machine: &TimeMachine<P>, why: &str) -> Option<String> {
     let (before, after) = why.split_once(" messages arrive in time")?;
     if before.ends_with("until") || before.ends_with("If") || is_abridged(before) {
         return None;
     }
     let (configuration, network) = (machine.engine().configuration(), machine.engine().network());
-    let excepted: ProcessSet = before.split(' ').filter_map(process).collect();
+    let excepted: ProcessSet = before.split(' ').filter_map(parse_process).collect();
     let is_covered = |p: &ProcessId| {
-        let slot = configuration.slot(*p);
+        let slot = configuration.state_of(*p);
         let is_excepted = slot.process.is_client() || excepted.contains(*p);
-        slot.status == Life::Up && !(after.starts_with(" between") && is_excepted)
+        slot.status == ProcessStatus::Up && !(after.starts_with(" between") && is_excepted)
     };
     let covered = || configuration.ids().filter(is_covered);
     let mut links = covered().flat_map(|p| covered().map(move |q| (p, q)));
@@ -173,12 +182,12 @@ fn is_abridged(text: &str) -> bool {
 }
 
 /// Returns the process that a word names, ignoring surrounding punctuation.
-fn process(word: &str) -> Option<ProcessId> {
+fn parse_process(word: &str) -> Option<ProcessId> {
     let name = word.trim_matches(|c: char| c.is_ascii_punctuation());
     name.strip_prefix('p')?.parse().ok().map(ProcessId)
 }
 
-impl Subjects {
+impl PhrasePattern {
     /// The processes that are listed beside any occurrence of the phrase.
     fn named_in(self, text: &str) -> ProcessSet {
         let (Before(phrase) | After(phrase)) = self;
@@ -195,13 +204,13 @@ fn list_at_end(text: &str) -> ProcessSet {
     let is_last = |word: &&str| word.ends_with(|c: char| c.is_ascii_digit());
     let mut words = text.strip_suffix(" more").unwrap_or(text).rsplit(' ');
     let Some(last) = words.next().filter(is_last) else { return ProcessSet::default() };
-    let mut named: ProcessSet = process(last).into_iter().collect();
+    let mut named: ProcessSet = parse_process(last).into_iter().collect();
     if last.starts_with('(') || words.next() != Some("and") {
         return named;
     }
     for (nth, word) in words.enumerate() {
         let is_item = if nth == 0 { is_last(&word) } else { word.ends_with(',') };
-        let Some(p) = process(word).filter(|_| is_item) else { break };
+        let Some(p) = parse_process(word).filter(|_| is_item) else { break };
         named.insert(p);
         if word.starts_with('(') {
             break;
@@ -214,5 +223,5 @@ fn list_at_end(text: &str) -> ProcessSet {
 fn list_at_start(text: &str) -> ProcessSet {
     let list = text.split([':', ';', '.', ')']).next().unwrap_or_default();
     let words = list.split(' ').filter(|word| *word != "and" && word.parse::<u32>().is_err());
-    words.map_while(process).collect()
+    words.map_while(parse_process).collect()
 }

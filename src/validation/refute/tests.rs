@@ -1,23 +1,23 @@
 //! Tests that the fuzzer's oracles refute false verdicts and explanations and accept true ones.
 
-use super::futures::{Futures, only};
-use super::statements::{Statements, check_future};
-use super::{Halt, Patience, Wrong};
-use bivalent_engine::check::{Monitor, Status, Verdict};
-use bivalent_engine::run::{Machine, Protocol, Scenario};
-use bivalent_engine::sim::{Dice, GlobalState, LocalState, Part, ProcessId};
+use super::liveness::{LivenessOracle, with_single_monitor};
+use super::statements::{StatementChecker, check_future};
+use super::{CheckAborted, FalseClaim, StopSignal};
+use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
+use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
+use bivalent_engine::sim::{GlobalState, KeyedRng, LocalState, ProcessId, RngStream};
 use bivalent_playground::Link;
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_wire::words::{Language, Phrase};
 
-const UNLIMITED: Patience<'static> = Patience(&|| false);
+const UNLIMITED: StopSignal<'static> = StopSignal(&|| false);
 
 /// The run of a link at its last step.
-fn run(link: &str) -> (Scenario, Machine<AnyProtocol>, Statements) {
+fn run(link: &str) -> (Scenario, TimeMachine<AnyProtocol>, StatementChecker) {
     let scenario = Link::read(link).expect("a valid link").scenario;
     let protocol = AnyProtocol::named(scenario.protocol).expect("a known protocol");
-    let mut machine = Machine::new(protocol, &scenario).expect("a valid scenario");
-    let mut statements = Statements::default();
+    let mut machine = TimeMachine::new(protocol, &scenario).expect("a valid scenario");
+    let mut statements = StatementChecker::default();
     while machine.step() < scenario.at && machine.advance() {
         statements.record(&machine);
     }
@@ -25,23 +25,23 @@ fn run(link: &str) -> (Scenario, Machine<AnyProtocol>, Statements) {
 }
 
 /// Returns the refutation of `why` as the explanation of a property, if there is one.
-fn refutation(link: &str, lane: &str, why: &str) -> Option<String> {
+fn refutation(link: &str, property: &str, why: &str) -> Option<String> {
     let (_, machine, statements) = run(link);
-    let present = statements.check_present(&machine, lane, why).map_err(Halt::from);
-    match present.and_then(|()| check_future(machine.moment(), lane, why, UNLIMITED)) {
-        Err(Halt::Wrong(wrong)) => Some(wrong.told),
+    let present = statements.check_present(&machine, property, why).map_err(CheckAborted::from);
+    match present.and_then(|()| check_future(machine.state(), property, why, UNLIMITED)) {
+        Err(CheckAborted::Refuted(wrong)) => Some(wrong.description),
         _ => None,
     }
 }
 
 #[track_caller]
-fn assert_refuted(link: &str, lane: &str, why: &str, flaw: &str) {
-    let told = refutation(link, lane, why).expect("the reason is false");
-    assert!(told.contains(flaw), "{told}");
+fn assert_refuted(link: &str, property: &str, why: &str, flaw: &str) {
+    let description = refutation(link, property, why).expect("the reason is false");
+    assert!(description.contains(flaw), "{description}");
 }
 
 #[test]
-fn a_reason_must_hold_for_every_process_that_it_names() {
+fn explanation_must_hold_for_every_named_process() {
     let link = "#v1/mutex?n=3&do=12:crash.0;recover.0&at=17";
     let why = "Never at p0, p1 and p2: it crashed and forgot everything.";
     assert_refuted(link, "progress", why, "`it crashed` is not true of p1");
@@ -56,14 +56,14 @@ fn a_reason_must_hold_for_every_process_that_it_names() {
 }
 
 #[test]
-fn a_process_that_is_called_blocked_must_stay_blocked() {
+fn process_reported_as_blocked_must_stay_blocked() {
     let link = "#v1/attempts?rule=appointed&crashes=stop&do=2:drop.0-3;crash.0&at=3";
     assert_refuted(link, "termination", "p1 and p2 can never decide.", "p1 is not blocked");
     assert_eq!(refutation(link, "termination", "p2 can never decide."), None);
 }
 
 #[test]
-fn some_must_refer_to_a_running_process() {
+fn some_have_statement_needs_a_running_process() {
     let link = "#v1/raft?n=3&clients=index&crashes=amnesia.lost.lost.lost\
                 &do=150:crash.0;crash.1;crash.2;recover.0;recover.1;recover.2&at=160";
     let why = "Some have executed everything up to entry 4; not yet p0, p1 and p2.";
@@ -71,7 +71,7 @@ fn some_must_refer_to_a_running_process() {
 }
 
 #[test]
-fn a_bound_must_hold_with_an_injected_bug() {
+fn stated_bound_must_hold_with_a_seeded_bug() {
     let link = "#v1/dls?n=3&crashes=stop.lost.kept.lost&do=mute.0;22:mute.1;crash.2;30:join&at=60";
     let why = "If messages go on arriving in time, p0 and p1 will have decided by round 26.";
     assert_refuted(&format!("{link}&bug=keeps-locks"), "deadline", why, "it is violated");
@@ -82,7 +82,7 @@ fn a_bound_must_hold_with_an_injected_bug() {
 }
 
 #[test]
-fn links_that_are_called_timely_must_deliver() {
+fn links_reported_as_timely_must_deliver() {
     let link = "#v1/pbft?do=2:cut.0-1;cut.1-0&at=10";
     let why = "f = 1, not reached in time 1 (p0); messages arrive in time";
     assert_refuted(link, "assumptions", why, "from p0 to p1");
@@ -103,31 +103,31 @@ impl Monitor<AnyProcess> for Optimistic {
         self.0.title()
     }
 
-    fn state(&mut self, step: u32, p: ProcessId, state: LocalState<'_, AnyProcess>) {
-        self.0.state(step, p, state);
+    fn on_state(&mut self, step: u32, p: ProcessId, state: LocalState<'_, AnyProcess>) {
+        self.0.on_state(step, p, state);
     }
 
-    fn has_come(&self) -> Option<bool> {
-        self.0.has_come()
+    fn is_goal_reached(&self) -> Option<bool> {
+        self.0.is_goal_reached()
     }
 
-    fn status(&self, all: &dyn GlobalState<AnyProcess>) -> Status {
+    fn status(&self, all: &dyn GlobalState<AnyProcess>) -> VerdictStatus {
         match self.0.status(all) {
-            Status::Impossible => Status::Pending,
+            VerdictStatus::Impossible => VerdictStatus::Pending,
             status => status,
         }
     }
 
-    fn verdict(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Verdict {
-        Verdict { status: self.status(all), ..self.0.verdict(all, language) }
+    fn verdict(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> PropertyVerdict {
+        PropertyVerdict { status: self.status(all), ..self.0.verdict(all, language) }
     }
 
-    fn memory(&self) -> u128 {
-        self.0.memory()
+    fn fingerprint(&self) -> u128 {
+        self.0.fingerprint()
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<AnyProcess>> {
-        Box::new(Self(self.0.boxed()))
+    fn clone_box(&self) -> Box<dyn Monitor<AnyProcess>> {
+        Box::new(Self(self.0.clone_box()))
     }
 }
 
@@ -135,25 +135,29 @@ impl Monitor<AnyProcess> for Optimistic {
 fn pending_must_be_reachable_without_excusing_a_waiting_process() {
     let check = |link: &str| {
         let (scenario, machine, _) = run(link);
-        let progress = only(machine.moment(), "progress").expect("Raft has this property");
-        let now = progress.judged_by(Box::new(Optimistic(progress.monitors()[0].clone())));
-        assert_eq!(Vec::from_iter(now.statuses()), [("progress", Status::Pending)]);
+        let progress =
+            with_single_monitor(machine.state(), "progress").expect("Raft has this property");
+        let now = progress.with_only_monitor(Box::new(Optimistic(progress.monitors()[0].clone())));
+        assert_eq!(Vec::from_iter(now.statuses()), [("progress", VerdictStatus::Pending)]);
         let inputs = machine.protocol().inputs(&scenario.settings);
         // Among these continuations are random ones that crash p0 permanently.
-        Futures::new(true, inputs, UNLIMITED).check_pending(&now, 32)
+        LivenessOracle::new(true, inputs, UNLIMITED).check_pending(&now, 32)
     };
     let link = "#v1/raft?n=3&do=60:crash.1;crash.2;ask.0.command.7&at=300";
     let found = check(&format!("{link}&crashes=stop.lost.lost.lost"));
-    assert!(matches!(found, Err(Halt::Wrong(Wrong { claim: "pending", .. }))), "{found:?}");
+    assert!(
+        matches!(found, Err(CheckAborted::Refuted(FalseClaim { claim: "pending", .. }))),
+        "{found:?}"
+    );
     assert_eq!(check(link), Ok(()));
 }
 
 #[test]
 fn random_runs_press_the_buttons_of_a_program() {
     let has_press = |seed| {
-        let mut dice = Dice::keyed(seed, Part::Workload, 7, 0);
+        let mut rng = KeyedRng::keyed(seed, RngStream::Workload, 7, 0);
         let protocol = AnyProtocol::named("own").expect("a known protocol");
-        let scenario = super::draw(&protocol, &mut dice);
+        let scenario = super::random_scenario(&protocol, &mut rng);
         scenario.interventions.iter().any(|one| one.to_string().contains(":ask."))
     };
     assert!((0..100).any(has_press));

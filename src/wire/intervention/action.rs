@@ -1,8 +1,8 @@
 //! The kinds of intervention.
 
 use super::{
-    CrashSemantics, LinkQuality, LocalClock, Memory, MessageId, Place, ProcessId, Schedule, Time,
-    TimerId,
+    CanvasPosition, CrashSemantics, LinkQuality, LocalClock, MessageId, ProcessId, RecoveredState,
+    Schedule, Time, TimerId,
 };
 use crate::FailureModel;
 
@@ -17,7 +17,7 @@ pub enum Action<I = String> {
     CrashDuring(ProcessId, u32),
     /// Recovers the process. With `None`, the crash semantics decide whether it keeps its stable
     /// storage.
-    Recover(ProcessId, Option<Memory>),
+    Recover(ProcessId, Option<RecoveredState>),
     /// Pauses the process. It keeps its state, and messages to it wait.
     Pause(ProcessId),
     /// Resumes a paused process.
@@ -39,7 +39,7 @@ pub enum Action<I = String> {
     /// Sends a request to the process.
     Input(ProcessId, I),
     /// Moves the process, which changes its latencies.
-    Move(ProcessId, Place),
+    Move(ProcessId, CanvasPosition),
     /// Sets the process's local clock.
     SetClock(ProcessId, LocalClock),
     /// Cuts the link from the first process to the second.
@@ -47,7 +47,7 @@ pub enum Action<I = String> {
     /// Heals the link from the first process to the second.
     Heal(ProcessId, ProcessId),
     /// Partitions the group from all other processes.
-    Split(Vec<ProcessId>),
+    Partition(Vec<ProcessId>),
     /// Heals all cuts.
     HealAll,
     /// Sets the quality of one link (from, to), or the default quality.
@@ -62,7 +62,7 @@ pub enum Action<I = String> {
     Slow(Option<(ProcessId, ProcessId)>, Time),
     /// Makes the processes Byzantine and colluding, with the named behaviour, or lets them follow
     /// their protocol again ([`HONEST`]).
-    Turn(Vec<ProcessId>, String),
+    SetBehaviour(Vec<ProcessId>, String),
     /// Sets a field of a message in transit from a Byzantine process to the given number.
     Forge(MessageId, String, u32),
     /// Makes a Byzantine process replay a recorded message to this receiver.
@@ -100,18 +100,18 @@ impl<I> Action<I> {
             Action::Release(id) => Action::Release(id),
             Action::Fire(id) => Action::Fire(id),
             Action::Choose(p, option) => Action::Choose(p, option),
-            Action::Move(p, place) => Action::Move(p, place),
+            Action::Move(p, position) => Action::Move(p, position),
             Action::SetClock(p, clock) => Action::SetClock(p, clock),
             Action::Cut(from, to) => Action::Cut(from, to),
             Action::Heal(from, to) => Action::Heal(from, to),
-            Action::Split(group) => Action::Split(group),
+            Action::Partition(group) => Action::Partition(group),
             Action::HealAll => Action::HealAll,
             Action::SetLink(link, quality) => Action::SetLink(link, quality),
             Action::SetSchedule(schedule) => Action::SetSchedule(schedule),
             Action::SetCrashSemantics(semantics) => Action::SetCrashSemantics(semantics),
             Action::Hurry(id, by) => Action::Hurry(id, by),
             Action::Slow(link, by) => Action::Slow(link, by),
-            Action::Turn(group, conduct) => Action::Turn(group, conduct),
+            Action::SetBehaviour(group, behaviour) => Action::SetBehaviour(group, behaviour),
             Action::Forge(id, field, value) => Action::Forge(id, field, value),
             Action::Replay(id, to) => Action::Replay(id, to),
             Action::Mute(p) => Action::Mute(p),

@@ -67,7 +67,7 @@ impl LocalClock {
     }
 
     /// Converts a duration on this clock to virtual time.
-    pub fn real(&self, span: Time) -> Time {
+    pub fn to_virtual(&self, span: Time) -> Time {
         if self.drift == 0 {
             return span;
         }
@@ -81,14 +81,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_fast_clock_is_ahead_and_its_timers_fire_early() {
+    fn fast_clock_is_ahead_and_fires_timers_early() {
         let fast = LocalClock { offset: 500, drift: 100_000 };
         assert_eq!(fast.reading(Time::millis(10)), Time(11_500));
-        assert_eq!(fast.real(Time::millis(11)), Time::millis(10));
+        assert_eq!(fast.to_virtual(Time::millis(11)), Time::millis(10));
     }
 
     #[test]
-    fn a_clock_far_behind_reads_zero() {
+    fn clock_reading_is_never_negative() {
         let late = LocalClock { offset: -1_000_000, drift: 0 };
         assert_eq!(late.reading(Time::millis(3)), Time(0));
     }

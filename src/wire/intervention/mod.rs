@@ -10,8 +10,9 @@ mod syntax;
 pub use action::Action;
 pub use clock::{LocalClock, Time};
 pub use ids::{MessageId, ProcessId, TimerId};
-pub use network::{LinkQuality, Place};
-pub use semantics::{CrashSemantics, Keep, Memory, Recovery, Schedule};
+pub use network::{CanvasPosition, LinkQuality};
+pub use semantics::{CrashRetention, CrashSemantics, RecoveredState, Recovery, Schedule};
 pub use syntax::{
-    BadIntervention, Intervention, gesture, letter_of, read_crashes, read_schedule, verb_of, verbs,
+    Intervention, InterventionError, format_actions, letter_of, parse_crashes, parse_schedule,
+    verb_of, verbs,
 };

@@ -2,19 +2,19 @@
 
 /// A position on the canvas. Distance determines latency.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Place {
+pub struct CanvasPosition {
     /// The horizontal position, from the left.
     pub x: i32,
     /// The vertical position, from the top.
     pub y: i32,
 }
 
-impl Place {
+impl CanvasPosition {
     /// The width and height of the canvas.
     pub const SIZE: i32 = 1000;
 
     /// Euclidean distance, rounded down.
-    pub fn distance(self, other: Place) -> u64 {
+    pub fn distance(self, other: CanvasPosition) -> u64 {
         let dx = i64::from(self.x) - i64::from(other.x);
         let dy = i64::from(self.y) - i64::from(other.y);
         (dx * dx + dy * dy).unsigned_abs().isqrt()

@@ -31,7 +31,7 @@ impl fmt::Display for Schedule {
 
 /// The state that a process recovers with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Memory {
+pub enum RecoveredState {
     /// Only its stable storage.
     Stable,
     /// No state: stable storage is lost too.
@@ -52,7 +52,7 @@ pub enum Recovery {
 
 /// Specifies whether messages or timers survive a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Keep {
+pub enum CrashRetention {
     Lost,
     Kept,
 }
@@ -63,10 +63,10 @@ pub struct CrashSemantics {
     /// The recovery model.
     pub recovery: Recovery,
     /// Messages that arrive while the process is down: lost, or kept until it recovers.
-    pub inbound: Keep,
+    pub inbound: CrashRetention,
     /// Messages in transit from a process that crashes.
-    pub outbound: Keep,
-    pub timers: Keep,
+    pub outbound: CrashRetention,
+    pub timers: CrashRetention,
 }
 
 impl fmt::Display for CrashSemantics {
@@ -78,8 +78,8 @@ impl fmt::Display for CrashSemantics {
             Recovery::Amnesia => "amnesia",
         };
         let kept = |keep| match keep {
-            Keep::Lost => "lost",
-            Keep::Kept => "kept",
+            CrashRetention::Lost => "lost",
+            CrashRetention::Kept => "kept",
         };
         let CrashSemantics { inbound, outbound, timers, .. } = *self;
         write!(f, "{recovery}.{}.{}.{}", kept(inbound), kept(outbound), kept(timers))
@@ -92,9 +92,9 @@ impl Default for CrashSemantics {
     fn default() -> Self {
         Self {
             recovery: Recovery::Stable,
-            inbound: Keep::Lost,
-            outbound: Keep::Kept,
-            timers: Keep::Lost,
+            inbound: CrashRetention::Lost,
+            outbound: CrashRetention::Kept,
+            timers: CrashRetention::Lost,
         }
     }
 }

@@ -3,11 +3,11 @@
 //! The syntax is part of every link, so that verbs can be added but not changed.
 
 use super::{
-    Action, CrashSemantics, Keep, LinkQuality, LocalClock, Memory, MessageId, Place, ProcessId,
-    Recovery, Schedule, Time, TimerId,
+    Action, CanvasPosition, CrashRetention, CrashSemantics, LinkQuality, LocalClock, MessageId,
+    ProcessId, RecoveredState, Recovery, Schedule, Time, TimerId,
 };
 use crate::FailureModel;
-use crate::words::{Explain, clip};
+use crate::words::{LocalizedError, clip};
 use std::fmt;
 use std::str::FromStr;
 
@@ -22,7 +22,7 @@ pub struct Intervention {
 
 /// An error from parsing an intervention.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum BadIntervention {
+pub enum InterventionError {
     /// An unknown verb.
     #[error("`{0}` is not something that can be done; known are: {known}", known = verbs())]
     Verb(String),
@@ -38,20 +38,20 @@ pub enum BadIntervention {
     Step(String),
 }
 
-impl Explain for BadIntervention {
+impl LocalizedError for InterventionError {
     fn chinese(&self) -> String {
         match self {
-            BadIntervention::Verb(verb) => {
+            InterventionError::Verb(verb) => {
                 format!(
                     "`{verb}` 不是一种可以执行的操作；可用的有：{}",
                     verbs().replace(", ", "、")
                 )
             }
-            BadIntervention::Form { text, form } => {
+            InterventionError::Form { text, form } => {
                 let example = form.rsplit("as in ").next().unwrap_or(form);
                 format!("`{text}` 的格式不对；正确的例子：{example}")
             }
-            BadIntervention::Step(text) => {
+            InterventionError::Step(text) => {
                 format!("`{text}` 的格式不对；应为“步数:操作”，步数从 1 开始，例如 12:crash.0")
             }
         }
@@ -134,10 +134,10 @@ impl fmt::Display for Intervention {
 }
 
 impl FromStr for Intervention {
-    type Err = BadIntervention;
+    type Err = InterventionError;
 
-    fn from_str(text: &str) -> Result<Self, BadIntervention> {
-        let bad = || BadIntervention::Step(clip(text));
+    fn from_str(text: &str) -> Result<Self, InterventionError> {
+        let bad = || InterventionError::Step(clip(text));
         let (step, action) = text.split_once(':').ok_or_else(bad)?;
         let step = step.parse().ok().filter(|&step| step > 0).ok_or_else(bad)?;
         Ok(Self { step, action: action.parse()? })
@@ -145,7 +145,7 @@ impl FromStr for Intervention {
 }
 
 /// Formats the actions of one undo group, separated by `;`.
-pub fn gesture(actions: &[Action<String>]) -> String {
+pub fn format_actions(actions: &[Action<String>]) -> String {
     actions.iter().map(Action::to_string).collect::<Vec<_>>().join(";")
 }
 
@@ -155,8 +155,10 @@ impl fmt::Display for Action {
             Action::Crash(p) => write!(f, "crash.{}", p.0),
             Action::CrashDuring(p, after) => write!(f, "crashduring.{}.{after}", p.0),
             Action::Recover(p, None) => write!(f, "recover.{}", p.0),
-            Action::Recover(p, Some(Memory::Stable)) => write!(f, "recover.{}.stable", p.0),
-            Action::Recover(p, Some(Memory::Nothing)) => write!(f, "recover.{}.nothing", p.0),
+            Action::Recover(p, Some(RecoveredState::Stable)) => write!(f, "recover.{}.stable", p.0),
+            Action::Recover(p, Some(RecoveredState::Nothing)) => {
+                write!(f, "recover.{}.nothing", p.0)
+            }
             Action::Pause(p) => write!(f, "pause.{}", p.0),
             Action::Resume(p) => write!(f, "resume.{}", p.0),
             Action::Drop(id) => write!(f, "drop.{id}"),
@@ -169,24 +171,24 @@ impl fmt::Display for Action {
             Action::Fire(id) => write!(f, "fire.{id}"),
             Action::Choose(p, option) => write!(f, "choose.{}.{option}", p.0),
             Action::Input(p, input) => write!(f, "ask.{}.{input}", p.0),
-            Action::Move(p, Place { x, y }) => write!(f, "move.{}.{x}.{y}", p.0),
+            Action::Move(p, CanvasPosition { x, y }) => write!(f, "move.{}.{x}.{y}", p.0),
             Action::SetClock(p, LocalClock { offset, drift }) => {
                 write!(f, "clock.{}.{}.{drift}", p.0, offset / 1000)
             }
             Action::Cut(from, to) => write!(f, "cut.{}-{}", from.0, to.0),
             Action::Heal(from, to) => write!(f, "heal.{}-{}", from.0, to.0),
-            Action::Split(group) => {
+            Action::Partition(group) => {
                 write!(f, "split.{}", show_group(group))
             }
             Action::HealAll => f.write_str("join"),
             Action::SetLink(link, LinkQuality { loss, duplicate, reorder }) => {
-                write!(f, "link.{}.{loss}.{duplicate}.{reorder}", show_links(*link))
+                write!(f, "link.{}.{loss}.{duplicate}.{reorder}", format_links(*link))
             }
-            Action::Slow(link, by) => write!(f, "slow.{}.{}", show_links(*link), by.0 / 1000),
+            Action::Slow(link, by) => write!(f, "slow.{}.{}", format_links(*link), by.0 / 1000),
             Action::SetSchedule(schedule) => write!(f, "schedule.{schedule}"),
             Action::SetCrashSemantics(semantics) => write!(f, "crashes.{semantics}"),
-            Action::Turn(group, conduct) => {
-                write!(f, "turn.{}.{conduct}", show_group(group))
+            Action::SetBehaviour(group, behaviour) => {
+                write!(f, "turn.{}.{behaviour}", show_group(group))
             }
             Action::Forge(id, field, value) => write!(f, "forge.{id}.{field}.{value}"),
             Action::Replay(id, to) => write!(f, "replay.{id}.{}", to.0),
@@ -203,7 +205,7 @@ fn show_group(group: &[ProcessId]) -> String {
 }
 
 /// Formats a network link, or `all`.
-fn show_links(link: Option<(ProcessId, ProcessId)>) -> String {
+fn format_links(link: Option<(ProcessId, ProcessId)>) -> String {
     match link {
         Some((from, to)) => format!("{}-{}", from.0, to.0),
         None => "all".to_owned(),
@@ -211,17 +213,18 @@ fn show_links(link: Option<(ProcessId, ProcessId)>) -> String {
 }
 
 impl FromStr for Action {
-    type Err = BadIntervention;
+    type Err = InterventionError;
 
-    fn from_str(text: &str) -> Result<Self, BadIntervention> {
+    fn from_str(text: &str) -> Result<Self, InterventionError> {
         let (verb, rest) = text.split_once('.').unwrap_or((text, ""));
         let known = VERBS.iter().find(|(_, known, _)| *known == verb);
-        let (.., form) = *known.ok_or_else(|| BadIntervention::Verb(clip(verb)))?;
-        action(verb, rest).ok_or_else(|| BadIntervention::Form { text: clip(text), form })
+        let (.., form) = *known.ok_or_else(|| InterventionError::Verb(clip(verb)))?;
+        parse_arguments(verb, rest)
+            .ok_or_else(|| InterventionError::Form { text: clip(text), form })
     }
 }
 
-fn action(verb: &str, rest: &str) -> Option<Action<String>> {
+fn parse_arguments(verb: &str, rest: &str) -> Option<Action<String>> {
     let parts: Vec<&str> = if rest.is_empty() { Vec::new() } else { rest.split('.').collect() };
     let only = || if parts.len() == 1 { Some(parts[0]) } else { None };
     Some(match verb {
@@ -234,8 +237,8 @@ fn action(verb: &str, rest: &str) -> Option<Action<String>> {
         },
         "recover" => match parts[..] {
             [p] => Action::Recover(process(p)?, None),
-            [p, "stable"] => Action::Recover(process(p)?, Some(Memory::Stable)),
-            [p, "nothing"] => Action::Recover(process(p)?, Some(Memory::Nothing)),
+            [p, "stable"] => Action::Recover(process(p)?, Some(RecoveredState::Stable)),
+            [p, "nothing"] => Action::Recover(process(p)?, Some(RecoveredState::Nothing)),
             _ => return None,
         },
         "drop" => Action::Drop(MessageId::parse(rest)?),
@@ -245,7 +248,7 @@ fn action(verb: &str, rest: &str) -> Option<Action<String>> {
         "release" => Action::Release(MessageId::parse(rest)?),
         "delay" | "hurry" => {
             let (id, by) = rest.rsplit_once('.')?;
-            let (id, by) = (MessageId::parse(id)?, span(by)?);
+            let (id, by) = (MessageId::parse(id)?, duration(by)?);
             if verb == "delay" { Action::Delay(id, by) } else { Action::Hurry(id, by) }
         }
         "fire" => Action::Fire(TimerId::parse(only()?)?),
@@ -261,7 +264,7 @@ fn action(verb: &str, rest: &str) -> Option<Action<String>> {
         }
         "move" => match parts[..] {
             [p, x, y] => {
-                Action::Move(process(p)?, Place { x: x.parse().ok()?, y: y.parse().ok()? })
+                Action::Move(process(p)?, CanvasPosition { x: x.parse().ok()?, y: y.parse().ok()? })
             }
             _ => return None,
         },
@@ -280,7 +283,7 @@ fn action(verb: &str, rest: &str) -> Option<Action<String>> {
             let (from, to) = pair(only()?)?;
             Action::Heal(from, ProcessId(to))
         }
-        "split" => Action::Split(processes(only()?)?),
+        "split" => Action::Partition(processes(only()?)?),
         "join" => match parts[..] {
             [] => Action::HealAll,
             _ => return None,
@@ -294,13 +297,13 @@ fn action(verb: &str, rest: &str) -> Option<Action<String>> {
             _ => return None,
         },
         "slow" => match parts[..] {
-            [link, by] => Action::Slow(links(link)?, span(by)?),
+            [link, by] => Action::Slow(links(link)?, duration(by)?),
             _ => return None,
         },
-        "schedule" => Action::SetSchedule(read_schedule(rest)?),
-        "crashes" => Action::SetCrashSemantics(read_crashes(rest)?),
+        "schedule" => Action::SetSchedule(parse_schedule(rest)?),
+        "crashes" => Action::SetCrashSemantics(parse_crashes(rest)?),
         "turn" => match parts[..] {
-            [group, conduct] => Action::Turn(processes(group)?, word(conduct)?),
+            [group, behaviour] => Action::SetBehaviour(processes(group)?, word(behaviour)?),
             _ => return None,
         },
         "forge" => {
@@ -356,7 +359,7 @@ fn links(text: &str) -> Option<Option<(ProcessId, ProcessId)>> {
 }
 
 /// Parses a duration in milliseconds.
-fn span(text: &str) -> Option<Time> {
+fn duration(text: &str) -> Option<Time> {
     text.parse().ok().filter(|&by: &u64| by <= MAX_DELAY).map(Time::millis)
 }
 
@@ -380,7 +383,7 @@ impl TimerId {
 }
 
 /// Parses a timing model.
-pub fn read_schedule(text: &str) -> Option<Schedule> {
+pub fn parse_schedule(text: &str) -> Option<Schedule> {
     match text {
         "timed" => Some(Schedule::Timed),
         "async" => Some(Schedule::Asynchronous),
@@ -392,7 +395,7 @@ pub fn read_schedule(text: &str) -> Option<Schedule> {
 }
 
 /// Parses crash semantics. Missing parts have their defaults.
-pub fn read_crashes(text: &str) -> Option<CrashSemantics> {
+pub fn parse_crashes(text: &str) -> Option<CrashSemantics> {
     let mut parts = text.split('.');
     let recovery = match parts.next()? {
         "stop" => Recovery::Never,
@@ -404,8 +407,8 @@ pub fn read_crashes(text: &str) -> Option<CrashSemantics> {
     for field in [&mut semantics.inbound, &mut semantics.outbound, &mut semantics.timers] {
         *field = match parts.next() {
             None => *field,
-            Some("lost") => Keep::Lost,
-            Some("kept") => Keep::Kept,
+            Some("lost") => CrashRetention::Lost,
+            Some("kept") => CrashRetention::Kept,
             Some(_) => return None,
         };
     }

@@ -8,11 +8,11 @@
 mod report;
 pub mod tuning;
 
-pub use report::{NO_BYZANTINE, scope_notes, unchecked, unreached};
+pub use report::{NO_BYZANTINE, describe_unchecked, describe_unreached, scope_notes};
 pub use tuning::{PROGRAM_ROUNDS, TASK_ROUNDS};
 
 use crate::words::{Language, Phrase, list};
-use crate::{Faults, Finding, Round, Scope, Searched, Sought};
+use crate::{Counterexample, FaultBudget, RoundResult, SearchRound, SearchScope, SearchTarget};
 use crate::{phrase, say};
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -22,7 +22,7 @@ use tuning::{
 };
 
 /// A fault count that means "any number": this kind of fault has no effect or cannot occur.
-const ANY: u8 = u8::MAX;
+const UNLIMITED: u8 = u8::MAX;
 
 const CRASHES: Phrase = phrase!("crashes", "崩溃");
 const TIMEOUTS: Phrase = phrase!("timeouts", "超时");
@@ -31,44 +31,44 @@ const LIES: Phrase = phrase!("lies", "谎言");
 
 /// The scheduler of a search's rounds, with their merged results.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Widening {
-    sought: Sought,
-    exhaustive: Vec<(Faults, u32)>,
-    limits: Faults,
+pub struct SearchPortfolio {
+    target: SearchTarget,
+    exhaustive: Vec<(FaultBudget, u32)>,
+    limits: FaultBudget,
     /// True if the caller gave limits that allow Byzantine faults.
-    wants_lies: bool,
+    wants_byzantine: bool,
     /// The last round, unless a counterexample is found earlier.
     last_round: u32,
     next: u32,
     /// The rounds that workers are running.
-    open: BTreeSet<u32>,
+    running: BTreeSet<u32>,
     /// The maximal fault budgets within which exhaustive rounds proved that there is no violation.
-    excluded: Vec<Faults>,
+    verified: Vec<FaultBudget>,
     /// True if that holds only for runs without further requests.
     omits_requests: bool,
     /// True once an exhaustive round has run out of memory.
     was_full: bool,
     /// The counterexamples found, each with the number of its round.
-    findings: Vec<(u32, Finding)>,
+    counterexamples: Vec<(u32, Counterexample)>,
     configurations: u64,
     samples: u64,
     properties: String,
-    scope: Scope,
+    scope: SearchScope,
     /// The fault budget of the random rounds, without the faults that cannot occur.
-    sampled: Option<Faults>,
+    sampled: Option<FaultBudget>,
     /// The handlers that no round has run; `None` before the first round.
     unreached: Option<Vec<String>>,
     /// Further remarks of exhaustive rounds, each with the fault budget that the round verified.
-    remarks: Vec<(Faults, String)>,
+    remarks: Vec<(FaultBudget, String)>,
     /// A stuck state that was found: (description, trace).
     stuck: Option<(String, String)>,
 }
 
-impl Faults {
+impl FaultBudget {
     /// Returns the total number of faults, ignoring unlimited kinds.
     fn sum(self) -> u8 {
         let counts = [self.crashes, self.timeouts, self.duplicates, self.lies];
-        counts.into_iter().filter(|count| *count < ANY).fold(0, u8::saturating_add)
+        counts.into_iter().filter(|count| *count < UNLIMITED).fold(0, u8::saturating_add)
     }
 
     /// True if `other` allows at least as many faults of every kind.
@@ -108,7 +108,7 @@ impl Faults {
                 say!(language, "{lies} lies of one process", "同一进程的 {lies} 次谎言"),
             ),
         ];
-        let possible = || kinds.iter().filter(|(count, ..)| *count < ANY);
+        let possible = || kinds.iter().filter(|(count, ..)| *count < UNLIMITED);
         let some = possible().filter(|(count, ..)| *count > 0);
         let some: Vec<&str> =
             some.map(|(count, _, one, more)| if *count == 1 { &**one } else { &**more }).collect();
@@ -146,29 +146,29 @@ impl Faults {
     }
 }
 
-impl Widening {
+impl SearchPortfolio {
     /// Creates a search within `limits`. Without limits, it uses a default budget and runs until it
     /// is stopped.
-    pub fn new(sought: Sought, limits: Option<Faults>) -> Self {
+    pub fn new(target: SearchTarget, limits: Option<FaultBudget>) -> Self {
         let within = limits.unwrap_or(DEFAULT_FAULTS);
         let up_to = |(faults, most): (u8, u32)| {
-            Faults::up_to(faults, within).into_iter().map(move |faults| (faults, most))
+            FaultBudget::up_to(faults, within).into_iter().map(move |faults| (faults, most))
         };
-        let mut exhaustive: Vec<(Faults, u32)> =
+        let mut exhaustive: Vec<(FaultBudget, u32)> =
             EXHAUSTIVE_STAGES.into_iter().flat_map(up_to).collect();
         // Try the full budget early: a small system can be verified at once, which ends the search.
         let (few, small) = EXHAUSTIVE_STAGES[0];
-        exhaustive.insert(Faults::up_to(few, within).len(), (within, small));
+        exhaustive.insert(FaultBudget::up_to(few, within).len(), (within, small));
         if limits.is_some() && within.sum() > EXHAUSTIVE_STAGES[3].0 {
             exhaustive.push((within, EXHAUSTIVE_STAGES[3].1));
         }
-        let wants_lies = limits.is_some_and(|limits| limits.lies > 0);
+        let wants_byzantine = limits.is_some_and(|limits| limits.lies > 0);
         Self {
             exhaustive,
             limits: within,
-            wants_lies,
+            wants_byzantine,
             last_round: MAX_ROUNDS,
-            sought,
+            target,
             ..Self::default()
         }
     }
@@ -181,24 +181,24 @@ impl Widening {
 
     /// Returns (rounds done or skipped, maximum number of rounds).
     pub fn progress(&self) -> (u32, u32) {
-        (self.open.first().copied().unwrap_or(self.next), self.last_round + 1)
+        (self.running.first().copied().unwrap_or(self.next), self.last_round + 1)
     }
 
     /// Returns the round with this number.
-    fn round(&self, nth: u32) -> Round {
+    fn round(&self, nth: u32) -> SearchRound {
         let (mut turn, mut drawn) = (0, nth);
-        for (place, &(faults, most)) in self.exhaustive.iter().enumerate() {
-            if place > 0 {
+        for (index, &(faults, most)) in self.exhaustive.iter().enumerate() {
+            if index > 0 {
                 turn += 1 + most.div_ceil(STATES_PER_RANDOM_ROUND);
             }
             match turn.cmp(&nth) {
                 Ordering::Less => drawn -= 1,
-                Ordering::Equal => return Round::Exhaustive { faults, most },
+                Ordering::Equal => return SearchRound::Exhaustive { faults, most },
                 Ordering::Greater => break,
             }
         }
         let method = RANDOM_METHODS[drawn as usize % RANDOM_METHODS.len()];
-        Round::Random {
+        SearchRound::Random {
             method,
             limits: self.limits,
             from: u64::from(nth) << 16,
@@ -207,16 +207,16 @@ impl Widening {
     }
 
     /// True if it is proven that there is no violation within this budget.
-    fn is_excluded(&self, faults: Faults) -> bool {
-        self.excluded.iter().any(|known| faults.is_within(*known))
+    fn is_verified(&self, faults: FaultBudget) -> bool {
+        self.verified.iter().any(|known| faults.is_within(*known))
     }
 
     /// True if another exhaustive round is the same except for faults that have no effect.
-    fn is_repeated(&self, faults: Faults, most: u32) -> bool {
-        let matters = |count: u8, kind: fn(&Faults) -> u8| {
-            if self.excluded.iter().any(|known| kind(known) == ANY) { 0 } else { count }
+    fn is_repeated(&self, faults: FaultBudget, most: u32) -> bool {
+        let matters = |count: u8, kind: fn(&FaultBudget) -> u8| {
+            if self.verified.iter().any(|known| kind(known) == UNLIMITED) { 0 } else { count }
         };
-        let same = Faults {
+        let same = FaultBudget {
             crashes: matters(faults.crashes, |it| it.crashes),
             timeouts: matters(faults.timeouts, |it| it.timeouts),
             duplicates: matters(faults.duplicates, |it| it.duplicates),
@@ -226,18 +226,20 @@ impl Widening {
     }
 
     /// True if a round cannot find anything new.
-    fn is_futile(&self, round: Round) -> bool {
+    fn is_redundant(&self, round: SearchRound) -> bool {
         match round {
-            Round::Exhaustive { faults, most } => {
-                self.is_excluded(faults) || self.is_repeated(faults, most)
+            SearchRound::Exhaustive { faults, most } => {
+                self.is_verified(faults) || self.is_repeated(faults, most)
             }
-            Round::Random { limits, .. } => self.is_excluded(limits) && !self.scope.has_buttons,
+            SearchRound::Random { limits, .. } => {
+                self.is_verified(limits) && !self.scope.has_buttons
+            }
         }
     }
 
     /// Returns the last round whose result counts.
     fn last(&self) -> u32 {
-        let first = self.findings.iter().min_by_key(|(nth, _)| nth);
+        let first = self.counterexamples.iter().min_by_key(|(nth, _)| nth);
         let last = first.map(|(nth, it)| {
             nth + if it.steps > MAX_SHORT_TRACE_STEPS { SHORTENING_ROUNDS } else { 0 }
         });
@@ -246,13 +248,13 @@ impl Widening {
 
     /// Assigns the next round to an idle worker. Returns it with its number, or `None` if no round
     /// is left.
-    pub fn hand_out(&mut self) -> Option<(u32, Round)> {
+    pub fn next_round(&mut self) -> Option<(u32, SearchRound)> {
         while self.next <= self.last() && !self.is_exhausted() {
             let nth = self.next;
             self.next += 1;
             let round = self.round(nth);
-            if !self.is_futile(round) {
-                self.open.insert(nth);
+            if !self.is_redundant(round) {
+                self.running.insert(nth);
                 return Some((nth, round));
             }
         }
@@ -260,52 +262,52 @@ impl Widening {
     }
 
     /// Records the result of a round.
-    pub fn hear(&mut self, nth: u32, searched: Searched) {
-        self.open.remove(&nth);
-        self.configurations += searched.configurations;
-        if let Some(faults) = searched.excluded
-            && !self.is_excluded(faults)
+    pub fn record_result(&mut self, nth: u32, result: RoundResult) {
+        self.running.remove(&nth);
+        self.configurations += result.configurations;
+        if let Some(faults) = result.excluded
+            && !self.is_verified(faults)
         {
-            self.excluded.retain(|known| !known.is_within(faults));
-            self.excluded.push(faults);
+            self.verified.retain(|known| !known.is_within(faults));
+            self.verified.push(faults);
         }
-        self.omits_requests |= searched.omits_requests;
-        self.scope = searched.scope;
-        self.sampled = self.sampled.or(searched.sampled);
-        let unreached = self.unreached.get_or_insert_with(|| searched.unreached.clone());
-        unreached.retain(|handler| searched.unreached.contains(handler));
-        self.was_full |= searched.is_full;
-        self.samples += u64::from(searched.samples);
-        if !searched.properties.is_empty() {
-            self.properties = searched.properties;
+        self.omits_requests |= result.omits_requests;
+        self.scope = result.scope;
+        self.sampled = self.sampled.or(result.sampled);
+        let unreached = self.unreached.get_or_insert_with(|| result.unreached.clone());
+        unreached.retain(|handler| result.unreached.contains(handler));
+        self.was_full |= result.is_full;
+        self.samples += u64::from(result.samples);
+        if !result.properties.is_empty() {
+            self.properties = result.properties;
         }
-        match searched.stuck {
-            Some(way) => _ = self.stuck.get_or_insert((searched.besides, way)),
-            None => self.remarks.extend(searched.excluded.map(|faults| (faults, searched.besides))),
+        match result.stuck {
+            Some(trace) => _ = self.stuck.get_or_insert((result.besides, trace)),
+            None => self.remarks.extend(result.excluded.map(|faults| (faults, result.besides))),
         }
-        self.findings.extend(searched.finding.map(|finding| (nth, finding)));
+        self.counterexamples.extend(result.finding.map(|finding| (nth, finding)));
     }
 
     /// Returns the shortest counterexample so far, among the rounds that count.
-    pub fn finding(&self) -> Option<&Finding> {
+    pub fn counterexample(&self) -> Option<&Counterexample> {
         let last = self.last();
-        let all = self.findings.iter().filter(|(nth, _)| *nth <= last);
+        let all = self.counterexamples.iter().filter(|(nth, _)| *nth <= last);
         all.min_by_key(|(nth, finding)| (finding.steps, *nth)).map(|(_, finding)| finding)
     }
 
     /// True if every budget that was to be searched is verified. The smallest rounds are only first
     /// attempts and are not required.
     pub fn is_exhausted(&self) -> bool {
-        let is_due = |(_, most): &&(Faults, u32)| *most > EXHAUSTIVE_STAGES[0].1;
+        let is_due = |(_, most): &&(FaultBudget, u32)| *most > EXHAUSTIVE_STAGES[0].1;
         !self.scope.has_buttons
-            && self.exhaustive.iter().filter(is_due).all(|(faults, _)| self.is_excluded(*faults))
+            && self.exhaustive.iter().filter(is_due).all(|(faults, _)| self.is_verified(*faults))
     }
 
     /// True if the result is final.
     pub fn is_over(&self) -> bool {
         let last = self.last();
         let is_at_end = self.is_exhausted() || self.next > last;
-        is_at_end && self.open.first().is_none_or(|open| *open > last)
+        is_at_end && self.running.first().is_none_or(|open| *open > last)
     }
 
     /// Returns the number of configurations visited.
@@ -325,11 +327,11 @@ impl Widening {
 
     /// Returns the interventions that lead to a stuck state, if one was found.
     pub fn stuck(&self) -> Option<&str> {
-        self.stuck.as_ref().map(|(_, way)| way.as_str())
+        self.stuck.as_ref().map(|(_, trace)| trace.as_str())
     }
 }
 
-impl Finding {
+impl Counterexample {
     /// Returns a sentence saying that fixing the seeded bug prevents the violation, if it does.
     pub fn prevented(&self, language: Language) -> Option<String> {
         self.is_rule_at_fault.then(|| {
@@ -344,7 +346,7 @@ impl Finding {
     /// Describes the counterexample in full: the violation, its cause, the faults that it needs,
     /// and whether fixing the seeded bug prevents it.
     pub fn explained(&self, language: Language) -> String {
-        let Self { told, why, faults, .. } = self;
+        let Self { told: description, why, faults, .. } = self;
         let faults = match &faults[..] {
             [] => say!(
                 language,
@@ -354,7 +356,7 @@ impl Finding {
             faults => faults.iter().map(|fault| format!(" {fault}")).collect(),
         };
         let rule = self.prevented(language).map(|rule| format!(" {rule}")).unwrap_or_default();
-        format!("{told} {why}{faults}{rule}")
+        format!("{description} {why}{faults}{rule}")
     }
 }
 
@@ -365,25 +367,26 @@ mod tests {
     /// Runs a search on `workers` workers in which the rounds selected by `finds` succeed. Returns
     /// the round whose counterexample wins.
     fn result(workers: usize, finds: impl Fn(u32) -> bool) -> Option<String> {
-        let mut search = Widening::new(Sought::Violation, None);
+        let mut search = SearchPortfolio::new(SearchTarget::Violation, None);
         let mut at = Vec::new();
         while !search.is_over() {
             while at.len() < workers {
-                let Some((nth, _)) = search.hand_out() else { break };
+                let Some((nth, _)) = search.next_round() else { break };
                 at.push(nth);
             }
             // Finish the rounds in reverse order.
             let nth = at.pop()?;
             let steps = if nth.is_multiple_of(7) { 20 } else { 30 };
-            let finding = Finding { told: nth.to_string(), steps, ..Finding::default() };
+            let finding =
+                Counterexample { told: nth.to_string(), steps, ..Counterexample::default() };
             let finding = Some(finding).filter(|_| finds(nth));
-            search.hear(nth, Searched { finding, ..Searched::default() });
+            search.record_result(nth, RoundResult { finding, ..RoundResult::default() });
         }
-        search.finding().map(|finding| finding.told.clone())
+        search.counterexample().map(|finding| finding.told.clone())
     }
 
     #[test]
-    fn the_result_does_not_depend_on_how_many_work() {
+    fn result_is_independent_of_worker_count() {
         for (first, shortest) in [(0, 0), (4, 7), (18, 21)] {
             let results = [1, 2, 3, 8].map(|workers| result(workers, |nth| nth >= first));
             assert_eq!(results, [0; 4].map(|_| Some(shortest.to_string())));
@@ -391,12 +394,15 @@ mod tests {
     }
 
     #[test]
-    fn a_remark_is_made_only_while_it_is_true_of_all_that_is_excluded() {
-        let mut search = Widening::new(Sought::Violation, None);
+    fn remark_is_reported_only_if_true_of_all_verified_budgets() {
+        let mut search = SearchPortfolio::new(SearchTarget::Violation, None);
         let mut is_made = |crashes, timeouts, besides: &str| {
-            let excluded = Some(Faults { crashes, timeouts, ..Faults::default() });
-            search.hear(0, Searched { excluded, besides: besides.into(), ..Searched::default() });
-            search.told(Language::English).contains("Nobody leads.")
+            let excluded = Some(FaultBudget { crashes, timeouts, ..FaultBudget::default() });
+            search.record_result(
+                0,
+                RoundResult { excluded, besides: besides.into(), ..RoundResult::default() },
+            );
+            search.describe(Language::English).contains("Nobody leads.")
         };
         assert!(is_made(0, 0, "Nobody leads."));
         assert!(!is_made(0, 1, ""));
@@ -404,25 +410,29 @@ mod tests {
     }
 
     #[test]
-    fn it_ends_when_everything_that_was_asked_for_is_excluded_and_says_so() {
-        let limits = Faults { crashes: 1, timeouts: 2, ..Faults::default() };
-        let mut search = Widening::new(Sought::Violation, Some(limits));
+    fn search_ends_and_reports_when_budget_is_verified() {
+        let limits = FaultBudget { crashes: 1, timeouts: 2, ..FaultBudget::default() };
+        let mut search = SearchPortfolio::new(SearchTarget::Violation, Some(limits));
         let mut work = 0;
-        while let Some((nth, round)) = search.hand_out() {
+        while let Some((nth, round)) = search.next_round() {
             let excluded = match round {
-                Round::Exhaustive { faults, most } if most > 20_000 => Some(faults),
+                SearchRound::Exhaustive { faults, most } if most > 20_000 => Some(faults),
                 _ => None,
             };
             let properties = "agreement".to_owned();
-            search.hear(nth, Searched { excluded, properties, ..Searched::default() });
-            if let Round::Random { work: more, .. } = round {
+            search
+                .record_result(nth, RoundResult { excluded, properties, ..RoundResult::default() });
+            if let SearchRound::Random { work: more, .. } = round {
                 work += more;
             }
         }
-        assert!(search.is_over() && search.finding().is_none() && work < 39_000_000, "{work}");
-        let told = search.told(Language::English);
+        assert!(
+            search.is_over() && search.counterexample().is_none() && work < 39_000_000,
+            "{work}"
+        );
+        let description = search.describe(Language::English);
         let expected = "No run with at most one crash and 2 timeouts breaks agreement";
-        assert!(told.starts_with(expected), "{told}");
-        assert!(!told.contains("random"), "{told}");
+        assert!(description.starts_with(expected), "{description}");
+        assert!(!description.contains("random"), "{description}");
     }
 }

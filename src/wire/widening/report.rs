@@ -1,16 +1,17 @@
 //! Describes the result and bounds of a search that found no counterexample.
 
-use super::{ANY, Widening};
-use crate::words::{Language, Phrase, grouped, list, one_of};
-use crate::{Bounds, Scope, Sought};
+use super::{SearchPortfolio, UNLIMITED};
+use crate::words::{Language, Phrase, group_digits, list, one_of};
+use crate::{SearchBounds, SearchScope, SearchTarget};
 use crate::{phrase, say};
 
 /// The maximum number of fault budgets listed as exhaustively searched.
 const MAX_LISTED: usize = 3;
 
-const UNASKED: Phrase =
+const NO_FURTHER_REQUESTS: Phrase =
     phrase!(", as long as nobody makes another request", "只要没有人再发出新的请求，");
-const UNPRESSED: Phrase = phrase!(", as long as no button is pressed", "只要不按任何按钮，");
+const NO_BUTTON_PRESSES: Phrase =
+    phrase!(", as long as no button is pressed", "只要不按任何按钮，");
 const LOSSY: Phrase =
     phrase!("however late messages are and whichever get lost", "无论消息多晚到达、丢失哪些");
 const LOSSLESS: Phrase = phrase!("however late messages are", "无论消息多晚到达");
@@ -47,13 +48,13 @@ fn when(condition: bool, sentence: Phrase, language: Language) -> &'static str {
 }
 
 /// Names the kinds of runs that a search leaves out, whatever its fault budget.
-pub fn scope_notes(scope: &Scope, language: Language) -> String {
+pub fn scope_notes(scope: &SearchScope, language: Language) -> String {
     let notes = [(scope.is_lossless, NO_LOSS), (scope.is_program, UNMODELLED)];
     join(&notes.map(|(applies, note)| when(applies, note, language)), language)
 }
 
 /// Names the properties that a search for a violation does not check, if there are any.
-pub fn unchecked(scope: &Scope, language: Language) -> String {
+pub fn describe_unchecked(scope: &SearchScope, language: Language) -> String {
     match scope.unchecked.as_str() {
         "" => String::new(),
         titles => say!(
@@ -65,7 +66,7 @@ pub fn unchecked(scope: &Scope, language: Language) -> String {
 }
 
 /// Warns about the handlers that a search never ran, if there are any.
-pub fn unreached(handlers: &[String], language: Language) -> String {
+pub fn describe_unreached(handlers: &[String], language: Language) -> String {
     match list(language, handlers.iter().map(|name| format!("`{name}`"))) {
         names if names.is_empty() => names,
         names => say!(
@@ -76,13 +77,13 @@ pub fn unreached(handlers: &[String], language: Language) -> String {
     }
 }
 
-impl Widening {
+impl SearchPortfolio {
     /// Describes the bounds that were searched exhaustively so far, and the random rounds.
-    pub fn told(&self, language: Language) -> String {
+    pub fn describe(&self, language: Language) -> String {
         let is_program = self.scope.is_program;
         let sentences: [&str; 6] = [
-            &self.excluded_runs(language),
-            if is_program { "" } else { self.besides() },
+            &self.describe_verified(language),
+            if is_program { "" } else { self.remark() },
             &self.sampled_runs(language),
             when(self.was_full && !self.is_exhausted(), FULL, language),
             &self.notes(language),
@@ -94,23 +95,23 @@ impl Widening {
     /// Describes the result for a program's safety properties, once the search has ended or was
     /// stopped.
     pub fn safety(&self, language: Language) -> String {
-        let (excluded, notes) = (self.excluded_runs(language), self.notes(language));
+        let (excluded, notes) = (self.describe_verified(language), self.notes(language));
         join(&[&self.cut_off(language), &excluded, &notes], language)
     }
 
     /// Describes the result for a program's other properties; empty if it has none.
     pub fn liveness(&self, language: Language) -> String {
-        join(&[&unchecked(&self.scope, language), self.besides()], language)
+        join(&[&describe_unchecked(&self.scope, language), self.remark()], language)
     }
 
     /// Returns a short form of the result, for a table of grades.
-    pub fn bounds(&self, language: Language) -> Bounds {
+    pub fn bounds(&self, language: Language) -> SearchBounds {
         let is_complete = self.is_exhausted();
         let result =
-            if is_complete { self.excluded_runs(language) } else { self.cut_off(language) };
+            if is_complete { self.describe_verified(language) } else { self.cut_off(language) };
         let (notes, others) =
-            (scope_notes(&self.scope, language), unchecked(&self.scope, language));
-        Bounds { told: join(&[&result, &notes, &others], language), is_complete }
+            (scope_notes(&self.scope, language), describe_unchecked(&self.scope, language));
+        SearchBounds { told: join(&[&result, &notes, &others], language), is_complete }
     }
 
     /// States that the search is incomplete, if it is.
@@ -118,7 +119,7 @@ impl Widening {
         if self.is_exhausted() {
             return String::new();
         }
-        let (count, limits) = (grouped(self.configurations), self.sampled_limits(language));
+        let (count, limits) = (group_digits(self.configurations), self.sampled_limits(language));
         say!(
             language,
             "No counterexample within {count} configurations{limits}. The search was cut off, so this is not a proof.",
@@ -128,40 +129,40 @@ impl Widening {
 
     /// Returns the description of a stuck state, or else a remark that is true of all verified
     /// budgets.
-    fn besides(&self) -> &str {
-        if let Some((told, _)) = &self.stuck {
-            return told;
+    fn remark(&self) -> &str {
+        if let Some((description, _)) = &self.stuck {
+            return description;
         }
-        let mut all = self.remarks.iter().filter(|(faults, _)| self.excluded.contains(faults));
+        let mut all = self.remarks.iter().filter(|(faults, _)| self.verified.contains(faults));
         let first = all.next().map_or("", |(_, remark)| remark);
         if all.all(|(_, remark)| remark == first) { first } else { "" }
     }
 
     /// Describes the result of the completed exhaustive rounds.
-    fn excluded_runs(&self, language: Language) -> String {
-        if self.excluded.is_empty() {
+    fn describe_verified(&self, language: Language) -> String {
+        if self.verified.is_empty() {
             return String::new();
         }
         let properties = &self.properties;
-        let mut excluded = self.excluded.clone();
+        let mut excluded = self.verified.clone();
         excluded.sort_by_key(|faults| std::cmp::Reverse(faults.sum()));
         let all = excluded.iter().take(MAX_LISTED).map(|faults| faults.limits(language));
-        let all = one_of(language, all.filter(|told| !told.is_empty()));
+        let all = one_of(language, all.filter(|description| !description.is_empty()));
         let all = match (all.is_empty(), language) {
             (true, _) => all,
             (false, Language::English) => format!(" {all}"),
             (false, Language::Chinese) => format!("{all}时，"),
         };
-        let unasked = if self.scope.is_program { UNPRESSED } else { UNASKED };
+        let unasked = if self.scope.is_program { NO_BUTTON_PRESSES } else { NO_FURTHER_REQUESTS };
         let unasked = when(self.omits_requests, unasked, language);
         let links = if self.scope.is_lossless { LOSSLESS } else { LOSSY }.say(language);
-        match self.sought {
-            Sought::Violation => say!(
+        match self.target {
+            SearchTarget::Violation => say!(
                 language,
                 "No run{all} breaks {properties}, {links}{unasked}.",
                 "{unasked}{all}{links}，任何运行都不会破坏{properties}。"
             ),
-            Sought::DecisionOtherThan(value) => say!(
+            SearchTarget::DecisionOtherThan(value) => say!(
                 language,
                 "In no run{all} is another value than {value} decided, {links}{unasked}.",
                 "{unasked}{all}{links}，都只可能决定 {value}。"
@@ -171,8 +172,8 @@ impl Widening {
 
     /// Describes the result of the random rounds, unless exhaustive rounds make it irrelevant.
     fn sampled_runs(&self, language: Language) -> String {
-        let (samples, limits) = (grouped(self.samples), self.sampled_limits(language));
-        match self.excluded.is_empty() {
+        let (samples, limits) = (group_digits(self.samples), self.sampled_limits(language));
+        match self.verified.is_empty() {
             _ if self.samples == 0 || self.is_exhausted() => String::new(),
             true => say!(
                 language,
@@ -196,14 +197,14 @@ impl Widening {
     }
 
     fn notes(&self, language: Language) -> String {
-        let cannot_lie = self.excluded.iter().chain(&self.sampled).any(|it| it.lies == ANY);
+        let cannot_lie = self.verified.iter().chain(&self.sampled).any(|it| it.lies == UNLIMITED);
         let is_ending = self.is_over() || self.samples > 0;
         let handlers = self.unreached.as_deref().filter(|_| is_ending).unwrap_or_default();
         let sentences: [&str; 4] = [
             when(self.scope.has_buttons && self.samples > 0, PRESSED, language),
             &scope_notes(&self.scope, language),
-            when(self.wants_lies && cannot_lie, NO_BYZANTINE, language),
-            &unreached(handlers, language),
+            when(self.wants_byzantine && cannot_lie, NO_BYZANTINE, language),
+            &describe_unreached(handlers, language),
         ];
         join(&sentences, language)
     }

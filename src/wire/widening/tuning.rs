@@ -3,12 +3,13 @@
 //! Budgets count states, steps, bytes or *work*, never time, so results are the same on every machine.
 //! One unit of work is one step whose outcome is already cached.
 
-use crate::{Faults, Method};
+use crate::{FaultBudget, RandomStrategy};
 
 // The schedule of the portfolio.
 
 /// The fault budget of the portfolio when none is given.
-pub const DEFAULT_FAULTS: Faults = Faults { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
+pub const DEFAULT_FAULTS: FaultBudget =
+    FaultBudget { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
 
 /// The stages of exhaustive rounds, in order: (total faults, maximum states).
 /// A stage has one round for each fault budget with at most that total.
@@ -16,8 +17,8 @@ pub const EXHAUSTIVE_STAGES: [(u8, u32); 4] =
     [(1, 20_000), (2, 100_000), (1, 1_000_000), (3, 1_000_000)];
 
 /// The methods that random rounds cycle through. Episodes find the most bugs.
-pub const RANDOM_METHODS: [Method; 8] = {
-    use Method::{Beam, Episodes, Walks};
+pub const RANDOM_METHODS: [RandomStrategy; 8] = {
+    use RandomStrategy::{Beam, Episodes, Walks};
     [Episodes, Beam, Episodes, Episodes, Episodes, Walks, Episodes, Episodes]
 };
 

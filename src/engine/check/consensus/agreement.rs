@@ -1,9 +1,11 @@
 //! Agreement: no two processes decide differently.
 
-use super::decisions::{Announced, Decision, Votes, because, evidence, heeded};
-use super::{Ballot, Consensus, Notice, Value};
+use super::decisions::{
+    Decision, ReportedDecisions, Votes, decision_digest, evidence, explain_decision,
+};
+use super::{Ballot, Consensus, ConsensusEvent, Value};
 use crate::check::verdict::lost_disks;
-use crate::check::{Claim, Monitor, Verdict};
+use crate::check::{Monitor, PropertyVerdict, VerdictClaim};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::property::AGREEMENT;
 use bivalent_wire::words::{Language, Phrase, list};
@@ -14,7 +16,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default)]
 pub struct Agreement {
     votes: Votes,
-    announced: Announced,
+    announced: ReportedDecisions,
     first: Option<Decision>,
     other: Option<Decision>,
     decided: ProcessSet,
@@ -34,15 +36,15 @@ impl Agreement {
 
     /// Returns the votes that lock the value for all later ballots, if any: (ballot, value,
     /// voters).
-    fn binding<P: Consensus>(
+    fn locking_votes<P: Consensus>(
         &self,
         engine: &dyn GlobalState<P>,
     ) -> Option<(Ballot, Value, ProcessSet)> {
         let configuration = engine;
         let votes = match (&self.first, &self.other) {
             (_, Some(_)) => return None,
-            (Some(Decision { value, grounds, .. }), None) => {
-                let (ballot, voters) = (*grounds)?;
+            (Some(Decision { value, quorum, .. }), None) => {
+                let (ballot, voters) = (*quorum)?;
                 (ballot, *value, voters)
             }
             (None, None) => self.chosen(configuration.processes())?,
@@ -52,21 +54,22 @@ impl Agreement {
         let is_majority = voters.len() > 1 && 2 * voters.len() > configuration.processes();
         let binds = is_cast
             && is_majority
-            && engine.forgotten().is_empty()
-            && P::binds(configuration, ballot, value, voters);
+            && engine.storage_losses().is_empty()
+            && P::locks_value(configuration, ballot, value, voters);
         binds.then_some(votes)
     }
 
     /// Explains why these votes lock the value for all later ballots.
-    fn lasts<P: Consensus>(
+    fn describe_lock<P: Consensus>(
         engine: &dyn GlobalState<P>,
         (ballot, value, voters): (Ballot, Value, ProcessSet),
         language: Language,
     ) -> String {
         let who = list(language, voters.iter());
-        let attempt = P::attempt(ballot, language);
-        let (accepted, later) = (P::TERMS.accepted.say(language), P::TERMS.later.say(language));
-        let condition = match engine.can_forget() {
+        let attempt = P::describe_ballot(ballot, language);
+        let (accepted, later) =
+            (P::TERMINOLOGY.accepted.say(language), P::TERMINOLOGY.later.say(language));
+        let condition = match engine.any_may_lose_storage() {
             true => say!(language, ". As long as no disk is lost,", "。只要没有磁盘数据丢失，"),
             false => say!(language, ":", "："),
         };
@@ -81,10 +84,10 @@ impl Agreement {
     /// seeded bug: those that voted for both, otherwise for one, otherwise all.
     fn suspects<P: Consensus>(&self, engine: &dyn GlobalState<P>) -> ProcessSet {
         let voters = |one: &Option<Decision>| {
-            one.and_then(|it| it.grounds).map_or(ProcessSet::default(), |(_, voters)| voters)
+            one.and_then(|it| it.quorum).map_or(ProcessSet::default(), |(_, voters)| voters)
         };
         let (first, other) = (voters(&self.first), voters(&self.other));
-        let forgetful: ProcessSet = engine.forgotten().iter().map(|(_, p)| *p).collect();
+        let forgetful: ProcessSet = engine.storage_losses().iter().map(|(_, p)| *p).collect();
         let is_sound = P::is_sound(engine);
         let groups = [first.and(other), first.or(other), forgetful];
         let groups = groups.into_iter().take(if is_sound { 3 } else { 1 });
@@ -101,19 +104,19 @@ impl<P: Consensus> Monitor<P> for Agreement {
         phrase!("agreement", "一致性")
     }
 
-    fn output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
-        match P::notice(output) {
-            Some(Notice::Voted { ballot, value }) => {
+    fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
+        match P::consensus_event(output) {
+            Some(ConsensusEvent::Voted { ballot, value }) => {
                 self.votes.entry((ballot, value, process)).or_insert(step);
             }
-            Some(notice) => self.announced.hear(step, process, notice),
+            Some(notice) => self.announced.record(step, process, notice),
             None => {}
         }
     }
 
-    fn state(&mut self, step: u32, process: ProcessId, slot: LocalState<'_, P>) {
+    fn on_state(&mut self, step: u32, process: ProcessId, state: LocalState<'_, P>) {
         let Self { announced, first, other, decided, .. } = self;
-        announced.each(step, process, slot, |decision| {
+        announced.each(step, process, state, |decision| {
             decided.insert(decision.process);
             let first = first.get_or_insert(decision);
             if first.value != decision.value {
@@ -122,24 +125,24 @@ impl<P: Consensus> Monitor<P> for Agreement {
         });
     }
 
-    fn heeds(&self, told: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
-        heeded(told, slot)
+    fn input_digest(&self, outputs: &[P::Output], state: LocalState<'_, P>) -> Option<u128> {
+        decision_digest(outputs, state)
     }
 
-    fn is_broken(&self) -> Option<bool> {
+    fn is_violated(&self) -> Option<bool> {
         Some(self.other.is_some())
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
-        let binding = self.binding(engine);
-        let lasts = binding.map(|votes| Self::lasts(engine, votes, language));
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
+        let binding = self.locking_votes(engine);
+        let lasts = binding.map(|votes| Self::describe_lock(engine, votes, language));
         let mut witness = evidence(&self.votes, self.first.iter().chain(&self.other));
         let why = match (&self.first, &self.other) {
             (Some(first), Some(other)) => {
                 let suspects = self.suspects(engine);
                 let cause = lost_disks(engine, suspects, other.step, language);
-                let first = because::<P>(&self.votes, first, language);
-                let other = because::<P>(&self.votes, other, language);
+                let first = explain_decision::<P>(&self.votes, first, language);
+                let other = explain_decision::<P>(&self.votes, other, language);
                 match cause {
                     Some((cause, steps)) => {
                         witness.extend(steps);
@@ -183,19 +186,19 @@ impl<P: Consensus> Monitor<P> for Agreement {
         };
         witness.sort_unstable();
         witness.dedup();
-        Verdict { status: Monitor::<P>::status(self, engine), why, witness }
+        PropertyVerdict { status: Monitor::<P>::status(self, engine), why, witness }
     }
 
-    fn claims(&self, engine: &dyn GlobalState<P>) -> Vec<Claim> {
-        let binding = self.binding(engine);
-        binding.map(|(_, value, _)| Claim::Binds { value }).into_iter().collect()
+    fn claims(&self, engine: &dyn GlobalState<P>) -> Vec<VerdictClaim> {
+        let binding = self.locking_votes(engine);
+        binding.map(|(_, value, _)| VerdictClaim::ValueLocked { value }).into_iter().collect()
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         digest_of(&(self.first.map(|d| d.value), self.other.map(|d| d.value)))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(self.clone())
     }
 }

@@ -1,6 +1,6 @@
 //! Decisions and their reasons.
 
-use super::{Ballot, Consensus, Notice, Value};
+use super::{Ballot, Consensus, ConsensusEvent, Value};
 use crate::sim::{LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
@@ -13,17 +13,17 @@ pub(super) struct Decision {
     pub process: ProcessId,
     pub value: Value,
     /// The ballot and the votes for it; `None` if the process crashed before it reported them.
-    pub grounds: Option<(Ballot, ProcessSet)>,
+    pub quorum: Option<(Ballot, ProcessSet)>,
 }
 
 /// The decisions that were reported in the current step.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Announced(Vec<Decision>);
+pub(super) struct ReportedDecisions(Vec<Decision>);
 
-impl Announced {
-    pub fn hear(&mut self, step: u32, process: ProcessId, notice: Notice) {
-        if let Notice::Decided { value, ballot, voters } = notice {
-            self.0.push(Decision { step, process, value, grounds: Some((ballot, voters)) });
+impl ReportedDecisions {
+    pub fn record(&mut self, step: u32, process: ProcessId, notice: ConsensusEvent) {
+        if let ConsensusEvent::Decided { value, ballot, voters } = notice {
+            self.0.push(Decision { step, process, value, quorum: Some((ballot, voters)) });
         }
     }
 
@@ -33,22 +33,25 @@ impl Announced {
         &mut self,
         step: u32,
         process: ProcessId,
-        slot: LocalState<'_, P>,
+        state: LocalState<'_, P>,
         mut take: impl FnMut(Decision),
     ) {
         self.0.drain(..).for_each(&mut take);
-        if let Some(value) = P::decision(slot) {
-            take(Decision { step, process, value, grounds: None });
+        if let Some(value) = P::decision(state) {
+            take(Decision { step, process, value, quorum: None });
         }
     }
 }
 
-/// Digest of the part of a step that matters for decisions, as in [`crate::check::Monitor::heeds`].
-pub(super) fn heeded<P: Consensus>(told: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
-    let notices = told.iter().filter_map(P::notice);
-    let notices: Vec<Notice> =
-        notices.filter(|notice| !matches!(notice, Notice::Voted { .. })).collect();
-    let (decision, proposal) = (P::decision(slot), P::proposal(slot));
+/// Digest of the part of a step that matters for decisions, as in [`crate::check::Monitor::input_digest`].
+pub(super) fn decision_digest<P: Consensus>(
+    outputs: &[P::Output],
+    state: LocalState<'_, P>,
+) -> Option<u128> {
+    let notices = outputs.iter().filter_map(P::consensus_event);
+    let notices: Vec<ConsensusEvent> =
+        notices.filter(|notice| !matches!(notice, ConsensusEvent::Voted { .. })).collect();
+    let (decision, proposal) = (P::decision(state), P::proposal(state));
     let is_nothing = notices.is_empty() && decision.is_none() && proposal.is_none();
     (!is_nothing).then(|| digest_of(&(notices, decision, proposal)))
 }
@@ -58,13 +61,13 @@ pub(super) type Votes = BTreeMap<(Ballot, Value, ProcessId), u32>;
 
 /// Explains a decision by the votes cast in its ballot, and names voters that it counted although
 /// they had not voted.
-pub(super) fn because<P: Consensus>(
+pub(super) fn explain_decision<P: Consensus>(
     votes: &Votes,
     decision: &Decision,
     language: Language,
 ) -> String {
-    let Decision { process, value, step, grounds } = decision;
-    let Some((ballot, voters)) = grounds.filter(|(_, voters)| !voters.is_empty()) else {
+    let Decision { process, value, step, quorum } = decision;
+    let Some((ballot, voters)) = quorum.filter(|(_, voters)| !voters.is_empty()) else {
         return say!(
             language,
             "{process} decided {value} at step {step}",
@@ -74,7 +77,8 @@ pub(super) fn because<P: Consensus>(
     let (cast, counted): (Vec<ProcessId>, Vec<ProcessId>) =
         voters.iter().partition(|p| votes.contains_key(&(ballot, *value, *p)));
     let who = list(language, cast);
-    let (accepted, attempt) = (P::TERMS.accepted.say(language), P::attempt(ballot, language));
+    let (accepted, attempt) =
+        (P::TERMINOLOGY.accepted.say(language), P::describe_ballot(ballot, language));
     let reason = match (who.is_empty(), ballot.round) {
         (true, _) => say!(
             language,
@@ -109,8 +113,8 @@ pub(super) fn evidence<'a>(
     decisions: impl IntoIterator<Item = &'a Decision>,
 ) -> Vec<u32> {
     let mut steps = BTreeSet::new();
-    for Decision { step, value, grounds, .. } in decisions {
-        let cast = grounds.iter().flat_map(|(ballot, voters)| {
+    for Decision { step, value, quorum, .. } in decisions {
+        let cast = quorum.iter().flat_map(|(ballot, voters)| {
             voters.iter().filter_map(|p| votes.get(&(*ballot, *value, p)))
         });
         steps.extend(cast.copied().chain([*step]));

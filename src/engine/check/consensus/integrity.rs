@@ -1,9 +1,9 @@
 //! Integrity: no process decides twice.
 
 use super::Consensus;
-use super::decisions::{Announced, Decision, heeded};
+use super::decisions::{Decision, ReportedDecisions, decision_digest};
 use crate::check::verdict::lost_disks;
-use crate::check::{Monitor, Verdict};
+use crate::check::{Monitor, PropertyVerdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 /// Integrity: a process decides at most once. Reporting the same decision again is allowed.
 #[derive(Clone, Debug, Default)]
 pub struct Integrity {
-    announced: Announced,
+    announced: ReportedDecisions,
     decided: BTreeMap<ProcessId, Decision>,
     twice: Option<(Decision, Decision)>,
 }
@@ -26,15 +26,15 @@ impl<P: Consensus> Monitor<P> for Integrity {
         phrase!("integrity", "完整性")
     }
 
-    fn output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
-        if let Some(notice) = P::notice(output) {
-            self.announced.hear(step, process, notice);
+    fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
+        if let Some(notice) = P::consensus_event(output) {
+            self.announced.record(step, process, notice);
         }
     }
 
-    fn state(&mut self, step: u32, process: ProcessId, slot: LocalState<'_, P>) {
+    fn on_state(&mut self, step: u32, process: ProcessId, state: LocalState<'_, P>) {
         let Self { announced, decided, twice } = self;
-        announced.each(step, process, slot, |decision| {
+        announced.each(step, process, state, |decision| {
             let first = *decided.entry(decision.process).or_insert(decision);
             if first.value != decision.value {
                 twice.get_or_insert((first, decision));
@@ -42,15 +42,15 @@ impl<P: Consensus> Monitor<P> for Integrity {
         });
     }
 
-    fn heeds(&self, told: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
-        heeded(told, slot)
+    fn input_digest(&self, outputs: &[P::Output], state: LocalState<'_, P>) -> Option<u128> {
+        decision_digest(outputs, state)
     }
 
-    fn is_broken(&self) -> Option<bool> {
+    fn is_violated(&self) -> Option<bool> {
         Some(self.twice.is_some())
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let status = Monitor::<P>::status(self, engine);
         match self.twice {
             Some((Decision { process, value, step, .. }, again)) => {
@@ -60,14 +60,14 @@ impl<P: Consensus> Monitor<P> for Integrity {
                     "{process} decided {value} at step {step} and {other} at step {later}.",
                     "{process} 在第 {step} 步决定了 {value}，在第 {later} 步又决定了 {other}。",
                 );
-                let verdict = Verdict { status, why, witness: vec![step, later] };
+                let verdict = PropertyVerdict { status, why, witness: vec![step, later] };
                 let itself = ProcessSet::from_iter([process]);
                 match lost_disks(engine, itself, later, language) {
-                    Some(cause) => verdict.because(cause, language),
+                    Some(cause) => verdict.with_cause(cause, language),
                     None => verdict,
                 }
             }
-            None => Verdict {
+            None => PropertyVerdict {
                 status,
                 why: say!(language, "No process changed a decision.", "没有进程改变过自己的决定。",),
                 witness: Vec::new(),
@@ -75,13 +75,13 @@ impl<P: Consensus> Monitor<P> for Integrity {
         }
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         let decided: Vec<(ProcessId, _)> =
             self.decided.iter().map(|(p, d)| (*p, d.value)).collect();
         digest_of(&(decided, self.twice.is_some()))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(self.clone())
     }
 }

@@ -14,7 +14,7 @@ pub use integrity::Integrity;
 pub use termination::Termination;
 pub use validity::Validity;
 
-use crate::check::{Monitor, Wait};
+use crate::check::{MessageWait, Monitor};
 use crate::sim::{GlobalState, LocalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -46,7 +46,7 @@ impl fmt::Display for Ballot {
 
 /// An output of a consensus protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Notice {
+pub enum ConsensusEvent {
     /// The process proposed a value.
     Proposed(Value),
     /// The process voted for a value in a ballot.
@@ -60,79 +60,81 @@ pub enum Notice {
     },
 }
 
-impl Notice {
+impl ConsensusEvent {
     /// Describes the event.
-    pub fn told(&self, language: Language) -> String {
+    pub fn describe(&self, language: Language) -> String {
         match self {
-            Notice::Proposed(value) => say!(language, "proposes {value}", "提出 {value}"),
-            Notice::Voted { ballot: Ballot { round: 0, .. }, value } => {
+            ConsensusEvent::Proposed(value) => say!(language, "proposes {value}", "提出 {value}"),
+            ConsensusEvent::Voted { ballot: Ballot { round: 0, .. }, value } => {
                 say!(language, "accepts {value}", "接受 {value}")
             }
-            Notice::Voted { ballot, value } => {
+            ConsensusEvent::Voted { ballot, value } => {
                 say!(language, "accepts {value} in ballot {ballot}", "在第 {ballot} 轮接受 {value}")
             }
-            Notice::Decided { value, .. } => say!(language, "decides {value}", "决定 {value}"),
+            ConsensusEvent::Decided { value, .. } => {
+                say!(language, "decides {value}", "决定 {value}")
+            }
         }
     }
 
     /// The value in the output: (decided, proposed).
     pub fn values(&self) -> (Option<Value>, Option<Value>) {
         match self {
-            Notice::Decided { value, .. } => (Some(*value), None),
-            Notice::Proposed(value) => (None, Some(*value)),
-            Notice::Voted { .. } => (None, None),
+            ConsensusEvent::Decided { value, .. } => (Some(*value), None),
+            ConsensusEvent::Proposed(value) => (None, Some(*value)),
+            ConsensusEvent::Voted { .. } => (None, None),
         }
     }
 }
 
 /// The event that an undecided process is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Missing {
+pub enum WaitingFor {
     /// A proposal.
     Proposal,
     /// Messages of other processes.
-    Answers(Wait),
+    Messages(MessageWait),
     /// Its timer, after which it tries again.
     Retry,
     /// The result of its coin flip.
     Coin,
     /// The decision, which one of these processes knows or can still reach.
-    Outcome(ProcessSet),
+    Decision(ProcessSet),
     /// A request: it makes no progress without one.
-    Asked(Phrase),
+    Request(Phrase),
 }
 
 /// Classifies whether an undecided process can still decide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Prospect {
-    Open,
+pub enum DecisionProspect {
+    Possible,
     /// Only if a process recovers without its stable storage and takes part again.
-    IfForgotten,
+    IfStorageLost,
     /// Never, regardless of what the surviving processes do.
-    Closed,
+    Impossible,
 }
 
 /// The reason why a process can no longer decide, with the evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Obstacle {
+pub struct ProgressObstacle {
     /// The reason, as a clause.
     pub why: String,
     /// Processes whose crashes are the evidence.
-    pub gone: ProcessSet,
+    pub crashed: ProcessSet,
     /// Processes whose votes are the evidence.
     pub voters: ProcessSet,
 }
 
-impl Obstacle {
+impl ProgressObstacle {
     /// A reason that follows from crashes alone.
-    pub fn of_crashes(why: String, gone: ProcessSet) -> Self {
-        Self { why, gone, voters: ProcessSet::default() }
+    pub fn of_crashes(why: String, crashed: ProcessSet) -> Self {
+        Self { why, crashed, voters: ProcessSet::default() }
     }
 }
 
 /// The protocol's own words for votes, ballots and decisions, used in explanations.
 #[derive(Clone, Copy, Debug)]
-pub struct Terms {
+pub struct ConsensusTerminology {
     /// The verb for voting: `accepted`.
     pub accepted: Phrase,
     /// The phrase for later attempts: `later ballots`.
@@ -141,7 +143,7 @@ pub struct Terms {
     pub outcome: Phrase,
 }
 
-impl Terms {
+impl ConsensusTerminology {
     pub const BALLOTS: Self = Self {
         accepted: phrase!("accepted", "接受"),
         later: phrase!("later ballots", "以后的轮次"),
@@ -152,30 +154,30 @@ impl Terms {
 /// The problem trait of consensus: processes propose values, and all must decide on the same one of
 /// them.
 pub trait Consensus: Process {
-    const TERMS: Terms = Terms::BALLOTS;
+    const TERMINOLOGY: ConsensusTerminology = ConsensusTerminology::BALLOTS;
 
     /// Describes a ballot in the protocol's own terms.
-    fn attempt(ballot: Ballot, language: Language) -> String {
+    fn describe_ballot(ballot: Ballot, language: Language) -> String {
         say!(language, "ballot {ballot}", "第 {ballot} 轮")
     }
 
     /// The consensus event in an output.
-    fn notice(output: &Self::Output) -> Option<Notice>;
+    fn consensus_event(output: &Self::Output) -> Option<ConsensusEvent>;
 
     /// The decision that a message announces; its receiver decides the same.
-    fn outcome(_: &Self::Message) -> Option<Value> {
+    fn announced_decision(_: &Self::Message) -> Option<Value> {
         None
     }
 
     /// The decision of a process. For one that is down, the one that it will have after recovery.
-    fn decision(slot: LocalState<'_, Self>) -> Option<Value>;
+    fn decision(state: LocalState<'_, Self>) -> Option<Value>;
 
     /// The proposal of a process.
-    fn proposal(slot: LocalState<'_, Self>) -> Option<Value>;
+    fn proposal(state: LocalState<'_, Self>) -> Option<Value>;
 
     /// Returns the event that an undecided, running process is waiting for. Called only if it can
     /// still decide and no message in transit announces the decision to it.
-    fn missing(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Missing;
+    fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor;
 
     /// True if process `p` tries again without help if this attempt fails.
     fn retries(_: &dyn GlobalState<Self>, _p: ProcessId) -> bool {
@@ -188,11 +190,15 @@ pub trait Consensus: Process {
     }
 
     /// Classifies whether an undecided process can still decide.
-    fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Prospect;
+    fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect;
 
-    /// True if process `p`, whose prospect is [`Prospect::IfForgotten`], can decide if these processes lose their
+    /// True if process `p`, whose prospect is [`DecisionProspect::IfStorageLost`], can decide if these processes lose their
     /// stable storage.
-    fn helps_to_forget(_: &dyn GlobalState<Self>, _p: ProcessId, _who: ProcessSet) -> bool {
+    fn can_decide_after_storage_loss(
+        _: &dyn GlobalState<Self>,
+        _p: ProcessId,
+        _who: ProcessSet,
+    ) -> bool {
         true
     }
 
@@ -201,7 +207,7 @@ pub trait Consensus: Process {
 
     /// True if a majority's votes for a value in one ballot rule out other values in later ballots,
     /// as long as no stable storage is lost.
-    fn binds(
+    fn locks_value(
         _: &dyn GlobalState<Self>,
         _ballot: Ballot,
         _value: Value,
@@ -215,42 +221,45 @@ pub trait Consensus: Process {
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
         language: Language,
-    ) -> Obstacle;
+    ) -> ProgressObstacle;
 }
 
 /// Returns the senders of the messages in transit to a process that match a predicate.
-pub fn under_way<P: Process>(
+pub fn senders_in_transit<P: Process>(
     configuration: &dyn GlobalState<P>,
     to: ProcessId,
-    is_such: impl Fn(&P::Message) -> bool,
+    matches: impl Fn(&P::Message) -> bool,
 ) -> ProcessSet {
     let all = configuration.messages().map(|(_, envelope)| envelope);
-    all.filter(|one| one.to == to && is_such(one.message)).map(|one| one.id.from).collect()
+    all.filter(|one| one.to == to && matches(one.message)).map(|one| one.id.from).collect()
 }
 
 /// Returns the event that `p` waits for if too few processes survive for a new attempt: messages
 /// from crashed processes that are still in transit, to it or to others that can use them.
-pub fn last_words<P: Process>(configuration: &dyn GlobalState<P>, p: ProcessId) -> Missing {
-    let left = configuration.left();
+pub fn waiting_for_crashed_senders<P: Process>(
+    configuration: &dyn GlobalState<P>,
+    p: ProcessId,
+) -> WaitingFor {
+    let left = configuration.surviving();
     let messages = || configuration.messages().map(|(_, envelope)| envelope);
     let words = || messages().filter(|one| !left.contains(one.id.from) && left.contains(one.to));
     let to_it: ProcessSet = words().filter(|one| one.to == p).map(|one| one.id.from).collect();
     if !to_it.is_empty() {
-        let wait = Wait::new(p, phrase!("message", "条消息"), 1, to_it);
-        return Missing::Answers(Wait { sent: to_it, ..wait });
+        let wait = MessageWait::new(p, phrase!("message", "条消息"), 1, to_it);
+        return WaitingFor::Messages(MessageWait { sent: to_it, ..wait });
     }
     let told: ProcessSet = words().map(|one| one.to).collect();
     let others = left.without(ProcessSet::from_iter([p]));
-    Missing::Outcome(if told.is_empty() { others } else { told })
+    WaitingFor::Decision(if told.is_empty() { others } else { told })
 }
 
 /// Explains that no process can decide any more, because fewer than `need` survive.
-pub fn too_few_left<P: Process>(
+pub fn too_few_survivors<P: Process>(
     configuration: &dyn GlobalState<P>,
     need: u32,
     language: Language,
-) -> Obstacle {
-    let (left, n) = (configuration.left(), configuration.processes());
+) -> ProgressObstacle {
+    let (left, n) = (configuration.surviving(), configuration.processes());
     let gone = ProcessSet::first(n).without(left);
     let who = list(language, gone.iter());
     let why = match left.len() {
@@ -265,7 +274,7 @@ pub fn too_few_left<P: Process>(
             "做出决定需要 {n} 个进程中的 {need} 个，而只剩下 {left} 个（{who} 已永久停止）",
         ),
     };
-    Obstacle::of_crashes(why, gone)
+    ProgressObstacle::of_crashes(why, gone)
 }
 
 /// The monitors of consensus.

@@ -1,16 +1,16 @@
 //! Termination: every correct process decides eventually.
 
-use super::{Consensus, Missing, Notice, Obstacle, Prospect, Value};
-use crate::check::waits::{can_help, hindered};
-use crate::check::{Claim, Monitor, Status, Verdict, Wait};
-use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Status as Life, digest_of};
+use super::{Consensus, ConsensusEvent, DecisionProspect, ProgressObstacle, Value, WaitingFor};
+use crate::check::waits::{can_help, with_blockers};
+use crate::check::{MessageWait, Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
+use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, digest_of};
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list, one_of};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// The maximum number of processes whose waits are listed. The rest are only counted.
-const FEW: usize = 7;
+const MAX_LISTED_WAITS: usize = 7;
 
 /// Termination: every correct process decides eventually. A process is correct unless it has
 /// crashed permanently; one that may recover must decide after recovery.
@@ -31,28 +31,29 @@ pub struct Termination {
 
 impl Termination {
     /// The processes that have to decide and have not.
-    fn owing<'a, P: Consensus>(
+    fn must_still_decide<'a, P: Consensus>(
         &'a self,
         configuration: &'a dyn GlobalState<P>,
     ) -> impl Iterator<Item = ProcessId> + 'a {
         configuration.ids().filter(|p| {
-            configuration.slot(*p).status != Life::Stopped && !self.decided.contains_key(p)
+            configuration.state_of(*p).status != ProcessStatus::Stopped
+                && !self.decided.contains_key(p)
         })
     }
 
     /// True if a process can never decide in the failure model in force.
-    fn is_hopeless<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> bool {
+    fn can_never_decide<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> bool {
         match P::prospect(engine, p) {
-            Prospect::Open => false,
-            Prospect::IfForgotten => {
-                let who = engine.forgetful();
-                who.is_empty() || !P::helps_to_forget(engine, p, who)
+            DecisionProspect::Possible => false,
+            DecisionProspect::IfStorageLost => {
+                let who = engine.may_lose_storage();
+                who.is_empty() || !P::can_decide_after_storage_loss(engine, p, who)
             }
-            Prospect::Closed => true,
+            DecisionProspect::Impossible => true,
         }
     }
 
-    fn settled_well<P: Consensus>(
+    fn describe_all_decided<P: Consensus>(
         &self,
         engine: &dyn GlobalState<P>,
         language: Language,
@@ -91,29 +92,30 @@ impl Termination {
         engine: &dyn GlobalState<P>,
         language: Language,
     ) -> (String, Vec<u32>) {
-        let owing = self.owing(engine);
-        let hopeless: Vec<ProcessId> = owing.filter(|p| Self::is_hopeless(engine, *p)).collect();
+        let owing = self.must_still_decide(engine);
+        let hopeless: Vec<ProcessId> =
+            owing.filter(|p| Self::can_never_decide(engine, *p)).collect();
         let blocked = blocked(engine, &hopeless, language);
-        let told = blocked.iter().map(|(who, Obstacle { why, .. })| {
+        let text = blocked.iter().map(|(who, ProgressObstacle { why, .. })| {
             say!(language, "{who} can never decide: {why}", "{who} 再也无法做出决定：{why}")
         });
-        let told = told.collect::<Vec<_>>().join(&say!(language, "; ", "；"));
-        let steps = blocked.iter().flat_map(|(_, Obstacle { gone, voters, .. })| {
-            let crashes = gone.iter().filter_map(|p| self.stopped.get(&p));
+        let text = text.collect::<Vec<_>>().join(&say!(language, "; ", "；"));
+        let steps = blocked.iter().flat_map(|(_, ProgressObstacle { crashed, voters, .. })| {
+            let crashes = crashed.iter().filter_map(|p| self.stopped.get(&p));
             crashes.chain(voters.iter().filter_map(|p| self.voted.get(&p)))
         });
-        (say!(language, "{told}.", "{told}。"), steps.copied().collect())
+        (say!(language, "{text}.", "{text}。"), steps.copied().collect())
     }
 
     fn pending<P: Consensus>(&self, engine: &dyn GlobalState<P>, language: Language) -> String {
         let configuration = engine;
         // Processes that are up but blocked unless another loses its stable storage are named together.
         let is_blocked = |p: &ProcessId| {
-            !configuration.slot(*p).status.is_down()
-                && P::prospect(configuration, *p) != Prospect::Open
+            !configuration.state_of(*p).status.is_down()
+                && P::prospect(configuration, *p) != DecisionProspect::Possible
         };
         let (blocked_ones, owing): (Vec<ProcessId>, Vec<ProcessId>) =
-            self.owing(configuration).partition(is_blocked);
+            self.must_still_decide(configuration).partition(is_blocked);
         let blocked = blocked(engine, &blocked_ones, language).into_iter().map(|(who, obstacle)| {
             let why = obstacle.why;
             say!(
@@ -122,9 +124,9 @@ impl Termination {
                 "只有某个进程丢失磁盘数据后重启并重新参与，{who} 才能做出决定：{why}",
             )
         });
-        let told = owing.iter().take(FEW).map(|p| awaited(engine, *p, language));
-        let mut waits: Vec<String> = blocked.chain(told).collect();
-        match owing.len().saturating_sub(FEW) {
+        let text = owing.iter().take(MAX_LISTED_WAITS).map(|p| describe_wait(engine, *p, language));
+        let mut waits: Vec<String> = blocked.chain(text).collect();
+        match owing.len().saturating_sub(MAX_LISTED_WAITS) {
             0 => {}
             1 => {
                 waits.push(say!(language, "another one has not decided", "另有 1 个进程尚未决定",))
@@ -152,8 +154,8 @@ fn blocked<P: Consensus>(
     engine: &dyn GlobalState<P>,
     all: &[ProcessId],
     language: Language,
-) -> Vec<(String, Obstacle)> {
-    let mut reasons: Vec<(Vec<ProcessId>, Obstacle)> = Vec::new();
+) -> Vec<(String, ProgressObstacle)> {
+    let mut reasons: Vec<(Vec<ProcessId>, ProgressObstacle)> = Vec::new();
     for p in all {
         let why = P::obstacle(engine, *p, language);
         match reasons.iter_mut().find(|(_, known)| *known == why) {
@@ -165,46 +167,53 @@ fn blocked<P: Consensus>(
 }
 
 /// True if `p` can currently reach a quorum.
-fn reaches_enough<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> bool {
+fn reaches_quorum<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> bool {
     let configuration = engine;
     let reached = configuration.ids().filter(|q| can_help(engine, p, *q, false));
     reached.count() as u32 >= P::quorum(configuration)
 }
 
 /// The decision that messages in transit announce to a process, and their senders.
-fn told<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> Option<(Value, ProcessSet)> {
+fn decision_in_transit<P: Consensus>(
+    engine: &dyn GlobalState<P>,
+    p: ProcessId,
+) -> Option<(Value, ProcessSet)> {
     let messages = engine.messages().map(|(_, envelope)| envelope);
-    let may_retry = P::retries(engine, p) && reaches_enough(engine, p);
+    let may_retry = P::retries(engine, p) && reaches_quorum(engine, p);
     let counts = |from| !may_retry || can_help(engine, p, from, true);
-    let told = messages.filter(|one| one.to == p && counts(one.id.from));
-    let mut told = told.filter_map(|one| Some((one.id.from, P::outcome(one.message)?)));
-    let (first, value) = told.next()?;
-    let others = told.filter(|(_, other)| *other == value).map(|(from, _)| from);
+    let text = messages.filter(|one| one.to == p && counts(one.id.from));
+    let mut text = text.filter_map(|one| Some((one.id.from, P::announced_decision(one.message)?)));
+    let (first, value) = text.next()?;
+    let others = text.filter(|(_, other)| *other == value).map(|(from, _)| from);
     Some((value, others.chain([first]).collect()))
 }
 
 /// Returns the event that a running process is waiting for. If too few senders can reach it and it
 /// retries by itself, that is its next attempt.
-fn missing<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> Missing {
-    let missing = P::missing(engine, p);
+fn effective_wait<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> WaitingFor {
+    let missing = P::waiting_for(engine, p);
     let (from, sent, need) = match missing {
-        Missing::Answers(Wait { from, sent, need, .. }) => (from, sent, need),
-        Missing::Outcome(from) => (from, ProcessSet::default(), 1),
+        WaitingFor::Messages(MessageWait { from, sent, need, .. }) => (from, sent, need),
+        WaitingFor::Decision(from) => (from, ProcessSet::default(), 1),
         _ => return missing,
     };
     let helpers = from.iter().filter(|q| can_help(engine, p, *q, sent.contains(*q))).count() as u32;
-    let may_retry = || P::retries(engine, p) && reaches_enough(engine, p);
-    if helpers < need && may_retry() { Missing::Retry } else { missing }
+    let may_retry = || P::retries(engine, p) && reaches_quorum(engine, p);
+    if helpers < need && may_retry() { WaitingFor::Retry } else { missing }
 }
 
 /// Describes the event that a process is waiting for.
-fn awaited<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId, language: Language) -> String {
+fn describe_wait<P: Consensus>(
+    engine: &dyn GlobalState<P>,
+    p: ProcessId,
+    language: Language,
+) -> String {
     let configuration = engine;
     let nobody = ProcessSet::default();
-    let hindered = |sentence, who| hindered(engine, sentence, p, who, language);
-    match configuration.slot(p).status {
-        Life::Up => {}
-        Life::Paused => {
+    let hindered = |sentence, who| with_blockers(engine, sentence, p, who, language);
+    match configuration.state_of(p).status {
+        ProcessStatus::Up => {}
+        ProcessStatus::Paused => {
             return say!(
                 language,
                 "{p} is paused, and still has to decide when it goes on",
@@ -219,8 +228,8 @@ fn awaited<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId, language: La
             );
         }
     }
-    if let Some((value, from)) = told(engine, p) {
-        let (who, what) = (one_of(language, from.iter()), P::TERMS.outcome.say(language));
+    if let Some((value, from)) = decision_in_transit(engine, p) {
+        let (who, what) = (one_of(language, from.iter()), P::TERMINOLOGY.outcome.say(language));
         let sentence = say!(
             language,
             "{p} waits for {what} {value} from {who}",
@@ -228,31 +237,31 @@ fn awaited<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId, language: La
         );
         return hindered(sentence, (from, from, nobody, nobody));
     }
-    match missing(engine, p) {
-        Missing::Proposal => say!(language, "{p} waits for a proposal", "{p} 在等待提议"),
-        Missing::Coin if reaches_enough(engine, p) => {
+    match effective_wait(engine, p) {
+        WaitingFor::Proposal => say!(language, "{p} waits for a proposal", "{p} 在等待提议"),
+        WaitingFor::Coin if reaches_quorum(engine, p) => {
             say!(language, "{p} waits for its coin to fall", "{p} 在等硬币落下")
         }
-        Missing::Coin => {
+        WaitingFor::Coin => {
             let sentence = say!(
                 language,
                 "{p} waits for its coin to fall, but reaches too few",
                 "{p} 在等硬币落下，但能联系到的进程太少",
             );
-            hindered(sentence, (configuration.left(), nobody, nobody, nobody))
+            hindered(sentence, (configuration.surviving(), nobody, nobody, nobody))
         }
-        Missing::Retry if reaches_enough(engine, p) => {
+        WaitingFor::Retry if reaches_quorum(engine, p) => {
             say!(language, "{p} will try again", "{p} 将重新尝试")
         }
-        Missing::Retry => {
+        WaitingFor::Retry => {
             let sentence = say!(
                 language,
                 "{p} will try again, but reaches too few",
                 "{p} 将重新尝试，但能联系到的进程太少",
             );
-            hindered(sentence, (configuration.left(), nobody, nobody, nobody))
+            hindered(sentence, (configuration.surviving(), nobody, nobody, nobody))
         }
-        Missing::Asked(what) => {
+        WaitingFor::Request(what) => {
             let what = what.say(language);
             say!(
                 language,
@@ -260,10 +269,10 @@ fn awaited<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId, language: La
                 "只有要求 {p} {what}，它才会做出决定",
             )
         }
-        Missing::Outcome(from) if from.is_empty() => {
+        WaitingFor::Decision(from) if from.is_empty() => {
             say!(language, "{p} has not decided", "{p} 还没有做出决定")
         }
-        Missing::Outcome(from) => {
+        WaitingFor::Decision(from) => {
             let who = one_of(language, from.iter());
             let sentence = say!(
                 language,
@@ -272,25 +281,27 @@ fn awaited<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId, language: La
             );
             hindered(sentence, (from, nobody, nobody, nobody))
         }
-        Missing::Answers(wait) => wait.told(engine, language),
+        WaitingFor::Messages(wait) => wait.describe(engine, language),
     }
 }
 
 /// Returns the wait of a process as a claim that tests can check.
-fn claim<P: Consensus>(engine: &dyn GlobalState<P>, who: ProcessId) -> Option<Claim> {
+fn claim<P: Consensus>(engine: &dyn GlobalState<P>, who: ProcessId) -> Option<VerdictClaim> {
     let configuration = engine;
-    if configuration.slot(who).status != Life::Up {
+    if configuration.state_of(who).status != ProcessStatus::Up {
         return None;
     }
-    if let Some((_, from)) = told(engine, who) {
-        return Some(Claim::Awaits { who, kind: P::TERMS.outcome, need: 1, from });
+    if let Some((_, from)) = decision_in_transit(engine, who) {
+        return Some(VerdictClaim::Awaits { who, kind: P::TERMINOLOGY.outcome, need: 1, from });
     }
-    Some(match missing(engine, who) {
-        Missing::Answers(wait) => wait.claim(),
-        Missing::Outcome(from) if from.is_empty() => return None,
-        Missing::Outcome(from) => Claim::Awaits { who, kind: P::TERMS.outcome, need: 1, from },
-        Missing::Retry | Missing::Coin => Claim::Retries { who },
-        Missing::Proposal | Missing::Asked(_) => Claim::Stuck { who },
+    Some(match effective_wait(engine, who) {
+        WaitingFor::Messages(wait) => wait.claim(),
+        WaitingFor::Decision(from) if from.is_empty() => return None,
+        WaitingFor::Decision(from) => {
+            VerdictClaim::Awaits { who, kind: P::TERMINOLOGY.outcome, need: 1, from }
+        }
+        WaitingFor::Retry | WaitingFor::Coin => VerdictClaim::Retries { who },
+        WaitingFor::Proposal | WaitingFor::Request(_) => VerdictClaim::Stuck { who },
     })
 }
 
@@ -303,74 +314,75 @@ impl<P: Consensus> Monitor<P> for Termination {
         phrase!("termination", "可终止性")
     }
 
-    fn output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
-        if let Some(Notice::Voted { .. }) = P::notice(output) {
+    fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
+        if let Some(ConsensusEvent::Voted { .. }) = P::consensus_event(output) {
             self.voted.insert(process, step);
         }
     }
 
-    fn state(&mut self, step: u32, process: ProcessId, slot: LocalState<'_, P>) {
-        if slot.status == Life::Stopped {
+    fn on_state(&mut self, step: u32, process: ProcessId, state: LocalState<'_, P>) {
+        if state.status == ProcessStatus::Stopped {
             self.stopped.entry(process).or_insert(step);
         }
-        if P::decision(slot).is_some() {
+        if P::decision(state).is_some() {
             self.decided.entry(process).or_insert(step);
         }
         let this = ProcessSet::from_iter([process]);
-        let is_owing = slot.status != Life::Stopped && !self.decided.contains_key(&process);
+        let is_owing =
+            state.status != ProcessStatus::Stopped && !self.decided.contains_key(&process);
         self.undecided =
             self.undecided.without(this).or(if is_owing { this } else { ProcessSet::default() });
     }
 
-    fn heeds(&self, _: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
-        Some(digest_of(&(P::decision(slot).is_some(), slot.status == Life::Stopped)))
+    fn input_digest(&self, _: &[P::Output], state: LocalState<'_, P>) -> Option<u128> {
+        Some(digest_of(&(P::decision(state).is_some(), state.status == ProcessStatus::Stopped)))
     }
 
-    fn has_come(&self) -> Option<bool> {
+    fn is_goal_reached(&self) -> Option<bool> {
         Some(self.undecided.is_empty())
     }
 
-    fn status(&self, engine: &dyn GlobalState<P>) -> Status {
-        let mut owing = self.owing(engine).peekable();
+    fn status(&self, engine: &dyn GlobalState<P>) -> VerdictStatus {
+        let mut owing = self.must_still_decide(engine).peekable();
         if owing.peek().is_none() {
-            return Status::Holds;
+            return VerdictStatus::Holds;
         }
-        match owing.any(|p| Self::is_hopeless(engine, p)) {
-            true => Status::Impossible,
-            false => Status::Pending,
+        match owing.any(|p| Self::can_never_decide(engine, p)) {
+            true => VerdictStatus::Impossible,
+            false => VerdictStatus::Pending,
         }
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let status = Monitor::<P>::status(self, engine);
         let decisions = || self.decided.values().copied().collect();
         let (why, mut witness): (String, Vec<u32>) = match status {
-            Status::Holds => (self.settled_well(engine, language), decisions()),
-            Status::Impossible => self.impossible(engine, language),
+            VerdictStatus::Holds => (self.describe_all_decided(engine, language), decisions()),
+            VerdictStatus::Impossible => self.impossible(engine, language),
             _ => (self.pending(engine, language), decisions()),
         };
         witness.sort_unstable();
         witness.dedup();
-        Verdict { status, why, witness }
+        PropertyVerdict { status, why, witness }
     }
 
-    fn claims(&self, engine: &dyn GlobalState<P>) -> Vec<Claim> {
-        let owing = || self.owing(engine);
+    fn claims(&self, engine: &dyn GlobalState<P>) -> Vec<VerdictClaim> {
+        let owing = || self.must_still_decide(engine);
         match Monitor::<P>::status(self, engine) {
-            Status::Pending => owing()
-                .filter(|p| P::prospect(engine, *p) == Prospect::Open)
+            VerdictStatus::Pending => owing()
+                .filter(|p| P::prospect(engine, *p) == DecisionProspect::Possible)
                 .filter_map(|p| claim(engine, p))
                 .collect(),
             _ => Vec::new(),
         }
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         let decided: Vec<&ProcessId> = self.decided.keys().collect();
         digest_of(&(decided, self.undecided))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(self.clone())
     }
 }

@@ -1,8 +1,8 @@
 //! Validity: every decision was proposed.
 
-use super::decisions::{Announced, Decision, heeded};
-use super::{Consensus, Notice, Value};
-use crate::check::{Monitor, Verdict};
+use super::decisions::{Decision, ReportedDecisions, decision_digest};
+use super::{Consensus, ConsensusEvent, Value};
+use crate::check::{Monitor, PropertyVerdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use bivalent_wire::property::VALIDITY;
 use bivalent_wire::words::{Language, Phrase, list};
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default)]
 pub struct Validity {
     proposed: BTreeMap<Value, (u32, ProcessId)>,
-    announced: Announced,
+    announced: ReportedDecisions,
     decided: Option<Decision>,
     invented: Option<Decision>,
 }
@@ -27,22 +27,22 @@ impl<P: Consensus> Monitor<P> for Validity {
         phrase!("validity", "有效性")
     }
 
-    fn output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
-        match P::notice(output) {
-            Some(Notice::Proposed(value)) => {
+    fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
+        match P::consensus_event(output) {
+            Some(ConsensusEvent::Proposed(value)) => {
                 self.proposed.entry(value).or_insert((step, process));
             }
-            Some(notice) => self.announced.hear(step, process, notice),
+            Some(notice) => self.announced.record(step, process, notice),
             None => {}
         }
     }
 
-    fn state(&mut self, step: u32, process: ProcessId, slot: LocalState<'_, P>) {
+    fn on_state(&mut self, step: u32, process: ProcessId, state: LocalState<'_, P>) {
         let Self { proposed, announced, decided, invented } = self;
-        if let Some(value) = P::proposal(slot) {
+        if let Some(value) = P::proposal(state) {
             proposed.entry(value).or_insert((step, process));
         }
-        announced.each(step, process, slot, |decision| {
+        announced.each(step, process, state, |decision| {
             decided.get_or_insert(decision);
             if !proposed.contains_key(&decision.value) {
                 invented.get_or_insert(decision);
@@ -50,15 +50,15 @@ impl<P: Consensus> Monitor<P> for Validity {
         });
     }
 
-    fn heeds(&self, told: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
-        heeded(told, slot)
+    fn input_digest(&self, outputs: &[P::Output], state: LocalState<'_, P>) -> Option<u128> {
+        decision_digest(outputs, state)
     }
 
-    fn is_broken(&self) -> Option<bool> {
+    fn is_violated(&self) -> Option<bool> {
         Some(self.invented.is_some())
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let status = Monitor::<P>::status(self, engine);
         let values = list(language, self.proposed.keys());
         if let Some(Decision { step, process, value, .. }) = self.invented {
@@ -74,7 +74,7 @@ impl<P: Consensus> Monitor<P> for Validity {
                     "{process} 在第 {step} 步决定了 {value}，但没有进程提出过它；提出过的值：{values}。",
                 ),
             };
-            return Verdict { status, why, witness: vec![step] };
+            return PropertyVerdict { status, why, witness: vec![step] };
         }
         let found = self.decided.and_then(|it| Some((it, *self.proposed.get(&it.value)?)));
         let Some((Decision { value, step, .. }, (proposal, by))) = found else {
@@ -90,7 +90,7 @@ impl<P: Consensus> Monitor<P> for Validity {
                     "还没有决定；已提出的值：{values}。",
                 ),
             };
-            return Verdict { status, why, witness: Vec::new() };
+            return PropertyVerdict { status, why, witness: Vec::new() };
         };
         let why = match self.proposed.len() {
             1 => say!(
@@ -106,15 +106,15 @@ impl<P: Consensus> Monitor<P> for Validity {
         };
         let mut witness = vec![proposal, step];
         witness.dedup();
-        Verdict { status, why, witness }
+        PropertyVerdict { status, why, witness }
     }
 
-    fn memory(&self) -> u128 {
+    fn fingerprint(&self) -> u128 {
         let proposed: Vec<&Value> = self.proposed.keys().collect();
         digest_of(&(proposed, self.invented.is_some()))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(self.clone())
     }
 }

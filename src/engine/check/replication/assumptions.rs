@@ -1,9 +1,9 @@
 //! Monitors the assumptions of Byzantine replication: n, f, the number of faulty replicas, and
 //! synchrony.
 
-use super::{Deed, Replication, Tolerance, tolerance};
-use crate::check::{Monitor, Status, Verdict};
-use crate::sim::{GlobalState, ProcessId, ProcessSet, Schedule, Status as Life, Time, digest_of};
+use super::{FaultTolerance, Replication, ReplicationEvent, tolerance};
+use crate::check::{Monitor, PropertyVerdict, VerdictStatus};
+use crate::sim::{GlobalState, ProcessId, ProcessSet, ProcessStatus, Schedule, Time, digest_of};
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -12,10 +12,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The maximum number of replicas that are named. More are only counted.
-const FEW: u32 = 7;
+const MAX_NAMED: u32 = 7;
 
 /// The number of successive message delays that a replica waits before it suspects the primary.
-const DELAYS: u64 = 3;
+const DELAYS_PER_TIMEOUT: u64 = 3;
 
 /// The monitor of the assumptions on which the protocol's guarantees depend.
 ///
@@ -23,121 +23,127 @@ const DELAYS: u64 = 3;
 /// guarantees are void, before anything is violated. For liveness, it looks for links that are cut
 /// or lossy, and for messages that are held or slower than the timeouts.
 #[derive(Clone, Debug, Default)]
-pub struct Assumptions {
+pub struct AssumptionMonitor {
     /// True if a seeded bug is enabled, so that the guarantees of the correct algorithm do not
     /// apply.
     has_bug: bool,
-    traitors: ProcessSet,
+    byzantine: ProcessSet,
     /// Replicas that recovered without their stable storage. They may contradict themselves like Byzantine ones.
-    forgetful: ProcessSet,
+    lost_storage: ProcessSet,
     steps: Vec<u32>,
     /// The cache key of `faulty`: the number of interventions, and the replicas whose links were
     /// examined.
-    seen: Option<(u32, ProcessSet)>,
-    faulty: Faulty,
+    cache_key: Option<(u32, ProcessSet)>,
+    faulty: FaultyReplicas,
 }
 
 type Links = BTreeSet<(ProcessId, ProcessId)>;
 
 /// Faulty replicas by kind of fault.
 #[derive(Clone, Debug, Default)]
-struct Faulty {
+struct FaultyReplicas {
     /// Replicas that may send false statements: Byzantine ones, and those that lost their storage.
-    untrue: ProcessSet,
+    untrusted: ProcessSet,
     /// Replicas that crashed permanently.
     stopped: ProcessSet,
     /// Replicas that are down or paused, and may recover.
-    away: ProcessSet,
+    unavailable: ProcessSet,
     /// Replicas without timely communication with the others.
-    apart: ProcessSet,
+    isolated: ProcessSet,
     /// The links, those of clients included, that are not timely.
     late: Arc<Links>,
 }
 
-impl Faulty {
+impl FaultyReplicas {
     fn all(&self) -> ProcessSet {
-        self.untrue.or(self.stopped).or(self.away).or(self.apart)
+        self.untrusted.or(self.stopped).or(self.unavailable).or(self.isolated)
     }
 
     /// Returns the permanently faulty replicas.
-    fn lasting(&self) -> ProcessSet {
-        self.untrue.or(self.stopped)
+    fn permanent(&self) -> ProcessSet {
+        self.untrusted.or(self.stopped)
     }
 }
 
 /// A violated assumption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Breach {
+enum AssumptionViolation {
     /// n is at most 3f.
-    Few,
+    TooFewReplicas,
     /// Too many replicas may send false statements.
-    Untrue,
+    TooManyUntrusted,
     /// Too many replicas crashed permanently.
-    Stopped,
+    TooManyStopped,
     /// Clients wait for more replies than the correct replicas are sure to send.
-    Answers,
+    TooManyRepliesNeeded,
     /// The schedule is asynchronous.
     Asynchronous,
     /// The number of replicas that currently do not take part exceeds the tolerance by this much.
-    Away(u32),
+    Unavailable(u32),
     /// This client cannot reach enough replicas in time.
-    Client(ProcessId),
+    ClientIsolated(ProcessId),
     /// This client has a pending request and is down.
-    Gone(ProcessId),
+    ClientDown(ProcessId),
 }
 
-impl Assumptions {
+impl AssumptionMonitor {
     pub fn new(has_bug: bool) -> Self {
         Self { has_bug, ..Self::default() }
     }
 
-    fn strike(&mut self, step: u32, p: ProcessId) {
-        if !self.traitors.or(self.forgetful).contains(p) {
+    fn record_fault_step(&mut self, step: u32, p: ProcessId) {
+        if !self.byzantine.or(self.lost_storage).contains(p) {
             self.steps.push(step);
         }
     }
 
     /// Updates the faulty replicas. The links are examined only after a change.
-    fn look<P: Replication>(&mut self, engine: &dyn GlobalState<P>) {
+    fn update_faulty<P: Replication>(&mut self, engine: &dyn GlobalState<P>) {
         let tolerance = tolerance(engine);
         let replicas = ProcessSet::first(tolerance.replicas);
-        let untrue = self.traitors.or(self.forgetful).and(replicas);
-        let others = replicas.without(untrue);
-        let life = |p: &ProcessId| engine.slot(*p).status;
-        let stopped: ProcessSet = others.iter().filter(|p| life(p) == Life::Stopped).collect();
+        let untrusted = self.byzantine.or(self.lost_storage).and(replicas);
+        let others = replicas.without(untrusted);
+        let life = |p: &ProcessId| engine.state_of(*p).status;
+        let stopped: ProcessSet =
+            others.iter().filter(|p| life(p) == ProcessStatus::Stopped).collect();
         // A pending crash counts as a crash.
-        let is_away = |p: &ProcessId| life(p) != Life::Up || engine.doom(*p).is_some();
-        let away: ProcessSet = others.without(stopped).iter().filter(is_away).collect();
-        let sound = others.without(stopped).without(away);
-        let now = Some((engine.acts(), sound));
-        if self.seen != now || engine.is_arranged() {
-            let late = engine.untimely(Time(tolerance.patience.0 / DELAYS));
-            self.faulty.apart = apart(sound, &late);
+        let is_away =
+            |p: &ProcessId| life(p) != ProcessStatus::Up || engine.planned_crash(*p).is_some();
+        let unavailable: ProcessSet = others.without(stopped).iter().filter(is_away).collect();
+        let sound = others.without(stopped).without(unavailable);
+        let now = Some((engine.intervention_count(), sound));
+        if self.cache_key != now || engine.has_rescheduled() {
+            let late =
+                engine.untimely_links(Time(tolerance.suspicion_timeout.0 / DELAYS_PER_TIMEOUT));
+            self.faulty.isolated = vertex_cover(sound, &late);
             self.faulty.late = Arc::new(late);
-            self.seen = now;
+            self.cache_key = now;
         }
-        let Faulty { apart, late, .. } = std::mem::take(&mut self.faulty);
-        self.faulty = Faulty { untrue, stopped, away, apart, late };
+        let FaultyReplicas { isolated, late, .. } = std::mem::take(&mut self.faulty);
+        self.faulty = FaultyReplicas { untrusted, stopped, unavailable, isolated, late };
     }
 
     /// The most severe violated assumption.
-    fn breach<P: Replication>(&self, engine: &dyn GlobalState<P>) -> Option<Breach> {
+    fn worst_violation<P: Replication>(
+        &self,
+        engine: &dyn GlobalState<P>,
+    ) -> Option<AssumptionViolation> {
         let faulty = &self.faulty;
         let tolerance = tolerance(engine);
-        let Tolerance { replicas, faults, answers, .. } = tolerance;
+        let FaultTolerance { replicas, faults, matching_replies, .. } = tolerance;
         if replicas <= 3 * faults {
-            return Some(Breach::Few);
+            return Some(AssumptionViolation::TooFewReplicas);
         }
-        if faulty.untrue.len() > faults {
-            return Some(Breach::Untrue);
+        if faulty.untrusted.len() > faults {
+            return Some(AssumptionViolation::TooManyUntrusted);
         }
-        if faulty.lasting().len() > faults {
-            return Some(Breach::Stopped);
+        if faulty.permanent().len() > faults {
+            return Some(AssumptionViolation::TooManyStopped);
         }
         // f + 1 correct replicas are sure to execute a request soon.
-        let is_greedy = answers > faults + 1;
-        if is_greedy && !faulty.lasting().is_empty() {
-            return Some(Breach::Answers);
+        let is_greedy = matching_replies > faults + 1;
+        if is_greedy && !faulty.permanent().is_empty() {
+            return Some(AssumptionViolation::TooManyRepliesNeeded);
         }
         let is_asynchronous = match engine.schedule() {
             Schedule::Timed => false,
@@ -145,34 +151,34 @@ impl Assumptions {
             Schedule::Asynchronous => true,
         };
         if is_asynchronous {
-            return Some(Breach::Asynchronous);
+            return Some(AssumptionViolation::Asynchronous);
         }
         let borne = if is_greedy { 0 } else { faults };
         if let Some(more @ 1..) = faulty.all().len().checked_sub(borne) {
-            return Some(Breach::Away(more));
+            return Some(AssumptionViolation::Unavailable(more));
         }
         let sound = ProcessSet::first(replicas).without(faulty.all());
         let reaches = |client: ProcessId, p: ProcessId| {
             !faulty.late.contains(&(client, p)) && !faulty.late.contains(&(p, client))
         };
         let clients = (replicas..engine.processes()).map(ProcessId);
-        let mut clients = clients.filter(|client| !self.traitors.contains(*client));
+        let mut clients = clients.filter(|client| !self.byzantine.contains(*client));
         clients.find_map(|client| {
-            let slot = engine.slot(client);
+            let state = engine.state_of(client);
             let reached = || sound.iter().filter(|p| reaches(client, *p)).count() as u32;
-            match slot.status {
-                Life::Up if engine.doom(client).is_none() => {
-                    (reached() <= faults).then_some(Breach::Client(client))
+            match state.status {
+                ProcessStatus::Up if engine.planned_crash(client).is_none() => {
+                    (reached() <= faults).then_some(AssumptionViolation::ClientIsolated(client))
                 }
-                Life::Stopped => None,
-                _ => P::awaits(slot).map(|_| Breach::Gone(client)),
+                ProcessStatus::Stopped => None,
+                _ => P::pending_request(state).map(|_| AssumptionViolation::ClientDown(client)),
             }
         })
     }
 }
 
 /// A small vertex cover of the untimely links between these replicas: without it, all links are timely.
-fn apart(sound: ProcessSet, late: &Links) -> ProcessSet {
+fn vertex_cover(sound: ProcessSet, late: &Links) -> ProcessSet {
     let among = late.iter().filter(|(a, b)| sound.contains(*a) && sound.contains(*b));
     let mut links: Vec<(ProcessId, ProcessId)> = among.copied().collect();
     let mut apart = ProcessSet::default();
@@ -187,7 +193,7 @@ fn apart(sound: ProcessSet, late: &Links) -> ProcessSet {
     apart
 }
 
-impl<P: Replication> Monitor<P> for Assumptions {
+impl<P: Replication> Monitor<P> for AssumptionMonitor {
     fn name(&self) -> &'static str {
         ASSUMPTIONS
     }
@@ -196,34 +202,37 @@ impl<P: Replication> Monitor<P> for Assumptions {
         phrase!("assumptions", "前提")
     }
 
-    fn output(&mut self, step: u32, p: ProcessId, output: &P::Output) {
-        if P::deed(output) == Some(Deed::Forgot) {
-            self.strike(step, p);
-            self.forgetful.insert(p);
+    fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {
+        if P::replication_event(output) == Some(ReplicationEvent::LostStorage) {
+            self.record_fault_step(step, p);
+            self.lost_storage.insert(p);
         }
     }
 
-    fn turned(&mut self, step: u32, p: ProcessId) {
-        self.strike(step, p);
-        self.traitors.insert(p);
+    fn on_byzantine(&mut self, step: u32, p: ProcessId) {
+        self.record_fault_step(step, p);
+        self.byzantine.insert(p);
     }
 
-    fn settled(&mut self, engine: &dyn GlobalState<P>) {
-        self.look(engine);
+    fn on_step_end(&mut self, engine: &dyn GlobalState<P>) {
+        self.update_faulty(engine);
     }
 
-    fn status(&self, engine: &dyn GlobalState<P>) -> Status {
-        match self.breach(engine) {
-            None => Status::Holds,
-            Some(Breach::Few | Breach::Untrue | Breach::Stopped | Breach::Answers) => {
-                Status::Impossible
-            }
-            Some(_) => Status::Pending,
+    fn status(&self, engine: &dyn GlobalState<P>) -> VerdictStatus {
+        match self.worst_violation(engine) {
+            None => VerdictStatus::Holds,
+            Some(
+                AssumptionViolation::TooFewReplicas
+                | AssumptionViolation::TooManyUntrusted
+                | AssumptionViolation::TooManyStopped
+                | AssumptionViolation::TooManyRepliesNeeded,
+            ) => VerdictStatus::Impossible,
+            Some(_) => VerdictStatus::Pending,
         }
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
-        let Tolerance { replicas: n, faults: f, .. } = tolerance(engine);
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
+        let FaultTolerance { replicas: n, faults: f, .. } = tolerance(engine);
         let faulty = &self.faulty;
         let named = |set: ProcessSet| match set.is_empty() {
             true => String::new(),
@@ -232,39 +241,43 @@ impl<P: Replication> Monitor<P> for Assumptions {
                 say!(language, " ({who})", "（{who}）")
             }
         };
-        let traitors = self.traitors.and(ProcessSet::first(n));
-        let (count, who) = (traitors.len(), named(traitors));
+        let byzantine = self.byzantine.and(ProcessSet::first(n));
+        let (count, who) = (byzantine.len(), named(byzantine));
         let mut figures = say!(
             language,
             "n = {n}, f = {f}, traitors so far {count}{who}",
             "n = {n}，f = {f}，至今叛徒 {count} 个{who}",
         );
         for (set, title) in [
-            (faulty.untrue.without(traitors), phrase!("without their disks", "丢失磁盘数据")),
+            (faulty.untrusted.without(byzantine), phrase!("without their disks", "丢失磁盘数据")),
             (faulty.stopped, phrase!("crashed for good", "永久停止")),
-            (faulty.away, phrase!("down or paused", "崩溃或暂停")),
-            (faulty.apart, phrase!("not reached in time", "无法按时联系")),
+            (faulty.unavailable, phrase!("down or paused", "崩溃或暂停")),
+            (faulty.isolated, phrase!("not reached in time", "无法按时联系")),
         ] {
             if !set.is_empty() {
                 let (count, who, title) = (set.len(), named(set), title.say(language));
                 figures += &say!(language, ", {title} {count}{who}", "，{title} {count} 个{who}");
             }
         }
-        let consequence = match self.breach(engine) {
+        let consequence = match self.worst_violation(engine) {
             None => timeliness(engine, faulty, language),
-            Some(breach) => consequence(breach, tolerance(engine), self.has_bug, language),
+            Some(violation) => consequence(violation, tolerance(engine), self.has_bug, language),
         };
         let why = say!(language, "{figures}{consequence}.", "{figures}{consequence}。");
-        let about = about(ProcessSet::first(n).without(faulty.untrue), faulty.untrue, language);
+        let about = describe_scope(
+            ProcessSet::first(n).without(faulty.untrusted),
+            faulty.untrusted,
+            language,
+        );
         let status = Monitor::<P>::status(self, engine);
-        Verdict { status, why: why + &about, witness: self.steps.clone() }
+        PropertyVerdict { status, why: why + &about, witness: self.steps.clone() }
     }
 
-    fn memory(&self) -> u128 {
-        digest_of(&(self.traitors, self.forgetful))
+    fn fingerprint(&self) -> u128 {
+        digest_of(&(self.byzantine, self.lost_storage))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(self.clone())
     }
 }
@@ -272,10 +285,10 @@ impl<P: Replication> Monitor<P> for Assumptions {
 /// Describes which links are timely, while no assumption is violated.
 fn timeliness<P: Replication>(
     engine: &dyn GlobalState<P>,
-    faulty: &Faulty,
+    faulty: &FaultyReplicas,
     language: Language,
 ) -> String {
-    let is_up = |p: &ProcessId| engine.slot(*p).status == Life::Up;
+    let is_up = |p: &ProcessId| engine.state_of(*p).status == ProcessStatus::Up;
     if !faulty.late.iter().any(|(from, to)| is_up(from) && is_up(to)) {
         say!(language, "; messages arrive in time", "；消息按时到达")
     } else if faulty.all().is_empty() {
@@ -290,8 +303,13 @@ fn timeliness<P: Replication>(
 }
 
 /// Describes which guarantees still hold.
-fn consequence(breach: Breach, tolerance: Tolerance, has_bug: bool, language: Language) -> String {
-    let Tolerance { faults: f, .. } = tolerance;
+fn consequence(
+    violation: AssumptionViolation,
+    tolerance: FaultTolerance,
+    has_bug: bool,
+    language: Language,
+) -> String {
+    let FaultTolerance { faults: f, .. } = tolerance;
     let needed = 3 * f + 1;
     let safety = match has_bug {
         true => say!(
@@ -301,58 +319,58 @@ fn consequence(breach: Breach, tolerance: Tolerance, has_bug: bool, language: La
         ),
         false => say!(language, "safety is promised", "保证安全性"),
     };
-    match breach {
-        Breach::Few => say!(
+    match violation {
+        AssumptionViolation::TooFewReplicas => say!(
             language,
             ". The guarantee is off: tolerating {f} takes at least {needed} replicas",
             "。保证已失效：容忍 {f} 个叛徒至少需要 {needed} 个副本",
         ),
-        Breach::Untrue => say!(
+        AssumptionViolation::TooManyUntrusted => say!(
             language,
             ". The guarantee is off: more replicas may be wrong than are tolerated",
             "。保证已失效：可能出错的副本多于能容忍的数目",
         ),
-        Breach::Stopped if has_bug => say!(
+        AssumptionViolation::TooManyStopped if has_bug => say!(
             language,
             "; {safety}, and neither is progress: too few replicas are left",
             "；{safety}，也不保证进展：剩下的副本太少",
         ),
-        Breach::Answers if has_bug => say!(
+        AssumptionViolation::TooManyRepliesNeeded if has_bug => say!(
             language,
             "; {safety}, and neither is progress: with fast reads, one faulty replica can keep a client waiting for ever",
             "；{safety}，也不保证进展：启用快速读取时，一个故障副本就能让客户端永远等待",
         ),
-        Breach::Stopped => say!(
+        AssumptionViolation::TooManyStopped => say!(
             language,
             ". Safety is still promised, progress is not: too few replicas are left",
             "。仍保证安全性，但不再保证进展：剩下的副本太少",
         ),
-        Breach::Answers => say!(
+        AssumptionViolation::TooManyRepliesNeeded => say!(
             language,
             ". Safety is promised, progress is not: with fast reads, one faulty replica can keep a client waiting for ever",
             "。保证安全性，但不保证进展：启用快速读取时，一个故障副本就能让客户端永远等待",
         ),
-        Breach::Asynchronous => say!(
+        AssumptionViolation::Asynchronous => say!(
             language,
             "; asynchronous: {safety}, progress is not until messages arrive in time",
             "；异步：{safety}；在消息按时到达之前不保证进展",
         ),
-        Breach::Away(1) => say!(
+        AssumptionViolation::Unavailable(1) => say!(
             language,
             "; {safety}, progress is not until one more replica takes part",
             "；{safety}；在再有 1 个副本参与之前不保证进展",
         ),
-        Breach::Away(more) => say!(
+        AssumptionViolation::Unavailable(more) => say!(
             language,
             "; {safety}, progress is not until {more} more replicas take part",
             "；{safety}；在再有 {more} 个副本参与之前不保证进展",
         ),
-        Breach::Gone(client) => say!(
+        AssumptionViolation::ClientDown(client) => say!(
             language,
             "; {safety}, progress is not until {client} is back",
             "；{safety}；在 {client} 恢复之前不保证进展",
         ),
-        Breach::Client(client) => say!(
+        AssumptionViolation::ClientIsolated(client) => say!(
             language,
             "; {safety}, progress is not while {client} reaches too few replicas in time",
             "；{safety}；在 {client} 无法按时联系足够多的副本期间不保证进展",
@@ -361,12 +379,12 @@ fn consequence(breach: Breach, tolerance: Tolerance, has_bug: bool, language: La
 }
 
 /// Names the correct replicas, to which the other properties apply, if some are faulty.
-fn about(correct: ProcessSet, untrue: ProcessSet, language: Language) -> String {
+fn describe_scope(correct: ProcessSet, untrue: ProcessSet, language: Language) -> String {
     if untrue.is_empty() || correct.is_empty() {
         return String::new();
     }
     let who = match correct.len() {
-        count if count > FEW => say!(language, "the {count} others", "其余 {count} 个"),
+        count if count > MAX_NAMED => say!(language, "the {count} others", "其余 {count} 个"),
         _ => list(language, correct.iter()),
     };
     say!(

@@ -1,6 +1,6 @@
 //! Bounded log: no sequence number above the high water mark is assigned.
 
-use super::{Deed, Rule, Sequence};
+use super::{EventRule, ReplicationEvent, SequenceNumber};
 use crate::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -10,29 +10,40 @@ use bivalent_wire::{phrase, say};
 #[derive(Clone, Debug, Hash)]
 pub struct BoundedLog;
 
-impl Rule for BoundedLog {
-    type Breach = (Sequence, Sequence);
+impl EventRule for BoundedLog {
+    type Violation = (SequenceNumber, SequenceNumber);
 
     const NAME: &'static str = "bounded";
 
     const TITLE: Phrase = phrase!("bounded log", "日志有界");
 
-    fn hear(&mut self, _: ProcessId, deed: Deed, _: ProcessSet) -> Option<Self::Breach> {
-        match deed {
-            Deed::Took { place, high } => (place > high).then_some((place, high)),
+    fn check(
+        &mut self,
+        _: ProcessId,
+        event: ReplicationEvent,
+        _: ProcessSet,
+    ) -> Option<Self::Violation> {
+        match event {
+            ReplicationEvent::Assigned { sequence, high } => {
+                (sequence > high).then_some((sequence, high))
+            }
             _ => None,
         }
     }
 
-    fn broken(p: ProcessId, (place, high): Self::Breach, language: Language) -> String {
+    fn describe_violation(
+        p: ProcessId,
+        (sequence, high): Self::Violation,
+        language: Language,
+    ) -> String {
         say!(
             language,
-            "{p} accepted sequence number {place}, though its log ends at {high}.",
-            "{p} 接受了序号 {place}，而它的日志到 {high} 为止。",
+            "{p} accepted sequence number {sequence}, though its log ends at {high}.",
+            "{p} 接受了序号 {sequence}，而它的日志到 {high} 为止。",
         )
     }
 
-    fn kept(language: Language) -> String {
+    fn describe_holding(language: Language) -> String {
         say!(
             language,
             "No correct replica went beyond its high water mark.",

@@ -1,6 +1,6 @@
 //! Exactly-once execution, however often a request was sent.
 
-use super::{Deed, RequestId, Rule};
+use super::{EventRule, ReplicationEvent, RequestId};
 use crate::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -13,15 +13,16 @@ pub struct ExactlyOnce {
     last: BTreeMap<(ProcessId, ProcessId), u32>,
 }
 
-impl Rule for ExactlyOnce {
-    type Breach = RequestId;
+impl EventRule for ExactlyOnce {
+    type Violation = RequestId;
 
     const NAME: &'static str = "exactly-once";
 
     const TITLE: Phrase = phrase!("exactly once", "恰好一次");
 
-    fn hear(&mut self, p: ProcessId, deed: Deed, _: ProcessSet) -> Option<RequestId> {
-        let Deed::Executed { request: Some(request), done: Some(_), .. } = deed else {
+    fn check(&mut self, p: ProcessId, event: ReplicationEvent, _: ProcessSet) -> Option<RequestId> {
+        let ReplicationEvent::Executed { request: Some(request), operation: Some(_), .. } = event
+        else {
             return None;
         };
         let last = self.last.entry((p, request.client)).or_default();
@@ -30,11 +31,11 @@ impl Rule for ExactlyOnce {
         again.then_some(request)
     }
 
-    fn broken(p: ProcessId, request: RequestId, language: Language) -> String {
+    fn describe_violation(p: ProcessId, request: RequestId, language: Language) -> String {
         say!(language, "{p} executed {request} again.", "{p} 再次执行了 {request}。",)
     }
 
-    fn kept(language: Language) -> String {
+    fn describe_holding(language: Language) -> String {
         say!(
             language,
             "No correct replica executed a request twice, however often it was sent.",

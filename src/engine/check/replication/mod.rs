@@ -3,30 +3,30 @@
 //! Every property here is about *correct* replicas and clients: those that never were Byzantine and never lost their
 //! stable storage. A replica that turns Byzantine is excluded from then on.
 
-mod answered;
+mod agreement;
 mod assumptions;
 mod bounded_log;
-mod claims;
+mod event_rule;
 mod exactly_once;
-mod one_execution;
-mod requested;
-mod same_request;
+mod replies;
+mod statements;
 mod store;
+mod termination;
 mod total_order;
-mod watch;
+mod validity;
 
-pub use answered::Answered;
-pub use assumptions::Assumptions;
+pub use agreement::CommitAgreement;
+pub use assumptions::AssumptionMonitor;
 pub use bounded_log::BoundedLog;
+pub use event_rule::{EventRule, RuleMonitor};
 pub use exactly_once::ExactlyOnce;
-pub use one_execution::OneExecution;
-pub use requested::Requested;
-pub use same_request::SameRequest;
-pub use store::{KEYS, Key, Operation, Store};
+pub use replies::ReplyConsistency;
+pub use store::{KEY_COUNT, KeyValueOperation, KeyValueStore, StoreKey};
+pub use termination::RequestTermination;
 pub use total_order::TotalOrder;
-pub use watch::{Rule, Watch};
+pub use validity::RequestValidity;
 
-use crate::check::{Status, Verdict, Wait};
+use crate::check::{MessageWait, PropertyVerdict, VerdictStatus};
 use crate::sim::{GlobalState, LocalState, Process, ProcessId, ProcessSet, Time, digest_of};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
@@ -48,68 +48,68 @@ impl fmt::Display for RequestId {
 }
 
 /// A sequence number, from 1.
-pub type Sequence = u32;
+pub type SequenceNumber = u32;
 
 /// The operation that a client requests. It is not part of a run's digest, since older links have check digests
 /// without it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Asks(pub Operation);
+pub struct RequestedOperation(pub KeyValueOperation);
 
-impl Hash for Asks {
+impl Hash for RequestedOperation {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 /// An output of a replica or a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Deed {
+pub enum ReplicationEvent {
     /// A client issued a request.
     Issued {
         request: RequestId,
-        asks: Asks,
+        operation: RequestedOperation,
         /// True for a read-only request, which gets no sequence number.
         read: bool,
     },
     /// A replica took part in assigning a sequence number.
-    Took {
-        place: Sequence,
+    Assigned {
+        sequence: SequenceNumber,
         /// Its high water mark.
-        high: Sequence,
+        high: SequenceNumber,
     },
     /// A replica committed a request at a sequence number.
     Committed {
-        place: Sequence,
+        sequence: SequenceNumber,
         view: u32,
         /// The digest of the request.
         digest: u64,
     },
     /// A replica executed a sequence number, irrevocably.
     Executed {
-        place: Sequence,
+        sequence: SequenceNumber,
         /// `None` for the null request.
         request: Option<RequestId>,
         /// The operation; `None` if the request had been executed before.
-        done: Option<Operation>,
+        operation: Option<KeyValueOperation>,
         /// The digest of the state after it.
         state: u64,
     },
     /// A replica fetched the state after this sequence number from others.
-    Restored { place: Sequence },
+    Restored { sequence: SequenceNumber },
     /// A client accepted a result.
     Accepted {
         request: RequestId,
         /// The operation that it requested.
-        operation: Operation,
+        operation: KeyValueOperation,
         /// True for a read-only request, which gets no sequence number.
         read: bool,
         result: u32,
     },
     /// A replica recovered without its stable storage. No guarantee covers it any more.
-    Forgot,
+    LostStorage,
 }
 
 /// The fault tolerance of a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Tolerance {
+pub struct FaultTolerance {
     /// The number of replicas, n. They are numbered from 0.
     pub replicas: u32,
     /// f, the number of Byzantine replicas that are tolerated.
@@ -117,47 +117,47 @@ pub struct Tolerance {
     /// The quorum size.
     pub quorum: u32,
     /// The number of matching replies that a client waits for.
-    pub answers: u32,
+    pub matching_replies: u32,
     /// The timeout after which a replica suspects the primary.
-    pub patience: Time,
+    pub suspicion_timeout: Time,
 }
 
 /// The problem trait of state machine replication: replicas, some of which may be Byzantine,
 /// execute client requests as a single correct server would.
 pub trait Replication: Process {
     /// The replication event in an output.
-    fn deed(output: &Self::Output) -> Option<Deed>;
+    fn replication_event(output: &Self::Output) -> Option<ReplicationEvent>;
 
     /// The tolerance that the process is configured for; the same for all.
-    fn tolerance(&self) -> Tolerance;
+    fn tolerance(&self) -> FaultTolerance;
 
     /// The pending request of a client. For one that is down, the one that it will repeat after recovery.
-    fn awaits(slot: LocalState<'_, Self>) -> Option<RequestId>;
+    fn pending_request(state: LocalState<'_, Self>) -> Option<RequestId>;
 
     /// True if a request can still be answered without the replicas that crashed permanently.
     fn can_answer(configuration: &dyn GlobalState<Self>, request: RequestId) -> bool;
 
     /// The wait-for chain of the request.
-    fn missing(configuration: &dyn GlobalState<Self>, request: RequestId) -> Vec<Wait>;
+    fn wait_chain(configuration: &dyn GlobalState<Self>, request: RequestId) -> Vec<MessageWait>;
 }
 
 /// The tolerance that the processes of a run are configured for.
-fn tolerance<P: Replication>(engine: &dyn GlobalState<P>) -> Tolerance {
-    engine.slot(ProcessId(0)).process.tolerance()
+fn tolerance<P: Replication>(engine: &dyn GlobalState<P>) -> FaultTolerance {
+    engine.state_of(ProcessId(0)).process.tolerance()
 }
 
 /// Describes the replicas that were Byzantine or had lost their storage by `step`, and notes if
 /// they exceed the tolerated number. Also returns the steps at which they became faulty. `None` if
 /// there are none.
-pub fn faulty_by<P: Replication>(
+pub fn describe_faulty_replicas<P: Replication>(
     engine: &dyn GlobalState<P>,
     step: u32,
     language: Language,
 ) -> Option<(String, Vec<u32>)> {
-    let Tolerance { replicas, faults, .. } = tolerance(engine);
+    let FaultTolerance { replicas, faults, .. } = tolerance(engine);
     let is_meant = |(since, p): &&(u32, ProcessId)| *since <= step && p.0 < replicas;
-    let lied = || engine.turned().iter().filter(is_meant);
-    let forgot = || engine.forgotten().iter().filter(is_meant);
+    let lied = || engine.byzantine_onsets().iter().filter(is_meant);
+    let forgot = || engine.storage_losses().iter().filter(is_meant);
     let one = |(since, p): &(u32, ProcessId)| {
         say!(language, "{p} (step {since})", "{p}（第 {since} 步）")
     };
@@ -190,21 +190,22 @@ pub fn faulty_by<P: Replication>(
 }
 
 /// Adds the faulty replicas to a violation.
-fn blaming<P: Replication>(
+fn with_faulty_replicas<P: Replication>(
     engine: &dyn GlobalState<P>,
-    verdict: Verdict,
+    verdict: PropertyVerdict,
     language: Language,
-) -> Verdict {
+) -> PropertyVerdict {
     let last = verdict.witness.last().copied().unwrap_or_default();
-    let is_violated = verdict.status == Status::Violated;
-    match faulty_by(engine, last, language).filter(|_| is_violated) {
-        Some(cause) => verdict.because(cause, language),
+    let is_violated = verdict.status == VerdictStatus::Violated;
+    match describe_faulty_replicas(engine, last, language).filter(|_| is_violated) {
+        Some(cause) => verdict.with_cause(cause, language),
         None => verdict,
     }
 }
 
-/// Digest of the part of a step that matters for replication, as in [`crate::check::Monitor::heeds`].
-fn heeded<P: Replication>(told: &[P::Output]) -> Option<u128> {
-    let deeds: Vec<&P::Output> = told.iter().filter(|output| P::deed(output).is_some()).collect();
-    (!deeds.is_empty()).then(|| digest_of(&deeds))
+/// Digest of the part of a step that matters for replication, as in [`crate::check::Monitor::input_digest`].
+fn replication_digest<P: Replication>(outputs: &[P::Output]) -> Option<u128> {
+    let events: Vec<&P::Output> =
+        outputs.iter().filter(|output| P::replication_event(output).is_some()).collect();
+    (!events.is_empty()).then(|| digest_of(&events))
 }

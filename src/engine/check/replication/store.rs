@@ -1,41 +1,41 @@
 //! The replicated service: a small key-value store.
 
-use crate::check::Event;
+use crate::check::RegisterEvent;
 use bivalent_consistency::RegisterAction;
 use std::fmt;
 
 /// The number of keys.
-pub const KEYS: usize = 3;
+pub const KEY_COUNT: usize = 3;
 
 /// A key, shown as a letter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Key(pub u8);
+pub struct StoreKey(pub u8);
 
-impl fmt::Display for Key {
+impl fmt::Display for StoreKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(["a", "b", "c"][usize::from(self.0) % KEYS])
+        f.write_str(["a", "b", "c"][usize::from(self.0) % KEY_COUNT])
     }
 }
 
 /// An operation on the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Operation {
+pub enum KeyValueOperation {
     /// Sets the value. Returns the old one.
-    Put(Key, u32),
+    Put(StoreKey, u32),
     /// Adds to the value. Returns the sum. It does not commute with `Put`.
-    Add(Key, u32),
+    Add(StoreKey, u32),
     /// Returns the value.
-    Get(Key),
+    Get(StoreKey),
 }
 
-impl Operation {
-    pub fn key(self) -> Key {
+impl KeyValueOperation {
+    pub fn key(self) -> StoreKey {
         let (Self::Put(key, _) | Self::Add(key, _) | Self::Get(key)) = self;
         key
     }
 
     /// Returns the equivalent invocation on a register.
-    pub fn asked(self) -> RegisterAction {
+    pub fn to_invocation(self) -> RegisterAction {
         match self {
             Self::Put(_, new) => RegisterAction::Write(i64::from(new).into()),
             Self::Add(_, more) => RegisterAction::Add(more.into()),
@@ -45,49 +45,51 @@ impl Operation {
 
     /// Returns the equivalent response of a register. Operations that return the old value or the
     /// sum become compare-and-sets.
-    pub fn answered(self, result: u32) -> Event {
+    pub fn to_response(self, result: u32) -> RegisterEvent {
         let (expected, new) = match self {
             Self::Put(_, new) => (result, new),
             Self::Add(_, more) => (result.wrapping_sub(more), result),
             Self::Get(_) => {
-                return Event::Ends(RegisterAction::Read(Some(i64::from(result).into())));
+                return RegisterEvent::Respond(RegisterAction::Read(Some(
+                    i64::from(result).into(),
+                )));
             }
         };
         let (expected, new) = (i64::from(expected).into(), i64::from(new).into());
-        Event::Ends(RegisterAction::CompareAndSet { expected, new, was_set: Some(true) })
+        RegisterEvent::Respond(RegisterAction::CompareAndSet { expected, new, was_set: Some(true) })
     }
 }
 
-impl fmt::Display for Operation {
+impl fmt::Display for KeyValueOperation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Operation::Put(key, value) => write!(f, "{key} := {value}"),
-            Operation::Add(key, value) => write!(f, "{key} += {value}"),
-            Operation::Get(key) => write!(f, "{key}?"),
+            KeyValueOperation::Put(key, value) => write!(f, "{key} := {value}"),
+            KeyValueOperation::Add(key, value) => write!(f, "{key} += {value}"),
+            KeyValueOperation::Get(key) => write!(f, "{key}?"),
         }
     }
 }
 
 /// A key-value store in which all values start at 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Store(pub [u32; KEYS]);
+pub struct KeyValueStore(pub [u32; KEY_COUNT]);
 
-impl Store {
+impl KeyValueStore {
     /// Executes an operation. Returns the result.
-    pub fn apply(&mut self, operation: Operation) -> u32 {
-        let value = &mut self.0[usize::from(operation.key().0) % KEYS];
+    pub fn apply(&mut self, operation: KeyValueOperation) -> u32 {
+        let value = &mut self.0[usize::from(operation.key().0) % KEY_COUNT];
         match operation {
-            Operation::Put(_, new) => std::mem::replace(value, new),
-            Operation::Add(_, more) => {
+            KeyValueOperation::Put(_, new) => std::mem::replace(value, new),
+            KeyValueOperation::Add(_, more) => {
                 *value = value.wrapping_add(more);
                 *value
             }
-            Operation::Get(_) => *value,
+            KeyValueOperation::Get(_) => *value,
         }
     }
 }
 
-impl fmt::Display for Store {
+impl fmt::Display for KeyValueStore {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [a, b, c] = self.0;
         write!(f, "a={a} b={b} c={c}")

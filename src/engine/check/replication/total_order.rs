@@ -1,10 +1,12 @@
 //! Total order: all replicas execute the same sequence.
 
-use super::claims::{Claim, Claims, who};
-use super::{Deed, Replication, Sequence, blaming, heeded};
-use crate::check::{Monitor, Verdict};
+use super::statements::{ReplicaStatement, ReplicaStatements, list_replicas};
+use super::{
+    Replication, ReplicationEvent, SequenceNumber, replication_digest, with_faulty_replicas,
+};
+use crate::check::{Monitor, PropertyVerdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, digest_of};
-use bivalent_wire::words::{Language, Phrase, spaced};
+use bivalent_wire::words::{Language, Phrase, concat_spaced};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
@@ -12,9 +14,9 @@ use std::collections::BTreeMap;
 /// each.
 #[derive(Clone, Debug, Default)]
 pub struct TotalOrder {
-    claims: Claims,
-    last: BTreeMap<ProcessId, Sequence>,
-    back: Option<(u32, ProcessId, Sequence, Sequence)>,
+    claims: ReplicaStatements,
+    last: BTreeMap<ProcessId, SequenceNumber>,
+    out_of_order: Option<(u32, ProcessId, SequenceNumber, SequenceNumber)>,
 }
 
 impl<P: Replication> Monitor<P> for TotalOrder {
@@ -26,61 +28,67 @@ impl<P: Replication> Monitor<P> for TotalOrder {
         phrase!("total order", "全序")
     }
 
-    fn output(&mut self, step: u32, p: ProcessId, output: &P::Output) {
-        match P::deed(output) {
-            Some(Deed::Executed { place, request, state, .. }) => {
-                let claim = Claim { says: state, view: 0, request, holders: Vec::new() };
-                self.claims.hear(place, (p, step), claim);
-                let last = self.last.insert(p, place).unwrap_or(0);
-                if place <= last && !self.claims.traitors.contains(p) {
-                    self.back.get_or_insert((step, p, last, place));
+    fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {
+        match P::replication_event(output) {
+            Some(ReplicationEvent::Executed { sequence, request, state, .. }) => {
+                let claim =
+                    ReplicaStatement { digest: state, view: 0, request, replicas: Vec::new() };
+                self.claims.record(sequence, (p, step), claim);
+                let last = self.last.insert(p, sequence).unwrap_or(0);
+                if sequence <= last && !self.claims.faulty.contains(p) {
+                    self.out_of_order.get_or_insert((step, p, last, sequence));
                 }
             }
-            Some(Deed::Restored { place }) => {
-                self.last.insert(p, place);
+            Some(ReplicationEvent::Restored { sequence }) => {
+                self.last.insert(p, sequence);
             }
-            Some(Deed::Forgot) => self.claims.strike(p),
+            Some(ReplicationEvent::LostStorage) => self.claims.exclude(p),
             _ => {}
         }
     }
 
-    fn turned(&mut self, _: u32, p: ProcessId) {
-        self.claims.strike(p);
+    fn on_byzantine(&mut self, _: u32, p: ProcessId) {
+        self.claims.exclude(p);
     }
 
-    fn heeds(&self, told: &[P::Output], _: LocalState<'_, P>) -> Option<u128> {
-        heeded::<P>(told)
+    fn input_digest(&self, outputs: &[P::Output], _: LocalState<'_, P>) -> Option<u128> {
+        replication_digest::<P>(outputs)
     }
 
-    fn is_broken(&self) -> Option<bool> {
-        Some(self.back.is_some() || self.claims.conflict.is_some())
+    fn is_violated(&self) -> Option<bool> {
+        Some(self.out_of_order.is_some() || self.claims.conflict.is_some())
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> Verdict {
+    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let status = Monitor::<P>::status(self, engine);
-        if let Some((step, p, last, place)) = self.back {
+        if let Some((step, p, last, sequence)) = self.out_of_order {
             let why = say!(
                 language,
-                "{p} executed sequence number {place} after {last}.",
-                "{p} 在序号 {last} 之后执行了序号 {place}。",
+                "{p} executed sequence number {sequence} after {last}.",
+                "{p} 在序号 {last} 之后执行了序号 {sequence}。",
             );
-            return blaming(engine, Verdict { status, why, witness: vec![step] }, language);
+            return with_faulty_replicas(
+                engine,
+                PropertyVerdict { status, why, witness: vec![step] },
+                language,
+            );
         }
         let null = || say!(language, "the null request", "空请求");
         let why = match &self.claims.conflict {
-            Some((place, one, other)) => {
-                let (these, those) = (who(one, language), who(other, language));
-                let name = |claim: &Claim| claim.request.map_or_else(null, |r| r.to_string());
+            Some((sequence, one, other)) => {
+                let (these, those) = (list_replicas(one, language), list_replicas(other, language));
+                let name =
+                    |claim: &ReplicaStatement| claim.request.map_or_else(null, |r| r.to_string());
                 let (this, that) = (name(one), name(other));
-                let done = |what: &str| spaced("执行了", what);
+                let done = |what: &str| concat_spaced("执行了", what);
                 let (did_this, did_that) = (done(&this), done(&that));
                 say!(
                     language,
-                    "The states diverge at sequence number {place}: {these} executed {this}, {those} executed {that}.",
-                    "状态从序号 {place} 起分叉：{these} {did_this}，{those} {did_that}。",
+                    "The states diverge at sequence number {sequence}: {these} executed {this}, {those} executed {that}.",
+                    "状态从序号 {sequence} 起分叉：{these} {did_this}，{those} {did_that}。",
                 )
             }
-            None => match self.claims.places.keys().next_back() {
+            None => match self.claims.by_sequence.keys().next_back() {
                 Some(last) => say!(
                     language,
                     "After each sequence number executed so far (up to {last}), correct replicas are in the same state.",
@@ -89,14 +97,18 @@ impl<P: Replication> Monitor<P> for TotalOrder {
                 None => say!(language, "Nothing has been executed yet.", "还没有执行任何请求。"),
             },
         };
-        blaming(engine, Verdict { status, why, witness: self.claims.witness() }, language)
+        with_faulty_replicas(
+            engine,
+            PropertyVerdict { status, why, witness: self.claims.witness() },
+            language,
+        )
     }
 
-    fn memory(&self) -> u128 {
-        digest_of(&(self.claims.memory(), &self.last, self.back.is_some()))
+    fn fingerprint(&self) -> u128 {
+        digest_of(&(self.claims.fingerprint(), &self.last, self.out_of_order.is_some()))
     }
 
-    fn boxed(&self) -> Box<dyn Monitor<P>> {
+    fn clone_box(&self) -> Box<dyn Monitor<P>> {
         Box::new(self.clone())
     }
 }

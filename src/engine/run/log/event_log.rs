@@ -1,20 +1,20 @@
 //! The event log: an index of all steps, and pages of events that can be evicted.
 
-use super::index::Index;
-use super::pages::{Page, Pages};
-use super::{Happening, Record};
-use crate::sim::{Event, Observer, Performed, Process, Time};
+use super::index::StepIndex;
+use super::pages::{LogPage, LogPages};
+use super::{LoggedEffect, StepRecord};
+use crate::sim::{Event, ObservedEffect, Observer, Process, Time};
 
 /// The event log of a run.
 #[derive(Clone, Debug)]
 pub struct EventLog<P: Process> {
-    pub index: Index,
-    pub pages: Pages<P>,
+    pub index: StepIndex,
+    pub pages: LogPages<P>,
 }
 
 impl<P: Process> Default for EventLog<P> {
     fn default() -> Self {
-        Self { index: Index::default(), pages: Pages::default() }
+        Self { index: StepIndex::default(), pages: LogPages::default() }
     }
 }
 
@@ -27,20 +27,20 @@ impl<P: Process> EventLog<P> {
     /// Removes all steps after `step`, whose page has to be in memory.
     pub fn truncate(&mut self, step: u32) {
         self.index.truncate(step);
-        self.pages.truncate(step, self.index.first(step + 1));
+        self.pages.truncate(step, self.index.first_effect(step + 1));
     }
 
     /// The page for the next step.
-    fn open(&mut self) -> &mut Page<P> {
+    fn open(&mut self) -> &mut LogPage<P> {
         if self.pages.last().is_none_or(|page| page.is_full()) {
             let step = self.index.len();
-            self.pages.add(Page::new(step, self.index.first(step)));
+            self.pages.add(LogPage::new(step, self.index.first_effect(step)));
         }
         self.writing()
     }
 
     /// The page of the step that is being written.
-    fn writing(&mut self) -> &mut Page<P> {
+    fn writing(&mut self) -> &mut LogPage<P> {
         let Some(page) = self.pages.last() else {
             unreachable!("whatever is done, is done in a step")
         };
@@ -50,15 +50,15 @@ impl<P: Process> EventLog<P> {
 
 impl<P: Process> Observer<P> for EventLog<P> {
     fn event(&mut self, time: Time, event: &Event<P>) {
-        self.open().begin(Record { time, event: event.clone() });
+        self.open().push_step(StepRecord { time, event: event.clone() });
         self.index.begin(event);
     }
 
-    fn performed(&mut self, what: Performed<'_, P>) -> u32 {
-        if let Performed::Sent { original: Some(original), .. } = what {
-            self.index.date_like(original);
+    fn effect(&mut self, what: ObservedEffect<'_, P>) -> u32 {
+        if let ObservedEffect::Sent { original: Some(original), .. } = what {
+            self.index.inherit_lamport(original);
         }
-        self.writing().note(Happening::from(&what));
-        self.index.number()
+        self.writing().push_effect(LoggedEffect::from(&what));
+        self.index.next_effect_number()
     }
 }

@@ -4,11 +4,11 @@ use crate::sim::{Event, Process, ProcessId};
 
 /// A step in the index. Effects are numbered consecutively across the run.
 #[derive(Clone, Copy, Debug)]
-struct Entry {
+struct IndexEntry {
     /// The number of its first effect.
     first: u32,
     /// Its process, if it has one, and that process's previous step.
-    place: Option<(ProcessId, u32)>,
+    predecessor: Option<(ProcessId, u32)>,
     lamport: u32,
     /// The digest of the run up to and including it, truncated to 16 bits as in links.
     digest: u16,
@@ -16,26 +16,26 @@ struct Entry {
 
 /// All steps of a run, and the numbers of their effects.
 #[derive(Clone, Debug, Default)]
-pub struct Index {
-    entries: Vec<Entry>,
+pub struct StepIndex {
+    entries: Vec<IndexEntry>,
     /// The number of the next effect.
     next: u32,
     /// The last step of each process; 0, the start, if it has had none.
     latest: Vec<u32>,
 }
 
-impl Index {
+impl StepIndex {
     /// The number of steps, the start included.
     pub fn len(&self) -> u32 {
         self.entries.len() as u32
     }
 
-    fn entry(&self, step: u32) -> Option<&Entry> {
+    fn entry(&self, step: u32) -> Option<&IndexEntry> {
         self.entries.get(step as usize)
     }
 
     /// The number of a step's first effect, or of the next effect for a future step.
-    pub fn first(&self, step: u32) -> u32 {
+    pub fn first_effect(&self, step: u32) -> u32 {
         self.entry(step).map_or(self.next, |entry| entry.first)
     }
 
@@ -47,7 +47,7 @@ impl Index {
 
     /// The previous step of the same process, if the step has a process.
     pub fn previous(&self, step: u32) -> Option<u32> {
-        self.entry(step)?.place.map(|(_, previous)| previous)
+        self.entry(step)?.predecessor.map(|(_, previous)| previous)
     }
 
     /// The Lamport time of a step.
@@ -63,37 +63,37 @@ impl Index {
     /// Adds a step.
     pub fn begin<P: Process>(&mut self, event: &Event<P>) {
         let step = self.len();
-        let place = event.process().map(|p| (p, self.follow(p, step)));
-        let lamport = match (place, event) {
+        let index = event.process().map(|p| (p, self.follow(p, step)));
+        let lamport = match (index, event) {
             (Some((_, previous)), Event::Deliver { origin, .. }) => {
                 self.lamport(previous).max(self.lamport(self.step_of(*origin))).saturating_add(1)
             }
             (Some((_, previous)), _) => self.lamport(previous).saturating_add(1),
             (None, _) => self.lamport(step.saturating_sub(1)),
         };
-        self.entries.push(Entry { first: self.next, place, lamport, digest: 0 });
+        self.entries.push(IndexEntry { first: self.next, predecessor: index, lamport, digest: 0 });
     }
 
     /// Makes a step the last one of a process, and returns the one before.
     fn follow(&mut self, p: ProcessId, step: u32) -> u32 {
-        let place = p.0 as usize;
-        if self.latest.len() <= place {
-            self.latest.resize(place + 1, 0);
+        let index = p.0 as usize;
+        if self.latest.len() <= index {
+            self.latest.resize(index + 1, 0);
         }
-        std::mem::replace(&mut self.latest[place], step)
+        std::mem::replace(&mut self.latest[index], step)
     }
 
     /// Assigns the next effect number to an effect of the last step.
-    pub fn number(&mut self) -> u32 {
+    pub fn next_effect_number(&mut self) -> u32 {
         self.next += 1;
         self.next - 1
     }
 
     /// Gives the last step the Lamport time of the effect with this number, if the step has no
     /// process. A duplicate or forgery made by an intervention has the time of the original.
-    pub fn date_like(&mut self, number: u32) {
+    pub fn inherit_lamport(&mut self, number: u32) {
         let lamport = self.lamport(self.step_of(number));
-        if let Some(last) = self.entries.last_mut().filter(|last| last.place.is_none()) {
+        if let Some(last) = self.entries.last_mut().filter(|last| last.predecessor.is_none()) {
             last.lamport = lamport;
         }
     }
@@ -101,14 +101,14 @@ impl Index {
     /// Replaces the Lamport time of the last step by the clock of its process, if the protocol keeps one.
     pub fn adopt_clock(&mut self, clock: impl FnOnce(ProcessId) -> Option<u64>) {
         if let Some(last) = self.entries.last_mut()
-            && let Some(clock) = last.place.and_then(|(p, _)| clock(p))
+            && let Some(clock) = last.predecessor.and_then(|(p, _)| clock(p))
         {
             last.lamport = u32::try_from(clock).unwrap_or(u32::MAX);
         }
     }
 
     /// Sets the digest of the run up to and including the last step.
-    pub fn seal(&mut self, digest: u64) {
+    pub fn set_digest(&mut self, digest: u64) {
         if let Some(last) = self.entries.last_mut() {
             last.digest = digest as u16;
         }
@@ -116,11 +116,11 @@ impl Index {
 
     /// Removes all steps after `step`.
     pub fn truncate(&mut self, step: u32) {
-        self.next = self.first(step + 1);
+        self.next = self.first_effect(step + 1);
         self.entries.truncate(step as usize + 1);
         self.latest.fill(0);
         for (step, entry) in (0..).zip(&self.entries) {
-            if let Some((p, _)) = entry.place {
+            if let Some((p, _)) = entry.predecessor {
                 self.latest[p.0 as usize] = step;
             }
         }
@@ -128,6 +128,6 @@ impl Index {
 
     /// The memory that it takes, in bytes.
     pub fn size(&self) -> usize {
-        self.entries.len() * size_of::<Entry>()
+        self.entries.len() * size_of::<IndexEntry>()
     }
 }

@@ -4,16 +4,16 @@ mod event_log;
 mod index;
 mod pages;
 
-use super::machine::Machine;
 use super::protocol::Protocol;
-use crate::sim::{Event, Loss, MessageId, Performed, Process, ProcessId, Time, TimerId};
+use super::time_machine::TimeMachine;
+use crate::sim::{Event, LossReason, MessageId, ObservedEffect, Process, ProcessId, Time, TimerId};
 
 pub(super) use event_log::EventLog;
-pub(super) use pages::Page;
+pub(super) use pages::LogPage;
 
 /// An effect of a step, as stored in the log.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Happening<P: Process> {
+pub enum LoggedEffect<P: Process> {
     /// A message was sent.
     Sent {
         id: MessageId,
@@ -28,7 +28,7 @@ pub enum Happening<P: Process> {
         /// Its receiver.
         to: ProcessId,
         message: P::Message,
-        why: Loss,
+        why: LossReason,
         /// The number of the effect that sent it; `None` if it was lost while being sent.
         origin: Option<u32>,
     },
@@ -52,40 +52,42 @@ pub enum Happening<P: Process> {
     /// A process rejected a request.
     Rejected(ProcessId, P::Reason),
     /// A process crashed in the middle of the step.
-    CrashedHere(ProcessId),
+    CrashedMidStep(ProcessId),
 }
 
-impl<P: Process> From<&Performed<'_, P>> for Happening<P> {
-    fn from(performed: &Performed<'_, P>) -> Self {
+impl<P: Process> From<&ObservedEffect<'_, P>> for LoggedEffect<P> {
+    fn from(performed: &ObservedEffect<'_, P>) -> Self {
         match *performed {
-            Performed::Sent { id, to, message, forged, .. } => {
-                Happening::Sent { id, to, message: message.clone(), forged }
+            ObservedEffect::Sent { id, to, message, forged, .. } => {
+                LoggedEffect::Sent { id, to, message: message.clone(), forged }
             }
-            Performed::Lost { id, to, message, why, origin } => {
-                Happening::Lost { id, to, message: message.clone(), why, origin }
+            ObservedEffect::Lost { id, to, message, why, origin } => {
+                LoggedEffect::Lost { id, to, message: message.clone(), why, origin }
             }
-            Performed::TimerSet { id, timer, due } => Happening::TimerSet { id, timer, due },
-            Performed::TimerCancelled(p, timer) => Happening::TimerCancelled(p, timer),
-            Performed::Persisted(p, _) => Happening::Persisted(p),
-            Performed::Output(p, output) => Happening::Output(p, output.clone()),
-            Performed::Choosing(p, options) => Happening::Choosing(p, options),
-            Performed::Ignored(p, reason) => Happening::Ignored(p, reason.clone()),
-            Performed::Rejected(p, reason) => Happening::Rejected(p, reason.clone()),
-            Performed::CrashedHere(p) => Happening::CrashedHere(p),
+            ObservedEffect::TimerSet { id, timer, due } => {
+                LoggedEffect::TimerSet { id, timer, due }
+            }
+            ObservedEffect::TimerCancelled(p, timer) => LoggedEffect::TimerCancelled(p, timer),
+            ObservedEffect::Persisted(p, _) => LoggedEffect::Persisted(p),
+            ObservedEffect::Output(p, output) => LoggedEffect::Output(p, output.clone()),
+            ObservedEffect::Choosing(p, options) => LoggedEffect::Choosing(p, options),
+            ObservedEffect::Ignored(p, reason) => LoggedEffect::Ignored(p, reason.clone()),
+            ObservedEffect::Rejected(p, reason) => LoggedEffect::Rejected(p, reason.clone()),
+            ObservedEffect::CrashedMidStep(p) => LoggedEffect::CrashedMidStep(p),
         }
     }
 }
 
 /// The time and event of a step, as stored in the log.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Record<P: Process> {
+pub struct StepRecord<P: Process> {
     pub time: Time,
     pub event: Event<P>,
 }
 
 /// A message with the step that sent it.
 #[derive(Clone, Copy, Debug)]
-pub struct Passage<'a, P: Process> {
+pub struct SentMessage<'a, P: Process> {
     /// The step that sent it.
     pub step: u32,
     pub message: &'a P::Message,
@@ -97,21 +99,21 @@ pub struct Passage<'a, P: Process> {
 ///
 /// The causal order is always in memory. Old pages of events are evicted while they are not read,
 /// and replayed from a snapshot on demand.
-pub struct Log<'a, P: Protocol> {
+pub struct LogReader<'a, P: Protocol> {
     events: &'a EventLog<P::Process>,
-    machine: &'a Machine<P>,
+    machine: &'a TimeMachine<P>,
 }
 
-impl<P: Protocol> Clone for Log<'_, P> {
+impl<P: Protocol> Clone for LogReader<'_, P> {
     fn clone(&self) -> Self {
         *self
     }
 }
 
-impl<P: Protocol> Copy for Log<'_, P> {}
+impl<P: Protocol> Copy for LogReader<'_, P> {}
 
-impl<'a, P: Protocol> Log<'a, P> {
-    pub(super) fn new(events: &'a EventLog<P::Process>, machine: &'a Machine<P>) -> Self {
+impl<'a, P: Protocol> LogReader<'a, P> {
+    pub(super) fn new(events: &'a EventLog<P::Process>, machine: &'a TimeMachine<P>) -> Self {
         Self { events, machine }
     }
 
@@ -139,7 +141,7 @@ impl<'a, P: Protocol> Log<'a, P> {
     }
 
     /// The reading of the clock of a step's process.
-    pub fn reading(self, step: u32) -> Option<Time> {
+    pub fn clock_reading(self, step: u32) -> Option<Time> {
         let record = self.record(step)?;
         Some(self.machine.clock(record.event.process()?, step).reading(record.time))
     }
@@ -154,47 +156,47 @@ impl<'a, P: Protocol> Log<'a, P> {
         self.events.index.step_of(origin)
     }
 
-    fn page(self, step: u32) -> Option<&'a Page<P::Process>> {
-        self.events.pages.page(step, |start| self.machine.recall(start))
+    fn page(self, step: u32) -> Option<&'a LogPage<P::Process>> {
+        self.events.pages.page(step, |start| self.machine.replay_page(start))
     }
 
     /// A step, if it is known.
-    pub fn record(self, step: u32) -> Option<&'a Record<P::Process>> {
+    pub fn record(self, step: u32) -> Option<&'a StepRecord<P::Process>> {
         self.page(step)?.record(step)
     }
 
     /// The effects of a step.
-    pub fn done(self, step: u32) -> &'a [Happening<P::Process>] {
-        let numbers =
-            self.events.index.first(step)..self.events.index.first(step.saturating_add(1));
-        self.page(step).map_or(&[], |page| page.done(numbers))
+    pub fn effects(self, step: u32) -> &'a [LoggedEffect<P::Process>] {
+        let numbers = self.events.index.first_effect(step)
+            ..self.events.index.first_effect(step.saturating_add(1));
+        self.page(step).map_or(&[], |page| page.effects(numbers))
     }
 
     /// The effect with this number.
-    fn numbered(self, origin: u32) -> Option<&'a Happening<P::Process>> {
+    fn effect(self, origin: u32) -> Option<&'a LoggedEffect<P::Process>> {
         let step = self.step_of(origin);
-        self.done(step).get((origin - self.events.index.first(step)) as usize)
+        self.effects(step).get((origin - self.events.index.first_effect(step)) as usize)
     }
 
     /// Returns the last send of this message before step `end`, and its receiver. A forgery counts
     /// as a send.
-    pub fn sending(
+    pub fn last_send(
         self,
         name: MessageId,
         end: u32,
-    ) -> Option<(ProcessId, Passage<'a, P::Process>)> {
-        let sent = |step: u32, done: &'a Happening<P::Process>| match done {
-            Happening::Sent { id, to, message, forged } if *id == name => {
-                Some((*to, Passage { step, message, forged: *forged }))
+    ) -> Option<(ProcessId, SentMessage<'a, P::Process>)> {
+        let sent = |step: u32, done: &'a LoggedEffect<P::Process>| match done {
+            LoggedEffect::Sent { id, to, message, forged } if *id == name => {
+                Some((*to, SentMessage { step, message, forged: *forged }))
             }
             _ => None,
         };
-        (0..end).rev().find_map(|step| self.done(step).iter().find_map(|done| sent(step, done)))
+        (0..end).rev().find_map(|step| self.effects(step).iter().find_map(|done| sent(step, done)))
     }
 
     /// The last step before `end` that sent a message, duplicated it or forged it.
     pub fn sent_before(self, message: MessageId, end: u32) -> Option<u32> {
-        self.sending(message, end).map(|(_, sent)| sent.step)
+        self.last_send(message, end).map(|(_, sent)| sent.step)
     }
 
     /// The last step that sent a message, duplicated it or forged it.
@@ -204,7 +206,7 @@ impl<'a, P: Protocol> Log<'a, P> {
 
     /// The receiver of a message.
     pub fn receiver(self, message: MessageId) -> Option<ProcessId> {
-        self.sending(message, self.last() + 1).map(|(to, _)| to)
+        self.last_send(message, self.last() + 1).map(|(to, _)| to)
     }
 
     /// The step in which a message arrived or was lost at its receiver.
@@ -221,10 +223,10 @@ impl<'a, P: Protocol> Log<'a, P> {
     }
 
     /// The message that the effect with this number sent.
-    pub fn passage(self, origin: u32) -> Option<Passage<'a, P::Process>> {
-        match self.numbered(origin)? {
-            Happening::Sent { message, forged, .. } => {
-                Some(Passage { step: self.step_of(origin), message, forged: *forged })
+    pub fn sent_message(self, origin: u32) -> Option<SentMessage<'a, P::Process>> {
+        match self.effect(origin)? {
+            LoggedEffect::Sent { message, forged, .. } => {
+                Some(SentMessage { step: self.step_of(origin), message, forged: *forged })
             }
             _ => None,
         }

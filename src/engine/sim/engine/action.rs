@@ -1,11 +1,12 @@
 //! Interventions: preconditions and effects.
 
-use super::queue::{Pending, WAITING};
-use super::{Engine, Flight};
+use super::queue::{NOT_QUEUED, PendingEvent};
+use super::{DeliveryState, Engine};
 use crate::sim::{
-    Action, Envelope, FailureModel, HONEST, Keep, LinkQuality, LocalClock, Loss, Memory, MessageId,
-    Observer, PARTS_PER_THOUSAND, Performed, Place, Process, ProcessId, ProcessSet, Recovery,
-    Refusal, Status, Time, TimerId, Unforgeable,
+    Action, CanvasPosition, CrashRetention, Envelope, FailureModel, ForgeError, HONEST,
+    InterventionRefusal, LinkQuality, LocalClock, LossReason, MessageId, ObservedEffect, Observer,
+    PARTS_PER_THOUSAND, Process, ProcessId, ProcessSet, ProcessStatus, RecoveredState, Recovery,
+    Time, TimerId,
 };
 use std::hash::Hash;
 
@@ -15,73 +16,76 @@ impl<P: Process> Engine<P> {
     /// # Errors
     ///
     /// Returns the reason if it is not.
-    pub fn possible(&self, action: &Action<P::Input>) -> Result<(), Refusal> {
+    pub fn check_action(&self, action: &Action<P::Input>) -> Result<(), InterventionRefusal> {
         match action {
-            Action::Input(p, _) => self.up(*p),
+            Action::Input(p, _) => self.check_up(*p),
             Action::Crash(p) | Action::CrashDuring(p, _) => {
-                self.up(*p)?;
-                self.allowed(*p, FailureModel::Stop)
+                self.check_up(*p)?;
+                self.check_failure_model(*p, FailureModel::Stop)
             }
             Action::Recover(p, memory) => match self.status(*p)? {
-                Status::Crashed if *memory == Some(Memory::Nothing) => {
-                    self.allowed(*p, FailureModel::Amnesia)
+                ProcessStatus::Crashed if *memory == Some(RecoveredState::Nothing) => {
+                    self.check_failure_model(*p, FailureModel::Amnesia)
                 }
-                Status::Crashed => Ok(()),
-                Status::Stopped => Err(Refusal::DownForEver(*p)),
-                _ => Err(Refusal::NotDown(*p)),
+                ProcessStatus::Crashed => Ok(()),
+                ProcessStatus::Stopped => Err(InterventionRefusal::PermanentlyDown(*p)),
+                _ => Err(InterventionRefusal::NotDown(*p)),
             },
             Action::Pause(p) => match self.status(*p)? {
-                Status::Paused => Err(Refusal::Paused(*p)),
-                Status::Up => Ok(()),
-                _ => Err(Refusal::Down(*p)),
+                ProcessStatus::Paused => Err(InterventionRefusal::Paused(*p)),
+                ProcessStatus::Up => Ok(()),
+                _ => Err(InterventionRefusal::Down(*p)),
             },
             Action::Resume(p) => match self.status(*p)? {
-                Status::Paused => Ok(()),
-                _ => Err(Refusal::NotPaused(*p)),
+                ProcessStatus::Paused => Ok(()),
+                _ => Err(InterventionRefusal::NotPaused(*p)),
             },
             Action::Drop(id) | Action::Delay(id, _) | Action::Hurry(id, _) => {
                 self.key(*id).map(|_| ())
             }
             Action::Duplicate(id) => {
                 self.key(*id)?;
-                match self.around.copies.get(&(id.from, id.nth)) {
-                    Some(&u16::MAX) => Err(Refusal::TooManyCopies(*id)),
+                match self.env.copies.get(&(id.from, id.nth)) {
+                    Some(&u16::MAX) => Err(InterventionRefusal::TooManyCopies(*id)),
                     _ => Ok(()),
                 }
             }
             Action::Deliver(id) => {
                 let key = self.key(*id)?;
-                let envelope =
-                    self.configuration.buffer.get(key).ok_or(Refusal::NoSuchMessage(*id))?;
-                match (self.configuration.slot(envelope.to).status, self.ahead_of(envelope)) {
-                    (Status::Paused, _) => Err(Refusal::Paused(envelope.to)),
-                    (_, Some(first)) => Err(Refusal::Behind(*id, first)),
+                let envelope = self
+                    .configuration
+                    .buffer
+                    .get(key)
+                    .ok_or(InterventionRefusal::NoSuchMessage(*id))?;
+                match (self.configuration.state_of(envelope.to).status, self.ahead_of(envelope)) {
+                    (ProcessStatus::Paused, _) => Err(InterventionRefusal::Paused(envelope.to)),
+                    (_, Some(first)) => Err(InterventionRefusal::FifoViolation(*id, first)),
                     (_, None) => Ok(()),
                 }
             }
-            Action::Hold(id) => match self.flight(self.key(*id)?).held {
-                true => Err(Refusal::Held(*id)),
+            Action::Hold(id) => match self.delivery(self.key(*id)?).held {
+                true => Err(InterventionRefusal::Held(*id)),
                 false => Ok(()),
             },
-            Action::Release(id) => match self.flight(self.key(*id)?).held {
+            Action::Release(id) => match self.delivery(self.key(*id)?).held {
                 true => Ok(()),
-                false => Err(Refusal::NotHeld(*id)),
+                false => Err(InterventionRefusal::NotHeld(*id)),
             },
             Action::Fire(id) => {
-                self.up(id.process)?;
-                self.timer_kind(*id).map(|_| ()).ok_or(Refusal::NoSuchTimer(*id))
+                self.check_up(id.process)?;
+                self.timer_kind(*id).map(|_| ()).ok_or(InterventionRefusal::NoSuchTimer(*id))
             }
             Action::Choose(p, option) => {
-                self.up(*p)?;
-                let options = self.configuration.slot(*p).choices.first();
-                let options = *options.ok_or(Refusal::NothingToChoose(*p))?;
+                self.check_up(*p)?;
+                let options = self.configuration.state_of(*p).choices.first();
+                let options = *options.ok_or(InterventionRefusal::NothingToChoose(*p))?;
                 in_range("option", i64::from(*option), 0..=options as i32 - 1)
             }
-            Action::Move(p, place) => {
+            Action::Move(p, position) => {
                 self.status(*p)?;
-                let on_canvas = 0..=Place::SIZE;
-                in_range("x", i64::from(place.x), on_canvas.clone())?;
-                in_range("y", i64::from(place.y), on_canvas)
+                let on_canvas = 0..=CanvasPosition::SIZE;
+                in_range("x", i64::from(position.x), on_canvas.clone())?;
+                in_range("y", i64::from(position.y), on_canvas)
             }
             Action::SetClock(p, clock) => {
                 self.status(*p)?;
@@ -89,14 +93,14 @@ impl<P: Process> Engine<P> {
                 in_range("drift", i64::from(clock.drift), drifts)
             }
             Action::Cut(from, to) => match self.link(*from, *to)? {
-                true => Err(Refusal::AlreadyCut(*from, *to)),
+                true => Err(InterventionRefusal::AlreadyCut(*from, *to)),
                 false => Ok(()),
             },
             Action::Heal(from, to) => match self.link(*from, *to)? {
                 true => Ok(()),
-                false => Err(Refusal::NotCut(*from, *to)),
+                false => Err(InterventionRefusal::NotCut(*from, *to)),
             },
-            Action::Split(group) => group.iter().try_for_each(|p| self.status(*p).map(|_| ())),
+            Action::Partition(group) => group.iter().try_for_each(|p| self.status(*p).map(|_| ())),
             Action::SetLink(link, quality) => {
                 if let Some((from, to)) = link {
                     self.link(*from, *to)?;
@@ -112,90 +116,99 @@ impl<P: Process> Engine<P> {
             },
             Action::Mute(p) | Action::Deafen(p) => {
                 self.status(*p)?;
-                self.allowed(*p, FailureModel::Omission)
+                self.check_failure_model(*p, FailureModel::Omission)
             }
             Action::SetFailures(p, _) => {
-                let has_failed =
-                    self.status(*p)?.is_down() || self.configuration.slot(*p).treason.is_some();
-                if has_failed { Err(Refusal::HasFailed(*p)) } else { Ok(()) }
+                let has_failed = self.status(*p)?.is_down()
+                    || self.configuration.state_of(*p).byzantine.is_some();
+                if has_failed { Err(InterventionRefusal::HasFailed(*p)) } else { Ok(()) }
             }
             Action::HealAll | Action::SetSchedule(_) | Action::SetCrashSemantics(_) => Ok(()),
-            Action::Turn(group, conduct) => self.can_turn(group, conduct),
+            Action::SetBehaviour(group, behaviour) => self.check_behaviour(group, behaviour),
             Action::Forge(id, field, value) => self.forged(*id, field, *value).map(|_| ()),
             Action::Replay(id, to) => {
                 self.status(*to)?;
-                let (by, _) = self.configuration.recall(*id).ok_or(Refusal::NotRemembered(*id))?;
-                self.up(by)
+                let (by, _) = self
+                    .configuration
+                    .find_replayable(*id)
+                    .ok_or(InterventionRefusal::NotRemembered(*id))?;
+                self.check_up(by)
             }
         }
     }
 
     /// Applies an action that is possible.
-    pub(super) fn enact(&mut self, action: Action<P::Input>, observer: &mut dyn Observer<P>) {
+    pub(super) fn apply_action(
+        &mut self,
+        action: Action<P::Input>,
+        observer: &mut dyn Observer<P>,
+    ) {
         match action {
             Action::Crash(p) => self.crash(p, observer),
             Action::CrashDuring(p, after) => {
-                self.around.doomed.insert(p, after);
+                self.env.planned_crashes.insert(p, after);
             }
             Action::Recover(p, memory) => self.recover(p, memory, observer),
-            Action::Pause(p) => self.configuration.slot_mut(p).status = Status::Paused,
+            Action::Pause(p) => self.configuration.state_mut(p).status = ProcessStatus::Paused,
             Action::Resume(p) => {
-                self.configuration.slot_mut(p).status = Status::Up;
+                self.configuration.state_mut(p).status = ProcessStatus::Up;
                 self.wake(p);
             }
-            Action::Drop(id) => self.lose(|e| e.id == id, Loss::Dropped, observer),
+            Action::Drop(id) => self.lose(|e| e.id == id, LossReason::Dropped, observer),
             Action::Duplicate(id) => self.duplicate(id, observer),
             Action::Delay(id, by) => self.reschedule(id, |flight| flight.due + by),
             Action::Hurry(id, by) => {
-                let now = self.around.now;
+                let now = self.env.now;
                 self.reschedule(id, |flight| flight.due.since(by).max(now));
             }
             Action::Hold(id) => self.hold(id),
             Action::Release(id) => {
-                let now = self.around.now;
+                let now = self.env.now;
                 self.reschedule(id, |flight| flight.due.max(now));
             }
             Action::Input(p, input) => {
-                (p, &input).hash(&mut self.around.digest);
+                (p, &input).hash(&mut self.env.digest);
                 self.react(p, observer, |process, cx, fx| process.input(cx, &input, fx));
             }
-            Action::Move(p, place) => self.around.places[p.0 as usize] = place,
+            Action::Move(p, position) => self.env.positions[p.0 as usize] = position,
             Action::SetClock(p, clock) => {
-                self.around.clocks.insert(p, clock);
+                self.env.clocks.insert(p, clock);
             }
             Action::Cut(from, to) => {
-                self.around.network.cuts.insert((from, to));
+                self.env.network.cuts.insert((from, to));
             }
             Action::Heal(from, to) => {
-                self.around.network.cuts.remove(&(from, to));
+                self.env.network.cuts.remove(&(from, to));
             }
-            Action::Split(group) => self.split(&group),
+            Action::Partition(group) => self.partition(&group),
             Action::Mute(p) => {
                 let others = self.configuration.ids().filter(|other| *other != p);
-                self.around.network.cuts.extend(others.map(|other| (p, other)));
+                self.env.network.cuts.extend(others.map(|other| (p, other)));
             }
             Action::Deafen(p) => {
                 let others = self.configuration.ids().filter(|other| *other != p);
-                self.around.network.cuts.extend(others.map(|other| (other, p)));
+                self.env.network.cuts.extend(others.map(|other| (other, p)));
             }
-            Action::HealAll => self.around.network.cuts.clear(),
+            Action::HealAll => self.env.network.cuts.clear(),
             Action::SetLink(link, quality) => self.set_link(link, quality),
             Action::Slow(Some(link), by) => {
-                self.around.network.slow_links.insert(link, by);
+                self.env.network.link_extra_latency.insert(link, by);
             }
-            Action::Slow(None, by) => self.around.network.slow = by,
+            Action::Slow(None, by) => self.env.network.extra_latency = by,
             Action::SetSchedule(schedule) => {
-                self.around.schedule = schedule;
+                self.env.schedule = schedule;
                 self.requeue(|_| true);
             }
-            Action::SetCrashSemantics(semantics) => self.around.crashes = semantics,
+            Action::SetCrashSemantics(semantics) => self.env.crashes = semantics,
             Action::SetFailures(p, model) => {
-                self.around.failures.insert(p, model);
+                self.env.failures.insert(p, model);
             }
-            Action::Turn(group, conduct) => self.turn(&group, &conduct, observer),
+            Action::SetBehaviour(group, behaviour) => {
+                self.set_behaviour(&group, &behaviour, observer)
+            }
             Action::Forge(id, field, value) => self.replace(id, &field, value, observer),
             Action::Replay(id, to) => {
-                let recalled = self.configuration.recall(id);
+                let recalled = self.configuration.find_replayable(id);
                 if let Some((by, message)) = recalled.map(|(by, m)| (by, m.clone())) {
                     self.send(by, to, (message, true), observer);
                 }
@@ -207,28 +220,32 @@ impl<P: Process> Engine<P> {
     }
 
     /// Checks that all processes of the group support the named behaviour.
-    fn can_turn(&self, group: &[ProcessId], conduct: &str) -> Result<(), Refusal> {
-        let known = self.conduct(conduct);
+    fn check_behaviour(
+        &self,
+        group: &[ProcessId],
+        behaviour: &str,
+    ) -> Result<(), InterventionRefusal> {
+        let known = self.behaviour_named(behaviour);
         group.iter().try_for_each(|&p| {
             self.status(p)?;
-            let process = &self.configuration.slot(p).process;
+            let process = &self.configuration.state_of(p).process;
             match known {
                 Some(None) => Ok(()),
-                Some(Some(conduct)) if process.can_turn(conduct) => {
-                    self.allowed(p, FailureModel::Any)
+                Some(Some(behaviour)) if process.supports_behaviour(behaviour) => {
+                    self.check_failure_model(p, FailureModel::Any)
                 }
-                _ => Err(Refusal::NoSuchConduct(p, process.conducts())),
+                _ => Err(InterventionRefusal::NoSuchBehaviour(p, process.behaviours())),
             }
         })
     }
 
     /// Looks up a Byzantine behaviour by name. Returns `Some(None)` for correct behaviour.
-    pub(super) fn conduct(&self, name: &str) -> Option<Option<u8>> {
-        let known = self.configuration.conducts();
+    pub(super) fn behaviour_named(&self, name: &str) -> Option<Option<u8>> {
+        let known = self.configuration.behaviours();
         if name == HONEST && !known.is_empty() {
             return Some(None);
         }
-        known.iter().position(|known| *known == name).map(|place| Some(place as u8))
+        known.iter().position(|known| *known == name).map(|position| Some(position as u8))
     }
 
     /// Returns a copy of a Byzantine process's message in transit with one field forged.
@@ -237,53 +254,62 @@ impl<P: Process> Engine<P> {
         id: MessageId,
         field: &str,
         value: u32,
-    ) -> Result<P::Message, Refusal> {
+    ) -> Result<P::Message, InterventionRefusal> {
         let key = self.key(id)?;
-        let envelope = self.configuration.buffer.get(key).ok_or(Refusal::NoSuchMessage(id))?;
-        let slot = self.configuration.slot(id.from);
-        if slot.conduct().is_none() {
-            return Err(Refusal::NotATraitor(id.from));
+        let envelope =
+            self.configuration.buffer.get(key).ok_or(InterventionRefusal::NoSuchMessage(id))?;
+        let slot = self.configuration.state_of(id.from);
+        if slot.behaviour().is_none() {
+            return Err(InterventionRefusal::NotByzantine(id.from));
         }
         let cx = self.configuration.context(id.from);
         slot.process.forge(cx, &envelope.message, field, value).map_err(|why| match why {
-            Unforgeable::NoSuchField => Refusal::NoSuchField(id),
-            Unforgeable::SignedBy(signer) => Refusal::Unforgeable { id, signer },
-            Unforgeable::Unknown => Refusal::MeansNothing(id),
+            ForgeError::NoSuchField => InterventionRefusal::NoSuchField(id),
+            ForgeError::SignedBy(signer) => InterventionRefusal::Unforgeable { id, signer },
+            ForgeError::Unknown => InterventionRefusal::UnknownValue(id),
         })
     }
 
-    fn status(&self, process: ProcessId) -> Result<Status, Refusal> {
+    fn status(&self, process: ProcessId) -> Result<ProcessStatus, InterventionRefusal> {
         let processes = self.configuration.processes();
         let slot = self.configuration.get(process);
-        slot.map(|s| s.status).ok_or(Refusal::NoSuchProcess { process, processes })
+        slot.map(|s| s.status).ok_or(InterventionRefusal::NoSuchProcess { process, processes })
     }
 
     /// Checks that a process's failure model allows the faults of the model `least`.
-    fn allowed(&self, p: ProcessId, least: FailureModel) -> Result<(), Refusal> {
+    fn check_failure_model(
+        &self,
+        p: ProcessId,
+        least: FailureModel,
+    ) -> Result<(), InterventionRefusal> {
         let model = self.failures(p);
-        if model <= least { Ok(()) } else { Err(Refusal::FailsOtherwise(p, model)) }
+        if model <= least {
+            Ok(())
+        } else {
+            Err(InterventionRefusal::OutsideFailureModel(p, model))
+        }
     }
 
-    fn up(&self, p: ProcessId) -> Result<(), Refusal> {
+    fn check_up(&self, p: ProcessId) -> Result<(), InterventionRefusal> {
         match self.status(p)? {
-            Status::Up => Ok(()),
-            Status::Paused => Err(Refusal::Paused(p)),
-            Status::Crashed | Status::Stopped => Err(Refusal::Down(p)),
+            ProcessStatus::Up => Ok(()),
+            ProcessStatus::Paused => Err(InterventionRefusal::Paused(p)),
+            ProcessStatus::Crashed | ProcessStatus::Stopped => Err(InterventionRefusal::Down(p)),
         }
     }
 
     /// Validates a link and returns true if it is cut.
-    fn link(&self, from: ProcessId, to: ProcessId) -> Result<bool, Refusal> {
+    fn link(&self, from: ProcessId, to: ProcessId) -> Result<bool, InterventionRefusal> {
         self.status(from)?;
         self.status(to)?;
         if from == to {
-            return Err(Refusal::SelfLink(from));
+            return Err(InterventionRefusal::SelfLink(from));
         }
-        Ok(self.around.network.is_cut(from, to))
+        Ok(self.env.network.is_cut(from, to))
     }
 
-    pub(super) fn key(&self, id: MessageId) -> Result<u32, Refusal> {
-        self.configuration.buffer.find(id).ok_or(Refusal::NoSuchMessage(id))
+    pub(super) fn key(&self, id: MessageId) -> Result<u32, InterventionRefusal> {
+        self.configuration.buffer.find(id).ok_or(InterventionRefusal::NoSuchMessage(id))
     }
 
     pub(super) fn timer_kind(&self, id: TimerId) -> Option<P::Timer> {
@@ -291,16 +317,21 @@ impl<P: Process> Engine<P> {
         slot.timers.iter().find(|t| t.nth == id.nth).map(|t| t.timer)
     }
 
-    fn turn(&mut self, group: &[ProcessId], conduct: &str, observer: &mut dyn Observer<P>) {
-        let conduct = self.conduct(conduct).flatten();
+    fn set_behaviour(
+        &mut self,
+        group: &[ProcessId],
+        behaviour: &str,
+        observer: &mut dyn Observer<P>,
+    ) {
+        let behaviour = self.behaviour_named(behaviour).flatten();
         let all: ProcessSet = group.iter().copied().collect();
         for &p in group {
-            if self.configuration.slot(p).treason.is_none() {
-                self.around.turned.push((self.around.step, p));
+            if self.configuration.state_of(p).byzantine.is_none() {
+                self.env.byzantine_onsets.push((self.env.step, p));
             }
             let accomplices = all.without([p].into_iter().collect());
             self.change(p, observer, |configuration, fx| {
-                configuration.turn(p, conduct, accomplices, fx);
+                configuration.set_behaviour(p, behaviour, accomplices, fx);
             });
         }
     }
@@ -311,18 +342,18 @@ impl<P: Process> Engine<P> {
         let Ok(message) = self.forged(id, field, value) else { return };
         let Some(key) = self.configuration.buffer.find(id) else { return };
         let Some(original) = self.configuration.buffer.remove(key) else { return };
-        let Flight { due, held, origin, .. } = self.around.flights[key as usize];
-        observer.performed(Performed::Lost {
+        let DeliveryState { due, held, origin, .. } = self.env.deliveries[key as usize];
+        observer.effect(ObservedEffect::Lost {
             id,
             to: original.to,
             message: &original.message,
-            why: Loss::Forged,
+            why: LossReason::Forged,
             origin: Some(origin),
         });
-        (id, &message).hash(&mut self.around.digest);
+        (id, &message).hash(&mut self.env.digest);
         self.remember(id.from, id, original.to, &message);
         let forged = Envelope { message, forged: true, ..original };
-        self.launch(forged, due, Some(origin), observer);
+        self.put_in_transit(forged, due, Some(origin), observer);
         if held {
             self.hold(id);
         }
@@ -336,38 +367,44 @@ impl<P: Process> Engine<P> {
         to: ProcessId,
         message: &P::Message,
     ) {
-        if self.configuration.slot(p).conduct().is_some() {
-            let treason = &mut self.configuration.slot_mut(p).treason;
-            treason.iter_mut().for_each(|treason| treason.remember(id, to, message));
+        if self.configuration.state_of(p).behaviour().is_some() {
+            let byzantine = &mut self.configuration.state_mut(p).byzantine;
+            byzantine.iter_mut().for_each(|byzantine| byzantine.remember(id, to, message));
         }
     }
 
     pub(super) fn crash(&mut self, p: ProcessId, observer: &mut dyn Observer<P>) {
         let status = match self.crashes_of(p).recovery {
-            Recovery::Never => Status::Stopped,
-            Recovery::Stable | Recovery::Amnesia => Status::Crashed,
+            Recovery::Never => ProcessStatus::Stopped,
+            Recovery::Stable | Recovery::Amnesia => ProcessStatus::Crashed,
         };
-        self.configuration.slot_mut(p).crash(status, self.around.crashes.timers);
-        self.around.to_choose.retain(|&q| q != p);
-        self.around.doomed.remove(&p);
-        p.hash(&mut self.around.digest);
-        if self.around.crashes.outbound == Keep::Lost {
-            self.lose(|e| e.id.from == p, Loss::SenderCrashed, observer);
+        self.configuration.state_mut(p).crash(status, self.env.crashes.timers);
+        self.env.pending_choosers.retain(|&q| q != p);
+        self.env.planned_crashes.remove(&p);
+        p.hash(&mut self.env.digest);
+        if self.env.crashes.outbound == CrashRetention::Lost {
+            self.lose(|e| e.id.from == p, LossReason::SenderCrashed, observer);
         }
     }
 
-    fn recover(&mut self, p: ProcessId, memory: Option<Memory>, observer: &mut dyn Observer<P>) {
+    fn recover(
+        &mut self,
+        p: ProcessId,
+        memory: Option<RecoveredState>,
+        observer: &mut dyn Observer<P>,
+    ) {
         let memory = memory.unwrap_or(match self.crashes_of(p).recovery {
-            Recovery::Amnesia => Memory::Nothing,
-            Recovery::Stable | Recovery::Never => Memory::Stable,
+            Recovery::Amnesia => RecoveredState::Nothing,
+            Recovery::Stable | Recovery::Never => RecoveredState::Stable,
         });
-        let is_lost = memory == Memory::Nothing;
+        let is_lost = memory == RecoveredState::Nothing;
         if is_lost
-            && self.configuration.slot(p).stable != self.configuration.slot(p).process.blank()
+            && self.configuration.state_of(p).stable
+                != self.configuration.state_of(p).process.empty_storage()
         {
-            self.around.forgotten.push((self.around.step, p));
+            self.env.storage_losses.push((self.env.step, p));
         }
-        (p, memory).hash(&mut self.around.digest);
+        (p, memory).hash(&mut self.env.digest);
         self.change(p, observer, |configuration, fx| configuration.recover(p, memory, fx));
         self.wake(p);
     }
@@ -376,17 +413,17 @@ impl<P: Process> Engine<P> {
     fn lose(
         &mut self,
         which: impl Fn(&Envelope<P::Message>) -> bool,
-        why: Loss,
+        why: LossReason,
         observer: &mut dyn Observer<P>,
     ) {
         let buffer = &self.configuration.buffer;
         let keys: Vec<u32> = buffer.iter().filter(|(_, e)| which(e)).map(|(key, _)| key).collect();
         for key in keys {
             if let Some(Envelope { id, to, message, .. }) = self.configuration.buffer.remove(key) {
-                id.hash(&mut self.around.digest);
-                let origin = Some(self.around.flights[key as usize].origin);
-                observer.performed(Performed::Lost { id, to, message: &message, why, origin });
-                self.move_up(id.from, to);
+                id.hash(&mut self.env.digest);
+                let origin = Some(self.env.deliveries[key as usize].origin);
+                observer.effect(ObservedEffect::Lost { id, to, message: &message, why, origin });
+                self.advance_fifo(id.from, to);
             }
         }
     }
@@ -394,39 +431,44 @@ impl<P: Process> Engine<P> {
     fn duplicate(&mut self, id: MessageId, observer: &mut dyn Observer<P>) {
         let Some(key) = self.configuration.buffer.find(id) else { return };
         let Some(original) = self.configuration.buffer.get(key).cloned() else { return };
-        let copy = self.around.copies.entry((id.from, id.nth)).or_insert(0);
+        let copy = self.env.copies.entry((id.from, id.nth)).or_insert(0);
         *copy += 1;
         let id = MessageId { copy: *copy, ..id };
-        id.hash(&mut self.around.digest);
-        let Flight { due, origin, .. } = self.around.flights[key as usize];
-        self.launch(Envelope { id, ..original }, due.max(self.around.now), Some(origin), observer);
+        id.hash(&mut self.env.digest);
+        let DeliveryState { due, origin, .. } = self.env.deliveries[key as usize];
+        self.put_in_transit(
+            Envelope { id, ..original },
+            due.max(self.env.now),
+            Some(origin),
+            observer,
+        );
     }
 
     /// Changes the arrival time of a message, and releases it if it was held.
-    fn reschedule(&mut self, id: MessageId, due: impl FnOnce(Flight) -> Time) {
+    fn reschedule(&mut self, id: MessageId, due: impl FnOnce(DeliveryState) -> Time) {
         let Some(key) = self.configuration.buffer.find(id) else { return };
-        let due = due(self.around.flights[key as usize]);
-        self.around.is_arranged = true;
-        (id, due).hash(&mut self.around.digest);
-        let ticket = self.enqueue(due, Pending::Message(key));
-        let flight = &mut self.around.flights[key as usize];
+        let due = due(self.env.deliveries[key as usize]);
+        self.env.has_rescheduled = true;
+        (id, due).hash(&mut self.env.digest);
+        let ticket = self.enqueue(due, PendingEvent::Message(key));
+        let flight = &mut self.env.deliveries[key as usize];
         (flight.due, flight.ticket, flight.held) = (due, ticket, false);
     }
 
     fn hold(&mut self, id: MessageId) {
         if let Some(key) = self.configuration.buffer.find(id) {
-            id.hash(&mut self.around.digest);
-            self.around.is_arranged = true;
-            let flight = &mut self.around.flights[key as usize];
-            (flight.held, flight.ticket) = (true, WAITING);
+            id.hash(&mut self.env.digest);
+            self.env.has_rescheduled = true;
+            let flight = &mut self.env.deliveries[key as usize];
+            (flight.held, flight.ticket) = (true, NOT_QUEUED);
         }
     }
 
-    fn split(&mut self, group: &[ProcessId]) {
+    fn partition(&mut self, group: &[ProcessId]) {
         for outside in self.configuration.ids().filter(|p| !group.contains(p)) {
             for &inside in group {
-                self.around.network.cuts.insert((inside, outside));
-                self.around.network.cuts.insert((outside, inside));
+                self.env.network.cuts.insert((inside, outside));
+                self.env.network.cuts.insert((outside, inside));
             }
         }
     }
@@ -434,9 +476,9 @@ impl<P: Process> Engine<P> {
     fn set_link(&mut self, link: Option<(ProcessId, ProcessId)>, quality: LinkQuality) {
         match link {
             Some(link) => {
-                self.around.network.links.insert(link, quality);
+                self.env.network.links.insert(link, quality);
             }
-            None => self.around.network.quality = quality,
+            None => self.env.network.quality = quality,
         }
     }
 }
@@ -445,11 +487,11 @@ fn in_range(
     field: &'static str,
     value: i64,
     range: std::ops::RangeInclusive<i32>,
-) -> Result<(), Refusal> {
+) -> Result<(), InterventionRefusal> {
     let (low, high) = (i64::from(*range.start()), i64::from(*range.end()));
     if (low..=high).contains(&value) {
         Ok(())
     } else {
-        Err(Refusal::OutOfRange { field, low, high })
+        Err(InterventionRefusal::OutOfRange { field, low, high })
     }
 }

@@ -1,16 +1,16 @@
 //! The environment of a configuration: time, schedule, network, clocks and randomness.
 
 mod action;
-mod happen;
+mod execute;
 mod queue;
 
-use crate::sim::footprint::Footprint;
+use crate::sim::footprint::MemoryFootprint;
 use crate::sim::{
-    Action, Configuration, CrashSemantics, Digest, Effects, Event, Exceeded, FailureModel,
-    LocalClock, Network, Observer, Place, Process, ProcessId, ProcessSet, Recovery, Schedule,
-    StateSize, Time,
+    Action, CanvasPosition, Configuration, CrashSemantics, Digest, Effects, Event, FailureModel,
+    LocalClock, MemoryOverrun, Network, Observer, Process, ProcessId, ProcessSet, Recovery,
+    Schedule, StateSize, Time,
 };
-use queue::{Due, Pending, TIDY};
+use queue::{MIN_COMPACT_SIZE, PendingEvent, QueueEntry};
 use std::collections::{BTreeMap, BinaryHeap, VecDeque};
 use std::hash::{Hash, Hasher};
 use std::ops::Deref;
@@ -24,7 +24,7 @@ pub struct EngineSettings {
     /// The seed of all random choices.
     pub seed: u64,
     /// The positions of the processes.
-    pub places: Vec<Place>,
+    pub positions: Vec<CanvasPosition>,
     /// The local clocks that deviate from virtual time.
     pub clocks: BTreeMap<ProcessId, LocalClock>,
     /// Latencies, qualities and cuts.
@@ -37,7 +37,7 @@ pub struct EngineSettings {
 
 /// The scheduling state of a message in transit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Flight {
+pub struct DeliveryState {
     /// The send time.
     pub sent: Time,
     /// The scheduled arrival time.
@@ -51,7 +51,7 @@ pub struct Flight {
 
 /// The protocol-independent part of an engine: time, network, schedule, clocks and the event queue.
 #[derive(Clone, Debug)]
-pub struct Surroundings {
+pub struct SimEnvironment {
     now: Time,
     step: u32,
     seed: u64,
@@ -60,33 +60,33 @@ pub struct Surroundings {
     crashes: CrashSemantics,
     /// The failure models that are not [`FailureModel::Any`].
     failures: BTreeMap<ProcessId, FailureModel>,
-    places: Vec<Place>,
+    positions: Vec<CanvasPosition>,
     clocks: BTreeMap<ProcessId, LocalClock>,
-    flights: Vec<Flight>,
-    queue: BinaryHeap<Due>,
-    tidy_at: usize,
+    deliveries: Vec<DeliveryState>,
+    queue: BinaryHeap<QueueEntry>,
+    compact_at: usize,
     next_ticket: u64,
     sent: Vec<u32>,
     timers_set: Vec<u32>,
     choices_made: Vec<u32>,
     copies: BTreeMap<(ProcessId, u32), u16>,
-    to_choose: VecDeque<ProcessId>,
-    doomed: BTreeMap<ProcessId, u32>,
+    pending_choosers: VecDeque<ProcessId>,
+    planned_crashes: BTreeMap<ProcessId, u32>,
     /// The number of interventions.
-    acts: u32,
+    interventions: u32,
     /// True if an intervention ever held or moved a message.
-    is_arranged: bool,
+    has_rescheduled: bool,
     /// Recoveries without stable storage: (step, process).
-    forgotten: Vec<(u32, ProcessId)>,
+    storage_losses: Vec<(u32, ProcessId)>,
     /// Processes that became Byzantine: (step, process).
-    turned: Vec<(u32, ProcessId)>,
+    byzantine_onsets: Vec<(u32, ProcessId)>,
     digest: Digest,
-    footprint: Footprint,
+    footprint: MemoryFootprint,
 }
 
-impl Surroundings {
+impl SimEnvironment {
     fn new(settings: EngineSettings) -> Self {
-        let n = settings.places.len();
+        let n = settings.positions.len();
         Self {
             now: Time(0),
             step: 0,
@@ -95,24 +95,24 @@ impl Surroundings {
             schedule: settings.schedule,
             crashes: settings.crashes,
             failures: BTreeMap::new(),
-            places: settings.places,
+            positions: settings.positions,
             clocks: settings.clocks,
-            flights: Vec::new(),
+            deliveries: Vec::new(),
             queue: BinaryHeap::new(),
-            tidy_at: TIDY,
+            compact_at: MIN_COMPACT_SIZE,
             next_ticket: 0,
             sent: vec![0; n],
             timers_set: vec![0; n],
             choices_made: vec![0; n],
             copies: BTreeMap::new(),
-            to_choose: VecDeque::new(),
-            doomed: BTreeMap::new(),
-            acts: 0,
-            is_arranged: false,
-            forgotten: Vec::new(),
-            turned: Vec::new(),
+            pending_choosers: VecDeque::new(),
+            planned_crashes: BTreeMap::new(),
+            interventions: 0,
+            has_rescheduled: false,
+            storage_losses: Vec::new(),
+            byzantine_onsets: Vec::new(),
             digest: Digest::default(),
-            footprint: Footprint::default(),
+            footprint: MemoryFootprint::default(),
         }
     }
 
@@ -168,28 +168,28 @@ impl Surroundings {
 
     /// Returns the recoveries without stable storage, as (step, process). The process is not bound
     /// by its earlier votes afterwards.
-    pub fn forgotten(&self) -> &[(u32, ProcessId)] {
-        &self.forgotten
+    pub fn storage_losses(&self) -> &[(u32, ProcessId)] {
+        &self.storage_losses
     }
 
     /// Returns the processes that became Byzantine, as (first step, process).
-    pub fn turned(&self) -> &[(u32, ProcessId)] {
-        &self.turned
+    pub fn byzantine_onsets(&self) -> &[(u32, ProcessId)] {
+        &self.byzantine_onsets
     }
 
     /// Returns the number of interventions. The network and the positions change only when it does.
-    pub fn acts(&self) -> u32 {
-        self.acts
+    pub fn intervention_count(&self) -> u32 {
+        self.interventions
     }
 
     /// True if an intervention ever held a message or changed its arrival time.
-    pub fn is_arranged(&self) -> bool {
-        self.is_arranged
+    pub fn has_rescheduled(&self) -> bool {
+        self.has_rescheduled
     }
 
     /// The position of a process.
-    pub fn place(&self, p: ProcessId) -> Place {
-        self.places[p.0 as usize]
+    pub fn position(&self, p: ProcessId) -> CanvasPosition {
+        self.positions[p.0 as usize]
     }
 
     /// A process's local clock.
@@ -199,13 +199,13 @@ impl Surroundings {
 
     /// If the process will crash during its next event, returns the number of effects before the
     /// crash.
-    pub fn doom(&self, p: ProcessId) -> Option<u32> {
-        self.doomed.get(&p).copied()
+    pub fn planned_crash(&self, p: ProcessId) -> Option<u32> {
+        self.planned_crashes.get(&p).copied()
     }
 
     /// Returns the scheduling state of the message with this key.
-    pub fn flight(&self, key: u32) -> Flight {
-        self.flights[key as usize]
+    pub fn delivery(&self, key: u32) -> DeliveryState {
+        self.deliveries[key as usize]
     }
 
     /// The number of queue entries, which a snapshot copies.
@@ -223,15 +223,15 @@ impl Surroundings {
 #[derive(Clone, Debug)]
 pub struct Engine<P: Process> {
     configuration: Configuration<P>,
-    around: Surroundings,
+    env: SimEnvironment,
     effects: Effects<P>,
 }
 
 impl<P: Process> Deref for Engine<P> {
-    type Target = Surroundings;
+    type Target = SimEnvironment;
 
-    fn deref(&self) -> &Surroundings {
-        &self.around
+    fn deref(&self) -> &SimEnvironment {
+        &self.env
     }
 }
 
@@ -248,18 +248,18 @@ impl<P: Process> Engine<P> {
     ) -> Self {
         let configuration = Configuration::new(processes);
         let n = configuration.processes() as usize;
-        assert_eq!(settings.places.len(), n, "each process has a place");
-        let around = Surroundings::new(settings);
-        let mut engine = Self { configuration, around, effects: Effects::default() };
-        engine.around.digest.write_u64(engine.around.seed);
-        observer.event(engine.around.now, &Event::Start);
+        assert_eq!(settings.positions.len(), n, "each process has a place");
+        let env = SimEnvironment::new(settings);
+        let mut engine = Self { configuration, env, effects: Effects::default() };
+        engine.env.digest.write_u64(engine.env.seed);
+        observer.event(engine.env.now, &Event::Start);
         for p in engine.configuration.ids() {
-            let size = engine.configuration.slot(p).process.size();
-            engine.around.footprint.resize(StateSize::default(), size);
+            let size = engine.configuration.state_of(p).process.size();
+            engine.env.footprint.resize(StateSize::default(), size);
         }
         for p in engine.configuration.ids() {
             // All processes start in one step, so this step alone could take many times the budget.
-            if engine.exceeded().is_some() {
+            if engine.memory_overrun().is_some() {
                 break;
             }
             engine.react(p, observer, |process, cx, fx| process.start(cx, fx));
@@ -268,9 +268,9 @@ impl<P: Process> Engine<P> {
     }
 
     /// A copy with an asynchronous schedule and another seed.
-    pub fn in_another_order(&self, seed: u64) -> Self {
+    pub fn with_random_schedule(&self, seed: u64) -> Self {
         let mut other = self.clone();
-        (other.around.seed, other.around.schedule) = (seed, Schedule::Asynchronous);
+        (other.env.seed, other.env.schedule) = (seed, Schedule::Asynchronous);
         other
     }
 
@@ -280,14 +280,14 @@ impl<P: Process> Engine<P> {
 
     /// Returns the main consumer if the run has exceeded its memory budget. The caller must then
     /// stop stepping.
-    pub fn exceeded(&self) -> Option<Exceeded> {
-        self.around.footprint.exceeded(self.configuration.buffer.len())
+    pub fn memory_overrun(&self) -> Option<MemoryOverrun> {
+        self.env.footprint.exceeded(self.configuration.buffer.len())
     }
 
     /// The estimated size of a clone, in bytes.
     pub fn snapshot_size(&self) -> u64 {
-        let pending = self.around.flights.len().max(self.around.queue.len());
-        self.around.footprint.snapshot(pending)
+        let pending = self.env.deliveries.len().max(self.env.queue.len());
+        self.env.footprint.snapshot(pending)
     }
 
     /// Takes the set of processes whose state may have changed.
@@ -297,14 +297,18 @@ impl<P: Process> Engine<P> {
 
     /// Takes the next scheduled step. Returns false if nothing is pending.
     pub fn step(&mut self, observer: &mut dyn Observer<P>) -> bool {
-        if let Some(p) = self.next_choice().and_then(|first| self.around.to_choose.remove(first)) {
+        if let Some(p) =
+            self.next_choice().and_then(|first| self.env.pending_choosers.remove(first))
+        {
             self.choose(p, observer);
             return true;
         }
-        let next = if self.is_timed() { self.earliest() } else { self.any() };
+        let next = if self.is_timed() { self.pop_earliest() } else { self.pick_random() };
         match next {
-            Some((Pending::Message(key), _)) => self.deliver(key, observer),
-            Some((Pending::Timer(p), ticket)) => self.fire_ticket(ProcessId(p), ticket, observer),
+            Some((PendingEvent::Message(key), _)) => self.deliver(key, observer),
+            Some((PendingEvent::Timer(p), ticket)) => {
+                self.fire_ticket(ProcessId(p), ticket, observer)
+            }
             None => return false,
         }
         true
@@ -312,25 +316,25 @@ impl<P: Process> Engine<P> {
 
     /// Takes a step without an event.
     pub fn idle(&mut self, observer: &mut dyn Observer<P>) {
-        self.begin(&Event::Idle, observer);
+        self.begin_step(&Event::Idle, observer);
     }
 
     /// True if nothing more happens without an intervention.
     pub fn is_quiescent(&self) -> bool {
-        self.next_choice().is_none() && self.live().next().is_none()
+        self.next_choice().is_none() && self.enabled_events().next().is_none()
     }
 
     /// Applies an intervention as the next step. An impossible one takes a step without effects, so
     /// that links can be replayed on other variants of a protocol.
-    pub fn act(&mut self, action: Action<P::Input>, observer: &mut dyn Observer<P>) {
-        self.around.acts += 1;
-        if let Err(refusal) = self.possible(&action) {
-            self.begin(&Event::Refused(Box::new((action, refusal))), observer);
-            refusal.hash(&mut self.around.digest);
+    pub fn intervene(&mut self, action: Action<P::Input>, observer: &mut dyn Observer<P>) {
+        self.env.interventions += 1;
+        if let Err(refusal) = self.check_action(&action) {
+            self.begin_step(&Event::Refused(Box::new((action, refusal))), observer);
+            refusal.hash(&mut self.env.digest);
             return;
         }
         if !self.is_timed() && matches!(action, Action::Deliver(_) | Action::Fire(_)) {
-            self.around.now += ASYNCHRONOUS_TICK;
+            self.env.now += ASYNCHRONOUS_TICK;
         }
         match action {
             Action::Deliver(id) => {
@@ -342,14 +346,14 @@ impl<P: Process> Engine<P> {
                 self.fire(id.process, timer, observer);
             }
             Action::Choose(p, option) => {
-                let first = self.around.to_choose.iter().position(|other| *other == p);
-                first.and_then(|first| self.around.to_choose.remove(first));
+                let first = self.env.pending_choosers.iter().position(|other| *other == p);
+                first.and_then(|first| self.env.pending_choosers.remove(first));
                 self.pick(p, |_| option, observer);
             }
             _ => {
-                self.begin(&Event::Act(Box::new(action.clone())), observer);
-                action.hash(&mut self.around.digest);
-                self.enact(action, observer);
+                self.begin_step(&Event::Intervention(Box::new(action.clone())), observer);
+                action.hash(&mut self.env.digest);
+                self.apply_action(action, observer);
             }
         }
     }

@@ -9,69 +9,70 @@
 //! times faster than filling the transition tables of the other searches.
 
 mod archive;
-mod deeds;
-mod manner;
+mod generator;
+mod moves;
 mod novelty;
-mod play;
+mod swarm;
 #[cfg(test)]
 mod tests;
 
 use super::moves::Move;
-use super::requests::Requests;
-use super::trial::Trial;
-use bivalent_engine::sim::{Dice, Process};
-use play::Play;
+use super::requests::ClientRequests;
+use super::rollout::Rollout;
+use bivalent_engine::sim::{KeyedRng, Process};
+use generator::EpisodeGenerator;
 
 /// The parameters of an episode search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Episodes {
-    pub guide: Guide,
+pub struct EpisodeConfig {
+    pub guidance: Guidance,
     /// The approximate total number of steps. Fewer are taken if they send many messages.
     pub steps: u64,
 }
 
 /// The novelty measure that selects the states from which later rollouts resume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Guide {
+pub enum Guidance {
     /// No guidance: every rollout begins at the initial state.
     None,
     /// The pattern of fields in which a message or output differs from an earlier one of the same
     /// shape. Safety is violated where two statements conflict: one ballot with two values, one log
     /// slot with two requests.
-    Contrasts,
+    FieldDifferences,
     /// The set of message, output and timer kinds in a rollout; more is better, since some
     /// violations need several features of a protocol at once.
-    Variety,
+    FeatureCoverage,
 }
 
 /// The result of an episode search.
-pub(super) struct Played<P: Process> {
+pub(super) struct EpisodeResult<P: Process> {
     pub steps: u64,
     /// The number of steps plus the cost of sending messages and cloning rollouts.
     pub effort: u64,
     /// The moves that reach the search target, if it was reached.
-    pub way: Option<Vec<Move<P>>>,
+    pub trace: Option<Vec<Move<P>>>,
 }
 
-impl Episodes {
+impl EpisodeConfig {
     /// Runs rollouts until one reaches the search target or the step limit. Deterministic for a
     /// seed.
-    pub(super) fn play<'a, P: Process>(
+    pub(super) fn search<'a, P: Process>(
         self,
-        trial: Trial<'a, P>,
-        requests: &'a Requests<P>,
+        rollout: Rollout<'a, P>,
+        requests: &'a ClientRequests<P>,
         seed: u64,
-    ) -> Played<P> {
-        let mut play = Play::new(trial, requests, self.guide, Dice::new(seed, 1));
-        play.most = 2 * self.steps;
-        let start = play.at.clone();
+    ) -> EpisodeResult<P> {
+        let mut play =
+            EpisodeGenerator::new(rollout, requests, self.guidance, KeyedRng::new(seed, 1));
+        play.max_effort = 2 * self.steps;
+        let start = play.state.clone();
         while play.effort() < self.steps
-            && !play.at.trial.is_found
-            && !start.trial.setting.is_out_of_operations()
+            && !play.state.rollout.reached_target
+            && !start.rollout.environment.is_out_of_operations()
         {
-            play.again(&start);
+            play.run_rollout(&start);
         }
-        let (steps, effort, trial) = (play.steps, play.effort(), play.at.trial);
-        Played { steps, effort, way: trial.is_found.then_some(trial.way) }
+        let (steps, effort, rollout) = (play.steps, play.effort(), play.state.rollout);
+        EpisodeResult { steps, effort, trace: rollout.reached_target.then_some(rollout.trace) }
     }
 }

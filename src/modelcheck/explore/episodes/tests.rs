@@ -1,60 +1,67 @@
 //! Differential test: rollouts bypass the simulator, so their states must match the simulator's.
 
 use super::*;
-use crate::explore::moves::What;
-use crate::explore::{Budget, Search, counterexample};
-use bivalent_engine::run::{Machine, Protocol};
-use bivalent_engine::sim::Slot;
+use crate::explore::moves::MoveKind;
+use crate::explore::{FaultCounts, ModelChecker, counterexample};
+use bivalent_engine::run::{Protocol, TimeMachine};
+use bivalent_engine::sim::ProcessState;
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::Link;
 use std::collections::BTreeSet;
 
-const BUDGET: Budget = Budget { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
+const BUDGET: FaultCounts = FaultCounts { crashes: 2, timeouts: 30, duplicates: 1, byzantine: 2 };
 
 /// Generates rollouts from the state that a link opens and replays each in the simulator. Returns
 /// the kinds of moves that occurred.
-fn repeated(link: &str) -> BTreeSet<&'static str> {
+fn replay_rollouts(link: &str) -> BTreeSet<&'static str> {
     let scenario = Link::read(&format!("#v1/{link}")).expect("it is a link").scenario;
     let name = link.split('?').next();
-    let protocol = AnyProtocol::ALL.iter().find(|it| Some(it.about().name) == name);
-    let mut machine = Machine::new(*protocol.expect("it is known"), &scenario).expect("it runs");
+    let protocol = AnyProtocol::ALL.iter().find(|it| Some(it.info().name) == name);
+    let mut machine =
+        TimeMachine::new(*protocol.expect("it is known"), &scenario).expect("it runs");
     machine.seek(scenario.at);
-    let search = Search::new(machine.moment(), BUDGET, false).expect("it can be judged");
-    let search = search.asking(false);
-    let mut sorts = BTreeSet::new();
-    for guide in [Guide::None, Guide::Contrasts, Guide::Variety] {
-        let mut play = Play::new(search.trial(), &search.world.requests, guide, Dice::new(7, 1));
-        let start = play.at.clone();
+    let search = ModelChecker::new(machine.state(), BUDGET, false).expect("it can be judged");
+    let search = search.with_client_requests(false);
+    let mut kinds = BTreeSet::new();
+    for guidance in [Guidance::None, Guidance::FieldDifferences, Guidance::FeatureCoverage] {
+        let mut generator = EpisodeGenerator::new(
+            search.rollout(),
+            &search.model.requests,
+            guidance,
+            KeyedRng::new(7, 1),
+        );
+        let start = generator.state.clone();
         for _ in 0..60 {
-            play.again(&start);
-            let trial = &play.at.trial;
-            let run = counterexample::run(machine.moment(), &trial.way);
+            generator.run_rollout(&start);
+            let rollout = &generator.state.rollout;
+            let run = counterexample::run_after(machine.state(), &rollout.trace);
             let run = run.unwrap_or_else(|| panic!("{link}: a move is not possible"));
-            for p in trial.setting.processes().iter() {
-                let (ours, theirs) = (trial.slot(p), run.engine().configuration().slot(p));
-                let theirs = Slot { treason: ours.treason.clone(), ..theirs.clone() };
+            for p in rollout.environment.processes().iter() {
+                let (ours, theirs) =
+                    (rollout.process_state(p), run.engine().configuration().state_of(p));
+                let theirs = ProcessState { byzantine: ours.byzantine.clone(), ..theirs.clone() };
                 assert_eq!(*ours, theirs, "{link}");
             }
-            sorts.extend(trial.way.iter().map(|one| match one.what {
+            kinds.extend(rollout.trace.iter().map(|one| match one.kind {
                 _ if one.crashed_after.is_some() => "tear",
-                What::Receive { is_copy: true, .. } => "copy",
-                What::Receive { .. } => "receive",
-                What::Fire(_) => "fire",
-                What::Choose(_) => "choose",
-                What::Reboot | What::Stop => "crash",
-                What::Recover => "recover",
-                What::Resume => "resume",
-                What::Turn(_) => "turn",
-                What::Ask(_) => "ask",
-                What::Lie(_) => "lie",
+                MoveKind::Receive { is_duplicate: true, .. } => "copy",
+                MoveKind::Receive { .. } => "receive",
+                MoveKind::Fire(_) => "fire",
+                MoveKind::Choose(_) => "choose",
+                MoveKind::Reboot | MoveKind::Stop => "crash",
+                MoveKind::Recover => "recover",
+                MoveKind::Resume => "resume",
+                MoveKind::BecomeByzantine(_) => "turn",
+                MoveKind::ClientRequest(_) => "ask",
+                MoveKind::Forge(_) => "lie",
             }));
         }
     }
-    sorts
+    kinds
 }
 
 #[test]
-fn the_simulator_comes_to_the_same_states_by_every_sort_of_move() {
+fn rollouts_match_the_simulator_for_every_kind_of_move() {
     let links = [
         "paxos?bug=late-persist",
         "paxos?bug=count-twice&fifo=1",
@@ -74,6 +81,6 @@ fn the_simulator_comes_to_the_same_states_by_every_sort_of_move() {
         "total-order",
         "own",
     ];
-    let sorts: BTreeSet<_> = links.into_iter().flat_map(repeated).collect();
-    assert_eq!(sorts.len(), 11, "{sorts:?}");
+    let kinds: BTreeSet<_> = links.into_iter().flat_map(replay_rollouts).collect();
+    assert_eq!(kinds.len(), 11, "{kinds:?}");
 }

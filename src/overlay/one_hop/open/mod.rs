@@ -11,7 +11,7 @@ use crate::open::overlay::Overlay;
 use crate::open::samples::Sample;
 use crate::open::simulation::SECOND;
 use crate::population::{NodeSet, Population};
-use bivalent_engine::sim::{Dice, Part, Time};
+use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use bivalent_wire::overlay::{OverlayView, TableView};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -134,7 +134,7 @@ impl Overlay for OneHopOverlay {
     }
 
     fn look_up(&mut self, number: u64) {
-        let mut dice = Dice::keyed(self.link.seed, Part::Workload, 0, LOOKUP | number);
+        let mut dice = KeyedRng::keyed(self.link.seed, RngStream::Workload, 0, LOOKUP | number);
         if let Some(from) = self.up.draw(&mut dice) {
             self.trace(from, Id::draw(&mut dice));
         }

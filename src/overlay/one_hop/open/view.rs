@@ -10,26 +10,27 @@ use crate::open::parameters::Kind;
 use crate::open::properties;
 use crate::open::simulation::SECOND;
 use bivalent_engine::sim::Time;
-use bivalent_wire::Status;
+use bivalent_wire::VerdictStatus;
 use bivalent_wire::overlay::{
-    ArcView, HopView, LaneView, MeasureView, RateView, RouteView, TrafficView, WaveView,
+    BandwidthView, DisseminationView, HopView, LookupStatsView, OverlayPropertyStatus,
+    RingUnitView, RouteView, TrafficView,
 };
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase, grouped};
+use bivalent_wire::words::{Language, Phrase, group_digits};
 
-pub fn lanes(open: &OneHopOverlay, language: Language) -> Vec<LaneView> {
+pub fn lanes(open: &OneHopOverlay, language: Language) -> Vec<OverlayPropertyStatus> {
     vec![owner(open, language), first_try(open, language), once(open, language)]
 }
 
 /// Every lookup finds the owner.
-fn owner(open: &OneHopOverlay, language: Language) -> LaneView {
+fn owner(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus {
     let lookups = open.system.lookups();
     let (all, lost, wrong) = (lookups.asked, lookups.abandoned, lookups.wrong);
     let error = match (lost, wrong) {
         (0, 0) => None,
         (_, 1..) => {
-            let (all, wrong) = (grouped(all), grouped(wrong));
+            let (all, wrong) = (group_digits(all), group_digits(wrong));
             Some(say!(
                 language,
                 "{wrong} of {all} lookups ended at a node that had not heard of a new node right before it",
@@ -37,7 +38,7 @@ fn owner(open: &OneHopOverlay, language: Language) -> LaneView {
             ))
         }
         (_, 0) => {
-            let (all, lost) = (grouped(all), grouped(lost));
+            let (all, lost) = (group_digits(all), group_digits(lost));
             Some(say!(
                 language,
                 "{lost} of {all} lookups were given up after four seconds: too many nodes in a row did not answer",
@@ -54,14 +55,14 @@ fn owner(open: &OneHopOverlay, language: Language) -> LaneView {
         let node = open.up.iter().take(ASKED).find(gives_up)?;
         Some(Act::Route(node, key, None).to_string())
     });
-    LaneView { witness, ..properties::lane(Kind::OneHop, 0, verdict, language) }
+    OverlayPropertyStatus { witness, ..properties::lane(Kind::OneHop, 0, verdict, language) }
 }
 
 /// So many nodes are tried as witnesses.
 const ASKED: usize = 64;
 
 /// Nearly every lookup needs one question.
-fn first_try(open: &OneHopOverlay, language: Language) -> LaneView {
+fn first_try(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus {
     let lookups = open.system.lookups();
     let (all, failed) = (lookups.asked, lookups.first_try_failed);
     let share = failed * 10_000 / all.max(1);
@@ -69,8 +70,9 @@ fn first_try(open: &OneHopOverlay, language: Language) -> LaneView {
     let verdict = if all == 0 {
         properties::no_lookup_yet(language)
     } else {
-        let status = if failed * 100 <= all { Status::Holds } else { Status::Violated };
-        let (all, failed) = (grouped(all), grouped(failed));
+        let status =
+            if failed * 100 <= all { VerdictStatus::Holds } else { VerdictStatus::Violated };
+        let (all, failed) = (group_digits(all), group_digits(failed));
         let why = say!(
             language,
             "the first node asked was not the owner in {failed} of {all} lookups: {percent}%",
@@ -82,13 +84,13 @@ fn first_try(open: &OneHopOverlay, language: Language) -> LaneView {
 }
 
 /// Nobody is told of an event twice; where leaders die with what they had, some may be.
-fn once(open: &OneHopOverlay, language: Language) -> LaneView {
+fn once(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus {
     let spread = open.system.spread();
     let (heard, twice, lost) = (spread.heard, spread.twice, spread.lost);
     let calm = spread.leaders_lost == 0 && open.link.settings.get(&parameters::SESSION) == 0;
     let verdict = match (heard, twice) {
         (0, _) => (
-            Status::Pending,
+            VerdictStatus::Pending,
             say!(language, "no node has been told of an event yet", "还没有事件传到任何节点"),
         ),
         (_, 0) => {
@@ -97,7 +99,7 @@ fn once(open: &OneHopOverlay, language: Language) -> LaneView {
                 "events reached nodes {heard} times, never the same node twice; {lost} times an event was lost with the only node that knew it",
                 "事件共到达节点 {heard} 次，没有重复；另有 {lost} 次随唯一知情的节点一起丢失"
             );
-            (Status::Holds, why)
+            (VerdictStatus::Holds, why)
         }
         _ => {
             let why = say!(
@@ -105,7 +107,7 @@ fn once(open: &OneHopOverlay, language: Language) -> LaneView {
                 "events reached nodes {heard} times, and {twice} times the node already knew",
                 "事件到达节点 {heard} 次，其中 {twice} 次该节点早已知道"
             );
-            (if calm { Status::Violated } else { Status::Pending }, why)
+            (if calm { VerdictStatus::Violated } else { VerdictStatus::Pending }, why)
         }
     };
     properties::lane(Kind::OneHop, 2, verdict, language)
@@ -194,7 +196,7 @@ fn why(question: Question, silent: u32, language: Language) -> String {
 }
 
 /// What was measured since the last change.
-pub fn measured(open: &OneHopOverlay, language: Language) -> MeasureView {
+pub fn measured(open: &OneHopOverlay, language: Language) -> LookupStatsView {
     let (lookups, tally) = (open.system.lookups(), open.system.tally());
     let right = lookups.asked - lookups.abandoned - lookups.wrong;
     let traffic =
@@ -204,7 +206,7 @@ pub fn measured(open: &OneHopOverlay, language: Language) -> MeasureView {
         messages,
         bytes: tally.up.iter().map(|role| role[kind as usize]).sum(),
     });
-    MeasureView {
+    LookupStatsView {
         lookups: lookups.asked,
         right,
         wrong: lookups.wrong,
@@ -227,7 +229,7 @@ fn state(open: &OneHopOverlay) -> u64 {
 }
 
 /// What a node of each role sends a second, beside this project's formula.
-fn rates(open: &OneHopOverlay, language: Language) -> Vec<RateView> {
+fn rates(open: &OneHopOverlay, language: Language) -> Vec<BandwidthView> {
     let (event, since) = open.since;
     let passed = open.system.now().since(since).0;
     if passed < SECOND {
@@ -235,7 +237,7 @@ fn rates(open: &OneHopOverlay, language: Language) -> Vec<RateView> {
     }
     let events = u64::from(open.system.history().len() - event) * 1000 * SECOND / passed;
     let settings = open.system.settings();
-    let rate = |role: Role| RateView {
+    let rate = |role: Role| BandwidthView {
         role: role_words(role).say(language).to_owned(),
         measured: open.system.tally().rate(role, true, settings),
         formula: formula(role, settings, events),
@@ -271,11 +273,11 @@ fn kind_words(kind: one_hop::Kind) -> Phrase {
 }
 
 /// The slices and units of the ring, with their current leaders.
-pub fn arcs(system: &OneHop) -> Vec<ArcView> {
+pub fn arcs(system: &OneHop) -> Vec<RingUnitView> {
     let layout = system.layout();
     let arc = |unit: u32| {
         let (slice, nodes) = (layout.slice_of_unit(unit), layout.unit(unit));
-        ArcView {
+        RingUnitView {
             slice,
             unit: unit - layout.units_of(slice).start,
             first: nodes.start,
@@ -288,10 +290,10 @@ pub fn arcs(system: &OneHop) -> Vec<ArcView> {
 }
 
 /// The messages that spread the watched event.
-pub fn wave(system: &OneHop) -> Vec<WaveView> {
+pub fn wave(system: &OneHop) -> Vec<DisseminationView> {
     let Some(event) = system.watched() else { return Vec::new() };
     let steps = system.path(event).into_iter().filter(|step| step.arrived != Time::NEVER);
-    let message = |step: one_hop::Step| WaveView {
+    let message = |step: one_hop::Step| DisseminationView {
         from: step.from,
         to: step.to,
         sent: step.sent.0,

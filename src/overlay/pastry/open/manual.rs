@@ -7,7 +7,7 @@ use crate::open::act::BadAct;
 use crate::open::digits::digit;
 use crate::open::overlay::{Place, route};
 use crate::pastry::{Hop, Pastry, Rule};
-use bivalent_wire::overlay::{HandView, HopView, RouteView};
+use bivalent_wire::overlay::{HopView, ManualLookupView, RouteView};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 
@@ -98,10 +98,10 @@ impl ManualLookup {
         (self.at, self.shared) = (to, shared);
     }
 
-    pub fn view(&self) -> HandView {
+    pub fn view(&self) -> ManualLookupView {
         let is_last = self.shared >= Id::digits(self.bits);
         let next = || digit(self.key.digit(self.shared, self.bits), self.bits);
-        HandView {
+        ManualLookupView {
             at: self.at,
             shared: self.shared,
             next: if is_last { String::new() } else { next() },

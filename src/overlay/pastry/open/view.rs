@@ -10,14 +10,14 @@ use crate::open::parameters::Kind;
 use crate::open::properties;
 use crate::pastry::{End, Hop, Misdelivery, Outcome, Pastry, Rule, parameters};
 use bivalent_wire::overlay::{
-    HopView, LaneView, MeasureView, PublishedView, RouteView, TrafficView,
+    HopView, LookupStatsView, OverlayPropertyStatus, PaperFigureView, RouteView, TrafficView,
 };
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase, grouped};
+use bivalent_wire::words::{Language, Phrase, group_digits};
 
 /// Whether lookups are delivered at the closest live node.
-pub fn lane(open: &PastryOverlay, language: Language) -> LaneView {
+pub fn lane(open: &PastryOverlay, language: Language) -> OverlayPropertyStatus {
     let outcome = open.lookups.outcome();
     let Outcome { right, wrong, dropped, lost, latest, .. } = outcome;
     let (all, bad) = (outcome.all(), wrong + lost);
@@ -25,7 +25,7 @@ pub fn lane(open: &PastryOverlay, language: Language) -> LaneView {
     let wrong = shown.map(|one| misdelivered(&one, all, bad, language));
     let (status, mut why) = properties::verdict(*right, all, wrong, language);
     if *dropped > 0 {
-        let dropped = grouped(*dropped);
+        let dropped = group_digits(*dropped);
         why += &say!(
             language,
             "; nodes that drop messages stopped {dropped}",
@@ -33,13 +33,13 @@ pub fn lane(open: &PastryOverlay, language: Language) -> LaneView {
         );
     }
     let witness = open.witness.map(|one| witness(open, &one));
-    LaneView { witness, ..properties::lane(Kind::Pastry, 0, (status, why), language) }
+    OverlayPropertyStatus { witness, ..properties::lane(Kind::Pastry, 0, (status, why), language) }
 }
 
 fn misdelivered(one: &Misdelivery, all: u64, bad: u64, language: Language) -> String {
     let Misdelivery { source, at, closer, .. } = one;
     let key = format!("{:.8}", one.key);
-    let (all, bad) = (grouped(all), grouped(bad));
+    let (all, bad) = (group_digits(all), group_digits(bad));
     match one.end {
         End::Lost => say!(
             language,
@@ -177,7 +177,7 @@ fn why(pastry: &Pastry, key: Id, hop: &Hop, language: Language) -> String {
     after_silence(timeouts, why, language)
 }
 
-pub fn measured(open: &PastryOverlay, language: Language) -> MeasureView {
+pub fn measured(open: &PastryOverlay, language: Language) -> LookupStatsView {
     let (outcome, pastry) = (open.lookups.outcome(), &open.pastry);
     let all_traffic = KINDS.iter().zip(pastry.traffic());
     let traffic = all_traffic.filter(|(_, traffic)| traffic.messages > 0).map(|(kind, traffic)| {
@@ -187,7 +187,7 @@ pub fn measured(open: &PastryOverlay, language: Language) -> MeasureView {
             bytes: traffic.bytes,
         }
     });
-    MeasureView {
+    LookupStatsView {
         lookups: outcome.all(),
         right: outcome.right,
         wrong: outcome.wrong,
@@ -204,11 +204,11 @@ pub fn measured(open: &PastryOverlay, language: Language) -> MeasureView {
 }
 
 /// Figure 5 of the paper, if the parameters are the paper's.
-fn published(open: &PastryOverlay, language: Language) -> Option<PublishedView> {
+fn published(open: &PastryOverlay, language: Language) -> Option<PaperFigureView> {
     use parameters::{B, BEST, COPIES, KEYS, L, M, NODES, VARIANT};
     let set_up = [NODES, B, L, M, VARIANT, COPIES, KEYS, BEST];
     let own = set_up.map(|one| open.get(&one)) == [100_000, 4, 16, 32, 0, 1, 1, 1000];
-    own.then(|| PublishedView {
+    own.then(|| PaperFigureView {
         source: say!(language, "figure 5 of the paper", "论文图 5"),
         values: vec![0, 6, 156, 1643, 6449, 1745, 0],
     })

@@ -1,14 +1,15 @@
 //! The form for a question about what happens next: its answers, their feedback and the run's
 //! actual outcome.
 
-use super::fields::{OPTIONAL, result, signature, text_field, tick, typing};
-use crate::context::{Page, use_page};
-use crate::share::Given;
+use super::fields::{OPTIONAL, checkbox, on_input_value, result, signature, text_field};
+use crate::context::{PageContext, use_page};
+use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
-    ANSWERS, Answer, Answers, Asks, Choice, Command, MOST_ASKED, Outcome, Question,
+    Answer, AnswerKey, AnswerOption, Command, MAX_QUESTION_TEXT, OPTION_COUNT_RANGE, Question,
+    QuestionKind, RunOutcomeView,
 };
 use yew::prelude::*;
 
@@ -17,7 +18,7 @@ const ABOUT: Phrase = phrase!(
     "打开链接的人首先看到问题。运行停在当前这一步，回答之后才会继续。"
 );
 const TEXT: Phrase = phrase!("Question", "问题");
-const TEXT_LIKE: Phrase = phrase!("Which value will p2 decide?", "p2 会决定哪个值？");
+const TEXT_PLACEHOLDER: Phrase = phrase!("Which value will p2 decide?", "p2 会决定哪个值？");
 const TITLE: Phrase = phrase!("Answers: mark each that is right", "答案：标出所有正确的");
 const TYPED: Phrase = phrase!("The answer is typed, not chosen", "答案由读者输入，而不是选择");
 const REMARK: Phrase = phrase!("what those read who choose it", "选了它的人会读到的话");
@@ -31,7 +32,7 @@ const INCOMPLETE: Phrase = phrase!(
 );
 
 /// The initial number of answer fields.
-const SHOWN: usize = 4;
+const INITIAL_ANSWERS: usize = 4;
 
 fn right(language: Language, number: usize) -> String {
     say!(language, "Answer {number} is right", "答案 {number} 正确")
@@ -47,32 +48,32 @@ fn remark(language: Language, number: usize) -> String {
 
 /// The current content of the form.
 #[derive(Clone, Default, PartialEq)]
-struct Draft {
+struct QuestionDraft {
     text: String,
-    options: Vec<Choice>,
+    options: Vec<AnswerOption>,
     is_typed: bool,
     until: Option<u32>,
     has_lookups: bool,
     signed: Option<String>,
 }
 
-impl Draft {
+impl QuestionDraft {
     /// Builds the question, omitting empty answers.
     fn question(&self) -> Question {
-        let is_written = |option: &&Choice| !option.text.trim().is_empty();
-        let answers = Answers {
+        let is_written = |option: &&AnswerOption| !option.text.trim().is_empty();
+        let answers = AnswerKey {
             options: self.options.iter().filter(is_written).cloned().collect(),
             is_typed: self.is_typed,
             until: self.until,
             does: self.has_lookups.then(|| "lookups.2000".to_owned()),
         };
-        let question = Question::new(&self.text, Asks::Answers(answers));
+        let question = Question::new(&self.text, QuestionKind::Answers(answers));
         Question { signed: self.signed.clone(), ..question }
     }
 
     /// Returns a warning if the run's outcome matches an answer that is not marked correct.
-    fn doubt(&self, outcome: &Outcome, language: Language) -> Option<String> {
-        let same = |option: &&Choice, fact: &String| option.text.trim() == fact;
+    fn outcome_warning(&self, outcome: &RunOutcomeView, language: Language) -> Option<String> {
+        let same = |option: &&AnswerOption, fact: &String| option.text.trim() == fact;
         let mut facts = [&outcome.decided, &outcome.first].into_iter().flatten();
         let is_missed = |fact: &&String| {
             let named = self.options.iter().find(|option| same(option, fact));
@@ -96,7 +97,7 @@ impl Draft {
 
 #[derive(PartialEq, Properties)]
 pub struct AnswersFormProps {
-    pub given: Given,
+    pub given: ShareTarget,
 }
 
 #[component]
@@ -105,17 +106,17 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
     let (language, given) = (page.language, &props.given);
     // If the author has played further, the question plays to that step by default.
     let known = given.run.as_ref().filter(|view| view.steps > view.step).map(|view| view.steps);
-    let draft = use_state_eq(|| Draft {
-        options: vec![Choice::default(); SHOWN],
+    let draft = use_state_eq(|| QuestionDraft {
+        options: vec![AnswerOption::default(); INITIAL_ANSWERS],
         until: known,
-        ..Draft::default()
+        ..QuestionDraft::default()
     });
-    let outcome = use_state_eq(|| None::<Outcome>);
+    let outcome = use_state_eq(|| None::<RunOutcomeView>);
     use_effect_with((given.link.clone(), draft.until, given.run.is_some()), {
         let (session, outcome) = (page.session.clone(), outcome.setter());
         move |(_, until, is_run)| {
             if *is_run {
-                session.ask_for(Command::Outcome { until: *until }, move |answer| {
+                session.request_then(Command::Outcome { until: *until }, move |answer| {
                     if let Answer::Outcome(told) = answer {
                         outcome.set(Some(told.clone()));
                     }
@@ -123,36 +124,36 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
             }
         }
     });
-    let doubt = outcome.as_ref().and_then(|outcome| draft.doubt(outcome, language));
+    let doubt = outcome.as_ref().and_then(|outcome| draft.outcome_warning(outcome, language));
     let ontext = change(&draft, |draft, text| draft.text = text);
     let ontyped = change(&draft, |draft, is_typed| draft.is_typed = is_typed);
     let onlookups = change(&draft, |draft, has_lookups| draft.has_lookups = has_lookups);
     let onsign = change(&draft, |draft, signed| draft.signed = signed);
     let onuntil = change(&draft, |draft, text: String| draft.until = text.trim().parse().ok());
-    let onmore = change(&draft, |draft, _: MouseEvent| draft.options.push(Choice::default()));
+    let onmore = change(&draft, |draft, _: MouseEvent| draft.options.push(AnswerOption::default()));
     let is_overlay = given.run.is_none() && !given.has_history;
     html! {
         <>
             <p class="quiet">{ ABOUT.say(language) }</p>
-            { text_field(TEXT.say(language), TEXT_LIKE.say(language), ontext) }
+            { text_field(TEXT.say(language), TEXT_PLACEHOLDER.say(language), ontext) }
             <fieldset>
                 <legend>{ TITLE.say(language) }</legend>
-                { for (0..draft.options.len()).map(|place| row(page, &draft, place)) }
-                if draft.options.len() < ANSWERS.1 {
+                { for (0..draft.options.len()).map(|index| row(page, &draft, index)) }
+                if draft.options.len() < OPTION_COUNT_RANGE.1 {
                     <button type="button" class="text-link" onclick={onmore}>{ MORE.say(language) }</button>
                 }
             </fieldset>
-            { tick(TYPED.say(language), draft.is_typed, ontyped) }
+            { checkbox(TYPED.say(language), draft.is_typed, ontyped) }
             if given.run.is_some() {
                 <label class="ask-aim">
                     { UNTIL.say(language) }
                     <input type="number" min="0" placeholder={END.say(language)}
-                        value={draft.until.map(|step| step.to_string())} oninput={typing(onuntil)} />
+                        value={draft.until.map(|step| step.to_string())} oninput={on_input_value(onuntil)} />
                 </label>
             } else if is_overlay {
-                { tick(LOOKUPS.say(language), draft.has_lookups, onlookups) }
+                { checkbox(LOOKUPS.say(language), draft.has_lookups, onlookups) }
             }
-            if let Some(Outcome { step, told, .. }) = &*outcome {
+            if let Some(RunOutcomeView { step, told, .. }) = &*outcome {
                 <p class="quiet">{ say!(language, "Step {step} of the run: {told}", "运行的第 {step} 步：{told}") }</p>
             }
             { signature(language, draft.signed.as_ref(), onsign) }
@@ -164,8 +165,8 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
 
 /// Returns a callback that applies `set` to a copy of the draft and stores it.
 fn change<T: 'static>(
-    draft: &UseStateHandle<Draft>,
-    set: impl Fn(&mut Draft, T) + 'static,
+    draft: &UseStateHandle<QuestionDraft>,
+    set: impl Fn(&mut QuestionDraft, T) + 'static,
 ) -> Callback<T> {
     let draft = draft.clone();
     Callback::from(move |value| {
@@ -176,28 +177,28 @@ fn change<T: 'static>(
 }
 
 /// One answer: a checkbox that marks it correct, its text and its feedback.
-fn row(page: &Page, draft: &UseStateHandle<Draft>, place: usize) -> Html {
-    let (language, number) = (page.language, place + 1);
-    let Choice { text, right: is_right, reveal } = &draft.options[place];
+fn row(page: &PageContext, draft: &UseStateHandle<QuestionDraft>, index: usize) -> Html {
+    let (language, number) = (page.language, index + 1);
+    let AnswerOption { text, right: is_right, reveal } = &draft.options[index];
     let onmark = change(draft, move |draft, _: Event| {
-        let option = &mut draft.options[place];
+        let option = &mut draft.options[index];
         option.right = !option.right;
     });
-    let ontext = change(draft, move |draft, text| draft.options[place].text = text);
-    let onremark = change(draft, move |draft, text| draft.options[place].reveal = text);
-    let hint = (place >= ANSWERS.0).then(|| OPTIONAL.say(language));
+    let ontext = change(draft, move |draft, text| draft.options[index].text = text);
+    let onremark = change(draft, move |draft, text| draft.options[index].reveal = text);
+    let hint = (index >= OPTION_COUNT_RANGE.0).then(|| OPTIONAL.say(language));
     html! {
         <div class="ask-answer">
             <label class="choice">
                 <input type="checkbox" checked={*is_right} aria-label={right(language, number)} onchange={onmark} />
             </label>
             <div>
-                <input type="text" maxlength={MOST_ASKED.to_string()} placeholder={hint} value={text.clone()}
-                    aria-label={answer(language, number)} oninput={typing(ontext)} />
+                <input type="text" maxlength={MAX_QUESTION_TEXT.to_string()} placeholder={hint} value={text.clone()}
+                    aria-label={answer(language, number)} oninput={on_input_value(ontext)} />
                 if !text.trim().is_empty() {
-                    <input type="text" class="ask-remark" maxlength={MOST_ASKED.to_string()} value={reveal.clone()}
+                    <input type="text" class="ask-remark" maxlength={MAX_QUESTION_TEXT.to_string()} value={reveal.clone()}
                         placeholder={REMARK.say(language)} aria-label={remark(language, number)}
-                        oninput={typing(onremark)} />
+                        oninput={on_input_value(onremark)} />
                 }
             </div>
         </div>

@@ -1,12 +1,12 @@
 //! Form fields shared by all kinds of question.
 
 use crate::components::LinkField;
-use crate::course::exercises::AddToSheet;
+use crate::course::exercises::AddToWorksheet;
 use crate::platform::browser;
-use crate::share::Given;
+use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{MOST_ASKED, Question};
+use bivalent_wire::{MAX_QUESTION_TEXT, Question};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -15,10 +15,10 @@ pub const HINT: Phrase = phrase!("Hint", "提示");
 pub const OPTIONAL: Phrase = phrase!("may be left empty", "可以留空");
 const SIGNED: Phrase = phrase!("Solutions are signed", "解答需要署名");
 const SIGNED_WITH: Phrase = phrase!("What solvers sign with", "解题者用什么署名");
-const SIGNED_LIKE: Phrase = phrase!("Your student number", "你的学号");
+const SIGNED_DEFAULT: Phrase = phrase!("Your student number", "你的学号");
 
 /// The textarea for the text of the question or task.
-pub fn text_field(title: &str, like: &str, oninput: Callback<String>) -> Html {
+pub fn text_field(title: &str, placeholder_text: &str, oninput: Callback<String>) -> Html {
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>() {
             oninput.emit(field.value());
@@ -27,7 +27,7 @@ pub fn text_field(title: &str, like: &str, oninput: Callback<String>) -> Html {
     html! {
         <label class="ask-text">
             { title.to_owned() }
-            <textarea rows="2" maxlength={MOST_ASKED.to_string()} placeholder={like.to_owned()} {oninput} />
+            <textarea rows="2" maxlength={MAX_QUESTION_TEXT.to_string()} placeholder={placeholder_text.to_owned()} {oninput} />
         </label>
     }
 }
@@ -46,7 +46,7 @@ pub fn edit<D: Clone + 'static, T>(
 }
 
 /// Adapts a callback to receive the value of an `<input>`.
-pub fn typing(then: Callback<String>) -> Callback<InputEvent> {
+pub fn on_input_value(then: Callback<String>) -> Callback<InputEvent> {
     Callback::from(move |event: InputEvent| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
             then.emit(field.value());
@@ -55,7 +55,7 @@ pub fn typing(then: Callback<String>) -> Callback<InputEvent> {
 }
 
 /// A labelled checkbox.
-pub fn tick(title: &str, is_on: bool, onset: Callback<bool>) -> Html {
+pub fn checkbox(title: &str, is_on: bool, onset: Callback<bool>) -> Html {
     let onchange = Callback::from(move |_: Event| onset.emit(!is_on));
     html! {
         <label class="choice">
@@ -71,25 +71,25 @@ pub fn signature(
     onset: Callback<Option<String>>,
 ) -> Html {
     let onsign =
-        onset.reform(move |is_on: bool| is_on.then(|| SIGNED_LIKE.say(language).to_owned()));
+        onset.reform(move |is_on: bool| is_on.then(|| SIGNED_DEFAULT.say(language).to_owned()));
     html! {
         <>
-            { tick(SIGNED.say(language), signed.is_some(), onsign) }
+            { checkbox(SIGNED.say(language), signed.is_some(), onsign) }
             if let Some(label) = signed {
                 <input type="text" maxlength="100" aria-label={SIGNED_WITH.say(language)} value={label.clone()}
-                    oninput={typing(onset.reform(Some))} />
+                    oninput={on_input_value(onset.reform(Some))} />
             }
         </>
     }
 }
 
 /// The link with the question, or the message `missing` if the question is incomplete.
-pub fn result(given: &Given, question: Question, start: &str, missing: &'static str) -> Html {
+pub fn result(given: &ShareTarget, question: Question, start: &str, missing: &'static str) -> Html {
     match question.in_link(start) {
         Some(link) => html! {
             <>
-                <LinkField title={given.title.clone()} address={browser::address() + &link} />
-                <AddToSheet {link} />
+                <LinkField title={given.title.clone()} address={browser::page_url() + &link} />
+                <AddToWorksheet {link} />
             </>
         },
         None => html! { <p class="quiet" role="status">{ missing }</p> },

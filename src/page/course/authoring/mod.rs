@@ -8,7 +8,7 @@ mod task;
 use self::answers::AnswersForm;
 use self::task::TaskForm;
 use crate::context::use_page;
-use crate::share::Given;
+use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
@@ -18,13 +18,13 @@ const REACH: Phrase = phrase!("Set a task", "布置一个任务");
 const KIND: Phrase = phrase!("Kind of question", "问题类型");
 
 #[derive(PartialEq, Properties)]
-pub struct AskFormProps {
-    pub given: Given,
+pub struct QuestionFormProps {
+    pub given: ShareTarget,
 }
 
 /// The form for a question or a task. The link appears below it once the form is complete.
 #[component]
-pub fn AskForm(props: &AskFormProps) -> Html {
+pub fn QuestionForm(props: &QuestionFormProps) -> Html {
     let language = use_page().language;
     let is_task = use_state_eq(|| false);
     let kind = |word: Phrase, value: bool| {

@@ -1,14 +1,17 @@
 //! The form for a programming task. Solvers start from the open program. The author's solution is
 //! checked before the link appears, and is not part of the link.
 
-use super::fields::{HINT, OPTIONAL, TASK, edit, result, signature, text_field, tick, typing};
+use super::fields::{
+    HINT, OPTIONAL, TASK, checkbox, edit, on_input_value, result, signature, text_field,
+};
 use crate::context::use_page;
-use crate::platform::client::Connection;
+use crate::platform::client::WorkerConnection;
 use crate::run::program::checks::FAULTS;
-use crate::share::Given;
+use crate::share::ShareTarget;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
-    Answer, Asks, Assignment, Attempt, Command, Faults, Means, Question, Status, View,
+    Answer, Command, FaultBudget, Question, QuestionKind, RunView, TaskAttempt, TaskRestrictions,
+    TaskSpec, VerdictStatus,
 };
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
@@ -17,11 +20,12 @@ const ABOUT: Phrase = phrase!(
     "Others begin with the program that is open now. Write it yourself first: the link of your solution is tried out, and stays with you.",
     "别人从现在打开的程序开始写。请先自己完成：你的解答会被检验，但不会给出去。"
 );
-const TASK_LIKE: Phrase = phrase!("Commit only if everybody votes for it.", "全体赞成才能提交。");
+const TASK_PLACEHOLDER: Phrase =
+    phrase!("Commit only if everybody votes for it.", "全体赞成才能提交。");
 const SOLUTION: Phrase = phrase!("The link of your solution", "你的解答的链接");
-const BEARS: Phrase = phrase!("What it has to bear", "它要经受");
+const TOLERATED_FAULTS: Phrase = phrase!("What it has to bear", "它要经受");
 const TRYING: Phrase = phrase!("Your solution is being tried out.", "正在检验你的解答。");
-const ALREADY: Phrase = phrase!(
+const ALREADY_SOLVED: Phrase = phrase!(
     "This program solves the task already. Take an idea out of the one that is open, and share that.",
     "这个程序已经完成了任务。请从打开的程序里去掉一个想法，再分享。"
 );
@@ -31,22 +35,22 @@ const INCOMPLETE: Phrase = phrase!(
 );
 
 /// The length of the ordinary run that determines which properties the solution satisfies.
-const STEPS: u32 = 300;
+const ORDINARY_RUN_STEPS: u32 = 300;
 
 #[derive(Clone, Default, PartialEq)]
-struct Draft {
+struct ProgramTaskDraft {
     text: String,
     hint: String,
     solution: String,
     /// For each entry of [`FAULTS`], whether a solution must tolerate it.
-    bears: [bool; 3],
+    tolerates: [bool; 3],
     signed: Option<String>,
 }
 
-impl Draft {
-    fn faults(&self) -> Faults {
-        let chosen = FAULTS.iter().zip(self.bears).filter(|(_, is_on)| *is_on);
-        chosen.fold(Faults::default(), |all, ((_, one), _)| Faults {
+impl ProgramTaskDraft {
+    fn faults(&self) -> FaultBudget {
+        let chosen = FAULTS.iter().zip(self.tolerates).filter(|(_, is_on)| *is_on);
+        chosen.fold(FaultBudget::default(), |all, ((_, one), _)| FaultBudget {
             crashes: all.crashes.max(one.crashes),
             timeouts: all.timeouts.max(one.timeouts),
             duplicates: all.duplicates.max(one.duplicates),
@@ -55,90 +59,95 @@ impl Draft {
     }
 
     fn question(&self, condition: String) -> Question {
-        let means = Means { program: Some(self.faults()), ..Means::default() };
+        let means =
+            TaskRestrictions { program: Some(self.faults()), ..TaskRestrictions::default() };
         let hint = Some(self.hint.clone()).filter(|hint| !hint.trim().is_empty());
-        let question = Question::new(&self.text, Asks::Task(Assignment { condition, means, hint }));
+        let question =
+            Question::new(&self.text, QuestionKind::Task(TaskSpec { condition, means, hint }));
         Question { signed: self.signed.clone(), ..question }
     }
 }
 
 /// Returns the condition that all of the run's properties hold, or an error that names one that
 /// does not.
-fn kept(view: &View, language: Language) -> Result<String, String> {
-    if let Some(lane) = view.lanes.iter().find(|lane| lane.verdict != Status::Holds) {
-        let (title, why) = (&lane.title, &lane.why);
+fn all_hold_condition(view: &RunView, language: Language) -> Result<String, String> {
+    if let Some(property) =
+        view.lanes.iter().find(|property| property.verdict != VerdictStatus::Holds)
+    {
+        let (title, why) = (&property.title, &property.why);
         return Err(say!(
             language,
             "An ordinary run of your solution does not keep {title}: {why}",
             "你的解答在普通的运行中没有做到{title}：{why}"
         ));
     }
-    let lanes = view.lanes.iter().map(|lane| format!("{} is holds", lane.name));
-    Ok(lanes.collect::<Vec<_>>().join(" and "))
+    let conditions = view.lanes.iter().map(|property| format!("{} is holds", property.name));
+    Ok(conditions.collect::<Vec<_>>().join(" and "))
 }
 
 #[derive(PartialEq, Properties)]
 pub struct ProgramFormProps {
-    pub given: Given,
+    pub given: ShareTarget,
 }
 
 #[component]
 pub fn ProgramForm(props: &ProgramFormProps) -> Html {
     let language = use_page().language;
     let given = &props.given;
-    let draft = use_state_eq(Draft::default);
+    let draft = use_state_eq(ProgramTaskDraft::default);
     let solution = Some(draft.solution.trim().to_owned()).filter(|link| !link.is_empty());
     let goal = use_goal(solution.clone(), language);
     let refused = goal.as_ref().and_then(|goal| goal.clone().err());
     let task = goal.and_then(Result::ok).and_then(|goal| {
         // The task's text does not matter for the check.
-        let question = Draft { text: "-".to_owned(), ..(*draft).clone() }.question(goal.clone());
+        let question =
+            ProgramTaskDraft { text: "-".to_owned(), ..(*draft).clone() }.question(goal.clone());
         Some((goal, question.in_link(&given.link)?))
     });
     let link = task.as_ref().map(|(_, link)| link.clone());
-    let solved = use_judged(solution, link.clone(), language);
-    let begun = use_judged(Some(given.link.to_string()), link, language);
-    let bears = |(nth, (title, _)): (usize, &(Phrase, Faults))| {
-        let onset = edit(&draft, move |draft, is_on| draft.bears[nth] = is_on);
-        tick(title.say(language), draft.bears[nth], onset)
+    let solved = use_attempt_result(solution, link.clone(), language);
+    let begun = use_attempt_result(Some(given.link.to_string()), link, language);
+    let fault_checkbox = |(nth, (title, _)): (usize, &(Phrase, FaultBudget))| {
+        let onset = edit(&draft, move |draft, is_on| draft.tolerates[nth] = is_on);
+        checkbox(title.say(language), draft.tolerates[nth], onset)
     };
-    let change = |set: fn(&mut Draft, String)| edit(&draft, set);
+    let change = |set: fn(&mut ProgramTaskDraft, String)| edit(&draft, set);
     let onsign = edit(&draft, |draft, signed| draft.signed = signed);
     html! {
         <>
             <p class="quiet">{ ABOUT.say(language) }</p>
-            { text_field(TASK.say(language), TASK_LIKE.say(language), change(|draft, text| draft.text = text)) }
+            { text_field(TASK.say(language), TASK_PLACEHOLDER.say(language), change(|draft, text| draft.text = text)) }
             <label class="ask-text">
                 { SOLUTION.say(language) }
-                <input type="text" placeholder="#v1/own?code=…" oninput={typing(change(|draft, text| draft.solution = text))} />
+                <input type="text" placeholder="#v1/own?code=…" oninput={on_input_value(change(|draft, text| draft.solution = text))} />
             </label>
             <fieldset class="ask-ticks">
-                <legend>{ BEARS.say(language) }</legend>
-                { for FAULTS.iter().enumerate().map(bears) }
+                <legend>{ TOLERATED_FAULTS.say(language) }</legend>
+                { for FAULTS.iter().enumerate().map(fault_checkbox) }
             </fieldset>
             <label class="ask-text">
                 { HINT.say(language) }
                 <input type="text" maxlength="300" placeholder={OPTIONAL.say(language)}
-                    oninput={typing(change(|draft, text| draft.hint = text))} />
+                    oninput={on_input_value(change(|draft, text| draft.hint = text))} />
             </label>
             { signature(language, draft.signed.as_ref(), onsign) }
             { match (&task, solved, begun) {
-                _ if draft.solution.trim().is_empty() => told(INCOMPLETE.say(language)),
+                _ if draft.solution.trim().is_empty() => status_line(INCOMPLETE.say(language)),
                 _ if refused.is_some() => html! { <p class="warning" role="status">{ refused }</p> },
                 (Some(_), Some(Err(why)), _) => html! { <p class="warning" role="status">{ why }</p> },
                 (Some(_), Some(Ok(())), Some(Ok(()))) => {
-                    html! { <p class="warning" role="status">{ ALREADY.say(language) }</p> }
+                    html! { <p class="warning" role="status">{ ALREADY_SOLVED.say(language) }</p> }
                 }
                 (Some((goal, _)), Some(Ok(())), Some(Err(_))) => {
                     result(given, draft.question(goal.clone()), &given.link, INCOMPLETE.say(language))
                 }
-                _ => told(TRYING.say(language)),
+                _ => status_line(TRYING.say(language)),
             } }
         </>
     }
 }
 
-fn told(text: &'static str) -> Html {
+fn status_line(text: &'static str) -> Html {
     html! { <p class="quiet" role="status">{ text }</p> }
 }
 
@@ -147,15 +156,16 @@ fn told(text: &'static str) -> Html {
 #[hook]
 fn use_goal(solution: Option<String>, language: Language) -> Option<Result<String, String>> {
     let goal = use_state_eq(|| None::<Result<String, String>>);
-    let work = use_mut_ref(|| None::<Connection>);
+    let work = use_mut_ref(|| None::<WorkerConnection>);
     use_effect_with((solution, language), {
         let goal = goal.setter();
         move |&(ref solution, language)| {
             goal.set(None);
             let engine = solution.clone().and_then(|link| {
-                let commands = vec![Command::Open { link }, Command::Seek { step: STEPS }];
-                Connection::for_commands(language, commands, move |answer| match answer {
-                    Ok(Answer::View(view)) => goal.set(Some(kept(&view, language))),
+                let commands =
+                    vec![Command::Open { link }, Command::Seek { step: ORDINARY_RUN_STEPS }];
+                WorkerConnection::for_commands(language, commands, move |answer| match answer {
+                    Ok(Answer::View(view)) => goal.set(Some(all_hold_condition(&view, language))),
                     Ok(_) => {}
                     Err(why) => goal.set(Some(Err(why))),
                 })
@@ -168,22 +178,22 @@ fn use_goal(solution: Option<String>, language: Language) -> Option<Result<Strin
 
 /// Checks whether the program of a link solves a task. Returns `None` until the result is known.
 #[hook]
-fn use_judged(
+fn use_attempt_result(
     program: Option<String>,
     task: Option<String>,
     language: Language,
 ) -> Option<Result<(), String>> {
     let judged = use_state_eq(|| None::<Result<(), String>>);
-    let work = use_mut_ref(|| None::<Connection>);
+    let work = use_mut_ref(|| None::<WorkerConnection>);
     use_effect_with((program.zip(task), language), {
         let judged = judged.setter();
         move |(asked, language)| {
             judged.set(None);
             let engine = asked.clone().and_then(|(link, task)| {
                 let commands = vec![Command::Open { link }, Command::Attempt { task }];
-                Connection::for_commands(*language, commands, move |answer| {
+                WorkerConnection::for_commands(*language, commands, move |answer| {
                     judged.set(match answer {
-                        Ok(Answer::Attempted(Attempt { solved: true, .. })) => Some(Ok(())),
+                        Ok(Answer::Attempted(TaskAttempt { solved: true, .. })) => Some(Ok(())),
                         Ok(Answer::Attempted(attempt)) => {
                             Some(Err(attempt.refused.unwrap_or_default()))
                         }

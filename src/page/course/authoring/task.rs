@@ -1,14 +1,19 @@
 //! The form for a task. The open run is the author's solution, which shows that the task can be
 //! solved.
 
-use super::fields::{HINT, OPTIONAL, TASK, edit, result, signature, text_field, tick, typing};
+use super::fields::{
+    HINT, OPTIONAL, TASK, checkbox, edit, on_input_value, result, signature, text_field,
+};
 use super::program::ProgramForm;
 use crate::context::use_page;
-use crate::share::Given;
+use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Aim, Answer, Asks, Assignment, Command, Means, Posed, Question};
+use bivalent_wire::{
+    Answer, Command, GoalCandidate, Question, QuestionKind, TaskRestrictions, TaskSpec,
+    TaskSuggestions,
+};
 use std::collections::BTreeSet;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -21,21 +26,21 @@ const NOTHING_DONE: Phrase = phrase!(
     "Nothing was done here yet. Close this, bring about what others are to bring about, and come back.",
     "这里还没有做过任何事。请关闭此窗口，先自己做到要布置的事，再回来。"
 );
-const TASK_LIKE: Phrase =
+const TASK_PLACEHOLDER: Phrase =
     phrase!("Make two processes decide different values.", "让两个进程决定不同的值。");
 const DONE_WHEN: Phrase =
     phrase!("It is done when all of this holds", "以下各项全部成立时，任务完成");
 const BEGINS: Phrase = phrase!("It begins", "任务开始于");
-const MEANS: Phrase = phrase!("What is allowed", "允许的手段");
+const ALLOWED: Phrase = phrase!("What is allowed", "允许的手段");
 const TIMING: Phrase =
     phrase!("only delays, pauses and another order", "只允许推迟、暂停和改变顺序");
 const SETUP: Phrase = phrase!("other settings", "改动设置");
 const SEARCH: Phrase = phrase!("the search", "使用搜索");
-const ALREADY: Phrase = phrase!(
+const ALREADY_MET: Phrase = phrase!(
     "All that is ticked holds when the task begins: there would be nothing to do. Tick what you have brought about.",
     "所选各项在任务开始时就已成立，没有什么可做的。请勾选你做到的事。"
 );
-const BY_ITSELF: Phrase = phrase!(
+const MET_WITHOUT_INTERVENTION: Phrase = phrase!(
     "This also comes about when nobody does anything but play the run.",
     "什么都不做，只播放运行，也会出现这种情况。"
 );
@@ -44,43 +49,43 @@ const INCOMPLETE: Phrase =
 
 /// The current content of the form.
 #[derive(Clone, Default, PartialEq)]
-struct Draft {
+struct TaskDraft {
     text: String,
     hint: String,
     /// The checked goal conditions. `None` selects the first goal that needs an intervention.
-    aims: Option<BTreeSet<String>>,
-    means: Means,
+    goals: Option<BTreeSet<String>>,
+    means: TaskRestrictions,
     from: Option<u32>,
     signed: Option<String>,
 }
 
-impl Draft {
-    fn has(&self, posed: &Posed, aim: &Aim) -> bool {
-        match &self.aims {
+impl TaskDraft {
+    fn is_checked(&self, posed: &TaskSuggestions, aim: &GoalCandidate) -> bool {
+        match &self.goals {
             Some(aims) => aims.contains(&aim.condition),
             None => posed.aims.iter().find(|it| !it.by_itself) == Some(aim),
         }
     }
 
-    fn question(&self, chosen: &[&Aim]) -> Question {
+    fn question(&self, chosen: &[&GoalCandidate]) -> Question {
         let conditions: Vec<&str> = chosen.iter().map(|aim| aim.condition.as_str()).collect();
         let hint = Some(self.hint.clone()).filter(|hint| !hint.trim().is_empty());
-        let task = Assignment { condition: conditions.join(" and "), means: self.means, hint };
-        let question = Question::new(&self.text, Asks::Task(task));
+        let task = TaskSpec { condition: conditions.join(" and "), means: self.means, hint };
+        let question = Question::new(&self.text, QuestionKind::Task(task));
         Question { signed: self.signed.clone(), ..question }
     }
 }
 
 #[derive(PartialEq, Properties)]
 pub struct TaskFormProps {
-    pub given: Given,
+    pub given: ShareTarget,
 }
 
 #[component]
 pub fn TaskForm(props: &TaskFormProps) -> Html {
     let page = &use_page();
     let (language, given) = (page.language, &props.given);
-    let draft = use_state_eq(Draft::default);
+    let draft = use_state_eq(TaskDraft::default);
     let posed = use_task_options(&given.link, draft.from);
     let Some(posed) = &*posed else { return html! {} };
     if posed.acts == 0 && given.run.as_ref().is_some_and(|run| run.program.is_some()) {
@@ -91,7 +96,8 @@ pub fn TaskForm(props: &TaskFormProps) -> Html {
             <><p class="quiet">{ ABOUT.say(language) }</p><p role="status">{ NOTHING_DONE.say(language) }</p></>
         };
     }
-    let chosen: Vec<&Aim> = posed.aims.iter().filter(|aim| draft.has(posed, aim)).collect();
+    let chosen: Vec<&GoalCandidate> =
+        posed.aims.iter().filter(|aim| draft.is_checked(posed, aim)).collect();
     let is_met = chosen.iter().all(|aim| aim.at_start);
     let is_idle = !is_met && chosen.iter().all(|aim| aim.by_itself);
     let onbegin = {
@@ -99,20 +105,20 @@ pub fn TaskForm(props: &TaskFormProps) -> Html {
         Callback::from(move |event: Event| {
             let from =
                 event.target_dyn_into::<HtmlSelectElement>().and_then(|it| it.value().parse().ok());
-            draft.set(Draft { from, ..(*draft).clone() });
+            draft.set(TaskDraft { from, ..(*draft).clone() });
         })
     };
     let begin = |(from, words): &(u32, String)| {
         html! { <option value={from.to_string()} selected={*from == posed.from}>{ words }</option> }
     };
-    let change = |set: fn(&mut Draft, String)| edit(&draft, set);
+    let change = |set: fn(&mut TaskDraft, String)| edit(&draft, set);
     let onsign = edit(&draft, |draft, signed| draft.signed = signed);
-    let missing = if is_met { ALREADY } else { INCOMPLETE };
+    let missing = if is_met { ALREADY_MET } else { INCOMPLETE };
     let text = if is_met { Question::task("", "") } else { draft.question(&chosen) };
     html! {
         <>
             <p class="quiet">{ ABOUT.say(language) }</p>
-            { text_field(TASK.say(language), TASK_LIKE.say(language), change(|draft, text| draft.text = text)) }
+            { text_field(TASK.say(language), TASK_PLACEHOLDER.say(language), change(|draft, text| draft.text = text)) }
             <label class="ask-aim">
                 { BEGINS.say(language) }
                 <select onchange={onbegin}>{ for posed.begins.iter().map(begin) }</select>
@@ -122,10 +128,10 @@ pub fn TaskForm(props: &TaskFormProps) -> Html {
             <label class="ask-text">
                 { HINT.say(language) }
                 <input type="text" maxlength="300" placeholder={OPTIONAL.say(language)}
-                    oninput={typing(change(|draft, text| draft.hint = text))} />
+                    oninput={on_input_value(change(|draft, text| draft.hint = text))} />
             </label>
             { signature(language, draft.signed.as_ref(), onsign) }
-            if is_idle { <p class="warning" role="status">{ BY_ITSELF.say(language) }</p> }
+            if is_idle { <p class="warning" role="status">{ MET_WITHOUT_INTERVENTION.say(language) }</p> }
             { result(given, text, &posed.start, missing.say(language)) }
         </>
     }
@@ -133,13 +139,16 @@ pub fn TaskForm(props: &TaskFormProps) -> Html {
 
 /// Asks the engine which tasks the document at `link` solves if they start at `from`.
 #[hook]
-fn use_task_options(link: &AttrValue, from: Option<u32>) -> UseStateHandle<Option<Posed>> {
+fn use_task_options(
+    link: &AttrValue,
+    from: Option<u32>,
+) -> UseStateHandle<Option<TaskSuggestions>> {
     let page = &use_page();
-    let posed = use_state_eq(|| None::<Posed>);
+    let posed = use_state_eq(|| None::<TaskSuggestions>);
     use_effect_with((link.clone(), from, page.language), {
         let (session, posed) = (page.session.clone(), posed.setter());
         move |(_, from, _)| {
-            session.ask_for(Command::Pose { from: *from }, move |answer| {
+            session.request_then(Command::Pose { from: *from }, move |answer| {
                 if let Answer::Posed(now) = answer {
                     posed.set(Some((**now).clone()));
                 }
@@ -152,11 +161,11 @@ fn use_task_options(link: &AttrValue, from: Option<u32>) -> UseStateHandle<Optio
 /// The checkboxes for the conditions that complete the task.
 fn goal_fields(
     language: Language,
-    draft: &UseStateHandle<Draft>,
-    posed: &Posed,
-    chosen: &[&Aim],
+    draft: &UseStateHandle<TaskDraft>,
+    posed: &TaskSuggestions,
+    chosen: &[&GoalCandidate],
 ) -> Html {
-    let aim = |aim: &Aim| {
+    let aim = |aim: &GoalCandidate| {
         let now: BTreeSet<String> = chosen.iter().map(|aim| aim.condition.clone()).collect();
         let (draft, condition) = (draft.clone(), aim.condition.clone());
         let is_on = now.contains(&condition);
@@ -167,9 +176,9 @@ fn goal_fields(
             } else {
                 aims.remove(&condition)
             };
-            draft.set(Draft { aims: Some(aims), ..(*draft).clone() });
+            draft.set(TaskDraft { goals: Some(aims), ..(*draft).clone() });
         });
-        tick(&aim.title, is_on, onset)
+        checkbox(&aim.title, is_on, onset)
     };
     html! {
         <fieldset class="ask-ticks">
@@ -180,18 +189,27 @@ fn goal_fields(
 }
 
 /// The checkboxes for the interventions and tools that a solver may use.
-fn means_fields(language: Language, draft: &UseStateHandle<Draft>, posed: &Posed) -> Html {
-    let allow = |title: &str, is_on: bool, set: fn(&mut Means, bool, &Posed)| {
-        let posed = posed.clone();
-        tick(title, is_on, edit(draft, move |draft, is_on| set(&mut draft.means, is_on, &posed)))
-    };
-    let Means { only_timing, crashes, acts, setup, search, .. } = draft.means;
+fn means_fields(
+    language: Language,
+    draft: &UseStateHandle<TaskDraft>,
+    posed: &TaskSuggestions,
+) -> Html {
+    let allow =
+        |title: &str, is_on: bool, set: fn(&mut TaskRestrictions, bool, &TaskSuggestions)| {
+            let posed = posed.clone();
+            checkbox(
+                title,
+                is_on,
+                edit(draft, move |draft, is_on| set(&mut draft.means, is_on, &posed)),
+            )
+        };
+    let TaskRestrictions { only_timing, crashes, acts, setup, search, .. } = draft.means;
     let (crashed, done) = (posed.crashes, posed.acts);
     let most_crashes = say!(language, "crashes: at most {crashed}", "崩溃：最多 {crashed} 次");
     let most_acts = say!(language, "interventions: at most {done}", "干预：最多 {done} 次");
     html! {
         <fieldset class="ask-ticks">
-            <legend>{ MEANS.say(language) }</legend>
+            <legend>{ ALLOWED.say(language) }</legend>
             if posed.only_timing {
                 { allow(TIMING.say(language), only_timing, |means, is_on, _| means.only_timing = is_on) }
             }

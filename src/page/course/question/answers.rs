@@ -1,19 +1,19 @@
 //! The answer controls of a question. Once it is answered, they show the feedback and the run
 //! continues.
 
-use super::submission::HandIn;
-use crate::components::{Answers as OneOf, icons};
-use crate::context::{Page, use_page};
+use super::submission::Submission;
+use crate::components::{AnswerChoices as OneOf, icons};
+use crate::context::{PageContext, use_page};
 use crate::platform::browser;
-use crate::session::Handle;
-use crate::state::{Asked, CourseAction};
+use crate::session::SessionHandle;
+use crate::state::{CourseAction, OpenQuestion};
 use bivalent_wire::words::{Phrase, list};
-use bivalent_wire::{Answers, Choice, Status};
+use bivalent_wire::{AnswerKey, AnswerOption, VerdictStatus};
 use bivalent_wire::{phrase, say};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-const FIRST: Phrase = phrase!(
+const ANSWER_FIRST: Phrase = phrase!(
     "The run goes on once you have answered. Until then you can look at everything in it.",
     "回答之后，运行才会继续。在此之前，你可以随意查看它的现状。"
 );
@@ -25,73 +25,73 @@ const RIGHT: Phrase = phrase!("Correct. ", "正确。");
 const WRONG: Phrase = phrase!("Not quite. ", "不太对。");
 
 #[derive(PartialEq, Properties)]
-pub struct AnswersProps {
-    pub asked: Asked,
-    pub answers: Answers,
+pub struct AnswerSectionProps {
+    pub asked: OpenQuestion,
+    pub answers: AnswerKey,
 }
 
 #[component]
-pub fn AnswersPart(props: &AnswersProps) -> Html {
+pub fn AnswerSection(props: &AnswerSectionProps) -> Html {
     let page = &use_page();
-    let AnswersProps { asked, answers } = props;
+    let AnswerSectionProps { asked, answers } = props;
     let language = page.language;
     let reply = {
         let (session, answers) = (page.session.clone(), answers.clone());
         Callback::from(move |(chosen, typed): (Vec<usize>, String)| {
-            session.dispatch(CourseAction::Reply(chosen, typed));
-            go_on_soon(&session, &answers);
+            session.dispatch(CourseAction::AnswerQuestion(chosen, typed));
+            continue_next_frame(&session, &answers);
         })
     };
     let choices = match (&asked.answer, answers.is_typed) {
-        (None, true) => html! { <Typed {reply} answers={answers.clone()} /> },
+        (None, true) => html! { <TypedAnswer {reply} answers={answers.clone()} /> },
         (Some(_), true) => html! {},
         _ if answers.has_several() => {
-            html! { <AllOf {reply} answers={answers.clone()} chosen={asked.answer.clone()} /> }
+            html! { <MultipleChoice {reply} answers={answers.clone()} chosen={asked.answer.clone()} /> }
         }
         _ => {
             let chosen = asked.answer.as_ref().and_then(|chosen| chosen.first().copied());
             let options =
                 answers.options.iter().map(|option| (html! { &option.text }, option.right));
-            let onchoose = reply.reform(|place| (vec![place], String::new()));
+            let onchoose = reply.reform(|index| (vec![index], String::new()));
             html! { <OneOf answers={options.collect::<Vec<_>>()} {chosen} {onchoose} /> }
         }
     };
     let session = page.session.clone();
     let watched = answers.clone();
-    let onplay = Callback::from(move |_: MouseEvent| go_on(&session, &watched));
+    let onplay = Callback::from(move |_: MouseEvent| continue_after_answer(&session, &watched));
     html! {
         <>
             <div class="question-answers">{ choices }</div>
             if let Some(chosen) = &asked.answer {
-                { remarks(page, answers, chosen, &asked.typed) }
+                { feedback(page, answers, chosen, &asked.typed) }
                 if page.session.state().view().is_some() {
                     <button type="button" class="deed primary" onclick={onplay}>{ WATCH.say(language) }</button>
                 }
                 if asked.question.signed.is_some() {
-                    <HandIn asked={asked.clone()} way={asked.link.clone()} />
+                    <Submission asked={asked.clone()} way={asked.link.clone()} />
                 }
             } else {
-                <p class="quiet">{ FIRST.say(language) }</p>
+                <p class="quiet">{ ANSWER_FIRST.say(language) }</p>
             }
         </>
     }
 }
 
 /// Continues the run on the next frame, when the state contains the answer.
-fn go_on_soon(session: &Handle, answers: &Answers) {
+fn continue_next_frame(session: &SessionHandle, answers: &AnswerKey) {
     let (session, answers) = (session.clone(), answers.clone());
-    browser::next_frame(move |_| go_on(&session, &answers));
+    browser::next_frame(move |_| continue_after_answer(&session, &answers));
 }
 
 /// Plays the run to the step that shows the answer. For other documents, applies the question's
 /// interventions.
-fn go_on(session: &Handle, answers: &Answers) {
+fn continue_after_answer(session: &SessionHandle, answers: &AnswerKey) {
     let state = session.state();
     if state.view().is_none() {
         let is_done =
             |acts: &&String| state.link().is_some_and(|link| link.ends_with(acts.as_str()));
         if let Some(acts) = answers.does.as_ref().filter(|acts| !is_done(acts)) {
-            acts.split(';').for_each(|act| session.act(act));
+            acts.split(';').for_each(|act| session.intervene(act));
         }
         return;
     }
@@ -102,18 +102,18 @@ fn go_on(session: &Handle, answers: &Answers) {
 }
 
 /// The author's feedback on the given answer and, if it is wrong, the correct one.
-fn remarks(page: &Page, answers: &Answers, chosen: &[usize], typed: &str) -> Html {
+fn feedback(page: &PageContext, answers: &AnswerKey, chosen: &[usize], typed: &str) -> Html {
     let language = page.language;
     let is_right = answers.is_right(chosen);
-    let chosen = chosen.iter().filter_map(|place| answers.options.get(*place));
+    let chosen = chosen.iter().filter_map(|index| answers.options.get(*index));
     let reveals = chosen.map(|choice| choice.reveal.as_str()).filter(|reveal| !reveal.is_empty());
     let reveals = reveals.collect::<Vec<_>>().join(" ");
     let said = if is_right { RIGHT } else { WRONG }.say(language);
-    let verdict = if is_right { Status::Holds } else { Status::Violated };
+    let verdict = if is_right { VerdictStatus::Holds } else { VerdictStatus::Violated };
     let right = || answers.options.iter().filter(|option| option.right);
     let why: Vec<&str> = right().map(|it| it.reveal.as_str()).filter(|it| !it.is_empty()).collect();
     let why = why.join(" ");
-    let texts = list(language, right().map(|Choice { text, .. }| text));
+    let texts = list(language, right().map(|AnswerOption { text, .. }| text));
     html! {
         <div role="status" class="question-remark">
             <p class={classes!("answer-mark", format!("verdict-{verdict}"))}>
@@ -131,8 +131,8 @@ fn remarks(page: &Page, answers: &Answers, chosen: &[usize], typed: &str) -> Htm
 }
 
 #[derive(PartialEq, Properties)]
-struct PartProps {
-    answers: Answers,
+struct AnswerInputProps {
+    answers: AnswerKey,
     /// The indices of the submitted options, once answered.
     #[prop_or_default]
     chosen: Option<Vec<usize>>,
@@ -141,20 +141,20 @@ struct PartProps {
 
 /// Checkboxes for a question with several correct options, all of which must be chosen.
 #[component]
-fn AllOf(props: &PartProps) -> Html {
+fn MultipleChoice(props: &AnswerInputProps) -> Html {
     let language = use_page().language;
     let ticked = use_state_eq(Vec::<usize>::new);
     let is_over = props.chosen.is_some();
-    let option = |(place, option): (usize, &Choice)| {
-        let is_on = props.chosen.as_ref().unwrap_or(&ticked).contains(&place);
+    let option = |(index, option): (usize, &AnswerOption)| {
+        let is_on = props.chosen.as_ref().unwrap_or(&ticked).contains(&index);
         let ticked = ticked.clone();
         let onchange = Callback::from(move |_: Event| {
-            let mut now: Vec<usize> = ticked.iter().copied().filter(|it| *it != place).collect();
-            now.extend((!ticked.contains(&place)).then_some(place));
+            let mut now: Vec<usize> = ticked.iter().copied().filter(|it| *it != index).collect();
+            now.extend((!ticked.contains(&index)).then_some(index));
             ticked.set(now);
         });
         let mark = (is_over && (option.right || is_on)).then(|| {
-            let verdict = if option.right { Status::Holds } else { Status::Violated };
+            let verdict = if option.right { VerdictStatus::Holds } else { VerdictStatus::Violated };
             html! { <span class={format!("answer-mark verdict-{verdict}")}>{ icons::verdict(verdict) }</span> }
         });
         html! {
@@ -183,7 +183,7 @@ fn AllOf(props: &PartProps) -> Html {
 
 /// A text field for a typed answer.
 #[component]
-fn Typed(props: &PartProps) -> Html {
+fn TypedAnswer(props: &AnswerInputProps) -> Html {
     let language = use_page().language;
     let field = use_node_ref();
     let onsubmit = {

@@ -3,7 +3,7 @@
 use crate::components::CopyField;
 use crate::context::use_page;
 use crate::platform::browser;
-use crate::state::Asked;
+use crate::state::OpenQuestion;
 use bivalent_wire::Question;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -16,33 +16,33 @@ const SIGN_FIRST: Phrase =
     phrase!("Fill this in, and the link to hand in appears.", "填写之后，就会出现要提交的链接。");
 
 #[derive(PartialEq, Properties)]
-pub struct HandInProps {
-    pub asked: Asked,
+pub struct SubmissionProps {
+    pub asked: OpenQuestion,
     /// The link of the run that solves the task.
     pub way: AttrValue,
 }
 
 #[component]
-pub fn HandIn(props: &HandInProps) -> Html {
+pub fn Submission(props: &SubmissionProps) -> Html {
     let language = use_page().language;
-    let HandInProps { asked, way } = props;
+    let SubmissionProps { asked, way } = props;
     let by = use_state_eq(|| match &asked.question.solution {
         Some(solution) => solution.by.clone(),
-        None => browser::kept(browser::SIGNATURE).unwrap_or_default(),
+        None => browser::load_local(browser::SIGNATURE_KEY).unwrap_or_default(),
     });
     let label = asked.question.signed.clone();
     let oninput = {
         let by = by.clone();
         Callback::from(move |event: InputEvent| {
             if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-                browser::keep(browser::SIGNATURE, &field.value());
+                browser::save_local(browser::SIGNATURE_KEY, &field.value());
                 by.set(field.value());
             }
         })
     };
     let signature = if label.is_some() { by.trim() } else { "" };
     let is_signed = label.is_none() || !signature.is_empty();
-    let solution = Question::solution(&asked.link, way, signature, &asked.given());
+    let solution = Question::solution(&asked.link, way, signature, &asked.submitted_answer());
     let solution = solution.filter(|_| is_signed);
     html! {
         <div class="hand-in">
@@ -53,7 +53,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
                 </label>
             }
             if let Some(solution) = solution {
-                <CopyField label={SOLUTION.say(language)} text={browser::address() + &solution} copy={COPY} />
+                <CopyField label={SOLUTION.say(language)} text={browser::page_url() + &solution} copy={COPY} />
             } else {
                 <p class="quiet">{ SIGN_FIRST.say(language) }</p>
             }

@@ -1,11 +1,11 @@
 //! Shows a task's goals and rules with their status and, once it is solved, the link to submit.
 
-use super::submission::HandIn;
-use crate::components::{icons, met};
+use super::submission::Submission;
+use crate::components::{icons, success_status};
 use crate::context::use_page;
-use crate::state::{Asked, CourseAction};
+use crate::state::{CourseAction, OpenQuestion};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Answer, Assignment, Check, Checklist, Command, Status};
+use bivalent_wire::{Answer, ChecklistItem, Command, TaskChecklist, TaskSpec, VerdictStatus};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
@@ -19,30 +19,30 @@ const EDIT: Phrase =
     phrase!("Edit the program, then click “Is it right?”", "修改程序，然后点击“写对了吗？”。");
 
 #[derive(PartialEq, Properties)]
-pub struct TaskProps {
-    pub asked: Asked,
-    pub task: Assignment,
+pub struct TaskSectionProps {
+    pub asked: OpenQuestion,
+    pub task: TaskSpec,
     /// The link of the open document, or `None` while it is still computing.
     pub link: Option<AttrValue>,
 }
 
 #[component]
-pub fn TaskPart(props: &TaskProps) -> Html {
+pub fn TaskSection(props: &TaskSectionProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    let TaskProps { asked, task, link } = props;
+    let TaskSectionProps { asked, task, link } = props;
     let is_program = task.means.program.is_some();
-    let Checklist { goals, rules, refused, .. } = use_checklist(&asked.link, link.clone());
+    let TaskChecklist { goals, rules, refused, .. } = use_checklist(&asked.link, link.clone());
     let has_hint = use_state_eq(|| false);
     let (session, shown) = (page.session.clone(), has_hint.clone());
-    let onundo = Callback::from(move |_: MouseEvent| session.carry_out(Command::Undo));
+    let onundo = Callback::from(move |_: MouseEvent| session.execute(Command::Undo));
     let onhint = Callback::from(move |_: MouseEvent| shown.set(true));
     let note = if is_program { Some(EDIT) } else { (!task.means.search).then_some(NO_SEARCH) };
     html! {
         <>
             if let Some(way) = &asked.solved {
-                { met(language, true) }
-                <HandIn asked={asked.clone()} way={way.clone()} />
+                { success_status(language, true) }
+                <Submission asked={asked.clone()} way={way.clone()} />
             } else {
                 { checks(if is_program { PROGRAM_GOAL } else { GOAL }, &goals, language) }
                 { checks(RULES, &rules, language) }
@@ -68,11 +68,11 @@ pub fn TaskPart(props: &TaskProps) -> Html {
 }
 
 /// A titled list of conditions, each with its state.
-fn checks(title: Phrase, checks: &[Check], language: Language) -> Html {
-    let item = |Check { text, status, current }: &Check| {
+fn checks(title: Phrase, checks: &[ChecklistItem], language: Language) -> Html {
+    let item = |ChecklistItem { text, status, current }: &ChecklistItem| {
         let state = match status {
-            Status::Holds => phrase!("met", "已满足"),
-            Status::Violated => phrase!("broken", "已违反"),
+            VerdictStatus::Holds => phrase!("met", "已满足"),
+            VerdictStatus::Violated => phrase!("broken", "已违反"),
             _ => phrase!("not met yet", "尚未满足"),
         };
         html! {
@@ -80,7 +80,7 @@ fn checks(title: Phrase, checks: &[Check], language: Language) -> Html {
                 <span role="img" aria-label={state.say(language)}>{ icons::verdict(*status) }</span>
                 <span>
                     { text }
-                    if let Some(current) = current.filter(|_| *status != Status::Holds) {
+                    if let Some(current) = current.filter(|_| *status != VerdictStatus::Holds) {
                         <span class="quiet">{ say!(language, " (now {current})", "（当前为 {current}）") }</span>
                     }
                 </span>
@@ -100,21 +100,21 @@ fn checks(title: Phrase, checks: &[Check], language: Language) -> Html {
 /// Checks the open document against a task whenever it changes. The first solution is recorded,
 /// regardless of later changes.
 #[hook]
-fn use_checklist(task: &str, link: Option<AttrValue>) -> Checklist {
+fn use_checklist(task: &str, link: Option<AttrValue>) -> TaskChecklist {
     let page = use_page();
-    let checklist = use_state_eq(Checklist::default);
+    let checklist = use_state_eq(TaskChecklist::default);
     use_effect_with((link, task.to_owned(), page.language, page.session.restarts()), {
         let (session, checklist) = (page.session, checklist.setter());
         move |(link, task, ..)| {
             if link.is_none() {
                 return;
             }
-            let (asked, told) = (session.clone(), task.clone());
-            session.ask_for(Command::Checklist { task: task.clone() }, move |answer| {
+            let (asked, task_link) = (session.clone(), task.clone());
+            session.request_then(Command::Checklist { task: task.clone() }, move |answer| {
                 let Answer::Checklist(now) = answer else { return };
                 // Answers come in order, so the link shown now is that of the run that was judged.
                 if now.solved {
-                    asked.dispatch(CourseAction::Solve { task: told, way: asked.link() });
+                    asked.dispatch(CourseAction::Solve { task: task_link, run_link: asked.link() });
                 }
                 checklist.set(now.clone());
             });

@@ -1,24 +1,24 @@
 //! Compares two branches: where they diverge and how their outcomes differ.
 
-use crate::components::{Mark, Strip, icons};
-use crate::context::{Page, use_page};
-use crate::state::{LayoutAction, Shared};
+use crate::components::{ValueBadge, VerdictStrip, icons};
+use crate::context::{PageContext, use_page};
+use crate::state::{IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase, list};
-use bivalent_wire::{Command, Comparison, Lane, Side};
+use bivalent_wire::{BranchComparison, Command, ComparedBranch, PropertyStatus};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
 const COMPARISON: Phrase = phrase!("How the two runs differ", "两次运行有何不同");
 const FROM_THE_START: Phrase = phrase!("They differ from the start.", "两次运行从一开始就不同。");
-const ALIKE: Phrase = phrase!("They are identical, step for step.", "两次运行每一步都相同。");
+const IDENTICAL: Phrase = phrase!("They are identical, step for step.", "两次运行每一步都相同。");
 const SAME_VERDICTS: Phrase = phrase!(
     "Every property ends with the same verdict in both.",
     "到最后，所有性质在两边的结论都相同。"
 );
 const ENDS: Phrase = phrase!("nothing: the run ends here", "没有了：运行到此结束");
 const DECIDED: Phrase = phrase!("decided", "决定");
-const NOBODY: Phrase = phrase!("nobody decided", "无人决定");
+const NO_DECISION: Phrase = phrase!("nobody decided", "无人决定");
 const MESSAGES: Phrase = phrase!("messages sent", "发出的消息");
 const TIME: Phrase = phrase!("time taken", "用时");
 const STEPS: Phrase = phrase!("steps", "步数");
@@ -26,16 +26,17 @@ const GO: Phrase = phrase!("Go to where they diverge", "转到分叉处");
 const DIFFERS: Phrase = phrase!("differs", "不同");
 
 #[derive(PartialEq, Properties)]
-pub struct ComparedProps {
-    pub comparison: Shared<Comparison>,
+pub struct BranchDiffProps {
+    pub comparison: IdentityRc<BranchComparison>,
 }
 
 /// A table that compares two branches row by row.
 #[component]
-pub fn Compared(props: &ComparedProps) -> Html {
+pub fn BranchDiff(props: &BranchDiffProps) -> Html {
     let page = &use_page();
-    let (language, Comparison { same_until, left, right }) = (page.language, &*props.comparison);
-    let parting = same_until.map_or(0, |same| same + 1);
+    let (language, BranchComparison { same_until, left, right }) =
+        (page.language, &*props.comparison);
+    let divergence = same_until.map_or(0, |same| same + 1);
     let steps = left.step.max(right.step);
     html! {
         <section class="compared" aria-label={COMPARISON.say(language)}>
@@ -51,11 +52,11 @@ pub fn Compared(props: &ComparedProps) -> Html {
                         </tr>
                     </thead>
                     <tbody>
-                        { row(language, texts::step(language, parting),
-                            (told(language, left), told(language, right)),
+                        { row(language, texts::step(language, divergence),
+                            (diverging_event(language, left), diverging_event(language, right)),
                             left.parts_with != right.parts_with) }
                         { for left.lanes.iter().zip(&right.lanes)
-                            .map(|(a, b)| lanes(language, a, b, steps)) }
+                            .map(|(a, b)| property_row(language, a, b, steps)) }
                         { row(language, DECIDED.say(language).to_owned(),
                             (decided(page, left), decided(page, right)),
                             left.decided != right.decided) }
@@ -72,8 +73,8 @@ pub fn Compared(props: &ComparedProps) -> Html {
                     <tfoot>
                         <tr>
                             <td></td>
-                            <td>{ go(page, left, parting) }</td>
-                            <td>{ go(page, right, parting) }</td>
+                            <td>{ go_to_divergence(page, left, divergence) }</td>
+                            <td>{ go_to_divergence(page, right, divergence) }</td>
                         </tr>
                     </tfoot>
                 </table>
@@ -83,10 +84,10 @@ pub fn Compared(props: &ComparedProps) -> Html {
 }
 
 /// Summarizes the comparison in two sentences.
-fn summary(language: Language, comparison: &Comparison) -> String {
-    let Comparison { same_until, left, right } = comparison;
+fn summary(language: Language, comparison: &BranchComparison) -> String {
+    let BranchComparison { same_until, left, right } = comparison;
     if left.parts_with.is_none() && right.parts_with.is_none() {
-        return ALIKE.say(language).to_owned();
+        return IDENTICAL.say(language).to_owned();
     }
     let common = match same_until {
         Some(step) => say!(
@@ -129,7 +130,7 @@ fn row(language: Language, title: String, (left, right): (Html, Html), differs: 
     }
 }
 
-fn told(language: Language, side: &Side) -> Html {
+fn diverging_event(language: Language, side: &ComparedBranch) -> Html {
     match &side.parts_with {
         Some(text) => html! { text.clone() },
         None => html! { ENDS.say(language) },
@@ -137,8 +138,13 @@ fn told(language: Language, side: &Side) -> Html {
 }
 
 /// A row with a property's verdict and strip in both branches, on the same step scale.
-fn lanes(language: Language, left: &Lane, right: &Lane, steps: u32) -> Html {
-    let show = |lane: &Lane| {
+fn property_row(
+    language: Language,
+    left: &PropertyStatus,
+    right: &PropertyStatus,
+    steps: u32,
+) -> Html {
+    let show = |lane: &PropertyStatus| {
         html! {
             <>
                 <span class="compared-verdict">
@@ -147,7 +153,7 @@ fn lanes(language: Language, left: &Lane, right: &Lane, steps: u32) -> Html {
                         { &lane.verdict_title }
                     </span>
                 </span>
-                <Strip lane={lane.clone()} {steps} />
+                <VerdictStrip lane={lane.clone()} {steps} />
             </>
         }
     };
@@ -155,27 +161,27 @@ fn lanes(language: Language, left: &Lane, right: &Lane, steps: u32) -> Html {
     row(language, left.title.clone(), (show(left), show(right)), differs)
 }
 
-fn decided(page: &Page, side: &Side) -> Html {
+fn decided(page: &PageContext, side: &ComparedBranch) -> Html {
     if side.decided.is_empty() {
-        return html! { NOBODY.say(page.language) };
+        return html! { NO_DECISION.say(page.language) };
     }
     let one = |(process, value): &(u32, u32)| {
         html! {
             <span class="compared-decision">
-                { format!("p{process}") }<Mark value={*value} double={true} />
-                <span class="hidden">{ texts::value(&page.values, *value) }</span>
+                { format!("p{process}") }<ValueBadge value={*value} double={true} />
+                <span class="hidden">{ texts::value_name(&page.values, *value) }</span>
             </span>
         }
     };
     html! { <>{ for side.decided.iter().map(one) }</> }
 }
 
-fn go(page: &Page, side: &Side, parting: u32) -> Html {
+fn go_to_divergence(page: &PageContext, side: &ComparedBranch, divergence: u32) -> Html {
     let (session, branch) = (page.session.clone(), side.branch.id);
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(LayoutAction::Close);
-        session.carry_out(Command::Branch { branch });
-        session.seek(parting);
+        session.execute(Command::Branch { branch });
+        session.seek(divergence);
     });
     html! {
         <button type="button" class="chip" {onclick}>
@@ -188,9 +194,9 @@ fn go(page: &Page, side: &Side, parting: u32) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_wire::{BranchView, Status};
+    use bivalent_wire::{BranchView, VerdictStatus};
 
-    fn side(verdict: Status, parts_with: Option<&str>) -> Side {
+    fn side(verdict: VerdictStatus, parts_with: Option<&str>) -> ComparedBranch {
         let branch = BranchView {
             id: 0,
             parent: None,
@@ -199,15 +205,15 @@ mod tests {
             steps: 9,
             current: false,
         };
-        let lane = Lane {
+        let lane = PropertyStatus {
             name: "agreement".to_owned(),
             title: "agreement".to_owned(),
             verdict,
             verdict_title: verdict.to_string(),
             why: String::new(),
-            ..Lane::default()
+            ..PropertyStatus::default()
         };
-        Side {
+        ComparedBranch {
             branch,
             parts_with: parts_with.map(str::to_owned),
             step: 9,
@@ -219,14 +225,15 @@ mod tests {
     }
 
     #[test]
-    fn a_summary_says_up_to_where_two_runs_are_the_same_and_what_differs() {
-        let (left, right) = (side(Status::Holds, Some("a")), side(Status::Violated, Some("b")));
-        let comparison = Comparison { same_until: Some(4), left, right };
+    fn summary_names_the_common_prefix_and_differing_verdicts() {
+        let (left, right) =
+            (side(VerdictStatus::Holds, Some("a")), side(VerdictStatus::Violated, Some("b")));
+        let comparison = BranchComparison { same_until: Some(4), left, right };
         let told = summary(Language::English, &comparison);
         assert!(told.starts_with("Up to step 4 they are identical"), "{told}");
         assert!(told.contains("agreement (holds on the left, violated on the right)"), "{told}");
-        let (left, right) = (side(Status::Holds, None), side(Status::Holds, None));
-        let same = Comparison { same_until: Some(9), left, right };
-        assert_eq!(summary(Language::English, &same), ALIKE.en);
+        let (left, right) = (side(VerdictStatus::Holds, None), side(VerdictStatus::Holds, None));
+        let same = BranchComparison { same_until: Some(9), left, right };
+        assert_eq!(summary(Language::English, &same), IDENTICAL.en);
     }
 }

@@ -3,20 +3,20 @@
 mod compare;
 pub mod strip;
 
-use self::compare::Compared;
-use crate::context::{Page, use_page};
+use self::compare::BranchDiff;
+use crate::context::{PageContext, use_page};
 use crate::platform::viewport::{use_narrow, use_size};
-use crate::state::{Action, LayoutAction, Shared};
+use crate::state::{IdentityRc, LayoutAction, PageAction};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{BranchView, Command, Comparison, View};
+use bivalent_wire::{BranchComparison, BranchView, Command, RunView};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
 /// The height of a branch's row in pixels, enough for a finger. The narrow layout needs more,
 /// because the buttons wrap below the text.
-const ROW: f64 = 48.0;
-const NARROW_ROW: f64 = 104.0;
+const ROW_HEIGHT: f64 = 48.0;
+const NARROW_ROW_HEIGHT: f64 = 104.0;
 
 /// The margin on each side of the tree, in pixels.
 const MARGIN: f64 = 10.0;
@@ -33,9 +33,9 @@ const ONLY_ONE: Phrase = phrase!(
 
 #[derive(PartialEq, Properties)]
 pub struct BranchesProps {
-    pub view: Shared<View>,
+    pub view: IdentityRc<RunView>,
     /// The comparison of the two selected branches.
-    pub comparison: Option<Shared<Comparison>>,
+    pub comparison: Option<IdentityRc<BranchComparison>>,
 }
 
 /// The branch tree, with a button for each branch and the comparison of two of them.
@@ -44,16 +44,16 @@ pub fn Branches(props: &BranchesProps) -> Html {
     let page = &use_page();
     let (language, view) = (page.language, &props.view);
     let marked = use_state_eq(Vec::<u32>::new);
-    let rows = in_order(&view.branches);
+    let rows = tree_order(&view.branches);
     let mark = {
         let (marked, session) = (marked.clone(), page.session.clone());
         Callback::from(move |id: u32| {
             let pair = toggled(&marked, id);
             match pair[..] {
                 [left, right] => {
-                    session.ask(Command::Compare { left, right });
+                    session.request(Command::Compare { left, right });
                 }
-                _ => session.dispatch(Action::Uncompare),
+                _ => session.dispatch(PageAction::ClearComparison),
             }
             marked.set(pair);
         })
@@ -76,7 +76,7 @@ pub fn Branches(props: &BranchesProps) -> Html {
                 <ul class="plain">{ for rows.iter().map(row) }</ul>
             </div>
             if let Some(comparison) = &props.comparison {
-                <Compared comparison={comparison.clone()} />
+                <BranchDiff comparison={comparison.clone()} />
             }
         </div>
     }
@@ -106,7 +106,7 @@ fn BranchRow(props: &BranchRowProps) -> Html {
     let (language, branch) = (page.language, &props.branch);
     let (session, id) = (page.session.clone(), branch.id);
     let onclick = Callback::from(move |_: MouseEvent| {
-        session.carry_out(Command::Branch { branch: id });
+        session.execute(Command::Branch { branch: id });
         session.dispatch(LayoutAction::Close);
     });
     let onmark = props.onmark.reform(move |_: Event| id);
@@ -115,12 +115,12 @@ fn BranchRow(props: &BranchRowProps) -> Html {
             <button type="button" class="row" {onclick} aria-current={branch.current.then_some("true")}>
                 <span class="branch-title">{ &branch.title }</span>
                 <span class="quiet">
-                    { texts::left_at(language, branch.at, branch.steps) }
+                    { texts::branch_summary(language, branch.at, branch.steps) }
                     if branch.current { { " · " }<b>{ SHOWN.say(language) }</b> }
                 </span>
             </button>
             if let Some(parent) = branch.parent {
-                <button type="button" class="chip" onclick={without(page, props, parent)}>
+                <button type="button" class="chip" onclick={compare_with_parent(page, props, parent)}>
                     { WITHOUT.say(language) }
                 </button>
             }
@@ -135,15 +135,19 @@ fn BranchRow(props: &BranchRowProps) -> Html {
     }
 }
 
-fn without(page: &Page, props: &BranchRowProps, parent: u32) -> Callback<MouseEvent> {
+fn compare_with_parent(
+    page: &PageContext,
+    props: &BranchRowProps,
+    parent: u32,
+) -> Callback<MouseEvent> {
     let (session, id) = (page.session.clone(), props.branch.id);
     Callback::from(move |_| {
-        session.ask(Command::Compare { left: parent, right: id });
+        session.request(Command::Compare { left: parent, right: id });
     })
 }
 
 /// Orders branches depth first, with the latest fork first among siblings, so that no lines cross.
-pub fn in_order(branches: &[BranchView]) -> Vec<&BranchView> {
+pub fn tree_order(branches: &[BranchView]) -> Vec<&BranchView> {
     let is_listed = |id: u32| branches.iter().any(|branch| branch.id == id);
     let is_root = |branch: &&BranchView| branch.parent.is_none_or(|parent| !is_listed(parent));
     let mut order = Vec::new();
@@ -169,7 +173,7 @@ fn add_with_children<'a>(
 
 #[derive(PartialEq, Properties)]
 struct TreeProps {
-    view: Shared<View>,
+    view: IdentityRc<RunView>,
 }
 
 /// Draws each branch as a line along the steps that forks from its parent.
@@ -177,18 +181,18 @@ struct TreeProps {
 fn Tree(props: &TreeProps) -> Html {
     let room = use_node_ref();
     let (width, _) = use_size(&room);
-    let high = if use_narrow() { NARROW_ROW } else { ROW };
+    let high = if use_narrow() { NARROW_ROW_HEIGHT } else { ROW_HEIGHT };
     let view = &props.view;
-    let rows = in_order(&view.branches);
+    let rows = tree_order(&view.branches);
     let longest = rows.iter().map(|branch| branch.steps).max().unwrap_or_default().max(1);
     let scale = (width - 2.0 * MARGIN).max(1.0) / f64::from(longest);
     let across = |step: u32| MARGIN + f64::from(step) * scale;
-    let down = |row: usize| row as f64 * high + ROW / 2.0;
+    let down = |row: usize| row as f64 * high + ROW_HEIGHT / 2.0;
     let line = |(row, branch): (usize, &&BranchView)| {
         let above = rows.iter().position(|other| Some(other.id) == branch.parent);
         // If the parent is not listed, connect to a listed sibling, which shares the common prefix.
-        let sister = || rows.iter().position(|other| other.parent == branch.parent);
-        let above = above.or_else(sister).filter(|above| *above < row);
+        let sibling = || rows.iter().position(|other| other.parent == branch.parent);
+        let above = above.or_else(sibling).filter(|above| *above < row);
         let (at, end, y) = (across(branch.at), across(branch.steps.max(branch.at)), down(row));
         let path = match above {
             Some(above) => {
@@ -231,7 +235,7 @@ fn Tree(props: &TreeProps) -> Html {
 }
 
 /// Returns the label of the button that opens the branch dialog.
-pub fn told_count(language: Language, count: usize) -> String {
+pub fn branch_count_label(language: Language, count: usize) -> String {
     match count {
         0 | 1 => texts::BRANCHES.say(language).to_owned(),
         _ => say!(language, "{count} branches", "{count} 个分支"),
@@ -247,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn a_branch_follows_what_it_grew_from_and_the_last_to_leave_comes_first() {
+    fn branches_follow_their_parent_with_the_latest_fork_first() {
         let all = [
             branch(0, None, 0),
             branch(3, Some(0), 10),
@@ -255,12 +259,12 @@ mod tests {
             branch(7, Some(3), 40),
             branch(9, Some(8), 5),
         ];
-        let order: Vec<u32> = in_order(&all).iter().map(|branch| branch.id).collect();
+        let order: Vec<u32> = tree_order(&all).iter().map(|branch| branch.id).collect();
         assert_eq!(order, [0, 4, 3, 7, 9]);
     }
 
     #[test]
-    fn two_are_marked_at_a_time() {
+    fn at_most_two_branches_are_selected() {
         assert_eq!(toggled(&[], 1), [1]);
         assert_eq!(toggled(&[1], 2), [1, 2]);
         assert_eq!(toggled(&[1, 2], 3), [2, 3]);

@@ -1,67 +1,67 @@
 //! A small branch tree above the scrubber. Clicking a line switches to its branch. The branch
 //! dialog has the details and is keyboard accessible.
 
-use super::in_order;
+use super::tree_order;
 use crate::components::tenths;
 use crate::context::use_page;
-use crate::state::Shared;
+use crate::state::IdentityRc;
 use crate::texts;
-use bivalent_wire::{BranchView, Command, View};
+use bivalent_wire::{BranchView, Command, RunView};
 use yew::prelude::*;
 
 /// The maximum number of branches that fit above the scrubber.
-const MOST: usize = 4;
+const MAX_BRANCHES: usize = 4;
 
 /// The height of a branch's row, in pixels.
-const ROW: f64 = 8.0;
+const ROW_HEIGHT: f64 = 8.0;
 
 #[derive(PartialEq, Properties)]
-pub struct TwigsProps {
-    pub view: Shared<View>,
+pub struct BranchStripProps {
+    pub view: IdentityRc<RunView>,
 }
 
 /// The branch tree, on the same step scale as the scrubber.
 #[component]
-pub fn Twigs(props: &TwigsProps) -> Html {
+pub fn BranchStrip(props: &BranchStripProps) -> Html {
     let page = &use_page();
     let view = &props.view;
-    let rows = chosen(&view.branches);
+    let rows = visible_branches(&view.branches);
     let across =
         |step: u32| f64::from(step.min(view.steps)) * 1000.0 / f64::from(view.steps.max(1));
-    let down = |row: usize| (row as f64 + 0.5) * ROW;
-    let twig = |(row, branch): (usize, &&BranchView)| {
+    let down = |row: usize| (row as f64 + 0.5) * ROW_HEIGHT;
+    let branch_line = |(row, branch): (usize, &&BranchView)| {
         let above = rows.iter().position(|other| Some(other.id) == branch.parent);
         let (from, to, y) = (across(branch.at), across(branch.steps), tenths(down(row)));
         let begin = tenths(down(above.unwrap_or(row)));
         let path = format!("M{} {begin}V{y}H{}", tenths(from), tenths(to.max(from + 4.0)));
         let (session, id) = (page.session.clone(), branch.id);
         let onclick = Callback::from(move |_: MouseEvent| {
-            session.carry_out(Command::Branch { branch: id });
+            session.execute(Command::Branch { branch: id });
         });
         html! {
             <g key={branch.id} class={classes!("twig", branch.current.then_some("current"))} {onclick}>
-                <title>{ &branch.title }{ " · " }{ texts::left_at(page.language, branch.at, branch.steps) }</title>
+                <title>{ &branch.title }{ " · " }{ texts::branch_summary(page.language, branch.at, branch.steps) }</title>
                 <path class="reach" d={path.clone()} />
                 <path d={path} />
             </g>
         }
     };
-    let height = rows.len() as f64 * ROW;
+    let height = rows.len() as f64 * ROW_HEIGHT;
     html! {
         <svg class="twigs" viewBox={format!("0 0 1000 {}", tenths(height))} height={tenths(height)}
             preserveAspectRatio="none" aria-hidden="true">
-            { for rows.iter().enumerate().map(twig) }
+            { for rows.iter().enumerate().map(branch_line) }
         </svg>
     }
 }
 
 /// Returns the current branch and the most recent others, in drawing order.
-fn chosen(branches: &[BranchView]) -> Vec<&BranchView> {
+fn visible_branches(branches: &[BranchView]) -> Vec<&BranchView> {
     let mut latest: Vec<u32> = branches.iter().map(|branch| branch.id).collect();
     let is_current = |id: u32| branches.iter().any(|branch| branch.id == id && branch.current);
     latest.sort_by_key(|id| (!is_current(*id), std::cmp::Reverse(*id)));
-    latest.truncate(MOST);
-    in_order(branches).into_iter().filter(|branch| latest.contains(&branch.id)).collect()
+    latest.truncate(MAX_BRANCHES);
+    tree_order(branches).into_iter().filter(|branch| latest.contains(&branch.id)).collect()
 }
 
 #[cfg(test)]
@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_branch_that_is_shown_and_the_latest_are_drawn() {
+    fn current_and_latest_branches_are_drawn() {
         let branch = |id: u32| BranchView {
             id,
             parent: (id > 0).then_some(0),
@@ -79,7 +79,7 @@ mod tests {
             current: id == 1,
         };
         let all: Vec<BranchView> = (0..7).map(branch).collect();
-        let ids: Vec<u32> = chosen(&all).iter().map(|branch| branch.id).collect();
+        let ids: Vec<u32> = visible_branches(&all).iter().map(|branch| branch.id).collect();
         assert_eq!(ids, [6, 5, 4, 1]);
     }
 }

@@ -1,10 +1,10 @@
 //! The menu of a message arrow, which moves the message's delivery without dragging.
 
-use crate::components::{Tool, icons, use_entry};
-use crate::context::{Page, use_page};
+use crate::components::{IconButton, icons, use_field_value};
+use crate::context::{PageContext, use_page};
 use crate::platform::browser;
 use crate::texts;
-use bivalent_draw::Delivery;
+use bivalent_draw::MovableDelivery;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
@@ -24,7 +24,7 @@ pub struct ArrowMenuProps {
     /// The menu's element, which the scene positions at the arrowhead.
     pub node: NodeRef,
     /// The message and its arrival.
-    pub delivery: Delivery,
+    pub delivery: MovableDelivery,
     /// The last known step.
     pub last: u32,
     /// Called to close the menu.
@@ -36,10 +36,10 @@ pub struct ArrowMenuProps {
 pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    let Delivery { message, sent, arrival, text, .. } = &props.delivery;
-    let refused = use_state_eq(|| None::<String>);
+    let MovableDelivery { message, sent, arrival, text, .. } = &props.delivery;
+    let error = use_state_eq(|| None::<String>);
     let now = arrival.unwrap_or(props.last + 1);
-    let wanted = use_entry(now.to_string());
+    let wanted = use_field_value(now.to_string());
     use_effect_with((props.node.clone(), message.clone()), |(node, _)| {
         if let Some(menu) = node.cast::<HtmlElement>() {
             browser::focus_on(&menu);
@@ -47,15 +47,15 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
     });
     // An error applies only to the last attempt.
     use_effect_with((message.clone(), *arrival), {
-        let refused = refused.setter();
-        move |_| refused.set(None)
+        let error = error.setter();
+        move |_| error.set(None)
     });
     let arrive = {
-        let (session, message, refused) = (page.session.clone(), message.clone(), refused.setter());
+        let (session, message, error) = (page.session.clone(), message.clone(), error.setter());
         Callback::from(move |step: u32| {
-            let refused = refused.clone();
-            let tell = move |why: &str| refused.set(Some(why.to_owned()));
-            session.redeliver(message.clone(), step, tell);
+            let error = error.clone();
+            let on_error = move |why: &str| error.set(Some(why.to_owned()));
+            session.redeliver(message.clone(), step, on_error);
         })
     };
     let onsubmit = {
@@ -75,17 +75,17 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
     };
     let step = |word: Phrase, icon: Html, to: u32| {
         let onclick = arrive.reform(move |()| to);
-        html! { <Tool {icon} label={word.say(language)} {onclick} /> }
+        html! { <IconButton {icon} label={word.say(language)} {onclick} /> }
     };
     html! {
         <div ref={props.node.clone()} class="arrow-menu" role="dialog" tabindex="-1"
-            aria-label={way(page, props)} onkeydown={closing(&props.onclose)}>
+            aria-label={menu_title(page, props)} onkeydown={on_menu_key(&props.onclose)}>
             <header class="sheet-head">
-                <h3>{ way(page, props) }</h3>
-                <Tool icon={icons::close()} label={texts::CLOSE.say(language)} key_hint="Esc"
+                <h3>{ menu_title(page, props) }</h3>
+                <IconButton icon={icons::close()} label={texts::CLOSE.say(language)} key_hint="Esc"
                     onclick={props.onclose.clone()} />
             </header>
-            <p class="quiet">{ text }{ " " }{ when(language, *sent, *arrival) }</p>
+            <p class="quiet">{ text }{ " " }{ timing_text(language, *sent, *arrival) }</p>
             <form class="arrival" novalidate=true {onsubmit}>
                 { step(EARLIER, icons::back(), now.saturating_sub(1)) }
                 <label>
@@ -96,7 +96,7 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
                 { step(LATER, icons::step(), now + 1) }
                 <button type="submit" class="chip">{ MOVE.say(language) }</button>
             </form>
-            if let Some(why) = &*refused { <p class="refusal" role="alert">{ why }</p> }
+            if let Some(why) = &*error { <p class="refusal" role="alert">{ why }</p> }
             <p class="jumps">
                 { go(SENDING, *sent) }
                 if let Some(arrival) = arrival { { go(ARRIVAL, *arrival) } }
@@ -105,12 +105,12 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
     }
 }
 
-fn way(page: &Page, props: &ArrowMenuProps) -> String {
-    let Delivery { from, to, .. } = &props.delivery;
+fn menu_title(page: &PageContext, props: &ArrowMenuProps) -> String {
+    let MovableDelivery { from, to, .. } = &props.delivery;
     say!(page.language, "Message from p{from} to p{to}", "p{from} 发给 p{to} 的消息")
 }
 
-fn when(language: Language, sent: u32, arrival: Option<u32>) -> String {
+fn timing_text(language: Language, sent: u32, arrival: Option<u32>) -> String {
     match arrival {
         Some(arrival) => say!(
             language,
@@ -125,7 +125,7 @@ fn when(language: Language, sent: u32, arrival: Option<u32>) -> String {
     }
 }
 
-fn closing(close: &Callback<()>) -> Callback<KeyboardEvent> {
+fn on_menu_key(close: &Callback<()>) -> Callback<KeyboardEvent> {
     let close = close.clone();
     Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Escape" {

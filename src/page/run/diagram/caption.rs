@@ -1,13 +1,13 @@
 //! The caption below the diagram, which describes the causal relations of the hovered event.
 
-use crate::context::{Page, use_page};
+use crate::context::{PageContext, use_page};
 use crate::platform::browser;
-use crate::state::Shared;
-use bivalent_draw::{Cone, Relation, Story, Timestamps};
+use crate::state::IdentityRc;
+use bivalent_draw::{CausalCone, CausalRelation, EventCache, Timestamps};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{InputView, View};
+use bivalent_wire::{InputView, RunView};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -28,14 +28,14 @@ const DRAW_HINT: Phrase = phrase!(
     "从一条线拖到另一条线，就画出一条消息；也可以按 D 键再按两个进程的编号。拖动箭头，改变它到达的位置。"
 );
 const GO: Phrase = phrase!("Go to this step", "转到这一步");
-const CARRY: Phrase = phrase!("Change its arrival", "改变到达时间");
+const CHANGE_ARRIVAL: Phrase = phrase!("Change its arrival", "改变到达时间");
 
 #[derive(PartialEq, Properties)]
 pub struct CaptionProps {
-    pub view: Shared<View>,
-    pub events: Shared<Story>,
+    pub view: IdentityRc<RunView>,
+    pub events: IdentityRc<EventCache>,
     /// The causal past and future of the hovered event.
-    pub cone: Rc<Option<Cone>>,
+    pub cone: Rc<Option<CausalCone>>,
     pub timestamps: Rc<Timestamps>,
     /// The description of the cut, if there is one.
     #[prop_or_default]
@@ -54,10 +54,10 @@ pub struct CaptionProps {
 pub fn Caption(props: &CaptionProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    if let Some(told) = &props.cut {
+    if let Some(description) = &props.cut {
         return html! {
             <div class="diagram-caption">
-                <p id="diagram-caption" aria-live="polite">{ told }</p>
+                <p id="diagram-caption" aria-live="polite">{ description }</p>
                 if let Some((word, onclick)) = props.bend.clone() {
                     <button type="button" class="chip" {onclick}>{ word.say(language) }</button>
                 }
@@ -68,7 +68,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
         let can_send = props.view.inputs.iter().any(InputView::is_send);
         let hint = match (can_send, props.view.by_hand) {
             _ if props.view.clocks.any() && props.view.clocks.hidden => HIDDEN_HINT,
-            (true, true) if !browser::coarse() => DRAW_HINT,
+            (true, true) if !browser::has_coarse_pointer() => DRAW_HINT,
             (true, _) => SEND_HINT,
             (false, _) => HINT,
         };
@@ -78,24 +78,24 @@ pub fn Caption(props: &CaptionProps) -> Html {
         };
     };
     let arrives = props.events.get(&cone.step).is_some_and(|event| event.received.is_some());
-    let deed = |word: Phrase, deed: &Callback<u32>| {
+    let action = |word: Phrase, action: &Callback<u32>| {
         let step = cone.step;
-        let onclick = deed.reform(move |_: MouseEvent| step);
+        let onclick = action.reform(move |_: MouseEvent| step);
         html! { <button type="button" class="chip" {onclick}>{ word.say(language) }</button> }
     };
     html! {
         <div class="diagram-caption">
             <p id="diagram-caption" aria-live="polite">
-                { place(page, props, cone) }
-                <span class="past">{ led_to_it(language, cone.past) }</span>{ comma(language) }
-                <span class="future">{ follow(language, cone.future) }</span>{ comma(language) }
-                <span class="quiet">{ concurrent(language, cone.apart) }</span>
+                { event_label(page, props, cone) }
+                <span class="past">{ past_count(language, cone.past) }</span>{ comma(language) }
+                <span class="future">{ future_count(language, cone.future) }</span>{ comma(language) }
+                <span class="quiet">{ concurrent_count(language, cone.concurrent) }</span>
                 { relation(page, props, cone) }
-                { for compared(page, props, cone).into_iter().map(|told| html! { <>{ " " }{ told }</> }) }
+                { for clock_comparisons(page, props, cone).into_iter().map(|description| html! { <>{ " " }{ description }</> }) }
             </p>
             <div class="caption-deeds">
-                { deed(GO, &props.go) }
-                if arrives { { deed(CARRY, &props.carry) } }
+                { action(GO, &props.go) }
+                if arrives { { action(CHANGE_ARRIVAL, &props.carry) } }
             </div>
         </div>
     }
@@ -105,7 +105,7 @@ fn comma(language: Language) -> String {
     say!(language, ", ", "，")
 }
 
-fn place(page: &Page, props: &CaptionProps, cone: &Cone) -> String {
+fn event_label(page: &PageContext, props: &CaptionProps, cone: &CausalCone) -> String {
     let step = cone.step;
     let process = props.events.get(&step).and_then(|event| event.process);
     match process.map(|process| props.view.name(process)) {
@@ -114,51 +114,52 @@ fn place(page: &Page, props: &CaptionProps, cone: &Cone) -> String {
     }
 }
 
-fn led_to_it(language: Language, count: usize) -> String {
+fn past_count(language: Language, count: usize) -> String {
     let verb = if count == 1 { "step leads" } else { "steps lead" };
     say!(language, "{count} {verb} to it", "有 {count} 步先于它")
 }
 
-fn follow(language: Language, count: usize) -> String {
+fn future_count(language: Language, count: usize) -> String {
     let verb = if count == 1 { "follows" } else { "follow" };
     say!(language, "{count} {verb} from it", "{count} 步后于它")
 }
 
-fn concurrent(language: Language, count: usize) -> String {
+fn concurrent_count(language: Language, count: usize) -> String {
     let verb = if count == 1 { "is" } else { "are" };
     say!(language, "{count} {verb} concurrent", "{count} 步与它并发")
 }
 
 /// Explains how each enabled clock orders the hovered event and the current event.
-fn compared(page: &Page, props: &CaptionProps, cone: &Cone) -> Vec<String> {
+fn clock_comparisons(page: &PageContext, props: &CaptionProps, cone: &CausalCone) -> Vec<String> {
     let now = props.view.step;
     let both = props.events.get(&cone.step).zip(props.events.get(&now));
     let both = both.map(|(one, other)| [&**one, &**other]);
-    let told = both.map(|both| props.timestamps.compared(both, cone.of(now), page.language));
-    told.unwrap_or_default()
+    let description =
+        both.map(|both| props.timestamps.explain_order(both, cone.relation(now), page.language));
+    description.unwrap_or_default()
 }
 
 /// Describes the happened-before relation between the hovered event and the current event.
-fn relation(page: &Page, props: &CaptionProps, cone: &Cone) -> String {
+fn relation(page: &PageContext, props: &CaptionProps, cone: &CausalCone) -> String {
     let (language, now) = (page.language, props.view.step);
     let is_somewhere = props.events.get(&now).is_some_and(|event| event.process.is_some());
-    match cone.of(now) {
-        Relation::Future => say!(
+    match cone.relation(now) {
+        CausalRelation::Future => say!(
             language,
             ". It happened before step {now}, the current one.",
             "。它先于当前的第 {now} 步发生。"
         ),
-        Relation::Past => say!(
+        CausalRelation::Past => say!(
             language,
             ". Step {now}, the current one, happened before it.",
             "。当前的第 {now} 步先于它发生。"
         ),
-        Relation::Apart if is_somewhere => say!(
+        CausalRelation::Concurrent if is_somewhere => say!(
             language,
             ". It and step {now}, the current one, are concurrent.",
             "。它与当前的第 {now} 步并发。"
         ),
-        Relation::Apart => say!(language, ".", "。"),
-        Relation::Same => say!(language, ". It is the current one.", "。它就是当前这一步。"),
+        CausalRelation::Concurrent => say!(language, ".", "。"),
+        CausalRelation::Same => say!(language, ". It is the current one.", "。它就是当前这一步。"),
     }
 }

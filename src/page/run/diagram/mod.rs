@@ -1,7 +1,7 @@
 //! The space-time diagram: a line per process and an arrow per message, with time running to the
 //! right.
 //!
-//! A [`Scene`] paints it on a canvas and handles pointer, wheel and keyboard input. The buttons,
+//! A [`DiagramCanvas`] paints it on a canvas and handles pointer, wheel and keyboard input. The buttons,
 //! the caption and the arrow menu are ordinary components.
 
 mod arrow;
@@ -10,18 +10,21 @@ mod scene;
 
 use self::arrow::ArrowMenu;
 use self::caption::Caption;
-use self::scene::{Scene, Shown};
-use crate::components::{Tool, icons};
-use crate::context::{Page, use_page};
+use self::scene::{DiagramCanvas, DiagramData};
+use crate::components::{IconButton, icons};
+use crate::context::{PageContext, use_page};
 use crate::platform::theme::Theme;
-use crate::platform::viewport::{use_shade, use_size};
-use crate::state::{Lit, Shared};
+use crate::platform::viewport::{use_resolved_theme, use_size};
+use crate::state::{IdentityRc, WitnessHighlight};
 use crate::texts;
-use bivalent_draw::{Cone, Cut, Delivery, Index, Run, Severed, Story, Timestamps};
+use bivalent_draw::{
+    CausalCone, CrossingMessages, Cut, DiagramInput, EventCache, LayoutCache, MovableDelivery,
+    Timestamps,
+};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Axis, Clocks, View};
+use bivalent_wire::{DiagramAxis, RunView, ShownClocks};
 use yew::prelude::*;
 
 const BY_LAMPORT: Phrase = phrase!("Lamport", "Lamport");
@@ -62,32 +65,32 @@ const ABOUT_CUT: Phrase = phrase!(
     "Drag it at each process: could there have been such a moment?",
     "在每个进程上拖动它：可能有过这样的时刻吗？"
 );
-const BEND: Phrase = phrase!("Bend it straight", "把割线拉直");
+const STRAIGHTEN: Phrase = phrase!("Bend it straight", "把割线拉直");
 const BACK: Phrase = phrase!("Back to the run", "回到原来的运行");
 const STRAIGHT: Phrase = phrase!(
     "Every event has slid along its own line, and now this is a moment. No process can tell this run from the real one.",
     "每个事件都沿自己的线滑动，割线成了一个时刻。没有哪个进程能看出这与真实运行的区别。"
 );
-const NEARER: Phrase = phrase!("Zoom in", "放大");
-const FARTHER: Phrase = phrase!("Zoom out", "缩小");
+const ZOOM_IN: Phrase = phrase!("Zoom in", "放大");
+const ZOOM_OUT: Phrase = phrase!("Zoom out", "缩小");
 const FIT: Phrase = phrase!("Show all", "显示全部");
-const HOW: Phrase = phrase!(
+const KEY_HELP: Phrase = phrase!(
     "Arrow keys move from event to event, Enter goes to its step, M changes when its message arrives, X has a cut pass behind it, plus, minus and 0 zoom. In a diagram by hand D and then the numbers of two processes draw a message from the first to the second.",
     "方向键在事件之间移动，回车键转到该步，M 键改变其消息的到达时间，X 键让割线从它之后穿过，加号、减号和 0 缩放。在手绘时空图中，按 D 键再按两个进程的编号，就画出一条从前者到后者的消息。"
 );
 
 /// The zoom factor of one button press.
-const ZOOM: f64 = 1.4;
+const ZOOM_STEP: f64 = 1.4;
 
 #[derive(PartialEq, Properties)]
 pub struct DiagramProps {
     pub theme: Theme,
-    pub view: Shared<View>,
-    pub log: Shared<Story>,
+    pub view: IdentityRc<RunView>,
+    pub log: IdentityRc<EventCache>,
     /// The step that is hovered or focused.
-    pub pointed: Option<u32>,
+    pub hovered_step: Option<u32>,
     /// The property whose witness is highlighted.
-    pub lit: Option<Lit>,
+    pub highlight: Option<WitnessHighlight>,
 }
 
 #[component]
@@ -95,15 +98,16 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let page = &use_page();
     let language = page.language;
     let (room, canvas, menu) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let (size, shade) = (use_size(&room), use_shade(props.theme));
-    let axis = use_state_eq(Axis::default);
+    let (size, shade) = (use_size(&room), use_resolved_theme(props.theme));
+    let axis = use_state_eq(DiagramAxis::default);
     let chosen = use_state_eq(|| None::<String>);
     let events = props.log.clone();
-    let index =
-        use_memo((props.view.clone(), events.clone()), |(view, events)| Index::new(view, events));
-    let cone = use_memo((events.clone(), props.pointed), |(events, pointed)| {
+    let index = use_memo((props.view.clone(), events.clone()), |(view, events)| {
+        LayoutCache::new(view, events)
+    });
+    let cone = use_memo((events.clone(), props.hovered_step), |(events, pointed)| {
         let step = pointed.filter(|step| events.contains_key(step))?;
-        Some(Cone::new(events, step))
+        Some(CausalCone::new(events, step))
     });
     // Apply a toggle locally at once, because the next click may come before the engine's answer.
     let clocks = use_state_eq(|| props.view.clocks);
@@ -123,48 +127,48 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             bend.set(Some(cut));
         });
         let choose = Callback::from(move |message| choose.set(message));
-        Scene::new(page.session.clone(), canvas.clone(), menu.clone(), choose, bend)
+        DiagramCanvas::new(page.session.clone(), canvas.clone(), menu.clone(), choose, bend)
     });
     let scene = (*scene).clone();
-    let run = Run { view: &props.view, story: &events, index: &index, slide: None };
-    let delivery = chosen.as_ref().and_then(|message| Delivery::of(run, message));
-    let severed = cut.as_ref().map(|cut| cut.severed(run));
-    let can_bend = severed.as_ref().is_some_and(Severed::is_consistent);
+    let run = DiagramInput { view: &props.view, events: &events, cache: &index, reordering: None };
+    let delivery = chosen.as_ref().and_then(|message| MovableDelivery::of(run, message));
+    let severed = cut.as_ref().map(|cut| cut.crossing_messages(run));
+    let can_bend = severed.as_ref().is_some_and(CrossingMessages::is_consistent);
     let is_bent = can_bend && *is_straight;
     let told = severed.map(|severed| match is_bent {
         true => STRAIGHT.say(language).to_owned(),
-        false => severed.told(run, language),
+        false => severed.describe(run, language),
     });
     let deps = (props.view.clone(), events.clone(), (*cut).clone(), is_bent);
     let straight = use_memo(deps, |(_, _, cut, is_bent)| {
-        cut.as_ref().filter(|_| *is_bent).map(|cut| cut.straighten(run))
+        cut.as_ref().filter(|_| *is_bent).map(|cut| cut.reorder(run))
     });
     let bend = {
         let (axis, straighten, next) = (axis.setter(), is_straight.setter(), !is_bent);
         let onclick = Callback::from(move |_: MouseEvent| {
-            axis.set(Axis::Order);
+            axis.set(DiagramAxis::Order);
             straighten.set(next);
         });
-        let word = if is_bent { BACK } else { BEND };
+        let word = if is_bent { BACK } else { STRAIGHTEN };
         can_bend.then_some((word, onclick))
     };
-    let shown = Shown {
+    let shown = DiagramData {
         language,
         shade,
         size,
         axis: *axis,
         view: props.view.clone(),
-        known: events.clone(),
+        log: events.clone(),
         index,
         cone: cone.clone(),
-        lit: props.lit.as_ref().map(|lit| lit.witness.clone()).unwrap_or_default(),
-        chosen: (*chosen).clone(),
+        witness: props.highlight.as_ref().map(|lit| lit.witness.clone()).unwrap_or_default(),
+        selected_message: (*chosen).clone(),
         clocks: timestamps.clone(),
         cut: (*cut).clone(),
         straight,
-        slid: 1.0,
+        slide_progress: 1.0,
     };
-    let behind = Cut::behind(props.view.step, rows);
+    let behind = Cut::after_step(props.view.step, rows);
     let showing = scene.clone();
     use_effect(move || showing.show(shown));
     let summary = summary(language, &props.view, events.len());
@@ -173,30 +177,30 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             <header class="panel-head">
                 <h2>{ texts::DIAGRAM.say(language) }</h2>
                 { axes(language, &axis) }
-                { stamps(page, &clocks, &cut, behind) }
-                { zooms(language, &scene) }
+                { clock_toggles(page, &clocks, &cut, behind) }
+                { zoom_buttons(language, &scene) }
             </header>
             <div ref={room} class="diagram-room" tabindex="0" role="application"
                 aria-label={texts::DIAGRAM.say(language)} aria-describedby="diagram-how diagram-caption"
-                onkeydown={scene.keys()}>
-                <p id="diagram-how" class="hidden">{ HOW.say(language) }</p>
+                onkeydown={scene.on_keydown()}>
+                <p id="diagram-how" class="hidden">{ KEY_HELP.say(language) }</p>
                 <canvas ref={canvas} class="diagram-drawing" role="img" aria-label={summary}
-                    onpointerdown={scene.pointer(Scene::press)} onpointermove={scene.pointer(Scene::move_to)}
-                    onpointerup={scene.pointer(Scene::lift)} onpointercancel={scene.pointer(Scene::cancel)}
-                    onpointerleave={scene.pointer(Scene::leave)} onwheel={scene.wheel()} />
+                    onpointerdown={scene.on_pointer(DiagramCanvas::press)} onpointermove={scene.on_pointer(DiagramCanvas::move_to)}
+                    onpointerup={scene.on_pointer(DiagramCanvas::release)} onpointercancel={scene.on_pointer(DiagramCanvas::cancel)}
+                    onpointerleave={scene.on_pointer(DiagramCanvas::leave)} onwheel={scene.on_wheel()} />
                 if let Some(delivery) = delivery {
                     <ArrowMenu node={menu} {delivery} last={props.view.steps}
-                        onclose={scene.closing()} />
+                        onclose={scene.on_close_menu()} />
                 }
             </div>
-            <Caption view={props.view.clone()} events={events.clone()} {cone} {timestamps} cut={told} {bend} go={scene.going()}
-                carry={scene.carrying()} />
+            <Caption view={props.view.clone()} events={events.clone()} {cone} {timestamps} cut={told} {bend} go={scene.on_seek()}
+                carry={scene.on_select_delivery()} />
         </section>
     }
 }
 
 /// Returns the diagram's description for screen readers.
-fn summary(language: Language, view: &View, events: usize) -> String {
+fn summary(language: Language, view: &RunView, events: usize) -> String {
     let (processes, step) = (view.processes.len(), view.step);
     say!(
         language,
@@ -205,8 +209,8 @@ fn summary(language: Language, view: &View, events: usize) -> String {
     )
 }
 
-fn axes(language: Language, axis: &UseStateHandle<Axis>) -> Html {
-    let choice = |(value, word, about): (Axis, Phrase, Phrase)| {
+fn axes(language: Language, axis: &UseStateHandle<DiagramAxis>) -> Html {
+    let choice = |(value, word, about): (DiagramAxis, Phrase, Phrase)| {
         let set = axis.setter();
         let onclick = Callback::from(move |_: MouseEvent| set.set(value));
         html! {
@@ -217,9 +221,9 @@ fn axes(language: Language, axis: &UseStateHandle<Axis>) -> Html {
         }
     };
     let all = [
-        (Axis::Order, texts::BY_ORDER, ABOUT_ORDER),
-        (Axis::Lamport, BY_LAMPORT, ABOUT_LAMPORT),
-        (Axis::Time, texts::BY_TIME, ABOUT_TIME),
+        (DiagramAxis::Order, texts::BY_ORDER, ABOUT_ORDER),
+        (DiagramAxis::Lamport, BY_LAMPORT, ABOUT_LAMPORT),
+        (DiagramAxis::Time, texts::BY_TIME, ABOUT_TIME),
     ];
     html! {
         <div class="axes" role="group" aria-label={texts::AXIS.say(language)}>
@@ -229,9 +233,9 @@ fn axes(language: Language, axis: &UseStateHandle<Axis>) -> Html {
 }
 
 /// The toggles for logical clocks, for hiding their timestamps as an exercise, and for the cut.
-fn stamps(
-    page: &Page,
-    clocks: &UseStateHandle<Clocks>,
+fn clock_toggles(
+    page: &PageContext,
+    clocks: &UseStateHandle<ShownClocks>,
     cut: &UseStateHandle<Option<Cut>>,
     behind: Cut,
 ) -> Html {
@@ -246,7 +250,7 @@ fn stamps(
     };
     let now = **clocks;
     let (hide, about_hide) = if now.hidden { (SHOW, ABOUT_SHOW) } else { (HIDE, ABOUT_HIDE) };
-    let set = |next: Clocks| {
+    let set = |next: ShownClocks| {
         let (session, clocks) = (page.session.clone(), clocks.setter());
         Callback::from(move |_: MouseEvent| {
             clocks.set(next);
@@ -259,28 +263,28 @@ fn stamps(
     };
     html! {
         <div class="axes" role="group" aria-label={STAMPS.say(language)}>
-            { chip(now.lamport, LAMPORT_CLOCK, ABOUT_LAMPORT_CLOCK, set(Clocks { lamport: !now.lamport, ..now })) }
-            { chip(now.vector, VECTOR_CLOCK, ABOUT_VECTOR_CLOCK, set(Clocks { vector: !now.vector, ..now })) }
-            { chip(now.hybrid, HYBRID_CLOCK, ABOUT_HYBRID_CLOCK, set(Clocks { hybrid: !now.hybrid, ..now })) }
+            { chip(now.lamport, LAMPORT_CLOCK, ABOUT_LAMPORT_CLOCK, set(ShownClocks { lamport: !now.lamport, ..now })) }
+            { chip(now.vector, VECTOR_CLOCK, ABOUT_VECTOR_CLOCK, set(ShownClocks { vector: !now.vector, ..now })) }
+            { chip(now.hybrid, HYBRID_CLOCK, ABOUT_HYBRID_CLOCK, set(ShownClocks { hybrid: !now.hybrid, ..now })) }
             if now.any() {
-                { chip(false, hide, about_hide, set(Clocks { hidden: !now.hidden, ..now })) }
+                { chip(false, hide, about_hide, set(ShownClocks { hidden: !now.hidden, ..now })) }
             }
             { chip(cut.is_some(), CUT, ABOUT_CUT, sever) }
         </div>
     }
 }
 
-fn zooms(language: Language, scene: &Scene) -> Html {
-    let tool = |icon: Html, word: Phrase, key_hint: &'static str, deed: fn(&Scene)| {
+fn zoom_buttons(language: Language, scene: &DiagramCanvas) -> Html {
+    let tool = |icon: Html, word: Phrase, key_hint: &'static str, action: fn(&DiagramCanvas)| {
         let scene = scene.clone();
-        let onclick = Callback::from(move |()| deed(&scene));
-        html! { <Tool {icon} label={word.say(language)} {key_hint} {onclick} /> }
+        let onclick = Callback::from(move |()| action(&scene));
+        html! { <IconButton {icon} label={word.say(language)} {key_hint} {onclick} /> }
     };
     html! {
         <div class="zooms">
-            { tool(icons::farther(), FARTHER, "−", |scene| scene.zoom(1.0 / ZOOM)) }
-            { tool(icons::fit(), FIT, "0", Scene::fit) }
-            { tool(icons::nearer(), NEARER, "+", |scene| scene.zoom(ZOOM)) }
+            { tool(icons::zoom_out(), ZOOM_OUT, "−", |scene| scene.zoom(1.0 / ZOOM_STEP)) }
+            { tool(icons::fit(), FIT, "0", DiagramCanvas::fit) }
+            { tool(icons::zoom_in(), ZOOM_IN, "+", |scene| scene.zoom(ZOOM_STEP)) }
         </div>
     }
 }

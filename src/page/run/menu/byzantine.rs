@@ -1,20 +1,20 @@
 //! The menu sections for Byzantine faults: making a process Byzantine, forging its messages and
 //! replaying old ones.
 
-use super::{MenuProps, Numbered, group};
-use crate::components::{Mark, Ticked, icons, tick};
-use crate::context::{Page, use_page};
-use bivalent_wire::intervention::{Action as RunAction, MessageId, ProcessId};
+use super::{MenuProps, NumberForm, group};
+use crate::components::{CheckedProcesses, ValueBadge, icons, process_checkbox};
+use crate::context::{PageContext, use_page};
+use bivalent_wire::intervention::{Action, MessageId, ProcessId};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use bivalent_wire::{Memento, MessageView, Part, ProcessView, View};
+use bivalent_wire::{ForgeableField, MessageView, ProcessView, ReplayableMessage, RunView};
 use std::collections::{BTreeMap, BTreeSet};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-const TURN: Phrase = phrase!("Make it a traitor", "让它成为叛徒");
-const TURN_ANOTHER: Phrase = phrase!("How it misbehaves", "它如何作恶");
+const MAKE_BYZANTINE: Phrase = phrase!("Make it a traitor", "让它成为叛徒");
+const CHANGE_BEHAVIOUR: Phrase = phrase!("How it misbehaves", "它如何作恶");
 const ACCOMPLICES: Phrase = phrase!("Together with", "同伙");
 const REPLAY: Phrase = phrase!("Send an old message again", "重发旧消息");
 const REPLAY_TO: Phrase = phrase!("to", "发给");
@@ -28,56 +28,62 @@ const EACH: Phrase = phrase!(
 );
 
 /// The maximum value of a forged message field.
-const MOST: i64 = u32::MAX as i64;
+const MAX_FIELD_VALUE: i64 = u32::MAX as i64;
 
 /// Returns the interventions that must be checked for being possible.
-pub fn asked(view: &View, process: &ProcessView) -> Vec<RunAction> {
-    view.conducts.iter().map(|(conduct, _)| turn(&[process.id], conduct)).collect()
+pub fn interventions_to_check(view: &RunView, process: &ProcessView) -> Vec<Action> {
+    view.conducts
+        .iter()
+        .map(|(conduct, _)| byzantine_intervention(&[process.id], conduct))
+        .collect()
 }
 
-fn turn(group: &[u32], conduct: &str) -> RunAction {
-    RunAction::Turn(group.iter().copied().map(ProcessId).collect(), conduct.to_owned())
+fn byzantine_intervention(group: &[u32], conduct: &str) -> Action {
+    Action::SetBehaviour(group.iter().copied().map(ProcessId).collect(), conduct.to_owned())
 }
 
 /// The sections of a process's menu that make it Byzantine and replay messages that it has seen.
-pub fn of_process(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+pub fn process_sections(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     if props.view.conducts.is_empty() {
         return html! {};
     }
-    let title = if process.traitor { TURN_ANOTHER } else { TURN };
-    let turning = html! { <Turning menu={props.clone()} id={process.id} /> };
+    let title = if process.traitor { CHANGE_BEHAVIOUR } else { MAKE_BYZANTINE };
+    let turning = html! { <BehaviourForm menu={props.clone()} id={process.id} /> };
     html! {
         <>
             { group(title.say(page.language).to_owned(), turning) }
             if !process.seen.is_empty() {
                 { group(REPLAY.say(page.language).to_owned(),
-                    html! { <Replaying menu={props.clone()} id={process.id} /> }) }
+                    html! { <ReplayForm menu={props.clone()} id={process.id} /> }) }
             }
         </>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct OfProcess {
+struct ByzantineFormProps {
     menu: MenuProps,
     id: u32,
 }
 
 /// Selects a Byzantine behaviour for a process and, optionally, for processes that collude with it.
 #[component]
-fn Turning(props: &OfProcess) -> Html {
+fn BehaviourForm(props: &ByzantineFormProps) -> Html {
     let page = &use_page();
     let (menu, id) = (&props.menu, props.id);
     let (language, view) = (page.language, &menu.view);
-    let accomplices = use_state_eq(Ticked::default);
+    let accomplices = use_state_eq(CheckedProcesses::default);
     // Clients collude only with clients, and replicas only with replicas.
     let ids = view.processes.iter().map(|process| process.id);
-    let others = ids.filter(|other| *other != id && is_holder(view, *other) == is_holder(view, id));
+    let others =
+        ids.filter(|other| *other != id && is_replica(view, *other) == is_replica(view, id));
     let all: Vec<u32> = [id].into_iter().chain(accomplices.iter().copied()).collect();
     let now = view.processes.get(id as usize).and_then(|process| process.conduct.clone());
     let conduct = |(name, title): &(String, String)| {
         let is_now = now.as_ref().is_some_and(|(now, _)| now == name);
-        let onclick = menu.doing(page, vec![turn(&all, name)]).reform(|_: MouseEvent| ());
+        let onclick = menu
+            .on_apply(page, vec![byzantine_intervention(&all, name)])
+            .reform(|_: MouseEvent| ());
         html! {
             // The list may be filtered later. The key keeps the focus on the same button.
             <button key={name.clone()} type="button" class="deed" aria-pressed={is_now.to_string()}
@@ -87,7 +93,9 @@ fn Turning(props: &OfProcess) -> Html {
         }
     };
     // A behaviour that does not apply to this process is never possible, so it is not listed.
-    let suits = |(name, _): &&(String, String)| menu.hindrance(&turn(&[id], name)).is_none();
+    let suits = |(name, _): &&(String, String)| {
+        menu.refusal(&byzantine_intervention(&[id], name)).is_none()
+    };
     html! {
         <>
             if let Some(warning) = warning(view, &all, language) {
@@ -95,7 +103,7 @@ fn Turning(props: &OfProcess) -> Html {
             }
             <div class="ticks" role="group" aria-label={ACCOMPLICES.say(language)}>
                 <span class="quiet">{ ACCOMPLICES.say(language) }</span>
-                { for others.map(|other| tick(&accomplices, other, &menu.name(other))) }
+                { for others.map(|other| process_checkbox(&accomplices, other, &menu.name(other))) }
             </div>
             <div class="deeds">{ for view.conducts.iter().filter(suits).map(conduct) }</div>
         </>
@@ -104,7 +112,7 @@ fn Turning(props: &OfProcess) -> Html {
 
 /// Returns true if the process counts towards the fault bound: a replica, or any process if the
 /// protocol has no log.
-fn is_holder(view: &View, id: u32) -> bool {
+fn is_replica(view: &RunView, id: u32) -> bool {
     match &view.ledger {
         Some(ledger) => ledger.holders.iter().any(|holder| holder.process == id),
         None => true,
@@ -113,11 +121,11 @@ fn is_holder(view: &View, id: u32) -> bool {
 
 /// Returns a warning if making `group` Byzantine would exceed the number that the protocol
 /// tolerates.
-fn warning(view: &View, group: &[u32], language: Language) -> Option<String> {
+fn warning(view: &RunView, group: &[u32], language: Language) -> Option<String> {
     let most = view.tolerated?;
     let now = view.processes.iter().filter(|process| process.traitor).map(|process| process.id);
     let all: BTreeSet<u32> =
-        now.chain(group.iter().copied()).filter(|id| is_holder(view, *id)).collect();
+        now.chain(group.iter().copied()).filter(|id| is_replica(view, *id)).collect();
     let count = all.len() as u32;
     (count > most).then(|| {
         let who = list(
@@ -134,7 +142,7 @@ fn warning(view: &View, group: &[u32], language: Language) -> Option<String> {
 
 /// A form that replays a message that the Byzantine process has seen to a chosen receiver.
 #[component]
-fn Replaying(props: &OfProcess) -> Html {
+fn ReplayForm(props: &ByzantineFormProps) -> Html {
     let page = &use_page();
     let (menu, id) = (&props.menu, props.id);
     let (language, view) = (page.language, &menu.view);
@@ -147,12 +155,12 @@ fn Replaying(props: &OfProcess) -> Html {
             let message = chosen(&message).and_then(|id| MessageId::parse(&id));
             let receiver = chosen(&receiver).and_then(|id| id.parse().ok());
             if let (Some(message), Some(receiver)) = (message, receiver) {
-                session.apply(&[RunAction::Replay(message, ProcessId(receiver))]);
+                session.apply(&[Action::Replay(message, ProcessId(receiver))]);
             }
         })
     };
     let Some(process) = view.processes.get(id as usize) else { return html! {} };
-    let old = |one: &Memento| {
+    let old = |one: &ReplayableMessage| {
         let text =
             format!("{} {} ({} → {})", one.title, one.text, menu.name(one.from), menu.name(one.to));
         html! { <option value={one.id.clone()}>{ text }</option> }
@@ -179,28 +187,28 @@ fn Replaying(props: &OfProcess) -> Html {
 
 /// The section of a Byzantine sender's message: the fields that can be forged, and those that a
 /// signature protects.
-pub fn of_message(page: &Page, props: &MenuProps, message: &MessageView) -> Html {
+pub fn forge_section(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
     if message.parts.is_empty() {
         return html! {};
     }
     let Some(id) = MessageId::parse(&message.id) else { return html! {} };
     let language = page.language;
-    let (sealed, free): (Vec<&Part>, Vec<&Part>) =
+    let (sealed, free): (Vec<&ForgeableField>, Vec<&ForgeableField>) =
         message.parts.iter().partition(|part| part.sealed.is_some());
     let sender = props.name(message.from);
-    let part = |part: &&Part| {
+    let part = |part: &&ForgeableField| {
         let (name, session) = (part.name.clone(), page.session.clone());
         let deed = Callback::from(move |value: i64| {
-            session.apply(&[RunAction::Forge(id, name.clone(), value as u32)])
+            session.apply(&[Action::Forge(id, name.clone(), value as u32)])
         });
         let deeds = vec![(FORGE.say(language).into(), deed.clone())];
         match part.options.is_empty() {
             true => html! {
-                <Numbered key={part.name.clone()} label={part.title.clone()} high={MOST}
+                <NumberForm key={part.name.clone()} label={part.title.clone()} high={MAX_FIELD_VALUE}
                     value={i64::from(part.value.unwrap_or_default())} {deeds} />
             },
             false => html! {
-                <Named key={part.name.clone()} part={(*part).clone()} word={FORGE.say(language)}
+                <ForgeChoice key={part.name.clone()} part={(*part).clone()} word={FORGE.say(language)}
                     {deed} />
             },
         }
@@ -213,7 +221,7 @@ pub fn of_message(page: &Page, props: &MenuProps, message: &MessageView) -> Html
     let seal = |(signer, parts): (&u32, &Vec<&str>)| {
         html! {
             <li>
-                { icons::seal() }
+                { icons::padlock() }
                 <span>
                     <b>{ list(language, parts) }</b>{ " " }
                     { signed(&props.name(*signer), &sender, language) }
@@ -224,7 +232,7 @@ pub fn of_message(page: &Page, props: &MenuProps, message: &MessageView) -> Html
     html! {
         <div class="forge">
             <h3>
-                if let Some(value) = message.mark { <Mark {value} /> }
+                if let Some(value) = message.mark { <ValueBadge {value} /> }
                 { forged_by(&sender, language) }
             </h3>
             { for free.iter().map(part) }
@@ -238,8 +246,8 @@ pub fn of_message(page: &Page, props: &MenuProps, message: &MessageView) -> Html
 }
 
 #[derive(PartialEq, Properties)]
-struct NamedProps {
-    part: Part,
+struct ForgeChoiceProps {
+    part: ForgeableField,
     /// The label of the submit button.
     word: AttrValue,
     /// Called with the index of the chosen option.
@@ -248,7 +256,7 @@ struct NamedProps {
 
 /// A form that forges a message field with a fixed set of options.
 #[component]
-fn Named(props: &NamedProps) -> Html {
+fn ForgeChoice(props: &ForgeChoiceProps) -> Html {
     let choice = use_node_ref();
     let onsubmit = {
         let (choice, deed) = (choice.clone(), props.deed.clone());

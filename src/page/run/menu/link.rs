@@ -1,15 +1,15 @@
 //! The context menu of a link, for both directions.
 
-use super::{MenuProps, leave};
-use crate::components::use_entry;
-use crate::context::{Page, use_page};
-use crate::state::Thing;
-use bivalent_draw::quality_words;
-use bivalent_wire::intervention::{Action as RunAction, LinkQuality, ProcessId, Time};
+use super::{MenuProps, close_menu};
+use crate::components::use_field_value;
+use crate::context::{PageContext, use_page};
+use crate::state::Selection;
+use bivalent_draw::describe_quality;
+use bivalent_wire::intervention::{Action, LinkQuality, ProcessId, Time};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, percent};
-use bivalent_wire::{QualityView, View};
+use bivalent_wire::{LinkQualityView, RunView};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -24,26 +24,26 @@ const SLOW: Phrase = phrase!("extra delay, ms", "额外延迟（毫秒）");
 const SET: Phrase = phrase!("Set", "设置");
 
 /// The maximum extra delay of a link, in milliseconds.
-const SLOWEST: u32 = 3_600_000;
+const MAX_DELAY_MS: u32 = 3_600_000;
 
 /// Returns the interventions that must be checked for being possible.
-pub fn asked(a: u32, b: u32) -> Vec<RunAction> {
+pub fn interventions_to_check(a: u32, b: u32) -> Vec<Action> {
     let (a, b) = (ProcessId(a), ProcessId(b));
-    let ways = [(a, b), (b, a)].into_iter();
-    ways.flat_map(|(a, b)| [RunAction::Cut(a, b), RunAction::Heal(a, b)]).collect()
+    let directions = [(a, b), (b, a)].into_iter();
+    directions.flat_map(|(a, b)| [Action::Cut(a, b), Action::Heal(a, b)]).collect()
 }
 
 /// The menu's content: both directions together, then each direction separately.
-pub fn deeds(page: &Page, props: &MenuProps, a: u32, b: u32) -> Html {
-    let both = |word: Phrase, action: fn(ProcessId, ProcessId) -> RunAction| {
+pub fn menu_content(page: &PageContext, props: &MenuProps, a: u32, b: u32) -> Html {
+    let both = |word: Phrase, action: fn(ProcessId, ProcessId) -> Action| {
         let acts = [(a, b), (b, a)].map(|(from, to)| action(ProcessId(from), ProcessId(to)));
-        let possible: Vec<RunAction> =
-            acts.iter().filter(|act| props.hindrance(act).is_none()).cloned().collect();
-        button(page, props, word, possible, props.hindrance(&acts[0]))
+        let possible: Vec<Action> =
+            acts.iter().filter(|act| props.refusal(act).is_none()).cloned().collect();
+        button(page, props, word, possible, props.refusal(&acts[0]))
     };
     html! {
         <>
-            <div class="deeds">{ both(CUT_BOTH, RunAction::Cut) }{ both(HEAL_BOTH, RunAction::Heal) }</div>
+            <div class="deeds">{ both(CUT_BOTH, Action::Cut) }{ both(HEAL_BOTH, Action::Heal) }</div>
             { one_way(page, props, a, b) }
             { one_way(page, props, b, a) }
         </>
@@ -52,17 +52,17 @@ pub fn deeds(page: &Page, props: &MenuProps, a: u32, b: u32) -> Html {
 
 /// A button that applies `acts`. If there are none, it is disabled and shows `reason`.
 fn button(
-    page: &Page,
+    page: &PageContext,
     props: &MenuProps,
     word: Phrase,
-    acts: Vec<RunAction>,
+    acts: Vec<Action>,
     reason: Option<&str>,
 ) -> Html {
     let possible = !acts.is_empty();
-    let doing = props.doing(page, acts);
+    let on_apply = props.on_apply(page, acts);
     let onclick = Callback::from(move |_: MouseEvent| {
         if possible {
-            doing.emit(());
+            on_apply.emit(());
         }
     });
     html! {
@@ -74,16 +74,16 @@ fn button(
     }
 }
 
-fn one_way(page: &Page, props: &MenuProps, from: u32, to: u32) -> Html {
+fn one_way(page: &PageContext, props: &MenuProps, from: u32, to: u32) -> Html {
     let language = page.language;
     let quality = quality(&props.view, from, to);
     let cut = props.view.cuts.contains(&(from, to));
     let (word, act) = match cut {
-        true => (HEAL, RunAction::Heal(ProcessId(from), ProcessId(to))),
-        false => (CUT, RunAction::Cut(ProcessId(from), ProcessId(to))),
+        true => (HEAL, Action::Heal(ProcessId(from), ProcessId(to))),
+        false => (CUT, Action::Cut(ProcessId(from), ProcessId(to))),
     };
     let title = format!("{} → {}", props.name(from), props.name(to));
-    let state = quality_words(language, &quality);
+    let state = describe_quality(language, &quality);
     html! {
         <details class="group">
             <summary>{ title }{ " " }<span class="quiet">{ state }</span></summary>
@@ -93,7 +93,7 @@ fn one_way(page: &Page, props: &MenuProps, from: u32, to: u32) -> Html {
     }
 }
 
-fn quality(view: &View, from: u32, to: u32) -> QualityView {
+fn quality(view: &RunView, from: u32, to: u32) -> LinkQualityView {
     let own = view.links.iter().find(|link| (link.from, link.to) == (from, to));
     own.map_or(view.quality, |link| link.quality)
 }
@@ -101,11 +101,11 @@ fn quality(view: &View, from: u32, to: u32) -> QualityView {
 #[derive(PartialEq, Properties)]
 pub struct QualityFormProps {
     /// The current settings.
-    pub quality: QualityView,
+    pub quality: LinkQualityView,
     /// The sender and receiver of the link, or `None` for all links.
     pub link: Option<(u32, u32)>,
     /// The menu's target, which gets the focus afterwards.
-    pub thing: Thing,
+    pub thing: Selection,
 }
 
 /// A form for the loss, duplication and reordering probabilities and the extra delay of one link or
@@ -113,23 +113,23 @@ pub struct QualityFormProps {
 #[component]
 pub fn QualityForm(props: &QualityFormProps) -> Html {
     let page = &use_page();
-    let QualityView { loss, duplicate, reorder, slow } = props.quality;
+    let LinkQualityView { loss, duplicate, reorder, slow } = props.quality;
     let fields = [
-        use_entry(percent(loss)),
-        use_entry(percent(duplicate)),
-        use_entry(percent(reorder)),
-        use_entry(slow.to_string()),
+        use_field_value(percent(loss)),
+        use_field_value(percent(duplicate)),
+        use_field_value(percent(reorder)),
+        use_field_value(slow.to_string()),
     ];
     let onsubmit = {
         let (session, thing) = (page.session.clone(), props.thing.clone());
         let (fields, link, before) = (fields.clone(), props.link, props.quality);
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            let acts = acts(link, before, read(&fields));
+            let acts = quality_interventions(link, before, read(&fields));
             if !acts.is_empty() {
                 session.apply(&acts);
             }
-            leave(&session, &thing);
+            close_menu(&session, &thing);
         })
     };
     let [loss, duplicate, reorder, slow] = fields;
@@ -147,7 +147,7 @@ pub fn QualityForm(props: &QualityFormProps) -> Html {
             { chance(duplicate, DUPLICATE) }
             { chance(reorder, REORDER) }
             <label><span>{ SLOW.say(language) }</span>
-                <input ref={slow} type="number" min="0" max={SLOWEST.to_string()} required=true />
+                <input ref={slow} type="number" min="0" max={MAX_DELAY_MS.to_string()} required=true />
             </label>
             <button class="deed">{ SET.say(language) }</button>
         </form>
@@ -163,7 +163,7 @@ fn form_name(language: Language, link: Option<(u32, u32)>) -> String {
     }
 }
 
-fn read([loss, duplicate, reorder, slow]: &[NodeRef; 4]) -> QualityView {
+fn read([loss, duplicate, reorder, slow]: &[NodeRef; 4]) -> LinkQualityView {
     let number = |field: &NodeRef| {
         let field = field.cast::<HtmlInputElement>();
         field
@@ -172,25 +172,29 @@ fn read([loss, duplicate, reorder, slow]: &[NodeRef; 4]) -> QualityView {
             .unwrap_or(0.0)
     };
     let chance = |field: &NodeRef| (number(field) * 10.0).round().clamp(0.0, 1000.0) as u16;
-    QualityView {
+    LinkQualityView {
         loss: chance(loss),
         duplicate: chance(duplicate),
         reorder: chance(reorder),
-        slow: number(slow).clamp(0.0, f64::from(SLOWEST)) as u32,
+        slow: number(slow).clamp(0.0, f64::from(MAX_DELAY_MS)) as u32,
     }
 }
 
 /// Returns the interventions for the settings that differ between `before` and `after`.
-fn acts(link: Option<(u32, u32)>, before: QualityView, after: QualityView) -> Vec<RunAction> {
+fn quality_interventions(
+    link: Option<(u32, u32)>,
+    before: LinkQualityView,
+    after: LinkQualityView,
+) -> Vec<Action> {
     let which = link.map(|(from, to)| (ProcessId(from), ProcessId(to)));
-    let QualityView { loss, duplicate, reorder, slow } = after;
-    let chances = |quality: QualityView| (quality.loss, quality.duplicate, quality.reorder);
+    let LinkQualityView { loss, duplicate, reorder, slow } = after;
+    let chances = |quality: LinkQualityView| (quality.loss, quality.duplicate, quality.reorder);
     let mut acts = Vec::new();
     if chances(before) != chances(after) {
-        acts.push(RunAction::SetLink(which, LinkQuality { loss, duplicate, reorder }));
+        acts.push(Action::SetLink(which, LinkQuality { loss, duplicate, reorder }));
     }
     if before.slow != slow {
-        acts.push(RunAction::Slow(which, Time::millis(slow.into())));
+        acts.push(Action::Slow(which, Time::millis(slow.into())));
     }
     acts
 }
@@ -198,14 +202,24 @@ fn acts(link: Option<(u32, u32)>, before: QualityView, after: QualityView) -> Ve
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_wire::intervention::gesture;
+    use bivalent_wire::intervention::format_actions;
 
     #[test]
-    fn only_what_changed_of_a_link_is_said() {
-        let before = QualityView::default();
-        let after = QualityView { slow: 30, ..before };
-        assert_eq!(gesture(&acts(Some((0, 1)), before, after)), "slow.0-1.30");
-        assert_eq!(gesture(&acts(None, after, QualityView { loss: 5, ..after })), "link.all.5.0.0");
-        assert!(acts(None, after, after).is_empty());
+    fn only_changed_link_settings_become_interventions() {
+        let before = LinkQualityView::default();
+        let after = LinkQualityView { slow: 30, ..before };
+        assert_eq!(
+            format_actions(&quality_interventions(Some((0, 1)), before, after)),
+            "slow.0-1.30"
+        );
+        assert_eq!(
+            format_actions(&quality_interventions(
+                None,
+                after,
+                LinkQualityView { loss: 5, ..after }
+            )),
+            "link.all.5.0.0"
+        );
+        assert!(quality_interventions(None, after, after).is_empty());
     }
 }

@@ -9,15 +9,15 @@ pub mod network;
 mod process;
 
 use self::network::NetworkForm;
-use super::shortcuts::acts_of_key;
-use crate::components::{Tool, icons, use_entry};
-use crate::context::{Page, use_page};
+use super::shortcuts::interventions_for_key;
+use crate::components::{IconButton, icons, use_field_value};
+use crate::context::{PageContext, use_page};
 use crate::platform::{browser, keys};
-use crate::session::Handle;
-use crate::state::{Hindrances, SelectionAction, Shared, Thing};
+use crate::session::SessionHandle;
+use crate::state::{IdentityRc, Refusals, Selection, SelectionAction};
 use crate::texts;
-use bivalent_wire::View;
-use bivalent_wire::intervention::Action as RunAction;
+use bivalent_wire::RunView;
+use bivalent_wire::intervention::Action;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -29,14 +29,14 @@ const NETWORK: Phrase = phrase!("The network", "网络");
 const MARGIN: f64 = 8.0;
 
 /// The distance between the menu and the centre of its target, in pixels.
-const REACH: f64 = 48.0;
+const TARGET_OFFSET: f64 = 48.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct MenuProps {
-    pub view: Shared<View>,
+    pub view: IdentityRc<RunView>,
     /// The reasons why interventions are currently impossible.
-    pub hindrances: Hindrances,
-    pub thing: Thing,
+    pub refusals: Refusals,
+    pub thing: Selection,
     /// The target's position on the stage, in pixels.
     pub at: (f64, f64),
     /// The size of the stage, in pixels.
@@ -45,8 +45,8 @@ pub struct MenuProps {
 
 impl MenuProps {
     /// Returns the reason why an intervention is currently impossible, if one is known.
-    fn hindrance(&self, act: &RunAction) -> Option<&str> {
-        self.hindrances.get(&act.to_string())?.as_deref()
+    fn refusal(&self, act: &Action) -> Option<&str> {
+        self.refusals.get(&act.to_string())?.as_deref()
     }
 
     fn name(&self, id: u32) -> String {
@@ -54,63 +54,67 @@ impl MenuProps {
     }
 
     /// Returns a callback that applies the interventions and closes the menu.
-    fn doing(&self, page: &Page, acts: Vec<RunAction>) -> Callback<()> {
+    fn on_apply(&self, page: &PageContext, acts: Vec<Action>) -> Callback<()> {
         let (session, thing) = (page.session.clone(), self.thing.clone());
         Callback::from(move |()| {
             session.apply(&acts);
-            leave(&session, &thing);
+            close_menu(&session, &thing);
         })
     }
 
     /// Returns a callback that applies the intervention built from an entered number and closes the
     /// menu.
-    fn doing_with(&self, page: &Page, act: impl Fn(i64) -> RunAction + 'static) -> Callback<i64> {
+    fn on_apply_with(
+        &self,
+        page: &PageContext,
+        act: impl Fn(i64) -> Action + 'static,
+    ) -> Callback<i64> {
         let (session, thing) = (page.session.clone(), self.thing.clone());
         Callback::from(move |number| {
             session.apply(&[act(number)]);
-            leave(&session, &thing);
+            close_menu(&session, &thing);
         })
     }
 }
 
 /// Closes the menu and returns the focus to its target.
-fn leave(session: &Handle, thing: &Thing) {
+fn close_menu(session: &SessionHandle, thing: &Selection) {
     session.dispatch(match thing {
-        Thing::Network => SelectionAction::Unchoose,
+        Selection::Network => SelectionAction::Deselect,
         _ => SelectionAction::CloseMenu,
     });
-    browser::focus(&thing.handle());
+    browser::focus(&thing.focus_selector());
 }
 
 /// A menu entry: its label, its intervention and its shortcut key.
-struct Deed {
-    word: Phrase,
-    act: RunAction,
+struct MenuItem {
+    label: Phrase,
+    intervention: Action,
     key: &'static str,
 }
 
-impl Deed {
-    fn new(word: Phrase, act: RunAction, key: &'static str) -> Self {
-        Self { word, act, key }
+impl MenuItem {
+    fn new(label: Phrase, intervention: Action, key: &'static str) -> Self {
+        Self { label, intervention, key }
     }
 }
 
 /// A popup menu next to its target, or at the bottom of the page in the narrow layout.
 #[component]
-pub fn Menu(props: &MenuProps) -> Html {
+pub fn ContextMenu(props: &MenuProps) -> Html {
     let page = &use_page();
     let node = use_node_ref();
     let put = {
         let (node, at, room) = (node.clone(), props.at, props.room);
         move || {
             if let Some(menu) = node.cast::<HtmlElement>() {
-                place(&menu, at, room);
+                position_menu(&menu, at, room);
             }
         }
     };
     let putting = put.clone();
     use_effect_with(
-        (props.at, props.room, props.thing.clone(), props.hindrances.clone()),
+        (props.at, props.room, props.thing.clone(), props.refusals.clone()),
         move |_| {
             putting();
         },
@@ -122,7 +126,7 @@ pub fn Menu(props: &MenuProps) -> Html {
     });
     use_effect_with((node.clone(), props.thing.clone()), |(node, _)| {
         let menu = node.cast::<HtmlElement>();
-        let first = menu.and_then(|menu| menu.query_selector(FIRST).ok().flatten());
+        let first = menu.and_then(|menu| menu.query_selector(INITIAL_FOCUS).ok().flatten());
         if let Some(first) = first {
             browser::focus_on(&first);
         }
@@ -130,15 +134,15 @@ pub fn Menu(props: &MenuProps) -> Html {
     use_effect_with((props.view.clone(), props.thing.clone()), {
         let session = page.session.clone();
         move |(view, thing)| {
-            let acts = asked(view, thing);
+            let acts = interventions_to_check(view, thing);
             if !acts.is_empty() {
-                session.ask_possible(&acts);
+                session.check_interventions(&acts);
             }
         }
     });
     let close = {
         let (session, thing) = (page.session.clone(), props.thing.clone());
-        Callback::from(move |()| leave(&session, &thing))
+        Callback::from(move |()| close_menu(&session, &thing))
     };
     let onkeydown = {
         let (page, props, close) = (page.clone(), props.clone(), close.clone());
@@ -147,7 +151,7 @@ pub fn Menu(props: &MenuProps) -> Html {
                 event.prevent_default();
                 close.emit(());
             } else {
-                shortcut(&page, &props, &event);
+                handle_shortcut(&page, &props, &event);
             }
         })
     };
@@ -156,7 +160,7 @@ pub fn Menu(props: &MenuProps) -> Html {
         <div ref={node} class="menu" role="dialog" aria-label={title.clone()} {onkeydown} {onclick}>
             <header class="sheet-head">
                 <h2>{ title }</h2>
-                <Tool icon={icons::close()} label={texts::CLOSE.say(page.language)} key_hint="Esc"
+                <IconButton icon={icons::close()} label={texts::CLOSE.say(page.language)} key_hint="Esc"
                     onclick={close} />
             </header>
             { deeds }
@@ -166,95 +170,102 @@ pub fn Menu(props: &MenuProps) -> Html {
 
 /// Applies a shortcut key to the menu's target, unless it is typed into a field. Impossible
 /// interventions are ignored, since the menu shows the reason.
-fn shortcut(page: &Page, props: &MenuProps, event: &KeyboardEvent) {
+fn handle_shortcut(page: &PageContext, props: &MenuProps, event: &KeyboardEvent) {
     let is_bare = !event.ctrl_key() && !event.alt_key() && !event.meta_key();
-    if !is_bare || !page.session.state().shortcuts || keys::is_taken(event) {
+    if !is_bare || !page.session.state().shortcuts || keys::is_handled_by_target(event) {
         return;
     }
-    let acts = acts_of_key(&props.view, &props.thing, &event.key());
+    let acts = interventions_for_key(&props.view, &props.thing, &event.key());
     if acts.is_empty() {
         return;
     }
     event.prevent_default();
-    if acts.iter().all(|act| props.hindrance(act).is_none()) {
-        props.doing(page, acts).emit(());
+    if acts.iter().all(|act| props.refusal(act).is_none()) {
+        props.on_apply(page, acts).emit(());
     }
 }
 
 /// The selector of the element that gets the focus when a menu opens.
-const FIRST: &str = "button.deed, summary, input, select";
+const INITIAL_FOCUS: &str = "button.deed, summary, input, select";
 
 /// Returns the menu's title and content, or `None` if its target no longer exists.
-fn content(page: &Page, props: &MenuProps) -> Option<(String, Html)> {
+fn content(page: &PageContext, props: &MenuProps) -> Option<(String, Html)> {
     Some(match &props.thing {
-        Thing::Process(id) => {
+        Selection::Process(id) => {
             let process = props.view.process(*id)?;
             (
                 format!("{} · {}", process.name, process.status_title),
-                process::deeds(page, props, process),
+                process::menu_content(page, props, process),
             )
         }
-        Thing::Message(id) => {
+        Selection::Message(id) => {
             let message = props.view.message(id)?;
-            (format!("{} {}", message.title, message.text), message::deeds(page, props, message))
+            (
+                format!("{} {}", message.title, message.text),
+                message::menu_content(page, props, message),
+            )
         }
-        Thing::Link(a, b) => {
-            (format!("{} — {}", props.name(*a), props.name(*b)), link::deeds(page, props, *a, *b))
-        }
-        Thing::Network => (
+        Selection::Link(a, b) => (
+            format!("{} — {}", props.name(*a), props.name(*b)),
+            link::menu_content(page, props, *a, *b),
+        ),
+        Selection::Network => (
             NETWORK.say(page.language).to_owned(),
             html! {
                 <NetworkForm view={props.view.clone()} />
             },
         ),
-        Thing::Event(_) => return None,
+        Selection::Event(_) => return None,
     })
 }
 
 /// Returns the interventions of a target's menu that must be checked for being possible.
-fn asked(view: &View, thing: &Thing) -> Vec<RunAction> {
-    let acts = |deeds: Vec<Deed>| deeds.into_iter().map(|deed| deed.act).collect();
+fn interventions_to_check(view: &RunView, thing: &Selection) -> Vec<Action> {
+    let acts = |deeds: Vec<MenuItem>| deeds.into_iter().map(|deed| deed.intervention).collect();
     match thing {
-        Thing::Process(id) => match view.process(*id) {
-            Some(process) => process::asked(view, process),
+        Selection::Process(id) => match view.process(*id) {
+            Some(process) => process::interventions_to_check(view, process),
             None => Vec::new(),
         },
-        Thing::Message(id) => view.message(id).map_or_else(Vec::new, |m| acts(message::all(m))),
-        Thing::Link(a, b) => link::asked(*a, *b),
-        Thing::Network | Thing::Event(_) => Vec::new(),
+        Selection::Message(id) => {
+            view.message(id).map_or_else(Vec::new, |m| acts(message::menu_items(m)))
+        }
+        Selection::Link(a, b) => link::interventions_to_check(*a, *b),
+        Selection::Network | Selection::Event(_) => Vec::new(),
     }
 }
 
 /// Positions the menu beside its target, within the stage horizontally and within the viewport
 /// vertically.
-fn place(menu: &HtmlElement, at: (f64, f64), room: (f64, f64)) {
+fn position_menu(menu: &HtmlElement, at: (f64, f64), room: (f64, f64)) {
     let (width, height) = (f64::from(menu.offset_width()), f64::from(menu.offset_height()));
-    let beside = at.0 + REACH;
-    let left = if beside + width + MARGIN <= room.0 { beside } else { at.0 - REACH - width };
+    let beside = at.0 + TARGET_OFFSET;
+    let left =
+        if beside + width + MARGIN <= room.0 { beside } else { at.0 - TARGET_OFFSET - width };
     let left = left.min(room.0 - width - MARGIN).max(MARGIN);
     let above = menu.offset_parent().map_or(0.0, |stage| stage.get_bounding_client_rect().top());
-    let bottom = browser::height() - above - MARGIN;
+    let bottom = browser::viewport_height() - above - MARGIN;
     let top = (at.1 - height / 2.0).min(bottom - height).max(MARGIN);
-    browser::style(menu, "left", &format!("{left:.0}px"));
-    browser::style(menu, "top", &format!("{top:.0}px"));
+    browser::set_style(menu, "left", &format!("{left:.0}px"));
+    browser::set_style(menu, "top", &format!("{top:.0}px"));
 }
 
 /// The button of a menu item, with its shortcut key or the reason why it is disabled.
-fn deed(page: &Page, props: &MenuProps, deed: &Deed) -> Html {
-    let word = deed.word.say(page.language);
-    let hindrance = props.hindrance(&deed.act);
-    let doing = props.doing(page, vec![deed.act.clone()]);
-    let possible = hindrance.is_none();
+fn menu_button(page: &PageContext, props: &MenuProps, deed: &MenuItem) -> Html {
+    let word = deed.label.say(page.language);
+    let refusal = props.refusal(&deed.intervention);
+    let on_apply = props.on_apply(page, vec![deed.intervention.clone()]);
+    let possible = refusal.is_none();
     let onclick = Callback::from(move |_: MouseEvent| {
         if possible {
-            doing.emit(());
+            on_apply.emit(());
         }
     });
     html! {
-        <button key={deed.act.to_string()} type="button" class={classes!("deed", (!possible).then_some("deed-not"))}
+        <button key={deed.intervention.to_string()} type="button" class={classes!("deed", (!possible).then_some("deed-not"))}
             aria-disabled={(!possible).then_some("true")} {onclick}>
             <span>{ word }</span>
-            if let Some(reason) = hindrance {
+            if let Some(reason) = refusal {
                 <span class="reason">{ reason.to_owned() }</span>
             } else {
                 <kbd aria-hidden="true">{ deed.key }</kbd>
@@ -275,7 +286,7 @@ fn group(title: String, content: Html) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct NumberedProps {
+struct NumberFormProps {
     /// The label of the number field.
     label: AttrValue,
     #[prop_or_default]
@@ -289,8 +300,8 @@ struct NumberedProps {
 
 /// A number field with buttons that use it. Enter triggers the first button.
 #[component]
-fn Numbered(props: &NumberedProps) -> Html {
-    let field = use_entry(props.value.to_string());
+fn NumberForm(props: &NumberFormProps) -> Html {
+    let field = use_field_value(props.value.to_string());
     let number = |field: &NodeRef| {
         let field = field.cast::<HtmlInputElement>()?;
         field.report_validity().then(|| field.value_as_number() as i64)

@@ -2,17 +2,17 @@
 //! processes.
 
 use super::link::QualityForm;
-use crate::components::{Ticked, tick, use_entry};
-use crate::context::{Page, use_page};
+use crate::components::{CheckedProcesses, process_checkbox, use_field_value};
+use crate::context::{PageContext, use_page};
 use crate::platform::browser;
-use crate::run::shortcuts::split;
-use crate::state::{SelectionAction, Shared, Thing};
-use bivalent_draw::quality_words;
-use bivalent_wire::intervention::{Action as RunAction, Schedule as Timing, Time, read_crashes};
+use crate::run::shortcuts::partition_intervention;
+use crate::state::{IdentityRc, Selection, SelectionAction};
+use bivalent_draw::describe_quality;
+use bivalent_wire::intervention::{Action, Schedule as Timing, Time, parse_crashes};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Command, ParameterView, View};
+use bivalent_wire::{Command, ParameterView, RunView};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -45,18 +45,18 @@ const FROM_NOW_ON: Phrase = phrase!(
     "Changes apply from this step on. Undo takes them back.",
     "改动从这一步起生效，可以撤销。"
 );
-const ANEW: Phrase = phrase!(
+const RESTARTS_RUN: Phrase = phrase!(
     "Changing the number restarts the run. Undo takes you back.",
     "改变进程数会从头运行。可以撤销。"
 );
 
 /// Summarizes the network settings that differ from the default.
-pub fn summary(view: &View, language: Language) -> String {
+pub fn summary(view: &RunView, language: Language) -> String {
     let mut words = Vec::new();
     if view.schedule != "timed" {
         words.push(view.schedule_title.clone());
     }
-    let quality = quality_words(language, &view.quality);
+    let quality = describe_quality(language, &view.quality);
     words.extend(Some(quality).filter(|quality| !quality.is_empty()));
     let cut = view.cuts.len();
     match cut {
@@ -69,16 +69,16 @@ pub fn summary(view: &View, language: Language) -> String {
 
 #[derive(PartialEq, Properties)]
 pub struct NetworkFormProps {
-    pub view: Shared<View>,
+    pub view: IdentityRc<RunView>,
 }
 
 /// Returns a callback that applies an intervention and closes the menu.
-fn carry_out(page: &Page) -> Callback<RunAction> {
+fn intervene_and_close(page: &PageContext) -> Callback<Action> {
     let session = page.session.clone();
-    Callback::from(move |act: RunAction| {
+    Callback::from(move |act: Action| {
         session.apply(&[act]);
-        session.dispatch(SelectionAction::Unchoose);
-        browser::focus(&Thing::Network.handle());
+        session.dispatch(SelectionAction::Deselect);
+        browser::focus(&Selection::Network.focus_selector());
     })
 }
 
@@ -87,41 +87,41 @@ fn carry_out(page: &Page) -> Callback<RunAction> {
 pub fn NetworkForm(props: &NetworkFormProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    let doing = carry_out(page);
+    let doing = intervene_and_close(page);
     html! {
         <>
             { heal(page, props, &doing) }
             <details class="group"><summary>{ PARTITION.say(language) }</summary>
-                <Partition view={props.view.clone()} doing={doing.clone()} />
+                <PartitionForm view={props.view.clone()} doing={doing.clone()} />
             </details>
             <details class="group">
                 <summary>{ ALL_LINKS.say(language) }{ " " }
-                    <span class="quiet">{ quality_words(language, &props.view.quality) }</span>
+                    <span class="quiet">{ describe_quality(language, &props.view.quality) }</span>
                 </summary>
-                <QualityForm quality={props.view.quality} link={None} thing={Thing::Network} />
+                <QualityForm quality={props.view.quality} link={None} thing={Selection::Network} />
             </details>
             <details class="group">
                 <summary>{ SCHEDULE.say(language) }{ " " }
                     <span class="quiet">{ &props.view.schedule_title }</span>
                 </summary>
-                <Schedule now={props.view.schedule.clone()} doing={doing.clone()} />
+                <ScheduleForm now={props.view.schedule.clone()} doing={doing.clone()} />
             </details>
             <details class="group">
                 <summary>{ CRASHES.say(language) }</summary>
                 <p class="quiet">{ &props.view.crashes_title }</p>
-                <Crashes now={props.view.crashes.clone()} {doing} />
+                <CrashModelForm now={props.view.crashes.clone()} {doing} />
             </details>
             { processes(page, props) }
         </>
     }
 }
 
-fn heal(page: &Page, props: &NetworkFormProps, doing: &Callback<RunAction>) -> Html {
+fn heal(page: &PageContext, props: &NetworkFormProps, doing: &Callback<Action>) -> Html {
     let nothing = props.view.cuts.is_empty();
     let doing = doing.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         if !nothing {
-            doing.emit(RunAction::HealAll);
+            doing.emit(Action::HealAll);
         }
     });
     html! {
@@ -139,28 +139,28 @@ fn heal(page: &Page, props: &NetworkFormProps, doing: &Callback<RunAction>) -> H
 
 #[derive(PartialEq, Properties)]
 struct PartitionProps {
-    view: Shared<View>,
-    doing: Callback<RunAction>,
+    view: IdentityRc<RunView>,
+    doing: Callback<Action>,
 }
 
 /// A form that partitions the network, as an alternative to drawing a line on the stage.
 #[component]
-fn Partition(props: &PartitionProps) -> Html {
+fn PartitionForm(props: &PartitionProps) -> Html {
     let page = &use_page();
-    let picked = use_state_eq(Ticked::default);
+    let picked = use_state_eq(CheckedProcesses::default);
     let processes = &props.view.processes;
     let all = processes.len();
     let whole = picked.is_empty() || picked.len() == all;
     let onclick = {
         let (doing, picked) = (props.doing.clone(), picked.clone());
         Callback::from(move |_: MouseEvent| {
-            doing.emit(split(&picked.iter().copied().collect::<Vec<u32>>()));
+            doing.emit(partition_intervention(&picked.iter().copied().collect::<Vec<u32>>()));
         })
     };
     html! {
         <>
             <div class="ticks">
-                { for processes.iter().map(|process| tick(&picked, process.id, &process.name)) }
+                { for processes.iter().map(|process| process_checkbox(&picked, process.id, &process.name)) }
             </div>
             <button type="button" class="deed boxed" disabled={whole} {onclick}>
                 { CUT_OFF.say(page.language) }
@@ -172,12 +172,12 @@ fn Partition(props: &PartitionProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct ChoiceProps {
     now: AttrValue,
-    doing: Callback<RunAction>,
+    doing: Callback<Action>,
 }
 
 /// A form that selects the scheduler: timed, asynchronous or partially synchronous.
 #[component]
-fn Schedule(props: &ChoiceProps) -> Html {
+fn ScheduleForm(props: &ChoiceProps) -> Html {
     let page = &use_page();
     let language = page.language;
     let now = match props.now.split_once('.') {
@@ -190,7 +190,7 @@ fn Schedule(props: &ChoiceProps) -> Html {
         let kind = kind.setter();
         move |now| kind.set(now.clone())
     });
-    let moment = use_entry(props.now.strip_prefix("gst.").unwrap_or("300").to_owned());
+    let moment = use_field_value(props.now.strip_prefix("gst.").unwrap_or("300").to_owned());
     let onchange = {
         let kind = kind.setter();
         Callback::from(move |event: Event| {
@@ -204,7 +204,7 @@ fn Schedule(props: &ChoiceProps) -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let moment = moment.cast::<HtmlInputElement>().map(|field| field.value_as_number());
-            doing.emit(RunAction::SetSchedule(match (kind.as_str(), moment) {
+            doing.emit(Action::SetSchedule(match (kind.as_str(), moment) {
                 ("gst", Some(moment)) => {
                     Timing::PartiallySynchronous { gst: Time::millis(moment as u64) }
                 }
@@ -234,11 +234,16 @@ fn Schedule(props: &ChoiceProps) -> Html {
 
 /// A form that sets what survives a crash.
 #[component]
-fn Crashes(props: &ChoiceProps) -> Html {
+fn CrashModelForm(props: &ChoiceProps) -> Html {
     let page = &use_page();
     let language = page.language;
     let part = |nth: usize| props.now.split('.').nth(nth).unwrap_or_default().to_owned();
-    let fields = [use_entry(part(0)), use_entry(part(1)), use_entry(part(2)), use_entry(part(3))];
+    let fields = [
+        use_field_value(part(0)),
+        use_field_value(part(1)),
+        use_field_value(part(2)),
+        use_field_value(part(3)),
+    ];
     let onsubmit = {
         let (doing, fields) = (props.doing.clone(), fields.clone());
         Callback::from(move |event: SubmitEvent| {
@@ -246,8 +251,8 @@ fn Crashes(props: &ChoiceProps) -> Html {
             let value =
                 |field: &NodeRef| field.cast::<HtmlSelectElement>().map(|field| field.value());
             let values: Vec<String> = fields.iter().filter_map(value).collect();
-            if let Some(semantics) = read_crashes(&values.join(".")) {
-                doing.emit(RunAction::SetCrashSemantics(semantics));
+            if let Some(semantics) = parse_crashes(&values.join(".")) {
+                doing.emit(Action::SetCrashSemantics(semantics));
             }
         })
     };
@@ -281,7 +286,7 @@ fn Crashes(props: &ChoiceProps) -> Html {
 }
 
 /// Buttons that add a process or remove the last one.
-fn processes(page: &Page, props: &NetworkFormProps) -> Html {
+fn processes(page: &PageContext, props: &NetworkFormProps) -> Html {
     let is_number = |parameter: &&ParameterView| parameter.name == "n";
     let Some(number) = props.view.parameters.iter().find(is_number) else { return html! {} };
     let now = props.view.processes.len() as u64;
@@ -289,8 +294,8 @@ fn processes(page: &Page, props: &NetworkFormProps) -> Html {
         let possible = (number.low..=number.high).contains(&to);
         let session = page.session.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            session.carry_out(Command::Set { parameter: "n".to_owned(), value: to.to_string() });
-            browser::focus(&Thing::Network.handle());
+            session.execute(Command::Set { parameter: "n".to_owned(), value: to.to_string() });
+            browser::focus(&Selection::Network.focus_selector());
         });
         html! {
             <button type="button" class="chip" disabled={!possible} {onclick}>
@@ -302,7 +307,7 @@ fn processes(page: &Page, props: &NetworkFormProps) -> Html {
         <div class="count-of">
             <h3>{ say!(page.language, "Processes: {now}", "进程数：{now}") }</h3>
             <div class="chips">{ button(ADD, now + 1) }{ button(REMOVE, now.saturating_sub(1)) }</div>
-            <p class="quiet">{ ANEW.say(page.language) }</p>
+            <p class="quiet">{ RESTARTS_RUN.say(page.language) }</p>
         </div>
     }
 }

@@ -1,14 +1,14 @@
 //! The context menu of a process.
 
-use super::{Deed, MenuProps, Numbered, byzantine, deed, group, leave};
-use crate::context::{Page, use_page};
-use crate::state::{SelectionAction, Thing};
+use super::{MenuItem, MenuProps, NumberForm, byzantine, close_menu, group, menu_button};
+use crate::context::{PageContext, use_page};
+use crate::state::{Selection, SelectionAction};
 use crate::texts;
-use bivalent_wire::intervention::{Action as RunAction, LocalClock, Memory, ProcessId, TimerId};
+use bivalent_wire::intervention::{Action, LocalClock, ProcessId, RecoveredState, TimerId};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{
-    FailureModel, InputView, LedgerView, ProcessStatus, ProcessView, TimerView, View,
+    FailureModel, InputView, ProcessStatus, ProcessView, ReplicatedLogView, RunView, TimerView,
 };
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ const RESUME: Phrase = phrase!("Resume", "继续");
 const ISOLATE: Phrase = phrase!("Isolate from all others", "与其他进程隔离");
 const ASK: Phrase = phrase!("Ask it to do something", "让它做一件事");
 const CRASH_DURING: Phrase = phrase!("Crash in the middle of its next step", "在下一步中途崩溃");
-const DOOM: Phrase = phrase!("Crash", "崩溃");
+const SCHEDULE_CRASH: Phrase = phrase!("Crash", "崩溃");
 const AFTER: Phrase = phrase!("after this many actions", "在多少个动作之后");
 const TIMERS: Phrase = phrase!("Fire a timer now", "立即触发定时器");
 const CLOCK: Phrase = phrase!("Set its clock", "设置它的时钟");
@@ -36,23 +36,24 @@ const FAILS: Phrase = phrase!("How it may fail", "故障模型");
 const OPEN: Phrase = phrase!("Open", "打开");
 
 /// The maximum clock drift, in parts per million.
-const DRIFTS: i64 = 500_000;
+const MAX_DRIFT_PPM: i64 = 500_000;
 
 /// The maximum number of protocol inputs shown directly. More are collapsed into a group.
-const FEW: usize = 3;
+const MAX_INLINE_INPUTS: usize = 3;
 
 /// The maximum number of links or receivers that get a button each.
-const BUTTONS: usize = 12;
+const MAX_BUTTONS: usize = 12;
 
 /// Returns the menu items that suit the process's status, and the remaining ones.
-fn common(process: &ProcessView) -> (Vec<Deed>, Vec<Deed>) {
+fn menu_items(process: &ProcessView) -> (Vec<MenuItem>, Vec<MenuItem>) {
     let id = ProcessId(process.id);
-    let crash = Deed::new(CRASH, RunAction::Crash(id), "C");
-    let recover = Deed::new(RECOVER, RunAction::Recover(id, None), "R");
-    let forget = Deed::new(RECOVER_NOTHING, RunAction::Recover(id, Some(Memory::Nothing)), "F");
-    let pause = Deed::new(PAUSE, RunAction::Pause(id), "P");
-    let resume = Deed::new(RESUME, RunAction::Resume(id), "P");
-    let isolate = Deed::new(ISOLATE, RunAction::Split(vec![id]), "I");
+    let crash = MenuItem::new(CRASH, Action::Crash(id), "C");
+    let recover = MenuItem::new(RECOVER, Action::Recover(id, None), "R");
+    let forget =
+        MenuItem::new(RECOVER_NOTHING, Action::Recover(id, Some(RecoveredState::Nothing)), "F");
+    let pause = MenuItem::new(PAUSE, Action::Pause(id), "P");
+    let resume = MenuItem::new(RESUME, Action::Resume(id), "P");
+    let isolate = MenuItem::new(ISOLATE, Action::Partition(vec![id]), "I");
     match process.status {
         ProcessStatus::Up => (vec![crash, pause, isolate], vec![recover, forget, resume]),
         ProcessStatus::Paused => (vec![resume, isolate], vec![crash, recover, forget]),
@@ -60,86 +61,89 @@ fn common(process: &ProcessView) -> (Vec<Deed>, Vec<Deed>) {
     }
 }
 
-fn asking(id: u32, input: &InputView) -> RunAction {
+fn input_intervention(id: u32, input: &InputView) -> Action {
     let number = input.number.as_ref().map_or("", |_| ".1");
-    RunAction::Input(ProcessId(id), format!("{}{number}", input.name))
+    Action::Input(ProcessId(id), format!("{}{number}", input.name))
 }
 
 /// Returns the interventions that must be checked for being possible.
-pub fn asked(view: &View, process: &ProcessView) -> Vec<RunAction> {
-    let (first, rest) = common(process);
-    let deeds = first.into_iter().chain(rest).map(|deed| deed.act);
-    let inputs = view.inputs.first().map(|input| asking(process.id, input));
-    let fails = RunAction::SetFailures(ProcessId(process.id), FailureModel::Any);
-    deeds.chain(inputs).chain([fails]).chain(byzantine::asked(view, process)).collect()
+pub fn interventions_to_check(view: &RunView, process: &ProcessView) -> Vec<Action> {
+    let (first, rest) = menu_items(process);
+    let deeds = first.into_iter().chain(rest).map(|deed| deed.intervention);
+    let inputs = view.inputs.first().map(|input| input_intervention(process.id, input));
+    let fails = Action::SetFailures(ProcessId(process.id), FailureModel::Any);
+    deeds
+        .chain(inputs)
+        .chain([fails])
+        .chain(byzantine::interventions_to_check(view, process))
+        .collect()
 }
 
 /// The menu's content: the protocol's inputs, the common interventions, the groups, and last the
 /// items that do not suit the status.
-pub fn deeds(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
-    let (first, rest) = common(process);
+pub fn menu_content(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
+    let (first, rest) = menu_items(process);
     html! {
         <>
             { choices(page, props, process) }
             { inputs(page, props, process) }
-            <div class="deeds">{ for first.iter().map(|one| deed(page, props, one)) }</div>
-            { byzantine::of_process(page, props, process) }
+            <div class="deeds">{ for first.iter().map(|one| menu_button(page, props, one)) }</div>
+            { byzantine::process_sections(page, props, process) }
             { crash_during(page, props, process) }
             { timers(page, props, process) }
             { clock(page, props, process) }
             { links(page, props, process) }
             { failures(page, props, process) }
-            <div class="deeds rest">{ for rest.iter().map(|one| deed(page, props, one)) }</div>
+            <div class="deeds rest">{ for rest.iter().map(|one| menu_button(page, props, one)) }</div>
         </>
     }
 }
 
 /// Buttons that fix the outcome of the process's next random choice.
-fn choices(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+fn choices(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     if process.choices.is_empty() {
         return html! {};
     }
     let choice = |(option, words): (u32, &String)| {
-        let doing = props.doing(page, vec![RunAction::Choose(ProcessId(process.id), option)]);
+        let on_apply = props.on_apply(page, vec![Action::Choose(ProcessId(process.id), option)]);
         html! {
-            <button type="button" class="deed" onclick={doing.reform(|_: MouseEvent| ())}>{ words }</button>
+            <button type="button" class="deed" onclick={on_apply.reform(|_: MouseEvent| ())}>{ words }</button>
         }
     };
     html! { <div class="deeds">{ for (0..).zip(&process.choices).map(choice) }</div> }
 }
 
 /// Renders `content`, or instead the reason if `act` is impossible.
-fn unless_hindered(props: &MenuProps, act: &RunAction, content: impl FnOnce() -> Html) -> Html {
-    match props.hindrance(act) {
+fn unless_refused(props: &MenuProps, act: &Action, content: impl FnOnce() -> Html) -> Html {
+    match props.refusal(act) {
         Some(reason) => html! { <p class="reason">{ reason.to_owned() }</p> },
         None => content(),
     }
 }
 
-fn inputs(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+fn inputs(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let (id, language) = (process.id, page.language);
     // If clients are separate processes, only they take inputs, not the replicas.
-    let has_clients = |it: &&LedgerView| it.holders.len() < props.view.processes.len();
+    let has_clients = |it: &&ReplicatedLogView| it.holders.len() < props.view.processes.len();
     let ledger = props.view.ledger.as_ref().filter(has_clients);
     let serves = ledger.is_some_and(|it| it.holders.iter().any(|holder| holder.process == id));
     let first = props.view.inputs.first().filter(|_| !serves);
     let Some(first) = first else { return html! {} };
-    let all =
-        || html! { <>{ for props.view.inputs.iter().map(|input| ask(page, props, id, input)) }</> };
-    let content = unless_hindered(props, &asking(id, first), all);
+    let all = || html! { <>{ for props.view.inputs.iter().map(|input| input_control(page, props, id, input)) }</> };
+    let content = unless_refused(props, &input_intervention(id, first), all);
     match props.view.inputs.len() {
-        ..=FEW => html! { <div class="offers">{ content }</div> },
+        ..=MAX_INLINE_INPUTS => html! { <div class="offers">{ content }</div> },
         _ => group(ASK.say(language).to_owned(), content),
     }
 }
 
-fn ask(page: &Page, props: &MenuProps, id: u32, input: &InputView) -> Html {
+fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputView) -> Html {
     let name = input.name.clone();
     let Some(number) = &input.number else {
-        let doing = props.doing(page, vec![RunAction::Input(ProcessId(id), name)]);
+        let on_apply = props.on_apply(page, vec![Action::Input(ProcessId(id), name)]);
         return html! {
             <div class="ask">
-                <button type="button" class="deed" onclick={doing.reform(|_: MouseEvent| ())}>
+                <button type="button" class="deed" onclick={on_apply.reform(|_: MouseEvent| ())}>
                     { &input.title }
                 </button>
             </div>
@@ -147,15 +151,15 @@ fn ask(page: &Page, props: &MenuProps, id: u32, input: &InputView) -> Html {
     };
     if input.is_process {
         let to = |other: &ProcessView| {
-            let request = RunAction::Input(ProcessId(id), format!("{name}.{}", other.id));
-            let doing = props.doing(page, vec![request]);
+            let request = Action::Input(ProcessId(id), format!("{name}.{}", other.id));
+            let on_apply = props.on_apply(page, vec![request]);
             html! {
-                <button type="button" class="chip" onclick={doing.reform(|_: MouseEvent| ())}>
+                <button type="button" class="chip" onclick={on_apply.reform(|_: MouseEvent| ())}>
                     { props.name(other.id) }
                 </button>
             }
         };
-        let others = props.view.processes.iter().filter(|other| other.id != id).take(BUTTONS);
+        let others = props.view.processes.iter().filter(|other| other.id != id).take(MAX_BUTTONS);
         return html! {
             <div class="chips" role="group" aria-label={input.title.clone()}>
                 <span>{ &input.title }</span>
@@ -165,36 +169,36 @@ fn ask(page: &Page, props: &MenuProps, id: u32, input: &InputView) -> Html {
     }
     let deeds = vec![(
         input.title.clone().into(),
-        props.doing_with(page, move |number| {
-            RunAction::Input(ProcessId(id), format!("{name}.{number}"))
+        props.on_apply_with(page, move |number| {
+            Action::Input(ProcessId(id), format!("{name}.{number}"))
         }),
     )];
     html! {
-        <Numbered key={input.name.clone()} label={number.clone()} high={i64::from(input.high)} value={1}
+        <NumberForm key={input.name.clone()} label={number.clone()} high={i64::from(input.high)} value={1}
             {deeds} />
     }
 }
 
-fn crash_during(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+fn crash_during(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let (id, language) = (process.id, page.language);
     let deeds = vec![(
-        DOOM.say(language).into(),
-        props.doing_with(page, move |after| RunAction::CrashDuring(ProcessId(id), after as u32)),
+        SCHEDULE_CRASH.say(language).into(),
+        props.on_apply_with(page, move |after| Action::CrashDuring(ProcessId(id), after as u32)),
     )];
-    let form = || html! { <Numbered label={AFTER.say(language)} high={99} value={1} {deeds} /> };
-    let form = unless_hindered(props, &RunAction::Crash(ProcessId(id)), form);
+    let form = || html! { <NumberForm label={AFTER.say(language)} high={99} value={1} {deeds} /> };
+    let form = unless_refused(props, &Action::Crash(ProcessId(id)), form);
     group(CRASH_DURING.say(language).to_owned(), form)
 }
 
-fn timers(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+fn timers(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     if process.timers.is_empty() {
         return html! {};
     }
     let timer = |timer: &TimerView| {
         let Some(id) = TimerId::parse(&timer.id) else { return html! {} };
-        let doing = props.doing(page, vec![RunAction::Fire(id)]);
+        let on_apply = props.on_apply(page, vec![Action::Fire(id)]);
         html! {
-            <button type="button" class="deed" onclick={doing.reform(|_: MouseEvent| ())}>
+            <button type="button" class="deed" onclick={on_apply.reform(|_: MouseEvent| ())}>
                 <span>{ &timer.title }</span>
                 <span class="quiet">{ texts::time(page.language, timer.due) }</span>
             </button>
@@ -204,27 +208,27 @@ fn timers(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     group(TIMERS.say(page.language).to_owned(), content)
 }
 
-fn clock(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+fn clock(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let (id, language) = (process.id, page.language);
     let (offset, drift) = (process.clock_offset / 1000, process.clock_drift);
     let set_clock = move |offset: i64, drift| {
-        RunAction::SetClock(ProcessId(id), LocalClock { offset: offset * 1000, drift })
+        Action::SetClock(ProcessId(id), LocalClock { offset: offset * 1000, drift })
     };
     let set = |act: Callback<i64>| vec![(SET.say(language).into(), act)];
-    let ahead = set(props.doing_with(page, move |offset| set_clock(offset, drift)));
-    let drifts = set(props.doing_with(page, move |drift| set_clock(offset, drift as i32)));
+    let ahead = set(props.on_apply_with(page, move |offset| set_clock(offset, drift)));
+    let drifts = set(props.on_apply_with(page, move |drift| set_clock(offset, drift as i32)));
     let content = html! {
         <>
-            <Numbered label={AHEAD.say(language)} low={-3_600_000} high={3_600_000} value={offset}
+            <NumberForm label={AHEAD.say(language)} low={-3_600_000} high={3_600_000} value={offset}
                 deeds={ahead} />
-            <Numbered label={DRIFT.say(language)} low={-DRIFTS} high={DRIFTS}
+            <NumberForm label={DRIFT.say(language)} low={-MAX_DRIFT_PPM} high={MAX_DRIFT_PPM}
                 value={i64::from(drift)} deeds={drifts} />
         </>
     };
     group(CLOCK.say(language).to_owned(), content)
 }
 
-fn links(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
+fn links(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let id = process.id;
     let others: Vec<u32> = props
         .view
@@ -236,22 +240,21 @@ fn links(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
     if others.is_empty() {
         return html! {};
     }
-    let omission = |(title, action): (Phrase, RunAction)| {
-        let doing = props.doing(page, vec![action]);
+    let omission = |(title, action): (Phrase, Action)| {
+        let on_apply = props.on_apply(page, vec![action]);
         html! {
-            <button type="button" class="deed" onclick={doing.reform(|_: MouseEvent| ())}>
+            <button type="button" class="deed" onclick={on_apply.reform(|_: MouseEvent| ())}>
                 { title.say(page.language) }
             </button>
         }
     };
-    let omissions =
-        [(MUTE, RunAction::Mute(ProcessId(id))), (DEAFEN, RunAction::Deafen(ProcessId(id)))]
-            .map(omission);
-    let one_by_one = if others.len() <= BUTTONS {
+    let omissions = [(MUTE, Action::Mute(ProcessId(id))), (DEAFEN, Action::Deafen(ProcessId(id)))]
+        .map(omission);
+    let one_by_one = if others.len() <= MAX_BUTTONS {
         let button = |other: &u32| {
-            let (session, thing) = (page.session.clone(), Thing::link(id, *other));
+            let (session, thing) = (page.session.clone(), Selection::link(id, *other));
             let onclick =
-                move |_: MouseEvent| session.dispatch(SelectionAction::Choose(thing.clone()));
+                move |_: MouseEvent| session.dispatch(SelectionAction::Select(thing.clone()));
             html! {
                 <button type="button" class="chip" {onclick}>
                     { format!("{} — {}", props.name(id), props.name(*other)) }
@@ -260,7 +263,7 @@ fn links(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
         };
         html! { <div class="chips">{ for others.iter().map(button) }</div> }
     } else {
-        html! { <LinkTo menu={props.clone()} {id} {others} /> }
+        html! { <LinkSelect menu={props.clone()} {id} {others} /> }
     };
     let content = html! { <><div class="deeds">{ for omissions }</div>{ one_by_one }</> };
     group(LINKS.say(page.language).to_owned(), content)
@@ -268,24 +271,24 @@ fn links(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
 
 /// Buttons that select the process's failure model. Interventions that it forbids are disabled with
 /// that reason.
-fn failures(page: &Page, props: &MenuProps, process: &ProcessView) -> Html {
-    let act = |model: FailureModel| RunAction::SetFailures(ProcessId(process.id), model);
+fn failures(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
+    let act = |model: FailureModel| Action::SetFailures(ProcessId(process.id), model);
     let model = |model: FailureModel| {
-        let doing = props.doing(page, vec![act(model)]);
+        let on_apply = props.on_apply(page, vec![act(model)]);
         let is_now = (model == process.fails).to_string();
         html! {
-            <button type="button" class="deed" aria-pressed={is_now} onclick={doing.reform(|_: MouseEvent| ())}>
+            <button type="button" class="deed" aria-pressed={is_now} onclick={on_apply.reform(|_: MouseEvent| ())}>
                 { model.title().say(page.language) }
             </button>
         }
     };
     let all = || html! { <div class="deeds">{ for FailureModel::ALL.map(model) }</div> };
-    let content = unless_hindered(props, &act(FailureModel::Any), all);
+    let content = unless_refused(props, &act(FailureModel::Any), all);
     group(FAILS.say(page.language).to_owned(), content)
 }
 
 #[derive(PartialEq, Properties)]
-struct LinkToProps {
+struct LinkSelectProps {
     menu: MenuProps,
     id: u32,
     others: Vec<u32>,
@@ -293,7 +296,7 @@ struct LinkToProps {
 
 /// A selector for one of a process's links, used if there are too many for buttons.
 #[component]
-fn LinkTo(props: &LinkToProps) -> Html {
+fn LinkSelect(props: &LinkSelectProps) -> Html {
     let page = use_page();
     let other = use_node_ref();
     let onclick = {
@@ -302,8 +305,10 @@ fn LinkTo(props: &LinkToProps) -> Html {
             let other =
                 other.cast::<HtmlSelectElement>().and_then(|other| other.value().parse().ok());
             match other {
-                Some(other) => session.dispatch(SelectionAction::Choose(Thing::link(id, other))),
-                None => leave(&session, &Thing::Process(id)),
+                Some(other) => {
+                    session.dispatch(SelectionAction::Select(Selection::link(id, other)))
+                }
+                None => close_menu(&session, &Selection::Process(id)),
             }
         })
     };

@@ -1,9 +1,9 @@
 //! Keeps the text field, the running program and the stored draft in sync.
 
 use crate::platform::browser;
-use crate::session::Handle;
+use crate::session::SessionHandle;
 use crate::state::progress;
-use bivalent_wire::{Answer, Command, MistakeView};
+use bivalent_wire::{Answer, Command, DiagnosticView};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
@@ -25,7 +25,7 @@ pub struct ProgramTask {
 }
 
 #[derive(Default)]
-pub struct Edits {
+pub struct EditState {
     /// The program that runs.
     running: String,
     /// The text last sent to the engine or put into the field.
@@ -37,17 +37,17 @@ pub struct Edits {
 }
 
 #[derive(Clone)]
-pub struct Editor {
-    pub session: Handle,
+pub struct ProgramEditor {
+    pub session: SessionHandle,
     pub field: NodeRef,
     pub task: Option<ProgramTask>,
-    pub edits: Rc<RefCell<Edits>>,
+    pub edits: Rc<RefCell<EditState>>,
     /// The errors in the typed text, if it cannot be run.
-    pub mistakes: UseStateSetter<Option<Vec<MistakeView>>>,
+    pub diagnostics: UseStateSetter<Option<Vec<DiagnosticView>>>,
     pub is_saved: UseStateSetter<bool>,
 }
 
-impl Editor {
+impl ProgramEditor {
     pub fn text(&self) -> Option<String> {
         self.field.cast::<HtmlTextAreaElement>().map(|field| field.value())
     }
@@ -83,7 +83,7 @@ impl Editor {
     }
 
     /// Updates the field after the running program changed: at first, by an undo, or with another run.
-    pub fn follow(&self, source: &str) {
+    pub fn sync_with_running(&self, source: &str) {
         let last = {
             let mut edits = self.edits.borrow_mut();
             source.clone_into(&mut edits.running);
@@ -92,7 +92,7 @@ impl Editor {
             }
             edits.last.replace(source.to_owned())
         };
-        self.mistakes.set(None);
+        self.diagnostics.set(None);
         if last.as_deref() == Some(source) {
             return;
         }
@@ -105,7 +105,7 @@ impl Editor {
         self.show(draft.as_deref().unwrap_or(source));
         match draft {
             Some(_) => self.run_later(0, false),
-            None if self.task.is_none() => browser::keep_here(&tab_key(source), ""),
+            None if self.task.is_none() => browser::save_session(&tab_key(source), ""),
             None => {}
         }
     }
@@ -126,7 +126,7 @@ impl Editor {
             edits.count
         };
         let editor = self.clone();
-        browser::after(delay_ms, move || {
+        browser::set_timeout(delay_ms, move || {
             if editor.edits.borrow().count == count {
                 editor.run(count, is_forced);
             }
@@ -139,20 +139,20 @@ impl Editor {
         let last = edits.last.replace(source.clone());
         let is_running = source == edits.running;
         if self.task.is_none() {
-            browser::keep_here(&tab_key(&edits.running), if is_running { "" } else { &source });
+            browser::save_session(&tab_key(&edits.running), if is_running { "" } else { &source });
         }
         // An earlier edit may still be about to replace the running program.
         let is_settled = last.as_ref() == Some(&source) || self.session.is_idle();
         if is_running && is_settled && !is_forced {
             edits.is_pending = false;
-            return self.mistakes.set(None);
+            return self.diagnostics.set(None);
         }
         drop(edits);
         self.session.pause();
-        self.session.clone().ask_for(Command::Program { source }, move |answer| {
+        self.session.clone().request_then(Command::Program { source }, move |answer| {
             if self.edits.borrow().count == count {
                 self.edits.borrow_mut().is_pending = false;
-                self.mistakes.set(match answer {
+                self.diagnostics.set(match answer {
                     Answer::Mistakes(found) => Some(found.clone()),
                     _ => None,
                 });
@@ -168,7 +168,7 @@ fn tab_key(program: &str) -> String {
 }
 
 fn tab_draft(program: &str) -> Option<String> {
-    browser::kept_here(&tab_key(program)).filter(|text| !text.is_empty())
+    browser::load_session(&tab_key(program)).filter(|text| !text.is_empty())
 }
 
 /// Stores the last of this tab's successive edits of the task's program as its draft.

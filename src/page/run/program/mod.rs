@@ -3,10 +3,10 @@
 pub mod checks;
 mod editor;
 
-use self::checks::Trials;
+use self::checks::ProgramCheck;
 pub use self::editor::ProgramTask;
-use self::editor::{Editor, Edits};
-use crate::components::Fold;
+use self::editor::{EditState, ProgramEditor};
+use crate::components::Collapsible;
 use crate::context::use_page;
 use crate::platform::browser;
 use crate::state::progress;
@@ -14,7 +14,7 @@ use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{MistakeView, ProgramView};
+use bivalent_wire::{DiagnosticView, ProgramView};
 use wasm_bindgen::JsValue;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -22,9 +22,9 @@ use yew::prelude::*;
 const TITLE: Phrase = phrase!("What every process does", "每个进程都这样做");
 
 const RUNS: Phrase = phrase!("It runs.", "程序在运行。");
-const OLD: Phrase =
+const STALE_RUN: Phrase =
     phrase!("The run shows the program as it was before this mistake.", "图中仍是出错之前的程序。");
-const WORDS: Phrase = phrase!("How to write one", "怎样写程序");
+const MANUAL_TITLE: Phrase = phrase!("How to write one", "怎样写程序");
 const RESET: Phrase = phrase!("Restore the original program", "恢复题目原来的程序");
 const UNDO_RESET: Phrase = phrase!("Back to my program", "回到我的程序");
 const UNSAVED: Phrase = phrase!(
@@ -48,16 +48,16 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
     let language = page.language;
     let program = &props.program;
     let field = use_node_ref();
-    let mistakes = use_state_eq(|| None::<Vec<MistakeView>>);
+    let diagnostics = use_state_eq(|| None::<Vec<DiagnosticView>>);
     let is_saved = use_state_eq(|| props.task.is_none() || progress::is_saved());
     // The student's text, after the original was restored and until the next edit.
     let replaced = use_state_eq(|| None::<String>);
-    let editor = Editor {
+    let editor = ProgramEditor {
         session: page.session.clone(),
         field: field.clone(),
         task: props.task.clone(),
-        edits: use_mut_ref(Edits::default),
-        mistakes: mistakes.setter(),
+        edits: use_mut_ref(EditState::default),
+        diagnostics: diagnostics.setter(),
         is_saved: is_saved.setter(),
     };
     let first_restarts = *use_memo((), |()| props.restarts);
@@ -71,7 +71,7 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
     });
     use_effect_with(program.source.clone(), {
         let editor = editor.clone();
-        move |source| editor.follow(source)
+        move |source| editor.sync_with_running(source)
     });
     use_effect_with((), {
         let editor = editor.clone();
@@ -81,17 +81,17 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
         let field = field.clone();
         use_effect_with((), move |()| {
             if let Some(field) = field.cast::<HtmlElement>() {
-                browser::boot("edit", &[JsValue::from(field)]);
+                browser::call_boot("edit", &[JsValue::from(field)]);
             }
         });
     }
-    let wrong = mistakes.as_ref().unwrap_or(&program.mistakes);
-    let ran = program.ran.filter(|_| wrong.is_empty());
+    let errors = diagnostics.as_ref().unwrap_or(&program.mistakes);
+    let ran = program.ran.filter(|_| errors.is_empty());
     let ran = ran.map(|(first, last)| format!("{first}-{last}"));
-    let places = wrong.iter().map(|one| format!("{}:{}:{}", one.line, one.column, one.text));
+    let places = errors.iter().map(|one| format!("{}:{}:{}", one.line, one.column, one.text));
     let places: String = places.collect::<Vec<_>>().join("\n");
     let reset = props.task.as_ref().and_then(|task| {
-        let is_edited = mistakes.is_some() || program.source != task.original;
+        let is_edited = diagnostics.is_some() || program.source != task.original;
         (is_edited || replaced.is_some()).then(|| reset_button(&editor, task, &replaced, language))
     });
     let oninput = Callback::from(move |_: InputEvent| {
@@ -110,13 +110,13 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
                         data-ran={ran} data-mistakes={places} data-source={program.source.clone()} {oninput} />
                 </div>
                 <div id="program-mistakes" class="program-mistakes" role="status">
-                    { told(wrong, mistakes.is_some(), language) }
-                    if wrong.is_empty() { { for program.warnings.iter().map(|it| warning(it, language)) } }
+                    { diagnostic_list(errors, diagnostics.is_some(), language) }
+                    if errors.is_empty() { { for program.warnings.iter().map(|it| warning(it, language)) } }
                 </div>
                 if !*is_saved { <div><p class="warning" role="alert">{ UNSAVED.say(language) }</p></div> }
-                if wrong.is_empty() { <Trials source={program.source.clone()} /> }
+                if errors.is_empty() { <ProgramCheck source={program.source.clone()} /> }
                 if let Some(reset) = reset { { reset } }
-                <Fold title={WORDS.say(language)}>{ manual(language) }</Fold>
+                <Collapsible title={MANUAL_TITLE.say(language)}>{ manual(language) }</Collapsible>
             </div>
         </section>
     }
@@ -124,7 +124,7 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
 
 /// A button that restores the task's original program, and then offers the student's text again.
 fn reset_button(
-    editor: &Editor,
+    editor: &ProgramEditor,
     task: &ProgramTask,
     replaced: &UseStateHandle<Option<String>>,
     language: Language,
@@ -139,24 +139,24 @@ fn reset_button(
     html! { <p><button type="button" class="text-link" {onclick}>{ label.say(language) }</button></p> }
 }
 
-fn told(wrong: &[MistakeView], is_typed: bool, language: Language) -> Html {
-    if wrong.is_empty() {
+fn diagnostic_list(errors: &[DiagnosticView], is_typed: bool, language: Language) -> Html {
+    if errors.is_empty() {
         return html! { <p class="quiet">{ RUNS.say(language) }</p> };
     }
-    let row = |mistake: &MistakeView| {
-        let (line, text) = (mistake.line, &mistake.text);
+    let row = |diagnostic: &DiagnosticView| {
+        let (line, text) = (diagnostic.line, &diagnostic.text);
         let place = say!(language, "Line {line}: ", "第 {line} 行：");
         html! { <li><b>{ place }</b>{ text }</li> }
     };
     html! {
         <>
-            <ul class="plain">{ for wrong.iter().map(row) }</ul>
-            if is_typed { <p class="quiet">{ OLD.say(language) }</p> }
+            <ul class="plain">{ for errors.iter().map(row) }</ul>
+            if is_typed { <p class="quiet">{ STALE_RUN.say(language) }</p> }
         </>
     }
 }
 
-fn warning(MistakeView { line, text, .. }: &MistakeView, language: Language) -> Html {
+fn warning(DiagnosticView { line, text, .. }: &DiagnosticView, language: Language) -> Html {
     let label = say!(language, "Warning, line {line}: ", "警告，第 {line} 行：");
     html! { <p><b>{ label }</b>{ text }</p> }
 }

@@ -1,47 +1,47 @@
 //! The step-by-step account below a replicated log.
 
-use crate::components::{Mark, icons};
-use crate::context::Page;
-use crate::state::{SelectionAction, Shared, Thing};
+use crate::components::{ValueBadge, icons};
+use crate::context::PageContext;
+use crate::state::{IdentityRc, Selection, SelectionAction};
 use crate::texts;
-use bivalent_wire::{AccountView, ChapterView, LineView, View};
+use bivalent_wire::{RunView, SummaryLineView, SummarySectionView, SummaryView};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct LedgerProps {
-    pub view: Shared<View>,
+pub struct LogPanelProps {
+    pub view: IdentityRc<RunView>,
 }
 
 /// A button with a process's name that selects the process. Byzantine processes get an icon.
-pub fn who(page: &Page, props: &LedgerProps, id: u32) -> Html {
+pub fn process_button(page: &PageContext, props: &LogPanelProps, id: u32) -> Html {
     let process = props.view.processes.get(id as usize);
-    let is_traitor = process.is_some_and(|process| process.traitor);
+    let is_byzantine = process.is_some_and(|process| process.traitor);
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        session.dispatch(SelectionAction::Choose(Thing::Process(id)))
+        session.dispatch(SelectionAction::Select(Selection::Process(id)))
     });
     html! {
         <button type="button" class={classes!("text-link", "who")} {onclick}>
-            if is_traitor { { icons::traitor() }<span class="hidden">{ texts::TRAITOR.say(page.language) }{ " " }</span> }
+            if is_byzantine { { icons::byzantine() }<span class="hidden">{ texts::BYZANTINE.say(page.language) }{ " " }</span> }
             { props.view.name(id) }
         </button>
     }
 }
 
 /// The protocol's summary of the current activity, in sections.
-pub fn story(page: &Page, props: &LedgerProps, account: &AccountView) -> Html {
-    let line = |line: &LineView| {
+pub fn activity_summary(page: &PageContext, props: &LogPanelProps, account: &SummaryView) -> Html {
+    let line = |line: &SummaryLineView| {
         html! {
             <li class={classes!(line.who.is_none().then_some("plain-line"))}>
-                if let Some(id) = line.who { { who(page, props, id) } }
+                if let Some(id) = line.who { { process_button(page, props, id) } }
                 <span>
-                    if let Some(value) = line.mark { <Mark {value} /> }
+                    if let Some(value) = line.mark { <ValueBadge {value} /> }
                     { &line.text }
                 </span>
             </li>
         }
     };
-    let part = |chapter: &ChapterView| {
+    let part = |chapter: &SummarySectionView| {
         html! {
             <li key={chapter.title.clone()}>
                 <h4>{ &chapter.title }</h4>

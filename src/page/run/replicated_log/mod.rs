@@ -4,23 +4,23 @@
 mod account;
 pub mod table;
 
-use self::account::{LedgerProps, story, who};
-use self::table::logs;
-use crate::components::{Mark, icons};
-use crate::context::{Page, use_page};
+use self::account::{LogPanelProps, activity_summary, process_button};
+use self::table::diverging_logs;
+use crate::components::{ValueBadge, icons};
+use crate::context::{PageContext, use_page};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list};
-use bivalent_wire::{Gathering, HolderView, HoldingView, LedgerView, RowView};
+use bivalent_wire::{LogEntryView, LogRowView, QuorumProgress, ReplicaView, ReplicatedLogView};
 use yew::prelude::*;
 
 const BEFORE: Phrase = phrase!("Previous sequence number", "上一个序号");
 const AFTER: Phrase = phrase!("Next sequence number", "下一个序号");
 const FOLLOW: Phrase = phrase!("Follow the request in progress", "跟随正在处理的请求");
 const EMPTY: Phrase = phrase!("No request has a sequence number yet.", "还没有请求得到序号。");
-const PLACE: Phrase = phrase!("sequence number", "序号");
-const ROOM: Phrase = phrase!("water marks", "水位");
+const SEQUENCE_NUMBER: Phrase = phrase!("sequence number", "序号");
+const WATER_MARKS: Phrase = phrase!("water marks", "水位");
 const REACHED: Phrase = phrase!("reached", "已到达");
 const NOT_YET: Phrase = phrase!("not yet", "尚未");
 const OUTSIDE: Phrase = phrase!("outside the water marks", "在水位之外");
@@ -32,14 +32,14 @@ const ABOUT: Phrase = phrase!(
 
 /// Shows the selected log slot, the log table and the summary.
 #[component]
-pub fn LedgerPanel(props: &LedgerProps) -> Html {
+pub fn LogPanel(props: &LogPanelProps) -> Html {
     let page = &use_page();
     // The slot that the user selected. Without one, the slot in progress is shown.
     let chosen = use_state_eq(|| None::<u32>);
     let (language, view) = (page.language, &props.view);
     let Some(ledger) = &view.ledger else { return html! {} };
     if ledger.parts {
-        return logs(page, props, ledger);
+        return diverging_logs(page, props, ledger);
     }
     let is_there = |place: &u32| ledger.rows.iter().any(|row| row.place == *place);
     let place = chosen.filter(is_there).or(ledger.focus).filter(is_there);
@@ -58,20 +58,20 @@ pub fn LedgerPanel(props: &LedgerProps) -> Html {
             } else {
                 <p class="quiet">{ EMPTY.say(language) }</p>
             }
-            if let Some(account) = &view.account { { story(page, props, account) } }
+            if let Some(account) = &view.account { { activity_summary(page, props, account) } }
         </section>
     }
 }
 
-fn titled(place: u32, language: Language) -> String {
+fn slot_title(place: u32, language: Language) -> String {
     say!(language, "Sequence number {place}", "序号 {place}")
 }
 
 /// The selected slot and its request, with buttons for the previous and next slot.
 fn head(
-    page: &Page,
-    ledger: &LedgerView,
-    row: &RowView,
+    page: &PageContext,
+    ledger: &ReplicatedLogView,
+    row: &LogRowView,
     is_chosen: bool,
     choose: &Callback<Option<u32>>,
 ) -> Html {
@@ -91,16 +91,16 @@ fn head(
     let places = || ledger.rows.iter().map(|row| row.place);
     let before = places().filter(|place| *place < row.place).max();
     let after = places().filter(|place| *place > row.place).min();
-    let known = |cell: &&HoldingView| cell.what.is_some();
+    let known = |cell: &&LogEntryView| cell.what.is_some();
     let what = row.cells.iter().filter(known).max_by_key(|cell| cell.stage);
     let follow = choose.reform(|_: MouseEvent| None);
     html! {
         <div class="ledger-head">
             { to(before, icons::back(), BEFORE) }
             <h3 aria-live="off">
-                { titled(row.place, language) }
+                { slot_title(row.place, language) }
                 if let Some(cell) = what {
-                    if let Some(value) = cell.mark { <Mark {value} /> }
+                    if let Some(value) = cell.mark { <ValueBadge {value} /> }
                     <span>{ cell.what.clone().unwrap_or_default() }</span>
                 }
             </h3>
@@ -113,20 +113,25 @@ fn head(
 }
 
 /// A table of the phases that each replica has reached for the selected slot, with their votes.
-fn phases(page: &Page, props: &LedgerProps, ledger: &LedgerView, row: &RowView) -> Html {
+fn phases(
+    page: &PageContext,
+    props: &LogPanelProps,
+    ledger: &ReplicatedLogView,
+    row: &LogRowView,
+) -> Html {
     let language = page.language;
-    let line = |(holder, cell): (&HolderView, &HoldingView)| {
+    let line = |(replica, cell): (&ReplicaView, &LogEntryView)| {
         let ids = &ledger.holders;
         let stage =
             |(nth, title): (usize, &String)| phase(page, props, ids, cell, nth as u32, title);
         html! {
-            <tr key={holder.process} class={classes!(holder.leads.then_some("leads"))}>
-                <th scope="row">{ who(page, props, holder.process) }</th>
+            <tr key={replica.process} class={classes!(replica.leads.then_some("leads"))}>
+                <th scope="row">{ process_button(page, props, replica.process) }</th>
                 { for ledger.stages.iter().enumerate().map(stage) }
             </tr>
         }
     };
-    let title = titled(row.place, language);
+    let title = slot_title(row.place, language);
     html! {
         <div class="ledger-room" tabindex="0" role="region" aria-label={title}>
             <table class="phases">
@@ -138,25 +143,30 @@ fn phases(page: &Page, props: &LedgerProps, ledger: &LedgerView, row: &RowView) 
                 </thead>
                 <tbody>{ for ledger.holders.iter().zip(&row.cells).map(line) }</tbody>
             </table>
-            { for ledger.holders.iter().zip(&row.cells).filter_map(|(holder, cell)| note(page, props, holder, cell)) }
+            { for ledger.holders.iter().zip(&row.cells).filter_map(|(replica, cell)| note(page, props, replica, cell)) }
         </div>
     }
 }
 
 /// A replica's note about the selected slot, if any.
-fn note(page: &Page, props: &LedgerProps, holder: &HolderView, cell: &HoldingView) -> Option<Html> {
+fn note(
+    page: &PageContext,
+    props: &LogPanelProps,
+    replica: &ReplicaView,
+    cell: &LogEntryView,
+) -> Option<Html> {
     let text = cell.note.as_ref()?;
     Some(
-        html! { <p class="quiet ledger-note">{ who(page, props, holder.process) }{ " " }{ text }</p> },
+        html! { <p class="quiet ledger-note">{ process_button(page, props, replica.process) }{ " " }{ text }</p> },
     )
 }
 
 /// One phase at one replica: whether it is reached, and the votes for it.
 fn phase(
-    page: &Page,
-    props: &LedgerProps,
-    holders: &[HolderView],
-    cell: &HoldingView,
+    page: &PageContext,
+    props: &LogPanelProps,
+    replicas: &[ReplicaView],
+    cell: &LogEntryView,
     nth: u32,
     title: &str,
 ) -> Html {
@@ -165,13 +175,13 @@ fn phase(
     let votes = cell.votes.iter().find(|(stage, _)| *stage == nth).map(|(_, votes)| votes);
     let said = if reached { REACHED } else { NOT_YET }.say(language);
     let label = match votes {
-        Some(votes) => format!("{title}: {said}, {}", told(page, props, votes)),
+        Some(votes) => format!("{title}: {said}, {}", describe_votes(page, props, votes)),
         None => format!("{title}: {said}"),
     };
     html! {
         <td class={classes!("phase", reached.then_some("reached"))} title={label.clone()}>
             <span class="hidden">{ label }</span>
-            if let Some(votes) = votes { { dots(holders, votes) } }
+            if let Some(votes) = votes { { dots(replicas, votes) } }
             <span class="phase-sign" aria-hidden="true">
                 if reached { { icons::done() } } else if votes.is_none() { { "·" } }
             </span>
@@ -179,27 +189,27 @@ fn phase(
     }
 }
 
-fn told(page: &Page, props: &LedgerProps, votes: &Gathering) -> String {
+fn describe_votes(page: &PageContext, props: &LogPanelProps, votes: &QuorumProgress) -> String {
     let language = page.language;
     let who = list(language, votes.have.iter().map(|id| props.view.name(*id)));
-    let gathered = texts::gathered(language, &votes.title, votes.have.len(), votes.need);
+    let gathered = texts::quorum_progress(language, &votes.title, votes.have.len(), votes.need);
     if who.is_empty() { gathered } else { format!("{gathered} ({who})") }
 }
 
 /// The maximum number of replicas for which votes are drawn as dots. A hundred replicas would need
 /// twenty thousand dots.
-const MOST_DOTS: usize = 16;
+const MAX_DOTS: usize = 16;
 
 /// One dot per replica, filled if its vote has arrived, and the count towards the quorum. With many
 /// replicas only the count is shown.
-fn dots(holders: &[HolderView], votes: &Gathering) -> Html {
-    let dot = |holder: &HolderView| {
-        let have = votes.have.contains(&holder.process);
-        html! { <i class={classes!("vote", have.then_some("have"))}>{ holder.process }</i> }
+fn dots(replicas: &[ReplicaView], votes: &QuorumProgress) -> Html {
+    let dot = |replica: &ReplicaView| {
+        let have = votes.have.contains(&replica.process);
+        html! { <i class={classes!("vote", have.then_some("have"))}>{ replica.process }</i> }
     };
     html! {
         <span class="votes" aria-hidden="true">
-            if holders.len() <= MOST_DOTS { { for holders.iter().map(dot) } }
+            if replicas.len() <= MAX_DOTS { { for replicas.iter().map(dot) } }
             <b>{ format!("{}/{}", votes.have.len(), votes.need) }</b>
         </span>
     }
@@ -207,24 +217,24 @@ fn dots(holders: &[HolderView], votes: &Gathering) -> Html {
 
 /// The log table, with a row per slot and a column per replica.
 fn table(
-    page: &Page,
-    props: &LedgerProps,
-    ledger: &LedgerView,
+    page: &PageContext,
+    props: &LogPanelProps,
+    ledger: &ReplicatedLogView,
     focus: u32,
     choose: &Callback<Option<u32>>,
 ) -> Html {
     let language = page.language;
-    let column = |holder: &HolderView| {
-        let (low, high) = holder.room;
+    let column = |replica: &ReplicaView| {
+        let (low, high) = replica.room;
         html! {
-            <th scope="col" key={holder.process} class={classes!(holder.leads.then_some("leads"))}>
-                { who(page, props, holder.process) }
-                <span class="part">{ &holder.part }</span>
-                <span class="room-marks" title={ROOM.say(language)}>{ format!("{low}–{high}") }</span>
+            <th scope="col" key={replica.process} class={classes!(replica.leads.then_some("leads"))}>
+                { process_button(page, props, replica.process) }
+                <span class="part">{ &replica.part }</span>
+                <span class="room-marks" title={WATER_MARKS.say(language)}>{ format!("{low}–{high}") }</span>
             </th>
         }
     };
-    let row = |row: &RowView| {
+    let row = |row: &LogRowView| {
         let (choose, place) = (choose.clone(), row.place);
         let onclick = Callback::from(move |_: MouseEvent| choose.emit(Some(place)));
         let is_focus = place == focus;
@@ -233,10 +243,10 @@ fn table(
             <tr key={place} class={classes!(is_focus.then_some("focus"))}>
                 <th scope="row">
                     <button type="button" class="chip" aria-pressed={is_focus.to_string()} {onclick}>
-                        <span class="hidden">{ PLACE.say(language) }{ " " }</span>{ place }
+                        <span class="hidden">{ SEQUENCE_NUMBER.say(language) }{ " " }</span>{ place }
                     </button>
                 </th>
-                { for cells.map(|(holder, cell)| holding(page, ledger, holder, place, cell)) }
+                { for cells.map(|(replica, cell)| log_cell(page, ledger, replica, place, cell)) }
             </tr>
         }
     };
@@ -250,14 +260,14 @@ fn table(
     }
 }
 
-fn holding(
-    page: &Page,
-    ledger: &LedgerView,
-    holder: &HolderView,
+fn log_cell(
+    page: &PageContext,
+    ledger: &ReplicatedLogView,
+    replica: &ReplicaView,
     place: u32,
-    cell: &HoldingView,
+    cell: &LogEntryView,
 ) -> Html {
-    let (low, high) = holder.room;
+    let (low, high) = replica.room;
     let is_outside = place <= low || place > high;
     let stage = cell.stage.checked_sub(1).and_then(|stage| ledger.stages.get(stage as usize));
     let outside = is_outside.then(|| OUTSIDE.say(page.language)).filter(|_| place > high);
@@ -277,7 +287,7 @@ fn holding(
             <span class="hidden">{ said }</span>
             <span class="bars" aria-hidden="true">{ for (0..ledger.stages.len()).map(bar) }</span>
             <span class="held-what" aria-hidden="true">
-                if let Some(value) = cell.mark { <Mark {value} /> }
+                if let Some(value) = cell.mark { <ValueBadge {value} /> }
                 { cell.what.clone().unwrap_or_default() }
             </span>
         </td>

@@ -1,19 +1,20 @@
 //! Shows replicated logs that can diverge, as in Raft: a row per server and a box per entry.
 
-use super::account::{LedgerProps, story, who};
-use crate::components::Mark;
-use crate::context::Page;
+use super::account::{LogPanelProps, activity_summary, process_button};
+use crate::components::ValueBadge;
+use crate::context::PageContext;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Beside, HolderView, HoldingView, LedgerView, RowView};
+use bivalent_wire::{CounterpartRun, LogEntryView, LogRowView, ReplicaView, ReplicatedLogView};
 use yew::prelude::*;
 
-const BESIDE: Phrase = phrase!("The same story under other rules: ", "同样的故事，换一种规则：");
+const OTHER_PROTOCOL: Phrase =
+    phrase!("The same story under other rules: ", "同样的故事，换一种规则：");
 const EMPTY: Phrase = phrase!("The logs are empty.", "日志都是空的。");
 
 /// Returns the caption that explains the table.
-pub fn about(ledger: &LedgerView, language: Language) -> String {
+pub fn caption(ledger: &ReplicatedLogView, language: Language) -> String {
     if ledger.rows.is_empty() {
         return EMPTY.say(language).to_owned();
     }
@@ -27,34 +28,38 @@ pub fn about(ledger: &LedgerView, language: Language) -> String {
 }
 
 /// The logs of all servers, with the protocol's summary.
-pub fn logs(page: &Page, props: &LedgerProps, ledger: &LedgerView) -> Html {
+pub fn diverging_logs(
+    page: &PageContext,
+    props: &LogPanelProps,
+    ledger: &ReplicatedLogView,
+) -> Html {
     let language = page.language;
     html! {
         <section class="panel ledger" aria-label={ledger.title.clone()}>
             <div class="ledger-room" tabindex="0" role="region" aria-label={ledger.title.clone()}>
-                { table(ledger, &|process| who(page, props, process), language) }
+                { table(ledger, &|process| process_button(page, props, process), language) }
             </div>
-            <p class="quiet">{ about(ledger, language) }</p>
-            if let Some(Beside { title, link, .. }) = &props.view.beside {
-                <p>{ BESIDE.say(language) }<a href={link.clone()}>{ title }</a></p>
+            <p class="quiet">{ caption(ledger, language) }</p>
+            if let Some(CounterpartRun { title, link, .. }) = &props.view.beside {
+                <p>{ OTHER_PROTOCOL.say(language) }<a href={link.clone()}>{ title }</a></p>
             }
-            if let Some(account) = &props.view.account { { story(page, props, account) } }
+            if let Some(account) = &props.view.account { { activity_summary(page, props, account) } }
         </section>
     }
 }
 
 /// The table of logs. `name` renders a server's name.
-pub fn table(ledger: &LedgerView, name: &dyn Fn(u32) -> Html, language: Language) -> Html {
-    let index = |row: &RowView| html! { <th scope="col" key={row.place}>{ row.place }</th> };
-    let line = |(nth, holder): (usize, &HolderView)| {
+pub fn table(ledger: &ReplicatedLogView, name: &dyn Fn(u32) -> Html, language: Language) -> Html {
+    let index = |row: &LogRowView| html! { <th scope="col" key={row.place}>{ row.place }</th> };
+    let line = |(nth, server): (usize, &ReplicaView)| {
         let cells = ledger.rows.iter().filter_map(|row| Some((row.place, row.cells.get(nth)?)));
         html! {
-            <tr key={holder.process} class={classes!(holder.leads.then_some("leads"))}>
+            <tr key={server.process} class={classes!(server.leads.then_some("leads"))}>
                 <th scope="row">
-                    { name(holder.process) }
-                    <span class="part">{ &holder.part }</span>
+                    { name(server.process) }
+                    <span class="part">{ &server.part }</span>
                 </th>
-                { for cells.map(|(place, cell)| entry(ledger, place, cell, language)) }
+                { for cells.map(|(log_index, cell)| entry(ledger, log_index, cell, language)) }
             </tr>
         }
     };
@@ -66,13 +71,18 @@ pub fn table(ledger: &LedgerView, name: &dyn Fn(u32) -> Html, language: Language
     }
 }
 
-fn entry(ledger: &LedgerView, place: u32, cell: &HoldingView, language: Language) -> Html {
-    let Some(term) = cell.term else { return html! { <td key={place} /> } };
+fn entry(
+    ledger: &ReplicatedLogView,
+    log_index: u32,
+    cell: &LogEntryView,
+    language: Language,
+) -> Html {
+    let Some(term) = cell.term else { return html! { <td key={log_index} /> } };
     let what = cell.what.clone().unwrap_or_default();
     let stage = cell.stage.checked_sub(1).and_then(|stage| ledger.stages.get(stage as usize));
     let number = &ledger.number;
-    let told = say!(language, "{number} {term}: {what}", "{number} {term}：{what}");
-    let parts = [Some(told.as_str()), stage.map(String::as_str), cell.note.as_deref()];
+    let description = say!(language, "{number} {term}: {what}", "{number} {term}：{what}");
+    let parts = [Some(description.as_str()), stage.map(String::as_str), cell.note.as_deref()];
     let said = parts.into_iter().flatten().collect::<Vec<_>>().join(", ");
     let is_committed = cell.stage as usize == ledger.stages.len();
     let class = classes!(
@@ -81,11 +91,11 @@ fn entry(ledger: &LedgerView, place: u32, cell: &HoldingView, language: Language
         cell.note.is_some().then_some("differs"),
     );
     html! {
-        <td key={place} {class} title={said.clone()}>
+        <td key={log_index} {class} title={said.clone()}>
             <span class="hidden">{ said }</span>
             <b aria-hidden="true">{ term }</b>
             <span aria-hidden="true">
-                if let Some(value) = cell.mark { <Mark {value} /> }
+                if let Some(value) = cell.mark { <ValueBadge {value} /> }
                 { what }
             </span>
         </td>

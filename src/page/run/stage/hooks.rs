@@ -1,12 +1,12 @@
 //! Hooks of the stage: its layout, the motion of messages, and the keyboard focus.
 
 use super::motion;
-use super::pointer::{self, Pull};
+use super::pointer::{self, DragPreview};
 use crate::context::use_page;
 use crate::platform::browser;
-use crate::state::{Shared, Thing};
-use bivalent_draw::stage::{Drawn, Frame, Picture, Rect};
-use bivalent_wire::View;
+use crate::state::{IdentityRc, Selection};
+use bivalent_draw::stage::{PreviousFrame, Rect, StageLayout, StageViewport};
+use bivalent_wire::RunView;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::Element;
@@ -15,18 +15,18 @@ use yew::prelude::*;
 /// Lays out the stage, and again only when the view, the frame or a dragged process changes.
 #[hook]
 pub fn use_picture(
-    view: &Shared<View>,
+    view: &IdentityRc<RunView>,
     panel: &NodeRef,
-    frame: Frame,
-    pull: Pull,
-    drawn: &RefCell<Drawn>,
-) -> Rc<Picture> {
+    frame: StageViewport,
+    pull: DragPreview,
+    drawn: &RefCell<PreviousFrame>,
+) -> Rc<StageLayout> {
     let page = &use_page();
     let motion = page.session.motion();
     let flows = motion.map(|motion| motion.flows);
     let buttons = use_memo((frame, page.language), |_| button_areas(panel, frame.zoom));
     use_memo((view.clone(), frame, pull.moved(), flows), |(view, ..)| {
-        let mut picture = Picture::new(view, frame, pull.moved(), motion, &drawn.borrow());
+        let mut picture = StageLayout::new(view, frame, pull.moved(), motion, &drawn.borrow());
         picture.buttons.clone_from(&buttons);
         picture
     })
@@ -39,30 +39,36 @@ fn button_areas(panel: &NodeRef, zoom: f64) -> Vec<Rect> {
     let point = |x: f64, y: f64| ((x - origin.left()) / zoom, (y - origin.top()) / zoom);
     let area = |button: &Element| {
         let rect = button.get_bounding_client_rect();
-        Rect { least: point(rect.left(), rect.top()), most: point(rect.right(), rect.bottom()) }
+        Rect { min: point(rect.left(), rect.top()), max: point(rect.right(), rect.bottom()) }
     };
     let place = panel.closest(".place").ok().flatten().unwrap_or(panel);
-    motion::all(&place, ".stage-tools .chip, .alone-button").iter().map(area).collect()
+    motion::query_all(&place, ".stage-tools .chip, .alone-button").iter().map(area).collect()
 }
 
 /// Lets playback move the messages in the SVG elements `drawing` and `crowd` without a render.
 /// `roving` is the message in the tab order.
 #[hook]
 pub fn use_motion(
-    picture: &Rc<Picture>,
+    picture: &Rc<StageLayout>,
     roving: Option<String>,
     drawing: &NodeRef,
     crowd: &NodeRef,
-    drawn: &Rc<RefCell<Drawn>>,
+    drawn: &Rc<RefCell<PreviousFrame>>,
 ) {
     let session = use_page().session;
-    let spans = use_mut_ref(motion::Spans::new);
+    let spans = use_mut_ref(motion::TimerDurations::new);
     let drawn = drawn.clone();
     let (drawing, crowd) = (drawing.clone(), crowd.clone());
     use_effect_with((picture.clone(), roving), move |(picture, _)| {
         if let Some(drawing) = drawing.cast::<Element>() {
             let (crowd, spans) = (crowd.cast::<Element>(), &mut spans.borrow_mut());
-            session.set_mover(motion::mover(&drawing, crowd, picture.clone(), spans, drawn));
+            session.set_playhead_listener(motion::playhead_listener(
+                &drawing,
+                crowd,
+                picture.clone(),
+                spans,
+                drawn,
+            ));
         }
     });
 }
@@ -71,16 +77,16 @@ pub fn use_motion(
 /// next `roving` message take the focus, and the stage's `focusin` handler.
 #[hook]
 pub fn use_focus(
-    view: &Shared<View>,
+    view: &IdentityRc<RunView>,
     roving: Option<String>,
 ) -> (Rc<Cell<bool>>, Callback<FocusEvent>) {
-    let focused = use_mut_ref(|| None::<Thing>);
+    let focused = use_mut_ref(|| None::<Selection>);
     let takes_focus = use_memo((), |()| Cell::new(false));
     use_effect_with(roving, {
         let takes_focus = takes_focus.clone();
         move |message| {
             if let Some(id) = message.clone().filter(|_| takes_focus.replace(false)) {
-                browser::focus(&Thing::Message(id).handle());
+                browser::focus(&Selection::Message(id).focus_selector());
             }
         }
     });
@@ -96,8 +102,8 @@ pub fn use_focus(
 
 /// If the focused message has disappeared, focuses another message or else its sender, so that the
 /// focus does not jump to the top of the page.
-fn keep_focus(view: &View, focused: &RefCell<Option<Thing>>) {
-    let Some(Thing::Message(id)) = focused.borrow().clone() else { return };
+fn keep_focus(view: &RunView, focused: &RefCell<Option<Selection>>) {
+    let Some(Selection::Message(id)) = focused.borrow().clone() else { return };
     if view.message(&id).is_some() || !browser::is_focus_lost() {
         return;
     }
@@ -105,6 +111,6 @@ fn keep_focus(view: &View, focused: &RefCell<Option<Thing>>) {
     let sender = id.split('-').next().and_then(|id| id.parse().ok()).unwrap_or(0);
     browser::focus(".token [role=button][tabindex=\"0\"]");
     if browser::is_focus_lost() {
-        browser::focus(&Thing::Process(sender).handle());
+        browser::focus(&Selection::Process(sender).focus_selector());
     }
 }

@@ -1,8 +1,8 @@
 //! Animates messages and timer hands with the playhead by setting DOM attributes directly, without
 //! a Yew render.
 
-use crate::session::Mover;
-use bivalent_draw::stage::{Drawn, Picture, points, tenths};
+use crate::session::PlayheadListener;
+use bivalent_draw::stage::{PreviousFrame, StageLayout, batch_paths, tenths};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -10,22 +10,22 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 
 /// The total duration of each pending timer as far as observed, in microseconds, by timer id.
-pub type Spans = BTreeMap<String, f64>;
+pub type TimerDurations = BTreeMap<String, f64>;
 
 /// Returns a callback that positions messages and timer hands for a playhead position.
-pub fn mover(
+pub fn playhead_listener(
     drawing: &Element,
     crowd: Option<Element>,
-    picture: Rc<Picture>,
-    spans: &mut Spans,
-    drawn: Rc<RefCell<Drawn>>,
-) -> Mover {
-    let tokens = tokens(drawing, &picture);
+    picture: Rc<StageLayout>,
+    spans: &mut TimerDurations,
+    drawn: Rc<RefCell<PreviousFrame>>,
+) -> PlayheadListener {
+    let tokens = message_elements(drawing, &picture);
     let hands = hands(drawing, &picture, spans);
     let crowd = crowd.filter(|_| picture.is_crowded());
-    let paths = crowd.map_or_else(Vec::new, |crowd| all(&crowd, ".points"));
+    let paths = crowd.map_or_else(Vec::new, |crowd| query_all(&crowd, ".points"));
     Rc::new(move |playhead| {
-        let now = picture.places(playhead);
+        let now = picture.message_positions(playhead);
         for (token, place) in &tokens {
             if let Some((x, y)) = now.get(*place) {
                 // Setting a valid attribute name cannot fail.
@@ -39,16 +39,17 @@ pub fn mover(
             hand.turn(picture.time(playhead));
         }
         if !paths.is_empty() {
-            for (path, points) in paths.iter().zip(points(&picture, &now)) {
+            for (path, points) in paths.iter().zip(batch_paths(&picture, &now)) {
                 let _ = path.set_attribute("d", &points);
             }
         }
-        *drawn.borrow_mut() = Drawn { picture: Some(picture.clone()), playhead, places: now };
+        *drawn.borrow_mut() =
+            PreviousFrame { layout: Some(picture.clone()), playhead, positions: now };
     })
 }
 
 /// Returns the messages' elements, each with its index in the view's message list.
-fn tokens(drawing: &Element, picture: &Picture) -> Vec<(Element, usize)> {
+fn message_elements(drawing: &Element, picture: &StageLayout) -> Vec<(Element, usize)> {
     let group = drawing.query_selector(".messages").ok().flatten();
     let mut next = group.and_then(|group| group.first_element_child());
     let messages = picture.view.messages.iter().enumerate();
@@ -64,13 +65,13 @@ fn tokens(drawing: &Element, picture: &Picture) -> Vec<(Element, usize)> {
 }
 
 /// The hand of a timer's clock face, which makes one turn until the timer fires.
-struct Hand {
+struct TimerHand {
     element: Element,
     due: f64,
     span: f64,
 }
 
-impl Hand {
+impl TimerHand {
     fn turn(&self, time: f64) {
         let left = ((self.due - time) / self.span).clamp(0.0, 1.0);
         let degrees = 360.0 * (1.0 - left);
@@ -79,10 +80,10 @@ impl Hand {
     }
 }
 
-fn hands(drawing: &Element, picture: &Picture, spans: &mut Spans) -> Vec<Hand> {
+fn hands(drawing: &Element, picture: &StageLayout, spans: &mut TimerDurations) -> Vec<TimerHand> {
     let now = picture.view.now as f64;
     let before = std::mem::take(spans);
-    let mut faces = faces(drawing);
+    let mut faces = hand_elements(drawing);
     let mut hands = Vec::new();
     let timers = picture.view.processes.iter().flat_map(|process| &process.timers);
     for timer in timers {
@@ -90,19 +91,19 @@ fn hands(drawing: &Element, picture: &Picture, spans: &mut Spans) -> Vec<Hand> {
         let known = before.get(&timer.id).copied().unwrap_or(0.0);
         let span = known.max(due - now).max(1.0);
         spans.insert(timer.id.clone(), span);
-        hands.extend(faces.remove(&timer.id).map(|element| Hand { element, due, span }));
+        hands.extend(faces.remove(&timer.id).map(|element| TimerHand { element, due, span }));
     }
     hands
 }
 
 /// Returns the hand element of each drawn timer, by timer id.
-fn faces(drawing: &Element) -> BTreeMap<String, Element> {
+fn hand_elements(drawing: &Element) -> BTreeMap<String, Element> {
     let named =
         |face: Element| Some((face.get_attribute("data-timer")?, face.last_element_child()?));
-    all(drawing, ".clock-face").into_iter().filter_map(named).collect()
+    query_all(drawing, ".clock-face").into_iter().filter_map(named).collect()
 }
 
-pub fn all(within: &Element, selector: &str) -> Vec<Element> {
+pub fn query_all(within: &Element, selector: &str) -> Vec<Element> {
     let found = within.query_selector_all(selector).ok();
     let nodes = found.iter().flat_map(|list| (0..list.length()).filter_map(|nth| list.item(nth)));
     nodes.filter_map(|node| node.dyn_into().ok()).collect()

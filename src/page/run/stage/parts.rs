@@ -3,37 +3,38 @@
 use crate::components::drawing;
 use crate::context::use_page;
 use bivalent_draw::stage::{
-    Marks, Picture, Scene, Spots, Token, looks_alike, process, spots, token, tracks,
+    LabelSides, MessageToken, StageHighlights, StageLayout, StageScene, choose_label_sides,
+    process, process_unchanged, token, tracks,
 };
 use bivalent_wire::words::Language;
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties)]
-pub struct NodeProps {
+pub struct ProcessNodeProps {
     pub id: u32,
-    pub picture: Rc<Picture>,
-    pub marks: Rc<Marks>,
+    pub picture: Rc<StageLayout>,
+    pub marks: Rc<StageHighlights>,
 }
 
-impl NodeProps {
-    fn scene(&self, language: Language) -> Scene<'_> {
-        Scene { picture: &self.picture, language, marks: &self.marks }
+impl ProcessNodeProps {
+    fn scene(&self, language: Language) -> StageScene<'_> {
+        StageScene { picture: &self.picture, language, highlights: &self.marks }
     }
 }
 
-impl PartialEq for NodeProps {
+impl PartialEq for ProcessNodeProps {
     /// Compares only the appearance, so that a process that a step did not affect is not
     /// re-rendered.
     fn eq(&self, other: &Self) -> bool {
         let [a, b] = [self, other].map(|props| props.scene(Language::default()));
-        self.id == other.id && looks_alike(&a, &b, self.id)
+        self.id == other.id && process_unchanged(&a, &b, self.id)
     }
 }
 
 /// A process with its decorations.
 #[component]
-pub fn Node(props: &NodeProps) -> Html {
+pub fn ProcessNode(props: &ProcessNodeProps) -> Html {
     let scene = props.scene(use_page().language);
     let found = props.picture.view.process(props.id);
     let element = found.and_then(|found| process(&scene, found));
@@ -41,44 +42,45 @@ pub fn Node(props: &NodeProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct TokensProps {
-    pub picture: Rc<Picture>,
-    pub marks: Rc<Marks>,
+pub struct MessageTokensProps {
+    pub picture: Rc<StageLayout>,
+    pub marks: Rc<StageHighlights>,
     /// The id of the message that is in the tab order.
     pub roving: Option<String>,
 }
 
 /// The messages in flight. On a crowded stage, only the one in the tab order.
 #[component]
-pub fn Tokens(props: &TokensProps) -> Html {
+pub fn MessageTokens(props: &MessageTokensProps) -> Html {
     let language = use_page().language;
-    let before = use_mut_ref(Spots::new);
-    let TokensProps { picture, marks, roving } = props;
-    let scene = Scene { picture, language, marks };
+    let before = use_mut_ref(LabelSides::new);
+    let MessageTokensProps { picture, marks: highlights, roving } = props;
+    let scene = StageScene { picture, language, highlights };
     let messages = &picture.view.messages;
-    let all = || picture.lanes.iter().flat_map(|lane| &lane.tokens);
+    let all = || picture.channels.iter().flat_map(|lane| &lane.tokens);
     // One message is in the tab order, and the arrow keys reach the others.
-    let is_next =
-        |token: &&Token| roving.as_ref().is_some_and(|id| messages[token.place].id == *id);
+    let is_next = |token: &&MessageToken| {
+        roving.as_ref().is_some_and(|id| messages[token.message_index].id == *id)
+    };
     let entry = all().find(is_next).or_else(|| all().next());
     // The initial positions, since a frame may be shown before playback moves them.
-    let places = picture.places(picture.start());
-    let draw = |one: &Token, spot| {
-        let is_entry = entry.is_some_and(|entry| entry.place == one.place);
-        let at = places.get(one.place).copied().unwrap_or_default();
+    let places = picture.message_positions(picture.start());
+    let draw = |one: &MessageToken, spot| {
+        let is_entry = entry.is_some_and(|entry| entry.message_index == one.message_index);
+        let at = places.get(one.message_index).copied().unwrap_or_default();
         drawing(&token(&scene, one, at, is_entry, spot))
     };
     if picture.is_crowded() {
         return html! { <g class="messages">{ for entry.map(|one| draw(one, None)) }</g> };
     }
-    let spots = spots(language, picture, &before.borrow());
-    let mut shown: Vec<&Token> = all().filter(|token| token.count > 0).collect();
+    let spots = choose_label_sides(language, picture, &before.borrow());
+    let mut shown: Vec<&MessageToken> = all().filter(|token| token.count > 0).collect();
     // Draw labelled messages above unlabelled ones.
-    shown.sort_by_key(|token| picture.is_whole(&messages[token.place]));
+    shown.sort_by_key(|token| picture.is_drawn_in_full(&messages[token.message_index]));
     let html = html! {
         <g class="messages">
             { for tracks(picture).iter().map(drawing) }
-            { for shown.into_iter().map(|one| draw(one, spots.get(&messages[one.place].id).copied())) }
+            { for shown.into_iter().map(|one| draw(one, spots.get(&messages[one.message_index].id).copied())) }
         </g>
     };
     *before.borrow_mut() = spots;

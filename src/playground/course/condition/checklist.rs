@@ -1,9 +1,11 @@
 //! Describes the clauses of a condition as the items of a checklist.
 
-use super::{Clause, Condition, Counted, Fact, Facts, Name, Quantity, Relation};
-use crate::Opened;
+use super::{
+    Clause, Condition, ConditionFacts, Fact, MessageCounter, NamedQuantity, Quantity, Relation,
+};
+use crate::Document;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Check, Status, View};
+use bivalent_wire::{ChecklistItem, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
 
 /// The display names of the properties, processes, values and message kinds of the open document.
@@ -12,24 +14,29 @@ struct Vocabulary {
     /// (name in conditions, title)
     properties: Vec<(String, String)>,
     /// Empty for an overlay or a history.
-    view: View,
+    view: RunView,
 }
 
 impl Condition {
     /// Describes each clause and says whether it holds. `facts` are those of `opened`.
-    pub fn checklist(&self, facts: &Facts, opened: &mut Opened, language: Language) -> Vec<Check> {
+    pub fn checklist(
+        &self,
+        facts: &ConditionFacts,
+        opened: &mut Document,
+        language: Language,
+    ) -> Vec<ChecklistItem> {
         let vocabulary = Vocabulary::of(opened, language);
         let check = |clause: &Clause| {
-            let is_met = facts.holds(&clause.fact) != clause.denied;
+            let is_met = facts.holds(&clause.fact) != clause.negated;
             let current = match &clause.fact {
                 Fact::Compare(Quantity::Number(_), _, quantity) | Fact::Compare(quantity, ..) => {
                     facts.value(quantity)
                 }
                 _ => None,
             };
-            Check {
+            ChecklistItem {
                 text: vocabulary.clause(clause),
-                status: if is_met { Status::Holds } else { Status::Pending },
+                status: if is_met { VerdictStatus::Holds } else { VerdictStatus::Pending },
                 current: current.map(|value| u32::try_from(value).unwrap_or(u32::MAX)),
             }
         };
@@ -38,32 +45,39 @@ impl Condition {
 }
 
 impl Vocabulary {
-    fn of(opened: &mut Opened, language: Language) -> Self {
-        let (mut properties, mut view) = (Vec::new(), View::default());
+    fn of(opened: &mut Document, language: Language) -> Self {
+        let (mut properties, mut view) = (Vec::new(), RunView::default());
         let mut add = |name: &str, title: &str| properties.push((name.into(), title.into()));
         match opened {
-            Opened::Run(run) => {
+            Document::Run(run) => {
                 view = run.view(language);
-                view.lanes.iter().for_each(|lane| add(&lane.name, &lane.title));
+                view.lanes.iter().for_each(|property| add(&property.name, &property.title));
             }
-            Opened::Overlay(overlay) => {
-                overlay.view(language).lanes.iter().for_each(|lane| add(&lane.name, &lane.title));
+            Document::Overlay(overlay) => {
+                overlay
+                    .view(language)
+                    .lanes
+                    .iter()
+                    .for_each(|property| add(&property.name, &property.title));
             }
-            Opened::Lab(lab) => {
+            Document::Lab(lab) => {
                 let lab = lab.view(language);
-                lab.lanes.iter().chain(&lab.weaker).for_each(|lane| add(&lane.name, &lane.title));
+                lab.lanes
+                    .iter()
+                    .chain(&lab.weaker)
+                    .for_each(|property| add(&property.name, &property.title));
             }
         }
         Self { language, properties, view }
     }
 
-    fn clause(&self, Clause { denied, fact }: &Clause) -> String {
+    fn clause(&self, Clause { negated, fact }: &Clause) -> String {
         let language = self.language;
         match fact {
-            Fact::Lane(name, status) => {
+            Fact::Property(name, status) => {
                 let title = title(&self.properties, name);
                 let status = status.title_on(name).say(language);
-                match denied {
+                match negated {
                     false => say!(language, "{title}: {status}", "{title}：{status}"),
                     true => say!(
                         language,
@@ -74,14 +88,14 @@ impl Vocabulary {
             }
             Fact::Process(process, state) => {
                 let process = self.view.name(*process);
-                let state = process_state(state)[usize::from(*denied)].say(language);
+                let state = process_state(state)[usize::from(*negated)].say(language);
                 format!("{process} {state}")
             }
             Fact::Lookup(is_right) => {
                 let node =
                     if *is_right { phrase!("right", "正确") } else { phrase!("wrong", "错误") };
                 let node = node.say(language);
-                match denied {
+                match negated {
                     false => say!(
                         language,
                         "your last lookup ended at the {node} node",
@@ -95,7 +109,7 @@ impl Vocabulary {
                 }
             }
             Fact::Compare(left, relation, right) => {
-                let relation = if *denied { relation.negated() } else { *relation };
+                let relation = if *negated { relation.negated() } else { *relation };
                 match left {
                     Quantity::Number(_) => self.comparison(right, relation.mirrored(), left),
                     _ => self.comparison(left, relation, right),
@@ -116,10 +130,10 @@ impl Vocabulary {
         let left = self.quantity(left);
         let relation = match relation {
             Relation::Equal => phrase!("exactly", "等于"),
-            Relation::Unequal => phrase!("not", "不等于"),
+            Relation::NotEqual => phrase!("not", "不等于"),
             Relation::Less => phrase!("less than", "小于"),
             Relation::AtMost => phrase!("at most", "至多"),
-            Relation::More => phrase!("more than", "大于"),
+            Relation::Greater => phrase!("more than", "大于"),
             Relation::AtLeast => phrase!("at least", "至少"),
         };
         let relation = relation.say(language);
@@ -158,16 +172,16 @@ impl Vocabulary {
                 let to = to.as_ref().map(name).map(|to| say!(language, " to {to}", "向 {to} "));
                 let ends = by.unwrap_or_default() + &to.unwrap_or_default();
                 match what {
-                    Counted::Times => {
+                    MessageCounter::Times => {
                         say!(language, "steps that sent “{kind}”{ends}", "{ends}发送“{kind}”的步数")
                     }
-                    Counted::Sent => {
+                    MessageCounter::Sent => {
                         say!(language, "“{kind}”{ends} sent", "{ends}发送的“{kind}”数")
                     }
-                    Counted::Delivered => {
+                    MessageCounter::Delivered => {
                         say!(language, "“{kind}”{ends} delivered", "{ends}发送且已送达的“{kind}”数")
                     }
-                    Counted::Lost => {
+                    MessageCounter::Lost => {
                         say!(language, "“{kind}”{ends} lost", "{ends}发送但丢失的“{kind}”数")
                     }
                 }
@@ -201,11 +215,11 @@ fn process_state(state: &str) -> [Phrase; 2] {
 impl Relation {
     fn negated(self) -> Self {
         match self {
-            Self::Equal => Self::Unequal,
-            Self::Unequal => Self::Equal,
+            Self::Equal => Self::NotEqual,
+            Self::NotEqual => Self::Equal,
             Self::Less => Self::AtLeast,
-            Self::AtMost => Self::More,
-            Self::More => Self::AtMost,
+            Self::AtMost => Self::Greater,
+            Self::Greater => Self::AtMost,
             Self::AtLeast => Self::Less,
         }
     }
@@ -213,20 +227,22 @@ impl Relation {
     /// Returns the relation that holds with the operands swapped.
     fn mirrored(self) -> Self {
         match self {
-            Self::Equal | Self::Unequal => self,
-            Self::Less => Self::More,
+            Self::Equal | Self::NotEqual => self,
+            Self::Less => Self::Greater,
             Self::AtMost => Self::AtLeast,
-            Self::More => Self::Less,
+            Self::Greater => Self::Less,
             Self::AtLeast => Self::AtMost,
         }
     }
 }
 
-impl Name {
+impl NamedQuantity {
     fn title(self) -> Phrase {
         match self {
             Self::Step => phrase!("steps", "步数"),
-            Self::Acts => phrase!("interventions in the whole run", "整个运行中的干预次数"),
+            Self::Interventions => {
+                phrase!("interventions in the whole run", "整个运行中的干预次数")
+            }
             Self::Processes => phrase!("processes", "进程数"),
             Self::Down => phrase!("crashed processes", "崩溃的进程数"),
             Self::Paused => phrase!("paused processes", "暂停的进程数"),
@@ -234,7 +250,7 @@ impl Name {
             Self::Values => phrase!("different values decided", "被决定的不同值的个数"),
             Self::Messages => phrase!("messages in flight", "在途消息数"),
             Self::Cuts => phrase!("cut links, counting each direction", "切断的链路数（按方向计）"),
-            Self::Traitors => phrase!("Byzantine processes (traitors)", "拜占庭进程（叛徒）数"),
+            Self::Byzantine => phrase!("Byzantine processes (traitors)", "拜占庭进程（叛徒）数"),
             Self::Rounds => phrase!("fair rounds without a decision", "无人决定的公平轮次数"),
             Self::Losses => phrase!("lost messages", "丢失的消息数"),
             Self::Forged => phrase!("forged messages", "伪造的消息数"),
@@ -264,7 +280,7 @@ mod tests {
 
     #[test]
     fn clauses_are_described_with_their_state() {
-        let mut opened = Opened::open("#v1/paxos?n=3&do=crash.1&at=1").expect("a valid link");
+        let mut opened = Document::open("#v1/paxos?n=3&do=crash.1&at=1").expect("a valid link");
         let facts = opened.facts(Language::English);
         for (clause, text, is_met, current) in [
             ("agreement is violated", "agreement: violated", false, None),
@@ -276,10 +292,10 @@ mod tests {
             ("lost(accept by p0) > 0", "“accept” from p0 lost: more than 0", false, Some(0)),
         ] {
             let condition: Condition = clause.parse().expect("a valid condition");
-            let status = if is_met { Status::Holds } else { Status::Pending };
+            let status = if is_met { VerdictStatus::Holds } else { VerdictStatus::Pending };
             assert_eq!(
                 condition.checklist(&facts, &mut opened, Language::English),
-                [Check { text: text.to_owned(), status, current }]
+                [ChecklistItem { text: text.to_owned(), status, current }]
             );
         }
     }

@@ -52,11 +52,13 @@
 
 mod checklist;
 
-use crate::{Session, events_of};
+use crate::{Session, recent_events};
 use bivalent_session::fair_rounds;
 use bivalent_wire::overlay::OverlayView;
-use bivalent_wire::words::{Explain, Language};
-use bivalent_wire::{EventKind, EventView, Judgement, Passage, ProcessStatus, Status, View};
+use bivalent_wire::words::{Language, LocalizedError};
+use bivalent_wire::{
+    ConditionResult, EventKind, EventMessage, EventView, ProcessStatus, RunView, VerdictStatus,
+};
 use std::collections::BTreeSet;
 use std::str::FromStr;
 
@@ -70,13 +72,13 @@ pub struct Condition(Vec<Clause>);
 /// A syntax error in a condition.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("in the condition `{text}`: expected {expected}, not `{found}`")]
-pub struct BadCondition {
+pub struct ConditionError {
     text: String,
     expected: &'static str,
     found: String,
 }
 
-impl Explain for BadCondition {
+impl LocalizedError for ConditionError {
     fn chinese(&self) -> String {
         let Self { text, expected, found } = self;
         format!("条件 `{text}` 中：应为 {expected}，而不是 `{found}`")
@@ -85,13 +87,13 @@ impl Explain for BadCondition {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Clause {
-    denied: bool,
+    negated: bool,
     fact: Fact,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Fact {
-    Lane(String, Status),
+    Property(String, VerdictStatus),
     Process(u32, String),
     /// The latest manual lookup has ended, at the correct node (`true`) or elsewhere (`false`).
     Lookup(bool),
@@ -101,27 +103,27 @@ enum Fact {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Relation {
     Equal,
-    Unequal,
+    NotEqual,
     Less,
     AtMost,
-    More,
+    Greater,
     AtLeast,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Quantity {
     Number(u32),
-    Named(Name),
+    Named(NamedQuantity),
     Decision(u32),
     Clock(u32),
     Past { of: u32, whose: u32 },
-    Counted { what: Counted, kind: String, by: Option<u32>, to: Option<u32> },
+    Counted { what: MessageCounter, kind: String, by: Option<u32>, to: Option<u32> },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Name {
+enum NamedQuantity {
     Step,
-    Acts,
+    Interventions,
     Processes,
     Down,
     Paused,
@@ -129,7 +131,7 @@ enum Name {
     Values,
     Messages,
     Cuts,
-    Traitors,
+    Byzantine,
     Rounds,
     Losses,
     Forged,
@@ -146,100 +148,100 @@ enum Name {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Counted {
+enum MessageCounter {
     Times,
     Sent,
     Delivered,
     Lost,
 }
 
-const NAMES: [(&str, Name); 23] = [
-    ("step", Name::Step),
-    ("acts", Name::Acts),
-    ("processes", Name::Processes),
-    ("down", Name::Down),
-    ("paused", Name::Paused),
-    ("decided", Name::Decided),
-    ("values", Name::Values),
-    ("messages", Name::Messages),
-    ("cuts", Name::Cuts),
-    ("traitors", Name::Traitors),
-    ("rounds", Name::Rounds),
-    ("losses", Name::Losses),
-    ("forged", Name::Forged),
-    ("inversions", Name::Inversions),
-    ("ties", Name::Ties),
-    ("nodes", Name::Nodes),
-    ("silent", Name::Silent),
-    ("adjacent", Name::Adjacent),
-    ("hops", Name::Hops),
-    ("lookups", Name::Lookups),
-    ("astray", Name::Astray),
-    ("mean", Name::Mean),
-    ("known", Name::Known),
+const NAMES: [(&str, NamedQuantity); 23] = [
+    ("step", NamedQuantity::Step),
+    ("acts", NamedQuantity::Interventions),
+    ("processes", NamedQuantity::Processes),
+    ("down", NamedQuantity::Down),
+    ("paused", NamedQuantity::Paused),
+    ("decided", NamedQuantity::Decided),
+    ("values", NamedQuantity::Values),
+    ("messages", NamedQuantity::Messages),
+    ("cuts", NamedQuantity::Cuts),
+    ("traitors", NamedQuantity::Byzantine),
+    ("rounds", NamedQuantity::Rounds),
+    ("losses", NamedQuantity::Losses),
+    ("forged", NamedQuantity::Forged),
+    ("inversions", NamedQuantity::Inversions),
+    ("ties", NamedQuantity::Ties),
+    ("nodes", NamedQuantity::Nodes),
+    ("silent", NamedQuantity::Silent),
+    ("adjacent", NamedQuantity::Adjacent),
+    ("hops", NamedQuantity::Hops),
+    ("lookups", NamedQuantity::Lookups),
+    ("astray", NamedQuantity::Astray),
+    ("mean", NamedQuantity::Mean),
+    ("known", NamedQuantity::Known),
 ];
 
 const RELATIONS: [(&str, Relation); 6] = [
     ("<=", Relation::AtMost),
     (">=", Relation::AtLeast),
-    ("!=", Relation::Unequal),
+    ("!=", Relation::NotEqual),
     ("<", Relation::Less),
-    (">", Relation::More),
+    (">", Relation::Greater),
     ("=", Relation::Equal),
 ];
 
 const STATES: [&str; 5] = ["up", "paused", "crashed", "stopped", "decided"];
 
-fn among<T: Copy>(all: &[(&str, T)], name: &str) -> Option<T> {
+fn lookup_name<T: Copy>(all: &[(&str, T)], name: &str) -> Option<T> {
     all.iter().find(|(known, _)| *known == name).map(|(_, it)| *it)
 }
 
 /// A recursive-descent parser for conditions.
-struct Reader<'a> {
+struct ConditionParser<'a> {
     whole: &'a str,
     rest: &'a str,
 }
 
-impl<'a> Reader<'a> {
-    fn error(&self, expected: &'static str) -> BadCondition {
+impl<'a> ConditionParser<'a> {
+    fn error(&self, expected: &'static str) -> ConditionError {
         let clip = |text: &str| text.chars().take(40).collect();
-        BadCondition { text: clip(self.whole), expected, found: clip(self.rest) }
+        ConditionError { text: clip(self.whole), expected, found: clip(self.rest) }
     }
 
     /// Consumes `symbol` if it is next.
-    fn takes(&mut self, symbol: &str) -> bool {
+    fn eat(&mut self, symbol: &str) -> bool {
         let rest = self.rest.strip_prefix(symbol).map(str::trim_start);
         self.rest = rest.unwrap_or(self.rest);
         rest.is_some()
     }
 
-    fn needs(&mut self, symbol: &'static str) -> Result<(), BadCondition> {
-        if self.takes(symbol) { Ok(()) } else { Err(self.error(symbol)) }
+    fn expect_symbol(&mut self, symbol: &'static str) -> Result<(), ConditionError> {
+        if self.eat(symbol) { Ok(()) } else { Err(self.error(symbol)) }
     }
 
     /// Returns the next word without consuming it.
-    fn word(&self) -> &'a str {
+    fn peek_word(&self) -> &'a str {
         let ends = |c: char| !(c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));
         &self.rest[..self.rest.find(ends).unwrap_or(self.rest.len())]
     }
 
     /// Consumes the next word if `parse` accepts it.
-    fn read<T>(&mut self, reads: impl FnOnce(&'a str) -> Option<T>) -> Option<T> {
-        let word = self.word();
-        let read = reads(word)?;
+    fn parse_word<T>(&mut self, parse: impl FnOnce(&'a str) -> Option<T>) -> Option<T> {
+        let word = self.peek_word();
+        let read = parse(word)?;
         self.rest = self.rest[word.len()..].trim_start();
         Some(read)
     }
 
     fn keyword(&mut self, keyword: &str) -> bool {
-        self.read(|word| (word == keyword).then_some(())).is_some()
+        self.parse_word(|word| (word == keyword).then_some(())).is_some()
     }
 
-    fn process(&mut self) -> Result<u32, BadCondition> {
-        self.read(process).ok_or_else(|| self.error("a process, as in p0"))
+    fn process(&mut self) -> Result<u32, ConditionError> {
+        self.parse_word(process).ok_or_else(|| self.error("a process, as in p0"))
     }
 
-    fn condition(&mut self) -> Result<Condition, BadCondition> {
+    fn condition(&mut self) -> Result<Condition, ConditionError> {
         let mut clauses = vec![self.clause()?];
         while self.keyword("and") {
             clauses.push(self.clause()?);
@@ -250,13 +252,13 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn clause(&mut self) -> Result<Clause, BadCondition> {
-        let denied = self.keyword("not");
-        Ok(Clause { denied, fact: self.fact()? })
+    fn clause(&mut self) -> Result<Clause, ConditionError> {
+        let negated = self.keyword("not");
+        Ok(Clause { negated, fact: self.fact()? })
     }
 
-    fn fact(&mut self) -> Result<Fact, BadCondition> {
-        let subject = self.word();
+    fn fact(&mut self) -> Result<Fact, ConditionError> {
+        let subject = self.peek_word();
         let after = self.rest[subject.len()..].trim_start();
         if subject.is_empty() || !after.starts_with("is ") {
             return self.comparison();
@@ -264,64 +266,64 @@ impl<'a> Reader<'a> {
         self.rest = after["is ".len()..].trim_start();
         if subject == "lookup" {
             let ended = [("delivered", true), ("astray", false)];
-            let right = self.read(|word| among(&ended, word));
+            let right = self.parse_word(|word| lookup_name(&ended, word));
             return right.map(Fact::Lookup).ok_or_else(|| self.error("delivered or astray"));
         }
         let of = |all: [&'static str; 5]| move |word: &str| all.into_iter().find(|it| *it == word);
         match process(subject) {
             Some(p) => {
-                let state = self.read(of(STATES));
+                let state = self.parse_word(of(STATES));
                 let state =
                     state.ok_or_else(|| self.error("up, paused, crashed, stopped or decided"))?;
                 Ok(Fact::Process(p, state.to_owned()))
             }
             None => {
                 let verdict = self
-                    .read(Status::named)
+                    .parse_word(VerdictStatus::named)
                     .ok_or_else(|| self.error("holds, pending, violated, impossible or unknown"))?;
-                Ok(Fact::Lane(subject.to_owned(), verdict))
+                Ok(Fact::Property(subject.to_owned(), verdict))
             }
         }
     }
 
-    fn comparison(&mut self) -> Result<Fact, BadCondition> {
+    fn comparison(&mut self) -> Result<Fact, ConditionError> {
         let left = self.quantity()?;
-        let relation = RELATIONS.into_iter().find(|(symbol, _)| self.takes(symbol));
+        let relation = RELATIONS.into_iter().find(|(symbol, _)| self.eat(symbol));
         let (_, relation) = relation.ok_or_else(|| self.error("is, =, !=, <, <=, > or >="))?;
         Ok(Fact::Compare(left, relation, self.quantity()?))
     }
 
-    fn quantity(&mut self) -> Result<Quantity, BadCondition> {
-        if let Some(number) = self.read(|word| word.parse().ok()) {
+    fn quantity(&mut self) -> Result<Quantity, ConditionError> {
+        if let Some(number) = self.parse_word(|word| word.parse().ok()) {
             return Ok(Quantity::Number(number));
         }
-        if let Some(name) = self.read(|word| among(&NAMES, word)) {
+        if let Some(name) = self.parse_word(|word| lookup_name(&NAMES, word)) {
             return Ok(Quantity::Named(name));
         }
         let expected = "a number or a quantity, as in decided or times(prepare by p0)";
-        let name = self.read(|word| (!word.is_empty()).then_some(word));
+        let name = self.parse_word(|word| (!word.is_empty()).then_some(word));
         let name = name.ok_or_else(|| self.error(expected))?;
-        self.needs("(")?;
+        self.expect_symbol("(")?;
         let quantity = match name {
             "decision" => Quantity::Decision(self.process()?),
             "clock" => Quantity::Clock(self.process()?),
             "past" => {
                 let whose = self.process()?;
-                self.needs("of")?;
+                self.expect_symbol("of")?;
                 Quantity::Past { of: self.process()?, whose }
             }
-            "times" => self.counted(Counted::Times)?,
-            "sent" => self.counted(Counted::Sent)?,
-            "delivered" => self.counted(Counted::Delivered)?,
-            "lost" => self.counted(Counted::Lost)?,
+            "times" => self.counted(MessageCounter::Times)?,
+            "sent" => self.counted(MessageCounter::Sent)?,
+            "delivered" => self.counted(MessageCounter::Delivered)?,
+            "lost" => self.counted(MessageCounter::Lost)?,
             _ => return Err(self.error(expected)),
         };
-        self.needs(")")?;
+        self.expect_symbol(")")?;
         Ok(quantity)
     }
 
-    fn counted(&mut self, what: Counted) -> Result<Quantity, BadCondition> {
-        let kind = self.read(|word| (!word.is_empty()).then(|| word.to_owned()));
+    fn counted(&mut self, what: MessageCounter) -> Result<Quantity, ConditionError> {
+        let kind = self.parse_word(|word| (!word.is_empty()).then(|| word.to_owned()));
         let kind = kind.ok_or_else(|| self.error("a kind of message, as in prepare"))?;
         let by = if self.keyword("by") { Some(self.process()?) } else { None };
         let to = if self.keyword("to") { Some(self.process()?) } else { None };
@@ -334,40 +336,40 @@ fn process(word: &str) -> Option<u32> {
 }
 
 impl FromStr for Condition {
-    type Err = BadCondition;
+    type Err = ConditionError;
 
-    fn from_str(text: &str) -> Result<Self, BadCondition> {
+    fn from_str(text: &str) -> Result<Self, ConditionError> {
         let text = text.trim();
         if text.len() > MAX_LENGTH {
-            let reader = Reader { whole: text, rest: text };
+            let reader = ConditionParser { whole: text, rest: text };
             return Err(reader.error("at most 500 characters"));
         }
-        Reader { whole: text, rest: text }.condition()
+        ConditionParser { whole: text, rest: text }.condition()
     }
 }
 
 /// A snapshot of a run, an overlay or a history, against which conditions are evaluated.
-pub struct Facts(Subject);
+pub struct ConditionFacts(Subject);
 
 enum Subject {
     Run(Box<RunFacts>),
     Overlay(Box<OverlayView>),
     /// Only the status of each property, as for a history.
-    Lanes(Vec<(String, Status)>),
+    Properties(Vec<(String, VerdictStatus)>),
 }
 
 /// A run's view at the current step, and the events that led there.
 struct RunFacts {
-    view: View,
+    view: RunView,
     events: Vec<EventView>,
 }
 
-impl Facts {
+impl ConditionFacts {
     /// Collects the facts of an open run.
     pub fn of(session: &mut Session) -> Self {
         let language = Language::English;
         let view = session.view(language);
-        let events = events_of(session, u32::MAX, language);
+        let events = recent_events(session, u32::MAX, language);
         Self(Subject::Run(Box::new(RunFacts { view, events })))
     }
 
@@ -377,13 +379,13 @@ impl Facts {
     }
 
     /// Creates facts that consist only of the status of each property.
-    pub fn of_lanes(lanes: Vec<(String, Status)>) -> Self {
-        Self(Subject::Lanes(lanes))
+    pub fn of_lanes(properties: Vec<(String, VerdictStatus)>) -> Self {
+        Self(Subject::Properties(properties))
     }
 
     /// Replaces the placeholder `CLOCK` in a condition `clock(pN)...` by that process's current
     /// timestamp.
-    pub(super) fn fill(&self, condition: String) -> String {
+    pub(super) fn substitute_clock(&self, condition: String) -> String {
         let Subject::Run(run) = &self.0 else { return condition };
         let process =
             condition.strip_prefix("clock(").and_then(|rest| process(rest.split(')').next()?));
@@ -403,8 +405,8 @@ impl Facts {
         match (quantity, &self.0) {
             (Quantity::Number(number), _) => Some(u64::from(*number)),
             (quantity, Subject::Run(run)) => run.value(quantity),
-            (Quantity::Named(name), Subject::Overlay(view)) => of_overlay(view, *name),
-            (_, Subject::Overlay(_) | Subject::Lanes(_)) => None,
+            (Quantity::Named(name), Subject::Overlay(view)) => overlay_quantity(view, *name),
+            (_, Subject::Overlay(_) | Subject::Properties(_)) => None,
         }
     }
 
@@ -414,17 +416,20 @@ impl Facts {
                 let both = self.value(left).zip(self.value(right));
                 both.is_some_and(|(left, right)| relation.holds(left, right))
             }
-            (Fact::Lane(name, verdict), Subject::Run(run)) => {
-                let lanes = &run.view.lanes;
-                lanes.iter().any(|lane| lane.name == *name && lane.verdict == *verdict)
+            (Fact::Property(name, verdict), Subject::Run(run)) => {
+                let properties = &run.view.lanes;
+                properties
+                    .iter()
+                    .any(|property| property.name == *name && property.verdict == *verdict)
             }
-            (Fact::Lane(name, status), Subject::Overlay(view)) => {
-                view.lanes.iter().any(|lane| lane.name == *name && lane.status == *status)
+            (Fact::Property(name, status), Subject::Overlay(view)) => view
+                .lanes
+                .iter()
+                .any(|property| property.name == *name && property.status == *status),
+            (Fact::Property(name, status), Subject::Properties(properties)) => {
+                properties.iter().any(|property| property.0 == *name && property.1 == *status)
             }
-            (Fact::Lane(name, status), Subject::Lanes(lanes)) => {
-                lanes.iter().any(|lane| lane.0 == *name && lane.1 == *status)
-            }
-            (Fact::Process(p, state), Subject::Run(run)) => run.is(*p, state),
+            (Fact::Process(p, state), Subject::Run(run)) => run.is_in_state(*p, state),
             (Fact::Lookup(right), Subject::Overlay(view)) => {
                 view.ended().is_some_and(|route| route.right == *right)
             }
@@ -434,66 +439,68 @@ impl Facts {
 }
 
 /// Returns a quantity of an overlay, or `None` if it is undefined.
-fn of_overlay(view: &OverlayView, name: Name) -> Option<u64> {
+fn overlay_quantity(view: &OverlayView, name: NamedQuantity) -> Option<u64> {
     let measured = &view.measured;
     Some(match name {
-        Name::Nodes => view.nodes.into(),
-        Name::Silent => view.silent(),
-        Name::Adjacent => view.adjacent(),
-        Name::Hops => view.ended()?.hops.len() as u64,
-        Name::Lookups => measured.lookups,
-        Name::Astray => measured.wrong + measured.failed,
-        Name::Mean if measured.right > 0 => measured.mean,
-        Name::Known => measured.state / 1000,
+        NamedQuantity::Nodes => view.nodes.into(),
+        NamedQuantity::Silent => view.silent(),
+        NamedQuantity::Adjacent => view.adjacent(),
+        NamedQuantity::Hops => view.ended()?.hops.len() as u64,
+        NamedQuantity::Lookups => measured.lookups,
+        NamedQuantity::Astray => measured.wrong + measured.failed,
+        NamedQuantity::Mean if measured.right > 0 => measured.mean,
+        NamedQuantity::Known => measured.state / 1000,
         _ => return None,
     })
 }
 
 impl RunFacts {
-    fn named(&self, name: Name) -> Option<u64> {
+    fn named(&self, name: NamedQuantity) -> Option<u64> {
         let processes = &self.view.processes;
         let with =
             |is_so: fn(ProcessStatus) -> bool| processes.iter().filter(|p| is_so(p.status)).count();
         let count = match name {
-            Name::Step => self.view.step as usize,
-            Name::Acts => self.events.iter().filter(|event| event.kind == EventKind::Act).count(),
-            Name::Processes => processes.len(),
-            Name::Down => with(ProcessStatus::is_down),
-            Name::Paused => with(|status| status == ProcessStatus::Paused),
-            Name::Decided => processes.iter().filter(|p| p.decided.is_some()).count(),
-            Name::Values => {
+            NamedQuantity::Step => self.view.step as usize,
+            NamedQuantity::Interventions => {
+                self.events.iter().filter(|event| event.kind == EventKind::Act).count()
+            }
+            NamedQuantity::Processes => processes.len(),
+            NamedQuantity::Down => with(ProcessStatus::is_down),
+            NamedQuantity::Paused => with(|status| status == ProcessStatus::Paused),
+            NamedQuantity::Decided => processes.iter().filter(|p| p.decided.is_some()).count(),
+            NamedQuantity::Values => {
                 let values: BTreeSet<u32> = self.events.iter().filter_map(|e| e.decided).collect();
                 let now = processes.iter().filter_map(|p| p.decided);
                 values.into_iter().chain(now).collect::<BTreeSet<u32>>().len()
             }
-            Name::Messages => self.view.under_way as usize,
-            Name::Cuts => self.view.cuts.len(),
-            Name::Rounds => fair_rounds(processes.len() as u32, &self.events) as usize,
-            Name::Traitors => processes.iter().filter(|p| p.traitor).count(),
-            Name::Losses => self.counted(Counted::Lost, |_| true),
-            Name::Forged => {
+            NamedQuantity::Messages => self.view.under_way as usize,
+            NamedQuantity::Cuts => self.view.cuts.len(),
+            NamedQuantity::Rounds => fair_rounds(processes.len() as u32, &self.events) as usize,
+            NamedQuantity::Byzantine => processes.iter().filter(|p| p.traitor).count(),
+            NamedQuantity::Losses => self.counted(MessageCounter::Lost, |_| true),
+            NamedQuantity::Forged => {
                 let sends = self.events.iter().flat_map(|event| &event.sends);
                 sends.filter(|passage| passage.forged && passage.lost.is_none()).count()
             }
-            Name::Inversions => self.pairs(|earlier, later| earlier > later),
-            Name::Ties => self.pairs(|earlier, later| earlier == later),
-            Name::Nodes
-            | Name::Silent
-            | Name::Adjacent
-            | Name::Hops
-            | Name::Lookups
-            | Name::Astray
-            | Name::Mean
-            | Name::Known => return None,
+            NamedQuantity::Inversions => self.pairs(|earlier, later| earlier > later),
+            NamedQuantity::Ties => self.pairs(|earlier, later| earlier == later),
+            NamedQuantity::Nodes
+            | NamedQuantity::Silent
+            | NamedQuantity::Adjacent
+            | NamedQuantity::Hops
+            | NamedQuantity::Lookups
+            | NamedQuantity::Astray
+            | NamedQuantity::Mean
+            | NamedQuantity::Known => return None,
         };
         Some(count as u64)
     }
 
     /// Counts the pairs of timestamps (earlier step, later step) that satisfy a predicate.
-    fn pairs(&self, is_such: impl Fn(u64, u64) -> bool) -> usize {
+    fn pairs(&self, matches_filter: impl Fn(u64, u64) -> bool) -> usize {
         let stamps: Vec<u64> = self.events.iter().filter_map(|event| event.clock).collect();
         let after = |(i, earlier): (usize, &u64)| {
-            stamps[i + 1..].iter().filter(|later| is_such(*earlier, **later)).count()
+            stamps[i + 1..].iter().filter(|later| matches_filter(*earlier, **later)).count()
         };
         stamps.iter().enumerate().map(after).sum()
     }
@@ -530,20 +537,24 @@ impl RunFacts {
         theirs.filter(self.is_event_of(whose)).count()
     }
 
-    fn counted(&self, what: Counted, is_such: impl Fn(&Passage) -> bool) -> usize {
+    fn counted(
+        &self,
+        what: MessageCounter,
+        matches_filter: impl Fn(&EventMessage) -> bool,
+    ) -> usize {
         let sends = || self.events.iter().flat_map(|event| &event.sends);
         let arrivals = || self.events.iter().filter_map(|event| event.received.as_ref());
         match what {
-            Counted::Times => {
-                self.events.iter().filter(|event| event.sends.iter().any(&is_such)).count()
+            MessageCounter::Times => {
+                self.events.iter().filter(|event| event.sends.iter().any(&matches_filter)).count()
             }
-            Counted::Sent => sends().filter(|passage| is_such(passage)).count(),
-            Counted::Delivered => {
-                arrivals().filter(|passage| passage.lost.is_none() && is_such(passage)).count()
-            }
-            Counted::Lost => {
+            MessageCounter::Sent => sends().filter(|passage| matches_filter(passage)).count(),
+            MessageCounter::Delivered => arrivals()
+                .filter(|passage| passage.lost.is_none() && matches_filter(passage))
+                .count(),
+            MessageCounter::Lost => {
                 let all = sends().chain(arrivals());
-                all.filter(|passage| passage.lost.is_some() && is_such(passage)).count()
+                all.filter(|passage| passage.lost.is_some() && matches_filter(passage)).count()
             }
         }
     }
@@ -556,18 +567,18 @@ impl RunFacts {
             Quantity::Clock(p) => self.clock(*p),
             Quantity::Past { of, whose } => Some(self.past(*of, *whose) as u64),
             Quantity::Counted { what, kind, by, to } => {
-                let is_such = |passage: &Passage| {
+                let matches_filter = |passage: &EventMessage| {
                     passage.kind == *kind
                         && by.is_none_or(|by| passage.from == by)
                         && to.is_none_or(|to| passage.to == to)
                 };
-                Some(self.counted(*what, is_such) as u64)
+                Some(self.counted(*what, matches_filter) as u64)
             }
         }
     }
 
     /// True if process `p` is in the named state.
-    fn is(&self, p: u32, state: &str) -> bool {
+    fn is_in_state(&self, p: u32, state: &str) -> bool {
         let process = self.view.processes.get(p as usize);
         process.is_some_and(|process| match state {
             "decided" => process.decided.is_some(),
@@ -580,31 +591,31 @@ impl Relation {
     fn holds(self, left: u64, right: u64) -> bool {
         match self {
             Relation::Equal => left == right,
-            Relation::Unequal => left != right,
+            Relation::NotEqual => left != right,
             Relation::Less => left < right,
             Relation::AtMost => left <= right,
-            Relation::More => left > right,
+            Relation::Greater => left > right,
             Relation::AtLeast => left >= right,
         }
     }
 }
 
 impl Condition {
-    pub fn holds(&self, facts: &Facts) -> bool {
-        self.0.iter().all(|clause| facts.holds(&clause.fact) != clause.denied)
+    pub fn holds(&self, facts: &ConditionFacts) -> bool {
+        self.0.iter().all(|clause| facts.holds(&clause.fact) != clause.negated)
     }
 
     /// Evaluates the condition. For a single `>=` clause it also reports the progress towards the
     /// bound.
-    pub fn judge(&self, facts: &Facts) -> Judgement {
+    pub fn judge(&self, facts: &ConditionFacts) -> ConditionResult {
         let met = self.holds(facts);
         let progress = match &self.0[..] {
-            [Clause { denied: false, fact: Fact::Compare(left, Relation::AtLeast, right) }] => {
+            [Clause { negated: false, fact: Fact::Compare(left, Relation::AtLeast, right) }] => {
                 facts.value(left).zip(facts.value(right))
             }
             _ => None,
         };
         let small = |number: u64| u32::try_from(number).unwrap_or(u32::MAX);
-        Judgement { met, progress: progress.map(|(have, want)| (small(have), small(want))) }
+        ConditionResult { met, progress: progress.map(|(have, want)| (small(have), small(want))) }
     }
 }

@@ -1,7 +1,7 @@
 //! Exercises on naive consensus protocols, atomic commit, FLP and the ways to circumvent it.
 
-use super::{Exercise, FREE, TIMING, quiz, right, task, wrong};
-use bivalent_wire::Means;
+use super::{ANY_INTERVENTION, Exercise, TIMING_ONLY, quiz, right, task, wrong};
+use bivalent_wire::TaskRestrictions;
 use bivalent_wire::phrase;
 
 pub const ALL: &[Exercise] = &[
@@ -13,8 +13,8 @@ pub const ALL: &[Exercise] = &[
             "Three processes want 1, 2 and 3. All decide 0 at once and send nothing. What is wrong with that?",
             "三个进程想要 1、2 和 3。它们立刻都决定 0，什么也不发送。哪里不对？"
         ),
-        opens: "#v1/attempts?n=3&rule=constant&proposers=0&do=ask.0.propose.1;ask.1.propose.2;ask.2.propose.3&at=0",
-        asks: quiz(
+        start: "#v1/attempts?n=3&rule=constant&proposers=0&do=ask.0.propose.1;ask.1.propose.2;ask.2.propose.3&at=0",
+        kind: quiz(
             3,
             "validity is violated and agreement is holds and termination is holds",
             &[
@@ -54,10 +54,10 @@ pub const ALL: &[Exercise] = &[
             "Each process waits for two of the three values, its own included, and decides the more frequent one, or the lower one in a tie. Get two different decisions. You may intervene once, and only to change the timing.",
             "每个进程等到三个值中的两个（包括自己的），决定出现次数最多的值；次数相同时取较小的。让它们做出两个不同的决定。你只能干预一次，而且只能改变时序。"
         ),
-        opens: "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out",
-        asks: task(
+        start: "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out",
+        kind: task(
             "agreement is violated",
-            Means { acts: Some(1), ..TIMING },
+            TaskRestrictions { acts: Some(1), ..TIMING_ONLY },
             phrase!(
                 "No failure is needed. Which message decides what p2 hears first?",
                 "不需要任何故障。哪条消息决定了 p2 先听到什么？"
@@ -73,8 +73,8 @@ pub const ALL: &[Exercise] = &[
             "Two-phase commit: p1 and p2 vote yes. The coordinator p0 stops for good before it answers. What may p1 do?",
             "两阶段提交：p1 和 p2 投了赞成票。协调者 p0 在答复之前永久停机。p1 可以做什么？"
         ),
-        opens: "#v1/attempts?n=3&crashes=stop.lost.kept.lost&rule=two-phase&do=5:crash.0&at=4",
-        asks: quiz(
+        start: "#v1/attempts?n=3&crashes=stop.lost.kept.lost&rule=two-phase&do=5:crash.0&at=4",
+        kind: quiz(
             7,
             "termination is impossible and decided = 0",
             &[
@@ -114,10 +114,10 @@ pub const ALL: &[Exercise] = &[
             "Somebody proposes: if the coordinator is gone, let a survivor take over. Make a run in which p0 and p1 have decided and crashed, while the survivor p2 is up but can never learn the outcome.",
             "有人提议：协调者没了，就让幸存者接手。做出一次运行：p0 和 p1 已做出决定并崩溃，而幸存的 p2 仍在运行，却永远无法得知结果。"
         ),
-        opens: "#v1/attempts?n=3&crashes=stop.lost.lost.lost&rule=two-phase&jitter=0",
-        asks: task(
+        start: "#v1/attempts?n=3&crashes=stop.lost.lost.lost&rule=two-phase&jitter=0",
+        kind: task(
             "decided = 2 and down = 2 and p2 is up and termination is impossible",
-            FREE,
+            ANY_INTERVENTION,
             phrase!(
                 "If p0 crashes before it decides, nobody has decided yet. Let p0 and p1 decide first.",
                 "如果 p0 在决定之前崩溃，就还没有人决定。先让 p0 和 p1 做出决定。"
@@ -133,8 +133,8 @@ pub const ALL: &[Exercise] = &[
             "To be rid of the waiting, the coordinator commits as soon as a majority has voted yes. p2 votes no. What comes of it?",
             "为了不再等待，协调者只要得到多数赞成就提交。p2 投了反对票。结果如何？"
         ),
-        opens: "#v1/attempts?n=3&rule=two-phase-majority&proposers=2&do=4:delay.2-1.300&at=4",
-        asks: quiz(
+        start: "#v1/attempts?n=3&rule=two-phase-majority&proposers=2&do=4:delay.2-1.300&at=4",
+        kind: quiz(
             9,
             "agreement is violated and decision(p2) = 0 and decision(p0) = 1",
             &[
@@ -174,8 +174,8 @@ pub const ALL: &[Exercise] = &[
             "Fischer, Lynch and Paterson proved in 1985 that consensus is impossible if one process may fail. Go on and watch three processes reach it. How does that fit?",
             "Fischer、Lynch 和 Paterson 在 1985 年证明：只要可能有一个进程失效，共识就不可能实现。继续看下去，三个进程却达成了共识。这怎么说得通？"
         ),
-        opens: "#v1/paxos?n=3&at=0",
-        asks: quiz(
+        start: "#v1/paxos?n=3&at=0",
+        kind: quiz(
             22,
             "decided = 3 and values = 1",
             &[
@@ -221,8 +221,8 @@ pub const ALL: &[Exercise] = &[
             "p1 waits for p2's value. There is no bound on how long messages take. By what can p1 tell that p2 has crashed?",
             "p1 在等 p2 的值。消息要走多久没有上限。p1 凭什么能看出 p2 崩溃了？"
         ),
-        opens: "#v1/attempts?n=3&rule=all&do=hold.2-2&at=1",
-        asks: quiz(
+        start: "#v1/attempts?n=3&rule=all&do=hold.2-2&at=1",
+        kind: quiz(
             9,
             "termination is pending and not p1 is decided and p2 is decided",
             &[
@@ -256,8 +256,8 @@ pub const ALL: &[Exercise] = &[
             "Ben-Or's algorithm flips coins when the processes are split. Here all three propose 1. How many coins fall before the first decision?",
             "Ben-Or 算法在进程意见不一时抛硬币。这里三个进程都提出 1。第一个决定之前要抛几次硬币？"
         ),
-        opens: "#v1/ben-or?n=3&values=same&at=0",
-        asks: quiz(
+        start: "#v1/ben-or?n=3&values=same&at=0",
+        kind: quiz(
             18,
             "decided = 3 and values = 1",
             &[
@@ -294,8 +294,8 @@ pub const ALL: &[Exercise] = &[
             "Five processes. Some have never started, the others never fail, and messages may take any time. How many may be missing if the others are to agree with certainty?",
             "五个进程。有的从未启动，其余的从不失效，消息可能走任意久。要让其余的一定达成一致，最多能缺几个？"
         ),
-        opens: "#v1/initially-dead?crashes=stop.lost.lost.lost&do=crash.3;crash.4&at=2",
-        asks: quiz(
+        start: "#v1/initially-dead?crashes=stop.lost.lost.lost&do=crash.3;crash.4&at=2",
+        kind: quiz(
             26,
             "termination is holds and decided = 3",
             &[
@@ -335,8 +335,8 @@ pub const ALL: &[Exercise] = &[
             "Chandra and Toueg's algorithm. The processes are so impatient that they take healthy coordinators for dead again and again. What can come of it?",
             "Chandra 和 Toueg 的算法。进程太没耐心，一再把正常的协调者当成已崩溃。会有什么后果？"
         ),
-        opens: "#v1/chandra-toueg?n=3&patience=20&at=0",
-        asks: quiz(
+        start: "#v1/chandra-toueg?n=3&patience=20&at=0",
+        kind: quiz(
             72,
             "agreement is holds and termination is holds and times(proposal) >= 7",
             &[
@@ -373,10 +373,10 @@ pub const ALL: &[Exercise] = &[
             "Keep these three processes from deciding for four rounds in which every message arrives and everybody takes a step. You may delay, pause and reorder, but nobody may crash.",
             "在四个轮次里，让这三个进程都做不出决定；每一轮中，每条消息都要到达，每个进程都要走一步。可以推迟、暂停和改变顺序，但不许崩溃。"
         ),
-        opens: "#v1/paxos?n=3&jitter=0",
-        asks: task(
+        start: "#v1/paxos?n=3&jitter=0",
+        kind: task(
             "rounds >= 4 and decided = 0 and down = 0",
-            TIMING,
+            TIMING_ONLY,
             phrase!(
                 "Let the other proposer's higher ballot arrive between the promises and the votes, again and again.",
                 "让另一个提案者更高的一轮总在承诺和投票之间到达，一次又一次。"

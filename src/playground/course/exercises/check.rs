@@ -1,67 +1,67 @@
 //! Validates the exercises: each quiz's run must show its answer, and each task must be solvable.
 
-use super::{Exercise, Kind, TOPICS, program_link, question};
-use crate::task::judge;
-use crate::{Condition, Opened};
+use super::{Exercise, ExerciseKind, TOPICS, program_link, question};
+use crate::task::grade;
+use crate::{Condition, Document};
 use bivalent_wire::words::Language;
-use bivalent_wire::{Asks, Attempt};
+use bivalent_wire::{QuestionKind, TaskAttempt};
 use rayon::prelude::*;
 
 /// Runs every exercise and returns one message for each that is faulty.
 pub fn check() -> Vec<String> {
     let all: Vec<&Exercise> = TOPICS.iter().flat_map(|(_, all)| *all).collect();
     let wrong = all.par_iter().filter_map(|exercise| {
-        let what = play(exercise).err()?;
+        let what = check_exercise(exercise).err()?;
         Some(format!("{}: {what}", exercise.name))
     });
     wrong.collect()
 }
 
-fn play(exercise: &Exercise) -> Result<(), String> {
+fn check_exercise(exercise: &Exercise) -> Result<(), String> {
     let language = Language::English;
-    let begins = exercise.begins(language);
-    let mut opened = open(&begins)?;
-    let solution = match exercise.asks {
-        Kind::Quiz { until, does, shows, .. } => {
-            if let (Opened::Run(run), Some(step)) = (&mut opened, until) {
+    let start = exercise.start_link(language);
+    let mut opened = open(&start)?;
+    let solution = match exercise.kind {
+        ExerciseKind::Quiz { until, interventions, expected, .. } => {
+            if let (Document::Run(run), Some(step)) = (&mut opened, until) {
                 run.seek(step);
                 if run.at() != step {
                     return Err(format!("ends at step {}, before step {step}", run.at()));
                 }
             }
-            for act in does.iter().flat_map(|acts| acts.split(';')) {
+            for act in interventions.iter().flat_map(|acts| acts.split(';')) {
                 opened.act(act, language)?;
-                finish(&mut opened);
+                run_until_idle(&mut opened);
             }
-            let condition: Condition = shows.parse().map_err(|error| format!("{error}"))?;
+            let condition: Condition = expected.parse().map_err(|error| format!("{error}"))?;
             let facts = opened.facts(language);
             return match facts.warning() {
                 Some(warning) => Err(warning.to_owned()),
                 None if condition.holds(&facts) => Ok(()),
-                None => Err(format!("once it has gone on does not hold: {shows}")),
+                None => Err(format!("once it has gone on does not hold: {expected}")),
             };
         }
-        Kind::Task { solution, .. } => solution.to_owned(),
-        Kind::Program { solution, .. } => program_link(solution, language),
+        ExerciseKind::Task { solution, .. } => solution.to_owned(),
+        ExerciseKind::Program { solution, .. } => program_link(solution, language),
     };
-    let Asks::Task(set) = question(exercise, language).asks else { return Ok(()) };
-    if judge(&set, &begins, &mut opened, language)?.solved {
+    let QuestionKind::Task(set) = question(exercise, language).asks else { return Ok(()) };
+    if grade(&set, &start, &mut opened, language)?.solved {
         return Err("the task is met before it is begun".to_owned());
     }
-    let Attempt { solved, refused, .. } = judge(&set, &begins, &mut open(&solution)?, language)?;
+    let TaskAttempt { solved, refused, .. } = grade(&set, &start, &mut open(&solution)?, language)?;
     let why = refused.unwrap_or_default();
     if solved { Ok(()) } else { Err(format!("the solution does not meet the task. {why}")) }
 }
 
 /// Opens a link and completes any pending work.
-fn open(link: &str) -> Result<Opened, String> {
-    let mut opened = Opened::open(link).map_err(|error| format!("{link}: {error}"))?;
-    finish(&mut opened);
+fn open(link: &str) -> Result<Document, String> {
+    let mut opened = Document::open(link).map_err(|error| format!("{link}: {error}"))?;
+    run_until_idle(&mut opened);
     Ok(opened)
 }
 
-fn finish(opened: &mut Opened) {
-    if let Opened::Overlay(overlay) = opened {
+fn run_until_idle(opened: &mut Document) {
+    if let Document::Overlay(overlay) = opened {
         while !overlay.is_idle() {
             overlay.advance(100_000);
         }

@@ -1,6 +1,6 @@
 //! Exercises on key lookup in distributed hash tables (Chord, Pastry).
 
-use super::{Exercise, FREE, overlay, right, task, wrong};
+use super::{ANY_INTERVENTION, Exercise, overlay_quiz, right, task, wrong};
 use bivalent_wire::phrase;
 
 pub const ALL: &[Exercise] = &[
@@ -12,8 +12,8 @@ pub const ALL: &[Exercise] = &[
             "Chord with 1,000 nodes, all of them up. How many nodes does a lookup pass on average before the last one, which has the key?",
             "Chord 有 1000 个节点，全部正常。一次查找平均要经过几个节点，才到达拥有键的最后一个？"
         ),
-        opens: "#v1/chord?nodes=1000&seed=1",
-        asks: overlay(
+        start: "#v1/chord?nodes=1000&seed=1",
+        kind: overlay_quiz(
             "lookups.5000",
             "mean >= 4500 and mean <= 6000 and astray = 0",
             &[
@@ -53,8 +53,8 @@ pub const ALL: &[Exercise] = &[
             "Half of 1,000 nodes fail at once, and nobody has repaired anything. What decides whether lookups still end at the right node?",
             "1000 个节点中有一半同时失效，还没有人修复。查找能否仍到达正确的节点，取决于什么？"
         ),
-        opens: "#v1/chord?nodes=1000&list=4",
-        asks: overlay(
+        start: "#v1/chord?nodes=1000&list=4",
+        kind: overlay_quiz(
             "fail.500;lookups.2000",
             "astray >= 1",
             &[
@@ -97,10 +97,10 @@ pub const ALL: &[Exercise] = &[
             "Pastry: each node knows the four closest on either side. Let at most four nodes fail, so that a lookup ends at the wrong node.",
             "Pastry：每个节点认识两侧各四个最近的节点。让至多四个节点失效，使一次查找到达错误的节点。"
         ),
-        opens: "#v1/pastry?l=8",
-        asks: task(
+        start: "#v1/pastry?l=8",
+        kind: task(
             "silent <= 4 and owner is violated",
-            FREE,
+            ANY_INTERVENTION,
             phrase!(
                 "Four anywhere are not enough: they must be adjacent. Of three adjacent ones everybody still knows somebody beyond the gap.",
                 "随便四个不行，必须相邻。若只有三个相邻的，大家仍认识缺口另一边的节点。"

@@ -12,8 +12,8 @@ pub const ALL: &[Exercise] = &[
             "The terms in three logs are 5 6 7, 5 8 and 5 8. All three servers are up and nobody leads. Which of them can win?",
             "三份日志中的任期是 5 6 7、5 8 和 5 8。三个服务器都正常，没有领导者。谁能当选？"
         ),
-        opens: "#v1/raft?n=3&schedule=async&commands=0&logs=567/58/58&no-op=off&do=fire.0-1;next.0-1;next.0-2;next.1-1;next.2-1;fire.1-1;next.1-2;next.0-3;next.1-4;next.0-4;next.1-6&at=0",
-        asks: quiz(
+        start: "#v1/raft?n=3&schedule=async&commands=0&logs=567/58/58&no-op=off&do=fire.0-1;next.0-1;next.0-2;next.1-1;next.2-1;fire.1-1;next.1-2;next.0-3;next.1-4;next.0-4;next.1-6&at=0",
+        kind: quiz(
             11,
             "election-safety is holds and leader-completeness is holds",
             &[
@@ -50,8 +50,8 @@ pub const ALL: &[Exercise] = &[
             "Three servers. p0 leads again, and its entry from an older term is now on p0 and p1. This Raft takes that for committed. Is the entry safe?",
             "三个服务器。p0 再次当选，它在旧任期里的条目现在已在 p0 和 p1 上。这个 Raft 就当它已提交。这个条目安全吗？"
         ),
-        opens: "#v1/raft?n=3&schedule=async&commands=0&bug=count-old-terms&no-op=off&do=fire.0-1;next.0-1;next.1-1;ask.0.command.1;crash.0;recover.0;fire.2-1;next.2-2;next.1-2;fire.2-2;next.2-4;next.1-3;ask.2.command.2;crash.2;recover.2;fire.0-5;next.0-7;next.1-4;fire.0-6;next.0-9;next.1-5;next.0-11;next.1-6;next.0-13;next.1-7;crash.0;recover.0;fire.2-6;next.2-10;next.1-8;fire.2-7;next.2-12;next.1-9;next.2-14;next.1-10;ask.2.command.3;next.2-17;next.1-11&at=25",
-        asks: quiz(
+        start: "#v1/raft?n=3&schedule=async&commands=0&bug=count-old-terms&no-op=off&do=fire.0-1;next.0-1;next.1-1;ask.0.command.1;crash.0;recover.0;fire.2-1;next.2-2;next.1-2;fire.2-2;next.2-4;next.1-3;ask.2.command.2;crash.2;recover.2;fire.0-5;next.0-7;next.1-4;fire.0-6;next.0-9;next.1-5;next.0-11;next.1-6;next.0-13;next.1-7;crash.0;recover.0;fire.2-6;next.2-10;next.1-8;fire.2-7;next.2-12;next.1-9;next.2-14;next.1-10;ask.2.command.3;next.2-17;next.1-11&at=25",
+        kind: quiz(
             38,
             "leader-completeness is violated",
             &[
@@ -91,8 +91,8 @@ pub const ALL: &[Exercise] = &[
             "Seven servers; the leader p0 has failed. The terms in the other logs: p1 111445566, p2 1114, p3 11144556666, p4 111445566677, p5 1114444, p6 11122233333. Which of p1, p4 and p6 can be elected?",
             "七个服务器，领导者 p0 已失效。其他日志的任期：p1 111445566，p2 1114，p3 11144556666，p4 111445566677，p5 1114444，p6 11122233333。p1、p4 和 p6 中，谁能当选？"
         ),
-        opens: "#v1/raft?n=7&schedule=async&crashes=stop&commands=0&logs=1114455666/111445566/1114/11144556666/111445566677/1114444/11122233333&no-op=off&do=crash.0;fire.1-1;next.1-2;next.2-1;next.1-5;next.5-1;next.1-6;next.6-1&at=1",
-        asks: quiz(
+        start: "#v1/raft?n=7&schedule=async&crashes=stop&commands=0&logs=1114455666/111445566/1114/11144556666/111445566677/1114444/11122233333&no-op=off&do=crash.0;fire.1-1;next.1-2;next.2-1;next.1-5;next.5-1;next.1-6;next.6-1&at=1",
+        kind: quiz(
             8,
             "election-safety is holds and p0 is stopped",
             &[

@@ -4,9 +4,9 @@
 //! The CLI lists them and writes them to a file that the page fetches on demand.
 
 mod agreement;
+mod byzantine;
 mod check;
 mod keys;
-mod liars;
 mod logs;
 mod paxos;
 mod programs;
@@ -23,7 +23,8 @@ use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
-    Answers, Asks, Assignment, Choice, ExerciseView, Exercises, Faults, Means, Question, Topic,
+    AnswerKey, AnswerOption, ExerciseList, ExerciseTopic, ExerciseView, FaultBudget, Question,
+    QuestionKind, TaskRestrictions, TaskSpec,
 };
 
 /// An exercise in both languages.
@@ -35,50 +36,45 @@ pub struct Exercise {
     pub title: Phrase,
     pub text: Phrase,
     /// The starting link. For a programming exercise, the name of the built-in starter program.
-    pub opens: &'static str,
-    pub asks: Kind,
+    pub start: &'static str,
+    pub kind: ExerciseKind,
 }
 
 #[derive(Clone, Copy)]
-pub enum Kind {
+pub enum ExerciseKind {
     /// A multiple-choice or free-text question whose answer the run demonstrates.
     Quiz {
-        answers: &'static [Reply],
+        answers: &'static [QuizAnswer],
         is_typed: bool,
         until: Option<u32>,
-        does: Option<&'static str>,
+        interventions: Option<&'static str>,
         /// A condition that holds once the run has continued.
-        shows: &'static str,
+        expected: &'static str,
     },
     Task {
         condition: &'static str,
-        means: Means,
+        allowed: TaskRestrictions,
         hint: Phrase,
         solution: &'static str,
     },
     /// A programming exercise. `solution` names a built-in program.
-    Program {
-        condition: &'static str,
-        faults: Faults,
-        hint: Phrase,
-        solution: &'static str,
-    },
+    Program { condition: &'static str, faults: FaultBudget, hint: Phrase, solution: &'static str },
 }
 
 /// A possible answer, with the feedback shown to those who choose it.
 #[derive(Clone, Copy)]
-pub struct Reply {
+pub struct QuizAnswer {
     text: Phrase,
-    is_right: bool,
-    remark: Phrase,
+    is_correct: bool,
+    feedback: Phrase,
 }
 
 impl Exercise {
     /// Returns the link at which the exercise starts.
-    pub fn begins(&self, language: Language) -> String {
-        match self.asks {
-            Kind::Program { .. } => program_link(self.opens, language),
-            _ => self.opens.to_owned(),
+    pub fn start_link(&self, language: Language) -> String {
+        match self.kind {
+            ExerciseKind::Program { .. } => program_link(self.start, language),
+            _ => self.start.to_owned(),
         }
     }
 }
@@ -95,7 +91,7 @@ fn program_link(name: &str, language: Language) -> String {
 }
 
 /// Allows everything except changing parameters and using the model checker.
-const FREE: Means = Means {
+const ANY_INTERVENTION: TaskRestrictions = TaskRestrictions {
     only_timing: false,
     crashes: None,
     acts: None,
@@ -103,51 +99,82 @@ const FREE: Means = Means {
     search: false,
     program: None,
 };
-const TIMING: Means = Means { only_timing: true, ..FREE };
+const TIMING_ONLY: TaskRestrictions = TaskRestrictions { only_timing: true, ..ANY_INTERVENTION };
 
-const fn right(text: Phrase, remark: Phrase) -> Reply {
-    Reply { text, is_right: true, remark }
+const fn right(text: Phrase, feedback: Phrase) -> QuizAnswer {
+    QuizAnswer { text, is_correct: true, feedback }
 }
 
-const fn wrong(text: Phrase, remark: Phrase) -> Reply {
-    Reply { text, is_right: false, remark }
+const fn wrong(text: Phrase, feedback: Phrase) -> QuizAnswer {
+    QuizAnswer { text, is_correct: false, feedback }
 }
 
 /// Creates a multiple-choice quiz whose answer the run shows at step `until`.
-const fn quiz(until: u32, shows: &'static str, answers: &'static [Reply]) -> Kind {
-    Kind::Quiz { answers, is_typed: false, until: Some(until), does: None, shows }
+const fn quiz(until: u32, expected: &'static str, answers: &'static [QuizAnswer]) -> ExerciseKind {
+    ExerciseKind::Quiz {
+        answers,
+        is_typed: false,
+        until: Some(until),
+        interventions: None,
+        expected,
+    }
 }
 
 /// Like `quiz`, but the answer is typed.
-const fn typed(until: u32, shows: &'static str, answers: &'static [Reply]) -> Kind {
-    Kind::Quiz { answers, is_typed: true, until: Some(until), does: None, shows }
+const fn typed_quiz(
+    until: u32,
+    expected: &'static str,
+    answers: &'static [QuizAnswer],
+) -> ExerciseKind {
+    ExerciseKind::Quiz {
+        answers,
+        is_typed: true,
+        until: Some(until),
+        interventions: None,
+        expected,
+    }
 }
 
 /// Creates a quiz about a history, which has no steps to run.
-const fn history(shows: &'static str, answers: &'static [Reply]) -> Kind {
-    Kind::Quiz { answers, is_typed: false, until: None, does: None, shows }
+const fn history_quiz(expected: &'static str, answers: &'static [QuizAnswer]) -> ExerciseKind {
+    ExerciseKind::Quiz { answers, is_typed: false, until: None, interventions: None, expected }
 }
 
 /// Creates a quiz whose answer shows after the interventions `does` are applied to an overlay.
-const fn overlay(does: &'static str, shows: &'static str, answers: &'static [Reply]) -> Kind {
-    Kind::Quiz { answers, is_typed: false, until: None, does: Some(does), shows }
+const fn overlay_quiz(
+    does: &'static str,
+    expected: &'static str,
+    answers: &'static [QuizAnswer],
+) -> ExerciseKind {
+    ExerciseKind::Quiz {
+        answers,
+        is_typed: false,
+        until: None,
+        interventions: Some(does),
+        expected,
+    }
 }
 
-const fn task(condition: &'static str, means: Means, hint: Phrase, solution: &'static str) -> Kind {
-    Kind::Task { condition, means, hint, solution }
+const fn task(
+    condition: &'static str,
+    allowed: TaskRestrictions,
+    hint: Phrase,
+    solution: &'static str,
+) -> ExerciseKind {
+    ExerciseKind::Task { condition, allowed, hint, solution }
 }
 
 /// Creates a programming exercise whose condition must hold within a fault budget of timeouts,
 /// crashes and duplicates.
-const fn program(
+const fn programming_task(
     condition: &'static str,
     [timeouts, crashes, duplicates]: [u8; 3],
     hint: Phrase,
     solution: &'static str,
-) -> Kind {
-    Kind::Program {
+) -> ExerciseKind {
+    ExerciseKind::Program {
         condition,
-        faults: Faults { timeouts, crashes, duplicates, lies: 0 },
+        faults: FaultBudget { timeouts, crashes, duplicates, lies: 0 },
         hint,
         solution,
     }
@@ -157,7 +184,7 @@ const TOPICS: [(Phrase, &[Exercise]); 8] = [
     (phrase!("Time and order", "时间与顺序"), time::ALL),
     (phrase!("Agreement, and why it is hard", "达成一致，以及为什么难"), agreement::ALL),
     (phrase!("Paxos", "Paxos"), paxos::ALL),
-    (phrase!("Traitors", "叛徒"), liars::ALL),
+    (phrase!("Traitors", "叛徒"), byzantine::ALL),
     (phrase!("What readers may see", "读者可能看到什么"), stores::ALL),
     (phrase!("Finding a key", "查找键"), keys::ALL),
     (phrase!("Logs", "日志"), logs::ALL),
@@ -165,17 +192,17 @@ const TOPICS: [(Phrase, &[Exercise]); 8] = [
 ];
 
 /// All exercises, by topic.
-pub fn exercises(language: Language) -> Exercises {
-    let topic = |(title, all): &(Phrase, &[Exercise])| Topic {
+pub fn exercises(language: Language) -> ExerciseList {
+    let topic = |(title, all): &(Phrase, &[Exercise])| ExerciseTopic {
         title: title.say(language).to_owned(),
-        exercises: all.iter().map(|one| view(one, language)).collect(),
+        exercises: all.iter().map(|one| exercise_view(one, language)).collect(),
     };
-    Exercises { topics: TOPICS.iter().map(topic).collect() }
+    ExerciseList { topics: TOPICS.iter().map(topic).collect() }
 }
 
-fn view(exercise: &Exercise, language: Language) -> ExerciseView {
+fn exercise_view(exercise: &Exercise, language: Language) -> ExerciseView {
     let Exercise { name, minutes, title, text, .. } = exercise;
-    let opens = exercise.begins(language);
+    let opens = exercise.start_link(language);
     let link = question(exercise, language).in_link(&opens);
     debug_assert!(link.is_some(), "{name} is not complete");
     ExerciseView {
@@ -183,7 +210,7 @@ fn view(exercise: &Exercise, language: Language) -> ExerciseView {
         title: title.say(language).to_owned(),
         text: text.say(language).to_owned(),
         minutes: *minutes,
-        is_task: matches!(exercise.asks, Kind::Task { .. } | Kind::Program { .. }),
+        is_task: matches!(exercise.kind, ExerciseKind::Task { .. } | ExerciseKind::Program { .. }),
         previous_link: versions::previous_link(exercise, &opens, language),
         link: link.unwrap_or(opens),
     }
@@ -191,28 +218,30 @@ fn view(exercise: &Exercise, language: Language) -> ExerciseView {
 
 fn question(exercise: &Exercise, language: Language) -> Question {
     let owned = |phrase: &Phrase| phrase.say(language).to_owned();
-    let asks = match exercise.asks {
-        Kind::Quiz { answers, is_typed, until, does, .. } => Asks::Answers(Answers {
-            options: answers
-                .iter()
-                .map(|Reply { text, is_right, remark }| Choice {
-                    text: owned(text),
-                    right: *is_right,
-                    reveal: owned(remark),
-                })
-                .collect(),
-            is_typed,
-            until,
-            does: does.map(str::to_owned),
-        }),
-        Kind::Task { condition, means, hint, .. } => Asks::Task(Assignment {
+    let asks = match exercise.kind {
+        ExerciseKind::Quiz { answers, is_typed, until, interventions, .. } => {
+            QuestionKind::Answers(AnswerKey {
+                options: answers
+                    .iter()
+                    .map(|QuizAnswer { text, is_correct, feedback }| AnswerOption {
+                        text: owned(text),
+                        right: *is_correct,
+                        reveal: owned(feedback),
+                    })
+                    .collect(),
+                is_typed,
+                until,
+                does: interventions.map(str::to_owned),
+            })
+        }
+        ExerciseKind::Task { condition, allowed, hint, .. } => QuestionKind::Task(TaskSpec {
             condition: condition.to_owned(),
-            means,
+            means: allowed,
             hint: Some(owned(&hint)),
         }),
-        Kind::Program { condition, faults, hint, .. } => Asks::Task(Assignment {
+        ExerciseKind::Program { condition, faults, hint, .. } => QuestionKind::Task(TaskSpec {
             condition: condition.to_owned(),
-            means: Means { program: Some(faults), ..FREE },
+            means: TaskRestrictions { program: Some(faults), ..ANY_INTERVENTION },
             hint: Some(owned(&hint)),
         }),
     };
@@ -224,12 +253,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_right_answer_holds_and_every_task_can_be_done() {
+    fn all_answers_hold_and_all_tasks_are_solvable() {
         assert_eq!(check(), Vec::<String>::new());
     }
 
     #[test]
-    fn every_exercise_has_a_name_of_its_own_and_a_whole_link_in_both_languages() {
+    fn exercises_have_unique_names_and_complete_links_in_both_languages() {
         for language in [Language::English, Language::Chinese] {
             let all = exercises(language);
             let all: Vec<&ExerciseView> = all.topics.iter().flat_map(|it| &it.exercises).collect();

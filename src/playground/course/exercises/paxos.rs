@@ -1,6 +1,6 @@
 //! Exercises on Paxos.
 
-use super::{Exercise, FREE, quiz, right, task, wrong};
+use super::{ANY_INTERVENTION, Exercise, quiz, right, task, wrong};
 use bivalent_wire::phrase;
 
 pub const ALL: &[Exercise] = &[
@@ -12,8 +12,8 @@ pub const ALL: &[Exercise] = &[
             "p4 wants 3. Its ballot has three promises of five: p0 accepted 1 in ballot 1.0, p1 accepted 2 in ballot 2.1, p4 itself nothing. Which value must it ask the others to accept?",
             "p4 想要 3。它的这一轮得到了五个中的三个承诺：p0 在第 1.0 轮接受过 1，p1 在第 2.1 轮接受过 2，p4 自己什么也没接受过。它必须请其他进程接受哪个值？"
         ),
-        opens: "#v1/paxos?n=5&schedule=async&proposers=0&learn=off&do=ask.0.propose.1;next.0-1;next.0-2;next.0-3;next.0-6;next.1-1;next.2-1;next.0-7;ask.1.propose.2;next.1-3;next.1-4;next.1-5;next.1-7;next.2-2;next.3-1;next.1-9;next.1-6;ask.4.propose.3;next.4-2;next.4-3;next.4-6;next.0-13;next.1-14;next.4-7;next.4-8;next.4-9;next.4-12;next.0-14;next.1-15;next.4-13&at=23",
-        asks: quiz(
+        start: "#v1/paxos?n=5&schedule=async&proposers=0&learn=off&do=ask.0.propose.1;next.0-1;next.0-2;next.0-3;next.0-6;next.1-1;next.2-1;next.0-7;ask.1.propose.2;next.1-3;next.1-4;next.1-5;next.1-7;next.2-2;next.3-1;next.1-9;next.1-6;ask.4.propose.3;next.4-2;next.4-3;next.4-6;next.0-13;next.1-14;next.4-7;next.4-8;next.4-9;next.4-12;next.0-14;next.1-15;next.4-13&at=23",
+        kind: quiz(
             30,
             "agreement is holds and decision(p4) = 2",
             &[
@@ -56,8 +56,8 @@ pub const ALL: &[Exercise] = &[
             "p0 has its promises for ballot 1.0 and now asks all three to accept 1. Meanwhile p1 and p2 have promised ballot 1.1 to p1. How many accept p0's value?",
             "p0 已得到第 1.0 轮的承诺，现在请三个进程都接受 1。这时 p1 和 p2 已向 p1 承诺了第 1.1 轮。有几个会接受 p0 的值？"
         ),
-        opens: "#v1/paxos?n=3&schedule=async&proposers=0&learn=off&do=ask.0.propose.1;ask.1.propose.2;next.0-1;next.0-2;next.0-3;next.1-2;next.1-3;next.0-4;next.1-4;next.2-1;next.0-5;next.0-6;next.0-7&at=10",
-        asks: quiz(
+        start: "#v1/paxos?n=3&schedule=async&proposers=0&learn=off&do=ask.0.propose.1;ask.1.propose.2;next.0-1;next.0-2;next.0-3;next.1-2;next.1-3;next.0-4;next.1-4;next.2-1;next.0-5;next.0-6;next.0-7&at=10",
+        kind: quiz(
             13,
             "sent(accepted) = 1 and sent(accepted by p0) = 1",
             &[
@@ -94,8 +94,8 @@ pub const ALL: &[Exercise] = &[
             "p0 has just accepted its own value 1. It knows that a majority promised to hear it. May it tell its client that 1 is chosen?",
             "p0 刚刚接受了自己的值 1。它知道多数进程答应听它的。它可以告诉客户端 1 已选定吗？"
         ),
-        opens: "#v1/paxos?n=3&schedule=async&proposers=0&learn=off&do=ask.0.propose.1;next.0-1;next.0-2;next.0-4;next.1-1;next.0-5;ask.2.propose.2;next.2-3;next.2-2;next.2-4;next.1-2;next.2-7;next.2-6;next.2-8;next.1-3&at=6",
-        asks: quiz(
+        start: "#v1/paxos?n=3&schedule=async&proposers=0&learn=off&do=ask.0.propose.1;next.0-1;next.0-2;next.0-4;next.1-1;next.0-5;ask.2.propose.2;next.2-3;next.2-2;next.2-4;next.1-2;next.2-7;next.2-6;next.2-8;next.1-3&at=6",
+        kind: quiz(
             15,
             "decision(p2) = 2 and values = 1",
             &[
@@ -132,8 +132,8 @@ pub const ALL: &[Exercise] = &[
             "p0 and p1 are about to accept 1 in ballot 1.0. Before anybody hears so, p2 begins ballot 1.2 and wants 2. Can a majority accept in this ballot too?",
             "p0 和 p1 即将在第 1.0 轮接受 1。在别人得知之前，p2 开始了第 1.2 轮，想要 2。这一轮也能有多数进程接受吗？"
         ),
-        opens: "#v1/paxos?n=3&schedule=async&proposers=0&learn=off&do=ask.0.propose.1;next.0-1;next.0-2;next.0-4;next.1-1;next.0-5;next.0-6;ask.2.propose.2;next.2-3;next.2-2;next.2-4;next.1-3;next.2-7;next.2-6;next.2-8;next.1-4&at=5",
-        asks: quiz(
+        start: "#v1/paxos?n=3&schedule=async&proposers=0&learn=off&do=ask.0.propose.1;next.0-1;next.0-2;next.0-4;next.1-1;next.0-5;next.0-6;ask.2.propose.2;next.2-3;next.2-2;next.2-4;next.1-3;next.2-7;next.2-6;next.2-8;next.1-4&at=5",
+        kind: quiz(
             16,
             "decision(p2) = 1 and values = 1",
             &[
@@ -173,10 +173,10 @@ pub const ALL: &[Exercise] = &[
             "p0 and p1 have decided 1; p2 was cut off. Get a decision for 2 after all. The algorithm is right, but a process may lose its disk.",
             "p0 和 p1 已决定 1，p2 当时被隔离。设法让它仍然决定 2。算法没有错，但进程可能丢失磁盘。"
         ),
-        opens: "#v1/paxos?n=3&proposers=1&learn=off&do=1:split.2&at=11",
-        asks: task(
+        start: "#v1/paxos?n=3&proposers=1&learn=off&do=1:split.2&at=11",
+        kind: task(
             "agreement is violated",
-            FREE,
+            ANY_INTERVENTION,
             phrase!(
                 "A crash alone harms nothing, as long as the disk is read again. Which process is in both majorities?",
                 "只要还能读回磁盘，单单崩溃没有坏处。哪个进程同时属于两个多数？"
@@ -192,10 +192,10 @@ pub const ALL: &[Exercise] = &[
             "In this Paxos a proposer that hears of several votes takes over the one of the lowest ballot. Find a run in which two values are decided.",
             "在这个 Paxos 里，提案者得知好几张票时，会沿用最低一轮的那张。找出一次决定了两个值的运行。"
         ),
-        opens: "#v1/paxos?n=3&schedule=async&bug=wrong-pick&learn=off",
-        asks: task(
+        start: "#v1/paxos?n=3&schedule=async&bug=wrong-pick&learn=off",
+        kind: task(
             "agreement is violated",
-            FREE,
+            ANY_INTERVENTION,
             phrase!(
                 "Two ballots are not enough: with one earlier vote the lowest is the highest. Make a third ballot hear of two.",
                 "两轮不够：只有一张旧票时，最低的就是最高的。让第三轮得知两张票。"
@@ -211,10 +211,10 @@ pub const ALL: &[Exercise] = &[
             "In this Paxos an acceptor that votes in a ballot does not promise to ignore lower ones; only an answer to prepare does that. Find a run in which two values are decided.",
             "在这个 Paxos 里，接受者在某一轮投票时，并不承诺忽略更低的轮次；只有答复准备请求才算承诺。找出一次决定了两个值的运行。"
         ),
-        opens: "#v1/paxos?n=3&schedule=async&bug=no-raise&learn=off",
-        asks: task(
+        start: "#v1/paxos?n=3&schedule=async&bug=no-raise&learn=off",
+        kind: task(
             "agreement is violated",
-            FREE,
+            ANY_INTERVENTION,
             phrase!(
                 "Have somebody vote in a high ballot whose prepare it never got, and afterwards in a lower one.",
                 "让某个进程在高的一轮投票（它没收到过那一轮的准备请求），然后再在低的一轮投票。"

@@ -1,6 +1,6 @@
 //! Programming exercises, each starting from a program that lacks one key idea.
 
-use super::{Exercise, program};
+use super::{Exercise, programming_task};
 use bivalent_wire::phrase;
 
 pub const ALL: &[Exercise] = &[
@@ -12,8 +12,8 @@ pub const ALL: &[Exercise] = &[
             "What happened before something else has to get the smaller number. One line of this program is wrong. Correct it.",
             "先发生的事件必须得到更小的编号。这个程序有一行错了，请改正。"
         ),
-        opens: "write-lamport-clocks",
-        asks: program(
+        start: "write-lamport-clocks",
+        kind: programming_task(
             "clock-condition is holds",
             [0, 0, 0],
             phrase!(
@@ -31,8 +31,8 @@ pub const ALL: &[Exercise] = &[
             "A transaction is committed (1) only if everybody votes for it, and aborted (0) otherwise. Without failures, every process must decide, and only once. This program is too hasty. Correct it.",
             "只有全体赞成，事务才能提交（1），否则中止（0）。没有故障时，每个进程都必须做出决定，且只决定一次。这个程序太着急了，请改正。"
         ),
-        opens: "write-two-phase-commit",
-        asks: program(
+        start: "write-two-phase-commit",
+        kind: programming_task(
             "agreement is holds and integrity is holds and termination is holds",
             [0, 0, 0],
             phrase!(
@@ -50,8 +50,8 @@ pub const ALL: &[Exercise] = &[
             "Write a broadcast with Lamport clocks: every process delivers all messages in the same order. Links keep their order.",
             "用 Lamport 时钟写一个广播：每个进程都以相同的顺序交付所有消息。链路保持先后顺序。"
         ),
-        opens: "write-lamport-order",
-        asks: program(
+        start: "write-lamport-order",
+        kind: programming_task(
             "total-order is holds and eventually_all_have_both is holds",
             [0, 0, 0],
             phrase!(
@@ -69,8 +69,8 @@ pub const ALL: &[Exercise] = &[
             "Raft's election: in each term there may be one leader at most, whoever crashes and comes back. This program breaks that. Correct it. Without failures, a leader must still be elected.",
             "Raft 的选举：无论谁崩溃后恢复，每个任期最多只能有一个领导者。这个程序做不到，请改正。没有故障时，仍须选出领导者。"
         ),
-        opens: "write-raft-election",
-        asks: program(
+        start: "write-raft-election",
+        kind: programming_task(
             "never_two_leaders_in_a_term is holds and eventually_a_leader is holds",
             [2, 1, 0],
             phrase!(
@@ -88,8 +88,8 @@ pub const ALL: &[Exercise] = &[
             "Paxos: once a majority has accepted a value, no other one may be chosen. This program accepts everything. Write what is missing. Without failures, every process must still decide a proposed value.",
             "Paxos：多数进程接受了一个值以后，就不能再选定别的值。这个程序什么都接受，请补上缺少的部分。没有故障时，每个进程仍须决定一个被提出过的值。"
         ),
-        opens: "write-paxos",
-        asks: program(
+        start: "write-paxos",
+        kind: programming_task(
             "agreement is holds and validity is holds and termination is holds",
             [1, 0, 0],
             phrase!(

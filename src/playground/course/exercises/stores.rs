@@ -1,6 +1,6 @@
 //! Exercises on consistency models, replication and quorums.
 
-use super::{Exercise, FREE, history, quiz, right, task, wrong};
+use super::{ANY_INTERVENTION, Exercise, history_quiz, quiz, right, task, wrong};
 use bivalent_wire::phrase;
 
 pub const ALL: &[Exercise] = &[
@@ -12,8 +12,8 @@ pub const ALL: &[Exercise] = &[
             "While 1 is being written, one client reads 1. After that another client reads 0, the old value. What is this history?",
             "写入 1 的同时，一个客户端读到 1。此后另一个客户端读到旧值 0。这个历史是什么？"
         ),
-        opens: "#v1/history?ops=0.w1.0-30;1.r1.4-12;2.r0.16-26",
-        asks: history(
+        start: "#v1/history?ops=0.w1.0-30;1.r1.4-12;2.r0.16-26",
+        kind: history_quiz(
             "linearizable is violated and sequential is holds",
             &[
                 wrong(
@@ -61,8 +61,8 @@ pub const ALL: &[Exercise] = &[
             "A client writes 1 and gets no answer. Afterwards another client writes 2, and 2 is read. May somebody later still read 1?",
             "一个客户端写入 1，没有得到答复。之后另一个客户端写入 2，并且有人读到了 2。以后还可能有人读到 1 吗？"
         ),
-        opens: "#v1/history?ops=0.w1.0-;1.w2.6-12;2.r2.16-22;1.r1.26-34",
-        asks: history(
+        start: "#v1/history?ops=0.w1.0-;1.w2.6-12;2.r2.16-22;1.r1.26-34",
+        kind: history_quiz(
             "linearizable is holds",
             &[
                 wrong(
@@ -95,10 +95,10 @@ pub const ALL: &[Exercise] = &[
             "Draw a history that is sequentially consistent and not linearizable. Two operations are enough.",
             "画一个顺序一致、但不是线性一致的历史。两个操作就够了。"
         ),
-        opens: "#v1/history?ops=0.w1.0-10",
-        asks: task(
+        start: "#v1/history?ops=0.w1.0-10",
+        kind: task(
             "sequential is holds and linearizable is violated",
-            FREE,
+            ANY_INTERVENTION,
             phrase!(
                 "If the same client reads the old value, no order explains it. Another one may, once the write has ended.",
                 "如果同一个客户端读到旧值，就没有顺序能解释了。写入结束之后，换一个客户端来读。"
@@ -114,8 +114,8 @@ pub const ALL: &[Exercise] = &[
             "Five operations, and no order fits them. Taking away one of them mends it. Which one?",
             "五个操作，没有顺序能解释它们。去掉其中一个就好了。是哪一个？"
         ),
-        opens: "#v1/history?ops=0.w1.0-8;1.w2.12-20;2.r1.10-18;0.r2.22-28;2.r1.30-36",
-        asks: history(
+        start: "#v1/history?ops=0.w1.0-8;1.w2.12-20;2.r1.10-18;0.r2.22-28;2.r1.30-36",
+        kind: history_quiz(
             "linearizable is violated",
             &[
                 wrong(
@@ -154,8 +154,8 @@ pub const ALL: &[Exercise] = &[
             "Two clients write 1 and 2 at the same time. One reader sees 1 and then 2, another 2 and then 1. What does this history still satisfy?",
             "两个客户端同时写入 1 和 2。一个读者先看到 1，再看到 2；另一个先看到 2，再看到 1。这个历史还满足什么？"
         ),
-        opens: "#v1/history?ops=0.w1.0-10;1.w2.0-10;2.r1.14-20;2.r2.24-30;3.r2.14-20;3.r1.24-30",
-        asks: history(
+        start: "#v1/history?ops=0.w1.0-10;1.w2.0-10;2.r1.14-20;2.r2.24-30;3.r2.14-20;3.r1.24-30",
+        kind: history_quiz(
             "sequential is violated",
             &[
                 wrong(
@@ -194,8 +194,8 @@ pub const ALL: &[Exercise] = &[
             "Two queues, a and b. Each of them alone is sequentially consistent. Is the whole run?",
             "两个队列 a 和 b，单独看都是顺序一致的。整个运行也是吗？"
         ),
-        opens: "#v1/history?ops=0.e1_a.0-4;1.e2_b.6-10;1.e2_a.12-16;0.e1_b.18-22;0.d2_a.24-28;1.d1_b.30-34",
-        asks: history(
+        start: "#v1/history?ops=0.e1_a.0-4;1.e2_b.6-10;1.e2_a.12-16;0.e1_b.18-22;0.d2_a.24-28;1.d1_b.30-34",
+        kind: history_quiz(
             "sequential is violated",
             &[
                 wrong(
@@ -231,8 +231,8 @@ pub const ALL: &[Exercise] = &[
             "p1 has written 2; the primary p0 has confirmed it. Now p1 reads from its own copy. What may it get?",
             "p1 写入了 2，主节点 p0 已经确认。现在 p1 从自己的副本读取。它可能读到什么？"
         ),
-        opens: "#v1/primary-backup?n=3&operations=0&bug=own-copy&do=ask.1.write-a;next.1-1;next.0-3;ask.1.read-a&at=3",
-        asks: quiz(
+        start: "#v1/primary-backup?n=3&operations=0&bug=own-copy&do=ask.1.write-a;next.1-1;next.0-3;ask.1.read-a&at=3",
+        kind: quiz(
             4,
             "linearizable is violated and sequential is violated",
             &[
@@ -272,8 +272,8 @@ pub const ALL: &[Exercise] = &[
             "Nine copies with version numbers. A write returns once five have it. How many must a read ask to be sure of the newest value?",
             "九个带版本号的副本。五个副本有了新值，写入就返回。读取要问几个，才一定能得到最新的值？"
         ),
-        opens: "#v1/register?n=9&operations=1&at=0",
-        asks: quiz(
+        start: "#v1/register?n=9&operations=1&at=0",
+        kind: quiz(
             120,
             "linearizable is holds",
             &[
@@ -313,10 +313,10 @@ pub const ALL: &[Exercise] = &[
             "A write returns once two of three copies have it; a read asks two and takes the newer value. It does not see to it that others have that value too. Find two reads, one after the other, that a single copy could not have answered so.",
             "三个副本中有两个收到，写入就返回；读取询问两个，取较新的值，但不负责让别的副本也有这个值。找出先后两次读取，它们的结果不可能出自单独一份数据。"
         ),
-        opens: "#v1/register?n=3&operations=1&bug=no-write-back&schedule=async",
-        asks: task(
+        start: "#v1/register?n=3&operations=1&bug=no-write-back&schedule=async",
+        kind: task(
             "linearizable is violated",
-            FREE,
+            ANY_INTERVENTION,
             phrase!(
                 "Majorities always meet, but the write has no majority yet. Let it reach one copy first.",
                 "多数总会相交，但这次写入还没有得到多数。先让它只到达一个副本。"

@@ -1,6 +1,6 @@
 //! Exercises on logical time and the ordering of events.
 
-use super::{Exercise, FREE, quiz, right, task, typed, wrong};
+use super::{ANY_INTERVENTION, Exercise, quiz, right, task, typed_quiz, wrong};
 use bivalent_wire::phrase;
 
 pub const ALL: &[Exercise] = &[
@@ -12,8 +12,8 @@ pub const ALL: &[Exercise] = &[
             "p2 has had two events of its own. Now a message of p1 arrives that carries the number 3. Which number does its receipt get?",
             "p2 自己已有两个事件。现在 p1 的一条消息到达，带着编号 3。这次接收得到哪个编号？"
         ),
-        opens: "#v1/lamport?n=3&pattern=quiet&do=ask.0.send.1;next.0-1;ask.1.send.2;ask.2.event;ask.2.event;next.1-1&at=5",
-        asks: typed(
+        start: "#v1/lamport?n=3&pattern=quiet&do=ask.0.send.1;next.0-1;ask.1.send.2;ask.2.event;ask.2.event;next.1-1&at=5",
+        kind: typed_quiz(
             6,
             "clock(p2) = 4",
             &[
@@ -53,10 +53,10 @@ pub const ALL: &[Exercise] = &[
             "Bring it about that p2's very first event has the number 5.",
             "让 p2 的第一个事件的编号就是 5。"
         ),
-        opens: "#v1/lamport?n=3&pattern=quiet",
-        asks: task(
+        start: "#v1/lamport?n=3&pattern=quiet",
+        kind: task(
             "clock(p2) = 5 and past(p2 of p2) = 0",
-            FREE,
+            ANY_INTERVENTION,
             phrase!(
                 "Only a receipt jumps. Somebody must have sent with the number 4.",
                 "只有接收会让编号跳过去。得有人发出编号为 4 的消息。"
@@ -72,8 +72,8 @@ pub const ALL: &[Exercise] = &[
             "To save work, a clock changes only when a message arrives: it jumps above the message's number. Event a happened before event b. What is certain now?",
             "为了省事，时钟只在消息到达时才改变：跳到比消息编号更大的数。事件 a 先于事件 b 发生。现在能确定什么？"
         ),
-        opens: "#v1/lamport?n=3&pattern=quiet&bug=no-tick&do=ask.0.event;ask.0.send.1;next.0-1;ask.1.event&at=0",
-        asks: quiz(
+        start: "#v1/lamport?n=3&pattern=quiet&bug=no-tick&do=ask.0.event;ask.0.send.1;next.0-1;ask.1.event&at=0",
+        kind: quiz(
             4,
             "clock-condition is violated and inversions = 0 and ties >= 2",
             &[
@@ -116,10 +116,10 @@ pub const ALL: &[Exercise] = &[
             "A run had two messages, and both arrived. p0's events have the numbers 1 2, those of p1 1 3 4, and p2's only one has 5. Make this run.",
             "一次运行有两条消息，都已到达。p0 的事件编号是 1 2，p1 的是 1 3 4，p2 唯一的事件编号是 5。请做出这次运行。"
         ),
-        opens: "#v1/lamport?n=3&pattern=quiet",
-        asks: task(
+        start: "#v1/lamport?n=3&pattern=quiet",
+        kind: task(
             "clock(p0) = 2 and clock(p1) = 4 and clock(p2) = 5 and past(p0 of p1) = 2 and past(p1 of p1) = 2 and past(p2 of p2) = 0 and delivered(message) = 2",
-            FREE,
+            ANY_INTERVENTION,
             phrase!(
                 "A number that skips one belongs to a receipt. Who has sent with the number just below it?",
                 "跳过一个数的编号属于接收。是谁发出了编号恰好小 1 的消息？"
@@ -135,8 +135,8 @@ pub const ALL: &[Exercise] = &[
             "One event has the number 4, an event of another process has 8. Did the first happen before the second?",
             "一个事件的编号是 4，另一个进程的某个事件编号是 8。前者先于后者发生吗？"
         ),
-        opens: "#v1/lamport?n=4&pattern=quiet&do=ask.0.send.1;ask.0.send.2;ask.0.send.3;next.0-1;ask.1.send.3;ask.1.send.2;next.0-2;next.1-2;ask.2.send.3;ask.2.send.0;ask.2.send.1;next.0-3;next.1-1;next.2-1;next.2-2;ask.0.send.1;next.0-4;next.2-3&at=0",
-        asks: quiz(
+        start: "#v1/lamport?n=4&pattern=quiet&do=ask.0.send.1;ask.0.send.2;ask.0.send.3;next.0-1;ask.1.send.3;ask.1.send.2;next.0-2;next.1-2;ask.2.send.3;ask.2.send.0;ask.2.send.1;next.0-3;next.1-1;next.2-1;next.2-2;ask.0.send.1;next.0-4;next.2-3&at=0",
+        kind: quiz(
             18,
             "clock-condition is holds and ties >= 1",
             &[
@@ -172,8 +172,8 @@ pub const ALL: &[Exercise] = &[
             "Two processes share a resource by Lamport's rules, but here a message may overtake an earlier one. What is the worst that can happen?",
             "两个进程按 Lamport 的规则共用一个资源，但这里后发的消息可能先到。最坏会怎样？"
         ),
-        opens: "#v1/mutex?n=2&turns=0&bug=overtaking&do=ask.0.request;ask.1.request;next.1-1;next.0-2&at=0",
-        asks: quiz(
+        start: "#v1/mutex?n=2&turns=0&bug=overtaking&do=ask.0.request;ask.1.request;next.1-1;next.0-2&at=0",
+        kind: quiz(
             4,
             "exclusion is violated",
             &[
@@ -219,8 +219,8 @@ pub const ALL: &[Exercise] = &[
             "p0 has 10 coins, p1 has none. p0 records its 10 for a snapshot and sends a marker to p1; then it sends 3 coins. The coins overtake the marker. How many coins does the snapshot count?",
             "p0 有 10 枚硬币，p1 没有。p0 为快照记下自己的 10 枚，向 p1 发出标记，然后又发出 3 枚硬币。硬币超过了标记。快照一共数出多少枚？"
         ),
-        opens: "#v1/own?n=2&code=bZG9boMwFIV3P8VpuhA1RUTdKjF06Zipe2SFi7CKf2RDI96-F2MHkMKA7Pvz3XOuX-EqdDLgXOFmlQknuDOMNVTiC8FIFzo7cGo0Q8DQkca9Uz3hA9ITRtOQx11OpdDcM6GeQaqFJtQ1KlAfCJWI_dRw-sJlouEfn78lZ4VoqIU11zysOH4K8Lf2RHSMBTJNYVmGZ6EHLf0v-cPxgXByKqKLhFg0vdeLtSeEGD-clvzKiddiLiWfk1vi25bIbrNUFXh1Q_QIaZp4mb0uvVtTD0IeuXhJM9OwPfmyA-0WFqNpqT9-TDs19Ef-qlVIkMJ5e6MQKJvxNIzeQPZ94crY3loPB2WwlkYjYdRcksU8q3qZX178Aw&do=ask.0.snapshot;ask.0.pay.3;next.0-2;next.0-1&at=0",
-        asks: quiz(
+        start: "#v1/own?n=2&code=bZG9boMwFIV3P8VpuhA1RUTdKjF06Zipe2SFi7CKf2RDI96-F2MHkMKA7Pvz3XOuX-EqdDLgXOFmlQknuDOMNVTiC8FIFzo7cGo0Q8DQkca9Uz3hA9ITRtOQx11OpdDcM6GeQaqFJtQ1KlAfCJWI_dRw-sJlouEfn78lZ4VoqIU11zysOH4K8Lf2RHSMBTJNYVmGZ6EHLf0v-cPxgXByKqKLhFg0vdeLtSeEGD-clvzKiddiLiWfk1vi25bIbrNUFXh1Q_QIaZp4mb0uvVtTD0IeuXhJM9OwPfmyA-0WFqNpqT9-TDs19Ef-qlVIkMJ5e6MQKJvxNIzeQPZ94crY3loPB2WwlkYjYdRcksU8q3qZX178Aw&do=ask.0.snapshot;ask.0.pay.3;next.0-2;next.0-1&at=0",
+        kind: quiz(
             5,
             "never_miscounted is violated",
             &[

@@ -6,7 +6,7 @@
 use super::{Exercise, exercises, question};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Asks, Exercises, Question, Worksheet};
+use bivalent_wire::{ExerciseList, Question, QuestionKind, Worksheet};
 use std::sync::LazyLock;
 
 /// Earlier versions of tasks: (name, text, condition). `None` means unchanged.
@@ -78,14 +78,14 @@ pub(super) fn previous_link(
     let (_, text, condition) = PREVIOUS.iter().find(|(name, ..)| *name == exercise.name)?;
     let mut question =
         question(&Exercise { text: text.unwrap_or(exercise.text), ..*exercise }, language);
-    if let (Asks::Task(task), Some(condition)) = (&mut question.asks, condition) {
+    if let (QuestionKind::Task(task), Some(condition)) = (&mut question.asks, condition) {
         (*condition).clone_into(&mut task.condition);
     }
     question.in_link(start)
 }
 
 /// All exercises in English and in Chinese.
-static ALL: LazyLock<[Exercises; 2]> =
+static ALL: LazyLock<[ExerciseList; 2]> =
     LazyLock::new(|| [Language::English, Language::Chinese].map(exercises));
 
 /// Returns the name of the built-in exercise that asks `question` at the link `start`.
@@ -107,7 +107,7 @@ pub fn sheet_of_address(address: &str, language: Language) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Opened;
+    use crate::Document;
     use crate::task::attempt;
     use bivalent_wire::without_question;
 
@@ -130,11 +130,12 @@ mod tests {
         assert_eq!(sheet_of_address("?exercise=one-disk,unknown", Language::English), None);
     }
 
-    fn solves(name: &str, acts: &str) -> bool {
+    fn solves(name: &str, interventions: &str) -> bool {
         let all = exercises(Language::English);
         let task = &all.named(name).expect("the exercise exists").link;
         let settings = without_question(task).split("&do=").next().unwrap_or_default();
-        let mut opened = Opened::open(&format!("{settings}&do={acts}")).expect("a valid link");
+        let mut opened =
+            Document::open(&format!("{settings}&do={interventions}")).expect("a valid link");
         attempt(task, &mut opened, Language::English).expect("a valid task").solved
     }
 

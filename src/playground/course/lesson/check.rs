@@ -1,31 +1,31 @@
 //! Validates a parsed lesson against its runs and across its languages.
 
-use super::read::Draft;
-use crate::{Condition, Facts, Link, open};
-use bivalent_history::lab::{self, Lab};
+use super::read::ParsedLesson;
+use crate::{Condition, ConditionFacts, Link, open};
+use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{Kind, OverlaySession};
-use bivalent_wire::Beat;
-use bivalent_wire::fragment::Fragment;
+use bivalent_wire::LessonSection;
+use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::words::Language;
 
 /// Returns one message for each problem in the two language versions of a lesson.
-pub fn check(english: &Draft, chinese: &Draft) -> Vec<String> {
-    let mut wrong = shared(english, chinese);
+pub fn check(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
+    let mut problems = compare_languages(english, chinese);
     let mut run = None;
     for (beat, shows) in english.lesson.beats.iter().zip(&english.shows) {
         run = beat.run.clone().or(run);
         let found = match &run {
             None => vec!["there is no run to look at".to_owned()],
-            Some(run) => of_beat(beat, run, shows.as_deref()),
+            Some(run) => check_section(beat, run, shows.as_deref()),
         };
-        wrong.extend(found.into_iter().map(|what| format!("{}: {what}", beat.id)));
+        problems.extend(found.into_iter().map(|what| format!("{}: {what}", beat.id)));
     }
-    wrong
+    problems
 }
 
 /// The non-textual parts of a section, which must be equal in both languages.
 #[derive(Debug, PartialEq)]
-struct Bones<'a> {
+struct SectionStructure<'a> {
     id: &'a str,
     run: Option<&'a str>,
     until: Option<u32>,
@@ -38,10 +38,10 @@ struct Bones<'a> {
     has_yours: bool,
 }
 
-fn bones(beat: &Beat) -> Bones<'_> {
+fn structure(beat: &LessonSection) -> SectionStructure<'_> {
     let options = beat.prediction.iter().flat_map(|prediction| &prediction.options);
     let goals = beat.task.iter().flat_map(|task| &task.goals);
-    Bones {
+    SectionStructure {
         id: &beat.id,
         run: beat.run.as_deref(),
         until: beat.until,
@@ -55,33 +55,34 @@ fn bones(beat: &Beat) -> Bones<'_> {
     }
 }
 
-fn shared(english: &Draft, chinese: &Draft) -> Vec<String> {
+fn compare_languages(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
     let (left, right) = (&english.lesson, &chinese.lesson);
-    let mut wrong = Vec::new();
+    let mut problems = Vec::new();
     if left.beats.len() != right.beats.len() || left.minutes != right.minutes {
-        wrong.push("the languages do not have as many beats and minutes".to_owned());
+        problems.push("the languages do not have as many beats and minutes".to_owned());
     }
     let pairs = left.beats.iter().zip(&right.beats);
-    let differ = pairs.filter(|(one, other)| bones(one) != bones(other));
-    let say = |(one, other): (&Beat, &Beat)| {
+    let differ = pairs.filter(|(one, other)| structure(one) != structure(other));
+    let say = |(one, other): (&LessonSection, &LessonSection)| {
         format!(
             "{}: the languages differ in what is no text: {:?}, {:?}",
             one.id,
-            bones(one),
-            bones(other)
+            structure(one),
+            structure(other)
         )
     };
-    wrong.extend(differ.map(say));
-    let steps = left.beats.iter().zip(&right.beats).filter(|(a, b)| steps(a) != steps(b));
-    wrong.extend(steps.map(|(a, _)| format!("{}: the languages link to other steps", a.id)));
+    problems.extend(differ.map(say));
+    let steps =
+        left.beats.iter().zip(&right.beats).filter(|(a, b)| linked_steps(a) != linked_steps(b));
+    problems.extend(steps.map(|(a, _)| format!("{}: the languages link to other steps", a.id)));
     if english.shows != chinese.shows || english.order != chinese.order {
-        wrong.push("the languages differ in `shows` or `order`".to_owned());
+        problems.push("the languages differ in `shows` or `order`".to_owned());
     }
-    wrong
+    problems
 }
 
 /// Returns the steps that a section's texts link to.
-fn steps(beat: &Beat) -> Vec<u32> {
+fn linked_steps(beat: &LessonSection) -> Vec<u32> {
     let texts = [Some(&beat.text), beat.then.as_ref(), beat.yours.as_ref()];
     let links = texts.into_iter().flatten().flat_map(|text| text.split("data-to=\"").skip(1));
     let mut steps: Vec<u32> =
@@ -92,23 +93,24 @@ fn steps(beat: &Beat) -> Vec<u32> {
 
 /// Returns the facts about a link: its run at `step`, its overlay after the interventions `does`,
 /// or its history.
-fn facts(link: &str, step: Option<u32>, does: Option<&str>) -> Result<Facts, String> {
-    if let Some(fragment) = Fragment::read(link).ok().filter(|it| it.name() == lab::NAME) {
-        let lab = Lab::of_fragment(&fragment).map_err(|error| format!("{link}: {error}"))?;
+fn facts(link: &str, step: Option<u32>, does: Option<&str>) -> Result<ConditionFacts, String> {
+    if let Some(fragment) = LinkFragment::read(link).ok().filter(|it| it.name() == lab::NAME) {
+        let editor =
+            HistoryEditor::of_fragment(&fragment).map_err(|error| format!("{link}: {error}"))?;
         return match (step, does) {
-            (None, None) => Ok(Facts::of_lanes(lab.statuses())),
+            (None, None) => Ok(ConditionFacts::of_lanes(editor.statuses())),
             _ => Err(format!("{link}: a history has neither `until` nor `does`")),
         };
     }
     match (Kind::of_link(link), step, does) {
-        (Some(_), None, does) => overlay(link, does),
-        (None, step, None) => replay(link, step),
+        (Some(_), None, does) => overlay_facts(link, does),
+        (None, step, None) => run_facts(link, step),
         (Some(_), Some(_), _) => Err(format!("{link}: an overlay has no steps, but `does`")),
         (None, _, Some(_)) => Err(format!("{link}: a run has steps, and no `does`")),
     }
 }
 
-fn replay(link: &str, step: Option<u32>) -> Result<Facts, String> {
+fn run_facts(link: &str, step: Option<u32>) -> Result<ConditionFacts, String> {
     let at = Link::read(link).map_err(|error| format!("{link}: {error}"))?.scenario.at;
     let mut session = open(link).map_err(|error| format!("{link}: {error}"))?;
     let step = step.unwrap_or(at);
@@ -120,49 +122,49 @@ fn replay(link: &str, step: Option<u32>) -> Result<Facts, String> {
     if view.step < step {
         return Err(format!("{link}: ends at step {}, before step {step}", view.step));
     }
-    Ok(Facts::of(session.as_mut()))
+    Ok(ConditionFacts::of(session.as_mut()))
 }
 
-fn overlay(link: &str, does: Option<&str>) -> Result<Facts, String> {
+fn overlay_facts(link: &str, does: Option<&str>) -> Result<ConditionFacts, String> {
     let mut session = OverlaySession::open(link).map_err(|error| format!("{link}: {error}"))?;
-    finish(&mut session);
-    for act in does.into_iter().flat_map(|acts| acts.split(';')) {
-        session.act(act).map_err(|error| format!("{act}: {error}"))?;
-        finish(&mut session);
+    run_until_idle(&mut session);
+    for intervention in does.into_iter().flat_map(|acts| acts.split(';')) {
+        session.act(intervention).map_err(|error| format!("{intervention}: {error}"))?;
+        run_until_idle(&mut session);
     }
     // The page uses this suffix to detect that the interventions were applied.
     if !session.link().write().ends_with(does.unwrap_or_default()) {
         return Err(format!("{link}: a link would have {} otherwise", does.unwrap_or_default()));
     }
-    Ok(Facts::of_overlay(session.view(Language::English)))
+    Ok(ConditionFacts::of_overlay(session.view(Language::English)))
 }
 
 /// Runs the overlay until it is idle.
-fn finish(session: &mut OverlaySession) {
+fn run_until_idle(session: &mut OverlaySession) {
     while !session.is_idle() {
-        session.advance(SLICE);
+        session.advance(STEPS_PER_BATCH);
     }
 }
 
 /// The number of overlay steps per call of `advance`.
-const SLICE: u64 = 100_000;
+const STEPS_PER_BATCH: u64 = 100_000;
 
-fn holds(condition: &str, facts: &Facts) -> Result<bool, String> {
+fn holds(condition: &str, facts: &ConditionFacts) -> Result<bool, String> {
     let read: Condition = condition.parse().map_err(|error| format!("{error}"))?;
     Ok(read.holds(facts))
 }
 
-fn of_beat(beat: &Beat, run: &str, shows: Option<&str>) -> Vec<String> {
-    let mut wrong = Vec::new();
-    let mut note = |found: Result<(), String>| wrong.extend(found.err());
+fn check_section(beat: &LessonSection, run: &str, shows: Option<&str>) -> Vec<String> {
+    let mut problems = Vec::new();
+    let mut note = |found: Result<(), String>| problems.extend(found.err());
     match facts(run, beat.until, beat.does.as_deref()) {
         Ok(facts) => {
-            note(shown(shows, &facts));
-            note(begun(beat, &facts));
+            note(check_shows(shows, &facts));
+            note(check_unsolved(beat, &facts));
         }
         Err(error) => note(Err(error)),
     }
-    for step in steps(beat) {
+    for step in linked_steps(beat) {
         note(facts(run, Some(step), None).map(|_| ()));
     }
     if beat.prediction.is_some() && beat.then.is_none() {
@@ -175,10 +177,10 @@ fn of_beat(beat: &Beat, run: &str, shows: Option<&str>) -> Vec<String> {
             false => Err(format!("the solution does not meet the task: {}", task.solution)),
         }));
     }
-    wrong
+    problems
 }
 
-fn shown(shows: Option<&str>, facts: &Facts) -> Result<(), String> {
+fn check_shows(shows: Option<&str>, facts: &ConditionFacts) -> Result<(), String> {
     match shows {
         Some(condition) if !holds(condition, facts)? => {
             Err(format!("when it has played does not hold: {condition}"))
@@ -188,7 +190,7 @@ fn shown(shows: Option<&str>, facts: &Facts) -> Result<(), String> {
 }
 
 /// Checks that the task is not already solved at its start.
-fn begun(beat: &Beat, facts: &Facts) -> Result<(), String> {
+fn check_unsolved(beat: &LessonSection, facts: &ConditionFacts) -> Result<(), String> {
     match beat.task.is_some() && all_hold(beat, facts)? {
         true => Err("the task is met before it is begun".to_owned()),
         false => Ok(()),
@@ -196,7 +198,7 @@ fn begun(beat: &Beat, facts: &Facts) -> Result<(), String> {
 }
 
 /// True if all goals of the section's task hold.
-fn all_hold(beat: &Beat, facts: &Facts) -> Result<bool, String> {
+fn all_hold(beat: &LessonSection, facts: &ConditionFacts) -> Result<bool, String> {
     let goals = beat.task.iter().flat_map(|task| &task.goals);
     for goal in goals {
         if !holds(&goal.condition, facts)? {

@@ -6,7 +6,7 @@ use pulldown_latex::config::DisplayMode;
 use pulldown_latex::{Parser as Formula, RenderConfig, Storage, push_mathml};
 
 /// Markdown syntax characters, which must never appear in rendered text.
-const MARKS: [char; 4] = ['*', '`', '$', '['];
+const SYNTAX_CHARS: [char; 4] = ['*', '`', '$', '['];
 
 /// Renders Markdown that starts at line `line` of its file.
 ///
@@ -27,7 +27,7 @@ pub fn html(text: &str, line: usize) -> Result<String, LessonError> {
             Event::Start(Tag::Image { .. }) => {
                 return Err(LessonError::at(at, "the run is the picture; there are no others"));
             }
-            Event::Text(ref text) if text.contains(MARKS) => {
+            Event::Text(ref text) if text.contains(SYNTAX_CHARS) => {
                 let what =
                     "a mark stands here that marks nothing, as a list does without its lines";
                 return Err(LessonError::at(at, what));
@@ -36,7 +36,7 @@ pub fn html(text: &str, line: usize) -> Result<String, LessonError> {
         }
     }
     let mut whole = String::new();
-    let events = with_their_marks(close_steps(without_breaks_in_chinese(events)));
+    let events = attach_punctuation(close_step_links(without_breaks_in_chinese(events)));
     html::push_html(&mut whole, events.into_iter());
     Ok(whole.trim_end().to_owned())
 }
@@ -45,7 +45,7 @@ pub fn html(text: &str, line: usize) -> Result<String, LessonError> {
 ///
 /// # Errors
 /// As for [`html`], and if the text is not a paragraph (`5.` is a list, for example).
-pub fn phrase(text: &str, line: usize) -> Result<String, LessonError> {
+pub fn inline_html(text: &str, line: usize) -> Result<String, LessonError> {
     let whole = html(text, line)?;
     let inner = whole.strip_prefix("<p>").and_then(|rest| rest.strip_suffix("</p>"));
     let what = "Markdown takes this for a list or a heading; say it in words";
@@ -83,7 +83,7 @@ fn link<'a>(to: &str, line: usize) -> Result<Event<'a>, LessonError> {
 }
 
 /// Closes each step link that [`link`] opened with `</button>`.
-fn close_steps(events: Vec<Event<'_>>) -> Vec<Event<'_>> {
+fn close_step_links(events: Vec<Event<'_>>) -> Vec<Event<'_>> {
     let mut is_step = false;
     let close = |event| match event {
         Event::InlineHtml(ref html) if html.starts_with("<button") => {
@@ -101,7 +101,7 @@ fn close_steps(events: Vec<Event<'_>>) -> Vec<Event<'_>> {
 
 /// Keeps punctuation on the same line as the formula or step link before it. Browsers lay both out
 /// as boxes and may break the line after a box, even before a full stop.
-fn with_their_marks(events: Vec<Event<'_>>) -> Vec<Event<'_>> {
+fn attach_punctuation(events: Vec<Event<'_>>) -> Vec<Event<'_>> {
     let is_mark = |c: char| ",.;:?!)'，。；：、？！）”’".contains(c);
     let mut kept: Vec<Event<'_>> = Vec::new();
     for event in events {

@@ -53,7 +53,7 @@
 //!   shown all at once.
 //! * `### predict`, `### then`, `### do` and `### yours` may follow the text, in this order. A
 //!   prediction has one correct answer (`[x]`), and every answer has feedback. A task has
-//!   conditions (their grammar is in [`wire`](crate::wire)'s `condition`), a hint, and a solution
+//!   conditions (their grammar is in [`wire`](bivalent_wire)'s `condition`), a hint, and a solution
 //!   with which the build verifies that it is solvable.
 //! * The rest is Markdown without HTML. A link points to a step (`@12`) or to a page
 //!   (`https://...`).
@@ -67,4 +67,4 @@ mod markdown;
 mod read;
 
 pub use check::check;
-pub use read::{Draft, LessonError, read};
+pub use read::{LessonError, ParsedLesson, read};

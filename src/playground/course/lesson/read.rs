@@ -1,7 +1,7 @@
 //! Parses a lesson file.
 
-use super::markdown::{html, phrase};
-use bivalent_wire::{Beat, Choice, Goal, Lesson, Prediction, Task};
+use super::markdown::{html, inline_html};
+use bivalent_wire::{AnswerOption, Lesson, LessonSection, LessonTask, Prediction, TaskGoal};
 
 /// The maximum line width in columns (a Chinese character takes two). Lines with a run's link are
 /// exempt.
@@ -25,7 +25,7 @@ impl LessonError {
 
 /// A parsed lesson, with the data that only the build needs.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Draft {
+pub struct ParsedLesson {
     pub lesson: Lesson,
     /// The position of the lesson in the list of lessons.
     pub order: u32,
@@ -40,12 +40,12 @@ type Line<'a> = (usize, &'a str);
 ///
 /// # Errors
 /// Returns the first error in the file.
-pub fn read(id: &str, text: &str) -> Result<Draft, LessonError> {
+pub fn read(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
     let lines: Vec<Line<'_>> = text.lines().enumerate().map(|(i, line)| (i + 1, line)).collect();
     if let Some((line, _)) = lines.iter().find(|(_, line)| is_too_long(line)) {
         return Err(LessonError::at(*line, format!("longer than {MAX_COLUMNS} columns")));
     }
-    let (head, rest) = head(&lines)?;
+    let (head, rest) = front_matter(&lines)?;
     let mut lesson = Lesson { id: id.to_owned(), ..Lesson::default() };
     let mut order = 0;
     for (line, name, value) in head {
@@ -69,7 +69,7 @@ pub fn read(id: &str, text: &str) -> Result<Draft, LessonError> {
         lesson.beats.push(beat);
         shows.push(condition);
     }
-    Ok(Draft { lesson, order, shows })
+    Ok(ParsedLesson { lesson, order, shows })
 }
 
 fn is_too_long(line: &str) -> bool {
@@ -91,9 +91,11 @@ fn field<'a>((line, text): Line<'a>) -> Option<(usize, &'a str, &'a str)> {
 type Fields<'a> = Vec<(usize, &'a str, &'a str)>;
 
 /// Splits the file into the fields of its front matter (between two `---` lines) and the rest.
-fn head<'a, 'b>(lines: &'b [Line<'a>]) -> Result<(Fields<'a>, &'b [Line<'a>]), LessonError> {
+fn front_matter<'a, 'b>(
+    lines: &'b [Line<'a>],
+) -> Result<(Fields<'a>, &'b [Line<'a>]), LessonError> {
     let is_rule = |(_, text): &Line<'_>| *text == "---";
-    let end = lines.iter().skip(1).position(is_rule).map(|place| place + 1);
+    let end = lines.iter().skip(1).position(is_rule).map(|index| index + 1);
     let begins = lines.first().is_some_and(is_rule);
     let Some(end) = end.filter(|_| begins) else {
         return Err(LessonError::at(1, "a lesson begins with its head between two lines ---"));
@@ -122,14 +124,15 @@ fn html_of(lines: &[Line<'_>]) -> Result<String, LessonError> {
     html(&whole, line)
 }
 
-fn beat(lines: &[Line<'_>]) -> Result<(Beat, Option<String>), LessonError> {
+fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonError> {
     let (line, heading) = lines[0];
     let (title, id) = heading
         .trim_start_matches("## ")
         .strip_suffix('}')
         .and_then(|heading| heading.split_once(" {#"))
         .ok_or_else(|| LessonError::at(line, "a beat begins with ## Title {#name}"))?;
-    let mut beat = Beat { id: id.to_owned(), title: title.to_owned(), ..Beat::default() };
+    let mut beat =
+        LessonSection { id: id.to_owned(), title: title.to_owned(), ..LessonSection::default() };
     let mut shows = None;
     let fields: Fields<'_> = lines[1..].iter().map_while(|line| field(*line)).collect();
     for &(line, name, value) in &fields {
@@ -178,7 +181,7 @@ fn items<'a, 'b>(lines: &'b [Line<'a>]) -> (&'b [Line<'a>], Vec<&'b [Line<'a>]>)
 fn prediction(line: usize, lines: &[Line<'_>]) -> Result<Prediction, LessonError> {
     let (question, items) = items(lines);
     let question = html_of(question)?;
-    let options: Result<Vec<Choice>, LessonError> = items.into_iter().map(choice).collect();
+    let options: Result<Vec<AnswerOption>, LessonError> = items.into_iter().map(choice).collect();
     let options = options?;
     let right = options.iter().filter(|option| option.right).count();
     if question.is_empty() || options.len() < 2 || right != 1 {
@@ -188,7 +191,7 @@ fn prediction(line: usize, lines: &[Line<'_>]) -> Result<Prediction, LessonError
     Ok(Prediction { question, options })
 }
 
-fn choice(lines: &[Line<'_>]) -> Result<Choice, LessonError> {
+fn choice(lines: &[Line<'_>]) -> Result<AnswerOption, LessonError> {
     let (line, first) = lines[0];
     let marked = |mark| first.strip_prefix(mark);
     let (answer, right) = marked("- [x] ")
@@ -200,21 +203,21 @@ fn choice(lines: &[Line<'_>]) -> Result<Choice, LessonError> {
     if reveal.is_empty() {
         return Err(LessonError::at(line, "below an answer stands what is said to its choosers"));
     }
-    Ok(Choice { text: phrase(answer, line)?, right, reveal })
+    Ok(AnswerOption { text: inline_html(answer, line)?, right, reveal })
 }
 
-fn task(line: usize, lines: &[Line<'_>]) -> Result<Task, LessonError> {
+fn task(line: usize, lines: &[Line<'_>]) -> Result<LessonTask, LessonError> {
     let (words, goals) = items(lines);
-    let goals: Result<Vec<Goal>, LessonError> = goals.into_iter().map(goal).collect();
+    let goals: Result<Vec<TaskGoal>, LessonError> = goals.into_iter().map(goal).collect();
     let fields = || lines.iter().filter_map(|line| field(*line));
     let named = |wanted| fields().find(|(_, name, _)| *name == wanted);
     let both = named("hint").zip(named("solution"));
     let ((at, _, hint), (_, _, solution)) =
         both.ok_or_else(|| LessonError::at(line, "a task has a hint: and a solution:"))?;
-    let task = Task {
+    let task = LessonTask {
         text: html_of(words)?,
         goals: goals?,
-        hint: phrase(hint, at)?,
+        hint: inline_html(hint, at)?,
         solution: solution.to_owned(),
     };
     match task.text.is_empty() || task.goals.is_empty() {
@@ -223,12 +226,12 @@ fn task(line: usize, lines: &[Line<'_>]) -> Result<Task, LessonError> {
     }
 }
 
-fn goal(lines: &[Line<'_>]) -> Result<Goal, LessonError> {
+fn goal(lines: &[Line<'_>]) -> Result<TaskGoal, LessonError> {
     let (line, _) = lines[0];
     let (whole, _) = text(lines);
     let (condition, words) = whole
         .strip_prefix("- `")
         .and_then(|rest| rest.split_once("` "))
         .ok_or_else(|| LessonError::at(line, "a condition is written - `decided = 5` in words"))?;
-    Ok(Goal { condition: condition.to_owned(), text: phrase(words, line)? })
+    Ok(TaskGoal { condition: condition.to_owned(), text: inline_html(words, line)? })
 }

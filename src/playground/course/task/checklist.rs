@@ -1,14 +1,16 @@
 //! Every condition that a task checks, and whether each holds now.
 
-use super::deeds::{self, Deeds};
-use super::{assignment, judge_run};
-use crate::{BadCondition, Condition, Link, Opened};
+use super::interventions::{self, LinkInterventions};
+use super::{assignment, grade_run};
+use crate::{Condition, ConditionError, Document, Link};
 use bivalent_engine::run::Parameter;
 use bivalent_history::lab;
 use bivalent_protocols::own;
-use bivalent_wire::fragment::Form;
-use bivalent_wire::words::{Explain, Language, Phrase, list};
-use bivalent_wire::{Attempt, Check, Checklist, Faults, Means, Status};
+use bivalent_wire::fragment::LinkEncoding;
+use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
+use bivalent_wire::{
+    ChecklistItem, FaultBudget, TaskAttempt, TaskChecklist, TaskRestrictions, VerdictStatus,
+};
 use bivalent_wire::{phrase, say};
 
 const SAME_SETTINGS: Phrase = phrase!("settings unchanged", "设置保持不变");
@@ -25,43 +27,56 @@ const SAME_PROPERTIES: Phrase = phrase!(
 ///
 /// # Errors
 /// Returns an error if the link has no task or its task cannot be parsed.
-pub fn checklist(task: &str, opened: &mut Opened, language: Language) -> Result<Checklist, String> {
+pub fn checklist(
+    task: &str,
+    opened: &mut Document,
+    language: Language,
+) -> Result<TaskChecklist, String> {
     let (set, start) = assignment(task, language)?;
     let condition: Condition =
-        set.condition.parse().map_err(|error: BadCondition| error.explain(language))?;
-    let (facts, link) = (opened.facts(language), opened.link(Form::Readable));
+        set.condition.parse().map_err(|error: ConditionError| error.explain(language))?;
+    let (facts, link) = (opened.facts(language), opened.link(LinkEncoding::Readable));
     let goals = condition.checklist(&facts, opened, language);
     if let Some(faults) = set.means.program {
         let rules = program_rules(faults, &start, &link, language)?;
-        return Ok(Checklist { goals, rules, solved: false, refused: None });
+        return Ok(TaskChecklist { goals, rules, solved: false, refused: None });
     }
-    let read = |link: &str| Deeds::of(link).map_err(|error| error.explain(language));
+    let read = |link: &str| LinkInterventions::of(link).map_err(|error| error.explain(language));
     let (begin, now) = (read(&start)?, read(&link)?);
     let rules = run_rules(set.means, &begin, &now, language);
-    let Attempt { solved, refused, .. } =
-        judge_run(set.means, condition.judge(&facts), &begin, now, opened, language);
-    Ok(Checklist { goals, rules, solved, refused })
+    let TaskAttempt { solved, refused, .. } =
+        grade_run(set.means, condition.judge(&facts), &begin, now, opened, language);
+    Ok(TaskChecklist { goals, rules, solved, refused })
 }
 
-fn rule(text: impl Into<String>, is_kept: bool) -> Check {
-    let status = if is_kept { Status::Holds } else { Status::Violated };
-    Check { text: text.into(), status, current: None }
+fn rule(text: impl Into<String>, is_kept: bool) -> ChecklistItem {
+    let status = if is_kept { VerdictStatus::Holds } else { VerdictStatus::Violated };
+    ChecklistItem { text: text.into(), status, current: None }
 }
 
-fn run_rules(means: Means, begin: &Deeds, now: &Deeds, language: Language) -> Vec<Check> {
+fn run_rules(
+    means: TaskRestrictions,
+    begin: &LinkInterventions,
+    now: &LinkInterventions,
+    language: Language,
+) -> Vec<ChecklistItem> {
     let own = now.since(begin);
-    let acts = own.as_deref().unwrap_or(&now.acts);
-    let limit = |text: String, count: usize, max: u32| Check {
+    let interventions = own.as_deref().unwrap_or(&now.acts);
+    let limit = |text: String, count: usize, max: u32| ChecklistItem {
         current: Some(count as u32),
         ..rule(text, count <= max as usize)
     };
     let mut rules = Vec::new();
     if means.only_timing {
-        let is_kept = acts.iter().all(|(_, act)| deeds::is_timing(act));
+        let is_kept =
+            interventions.iter().all(|(_, intervention)| interventions::is_timing(intervention));
         rules.push(rule(ONLY_TIMING.say(language), is_kept));
     }
     if let Some(max) = means.crashes {
-        let count = acts.iter().filter(|(_, act)| deeds::is_crash(act)).count();
+        let count = interventions
+            .iter()
+            .filter(|(_, intervention)| interventions::is_crash(intervention))
+            .count();
         rules.push(limit(
             say!(language, "crashes: at most {max}", "崩溃：至多 {max} 次"),
             count,
@@ -70,7 +85,7 @@ fn run_rules(means: Means, begin: &Deeds, now: &Deeds, language: Language) -> Ve
     }
     if let Some(max) = means.acts {
         let text = say!(language, "interventions: at most {max}", "干预：至多 {max} 次");
-        rules.push(limit(text, acts.len(), max));
+        rules.push(limit(text, interventions.len(), max));
     }
     let has_same_settings = begin.settings == now.settings;
     // A history has no settings, and all its operations may be edited.
@@ -85,25 +100,25 @@ fn run_rules(means: Means, begin: &Deeds, now: &Deeds, language: Language) -> Ve
 }
 
 fn program_rules(
-    faults: Faults,
+    faults: FaultBudget,
     start: &str,
     link: &str,
     language: Language,
-) -> Result<Vec<Check>, String> {
+) -> Result<Vec<ChecklistItem>, String> {
     let read = |link: &str| Link::read(link).map_err(|error| error.explain(language));
     let (begin, mut now) = (read(start)?.scenario, read(link)?.scenario);
     let mut rules = Vec::new();
     if own::is_program(&begin) && own::is_program(&now) {
-        let wanted = own::judges(begin.settings.text(&own::CODE)).unwrap_or_default();
+        let wanted = own::property_sources(begin.settings.text(&own::CODE)).unwrap_or_default();
         if !wanted.is_empty() {
-            let present = own::judges(now.settings.text(&own::CODE)).unwrap_or_default();
+            let present = own::property_sources(now.settings.text(&own::CODE)).unwrap_or_default();
             rules.push(rule(SAME_PROPERTIES.say(language), wanted.is_subset(&present)));
         }
         let is_declared = |(it, _): &(&Parameter, String)| !own::ABOUT.parameters.contains(it);
         for (parameter, value) in begin.settings.all().filter(is_declared) {
             let name = parameter.name;
             let is_kept = now.set(name, &value).is_ok();
-            let mut values = vec![value, parameter.show(parameter.default)];
+            let mut values = vec![value, parameter.format(parameter.default)];
             values.dedup();
             let values = list(language, values);
             let text = say!(
@@ -117,7 +132,7 @@ fn program_rules(
     let bounds = faults.limits(language);
     let text =
         say!(language, "a search {bounds} finds no counterexample", "搜索（{bounds}）找不到反例");
-    rules.push(Check { text, status: Status::Pending, current: None });
+    rules.push(ChecklistItem { text, status: VerdictStatus::Pending, current: None });
     Ok(rules)
 }
 
@@ -125,18 +140,20 @@ fn program_rules(
 mod tests {
     use super::*;
     use bivalent_wire::fragment::pack;
-    use bivalent_wire::{Asks, Assignment, Question};
+    use bivalent_wire::{Question, QuestionKind, TaskSpec};
 
-    fn listed(condition: &str, means: Means, start: &str, link: &str) -> Checklist {
-        let set = Assignment { condition: condition.to_owned(), means, hint: None };
-        let task = Question::new("Do it", Asks::Task(set)).in_link(start).expect("a valid task");
-        let mut opened = Opened::open(link).expect("a valid link");
+    fn listed(condition: &str, means: TaskRestrictions, start: &str, link: &str) -> TaskChecklist {
+        let assignment = TaskSpec { condition: condition.to_owned(), means, hint: None };
+        let task = Question::new("Do it", QuestionKind::Task(assignment))
+            .in_link(start)
+            .expect("a valid task");
+        let mut opened = Document::open(link).expect("a valid link");
         checklist(&task, &mut opened, Language::English).expect("a valid task")
     }
 
-    fn unmet(checklist: &Checklist) -> Vec<&str> {
+    fn unmet(checklist: &TaskChecklist) -> Vec<&str> {
         let all = checklist.goals.iter().chain(&checklist.rules);
-        all.filter(|it| it.status != Status::Holds).map(|it| it.text.as_str()).collect()
+        all.filter(|it| it.status != VerdictStatus::Holds).map(|it| it.text.as_str()).collect()
     }
 
     #[test]
@@ -144,8 +161,12 @@ mod tests {
         let run = "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out";
         let start = format!("{run}&do=1:delay.0-1.1&at=1");
         let solution = format!("{run}&do=1:delay.0-1.1;delay.0-2.300");
-        let means =
-            Means { only_timing: true, crashes: Some(0), acts: Some(1), ..Means::default() };
+        let means = TaskRestrictions {
+            only_timing: true,
+            crashes: Some(0),
+            acts: Some(1),
+            ..TaskRestrictions::default()
+        };
         let crashed = [
             "crashed processes: exactly 0",
             ONLY_TIMING.en,
@@ -170,8 +191,8 @@ mod tests {
         let source = "wait: setting = 5\n\ndef on_start():\n    pass\n\n\
             def always_fine(processes):\n    return True\n";
         let link = |source: &str| format!("#v1/own?n=3&code={}", pack(source));
-        let faults = Faults { timeouts: 1, ..Faults::default() };
-        let means = Means { program: Some(faults), ..Means::default() };
+        let faults = FaultBudget { timeouts: 1, ..FaultBudget::default() };
+        let means = TaskRestrictions { program: Some(faults), ..TaskRestrictions::default() };
         let tried = |edited: &str| listed("down = 0", means, &link(source), &link(edited));
         let search = "a search with at most one timeout finds no counterexample";
         assert_eq!(unmet(&tried(source)), [search]);

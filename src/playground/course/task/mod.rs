@@ -1,29 +1,32 @@
 //! Tasks embedded in links: grading a solution, and proposing tasks to an author.
 
-mod aims;
+mod authoring;
 mod checklist;
-mod deeds;
+mod goals;
+mod interventions;
 mod outcome;
-mod pose;
 mod program;
 
+pub use authoring::propose_tasks;
 pub use checklist::checklist;
-pub use deeds::{Deeds, tally};
+pub use interventions::{LinkInterventions, count_by_category};
 pub use outcome::outcome;
-pub use pose::pose;
 
-use crate::{Condition, OpenError, Opened};
-use bivalent_wire::fragment::Form;
-use bivalent_wire::words::{Explain, Language, Phrase};
-use bivalent_wire::{Asks, Assignment, Attempt, Judgement, Means, Question, without_question};
+use crate::{Condition, Document, OpenError};
+use bivalent_wire::fragment::LinkEncoding;
+use bivalent_wire::words::{Language, LocalizedError, Phrase};
+use bivalent_wire::{
+    ConditionResult, Question, QuestionKind, TaskAttempt, TaskRestrictions, TaskSpec,
+    without_question,
+};
 use bivalent_wire::{phrase, say};
 
 const NO_TASK: Phrase = phrase!("this link sets no task", "这个链接没有布置任务");
-const SETTINGS: Phrase = phrase!(
+const SETTINGS_CHANGED: Phrase = phrase!(
     "The settings were changed, and the task is about the run with its own.",
     "设置被改动过，而任务针对的是原来的设置。"
 );
-const BEFORE: Phrase = phrase!(
+const PREFIX_CHANGED: Phrase = phrase!(
     "What had been done before the task began is a part of it, and was changed.",
     "任务开始之前已经发生的事情是题目的一部分，却被改动了。"
 );
@@ -32,91 +35,109 @@ const BEFORE: Phrase = phrase!(
 ///
 /// # Errors
 /// Returns an error if the link has no task or its task cannot be parsed.
-pub fn attempt(task: &str, opened: &mut Opened, language: Language) -> Result<Attempt, String> {
+pub fn attempt(
+    task: &str,
+    opened: &mut Document,
+    language: Language,
+) -> Result<TaskAttempt, String> {
     let (set, start) = assignment(task, language)?;
-    judge(&set, &start, opened, language)
+    grade(&set, &start, opened, language)
 }
 
 /// Parses the task that a link sets or solves, and returns it with its starting link.
-fn assignment(task: &str, language: Language) -> Result<(Assignment, String), String> {
+fn assignment(task: &str, language: Language) -> Result<(TaskSpec, String), String> {
     let question = Question::of_link(task).map_err(|error| error.explain(language))?;
-    let Some(Question { asks: Asks::Task(set), solution, .. }) = question else {
+    let Some(Question { asks: QuestionKind::Task(assignment), solution, .. }) = question else {
         return Err(NO_TASK.say(language).to_owned());
     };
-    Ok((set, solution.map_or_else(|| without_question(task).to_owned(), |it| it.start)))
+    Ok((assignment, solution.map_or_else(|| without_question(task).to_owned(), |it| it.start)))
 }
 
 /// Grades the open document as a solution of a task that starts at the link `start`.
 ///
 /// # Errors
 /// Returns an error if the task's condition or link cannot be parsed.
-pub fn judge(
-    set: &Assignment,
+pub fn grade(
+    assignment: &TaskSpec,
     start: &str,
-    opened: &mut Opened,
+    opened: &mut Document,
     language: Language,
-) -> Result<Attempt, String> {
-    let condition: Condition =
-        set.condition.parse().map_err(|error: crate::BadCondition| error.explain(language))?;
-    if let Some(faults) = set.means.program {
-        return program::judge(&condition, faults, start, &opened.link(Form::Readable), language);
+) -> Result<TaskAttempt, String> {
+    let condition: Condition = assignment
+        .condition
+        .parse()
+        .map_err(|error: crate::ConditionError| error.explain(language))?;
+    if let Some(faults) = assignment.means.program {
+        return program::grade(
+            &condition,
+            faults,
+            start,
+            &opened.link(LinkEncoding::Readable),
+            language,
+        );
     }
-    let read = |link: &str| Deeds::of(link).map_err(|error: OpenError| error.explain(language));
-    let (begin, now) = (read(start)?, read(&opened.link(Form::Readable))?);
+    let read = |link: &str| {
+        LinkInterventions::of(link).map_err(|error: OpenError| error.explain(language))
+    };
+    let (begin, now) = (read(start)?, read(&opened.link(LinkEncoding::Readable))?);
     let judgement = condition.judge(&opened.facts(language));
-    Ok(judge_run(set.means, judgement, &begin, now, opened, language))
+    Ok(grade_run(assignment.means, judgement, &begin, now, opened, language))
 }
 
 /// Combines the result of a task's condition with its restrictions on interventions.
-fn judge_run(
-    means: Means,
-    Judgement { met, progress }: Judgement,
-    begin: &Deeds,
-    now: Deeds,
-    opened: &mut Opened,
+fn grade_run(
+    means: TaskRestrictions,
+    ConditionResult { met, progress }: ConditionResult,
+    begin: &LinkInterventions,
+    now: LinkInterventions,
+    opened: &mut Document,
     language: Language,
-) -> Attempt {
+) -> TaskAttempt {
     let own = now.since(begin);
     let refused = match &own {
-        _ if begin.settings != now.settings && !means.setup => Some(SETTINGS.say(language).into()),
-        None if begin.settings == now.settings => Some(BEFORE.say(language).to_owned()),
-        own => excess(means, own.as_deref().unwrap_or(&now.acts), opened, language),
+        _ if begin.settings != now.settings && !means.setup => {
+            Some(SETTINGS_CHANGED.say(language).into())
+        }
+        None if begin.settings == now.settings => Some(PREFIX_CHANGED.say(language).to_owned()),
+        own => violated_restriction(means, own.as_deref().unwrap_or(&now.acts), opened, language),
     };
     let own = own.unwrap_or(now.acts);
-    Attempt {
+    TaskAttempt {
         solved: met && refused.is_none(),
         progress,
         refused,
         acts: own.len() as u32,
-        means: tally(&own, language),
+        means: count_by_category(&own, language),
         bounds: None,
     }
 }
 
 /// Describes the first restriction of the task that the interventions violate, if any.
-fn excess(
-    means: Means,
+fn violated_restriction(
+    means: TaskRestrictions,
     own: &[(u32, String)],
-    opened: &mut Opened,
+    opened: &mut Document,
     language: Language,
 ) -> Option<String> {
     if means.only_timing
-        && let Some((step, act)) = own.iter().find(|(_, act)| !deeds::is_timing(act))
+        && let Some((step, intervention)) =
+            own.iter().find(|(_, intervention)| !interventions::is_timing(intervention))
     {
-        let told = match opened {
-            Opened::Run(run) => {
+        let text = match opened {
+            Document::Run(run) => {
                 run.events(*step, step + 1, language).events.pop().map(|it| it.text)
             }
             _ => None,
         };
-        let told = told.unwrap_or_else(|| act.clone());
+        let text = text.unwrap_or_else(|| intervention.clone());
         return Some(say!(
             language,
-            "Only delays, pauses and another order are allowed, but step {step} is: {told}",
-            "只允许推迟、暂停和改变顺序，而第 {step} 步是：{told}"
+            "Only delays, pauses and another order are allowed, but step {step} is: {text}",
+            "只允许推迟、暂停和改变顺序，而第 {step} 步是：{text}"
         ));
     }
-    let crashes = own.iter().filter(|(_, act)| deeds::is_crash(act)).count() as u32;
+    let crashes =
+        own.iter().filter(|(_, intervention)| interventions::is_crash(intervention)).count() as u32;
     if let Some(most) = means.crashes.filter(|most| crashes > *most) {
         return Some(say!(
             language,
@@ -138,46 +159,46 @@ mod tests {
     use super::*;
 
     const START: &str = "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out";
-    const WAY: &str =
+    const SOLUTION: &str =
         "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out&do=1:delay.0-2.300&at=9";
 
-    fn tried(means: Means, start: &str, way: &str) -> Attempt {
+    fn tried(means: TaskRestrictions, start: &str, solution: &str) -> TaskAttempt {
         let condition = "agreement is violated".to_owned();
-        let set = Assignment { condition, means, ..Assignment::default() };
-        let mut opened = Opened::open(way).expect("the link is good");
-        judge(&set, start, &mut opened, Language::English).expect("the task is good")
+        let assignment = TaskSpec { condition, means, ..TaskSpec::default() };
+        let mut opened = Document::open(solution).expect("the link is good");
+        grade(&assignment, start, &mut opened, Language::English).expect("the task is good")
     }
 
     #[test]
-    fn a_task_is_solved_by_what_it_allows_alone() {
-        let free = Means::default();
+    fn task_is_solved_only_by_allowed_interventions() {
+        let free = TaskRestrictions::default();
         assert!(!tried(free, START, START).solved, "nothing was done yet");
-        let Attempt { solved, acts, means, .. } = tried(free, START, WAY);
+        let TaskAttempt { solved, acts, means, .. } = tried(free, START, SOLUTION);
         assert_eq!((solved, acts, means), (true, 1, vec![("timing".to_owned(), 1)]));
         let other_rule = "#v1/attempts?n=3&rule=own&values=odd-one-out&at=5";
         let refused = tried(free, START, other_rule);
         assert!(!refused.solved && refused.refused.is_some(), "{refused:?}");
-        assert!(tried(Means { setup: true, ..free }, START, other_rule).solved);
+        assert!(tried(TaskRestrictions { setup: true, ..free }, START, other_rule).solved);
         let crashed = format!("{START}&do=1:delay.0-2.300;12:crash.0&at=12");
         assert!(tried(free, START, &crashed).solved);
         for strict in [
-            Means { only_timing: true, ..free },
-            Means { crashes: Some(0), ..free },
-            Means { acts: Some(1), ..free },
+            TaskRestrictions { only_timing: true, ..free },
+            TaskRestrictions { crashes: Some(0), ..free },
+            TaskRestrictions { acts: Some(1), ..free },
         ] {
-            assert!(tried(strict, START, WAY).solved, "{strict:?}");
+            assert!(tried(strict, START, SOLUTION).solved, "{strict:?}");
             let refused = tried(strict, START, &crashed);
             assert!(!refused.solved && refused.refused.is_some(), "{strict:?} {refused:?}");
         }
     }
 
     #[test]
-    fn what_the_task_began_with_stays() {
+    fn solution_must_keep_the_given_interventions() {
         let start = "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out&do=1:pause.1&at=1";
         let kept = "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out&do=1:pause.1;2:delay.0-2.300;3:resume.1&at=12";
-        let attempt = tried(Means::default(), start, kept);
+        let attempt = tried(TaskRestrictions::default(), start, kept);
         assert_eq!((attempt.refused, attempt.acts), (None, 2));
-        let attempt = tried(Means::default(), start, WAY);
-        assert_eq!(attempt.refused.as_deref(), Some(BEFORE.say(Language::English)));
+        let attempt = tried(TaskRestrictions::default(), start, SOLUTION);
+        assert_eq!(attempt.refused.as_deref(), Some(PREFIX_CHANGED.say(Language::English)));
     }
 }

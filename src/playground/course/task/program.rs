@@ -3,64 +3,65 @@
 //! settings of the task's link and with the defaults of its starter program.
 
 use super::NO_TASK;
-use crate::{Condition, Link, Opened, Session};
+use crate::{Condition, Document, Link, Session};
 use bivalent_engine::run::Parameter;
 use bivalent_protocols::own;
-use bivalent_wire::widening::{TASK_ROUNDS, Widening};
-use bivalent_wire::words::{Explain, Language, Phrase, list};
-use bivalent_wire::{Assumed, Attempt, Bounds, Faults, Sought};
+use bivalent_wire::widening::{SearchPortfolio, TASK_ROUNDS};
+use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
+use bivalent_wire::{FaultBudget, SearchAssumptions, SearchBounds, SearchTarget, TaskAttempt};
 use bivalent_wire::{phrase, say};
 
 /// The number of steps of the ordinary run, after the task's given interventions.
 const STEPS: u32 = 300;
 
 /// The bounds of a search without a counterexample, or the reason to refuse the program.
-type Checked = Result<Bounds, String>;
+type Checked = Result<SearchBounds, String>;
 
 const NO_PROGRAM: Phrase =
     phrase!("The task is about a program, and this is none.", "题目要求写程序，而这里不是程序。");
-const MISTAKES: Phrase = phrase!("The program has mistakes.", "程序有错误。");
-const JUDGES: Phrase = phrase!(
+const HAS_ERRORS: Phrase = phrase!("The program has mistakes.", "程序有错误。");
+const PROPERTIES_CHANGED: Phrase = phrase!(
     "The functions by which the program is judged have to stay as they are in the task.",
     "评判程序的函数必须保持题目中的样子。"
 );
-const SETTINGS: Phrase = phrase!(
+const SETTINGS_REMOVED: Phrase = phrase!(
     "The settings of the task have to stay in the program.",
     "题目中的设置项必须留在程序里。"
 );
-const UNREACHED: Phrase =
+const GOAL_NOT_REACHED: Phrase =
     phrase!("An ordinary run does not reach the goal.", "普通的运行没有达到目标。");
 
 /// Grades the program in the link `solution` against a task that starts at the link `start`.
-pub fn judge(
+pub fn grade(
     condition: &Condition,
-    faults: Faults,
+    faults: FaultBudget,
     start: &str,
-    way: &str,
+    solution: &str,
     language: Language,
-) -> Result<Attempt, String> {
+) -> Result<TaskAttempt, String> {
     let read = |link: &str| Link::read(link).map_err(|error| error.explain(language));
-    let (mut begin, now) = (read(start)?, read(way)?);
+    let (mut begin, now) = (read(start)?, read(solution)?);
     if !own::is_program(&begin.scenario) {
         return Err(NO_TASK.say(language).to_owned());
     }
-    let refused = |why: String| Ok(Attempt { refused: Some(why), ..Attempt::default() });
+    let refused = |why: String| Ok(TaskAttempt { refused: Some(why), ..TaskAttempt::default() });
     if !own::is_program(&now.scenario) {
         return refused(NO_PROGRAM.say(language).to_owned());
     }
     let code = now.scenario.settings.text(&own::CODE);
-    let wanted = own::judges(begin.scenario.settings.text(&own::CODE)).unwrap_or_default();
-    match own::judges(code) {
-        None => return refused(MISTAKES.say(language).to_owned()),
+    let wanted =
+        own::property_sources(begin.scenario.settings.text(&own::CODE)).unwrap_or_default();
+    match own::property_sources(code) {
+        None => return refused(HAS_ERRORS.say(language).to_owned()),
         Some(judges) if !wanted.is_subset(&judges) => {
-            return refused(JUDGES.say(language).to_owned());
+            return refused(PROPERTIES_CHANGED.say(language).to_owned());
         }
         Some(_) => {}
     }
     let of_program = |(it, _): &(&Parameter, String)| !own::ABOUT.parameters.contains(it);
     let given = || begin.scenario.settings.all().filter(of_program);
     let set: Vec<_> = given().map(|(it, value)| (it.name, value)).collect();
-    let written: Vec<_> = given().map(|(it, _)| (it.name, it.show(it.default))).collect();
+    let written: Vec<_> = given().map(|(it, _)| (it.name, it.format(it.default))).collect();
     begin.scenario.name = None;
     begin.scenario.set(own::CODE.name, code).map_err(|error| error.explain(language))?;
     begin.checks.clear();
@@ -71,16 +72,16 @@ pub fn judge(
     if written != set {
         let others = written.iter().filter(|it| !set.contains(it));
         let others = list(language, others.map(|(name, value)| format!("{name} = {value}")));
-        let with = |told: String| say!(language, "With {others}: {told}", "当 {others} 时：{told}");
+        let with = |text: String| say!(language, "With {others}: {text}", "当 {others} 时：{text}");
         match check(begin, &written, condition, faults, language)? {
             Err(why) => return refused(with(why)),
             Ok(second) if bounds.is_complete && !second.is_complete => {
-                bounds = Bounds { told: with(second.told), ..second };
+                bounds = SearchBounds { told: with(second.told), ..second };
             }
             Ok(_) => {}
         }
     }
-    Ok(Attempt { solved: true, bounds: Some(bounds), ..Attempt::default() })
+    Ok(TaskAttempt { solved: true, bounds: Some(bounds), ..TaskAttempt::default() })
 }
 
 /// Checks the program of a link with these settings.
@@ -88,24 +89,24 @@ fn check(
     mut link: Link,
     settings: &[(&str, String)],
     condition: &Condition,
-    faults: Faults,
+    faults: FaultBudget,
     language: Language,
 ) -> Result<Checked, String> {
     if settings.iter().any(|(name, value)| link.scenario.set(name, value).is_err()) {
-        return Ok(Err(SETTINGS.say(language).to_owned()));
+        return Ok(Err(SETTINGS_REMOVED.say(language).to_owned()));
     }
     let from = link.scenario.at;
-    let mut opened = Opened::open(&link.write()).map_err(|error| error.explain(language))?;
-    if let Opened::Run(run) = &mut opened {
+    let mut opened = Document::open(&link.write()).map_err(|error| error.explain(language))?;
+    if let Document::Run(run) = &mut opened {
         run.seek(from + STEPS);
         if let Some(why) = run.memory_limit(language) {
             return Ok(Err(why));
         }
     }
     if !condition.holds(&opened.facts(language)) {
-        return Ok(Err(UNREACHED.say(language).to_owned()));
+        return Ok(Err(GOAL_NOT_REACHED.say(language).to_owned()));
     }
-    let Opened::Run(run) = &mut opened else { return Err(NO_TASK.say(language).to_owned()) };
+    let Document::Run(run) = &mut opened else { return Err(NO_TASK.say(language).to_owned()) };
     run.seek(from);
     match run.already_violated(language) {
         Some(why) => Ok(Err(why)),
@@ -114,13 +115,14 @@ fn check(
 }
 
 /// Searches for a counterexample within these faults, for a fixed amount of work.
-fn search(run: &mut Session, faults: Faults, language: Language) -> Result<Checked, String> {
-    run.assume(Assumed::of_task(faults));
-    let mut search = Widening::new(Sought::Violation, Some(faults)).with_rounds(TASK_ROUNDS);
-    while let Some((nth, round)) = search.hand_out() {
-        let searched = run.search(Sought::Violation, round, language);
-        search.hear(nth, searched.map_err(|why| why.say(language).to_owned())?);
-        if let Some(finding) = search.finding() {
+fn search(run: &mut Session, faults: FaultBudget, language: Language) -> Result<Checked, String> {
+    run.assume(SearchAssumptions::of_task(faults));
+    let mut search =
+        SearchPortfolio::new(SearchTarget::Violation, Some(faults)).with_rounds(TASK_ROUNDS);
+    while let Some((nth, round)) = search.next_round() {
+        let searched = run.search(SearchTarget::Violation, round, language);
+        search.record_result(nth, searched.map_err(|why| why.say(language).to_owned())?);
+        if let Some(finding) = search.counterexample() {
             return Ok(Err([&*finding.told, &finding.why].join(language.gap())));
         }
     }
@@ -137,16 +139,16 @@ mod tests {
         def on_tell(sender, value):\n    pass\n\n\
         def eventually_done(processes):\n    return all(p.decided == 1 for p in processes)\n";
 
-    fn tried(source: &str) -> Attempt {
+    fn tried(source: &str) -> TaskAttempt {
         let link = |source: &str| format!("#v1/own?n=3&code={}", pack(source));
         let condition = "eventually_done is holds".parse().expect("it is a condition");
-        let faults = Faults { timeouts: 1, ..Faults::default() };
-        judge(&condition, faults, &link(START), &link(source), Language::English)
+        let faults = FaultBudget { timeouts: 1, ..FaultBudget::default() };
+        grade(&condition, faults, &link(START), &link(source), Language::English)
             .expect("it is a task")
     }
 
     #[test]
-    fn a_commit_that_always_ends_the_same_way_solves_nothing() {
+    fn commit_program_with_a_constant_outcome_is_rejected() {
         let scenario = own::exercise_on("commit").expect("there is one").scenario;
         let source = unpack(scenario.settings.text(&own::CODE)).expect("it is a program");
         let start = Link { scenario: Scenario { at: 0, ..scenario }, checks: Vec::new() }.write();
@@ -154,8 +156,9 @@ mod tests {
         let source = source.replace(">= majority", "== n and all(votes.values())");
         let refused = |old: &str, new: &str| {
             assert!(source.contains(old), "{old}");
-            let way = format!("#v1/own?code={}", pack(&source.replace(old, new)));
-            let attempt = judge(&condition, Faults::default(), &start, &way, Language::English);
+            let solution = format!("#v1/own?code={}", pack(&source.replace(old, new)));
+            let attempt =
+                grade(&condition, FaultBudget::default(), &start, &solution, Language::English);
             attempt.expect("it is a task").refused
         };
         assert_eq!(refused("", ""), None, "the solution, unchanged");
@@ -164,27 +167,27 @@ mod tests {
             ("\"outcome\", 1", "\"outcome\", 0", "With against = 0"),
             ("\"outcome\", 0", "\"outcome\", 1", "Found"),
             ("== n and all(votes.values())", ">= majority", "Found"),
-            ("against: setting", "against", SETTINGS.en),
+            ("against: setting", "against", SETTINGS_REMOVED.en),
         ] {
-            let told = refused(old, new).unwrap_or_default();
-            assert!(told.contains(why), "{new}: {told}");
+            let text = refused(old, new).unwrap_or_default();
+            assert!(text.contains(why), "{new}: {text}");
         }
     }
 
     #[test]
-    fn a_program_reaches_the_goal_breaks_nothing_and_keeps_its_judges() {
-        let told = |attempt: Attempt| attempt.refused.unwrap_or_default();
-        assert_eq!(told(tried(START)), UNREACHED.say(Language::English));
+    fn program_must_reach_the_goal_be_safe_and_keep_its_properties() {
+        let text = |attempt: TaskAttempt| attempt.refused.unwrap_or_default();
+        assert_eq!(text(tried(START)), GOAL_NOT_REACHED.say(Language::English));
         let right = START.replace("    pass", "    decide(value)  # at once");
         assert!(tried(&right).solved, "{:?}", tried(&right));
         assert!(tried(&format!("# mine\n{right}")).solved);
         let cheat = START.replace("all(p.decided == 1 for p in processes)", "True");
-        assert_eq!(told(tried(&cheat)), JUDGES.say(Language::English));
-        assert_eq!(told(tried("def on_start(:\n")), MISTAKES.say(Language::English));
+        assert_eq!(text(tried(&cheat)), PROPERTIES_CHANGED.say(Language::English));
+        assert_eq!(text(tried("def on_start(:\n")), HAS_ERRORS.say(Language::English));
         let late = "        send(everyone, \"tell\", 1)\n        set_timer(\"late\", 9000)\n";
         let impatient = right.replace("        send(everyone, \"tell\", 1)\n", late)
             + "\ndef on_late():\n    if decided is None:\n        decide(2)\n";
-        let told = told(tried(&impatient));
-        assert!(told.starts_with("Found"), "{told}");
+        let text = text(tried(&impatient));
+        assert!(text.starts_with("Found"), "{text}");
     }
 }

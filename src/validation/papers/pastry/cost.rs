@@ -1,14 +1,14 @@
 //! Measures the state per node as the network grows.
 
-use super::course::{Found, Task, cell, course, mean_hops, outcome, start};
-use super::{PAPER, usual};
-use crate::papers::{Experiment, Figure, Over, Row, Size, Table};
+use super::script::{ScriptTask, TaskResult, cell, mean_hops, outcome, scripted, start};
+use super::{PAPER, default_settings};
+use crate::papers::{Experiment, ExperimentSize, PaperFigure, ResultRow, ResultTable, XAxis};
 use bivalent_overlay::measure::ratio;
 use bivalent_overlay::pastry::Keys;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-pub(super) const FIGURES: &[Figure] = &[Figure {
+pub(super) const FIGURES: &[PaperFigure] = &[PaperFigure {
     name: "pastry-cost",
     title: phrase!("Pastry: what a node costs, by size", "Pastry：不同规模下每个节点的开销"),
     source: PAPER,
@@ -17,24 +17,31 @@ pub(super) const FIGURES: &[Figure] = &[Figure {
              routing table at 100,000 and at 1,000,000 nodes: rows times 15.",
         "理想路由表，b = 4，|L| = 16，|M| = 32。论文给出 10 万与 100 万节点时路由表约 75 项，即行数乘 15。",
     ),
-    over: Over::Magnitude(phrase!("nodes", "节点数")),
+    x_axis: XAxis::Logarithmic(phrase!("nodes", "节点数")),
     start: cost,
 }];
 
 /// Measures memory, routing table size and hops for each network size, in ten-thousandths.
-fn cost(size: Size, seed: u64) -> Box<dyn Experiment> {
+fn cost(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
     let counts: &[u32] = match size {
-        Size::Small => &[100, 1_000, 10_000],
-        Size::Whole => &[100, 1_000, 10_000, 100_000, 1_000_000],
+        ExperimentSize::Small => &[100, 1_000, 10_000],
+        ExperimentSize::Full => &[100, 1_000, 10_000, 100_000, 1_000_000],
     };
-    let settings = usual(seed);
+    let settings = default_settings(seed);
     let tasks = counts.iter().flat_map(|count| {
-        [start(&settings, *count), Task::Build, Task::Look(Keys::Nodes, 20_000, 1), Task::Weigh]
+        [
+            start(&settings, *count),
+            ScriptTask::Build,
+            ScriptTask::Lookups(Keys::Nodes, 20_000, 1),
+            ScriptTask::MeasureState,
+        ]
     });
-    course(tasks.chain([start(&settings, 0)]).collect(), move |found| {
+    scripted(tasks.chain([start(&settings, 0)]).collect(), move |found| {
         let row = |(nth, count): (usize, &u32)| {
             let weight = match found.get(nth * 2 + 1) {
-                Some(Found::Weight { bytes, entries, rows }) => Some([*bytes, *entries, *rows]),
+                Some(TaskResult::StateSize { bytes, entries, rows }) => {
+                    Some([*bytes, *entries, *rows])
+                }
                 _ => None,
             };
             let each = weight.map(|it| it.map(|all| ratio(all.into(), (*count).into(), 10_000)));
@@ -43,9 +50,9 @@ fn cost(size: Size, seed: u64) -> Box<dyn Experiment> {
             let measured = [0, 1, 2].map(|kind| each.map(|it| it[kind]));
             let measured = measured.into_iter().chain([hops, per_bit]);
             let cells = measured.map(|value| cell(value, None, None));
-            Row { at: u64::from(*count), cells: cells.collect() }
+            ResultRow { at: u64::from(*count), cells: cells.collect() }
         };
-        Table {
+        ResultTable {
             columns: COSTS.to_vec(),
             rows: counts.iter().enumerate().map(row).collect(),
             notes: vec![phrase!(

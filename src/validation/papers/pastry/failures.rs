@@ -1,15 +1,15 @@
 //! Figures 9 and 10, and the cost of repair.
 
-use super::course::{Found, Task, cell, course, mean_hops, outcome, qualities, start};
-use super::{CONTACT, PAPER, usual};
-use crate::papers::{Experiment, Figure, Over, Row, Size, Table};
+use super::script::{ScriptTask, TaskResult, cell, mean_hops, outcome, qualities, scripted, start};
+use super::{CONTACT, PAPER, default_settings};
+use crate::papers::{Experiment, ExperimentSize, PaperFigure, ResultRow, ResultTable, XAxis};
 use bivalent_overlay::measure::ratio;
 use bivalent_overlay::pastry::{Aim, Fallback, Heuristic, Keys, Quality, Repairs, Settings};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-pub(super) const FIGURES: &[Figure] = &[
-    Figure {
+pub(super) const FIGURES: &[PaperFigure] = &[
+    PaperFigure {
         name: "pastry-figure-9",
         title: phrase!(
             "Pastry, figure 9: routing tables before and after 500 of 5,000 fail",
@@ -21,10 +21,10 @@ pub(super) const FIGURES: &[Figure] = &[
              entries that were used count, of as many as a row could have.",
             "5,000 个通过加入构成的节点，500 个静默失效，随后全体修复；修复后只统计用到过的表项，并折算为整行。",
         ),
-        over: Over::Number(phrase!("row", "行")),
+        x_axis: XAxis::Linear(phrase!("row", "行")),
         start: |size, seed| failures(size, seed, false, figure_9),
     },
-    Figure {
+    PaperFigure {
         name: "pastry-figure-10",
         title: phrase!(
             "Pastry, figure 10: hops when 500 of 5,000 fail",
@@ -36,10 +36,10 @@ pub(super) const FIGURES: &[Figure] = &[
              the rare case takes anybody allowed.",
             "随机键，每个键由两个节点查找；到达五个最近节点中的第一个即结束，罕见情形任取一个合格节点。",
         ),
-        over: Over::Names(phrase!("stage", "阶段"), STAGES),
+        x_axis: XAxis::Categorical(phrase!("stage", "阶段"), STAGES),
         start: |size, seed| failures(size, seed, false, figure_10),
     },
-    Figure {
+    PaperFigure {
         name: "pastry-repair",
         title: phrase!(
             "Pastry, section 3.4: requests that repair one failed node",
@@ -50,54 +50,65 @@ pub(super) const FIGURES: &[Figure] = &[
             "The repair of figure 10: requests sent, by several ways to count them.",
             "图 10 的修复：按几种统计方式计算所发的请求数。",
         ),
-        over: Over::Names(phrase!("what is counted", "统计对象"), COUNTED),
+        x_axis: XAxis::Categorical(phrase!("what is counted", "统计对象"), COUNTED),
         start: |size, seed| failures(size, seed, true, repair),
     },
 ];
 
 /// Runs the experiment behind figures 9 and 10 and the repair cost: 500 of 5,000 nodes fail
 /// silently. With `all`, lookups continue until nearly every entry has been used.
-fn failures(size: Size, seed: u64, all: bool, table: fn(&[Found]) -> Table) -> Box<dyn Experiment> {
+fn failures(
+    size: ExperimentSize,
+    seed: u64,
+    all: bool,
+    table: fn(&[TaskResult]) -> ResultTable,
+) -> Box<dyn Experiment> {
     let aim = Aim::Replica { k: 5, heuristic: Heuristic::Plain };
-    let careless =
-        Settings { contact: CONTACT, fallback: Fallback::Any, aim, repair: false, ..usual(seed) };
-    let careful = Settings { repair: true, ..careless.clone() };
-    let lookups = if size == Size::Small { 40_000 } else { 200_000 };
-    let look = |lookups| Task::Look(Keys::Uniform, lookups, 2);
+    let without_repair = Settings {
+        contact: CONTACT,
+        fallback: Fallback::Any,
+        aim,
+        repair: false,
+        ..default_settings(seed)
+    };
+    let with_repair = Settings { repair: true, ..without_repair.clone() };
+    let lookups = if size == ExperimentSize::Small { 40_000 } else { 200_000 };
+    let look = |lookups| ScriptTask::Lookups(Keys::Uniform, lookups, 2);
     let mut tasks = vec![
-        start(&careless, 5_000),
-        Task::Join,
+        start(&without_repair, 5_000),
+        ScriptTask::Join,
         look(lookups),
-        Task::Judge(3, false),
-        Task::Kill(FAILED),
+        ScriptTask::CompareWithIdeal(3, false),
+        ScriptTask::Kill(FAILED),
         look(lookups),
-        Task::Judge(3, false),
-        Task::Set(Box::new(careful)),
-        Task::NoteUses,
-        Task::Upkeep,
+        ScriptTask::CompareWithIdeal(3, false),
+        ScriptTask::Set(Box::new(with_repair)),
+        ScriptTask::TrackUsedEntries,
+        ScriptTask::Upkeep,
         // Use the paper's number of lookups, because only entries that are used get repaired.
         look(200_000),
-        Task::Judge(3, true),
-        Task::CountRepairs,
+        ScriptTask::CompareWithIdeal(3, true),
+        ScriptTask::CountRepairs,
     ];
     if all {
-        let more = if size == Size::Small { 800_000 } else { 1_800_000 };
-        tasks.extend([look(more), Task::CountRepairs]);
+        let more = if size == ExperimentSize::Small { 800_000 } else { 1_800_000 };
+        tasks.extend([look(more), ScriptTask::CountRepairs]);
     }
-    course(tasks, table)
+    scripted(tasks, table)
 }
 
 const FAILED: u32 = 500;
 
 /// Figure 9: for each routing table row, the optimal and sub-optimal entries before the failures,
 /// and the optimal ones after the failures and after the repair, in hundredths.
-const MENDED: [[i64; 4]; 3] = [[1419, 81, 1297, 1327], [1421, 79, 1284, 1396], [1038, 4, 937, 979]];
+const FIGURE_9: [[i64; 4]; 3] =
+    [[1419, 81, 1297, 1327], [1421, 79, 1284, 1396], [1038, 4, 937, 979]];
 
-fn figure_9(found: &[Found]) -> Table {
+fn figure_9(results: &[TaskResult]) -> ResultTable {
     let row = |row: usize| {
-        let before = qualities(found, 1).and_then(|all| all.get(row));
-        let after = qualities(found, 3).and_then(|all| all.get(row));
-        let mended = qualities(found, 5).and_then(|all| all.get(row));
+        let before = qualities(results, 1).and_then(|all| all.get(row));
+        let after = qualities(results, 3).and_then(|all| all.get(row));
+        let repaired = qualities(results, 5).and_then(|all| all.get(row));
         let each = |count: u64, nodes: u32| ratio(count.into(), nodes.into(), 10_000);
         // Scale the counts of used entries up to a full row.
         let scaled = |it: &Quality| {
@@ -110,14 +121,14 @@ fn figure_9(found: &[Found]) -> Table {
             before.map(|it| each(it.optimal, 5_000)),
             before.map(|it| each(it.suboptimal, 5_000)),
             after.map(|it| each(it.optimal, 5_000 - FAILED)),
-            mended.map(scaled),
+            repaired.map(scaled),
         ];
         let cells = measured.into_iter().enumerate().map(|(nth, measured)| {
-            cell(measured, Some(MENDED[row][nth] * 100), (nth < 3).then_some(3_000))
+            cell(measured, Some(FIGURE_9[row][nth] * 100), (nth < 3).then_some(3_000))
         });
-        Row { at: row as u64, cells: cells.collect() }
+        ResultRow { at: row as u64, cells: cells.collect() }
     };
-    Table {
+    ResultTable {
         columns: vec![
             phrase!("optimal before", "失效前最优"),
             phrase!("sub-optimal before", "失效前次优"),
@@ -137,7 +148,7 @@ fn figure_9(found: &[Found]) -> Table {
 }
 
 /// Figure 10's printed values, in ten-thousandths.
-const PRINTED: [i64; 3] = [27_300, 29_600, 27_400];
+const FIGURE_10: [i64; 3] = [27_300, 29_600, 27_400];
 
 const STAGES: &[Phrase] = &[
     phrase!("no failure", "无失效"),
@@ -145,14 +156,14 @@ const STAGES: &[Phrase] = &[
     phrase!("with repair", "有修复"),
 ];
 
-fn figure_10(found: &[Found]) -> Table {
+fn figure_10(results: &[TaskResult]) -> ResultTable {
     let row = |(stage, paper): (usize, &i64)| {
-        let measured = outcome(found, stage * 2).map(mean_hops);
-        Row { at: stage as u64, cells: vec![cell(measured, Some(*paper), Some(500))] }
+        let measured = outcome(results, stage * 2).map(mean_hops);
+        ResultRow { at: stage as u64, cells: vec![cell(measured, Some(*paper), Some(500))] }
     };
-    Table {
+    ResultTable {
         columns: vec![phrase!("average hops", "平均跳数")],
-        rows: PRINTED.iter().enumerate().map(row).collect(),
+        rows: FIGURE_10.iter().enumerate().map(row).collect(),
         notes: vec![phrase!(
             "Routed to the closest node instead of the first of the five closest, the same network \
              takes 3.0 and 3.3 hops; with the numerically closest in the rare case, 2.62 and 2.74. The \
@@ -174,11 +185,11 @@ const COUNTED: &[Phrase] = &[
     phrase!("the same, once all entries were used", "同上，表项全部用过之后"),
 ];
 
-fn repair(found: &[Found]) -> Table {
-    let repairs: Vec<Repairs> = found
+fn repair(results: &[TaskResult]) -> ResultTable {
+    let repairs: Vec<Repairs> = results
         .iter()
-        .filter_map(|found| match found {
-            Found::Repairs(repairs) => Some(*repairs),
+        .filter_map(|results| match results {
+            TaskResult::Repairs(repairs) => Some(*repairs),
             _ => None,
         })
         .collect();
@@ -195,10 +206,10 @@ fn repair(found: &[Found]) -> Table {
     let row = |kind: usize| {
         let each = counted(kind).map(|it| ratio(it.into(), FAILED.into(), 10_000));
         let paper = (kind > 2).then_some(570_000);
-        let within = (kind == 6).then_some(85_500);
-        Row { at: kind as u64, cells: vec![cell(each, paper, within)] }
+        let tolerance = (kind == 6).then_some(85_500);
+        ResultRow { at: kind as u64, cells: vec![cell(each, paper, tolerance)] }
     };
-    Table {
+    ResultTable {
         columns: vec![phrase!("requests for each failed node", "每个失效节点的请求数")],
         rows: (0..COUNTED.len()).map(row).collect(),
         notes: vec![phrase!(

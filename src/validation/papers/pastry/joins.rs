@@ -1,14 +1,14 @@
 //! Figures 7 and 8: the quality of routing tables built by the join protocol.
 
-use super::course::{Task, cell, course, outcome, qualities, start};
-use super::{CONTACT, PAPER, usual};
-use crate::papers::{Experiment, Figure, Over, Row, Size, Table};
+use super::script::{ScriptTask, cell, outcome, qualities, scripted, start};
+use super::{CONTACT, PAPER, default_settings};
+use crate::papers::{Experiment, ExperimentSize, PaperFigure, ResultRow, ResultTable, XAxis};
 use bivalent_overlay::measure::ratio;
 use bivalent_overlay::pastry::{Aim, Heuristic, JoinMode, Keys, Settings, Uptake};
 use bivalent_wire::phrase;
 
-pub(super) const FIGURES: &[Figure] = &[
-    Figure {
+pub(super) const FIGURES: &[PaperFigure] = &[
+    PaperFigure {
         name: "pastry-figure-7",
         title: phrase!(
             "Pastry, figure 7: routing tables after 5,000 joins",
@@ -20,10 +20,10 @@ pub(super) const FIGURES: &[Figure] = &[
              drawn at random. Entries of 15 in a row.",
             "节点依次通过消息加入；新节点的联系人是随机抽取的四个节点中最近的。数字为每行 15 项中的项数。",
         ),
-        over: Over::Number(phrase!("row", "行")),
+        x_axis: XAxis::Linear(phrase!("row", "行")),
         start: figure_7,
     },
-    Figure {
+    PaperFigure {
         name: "pastry-figure-8",
         title: phrase!(
             "Pastry, figure 8: which of the five copies is found",
@@ -35,7 +35,7 @@ pub(super) const FIGURES: &[Figure] = &[
              the copy that so many others are nearer than.",
             "10,000 个通过加入构成的节点，b = 3，|L| = 8，|M| = 16；按比所遇副本更近的副本数统计的查找比例。",
         ),
-        over: Over::Number(phrase!("nearer copies", "更近的副本数")),
+        x_axis: XAxis::Linear(phrase!("nearer copies", "更近的副本数")),
         start: figure_8,
     },
 ];
@@ -47,28 +47,32 @@ const JOINS: [JoinMode; 3] =
 /// Returns the settings for one join method. Under SL and WT, the nodes to which a newcomer
 /// announces itself learn only the newcomer. Otherwise the announcements would supply the state
 /// that these methods do not fetch.
-fn joining(join: JoinMode, seed: u64) -> Settings {
+fn join_settings(join: JoinMode, seed: u64) -> Settings {
     let uptake = match join {
         JoinMode::WholeTablesAndFetch => Uptake::All,
         JoinMode::SingleLevel | JoinMode::WholeTables => Uptake::Newcomer,
     };
-    Settings { join, uptake, contact: CONTACT, ..usual(seed) }
+    Settings { join, uptake, contact: CONTACT, ..default_settings(seed) }
 }
 
 /// Figure 7: for each routing table row and join method, the optimal, sub-optimal and empty
 /// entries, in hundredths.
-const QUALITY: [[[i64; 3]; 3]; 4] = [
+const FIGURE_7: [[[i64; 3]; 3]; 4] = [
     [[457, 1042, 0], [553, 947, 0], [1442, 58, 0]],
     [[482, 1017, 0], [680, 820, 0], [1426, 74, 0]],
     [[920, 127, 452], [920, 128, 452], [1038, 9, 452]],
     [[100, 11, 1388], [101, 11, 1388], [112, 0, 1388]],
 ];
 
-fn figure_7(_: Size, seed: u64) -> Box<dyn Experiment> {
-    let tasks = JOINS
-        .into_iter()
-        .flat_map(|join| [start(&joining(join, seed), 5_000), Task::Join, Task::Judge(4, false)]);
-    course(tasks.collect(), |found| {
+fn figure_7(_: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
+    let tasks = JOINS.into_iter().flat_map(|join| {
+        [
+            start(&join_settings(join, seed), 5_000),
+            ScriptTask::Join,
+            ScriptTask::CompareWithIdeal(4, false),
+        ]
+    });
+    scripted(tasks.collect(), |found| {
         let row = |row: usize| {
             let cells = (0..3).flat_map(|join| {
                 let quality = qualities(found, join).and_then(|all| all.get(row));
@@ -77,18 +81,18 @@ fn figure_7(_: Size, seed: u64) -> Box<dyn Experiment> {
                     [each(it.optimal), each(it.suboptimal), each(it.empty)]
                 });
                 (0..3).map(move |kind| {
-                    let within = match (join, kind) {
+                    let tolerance = match (join, kind) {
                         (_, 2) => Some(1_500),
                         (2, _) => Some(3_000),
                         _ => None,
                     };
-                    let paper = QUALITY[row][join][kind] * 100;
-                    cell(measured.map(|it| it[kind]), Some(paper), within)
+                    let paper = FIGURE_7[row][join][kind] * 100;
+                    cell(measured.map(|it| it[kind]), Some(paper), tolerance)
                 })
             });
-            Row { at: row as u64, cells: cells.collect() }
+            ResultRow { at: row as u64, cells: cells.collect() }
         };
-        Table {
+        ResultTable {
             columns: vec![
                 phrase!("SL optimal", "SL 最优"),
                 phrase!("SL sub-optimal", "SL 次优"),
@@ -121,33 +125,34 @@ const HEURISTICS: [Heuristic; 3] = [Heuristic::Standard, Heuristic::Estimation, 
 
 /// Figure 8: for each join method and heuristic, the share of lookups by number of nearer replicas,
 /// in thousandths.
-const COPIES: [[[i64; 5]; 3]; 3] = [
+const FIGURE_8: [[[i64; 5]; 3]; 3] = [
     [[294, 252, 208, 148, 97], [334, 265, 206, 129, 66], [341, 267, 205, 125, 61]],
     [[370, 254, 181, 120, 74], [439, 265, 166, 91, 38], [454, 264, 161, 86, 34]],
     [[593, 192, 108, 66, 41], [749, 171, 56, 18, 5], [781, 155, 47, 13, 3]],
 ];
 
-fn figure_8(size: Size, seed: u64) -> Box<dyn Experiment> {
-    let (nodes, lookups) = if size == Size::Small { (2_000, 10_000) } else { (10_000, 100_000) };
+fn figure_8(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
+    let (nodes, lookups) =
+        if size == ExperimentSize::Small { (2_000, 10_000) } else { (10_000, 100_000) };
     let mut tasks = Vec::new();
     for join in JOINS {
-        let settings = Settings { bits: 3, leaves: 8, neighbours: 16, ..joining(join, seed) };
-        tasks.extend([start(&settings, nodes), Task::Join]);
+        let settings = Settings { bits: 3, leaves: 8, neighbours: 16, ..join_settings(join, seed) };
+        tasks.extend([start(&settings, nodes), ScriptTask::Join]);
         for heuristic in HEURISTICS {
             let aim = Aim::Replica { k: 5, heuristic };
-            tasks.push(Task::Set(Box::new(Settings { aim, ..settings.clone() })));
-            tasks.push(Task::Look(Keys::Uniform, lookups, 1));
+            tasks.push(ScriptTask::Set(Box::new(Settings { aim, ..settings.clone() })));
+            tasks.push(ScriptTask::Lookups(Keys::Uniform, lookups, 1));
         }
     }
-    course(tasks, |found| {
+    scripted(tasks, |found| {
         let row = |copies: usize| {
             let cell = |nth: usize| {
                 let measured = outcome(found, nth).map(|it| it.nearer.share(copies, 10_000));
-                cell(measured, Some(COPIES[nth / 3][nth % 3][copies] * 10), None)
+                cell(measured, Some(FIGURE_8[nth / 3][nth % 3][copies] * 10), None)
             };
-            Row { at: copies as u64, cells: (0..9).map(cell).collect() }
+            ResultRow { at: copies as u64, cells: (0..9).map(cell).collect() }
         };
-        Table {
+        ResultTable {
             columns: vec![
                 phrase!("SL standard", "SL 标准"),
                 phrase!("SL estimation", "SL 估计"),

@@ -5,19 +5,19 @@
 //! plots to about a hundredth of the axis unit.
 
 mod cost;
-mod course;
 mod failures;
 mod joins;
+mod script;
 mod sizes;
 
-use super::Figure;
+use super::PaperFigure;
 use bivalent_overlay::pastry::{Contact, Settings};
 
 /// The citation.
 const PAPER: &str = "Rowstron and Druschel, Pastry, Middleware 2001";
 
 /// All figures, in the order of the paper.
-pub(super) const FIGURES: [&[Figure]; 4] =
+pub(super) const FIGURES: [&[PaperFigure]; 4] =
     [sizes::FIGURES, joins::FIGURES, failures::FIGURES, cost::FIGURES];
 
 /// A joining node's contact is nearby but not the nearest. This choice reproduces the WTF results
@@ -25,6 +25,6 @@ pub(super) const FIGURES: [&[Figure]; 4] =
 const CONTACT: Contact = Contact::NearestOf(4);
 
 /// Returns the settings of most of the paper's experiments.
-fn usual(seed: u64) -> Settings {
+fn default_settings(seed: u64) -> Settings {
     Settings { seed, ..Settings::default() }
 }

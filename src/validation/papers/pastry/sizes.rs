@@ -1,14 +1,14 @@
 //! Figures 4 to 6: hop counts and route distances by network size.
 
-use super::course::{Task, cell, course, mean_hops, outcome, start};
-use super::{PAPER, usual};
-use crate::papers::{Experiment, Figure, Over, Row, Size, Table};
+use super::script::{ScriptTask, cell, mean_hops, outcome, scripted, start};
+use super::{PAPER, default_settings};
+use crate::papers::{Experiment, ExperimentSize, PaperFigure, ResultRow, ResultTable, XAxis};
 use bivalent_overlay::measure::ratio;
 use bivalent_overlay::pastry::{Keys, Outcome};
 use bivalent_wire::phrase;
 
-pub(super) const FIGURES: &[Figure] = &[
-    Figure {
+pub(super) const FIGURES: &[PaperFigure] = &[
+    PaperFigure {
         name: "pastry-figure-4",
         title: phrase!("Pastry, figure 4: average hops", "Pastry 图 4：平均跳数"),
         source: PAPER,
@@ -16,10 +16,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "Ideal tables, b = 4, |L| = 16, |M| = 32; from one random node to another.",
             "理想路由表，b = 4，|L| = 16，|M| = 32；从一个随机节点到另一个。",
         ),
-        over: Over::Magnitude(phrase!("nodes", "节点数")),
+        x_axis: XAxis::Logarithmic(phrase!("nodes", "节点数")),
         start: |size, seed| sizes(size, seed, mean_hops, HOPS, 150),
     },
-    Figure {
+    PaperFigure {
         name: "pastry-figure-5",
         title: phrase!("Pastry, figure 5: distribution of hops", "Pastry 图 5：跳数分布"),
         source: PAPER,
@@ -27,10 +27,10 @@ pub(super) const FIGURES: &[Figure] = &[
             "100,000 nodes, otherwise as figure 4: the share of lookups that took so many hops.",
             "100,000 个节点，其余同图 4：各跳数所占的查找比例。",
         ),
-        over: Over::Number(phrase!("hops", "跳数")),
+        x_axis: XAxis::Linear(phrase!("hops", "跳数")),
         start: figure_5,
     },
-    Figure {
+    PaperFigure {
         name: "pastry-figure-6",
         title: phrase!(
             "Pastry, figure 6: distance travelled against the direct one",
@@ -41,7 +41,7 @@ pub(super) const FIGURES: &[Figure] = &[
             "As figure 4: the sum of all ways travelled over the sum of all direct ones.",
             "同图 4：全部路由距离之和除以全部直线距离之和。",
         ),
-        over: Over::Magnitude(phrase!("nodes", "节点数")),
+        x_axis: XAxis::Logarithmic(phrase!("nodes", "节点数")),
         start: |size, seed| sizes(size, seed, stretch, STRETCH, 200),
     },
 ];
@@ -93,27 +93,30 @@ fn stretch(outcome: &Outcome) -> u64 {
 
 /// Runs figure 4 or 6: one value per network size.
 fn sizes(
-    size: Size,
+    size: ExperimentSize,
     seed: u64,
     value: fn(&Outcome) -> u64,
     paper: &'static [(u32, i64)],
-    within: i64,
+    tolerance: i64,
 ) -> Box<dyn Experiment> {
     let (most, lookups) = match size {
-        Size::Small => (10_000, 40_000),
-        Size::Whole => (u32::MAX, 200_000),
+        ExperimentSize::Small => (10_000, 40_000),
+        ExperimentSize::Full => (u32::MAX, 200_000),
     };
     let rows: Vec<(u32, i64)> = paper.iter().filter(|(count, _)| *count <= most).copied().collect();
-    let settings = usual(seed);
+    let settings = default_settings(seed);
     let tasks = rows.iter().flat_map(|(count, _)| {
-        [start(&settings, *count), Task::Build, Task::Look(Keys::Nodes, lookups, 1)]
+        [start(&settings, *count), ScriptTask::Build, ScriptTask::Lookups(Keys::Nodes, lookups, 1)]
     });
-    course(tasks.collect(), move |found| {
+    scripted(tasks.collect(), move |found| {
         let row = |(nth, (count, paper)): (usize, &(u32, i64))| {
             let measured = outcome(found, nth).map(value);
-            Row { at: u64::from(*count), cells: vec![cell(measured, Some(*paper), Some(within))] }
+            ResultRow {
+                at: u64::from(*count),
+                cells: vec![cell(measured, Some(*paper), Some(tolerance))],
+            }
         };
-        Table {
+        ResultTable {
             columns: vec![phrase!("measured", "实测")],
             rows: rows.iter().enumerate().map(row).collect(),
             notes: Vec::new(),
@@ -124,16 +127,19 @@ fn sizes(
 /// Figure 5's printed values, in ten-thousandths.
 const SHARES: [i64; 7] = [0, 6, 156, 1643, 6449, 1745, 0];
 
-fn figure_5(size: Size, seed: u64) -> Box<dyn Experiment> {
-    let lookups = if size == Size::Small { 50_000 } else { 200_000 };
-    let tasks =
-        vec![start(&usual(seed), 100_000), Task::Build, Task::Look(Keys::Nodes, lookups, 1)];
-    course(tasks, |found| {
+fn figure_5(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
+    let lookups = if size == ExperimentSize::Small { 50_000 } else { 200_000 };
+    let tasks = vec![
+        start(&default_settings(seed), 100_000),
+        ScriptTask::Build,
+        ScriptTask::Lookups(Keys::Nodes, lookups, 1),
+    ];
+    scripted(tasks, |found| {
         let row = |(hops, paper): (usize, &i64)| {
             let measured = outcome(found, 0).map(|it| it.hops.share(hops, 10_000));
-            Row { at: hops as u64, cells: vec![cell(measured, Some(*paper), Some(50))] }
+            ResultRow { at: hops as u64, cells: vec![cell(measured, Some(*paper), Some(50))] }
         };
-        Table {
+        ResultTable {
             columns: vec![phrase!("share", "比例")],
             rows: SHARES.iter().enumerate().map(row).collect(),
             notes: Vec::new(),

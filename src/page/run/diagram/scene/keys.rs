@@ -1,49 +1,49 @@
 //! Keyboard input for the diagram.
 
-use super::Scene;
-use crate::state::{SelectionAction, Thing};
-use bivalent_draw::{Way, neighbour};
+use super::DiagramCanvas;
+use crate::state::{Selection, SelectionAction};
+use bivalent_draw::{NavigationDirection, neighbour};
 use yew::prelude::*;
 
 /// The zoom factor of one key press.
-const ZOOM: f64 = 1.4;
+const ZOOM_STEP: f64 = 1.4;
 
 /// The distance that one key press pans, in pixels.
-const SHIFT: f64 = 120.0;
+const PAN_STEP: f64 = 120.0;
 
-impl Scene {
+impl DiagramCanvas {
     /// Returns the `keydown` handler.
-    pub fn keys(&self) -> Callback<KeyboardEvent> {
+    pub fn on_keydown(&self) -> Callback<KeyboardEvent> {
         let scene = self.clone();
         Callback::from(move |event: KeyboardEvent| {
             let bare = !(event.ctrl_key() || event.alt_key() || event.meta_key());
-            if bare && scene.key(&event.key(), event.shift_key()) {
+            if bare && scene.handle_key(&event.key(), event.shift_key()) {
                 event.prevent_default();
             }
         })
     }
 
     /// Handles a key. Returns false if the diagram does not use it.
-    pub(super) fn key(&self, key: &str, shift: bool) -> bool {
-        if self.draw(key) {
+    pub(super) fn handle_key(&self, key: &str, shift: bool) -> bool {
+        if self.handle_draw_key(key) {
             return true;
         }
         match key {
-            "+" | "=" => self.zoom(ZOOM),
-            "-" => self.zoom(1.0 / ZOOM),
+            "+" | "=" => self.zoom(ZOOM_STEP),
+            "-" => self.zoom(1.0 / ZOOM_STEP),
             "0" => self.fit(),
-            "ArrowLeft" if shift => self.look(|camera, e| camera.pan((-SHIFT, 0.0), e)),
-            "ArrowRight" if shift => self.look(|camera, e| camera.pan((SHIFT, 0.0), e)),
-            "ArrowUp" if shift => self.look(|camera, e| camera.pan((0.0, -SHIFT), e)),
-            "ArrowDown" if shift => self.look(|camera, e| camera.pan((0.0, SHIFT), e)),
-            "ArrowLeft" => self.rove(Way::Back),
-            "ArrowRight" => self.rove(Way::On),
-            "ArrowUp" => self.rove(Way::Up),
-            "ArrowDown" => self.rove(Way::Down),
-            "Enter" => return self.enter(),
-            "m" | "M" => return self.carry_selected(),
-            "x" | "X" => return self.bend_at_selected(),
-            "Escape" => return self.let_go(),
+            "ArrowLeft" if shift => self.update_camera(|camera, e| camera.pan((-PAN_STEP, 0.0), e)),
+            "ArrowRight" if shift => self.update_camera(|camera, e| camera.pan((PAN_STEP, 0.0), e)),
+            "ArrowUp" if shift => self.update_camera(|camera, e| camera.pan((0.0, -PAN_STEP), e)),
+            "ArrowDown" if shift => self.update_camera(|camera, e| camera.pan((0.0, PAN_STEP), e)),
+            "ArrowLeft" => self.move_selection(NavigationDirection::Back),
+            "ArrowRight" => self.move_selection(NavigationDirection::Forward),
+            "ArrowUp" => self.move_selection(NavigationDirection::Up),
+            "ArrowDown" => self.move_selection(NavigationDirection::Down),
+            "Enter" => return self.seek_to_selected(),
+            "m" | "M" => return self.select_delivered_message(),
+            "x" | "X" => return self.cut_after_selected(),
+            "Escape" => return self.clear_selection(),
             _ => return false,
         }
         true
@@ -51,18 +51,18 @@ impl Scene {
 
     /// Handles the sequence of `D` and two process numbers, which appends a message to the run.
     /// Returns false if the key is not part of it.
-    fn draw(&self, key: &str) -> bool {
-        let mut stage = self.0.borrow_mut();
-        let Some(view) = stage.shown.as_ref().map(|shown| shown.view.clone()) else { return false };
+    fn handle_draw_key(&self, key: &str) -> bool {
+        let mut state = self.0.borrow_mut();
+        let Some(view) = state.data.as_ref().map(|data| data.view.clone()) else { return false };
         let number = key.parse().ok().filter(|number| view.process(*number).is_some());
-        match (stage.typed.take(), number) {
-            (None, _) if matches!(key, "d" | "D") && stage.is_drawing() => {
-                stage.typed = Some(None);
+        match (state.typed.take(), number) {
+            (None, _) if matches!(key, "d" | "D") && state.is_drawing() => {
+                state.typed = Some(None);
             }
-            (Some(None), Some(from)) => stage.typed = Some(Some(from)),
+            (Some(None), Some(from)) => state.typed = Some(Some(from)),
             (Some(Some(from)), Some(to)) if from != to => {
-                let session = stage.session.clone();
-                drop(stage);
+                let session = state.session.clone();
+                drop(state);
                 session.draw_message((from, to), u32::MAX, u32::MAX);
             }
             _ => return false,
@@ -71,13 +71,13 @@ impl Scene {
     }
 
     /// Selects the neighbouring event in a direction, or the current event if none is selected.
-    pub(super) fn rove(&self, way: Way) {
+    pub(super) fn move_selection(&self, direction: NavigationDirection) {
         let next = {
-            let stage = self.0.borrow();
-            let (Some(shown), Some(camera)) = (&stage.shown, &stage.camera) else { return };
-            match stage.selected.filter(|step| shown.known.contains_key(step)) {
-                Some(step) => neighbour(shown.run(), camera, step, way),
-                None => Some(shown.view.step),
+            let state = self.0.borrow();
+            let (Some(data), Some(camera)) = (&state.data, &state.camera) else { return };
+            match state.selected.filter(|step| data.log.contains_key(step)) {
+                Some(step) => neighbour(data.run(), camera, step, direction),
+                None => Some(data.view.step),
             }
         };
         if let Some(step) = next {
@@ -88,48 +88,48 @@ impl Scene {
     /// Selects an event and scrolls it into view.
     pub(super) fn select(&self, step: u32) {
         let session = {
-            let mut stage = self.0.borrow_mut();
-            stage.selected = Some(step);
-            stage.reveal(step);
-            stage.session.clone()
+            let mut state = self.0.borrow_mut();
+            state.selected = Some(step);
+            state.reveal(step);
+            state.session.clone()
         };
-        session.dispatch(SelectionAction::Point(Some(step)));
-        session.dispatch(SelectionAction::Inspect(Thing::Event(step)));
-        self.request();
+        session.dispatch(SelectionAction::HoverStep(Some(step)));
+        session.dispatch(SelectionAction::Inspect(Selection::Event(step)));
+        self.request_frame();
     }
 
-    pub(super) fn enter(&self) -> bool {
+    pub(super) fn seek_to_selected(&self) -> bool {
         let (session, selected) = {
-            let stage = self.0.borrow();
-            (stage.session.clone(), stage.selected)
+            let state = self.0.borrow();
+            (state.session.clone(), state.selected)
         };
         selected.inspect(|step| session.seek(*step)).is_some()
     }
 
-    pub(super) fn carry_selected(&self) -> bool {
+    pub(super) fn select_delivered_message(&self) -> bool {
         let selected = self.0.borrow().selected;
-        let chosen = selected.and_then(|step| self.0.borrow().arriving(step));
-        chosen.map(|message| self.choose(message)).is_some()
+        let chosen = selected.and_then(|step| self.0.borrow().message_at(step));
+        chosen.map(|message| self.select_message(message)).is_some()
     }
 
     /// Moves the cut to just after the selected event.
-    fn bend_at_selected(&self) -> bool {
-        let stage = self.0.borrow();
-        let event = stage.selected.and_then(|step| stage.run()?.story.get(&step).cloned());
+    fn cut_after_selected(&self) -> bool {
+        let state = self.0.borrow();
+        let event = state.selected.and_then(|step| state.run()?.events.get(&step).cloned());
         let place = event.and_then(|event| Some((event.process?, event.step)));
-        place.map(|(process, step)| stage.bend(process, step)).is_some()
+        place.map(|(process, step)| state.move_cut(process, step)).is_some()
     }
 
     /// Clears the selection. Returns false if there was none.
-    pub(super) fn let_go(&self) -> bool {
+    pub(super) fn clear_selection(&self) -> bool {
         let (session, choose, was) = {
-            let mut stage = self.0.borrow_mut();
-            let was = stage.selected.take().is_some() | stage.ghost.take().is_some();
-            (stage.session.clone(), stage.choose.clone(), was)
+            let mut state = self.0.borrow_mut();
+            let was = state.selected.take().is_some() | state.ghost.take().is_some();
+            (state.session.clone(), state.on_select_message.clone(), was)
         };
         choose.emit(None);
-        session.dispatch(SelectionAction::Point(None));
-        self.request();
+        session.dispatch(SelectionAction::HoverStep(None));
+        self.request_frame();
         was
     }
 }

@@ -6,17 +6,17 @@
 mod keys;
 mod pointer;
 
-use self::pointer::Gesture;
+use self::pointer::PointerMode;
 use crate::platform::{browser, canvas};
-use crate::session::Handle;
-use crate::state::event_log::Consumer;
-use crate::state::{SelectionAction, Shared, Thing, branch};
+use crate::session::SessionHandle;
+use crate::state::event_log::EventConsumer;
+use crate::state::{IdentityRc, Selection, SelectionAction, current_branch_id};
 use bivalent_draw::{
-    Camera, Cone, Cut, Delivery, Extent, Ghost, Index, Marks, Point, Run, Story, Straight,
-    Timestamps, diagram,
+    Camera, CausalCone, Cut, CutReordering, DiagramHighlights, DiagramInput, DragPreview,
+    EventCache, LayoutCache, MovableDelivery, Point, RunExtent, Timestamps, diagram,
 };
 use bivalent_wire::words::Language;
-use bivalent_wire::{Axis, Shade, View};
+use bivalent_wire::{ColourTheme, DiagramAxis, RunView};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
@@ -26,158 +26,159 @@ use yew::prelude::*;
 const SLIDE_MS: f64 = 500.0;
 
 /// The data that the diagram displays.
-pub struct Shown {
+pub struct DiagramData {
     pub language: Language,
-    pub shade: Shade,
+    pub shade: ColourTheme,
     pub size: Point,
-    pub axis: Axis,
-    pub view: Shared<View>,
-    pub known: Shared<Story>,
-    pub index: Rc<Index>,
+    pub axis: DiagramAxis,
+    pub view: IdentityRc<RunView>,
+    pub log: IdentityRc<EventCache>,
+    pub index: Rc<LayoutCache>,
     /// The causal past and future of the hovered event.
-    pub cone: Rc<Option<Cone>>,
+    pub cone: Rc<Option<CausalCone>>,
     /// The highlighted steps of a property's witness.
-    pub lit: Vec<u32>,
+    pub witness: Vec<u32>,
     /// The id of the selected message.
-    pub chosen: Option<String>,
+    pub selected_message: Option<String>,
     /// The logical timestamps of the events.
     pub clocks: Rc<Timestamps>,
     pub cut: Option<Cut>,
     /// The event order in which the cut is a vertical line, if the user has straightened it.
-    pub straight: Rc<Option<Straight>>,
+    pub straight: Rc<Option<CutReordering>>,
     /// The progress of the animation to that order, from 0 to 1.
-    pub slid: f64,
+    pub slide_progress: f64,
 }
 
-impl Shown {
-    fn run(&self) -> Run<'_> {
-        let slide = self.straight.as_ref().as_ref().map(|straight| (straight, self.slid));
-        Run { view: &self.view, story: &self.known, index: &self.index, slide }
+impl DiagramData {
+    fn run(&self) -> DiagramInput<'_> {
+        let reordering =
+            self.straight.as_ref().as_ref().map(|straight| (straight, self.slide_progress));
+        DiagramInput { view: &self.view, events: &self.log, cache: &self.index, reordering }
     }
 }
 
-struct Stage {
-    session: Handle,
+struct CanvasState {
+    session: SessionHandle,
     canvas: NodeRef,
     menu: NodeRef,
-    choose: Callback<Option<String>>,
+    on_select_message: Callback<Option<String>>,
     /// Called when the user moves the cut.
-    bend: Callback<Cut>,
-    shown: Option<Shown>,
+    on_cut_moved: Callback<Cut>,
+    data: Option<DiagramData>,
     camera: Option<Camera>,
     /// The step of the event that was selected by keyboard or touch.
     selected: Option<u32>,
     /// The state of the key sequence that draws a message: `Some(None)` after `D`, then the sender.
     typed: Option<Option<u32>>,
-    fingers: Vec<(i32, Point)>,
-    gesture: Gesture,
-    ghost: Option<Ghost>,
-    is_waiting: bool,
+    pointers: Vec<(i32, Point)>,
+    gesture: PointerMode,
+    ghost: Option<DragPreview>,
+    is_frame_requested: bool,
     /// The start time of the reordering animation, in milliseconds.
     slides_since: Option<f64>,
 }
 
 /// A shared handle to the diagram's canvas and its state.
 #[derive(Clone)]
-pub struct Scene(Rc<RefCell<Stage>>);
+pub struct DiagramCanvas(Rc<RefCell<CanvasState>>);
 
-impl PartialEq for Scene {
+impl PartialEq for DiagramCanvas {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl Scene {
-    /// Creates an empty canvas state. `choose` receives the selected message and `bend` the moved
+impl DiagramCanvas {
+    /// Creates an empty canvas state. `on_select_message` receives the selected message and `on_cut_moved` the moved
     /// cut. The element `menu` is positioned at the selected arrowhead.
     pub fn new(
-        session: Handle,
+        session: SessionHandle,
         canvas: NodeRef,
         menu: NodeRef,
-        choose: Callback<Option<String>>,
-        bend: Callback<Cut>,
+        on_select_message: Callback<Option<String>>,
+        on_cut_moved: Callback<Cut>,
     ) -> Self {
-        Self(Rc::new(RefCell::new(Stage {
+        Self(Rc::new(RefCell::new(CanvasState {
             session,
             canvas,
             menu,
-            choose,
-            bend,
-            shown: None,
+            on_select_message,
+            on_cut_moved,
+            data: None,
             camera: None,
             selected: None,
             typed: None,
-            fingers: Vec::new(),
-            gesture: Gesture::None,
+            pointers: Vec::new(),
+            gesture: PointerMode::None,
             ghost: None,
-            is_waiting: false,
+            is_frame_requested: false,
             slides_since: None,
         })))
     }
 
     /// Replaces the displayed data and requests a frame.
-    pub fn show(&self, shown: Shown) {
-        self.0.borrow_mut().show(shown);
-        self.request();
+    pub fn show(&self, data: DiagramData) {
+        self.0.borrow_mut().show(data);
+        self.request_frame();
     }
 
     /// Requests a frame unless one is pending.
-    fn request(&self) {
-        if std::mem::replace(&mut self.0.borrow_mut().is_waiting, true) {
+    fn request_frame(&self) {
+        if std::mem::replace(&mut self.0.borrow_mut().is_frame_requested, true) {
             return;
         }
         let scene = self.clone();
         browser::next_frame(move |now| {
             let slides = {
-                let mut stage = scene.0.borrow_mut();
-                stage.is_waiting = false;
-                let slides = stage.slide(now);
-                stage.paint();
+                let mut state = scene.0.borrow_mut();
+                state.is_frame_requested = false;
+                let slides = state.slide(now);
+                state.paint();
                 slides
             };
             if slides {
-                scene.request();
+                scene.request_frame();
             }
         });
     }
 
     /// Zooms around the centre.
     pub fn zoom(&self, factor: f64) {
-        self.look(|camera, extent| {
-            let middle = camera.margins.names + camera.room() * 0.5;
+        self.update_camera(|camera, extent| {
+            let middle = camera.margins.names + camera.plot_width() * 0.5;
             camera.zoom(factor, middle, extent);
         });
     }
 
     /// Zooms to fit the whole run.
     pub fn fit(&self) {
-        let present = self.0.borrow().present();
-        self.look(|camera, extent| camera.fit(present, extent));
+        let present = self.0.borrow().current_position();
+        self.update_camera(|camera, extent| camera.fit(present, extent));
     }
 
-    fn look(&self, change: impl FnOnce(&mut Camera, Extent)) {
-        self.0.borrow_mut().look(change);
-        self.request();
+    fn update_camera(&self, change: impl FnOnce(&mut Camera, RunExtent)) {
+        self.0.borrow_mut().update_camera(change);
+        self.request_frame();
     }
 
     /// Selects a message's arrow, and pauses so that the user can act on it.
-    fn choose(&self, message: String) {
+    fn select_message(&self, message: String) {
         let (session, choose) = {
-            let stage = self.0.borrow();
-            (stage.session.clone(), stage.choose.clone())
+            let state = self.0.borrow();
+            (state.session.clone(), state.on_select_message.clone())
         };
         session.pause();
-        session.dispatch(SelectionAction::Inspect(Thing::Message(message.clone())));
+        session.dispatch(SelectionAction::Inspect(Selection::Message(message.clone())));
         choose.emit(Some(message));
     }
 
     /// Returns a callback that closes the arrow menu.
-    pub fn closing(&self) -> Callback<()> {
+    pub fn on_close_menu(&self) -> Callback<()> {
         let scene = self.clone();
         Callback::from(move |()| {
             let (choose, canvas) = {
-                let stage = scene.0.borrow();
-                (stage.choose.clone(), stage.canvas.cast::<Element>())
+                let state = scene.0.borrow();
+                (state.on_select_message.clone(), state.canvas.cast::<Element>())
             };
             choose.emit(None);
             if let Some(room) = canvas.and_then(|canvas| canvas.parent_element()) {
@@ -187,120 +188,123 @@ impl Scene {
     }
 
     /// Returns a callback that seeks to a step.
-    pub fn going(&self) -> Callback<u32> {
+    pub fn on_seek(&self) -> Callback<u32> {
         let session = self.0.borrow().session.clone();
         Callback::from(move |step| session.seek(step))
     }
 
     /// Returns a callback that selects the message delivered at a step.
-    pub fn carrying(&self) -> Callback<u32> {
+    pub fn on_select_delivery(&self) -> Callback<u32> {
         let scene = self.clone();
         Callback::from(move |step| {
-            let message = scene.0.borrow().arriving(step);
+            let message = scene.0.borrow().message_at(step);
             if let Some(message) = message {
-                scene.choose(message);
+                scene.select_message(message);
             }
         })
     }
 }
 
-impl Stage {
-    fn run(&self) -> Option<Run<'_>> {
-        self.shown.as_ref().map(Shown::run)
+impl CanvasState {
+    fn run(&self) -> Option<DiagramInput<'_>> {
+        self.data.as_ref().map(DiagramData::run)
     }
 
-    fn present(&self) -> f64 {
+    fn current_position(&self) -> f64 {
         match (self.run(), &self.camera) {
-            (Some(run), Some(camera)) => run.present(camera.axis),
+            (Some(run), Some(camera)) => run.current_position(camera.axis),
             _ => 0.0,
         }
     }
 
-    fn look(&mut self, change: impl FnOnce(&mut Camera, Extent)) {
-        if let (Some(shown), Some(camera)) = (&self.shown, &mut self.camera) {
-            let extent = shown.run().extent(camera.axis);
+    fn update_camera(&mut self, change: impl FnOnce(&mut Camera, RunExtent)) {
+        if let (Some(data), Some(camera)) = (&self.data, &mut self.camera) {
+            let extent = data.run().extent(camera.axis);
             change(camera, extent);
         }
     }
 
     /// Advances the reordering animation. Returns true until it is finished.
     fn slide(&mut self, now: f64) -> bool {
-        let Some(shown) = self.shown.as_mut().filter(|shown| shown.slid < 1.0) else {
+        let Some(data) = self.data.as_mut().filter(|data| data.slide_progress < 1.0) else {
             return false;
         };
         let since = *self.slides_since.get_or_insert(now);
-        shown.slid = ((now - since) / SLIDE_MS).clamp(0.0, 1.0);
-        shown.slid < 1.0
+        data.slide_progress = ((now - since) / SLIDE_MS).clamp(0.0, 1.0);
+        data.slide_progress < 1.0
     }
 
-    fn show(&mut self, mut shown: Shown) {
-        let before = self.shown.as_ref().filter(|before| before.straight.is_some());
-        match (before, shown.straight.is_some()) {
-            (Some(before), true) => shown.slid = before.slid,
-            (None, true) if !browser::still() => {
-                (shown.slid, self.slides_since) = (0.0, None);
+    fn show(&mut self, mut data: DiagramData) {
+        let before = self.data.as_ref().filter(|before| before.straight.is_some());
+        match (before, data.straight.is_some()) {
+            (Some(before), true) => data.slide_progress = before.slide_progress,
+            (None, true) if !browser::prefers_reduced_motion() => {
+                (data.slide_progress, self.slides_since) = (0.0, None);
             }
-            _ => shown.slid = 1.0,
+            _ => data.slide_progress = 1.0,
         }
-        let before = self.shown.replace(shown);
-        let Some(shown) = &self.shown else { return };
-        let (run, rows, axis) = (shown.run(), shown.view.processes.len(), shown.axis);
+        let before = self.data.replace(data);
+        let Some(data) = &self.data else { return };
+        let (run, rows, axis) = (data.run(), data.view.processes.len(), data.axis);
         let extent = run.extent(axis);
-        if shown.size.0 < 1.0 || shown.size.1 < 1.0 {
+        if data.size.0 < 1.0 || data.size.1 < 1.0 {
             return;
         }
         let is_new = self.camera.is_none();
-        let camera = self.camera.get_or_insert_with(|| Camera::new(axis, shown.size, rows, extent));
-        if (camera.size, camera.rows) != (shown.size, rows) {
-            camera.resize(shown.size, rows);
+        let camera = self.camera.get_or_insert_with(|| Camera::new(axis, data.size, rows, extent));
+        if (camera.size, camera.rows) != (data.size, rows) {
+            camera.resize(data.size, rows);
         }
-        if is_new && shown.view.by_hand {
-            camera.fit(run.present(axis), extent);
+        if is_new && data.view.by_hand {
+            camera.fit(run.current_position(axis), extent);
         }
-        let clocks = shown.view.clocks;
+        let clocks = data.view.clocks;
         let is_other = before.as_ref().is_none_or(|before| before.view.clocks != clocks);
         if (is_new || is_other) && !clocks.hidden {
-            camera.widen(shown.clocks.spacing(), run.present(axis), extent);
+            camera.ensure_spacing(data.clocks.spacing(), run.current_position(axis), extent);
         }
         if camera.axis != axis {
-            let (was, old) = (run.present(camera.axis), run.extent(camera.axis));
-            camera.turn(axis, was, run.present(axis), old, extent);
+            let (was, old) = (run.current_position(camera.axis), run.extent(camera.axis));
+            camera.switch_axis(axis, was, run.current_position(axis), old, extent);
         }
-        let place = |shown: &Shown| (branch(&shown.view), shown.view.step, shown.view.steps);
-        let moved = is_new || before.as_ref().map(place) != Some(place(shown));
-        let is_held = matches!(self.gesture, Gesture::Pan(_) | Gesture::Pinch(..));
+        let place =
+            |data: &DiagramData| (current_branch_id(&data.view), data.view.step, data.view.steps);
+        let moved = is_new || before.as_ref().map(place) != Some(place(data));
+        let is_held = matches!(self.gesture, PointerMode::Pan(_) | PointerMode::Pinch(..));
         // After fitting, everything is already in view.
-        if moved && !is_held && !(is_new && shown.view.by_hand) {
-            camera.follow(run.present(axis), extent);
+        if moved && !is_held && !(is_new && data.view.by_hand) {
+            camera.follow(run.current_position(axis), extent);
         }
-        if before.is_some_and(|before| branch(&before.view) != branch(&shown.view)) {
+        if before
+            .is_some_and(|before| current_branch_id(&before.view) != current_branch_id(&data.view))
+        {
             self.ghost = None;
         }
     }
 
     fn paint(&mut self) {
-        let (Some(shown), Some(camera)) = (&self.shown, &self.camera) else { return };
+        let (Some(data), Some(camera)) = (&self.data, &self.camera) else { return };
         let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() else { return };
-        let marks = Marks {
+        let marks = DiagramHighlights {
             // Hide the causal cone while an arrow is dragged.
-            cone: shown.cone.as_ref().as_ref().filter(|_| self.ghost.is_none()),
-            lit: &shown.lit,
-            chosen: shown.chosen.as_deref(),
-            ghost: self.ghost.as_ref(),
-            clocks: Some(&shown.clocks),
-            hides: shown.view.clocks.hidden,
-            cut: shown.cut.as_ref(),
-            present: true,
+            cone: data.cone.as_ref().as_ref().filter(|_| self.ghost.is_none()),
+            witness_steps: &data.witness,
+            selected: data.selected_message.as_deref(),
+            drag_preview: self.ghost.as_ref(),
+            clocks: Some(&data.clocks),
+            hide_timestamps: data.view.clocks.hidden,
+            cut: data.cut.as_ref(),
+            show_current_step: true,
         };
-        let shapes = diagram(shown.run(), camera, &marks);
-        canvas::paint(&canvas, camera.size, &shapes, shown.shade);
+        let shapes = diagram(data.run(), camera, &marks);
+        canvas::paint(&canvas, camera.size, &shapes, data.shade);
         self.place_menu();
-        self.describe(&canvas);
-        self.session.want(Consumer::Diagram, vec![self.seen()]);
+        self.write_data_attributes(&canvas);
+        self.session.want_events(EventConsumer::Diagram, vec![self.visible_steps()]);
     }
 
     /// Returns the range of visible steps, with a margin on both sides.
-    fn seen(&self) -> (u32, u32) {
+    fn visible_steps(&self) -> (u32, u32) {
         let (Some(run), Some(camera)) = (self.run(), &self.camera) else { return (0, 0) };
         let (extent, (from, to)) = (run.extent(camera.axis), camera.window());
         // Steps are unevenly spaced on the other axes, so this is an estimate. It only decides what
@@ -310,17 +314,17 @@ impl Stage {
     }
 
     /// Exposes the visible range and the camera in `data-` attributes, for tests and tools.
-    fn describe(&self, canvas: &HtmlCanvasElement) {
-        let (Some(shown), Some(camera)) = (&self.shown, &self.camera) else { return };
-        let (first, last) = self.seen();
-        let lit: Vec<String> = shown.lit.iter().map(ToString::to_string).collect();
+    fn write_data_attributes(&self, canvas: &HtmlCanvasElement) {
+        let (Some(data), Some(camera)) = (&self.data, &self.camera) else { return };
+        let (first, last) = self.visible_steps();
+        let lit: Vec<String> = data.witness.iter().map(ToString::to_string).collect();
         let facts = [
             ("data-lit", lit.join(" ")),
             ("data-steps", format!("{first}-{last}")),
             ("data-origin", format!("{:.2}", camera.x(0.0))),
-            ("data-unit", format!("{:.6}", camera.per)),
+            ("data-unit", format!("{:.6}", camera.scale)),
             ("data-top", format!("{:.2}", camera.y(0))),
-            ("data-row", format!("{:.2}", camera.row)),
+            ("data-row", format!("{:.2}", camera.row_height)),
         ];
         for (name, fact) in facts {
             // These attribute names are valid, so this cannot fail.
@@ -330,42 +334,45 @@ impl Stage {
 
     /// Positions the menu at the selected arrowhead.
     fn place_menu(&self) {
-        let (Some(shown), Some(camera), Some(menu)) =
-            (&self.shown, &self.camera, self.menu.cast::<HtmlElement>())
+        let (Some(data), Some(camera), Some(menu)) =
+            (&self.data, &self.camera, self.menu.cast::<HtmlElement>())
         else {
             return;
         };
-        let delivery = shown.chosen.as_ref().and_then(|chosen| Delivery::of(shown.run(), chosen));
+        let delivery = data
+            .selected_message
+            .as_ref()
+            .and_then(|chosen| MovableDelivery::of(data.run(), chosen));
         let Some(delivery) = delivery else { return };
-        let run = shown.run();
+        let run = data.run();
         let unit = delivery.arrival.and_then(|step| run.unit(camera.axis, step));
-        let x = camera.x(unit.unwrap_or_else(|| run.present(camera.axis)));
+        let x = camera.x(unit.unwrap_or_else(|| run.current_position(camera.axis)));
         let y = run.row(delivery.to).map_or(0.0, |row| camera.y(row));
         let (width, height) = (f64::from(menu.offset_width()), f64::from(menu.offset_height()));
         let left = (x + 18.0).min(camera.size.0 - width - 8.0).max(camera.margins.names);
         // Keep the menu off the process's line.
         let is_low = y + 16.0 + height > camera.size.1;
         let top = if is_low { y - 16.0 - height } else { y + 16.0 };
-        browser::style(&menu, "left", &format!("{left:.0}px"));
-        browser::style(&menu, "top", &format!("{top:.0}px"));
+        browser::set_style(&menu, "left", &format!("{left:.0}px"));
+        browser::set_style(&menu, "top", &format!("{top:.0}px"));
     }
 
     fn reveal(&mut self, step: u32) {
-        let (Some(shown), Some(camera)) = (&self.shown, &mut self.camera) else { return };
-        let run = shown.run();
+        let (Some(data), Some(camera)) = (&self.data, &mut self.camera) else { return };
+        let run = data.run();
         let extent = run.extent(camera.axis);
         if let Some(unit) = run.unit(camera.axis, step) {
             camera.follow(unit, extent);
         }
-        let process = shown.known.get(&step).and_then(|event| event.process);
+        let process = data.log.get(&step).and_then(|event| event.process);
         if let Some(row) = process.and_then(|process| run.row(process)) {
             camera.reveal(row, extent);
         }
     }
 
     /// Returns the id of the message that is delivered or lost at `step`.
-    fn arriving(&self, step: u32) -> Option<String> {
-        let event = self.shown.as_ref()?.known.get(&step)?;
+    fn message_at(&self, step: u32) -> Option<String> {
+        let event = self.data.as_ref()?.log.get(&step)?;
         event.received.as_ref().map(|passage| passage.id.clone())
     }
 }

@@ -1,0 +1,56 @@
+//! Finds identical solutions across all files.
+
+use super::GradedSubmission;
+use super::names::canonical;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
+use std::collections::BTreeMap;
+
+/// The maximum number of equal solutions that a row of the table names.
+const MAX_NAMED: usize = 8;
+
+/// The maximum length of `sameAs` in JSON, which would otherwise grow with the square of a group.
+const MAX_LISTED: usize = 100;
+
+/// Groups identical solutions, and flags links that several students submitted.
+pub fn flag_duplicates(marks: &mut [GradedSubmission], language: Language) {
+    let mut solutions: BTreeMap<(Option<usize>, &str), Vec<usize>> = BTreeMap::new();
+    for (nth, mark) in marks.iter().enumerate().filter(|(_, mark)| !mark.way.is_empty()) {
+        solutions.entry((mark.task, &mark.way)).or_default().push(nth);
+    }
+    let mut groups: Vec<Vec<usize>> =
+        solutions.into_values().filter(|same| same.len() > 1).collect();
+    groups.sort_unstable();
+    for (number, group) in (1..).zip(&groups) {
+        let files: Vec<&[usize]> =
+            group.chunk_by(|a, b| marks[*a].file == marks[*b].file).collect();
+        for (file, &nth) in files.iter().flat_map(|file| file.iter().map(move |nth| (file, nth))) {
+            let is_other = |other: &&GradedSubmission| other.place != marks[nth].place;
+            let others = group.iter().map(|it| &marks[*it]).filter(is_other);
+            let mut named: Vec<String> =
+                others.take(MAX_NAMED).map(|it| it.place.clone()).collect();
+            if group.len() > MAX_NAMED + 1 {
+                named.push(format!("(+{})", group.len() - MAX_NAMED - 1));
+            }
+            let in_file = file.iter().map(|it| &marks[*it]).filter(is_other);
+            let lines = in_file.take(MAX_LISTED).map(|it| it.line).collect();
+            let mark = &mut marks[nth];
+            (mark.group, mark.same, mark.same_as) = (Some(number), named.join(" "), lines);
+        }
+    }
+    let mut links: BTreeMap<&str, (&str, &str)> = BTreeMap::new();
+    for mark in marks {
+        let (first, name) = *links.entry(&mark.link).or_insert((&mark.place, &mark.name));
+        let is_resubmission = !name.is_empty() && canonical(name) == canonical(&mark.name);
+        let is_accepted = mark.why.is_none() || mark.result == super::judge::Grade::Solved;
+        if first != mark.place && !is_resubmission && !mark.signed.is_empty() && is_accepted {
+            let bounds = mark.why.take().map(|it| it + language.gap()).unwrap_or_default();
+            let remark = say!(
+                language,
+                "The very link of line {first}, signature included.",
+                "与行 {first} 的链接完全相同，署名也一样。"
+            );
+            mark.why = Some(bounds + &remark);
+        }
+    }
+}

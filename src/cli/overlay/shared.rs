@@ -1,0 +1,161 @@
+//! Options and measurements shared by Chord and Kademlia: lookups in a static network or under
+//! churn.
+
+use super::super::OutputFormat;
+use super::{Measurements, decimal, run_with_progress, seconds};
+use bivalent_engine::sim::{KeyedRng, RngStream, Time};
+use bivalent_overlay::compare::{AtRest, Living};
+use bivalent_overlay::id::Id;
+use bivalent_overlay::measure::{Finding, Findings, ratio};
+use bivalent_overlay::population::Population;
+use bivalent_overlay::{Node, Progress};
+use bivalent_wire::words::Language;
+use bivalent_wire::{phrase, say};
+
+#[derive(clap::Args)]
+pub struct SharedArguments {
+    /// Number of nodes
+    #[arg(long, value_name = "N", default_value_t = 1000, value_parser = clap::value_parser!(u32).range(2..=10_000_000))]
+    pub nodes: u32,
+    /// Number of lookups in the static network (without --session)
+    #[arg(long, value_name = "N", default_value_t = 20_000)]
+    lookups: u64,
+    /// Nodes per thousand that fail before the lookups, without repair
+    #[arg(long, value_name = "N", default_value_t = 0, value_parser = clap::value_parser!(u16).range(0..1000))]
+    dead: u16,
+    /// Enables churn, with this mean session length
+    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    pub session: Option<Time>,
+    /// Duration of the churn, in virtual time
+    #[arg(long, value_name = "SECONDS", default_value = "3600", value_parser = seconds)]
+    time: Time,
+    /// Random seed
+    #[arg(long, value_name = "SEED", default_value_t = 1)]
+    pub seed: u64,
+    #[command(flatten)]
+    pub format: OutputFormat,
+}
+
+/// The measurements of an overlay without churn.
+pub struct StaticResult {
+    /// Lookup statistics.
+    pub lookups: Findings,
+    nodes: Node,
+    dead: usize,
+    timeouts: u64,
+    build_seconds: f64,
+    lookup_seconds: f64,
+}
+
+impl SharedArguments {
+    /// Returns the node ids.
+    pub fn ids(&self) -> Vec<Id> {
+        Population::draw(self.nodes, self.seed).ids().to_vec()
+    }
+
+    /// Builds the tables, fails some nodes and runs the lookups.
+    pub fn run_static(&self, overlay: &mut dyn AtRest) -> StaticResult {
+        let nodes = self.nodes;
+        let build_seconds = run_with_progress(overlay.name(), |budget| overlay.build(budget));
+        let mut rng = KeyedRng::keyed(self.seed, RngStream::Workload, nodes, 61);
+        let dead: Vec<bool> = (0..nodes).map(|_| rng.chance(self.dead)).collect();
+        (0..).zip(&dead).filter(|(_, dead)| **dead).for_each(|(node, _)| overlay.kill(node));
+        let (mut lookups, mut timeouts, mut asked) = (Findings::default(), 0, 0);
+        let lookup_seconds = run_with_progress(overlay.name(), |budget| {
+            for _ in 0..budget.min(1000).min(self.lookups - asked) {
+                let mut rng = KeyedRng::keyed(self.seed, RngStream::Choice, 0, asked);
+                asked += 1;
+                let (from, key) = (rng.below(nodes), Id::draw(&mut rng));
+                if !dead[from as usize] {
+                    let one = overlay.look_up(from, key);
+                    timeouts += u64::from(one.timeouts);
+                    lookups.add(&Finding {
+                        right: one.owner.is_some() && one.owner == overlay.owner(key),
+                        hops: one.path.len() as u32 - 1,
+                        messages: one.messages,
+                        timeouts: one.timeouts,
+                        ..Finding::default()
+                    });
+                }
+            }
+            Progress { done: asked, total: self.lookups }
+        });
+        let dead = dead.into_iter().filter(|dead| *dead).count();
+        StaticResult { lookups, nodes, dead, timeouts, build_seconds, lookup_seconds }
+    }
+
+    /// Runs the overlay under churn. Returns the measurements common to all overlays, and the
+    /// elapsed seconds.
+    pub fn run_with_churn(&self, overlay: &mut dyn Living) -> (Measurements, f64) {
+        let took = run_with_progress(overlay.name(), |budget| overlay.run_until(self.time, budget));
+        let (found, [upkeep, lookups]) = (overlay.findings(), overlay.sent());
+        let mut measurements = Measurements::default();
+        measurements.add("nodes", phrase!("nodes up on average", "平均在线节点"), self.nodes);
+        measurements.add("lookups", phrase!("lookups", "查找"), found.total());
+        let failed = ratio(found.failed.into(), found.total().into(), 10_000);
+        measurements.add(
+            "percent_failed",
+            phrase!("lookups failed, %", "失败的查找（%）"),
+            decimal(failed, 2),
+        );
+        measurements.add("met_dead", phrase!("hit a failed node", "遇到失效节点"), found.delayed);
+        let spent = u128::from(self.time.0) * u128::from(self.nodes);
+        let rate = |bytes: u64| ratio(u128::from(bytes) * 1_000_000, spent, 1000);
+        measurements.add_thousandths(
+            "upkeep_bytes",
+            phrase!("upkeep, bytes a second and node", "维护开销（每节点每秒字节数）"),
+            rate(upkeep),
+        );
+        measurements.add_thousandths(
+            "lookup_bytes",
+            phrase!("lookups, bytes a second and node", "查找开销（每节点每秒字节数）"),
+            rate(lookups),
+        );
+        (measurements, took)
+    }
+
+    /// Formats the elapsed time of a run under churn.
+    pub fn timing_notice(took: f64, language: Language) -> Vec<String> {
+        vec![say!(language, "in {took:.1} s", "用时 {took:.1} 秒")]
+    }
+}
+
+impl StaticResult {
+    /// Returns the numbers of all nodes and of failed nodes.
+    pub fn node_counts(&self) -> Measurements {
+        let mut measurements = Measurements::default();
+        measurements.add("nodes", phrase!("nodes", "节点"), self.nodes);
+        measurements.add("dead", phrase!("of these dead", "其中失效"), self.dead);
+        measurements
+    }
+
+    /// Adds timeouts, failed lookups and table sizes.
+    pub fn add_costs(&self, measurements: &mut Measurements, overlay: &dyn AtRest) {
+        measurements.add(
+            "timeouts",
+            phrase!("messages without a reply", "未获答复的消息"),
+            self.timeouts,
+        );
+        measurements.add("failed", phrase!("lookups failed", "失败的查找"), self.lookups.failed);
+        measurements.add(
+            "state",
+            phrase!("nodes that a node knows", "节点所知的节点数"),
+            overlay.state(0),
+        );
+        let bytes = overlay.bytes();
+        measurements.add("table_bytes", phrase!("bytes for all tables", "全部表的字节数"), bytes);
+        let each = bytes / u64::from(self.nodes.max(1));
+        measurements.add("bytes_per_node", phrase!("bytes a node", "每节点字节数"), each);
+    }
+
+    /// Formats the time taken to build the tables and to run the lookups.
+    pub fn timing_notice(&self, language: Language) -> Vec<String> {
+        let (built, took, lookups) =
+            (self.build_seconds, self.lookup_seconds, self.lookups.total());
+        vec![say!(
+            language,
+            "tables in {built:.1} s; lookups in {took:.1} s: {lookups}",
+            "建表用时 {built:.1} 秒；查找用时 {took:.1} 秒，共 {lookups} 次"
+        )]
+    }
+}

@@ -1,0 +1,93 @@
+//! `explore` without options: runs the portfolio search on all cores until it finds a
+//! counterexample or time runs out.
+#![allow(
+    clippy::disallowed_types,
+    reason = "it stops after so many seconds; what a round finds knows nothing of that"
+)]
+
+use super::print_notice;
+use super::seeds::interrupt_flag;
+use bivalent_playground::{Link, Session, open_at_link_step};
+use bivalent_wire::SearchTarget;
+use bivalent_wire::widening::SearchPortfolio;
+use bivalent_wire::words::{Language, Phrase};
+use std::error::Error;
+use std::num::NonZero;
+use std::sync::atomic::Ordering;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
+use std::thread;
+use std::time::{Duration, Instant};
+
+/// The default time limit, in seconds.
+pub const DEFAULT_SECONDS: u32 = 10;
+
+/// The intervals between deadline checks and between progress lines.
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
+
+/// Searches from the link's current step for at most `seconds` seconds.
+///
+/// # Errors
+/// Returns an error if the run cannot be opened or searched.
+pub fn run_portfolio(
+    link: &Link,
+    seconds: u32,
+    language: Language,
+) -> Result<SearchPortfolio, Box<dyn Error>> {
+    let shared = Arc::new(Mutex::new(SearchPortfolio::new(SearchTarget::Violation, None)));
+    // Opening the first run reports an invalid link before any thread starts.
+    let mut first = Some(open_at_link_step(link.clone())?);
+    let (done, rounds) = mpsc::channel();
+    for _ in 0..thread::available_parallelism().map_or(1, NonZero::get) {
+        let run = match first.take() {
+            Some(run) => run,
+            None => open_at_link_step(link.clone())?,
+        };
+        let (shared, done) = (shared.clone(), done.clone());
+        // A thread that is still in a round at the deadline ends with the process.
+        thread::spawn(move || run_rounds(&run, &shared, &done, language));
+    }
+    drop(done);
+    let (start, interrupted) = (Instant::now(), interrupt_flag());
+    let (end, mut next_line) =
+        (start + Duration::from_secs(seconds.into()), start + PROGRESS_INTERVAL);
+    loop {
+        let received = rounds.recv_timeout(POLL_INTERVAL);
+        if let Ok(Err(why)) = received {
+            return Err(why.say(language).into());
+        }
+        let is_over = matches!(received, Err(mpsc::RecvTimeoutError::Disconnected));
+        let search = lock(&shared);
+        let now = Instant::now();
+        if is_over || search.is_over() || now >= end || interrupted.load(Ordering::Relaxed) {
+            return Ok(search.clone());
+        }
+        if now >= next_line {
+            next_line = now + PROGRESS_INTERVAL;
+            print_notice(&search.describe(language));
+        }
+    }
+}
+
+/// Runs rounds until none are left.
+fn run_rounds(
+    run: &Session,
+    shared: &Mutex<SearchPortfolio>,
+    done: &mpsc::Sender<Result<(), Phrase>>,
+    language: Language,
+) {
+    loop {
+        let Some((nth, round)) = lock(shared).next_round() else { return };
+        let searched = run.search(SearchTarget::Violation, round, language);
+        let result = searched.map(|searched| lock(shared).record_result(nth, searched));
+        let is_refused = result.is_err();
+        // The receiver is dropped when time is up.
+        if done.send(result).is_err() || is_refused {
+            return;
+        }
+    }
+}
+
+fn lock(search: &Mutex<SearchPortfolio>) -> MutexGuard<'_, SearchPortfolio> {
+    search.lock().unwrap_or_else(PoisonError::into_inner)
+}

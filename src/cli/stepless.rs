@@ -1,0 +1,105 @@
+//! The output of `run` for links without steps: overlays and histories.
+
+use super::overlay::{decimal, run_with_progress};
+use super::{CommandResult, OutputFormat, Report, text};
+use bivalent_overlay::Progress;
+use bivalent_playground::Document;
+use bivalent_wire::overlay::{LookupStatsView, OverlayPropertyStatus, OverlayView, RouteView};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, group_digits};
+use bivalent_wire::{ConsistencyVerdictView, HistoryView, OperationView};
+
+/// Completes any work that the link requests, and reports the overlay or history.
+pub fn report_stepless(
+    mut opened: Document,
+    format: &OutputFormat,
+    language: Language,
+) -> CommandResult {
+    let text = match &mut opened {
+        Document::Overlay(overlay) => {
+            let asked = overlay.view(language).title;
+            run_with_progress(&asked, |budget| {
+                overlay.advance(budget);
+                match overlay.view(language).work {
+                    Some(work) => {
+                        Progress { done: work.done, total: work.total.max(work.done + 1) }
+                    }
+                    None => Progress::default(),
+                }
+            });
+            let view = overlay.view(language);
+            if format.json { text::json(&view)? } else { format_overlay(&view, language) }
+        }
+        Document::Lab(lab) => {
+            let view = lab.view(language);
+            if format.json { text::json(&view)? } else { format_history(&view, language) }
+        }
+        Document::Run(run) => text::json(&run.view(language))?,
+    };
+    Ok(Report { text, ..Report::default() })
+}
+
+fn format_history(view: &HistoryView, language: Language) -> String {
+    let HistoryView { title, about, link, operations, lanes: properties, weaker, .. } = view;
+    let operation = |one: &OperationView| {
+        let end = one.end.map_or_else(|| "?".to_owned(), |end| end.to_string());
+        vec![format!("{}-{end}", one.start), one.told.clone()]
+    };
+    let property = |property: &ConsistencyVerdictView| {
+        let status = property.status.title().say(language).to_owned();
+        vec![property.title.clone(), status, property.why.clone()]
+    };
+    let operations = text::columns(0, &operations.iter().map(operation).collect::<Vec<_>>());
+    let properties =
+        text::columns(0, &properties.iter().chain(weaker).map(property).collect::<Vec<_>>());
+    format!("{title}\n{about}\n{link}\n\n{operations}\n{properties}")
+}
+
+fn format_overlay(view: &OverlayView, language: Language) -> String {
+    let OverlayView { title, about, link, measured, .. } = view;
+    let (nodes, live) = (group_digits(view.nodes.into()), group_digits(view.live.into()));
+    let mut text = say!(
+        language,
+        "{title}\n{about}\n{link}\n\n{nodes} nodes, {live} of them up\n",
+        "{title}\n{about}\n{link}\n\n{nodes} 个节点，其中 {live} 个在线\n",
+    );
+    let property = |property: &OverlayPropertyStatus| {
+        let status = property.status.title().say(language).to_owned();
+        vec![property.title.clone(), status, property.why.clone()]
+    };
+    text += &text::columns(0, &view.lanes.iter().map(property).collect::<Vec<_>>());
+    if let Some(route) = view.ended() {
+        text += &format_route(route, language);
+    }
+    if measured.lookups > 0 {
+        text += &format_lookups(measured, language);
+    }
+    text
+}
+
+/// Formats the last lookup, hop by hop.
+fn format_route(route: &RouteView, language: Language) -> String {
+    let RouteView { from, key, outcome, hops, .. } = route;
+    let hops: Vec<Vec<String>> = hops
+        .iter()
+        .map(|hop| vec![format!("#{} -> #{}", hop.from, hop.to), hop.why.clone()])
+        .collect();
+    let hops = text::columns(2, &hops);
+    say!(
+        language,
+        "\n#{from} looks up {key}: {outcome}\n{hops}",
+        "\n#{from} 查找 {key}：{outcome}\n{hops}",
+    )
+}
+
+fn format_lookups(measured: &LookupStatsView, language: Language) -> String {
+    let LookupStatsView { lookups, right, wrong, failed, mean, .. } = measured;
+    let [lookups, right, wrong, failed] =
+        [lookups, right, wrong, failed].map(|it| group_digits(*it));
+    let mean = decimal(*mean, 3);
+    say!(
+        language,
+        "\n{lookups} lookups, {mean} hops on average: {right} delivered correctly, {wrong} to the wrong node, {failed} not at all\n",
+        "\n{lookups} 次查找，平均 {mean} 跳：{right} 次正确到达，{wrong} 次到错节点，{failed} 次没有到达\n",
+    )
+}

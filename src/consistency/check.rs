@@ -1,0 +1,255 @@
+//! Entry points: checks of linearizability, sequential consistency and proposed orders.
+
+use crate::conflict::{self, ConflictHint};
+use crate::history::{History, Operation, Subproblem};
+use crate::object::DataModel;
+use crate::search::{OrderConstraint, OrderSearch, SearchOutcome, WorkBudget};
+use crate::verdict::{Conflict, ConflictReason, ConsistencyVerdict};
+use std::collections::BTreeMap;
+
+/// Checks linearizability: each operation must appear to take effect at one instant between its
+/// start and its end. Operations whose intervals touch are concurrent, even those of one client.
+///
+/// The search stores at most `limit` four-byte numbers, besides the history itself.
+pub fn linearizable<O: DataModel>(history: &History<O>, limit: usize) -> ConsistencyVerdict {
+    each_object(history, limit, |all, budget| check_object(history, all, budget))
+}
+
+/// Merges the orders that `judge` finds for the operations of each object into one that respects real time.
+pub(crate) fn each_object<O: DataModel>(
+    history: &History<O>,
+    limit: usize,
+    mut judge: impl FnMut(&[u32], &mut WorkBudget) -> Result<Vec<u32>, Option<Conflict>>,
+) -> ConsistencyVerdict {
+    let mut budget = WorkBudget::new(limit);
+    let mut is_known = true;
+    let mut order = Vec::with_capacity(history.operations.len());
+    // A history is linearizable exactly if that of each object is (Herlihy and Wing 1990).
+    for all in history.by_object() {
+        match judge(&all, &mut budget) {
+            Ok(found) => order.extend(linearization_points(history, found)),
+            Err(Some(conflict)) => return ConsistencyVerdict::No(conflict),
+            Err(None) => is_known = false,
+        }
+    }
+    if !is_known {
+        return ConsistencyVerdict::Unknown { visited: budget.visited };
+    }
+    order.sort_by_key(|(moment, _)| *moment);
+    ConsistencyVerdict::Yes { order: order.into_iter().map(|(_, index)| index as usize).collect() }
+}
+
+/// Returns a linearization of the operations on one object. The error is the conflict, or `None` if
+/// the budget ran out.
+pub(crate) fn check_object<O: DataModel>(
+    history: &History<O>,
+    all: &[u32],
+    budget: &mut WorkBudget,
+) -> Result<Vec<u32>, Option<Conflict>> {
+    let conflict_hint = match O::fast_check(history, all) {
+        Some(Ok(order)) => return Ok(order),
+        Some(Err(conflict_hint)) if conflict_hint.is_certain => conflict_hint,
+        quick => {
+            // The suspect operation may be in a small conflict, which is faster to find than a full
+            // search.
+            if let Some(Err(conflict_hint)) = quick
+                && let Some(conflict) =
+                    minimize_conflict(history, all, &conflict_hint, budget.left / 4)
+            {
+                return Err(Some(conflict));
+            }
+            let part = Subproblem { history, all, kept: all };
+            if let Some(object) = O::guess_initial(history, all) {
+                let share = budget.left / 4;
+                let mut some = WorkBudget::new(share);
+                let found = OrderSearch::with_model(object, &part, OrderConstraint::RealTime)
+                    .run(&mut some);
+                budget.left -= share - some.left;
+                budget.visited += some.visited;
+                if let SearchOutcome::Order(order) = found {
+                    return Ok(order);
+                }
+            }
+            match OrderSearch::new(&part, OrderConstraint::RealTime).run(budget) {
+                SearchOutcome::Order(order) => return Ok(order),
+                SearchOutcome::NoOrder(last) => ConflictHint::at(last),
+                SearchOutcome::Unknown(last) => {
+                    return Err(minimize_conflict(
+                        history,
+                        all,
+                        &ConflictHint::at(last),
+                        budget.limit / 4,
+                    ));
+                }
+            }
+        }
+    };
+    let conflict = minimize_conflict(history, all, &conflict_hint, budget.limit / 2)
+        .unwrap_or_else(|| {
+            let is_explained = conflict_hint.reason.is_some() || conflict_hint.operations.len() > 1;
+            let reason = conflict_hint.reason.unwrap_or(if is_explained {
+                ConflictReason::NoOrder
+            } else {
+                ConflictReason::LastResponse
+            });
+            let operations =
+                conflict_hint.operations.into_iter().map(|index| index as usize).collect();
+            Conflict { operations, is_minimal: false, reason }
+        });
+    Err(Some(conflict))
+}
+
+/// Finds a minimal conflict, starting from a hint.
+fn minimize_conflict<O: DataModel>(
+    history: &History<O>,
+    all: &[u32],
+    conflict_hint: &ConflictHint,
+    mut budget: usize,
+) -> Option<Conflict> {
+    let operations = match conflict_hint.is_proven {
+        true => conflict_hint.operations.clone(),
+        false => conflict::minimal_conflict(history, all, &conflict_hint.operations, &mut budget)?,
+    };
+    let simple = O::reason(history, all, &operations);
+    let reason = match conflict_hint.is_proven {
+        true => conflict_hint.reason.clone().or(simple),
+        false => simple.or_else(|| conflict_hint.reason.clone()),
+    };
+    let operations = operations.into_iter().map(|index| index as usize).collect();
+    Some(Conflict {
+        operations,
+        is_minimal: true,
+        reason: reason.unwrap_or(ConflictReason::NoOrder),
+    })
+}
+
+/// Checks sequential consistency: there must be a legal order of all operations that respects each
+/// client's program order.
+///
+/// The search stores at most `limit` four-byte numbers.
+pub fn sequential<O: DataModel>(history: &History<O>, limit: usize) -> ConsistencyVerdict {
+    let mut budget = WorkBudget::new(limit);
+    let all: Vec<u32> = (0..history.operations.len() as u32).collect();
+    let mut parts = history.by_object();
+    // Check each object first: that is faster, and a violation on one object is a violation
+    // overall. The converse does not hold.
+    parts.sort_by_key(Vec::len);
+    parts.push(all);
+    let mut found = SearchOutcome::Unknown(0);
+    for all in &parts {
+        found = OrderSearch::new(&Subproblem { history, all, kept: all }, OrderConstraint::Program)
+            .run(&mut budget);
+        if let SearchOutcome::NoOrder(_) = found {
+            return ConsistencyVerdict::No(sequential_conflict(history, all, limit));
+        }
+    }
+    match found {
+        SearchOutcome::Order(order) => ConsistencyVerdict::Yes {
+            order: order.into_iter().map(|index| index as usize).collect(),
+        },
+        _ => ConsistencyVerdict::Unknown { visited: budget.visited },
+    }
+}
+
+/// Finds operations that have no legal order respecting program order, even if all others take
+/// effect at any time, any number of times, or never. If there are too many, returns the first
+/// operation whose response leaves no legal order.
+fn sequential_conflict<O: DataModel>(history: &History<O>, all: &[u32], limit: usize) -> Conflict {
+    let mut budget = WorkBudget::new(limit);
+    let mut kept = all.to_vec();
+    let mut size = kept.len();
+    while size > 1 && budget.left > 0 {
+        size = size.div_ceil(2);
+        let mut at = 0;
+        while at < kept.len() && budget.left > 0 {
+            let end = kept.len().min(at + size);
+            let fewer = [&kept[..at], &kept[end..]].concat();
+            let part = Subproblem { history, all, kept: &fewer };
+            match OrderSearch::new(&part, OrderConstraint::Program).run(&mut budget) {
+                SearchOutcome::NoOrder(_) => kept = fewer,
+                _ => at = end,
+            }
+        }
+    }
+    let is_minimal = budget.left > 0;
+    if kept.len() <= conflict::MAX_CONFLICT_SIZE
+        || is_minimal && kept.len() <= 2 * conflict::MAX_CONFLICT_SIZE
+    {
+        let operations = kept.into_iter().map(|index| index as usize).collect();
+        return Conflict { operations, is_minimal, reason: ConflictReason::NoOrder };
+    }
+    // Binary search: a longer prefix of the history has fewer legal orders.
+    let mut ends: Vec<(u64, u32)> = all
+        .iter()
+        .filter_map(|index| Some((history.operations[*index as usize].end?, *index)))
+        .collect();
+    ends.sort_unstable();
+    let mut budget = WorkBudget::new(limit);
+    let last = ends.partition_point(|(until, _)| {
+        let known = history.until(*until);
+        let all: Vec<u32> = all.iter().copied().filter(|it| known.is_called(*it, *until)).collect();
+        let part = Subproblem { history: &known, all: &all, kept: &all };
+        !matches!(
+            OrderSearch::new(&part, OrderConstraint::Program).run(&mut budget),
+            SearchOutcome::NoOrder(_)
+        )
+    });
+    let last = ends[last.min(ends.len() - 1)].1 as usize;
+    Conflict { operations: vec![last], is_minimal: false, reason: ConflictReason::LastResponse }
+}
+
+/// An error in a proposed order of operations.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OrderFlaw {
+    /// This operation's result is not legal at its position.
+    Answer(usize),
+    /// Violates program order: the same client invoked the second operation before the first.
+    Program([usize; 2]),
+    /// Violates real-time order: the second operation returned before the first was invoked.
+    RealTime([usize; 2]),
+}
+
+/// Returns the most serious flaw of a proposed order, which may omit operations. `None` means that
+/// the order is a linearization of the operations in it.
+pub fn find_order_flaw<O: DataModel>(history: &History<O>, order: &[usize]) -> Option<OrderFlaw> {
+    let (all, mut object) = (&history.operations, history.object.clone());
+    let action = |index: &usize| {
+        let operation = &all[*index];
+        operation
+            .end
+            .map_or_else(|| O::without_result(&operation.action), |_| operation.action.clone())
+    };
+    let actions: Vec<O::Action> = order.iter().map(action).collect();
+    object.prepare(&actions.iter().collect::<Vec<_>>(), &[]);
+    let mut states: BTreeMap<u32, O::State> = BTreeMap::new();
+    for (index, action) in order.iter().zip(&actions) {
+        let Operation { client, object: of, .. } = all[*index];
+        let state = states.entry(of).or_insert_with(|| object.initial_state_of(of));
+        match object.apply(state, client, action) {
+            Some(after) => *state = after,
+            None => return Some(OrderFlaw::Answer(*index)),
+        }
+    }
+    let pairs = || {
+        order.iter().enumerate().flat_map(|(at, one)| order[at + 1..].iter().map(|it| [*one, *it]))
+    };
+    let is_turned = |[one, other]: &[usize; 2]| {
+        let (one, other) = (&all[*one], &all[*other]);
+        one.client == other.client && other.start < one.start
+    };
+    let is_late =
+        |[one, other]: &[usize; 2]| all[*other].end.is_some_and(|end| end < all[*one].start);
+    let program = pairs().find(is_turned).map(OrderFlaw::Program);
+    program.or_else(|| pairs().find(is_late).map(OrderFlaw::RealTime))
+}
+
+/// Assigns non-decreasing linearization points to an order that respects real time.
+fn linearization_points<O: DataModel>(
+    history: &History<O>,
+    order: Vec<u32>,
+) -> impl Iterator<Item = (u64, u32)> + '_ {
+    order.into_iter().scan(0, |now, index| {
+        *now = history.operations[index as usize].start.max(*now);
+        Some((*now, index))
+    })
+}

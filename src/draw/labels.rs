@@ -1,0 +1,71 @@
+//! Localized labels used by the stage and the page around it.
+
+use bivalent_wire::ProcessView;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
+
+pub const BYZANTINE: Phrase = phrase!("traitor", "叛徒");
+const FORGED: Phrase = phrase!("forged", "伪造");
+
+/// Returns the label of a Byzantine process, with its current behaviour. `None` for other
+/// processes.
+pub fn byzantine_label(language: Language, process: &ProcessView) -> Option<String> {
+    let traitor = BYZANTINE.say(language);
+    process.traitor.then(|| match &process.conduct {
+        Some((_, title)) => say!(language, "{traitor}: {title}", "{traitor}：{title}"),
+        None => traitor.to_owned(),
+    })
+}
+
+/// Returns the label of a message kind, marked as forged if it is.
+pub fn message_kind(language: Language, title: &str, is_forged: bool) -> String {
+    let forged = FORGED.say(language);
+    match is_forged {
+        true => say!(language, "{forged} {title}", "{forged}的{title}"),
+        false => title.to_owned(),
+    }
+}
+
+/// Describes a process's progress towards a quorum.
+pub fn quorum_progress(language: Language, title: &str, have: usize, need: u32) -> String {
+    say!(language, "{title}: {have} of {need} needed", "{title}：需要 {need} 个，已有 {have} 个")
+}
+
+/// Returns a value's name, or its number if it has none.
+pub fn value_name(names: &[String], value: u32) -> String {
+    names.get(value as usize).cloned().unwrap_or_else(|| value.to_string())
+}
+
+/// Returns the text on a value's badge: its number, or the first letter of its name.
+pub fn badge_text(names: &[String], value: u32) -> String {
+    let name = names.get(value as usize);
+    name.map_or_else(|| value.to_string(), |name| name.chars().take(1).collect())
+}
+
+/// Returns the label of a decision.
+pub fn decided(language: Language, value: &str) -> String {
+    say!(language, "decided {value}", "已决定 {value}")
+}
+
+/// Returns the label of a process that will crash during its next event.
+pub fn pending_crash(language: Language, effects: u32) -> String {
+    say!(
+        language,
+        "will crash during its next event, after {effects} actions",
+        "将在下一个事件中完成 {effects} 个动作后崩溃"
+    )
+}
+
+pub fn from_to(language: Language, from: &str, to: &str) -> String {
+    say!(language, "from {from} to {to}", "从 {from} 到 {to}")
+}
+
+/// Formats a duration of virtual time, given in microseconds.
+pub fn time(language: Language, microseconds: u64) -> String {
+    let (whole, tenths) = (microseconds / 1000, microseconds % 1000 / 100);
+    if whole < 10_000 {
+        return say!(language, "{whole}.{tenths} ms", "{whole}.{tenths} 毫秒");
+    }
+    let (whole, hundredths) = (microseconds / 1_000_000, microseconds % 1_000_000 / 10_000);
+    say!(language, "{whole}.{hundredths:02} s", "{whole}.{hundredths:02} 秒")
+}

@@ -1,0 +1,110 @@
+//! Drawing of very many messages: one SVG path per colour instead of one element per message.
+
+use super::element::{SvgElement, group, path, value_class};
+use super::geometry::{Tenths, Track, line, tenths};
+use super::layout::{ChannelLayout, MessageToken, StageLayout};
+use crate::shape::{Point, Primitive, jagged};
+use crate::style::VALUE_COLOUR_COUNT;
+use std::fmt::Write;
+
+/// Up to this many tracks are drawn at full opacity. More are drawn fainter, so that the messages
+/// stay visible.
+const MAX_OPAQUE_TRACKS: f64 = 80.0;
+
+/// The number of paths that [`batch_paths`] returns: one per colour, and one for messages without a
+/// value.
+const PATHS: usize = VALUE_COLOUR_COUNT as usize + 1;
+
+/// Draws the tracks and all messages at the given positions. For animation, [`batch_paths`] recomputes
+/// the paths' `d` attributes.
+pub fn message_batch(picture: &StageLayout, positions: &[Point]) -> SvgElement {
+    let mut tracks = String::new();
+    for ChannelLayout { line: track, .. } in &picture.channels {
+        let [a, b, c, d] = [track.from.0, track.from.1, track.to.0, track.to.1].map(tenths);
+        put(&mut tracks, format_args!("M{a} {b}L{c} {d}"));
+    }
+    let colour = |nth: usize| if nth == 0 { String::new() } else { value_class(nth as u32 - 1) };
+    let points = batch_paths(picture, positions).into_iter().enumerate();
+    group("crowd-of")
+        .with_children([path("ways", tracks).with("opacity", track_opacity(picture))])
+        .with_children(points.map(|(nth, points)| path("points", points).class(&colour(nth))))
+}
+
+/// Draws one track in the style of a batch, for drawings in which tracks appear and disappear
+/// separately.
+pub fn single_track(picture: &StageLayout, channel: &ChannelLayout) -> SvgElement {
+    path("ways", line(channel.line.from, channel.line.to)).with("opacity", track_opacity(picture))
+}
+
+fn track_opacity(picture: &StageLayout) -> Tenths {
+    tenths((MAX_OPAQUE_TRACKS / picture.channels.len().max(1) as f64).clamp(0.2, 1.0))
+}
+
+/// Returns one path per colour for all messages. Each message is a triangle that points in its
+/// direction of travel.
+pub fn batch_paths(picture: &StageLayout, positions: &[Point]) -> [String; PATHS] {
+    let mut paths: [String; PATHS] = std::array::from_fn(|_| String::new());
+    for channel in &picture.channels {
+        for token in channel.tokens.iter().filter(|token| token.count > 0) {
+            let message = &picture.view.messages[token.message_index];
+            let colour = message.mark.map_or(0, |value| (value % VALUE_COLOUR_COUNT) as usize + 1);
+            append_marker(
+                picture,
+                channel,
+                token,
+                positions[token.message_index],
+                &mut paths[colour],
+            );
+        }
+    }
+    paths
+}
+
+/// Draws one message in the style of a batch, centred on the origin.
+pub fn single_marker(
+    picture: &StageLayout,
+    channel: &ChannelLayout,
+    token: &MessageToken,
+) -> SvgElement {
+    let mut form = String::new();
+    append_marker(picture, channel, token, (0.0, 0.0), &mut form);
+    let value = picture.view.messages[token.message_index].mark;
+    path("points", form).class(&value.map(value_class).unwrap_or_default())
+}
+
+fn append_marker(
+    picture: &StageLayout,
+    channel: &ChannelLayout,
+    token: &MessageToken,
+    at: Point,
+    to: &mut String,
+) {
+    let radius = picture.radius;
+    if picture.view.messages[token.message_index].forged {
+        let Primitive::Polygon(corners) = jagged(at, radius * 1.3) else { return };
+        return append_polygon(&corners, to);
+    }
+    let (x, y) = at;
+    let (ax, ay) = ahead(&channel.line, radius);
+    let (bx, by) = (x - ax * 0.8, y - ay * 0.8);
+    let (sx, sy) = (ay * 0.75, ax * 0.75);
+    append_polygon(&[(x + ax, y + ay), (bx - sx, by + sy), (bx + sx, by - sy)], to);
+}
+
+/// Returns a vector of length `by` in the direction of a track.
+fn ahead(track: &Track, by: f64) -> Point {
+    let length = track.length().max(0.1);
+    ((track.to.0 - track.from.0) / length * by, (track.to.1 - track.from.1) / length * by)
+}
+
+fn append_polygon(corners: &[Point], to: &mut String) {
+    for (nth, (x, y)) in corners.iter().enumerate() {
+        put(to, format_args!("{}{} {}", if nth == 0 { "M" } else { "L" }, tenths(*x), tenths(*y)));
+    }
+    to.push('z');
+}
+
+/// Appends formatted text. Writing to a `String` cannot fail.
+fn put(text: &mut String, what: std::fmt::Arguments<'_>) {
+    let _ = text.write_fmt(what);
+}

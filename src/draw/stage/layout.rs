@@ -1,0 +1,599 @@
+//! Positions of everything on the stage at a point of playback. It has no browser dependencies.
+//!
+//! A message leaves its sender, waits in the first half of its track, and travels the rest while
+//! the step that delivers it is played. When playback is too fast to follow single steps, messages
+//! flow instead: each moves steadily, timed to arrive at its step.
+
+use super::geometry::{Rect, StageViewport, Track};
+use crate::shape::{Point, length};
+use bivalent_wire::{IdentityRc, MessageView, ProcessView, RunView};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// Up to this many messages are separate, focusable elements. More are drawn as a batch.
+const MAX_SEPARATE_MESSAGES: usize = 40;
+
+/// From this many messages on, they are drawn smaller.
+const SMALL_MARKER_THRESHOLD: usize = 150;
+
+/// With more messages than this and little space, only the active ones are drawn in full.
+const MAX_FULL_MESSAGES: usize = 6;
+
+/// The area that a message needs to be drawn in full, in square pixels.
+const AREA_PER_MESSAGE: f64 = 18_000.0;
+
+/// Half the length of the track of a message that a process sends to itself.
+const SELF_TRACK_HALF_LENGTH: f64 = 16.0;
+
+/// Up to this many processes, idle links are drawn too.
+const MAX_MESH_PROCESSES: usize = 7;
+
+/// This many messages travelling together are drawn as one token with a count.
+const MIN_STACK_SIZE: usize = 4;
+
+/// The fractions of its track at which a message may wait, in order of preference.
+const REST_POSITIONS: [f64; 6] = [0.5, 0.38, 0.26, 0.44, 0.32, 0.2];
+
+/// The fraction of a step in which a new message moves to its waiting position.
+const DEPARTURE_DURATION: f64 = 0.5;
+
+/// The playback state that animates the stage.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct StageMotion {
+    /// The playback position: a step number plus the fraction of the next step that has been
+    /// played.
+    pub playhead: f64,
+    /// True while the run is playing.
+    pub playing: bool,
+    /// True if all messages move continuously instead of one per step.
+    pub flows: bool,
+}
+
+/// The process that is being dragged, with its position under the pointer: (process, x, y).
+pub type DraggedProcess = Option<(u32, i32, i32)>;
+
+/// The previous frame, from which messages continue to move.
+#[derive(Default)]
+pub struct PreviousFrame {
+    pub layout: Option<Rc<StageLayout>>,
+    /// The playback position.
+    pub playhead: f64,
+    /// The positions of the messages, in the order of the view's list.
+    pub positions: Vec<Point>,
+}
+
+/// For each message of the previous frame, by ID: its position and its waiting position, as
+/// fractions of its track.
+type PreviousPositions<'a> = BTreeMap<&'a str, (f64, f64)>;
+
+impl PreviousFrame {
+    fn messages(&self) -> PreviousPositions<'_> {
+        let Some(picture) = &self.layout else { return PreviousPositions::new() };
+        let tokens = picture.channels.iter().flat_map(|channel| &channel.tokens);
+        let known = |token: &MessageToken| {
+            let message = &picture.view.messages[token.message_index];
+            (message.id.as_str(), (token.trajectory.at(self.playhead), token.rest))
+        };
+        tokens.map(known).collect()
+    }
+
+    /// True if `view` is the view of the previous frame or a later step.
+    fn leads_to(&self, view: &IdentityRc<RunView>) -> bool {
+        let follows =
+            |picture: &Rc<StageLayout>| picture.view == *view || picture.view.step < view.step;
+        self.layout.as_ref().is_some_and(follows)
+    }
+}
+
+/// A message's linear movement between two playback positions, in fractions of its track.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Trajectory {
+    /// (playback position, fraction of the track) at the start.
+    start: (f64, f64),
+    /// (playback position, fraction of the track) at the end.
+    end: (f64, f64),
+}
+
+impl Trajectory {
+    fn at(&self, playhead: f64) -> f64 {
+        let ((start, from), (end, to)) = (self.start, self.end);
+        if playhead >= end || start >= end {
+            return to;
+        }
+        from + (to - from) * ((playhead - start) / (end - start)).max(0.0)
+    }
+}
+
+/// The marker of a message in transit, or of a stack of messages.
+#[derive(Clone, Debug, PartialEq)]
+pub struct MessageToken {
+    /// The message's index in the view's list.
+    pub message_index: usize,
+    /// The number of messages that this token represents; 0 if it is hidden in another token's
+    /// stack.
+    pub count: usize,
+    /// The index, within its channel, of the token that represents it.
+    representative: usize,
+    /// Its waiting position, as a fraction of its track.
+    rest: f64,
+    trajectory: Trajectory,
+}
+
+/// The messages in transit from one process to another.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ChannelLayout {
+    /// The track between the two process circles.
+    pub line: Track,
+    /// The shorter track along which the tokens' centres move.
+    track: Track,
+    /// The tokens in order of arrival.
+    pub tokens: Vec<MessageToken>,
+}
+
+#[derive(Clone, PartialEq)]
+pub struct StageLayout {
+    pub view: IdentityRc<RunView>,
+    /// The mapping from process coordinates to the panel.
+    pub viewport: StageViewport,
+    /// The positions of the processes.
+    pub points: Vec<Point>,
+    /// The messages in transit, by sender and receiver.
+    pub channels: Vec<ChannelLayout>,
+    pub radius: f64,
+    /// Areas covered by the page's buttons, which messages avoid.
+    pub buttons: Vec<Rect>,
+    /// The playback state; `None` if the user prefers reduced motion.
+    motion: Option<StageMotion>,
+}
+
+impl StageLayout {
+    /// Lays out a view. Messages continue from their positions in the previous frame.
+    pub fn new(
+        view: &IdentityRc<RunView>,
+        viewport: StageViewport,
+        moved: DraggedProcess,
+        motion: Option<StageMotion>,
+        before: &PreviousFrame,
+    ) -> Self {
+        let at = |process: &ProcessView| match moved {
+            Some((id, x, y)) if id == process.id => viewport.point(x, y),
+            _ => viewport.point_of(process),
+        };
+        let points = view.processes.iter().map(at).collect();
+        let radius = match view.messages.len() {
+            count if is_scarce(&viewport, count) && count <= MAX_SEPARATE_MESSAGES => 6.0,
+            ..=MAX_SEPARATE_MESSAGES => (viewport.radius * 0.5).clamp(8.0, 11.0),
+            SMALL_MARKER_THRESHOLD.. => 4.5,
+            _ => 6.0,
+        };
+        let (channels, buttons) = (Vec::new(), Vec::new());
+        let mut picture =
+            Self { view: view.clone(), viewport, points, channels, radius, buttons, motion };
+        picture.channels = picture.build_channels(before);
+        picture
+    }
+
+    /// Returns the playback position at which this layout starts.
+    pub fn start(&self) -> f64 {
+        self.motion.map_or(f64::from(self.view.step), |motion| motion.playhead)
+    }
+
+    /// Returns the virtual time at a playback position, in microseconds.
+    pub fn time(&self, playhead: f64) -> f64 {
+        let now = self.view.now as f64;
+        let next = self.view.coming.as_ref().map_or(now, |coming| coming.time as f64);
+        now + (next - now) * (playhead - f64::from(self.view.step)).clamp(0.0, 1.0)
+    }
+
+    /// True if there are too many messages to draw each as a separate element.
+    pub fn is_crowded(&self) -> bool {
+        self.view.messages.len() > MAX_SEPARATE_MESSAGES
+    }
+
+    /// True if a message is drawn with its symbol and label. When space is scarce, that applies
+    /// only to messages that were just sent, arrive next, are held or are forged.
+    pub fn is_drawn_in_full(&self, message: &MessageView) -> bool {
+        let RunView { messages, coming, step, .. } = &*self.view;
+        let next = coming.as_ref().and_then(|coming| coming.message.as_ref());
+        !is_scarce(&self.viewport, messages.len())
+            || message.sent_step == *step
+            || next == Some(&message.id)
+            || message.held
+            || message.forged
+    }
+
+    /// True if every link is drawn.
+    pub fn is_mesh(&self) -> bool {
+        self.points.len() <= MAX_MESH_PROCESSES
+    }
+
+    /// Returns the position of a process.
+    pub fn at(&self, id: u32) -> Option<Point> {
+        self.points.get(id as usize).copied()
+    }
+
+    /// Returns the track from one process to another. A process's track to itself is above it,
+    /// within the panel.
+    pub fn track(&self, from: u32, to: u32) -> Option<Track> {
+        if from == to {
+            let (x, y) = self.at(from)?;
+            let above = (y - self.viewport.radius - self.radius - 4.0).max(self.radius + 1.0);
+            return Some(Track {
+                from: (x - SELF_TRACK_HALF_LENGTH, above),
+                to: (x + SELF_TRACK_HALF_LENGTH, above),
+            });
+        }
+        Some(Track::new(self.at(from)?, self.at(to)?, self.viewport.radius))
+    }
+
+    /// Returns the positions of the messages at a playback position, in the order of the view's
+    /// list.
+    pub fn message_positions(&self, playhead: f64) -> Vec<Point> {
+        let mut positions = vec![(0.0, 0.0); self.view.messages.len()];
+        for channel in &self.channels {
+            self.position_tokens(channel, playhead, &mut positions);
+        }
+        self.spread(&mut positions);
+        for channel in &self.channels {
+            for token in channel.tokens.iter().filter(|token| token.count == 0) {
+                positions[token.message_index] =
+                    positions[channel.tokens[token.representative].message_index];
+            }
+        }
+        positions
+    }
+
+    /// Returns the message positions at a few points between now and the next step.
+    pub fn samples(&self) -> Vec<Vec<Point>> {
+        let (start, end) = (self.start(), f64::from(self.view.step + 1));
+        match self.motion {
+            None => vec![self.message_positions(start)],
+            Some(_) => [start, f64::midpoint(start, end), end]
+                .map(|at| self.message_positions(at))
+                .to_vec(),
+        }
+    }
+
+    /// Positions a channel's tokens. A token that overlaps an earlier one moves sideways.
+    fn position_tokens(&self, channel: &ChannelLayout, playhead: f64, positions: &mut [Point]) {
+        let (length, apart) = (channel.track.length().max(1.0), 2.0 * self.radius + 2.0);
+        let mut taken: Vec<(f64, f64)> = Vec::with_capacity(channel.tokens.len());
+        for (nth, token) in channel.tokens.iter().enumerate() {
+            if token.representative != nth {
+                taken.push(taken[token.representative]);
+                continue;
+            }
+            let part = token.trajectory.at(playhead);
+            let aside = taken.iter().fold(0.0_f64, |aside, &(other, taken)| {
+                let near = (part - other).abs() * length / apart;
+                if near < 1.0 {
+                    // The offset grows continuously from zero, so that an overtaking token does not
+                    // jump.
+                    aside.max((taken + apart) * (1.0 - near * near).sqrt())
+                } else {
+                    aside
+                }
+            });
+            taken.push((part, aside));
+            positions[token.message_index] = channel.track.beside(part, aside);
+        }
+    }
+
+    fn build_channels(&self, before: &PreviousFrame) -> Vec<ChannelLayout> {
+        let mut ways: BTreeMap<(u32, u32), Vec<usize>> = BTreeMap::new();
+        for (index, message) in self.view.messages.iter().enumerate() {
+            ways.entry((message.from, message.to)).or_default().push(index);
+        }
+        let known = before.messages();
+        let rests = self.rest_positions(&known);
+        let courses = self.trajectories(&rests, &known, before.leads_to(&self.view));
+        let channel = |(ends, all)| self.build_channel(ends, all, &rests, &courses);
+        ways.into_iter().filter_map(channel).collect()
+    }
+
+    fn build_channel(
+        &self,
+        (from, to): (u32, u32),
+        mut all: Vec<usize>,
+        rests: &[f64],
+        courses: &[Trajectory],
+    ) -> Option<ChannelLayout> {
+        let line = self.track(from, to)?;
+        let track = line.shortened(self.radius);
+        let message = |index: usize| &self.view.messages[index];
+        all.sort_by_key(|&index| (message(index).held, message(index).due, index));
+        let token = |(nth, index): (usize, usize)| {
+            let (rest, trajectory) = (rests[index], courses[index]);
+            MessageToken { message_index: index, count: 1, representative: nth, rest, trajectory }
+        };
+        let tokens = all.into_iter().enumerate().map(token).collect();
+        let mut channel = ChannelLayout { line, track, tokens };
+        self.stack(&mut channel);
+        Some(channel)
+    }
+
+    /// Returns each message's waiting position as a fraction of its track: its previous one,
+    /// otherwise a free one, or an arbitrary one if the stage is crowded.
+    fn rest_positions(&self, known: &PreviousPositions<'_>) -> Vec<f64> {
+        let messages = &self.view.messages;
+        let mut rests: Vec<Option<f64>> =
+            messages.iter().map(|m| known.get(m.id.as_str()).map(|(_, rest)| *rest)).collect();
+        let any = |message: &MessageView| {
+            let spread = message.sent_step.wrapping_mul(7).wrapping_add(message.to * 3) as usize;
+            REST_POSITIONS[spread % REST_POSITIONS.len()]
+        };
+        if self.is_crowded() {
+            let rests = messages.iter().zip(rests);
+            return rests.map(|(message, rest)| rest.unwrap_or_else(|| any(message))).collect();
+        }
+        let point = |message: &MessageView, rest: f64| {
+            let way = self.track(message.from, message.to)?;
+            Some(way.shortened(self.radius).at(rest))
+        };
+        let waiting = messages.iter().zip(&rests);
+        let mut taken: Vec<Point> = waiting.filter_map(|(m, rest)| point(m, (*rest)?)).collect();
+        let apart = 2.0 * self.radius + 4.0;
+        for (message, rest) in messages.iter().zip(&mut rests).filter(|(_, rest)| rest.is_none()) {
+            let is_free = |rest: &f64| {
+                let Some((x, y)) = point(message, *rest) else { return true };
+                taken.iter().all(|other| length((x - other.0, y - other.1)) >= apart)
+            };
+            let found = REST_POSITIONS.into_iter().find(is_free).unwrap_or_else(|| any(message));
+            taken.extend(point(message, found));
+            *rest = Some(found);
+        }
+        rests.into_iter().flatten().collect()
+    }
+
+    /// Returns each message's movement until the next step. If `follows`, it starts from its
+    /// position in the previous frame.
+    fn trajectories(
+        &self,
+        rests: &[f64],
+        known: &PreviousPositions<'_>,
+        follows: bool,
+    ) -> Vec<Trajectory> {
+        let (messages, step) = (&self.view.messages, f64::from(self.view.step));
+        let Some(motion) = self.motion else {
+            return rests
+                .iter()
+                .map(|&rest| Trajectory { start: (0.0, rest), end: (0.0, rest) })
+                .collect();
+        };
+        let coming = self.view.coming.as_ref().and_then(|coming| coming.message.as_deref());
+        let turns = if motion.flows { self.queue_positions() } else { Vec::new() };
+        let course = |(index, (message, &rest)): (usize, (&MessageView, &f64))| {
+            let is_new = follows || message.sent_step == self.view.step;
+            let from = match known.get(message.id.as_str()) {
+                Some((part, _)) if follows => *part,
+                _ if motion.playing && is_new => 0.0,
+                _ => rest,
+            };
+            let end = match turns.get(index) {
+                _ if coming == Some(&message.id) => (step + 1.0, 1.0),
+                Some(&turn) if !message.held => (step + 1.0 + turn, 1.0),
+                _ => (step + DEPARTURE_DURATION, rest.max(from)),
+            };
+            Trajectory { start: (motion.playhead, from), end }
+        };
+        messages.iter().zip(rests).enumerate().map(course).collect()
+    }
+
+    /// Returns, for each message, the number of pending events that are due before it.
+    fn queue_positions(&self) -> Vec<f64> {
+        let messages = &self.view.messages;
+        let timers = self.view.processes.iter().flat_map(|process| &process.timers);
+        let mut dues: Vec<u64> = messages.iter().filter(|m| !m.held).map(|m| m.due).collect();
+        dues.extend(timers.map(|timer| timer.due));
+        dues.sort_unstable();
+        let turn = |message: &MessageView| dues.partition_point(|due| *due < message.due) as f64;
+        messages.iter().map(turn).collect()
+    }
+
+    /// Merges tokens that stay together until the next event into stacks.
+    fn stack(&self, channel: &mut ChannelLayout) {
+        let moments = [self.start(), f64::from(self.view.step + 1)];
+        let near = 2.0 * self.radius / channel.track.length().max(1.0);
+        let together = |a: &MessageToken, b: &MessageToken| {
+            moments.iter().all(|&at| (a.trajectory.at(at) - b.trajectory.at(at)).abs() < near)
+        };
+        let mut start = 0;
+        while start < channel.tokens.len() {
+            let lead = &channel.tokens[start];
+            let alike = |token: &&MessageToken| {
+                together(lead, token)
+                    && self.view.messages[lead.message_index].held
+                        == self.view.messages[token.message_index].held
+            };
+            let count = channel.tokens[start..].iter().take_while(alike).count().max(1);
+            if count >= MIN_STACK_SIZE {
+                for token in &mut channel.tokens[start..start + count] {
+                    (token.representative, token.count) = (start, 0);
+                }
+                channel.tokens[start].count = count;
+            }
+            start += count;
+        }
+    }
+}
+
+/// Returns the groups into which a partition splits the processes; empty if there is only one.
+///
+/// A group is a connected component of the links that work in both directions.
+pub fn partition_groups(view: &RunView) -> Vec<Vec<u32>> {
+    if view.cuts.is_empty() {
+        return Vec::new();
+    }
+    let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
+    let cut = |a: u32, b: u32| cuts.contains(&(a, b)) || cuts.contains(&(b, a));
+    let mut apart: Vec<u32> = view.processes.iter().map(|process| process.id).collect();
+    let mut groups = Vec::new();
+    while let Some(first) = apart.first().copied() {
+        let mut group = vec![first];
+        let mut next = 0;
+        apart.retain(|&id| id != first);
+        while let Some(&a) = group.get(next) {
+            let (near, far) = apart.iter().partition(|&&b| !cut(a, b));
+            group.extend::<Vec<u32>>(near);
+            apart = far;
+            next += 1;
+        }
+        group.sort_unstable();
+        groups.push(group);
+    }
+    if groups.len() > 1 { groups } else { Vec::new() }
+}
+
+/// True if there is not enough space to draw this many messages in full.
+fn is_scarce(frame: &StageViewport, messages: usize) -> bool {
+    messages > MAX_FULL_MESSAGES
+        && (frame.is_tight() || frame.width * frame.height < AREA_PER_MESSAGE * messages as f64)
+}
+
+/// True if a partition separates two processes.
+pub fn is_partitioned(groups: &[Vec<u32>], a: u32, b: u32) -> bool {
+    groups.iter().any(|group| group.contains(&a) != group.contains(&b))
+}
+
+/// Estimates the width of a line of text.
+pub fn text_width(text: &str, size: f64) -> f64 {
+    let width = |letter: char| if letter.is_ascii() { 0.6 } else { 1.0 };
+    text.chars().map(width).sum::<f64>() * size
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use bivalent_wire::{FailureModel, NextStep, ProcessStatus};
+
+    fn process(id: u32, x: i32, y: i32) -> ProcessView {
+        ProcessView {
+            id,
+            name: format!("p{id}"),
+            status: ProcessStatus::Up,
+            status_title: String::new(),
+            x,
+            y,
+            clock: 0,
+            clock_offset: 0,
+            clock_drift: 0,
+            glance: Vec::new(),
+            state: Vec::new(),
+            stable: Vec::new(),
+            timers: Vec::new(),
+            choices: Vec::new(),
+            gathering: None,
+            decided: None,
+            doomed: None,
+            fails: FailureModel::Any,
+            traitor: false,
+            conduct: None,
+            seen: Vec::new(),
+        }
+    }
+
+    fn message(id: &str, to: u32, sent: u64, due: u64) -> MessageView {
+        MessageView { id: id.to_owned(), to, sent, due, ..MessageView::default() }
+    }
+
+    fn view(step: u32, messages: Vec<MessageView>, next: Option<&str>) -> IdentityRc<RunView> {
+        let processes = vec![process(0, 100, 500), process(1, 900, 500), process(2, 500, 100)];
+        let coming = Some(NextStep { message: next.map(str::to_owned), ..NextStep::default() });
+        IdentityRc::new(RunView { step, processes, messages, coming, ..RunView::default() })
+    }
+
+    /// Returns the layout of a view that is playing, continued from a previous frame.
+    fn playing(view: &IdentityRc<RunView>, before: &PreviousFrame, flows: bool) -> Rc<StageLayout> {
+        let frame = StageViewport::new((1000.0, 600.0), &view.processes);
+        let motion = StageMotion { playhead: f64::from(view.step), playing: true, flows };
+        Rc::new(StageLayout::new(view, frame, None, Some(motion), before))
+    }
+
+    /// Returns the frame at the end of a layout's step.
+    fn played(picture: &Rc<StageLayout>) -> PreviousFrame {
+        let playhead = f64::from(picture.view.step + 1);
+        PreviousFrame { layout: Some(picture.clone()), playhead, positions: Vec::new() }
+    }
+
+    /// Returns the fraction of its track that a message has covered.
+    fn part(picture: &StageLayout, index: usize, playhead: f64) -> f64 {
+        let mut tokens = picture.channels.iter().flat_map(|channel| &channel.tokens);
+        let token = tokens.find(|token| token.message_index == index).expect("it is drawn");
+        token.trajectory.at(playhead)
+    }
+
+    #[test]
+    fn message_departs_waits_and_arrives_in_its_step() {
+        let first = playing(&view(0, Vec::new(), None), &PreviousFrame::default(), false);
+        let both = vec![message("0-0", 1, 0, 10), message("0-1", 2, 0, 20)];
+        let second = playing(&view(1, both, Some("0-0")), &played(&first), false);
+        assert_eq!([1.0, 2.0].map(|at| part(&second, 0, at)), [0.0, 1.0], "its turn is at once");
+        let waits = part(&second, 1, 2.0);
+        assert!(part(&second, 1, 1.0) == 0.0 && waits > 0.1 && waits <= 0.5);
+        let left = vec![message("0-1", 2, 0, 20)];
+        let third = playing(&view(2, left, Some("0-1")), &played(&second), false);
+        assert_eq!([2.0, 3.0].map(|at| part(&third, 0, at)), [waits, 1.0]);
+    }
+
+    #[test]
+    fn flowing_messages_never_move_backwards() {
+        let all: Vec<_> = (0..10).map(|nth| message(&format!("0-{nth}"), 1, 0, nth)).collect();
+        let mut before = PreviousFrame::default();
+        let mut parts = vec![0.0];
+        for step in 0..9 {
+            let messages = all[step as usize..].to_vec();
+            let next = messages[0].id.clone();
+            let picture = playing(&view(step, messages, Some(&next)), &before, true);
+            let last = picture.view.messages.len() - 1;
+            parts.push(part(&picture, last, f64::from(step) + 1.0));
+            before = played(&picture);
+        }
+        assert!(parts.is_sorted(), "{parts:?}");
+        let calm = playing(&view(9, all[9..].to_vec(), None), &before, false);
+        assert!(part(&calm, 0, 10.0) >= parts[9], "a slower speed takes nothing back");
+    }
+
+    #[test]
+    fn messages_on_one_track_do_not_overlap() {
+        let pair = vec![message("0-0", 1, 0, 10), message("0-1", 1, 0, 20)];
+        let picture = playing(&view(0, pair, Some("0-0")), &PreviousFrame::default(), false);
+        for at in [0.0, 0.3, 1.0] {
+            let positions = picture.message_positions(at);
+            let apart = length((positions[0].0 - positions[1].0, positions[0].1 - positions[1].1));
+            assert!(apart >= 2.0 * picture.radius, "{apart}");
+        }
+    }
+
+    #[test]
+    fn simultaneous_messages_are_stacked() {
+        let all: Vec<_> = (0..9).map(|nth| message(&format!("0-{nth}"), 1, 0, 1000)).collect();
+        let view = view(0, all, None);
+        let frame = StageViewport::new((160.0, 100.0), &view.processes);
+        let picture = StageLayout::new(&view, frame, None, None, &PreviousFrame::default());
+        let counts = picture.channels[0].tokens.iter().map(|token| token.count);
+        assert!(counts.clone().sum::<usize>() == 9 && counts.max() >= Some(MIN_STACK_SIZE));
+    }
+
+    #[test]
+    fn held_messages_do_not_move() {
+        let held = |id: &str, to| MessageView { held: true, ..message(id, to, 0, 1000) };
+        let all = vec![held("0-0", 1), held("0-1", 2), held("0-2", 1)];
+        let picture = playing(&view(3, all, None), &PreviousFrame::default(), true);
+        assert_eq!(picture.message_positions(3.0), picture.message_positions(3.9));
+    }
+
+    #[test]
+    fn partition_forms_groups_but_single_cut_does_not() {
+        let mut view =
+            RunView { processes: (0..3).map(|p| process(p, 0, 0)).collect(), ..RunView::default() };
+        assert!(partition_groups(&view).is_empty());
+        view.cuts = vec![(0, 1), (1, 0)];
+        assert!(partition_groups(&view).is_empty(), "p2 still hears both");
+        view.cuts.extend([(0, 2), (2, 0)]);
+        assert_eq!(partition_groups(&view), [vec![0], vec![1, 2]]);
+        assert!(
+            is_partitioned(&partition_groups(&view), 0, 2)
+                && !is_partitioned(&partition_groups(&view), 1, 2)
+        );
+    }
+}

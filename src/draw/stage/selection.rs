@@ -1,0 +1,44 @@
+//! The items that the user can select.
+
+/// An item that the user can select to inspect it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Selection {
+    /// A process by its number.
+    Process(u32),
+    /// A message by its ID.
+    Message(String),
+    /// The event of a step of the current branch.
+    Event(u32),
+    /// Both directions of the link between two processes, the lower number first.
+    Link(u32, u32),
+    /// The network as a whole.
+    Network,
+}
+
+impl Selection {
+    /// Creates the link between two processes, given in either order.
+    pub fn link(a: u32, b: u32) -> Self {
+        Self::Link(a.min(b), a.max(b))
+    }
+
+    /// Returns the CSS selector of its focusable element.
+    pub fn focus_selector(&self) -> String {
+        self.selector() + " [role=button]"
+    }
+
+    /// Returns the CSS selector of its element on the stage.
+    pub fn selector(&self) -> String {
+        match self {
+            Self::Process(id) => format!("[data-process=\"{id}\"]"),
+            Self::Message(id) => format!("[data-message=\"{id}\"]"),
+            Self::Event(step) => format!("[data-step=\"{step}\"]"),
+            Self::Link(a, b) => format!("[data-link=\"{a}-{b}\"]"),
+            Self::Network => "[data-network]".to_owned(),
+        }
+    }
+
+    /// True if it has a menu of interventions. Past events have none.
+    pub fn has_menu(&self) -> bool {
+        !matches!(self, Self::Event(_))
+    }
+}

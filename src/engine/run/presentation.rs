@@ -1,0 +1,239 @@
+//! The presentation of a protocol: summaries of its processes, and texts for its messages and
+//! events.
+
+use super::parameter::ProtocolSettings;
+use super::protocol::Protocol;
+use crate::check::Value;
+use crate::sim::{GlobalState, Process, ProcessId};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ProgramView, QuorumProgress, ReplicatedLogView, SummaryView};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StateEntry {
+    pub name: Phrase,
+    /// The current value.
+    pub value: String,
+    /// The proposed value in it, which determines its colour and shape.
+    pub proposed_value: Option<Value>,
+}
+
+impl StateEntry {
+    /// Creates an entry without a proposed value.
+    pub fn new(name: Phrase, value: impl ToString) -> Self {
+        Self { name, value: value.to_string(), proposed_value: None }
+    }
+
+    /// Sets the proposed value that it shows.
+    pub fn with_proposed_value(self, proposed_value: Option<Value>) -> Self {
+        Self { proposed_value, ..self }
+    }
+}
+
+/// Creates the view of a process's progress towards a quorum: the processes that replied, the
+/// quorum size, and the value that they support.
+pub fn quorum_progress(
+    title: Phrase,
+    have: impl IntoIterator<Item = ProcessId>,
+    need: u32,
+    mark: Option<Value>,
+    language: Language,
+) -> QuorumProgress {
+    QuorumProgress {
+        title: title.say(language).to_owned(),
+        have: have.into_iter().map(|p| p.0).collect(),
+        need,
+        mark: mark.map(|value| value.0),
+    }
+}
+
+/// A summary of one process's state, for display.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ProcessSummary {
+    /// The two or three most important entries.
+    pub highlights: Vec<StateEntry>,
+    pub state: Vec<StateEntry>,
+    pub stable: Vec<StateEntry>,
+    /// Its progress towards a quorum.
+    pub quorum: Option<QuorumProgress>,
+    pub decided: Option<Value>,
+    /// The reading of its logical clock.
+    pub clock: Option<u64>,
+}
+
+/// The expected number of messages of one kind per request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MessageCount {
+    /// The index in the protocol's list of kinds.
+    pub kind: usize,
+    /// The count as a formula in the number of processes: `(n-1)²`.
+    pub formula: &'static str,
+    /// The value of the formula in this run.
+    pub count: u32,
+}
+
+/// Message complexity: the number of messages per request in a run without faults, by kind.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MessageComplexity {
+    pub counts: Vec<MessageCount>,
+    /// The formula of the total.
+    pub formula: &'static str,
+}
+
+/// The display texts for a protocol's processes, messages, timers, inputs, outputs and reasons.
+pub trait ProtocolText: Protocol {
+    /// Summarizes one of `n` processes and its stable storage.
+    fn process_summary(
+        &self,
+        process: &Self::Process,
+        stable: &<Self::Process as Process>::Stable,
+        n: u32,
+        language: Language,
+    ) -> ProcessSummary;
+
+    /// The kind of a message, as an index in the protocol's list.
+    fn kind_of(&self, message: &<Self::Process as Process>::Message) -> usize;
+
+    /// Returns the kind of a message: (name in code, display name).
+    fn kind(&self, message: &<Self::Process as Process>::Message) -> (&'static str, Phrase) {
+        self.info().kinds[self.kind_of(message)]
+    }
+
+    /// Describes a message's content in a few words.
+    fn describe_message(
+        &self,
+        message: &<Self::Process as Process>::Message,
+        language: Language,
+    ) -> String;
+
+    /// The proposed value that a message carries.
+    fn proposed_value(&self, _message: &<Self::Process as Process>::Message) -> Option<Value> {
+        None
+    }
+
+    /// Describes the purpose of a timer.
+    fn timer_title(&self, timer: <Self::Process as Process>::Timer) -> Phrase;
+
+    /// Describes a request to `p`.
+    fn describe_input(
+        &self,
+        _: ProcessId,
+        _: &<Self::Process as Process>::Input,
+        _: Language,
+    ) -> String {
+        String::new()
+    }
+
+    /// Describes the outcome of a random choice of `p`.
+    fn describe_choice(&self, p: ProcessId, option: u32, language: Language) -> String {
+        say!(language, "{p} picks option {option}", "{p} 选择了第 {option} 项")
+    }
+
+    /// Describes an output of `p` in a sentence, or returns `None` if it is not worth showing.
+    fn describe_output(
+        &self,
+        p: ProcessId,
+        output: &<Self::Process as Process>::Output,
+        language: Language,
+    ) -> Option<String>;
+
+    /// The value in an output: (decided, proposed).
+    fn values(
+        &self,
+        _output: &<Self::Process as Process>::Output,
+    ) -> (Option<Value>, Option<Value>) {
+        (None, None)
+    }
+
+    /// The names of proposed values, by number; empty if they are shown as numbers.
+    fn value_names(&self) -> &'static [Phrase] {
+        &[]
+    }
+
+    /// Returns the value that an output makes final: a decision, or the response of a store.
+    fn final_value(&self, output: &<Self::Process as Process>::Output) -> Option<Value> {
+        self.values(output).0
+    }
+
+    /// The logical timestamp in an output, if the protocol has logical clocks.
+    fn timestamp(&self, _output: &<Self::Process as Process>::Output) -> Option<u64> {
+        None
+    }
+
+    /// The replicated log, if the protocol has one.
+    fn replicated_log(
+        &self,
+        _: &dyn GlobalState<Self::Process>,
+        _: Language,
+    ) -> Option<ReplicatedLogView> {
+        None
+    }
+
+    /// Returns a summary of the progress of all processes, if the protocol provides one.
+    fn progress_summary(
+        &self,
+        _: &dyn GlobalState<Self::Process>,
+        _: Language,
+    ) -> Option<SummaryView> {
+        None
+    }
+
+    /// Returns the program that the processes run, if the user can edit it. `acted` is the process
+    /// of the last step.
+    fn program(
+        &self,
+        _: &ProtocolSettings,
+        _: &dyn GlobalState<Self::Process>,
+        _acted: Option<ProcessId>,
+        _: Language,
+    ) -> Option<ProgramView> {
+        None
+    }
+
+    /// The message complexity, if the protocol's paper gives it.
+    fn message_complexity(&self, _: &dyn GlobalState<Self::Process>) -> Option<MessageComplexity> {
+        None
+    }
+
+    /// True if an output begins a request to which the message complexity applies.
+    fn starts_request(&self, _output: &<Self::Process as Process>::Output) -> bool {
+        false
+    }
+
+    /// Returns the number of Byzantine processes tolerated, if the protocol has such faults.
+    fn tolerated_faults(&self, _: &dyn GlobalState<Self::Process>) -> Option<u32> {
+        None
+    }
+
+    /// Returns the display name of a Byzantine behaviour, given its name in links.
+    fn behaviour_title(&self, _name: &str) -> Option<Phrase> {
+        None
+    }
+
+    /// Returns the display name of a forgeable message field, given its name in links.
+    fn field_title(&self, _name: &str) -> Option<Phrase> {
+        None
+    }
+
+    /// Returns the values that such a field can take, by number; empty if it takes any number.
+    fn field_options(&self, _name: &str) -> &'static [Phrase] {
+        &[]
+    }
+
+    /// Warnings about settings that are valid, but probably not what was meant for `n` processes.
+    fn warnings(&self, _: &ProtocolSettings, _n: u32, _: Language) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// True if an output marks a step that earlier versions of the protocol took differently.
+    fn marks_correction(&self, _output: &<Self::Process as Process>::Output) -> bool {
+        false
+    }
+
+    /// Describes why an event was ignored or a request rejected.
+    fn describe_reason(
+        &self,
+        reason: &<Self::Process as Process>::Reason,
+        language: Language,
+    ) -> String;
+}

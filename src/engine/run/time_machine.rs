@@ -1,0 +1,675 @@
+//! The time machine: a run that can be stepped forwards and rewound to any step.
+
+use super::fault_injection::random_faults;
+use super::limit;
+use super::log::{EventLog, LogPage, LogReader, LoggedEffect, StepRecord};
+use super::protocol::{InputError, Protocol};
+use super::scenario::Scenario;
+use crate::check::{Monitor, PropertyVerdict, VerdictStatus, hybrid_monitors};
+use crate::sim::{
+    Action, Engine, EngineSettings, Event, LocalClock, MessageId, ObservedEffect, Observer,
+    Process, ProcessId, Time, TimerId,
+};
+use bivalent_wire::OperationView;
+use bivalent_wire::intervention::Intervention;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+/// The maximum length of a run, which bounds its log.
+pub const MAX_STEPS: u32 = 200_000;
+
+/// The maximum number of snapshots. When it is exceeded, every second one is dropped.
+const MAX_SNAPSHOTS: usize = 32;
+
+/// The maximum estimated size of all snapshots but the first, in bytes. One snapshot may take half of it.
+const MAX_SNAPSHOT_BYTES: u64 = 64_000_000;
+
+/// The initial number of steps between snapshots.
+const FIRST_STRIDE: u32 = 16;
+
+type ActionOf<P> = Action<<<P as Protocol>::Process as Process>::Input>;
+type Monitors<P> = Vec<Box<dyn Monitor<<P as Protocol>::Process>>>;
+
+/// A difference between the check digests in a link and the replayed run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DigestMismatch {
+    /// The last step whose digest agrees.
+    pub same_until: u32,
+    /// The first step whose digest differs.
+    pub differs_at: u32,
+}
+
+/// The planned interventions, by step.
+struct InterventionPlan<P: Process> {
+    interventions: BTreeMap<u32, Action<P::Input>>,
+    /// Faults from fault injection. An intervention at the same step goes first.
+    injected_faults: BTreeMap<u32, Action<P::Input>>,
+}
+
+impl<P: Process> InterventionPlan<P> {
+    fn at(&self, step: u32) -> Option<&Action<P::Input>> {
+        self.interventions.get(&step).or_else(|| self.injected_faults.get(&step))
+    }
+
+    /// True if anything is planned for `step` or later.
+    fn has_planned_from(&self, step: u32) -> bool {
+        let mut later = self.interventions.range(step..).chain(self.injected_faults.range(step..));
+        later.next().is_some()
+    }
+}
+
+fn parse_inputs<P: Protocol>(
+    protocol: &P,
+    interventions: &[Intervention],
+) -> Result<BTreeMap<u32, ActionOf<P>>, InputError> {
+    let typed = |one: &Intervention| {
+        Ok((one.step, one.action.clone().try_map(|text| protocol.parse_input(&text))?))
+    };
+    interventions.iter().map(typed).collect()
+}
+
+/// A property with its verdict over a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MonitoredProperty<'a> {
+    /// Its name in scripts.
+    pub name: &'static str,
+    /// The display name.
+    pub title: Phrase,
+    /// The verdict at the current step.
+    pub verdict: PropertyVerdict,
+    /// The changes of the verdict: (first step, status).
+    pub timeline: &'a [(u32, VerdictStatus)],
+    /// The history of operations that it checks, if any.
+    pub history: Vec<OperationView>,
+}
+
+/// A preview of the next step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StepPreview {
+    /// Its virtual time.
+    pub time: Time,
+    /// The message that will be delivered, or lost at its receiver.
+    pub message: Option<MessageId>,
+    /// The timer that will fire.
+    pub timer: Option<TimerId>,
+    /// The process at which it will happen.
+    pub process: Option<ProcessId>,
+    /// False if it changes nothing, like a message that is ignored.
+    pub has_effect: bool,
+    /// True if it violates a property that holds so far.
+    pub violates: bool,
+}
+
+/// The state of a run at one step, without its log. A clone is independent, so it can be stepped
+/// without affecting the run.
+pub struct RunState<P: Protocol> {
+    protocol: P,
+    engine: Engine<P::Process>,
+    monitors: Monitors<P>,
+}
+
+impl<P: Protocol> RunState<P> {
+    pub fn protocol(&self) -> &P {
+        &self.protocol
+    }
+
+    pub fn engine(&self) -> &Engine<P::Process> {
+        &self.engine
+    }
+
+    pub fn monitors(&self) -> &[Box<dyn Monitor<P::Process>>] {
+        &self.monitors
+    }
+
+    /// Returns a copy with `monitor` as its only monitor.
+    pub fn with_only_monitor(&self, monitor: Box<dyn Monitor<P::Process>>) -> Self {
+        Self {
+            protocol: self.protocol.clone(),
+            engine: self.engine.clone(),
+            monitors: vec![monitor],
+        }
+    }
+
+    /// The same state, continued under an asynchronous schedule with another seed.
+    pub fn with_random_schedule(&self, seed: u64) -> Self {
+        Self { engine: self.engine.with_random_schedule(seed), ..self.clone() }
+    }
+
+    /// The status of each property.
+    pub fn statuses(&self) -> impl Iterator<Item = (&'static str, VerdictStatus)> {
+        self.monitors.iter().map(|monitor| (monitor.name(), monitor.status(&self.engine)))
+    }
+
+    /// Takes the next scheduled step. Returns false if nothing is pending, or a memory limit is exceeded.
+    pub fn step(&mut self) -> bool {
+        if self.engine.memory_overrun().is_some() {
+            return false;
+        }
+        let step = self.engine.steps() + 1;
+        let mut listener = MonitorObserver { monitors: &mut self.monitors, step, next_number: 0 };
+        let moved = self.engine.step(&mut listener);
+        self.finish_step();
+        moved
+    }
+
+    /// Takes an intervention as the next step.
+    pub fn intervene(&mut self, action: ActionOf<P>) {
+        let step = self.engine.steps() + 1;
+        let mut listener = MonitorObserver { monitors: &mut self.monitors, step, next_number: 0 };
+        self.engine.intervene(action, &mut listener);
+        self.finish_step();
+    }
+
+    /// Passes the state after a step to the monitors.
+    fn finish_step(&mut self) {
+        let (step, touched) = (self.engine.steps(), self.engine.take_touched());
+        let configuration = self.engine.configuration();
+        for monitor in &mut self.monitors {
+            touched
+                .iter()
+                .for_each(|p| monitor.on_state(step, p, configuration.state_of(p).local_state()));
+            monitor.on_step_end(&self.engine);
+        }
+    }
+}
+
+impl<P: Protocol> Clone for RunState<P> {
+    fn clone(&self) -> Self {
+        Self {
+            protocol: self.protocol.clone(),
+            engine: self.engine.clone(),
+            monitors: self.monitors.clone(),
+        }
+    }
+}
+
+/// A run positioned at one of its steps, with its event log.
+///
+/// Going back restores the nearest snapshot and replays the steps from there. The distance between
+/// snapshots grows with the run.
+pub struct TimeMachine<P: Protocol> {
+    plan: InterventionPlan<P::Process>,
+    now: RunState<P>,
+    events: EventLog<P::Process>,
+    timelines: Vec<Vec<(u32, VerdictStatus)>>,
+    snapshots: BTreeMap<u32, RunState<P>>,
+    stride: u32,
+    checks: BTreeMap<u32, u16>,
+    mismatch: Option<DigestMismatch>,
+    /// Descriptions of the seeded bugs that are enabled.
+    bugs: Vec<Phrase>,
+    kinds: &'static [(&'static str, Phrase)],
+    /// The state at the end of the last replayed page, from which the next one continues.
+    replay_cursor: RefCell<Option<Engine<P::Process>>>,
+}
+
+impl<P: Protocol> TimeMachine<P> {
+    /// Creates the run of `scenario`, at step 0.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if an intervention contains an invalid request to a process.
+    pub fn new(protocol: P, scenario: &Scenario) -> Result<Self, InputError> {
+        let injected_faults = random_faults(
+            scenario.seed,
+            scenario.processes,
+            scenario.storm,
+            scenario.crashes.recovery,
+        );
+        let plan = InterventionPlan {
+            interventions: parse_inputs(&protocol, &scenario.interventions)?,
+            injected_faults: parse_inputs(&protocol, &injected_faults)?,
+        };
+        let n = scenario.processes;
+        let processes = scenario.ids().map(|p| protocol.process(p, n, &scenario.settings));
+        let mut monitors = protocol.monitors(&scenario.settings);
+        if scenario.clocks.hybrid {
+            monitors.extend(hybrid_monitors());
+        }
+        let mut events = EventLog::default();
+        let mut recorder =
+            RecordingObserver { events: &mut events, monitors: &mut monitors, step: 0 };
+        let clocks = protocol.clocks(n, &scenario.settings);
+        let settings = EngineSettings { clocks, ..scenario.surroundings() };
+        let engine = Engine::new(settings, processes, &mut recorder);
+        events.index.set_digest(engine.digest());
+        let mut now = RunState { protocol, engine, monitors };
+        now.finish_step();
+        let timelines = now.statuses().map(|(_, status)| vec![(0, status)]).collect();
+        let snapshots = BTreeMap::from([(0, now.clone())]);
+        let (stride, checks) = (FIRST_STRIDE, BTreeMap::new());
+        let bugs = scenario.settings.enabled_bugs().map(|(_, wrong)| wrong).collect();
+        let kinds = now.protocol.kinds(&scenario.settings);
+        let (mismatch, replay_cursor) = (None, RefCell::default());
+        Ok(Self {
+            plan,
+            now,
+            events,
+            timelines,
+            snapshots,
+            stride,
+            checks,
+            mismatch,
+            bugs,
+            kinds,
+            replay_cursor,
+        })
+    }
+
+    /// Adds check digests to compare the run with.
+    pub fn add_check_digests(&mut self, checks: impl IntoIterator<Item = (u32, u16)>) {
+        self.checks.extend(checks);
+    }
+
+    /// The first known mismatch with the check digests. A run that ends before a step with a digest differs there,
+    /// too.
+    pub fn mismatch(&self) -> Option<DigestMismatch> {
+        let last = self.events.last();
+        let missing = || {
+            let (&differs_at, _) = self.checks.range(last + 1..).next()?;
+            let is_over =
+                self.step() == last && self.is_over() && self.engine().memory_overrun().is_none();
+            is_over.then_some(DigestMismatch { same_until: last, differs_at })
+        };
+        self.mismatch.or_else(missing)
+    }
+
+    pub fn protocol(&self) -> &P {
+        &self.now.protocol
+    }
+
+    /// Returns the kinds of message of this run: (name in code, display name).
+    pub fn kinds(&self) -> &'static [(&'static str, Phrase)] {
+        self.kinds
+    }
+
+    /// The engine at the current step.
+    pub fn engine(&self) -> &Engine<P::Process> {
+        &self.now.engine
+    }
+
+    /// The state of the run at the current step.
+    pub fn state(&self) -> &RunState<P> {
+        &self.now
+    }
+
+    /// The log of the run.
+    pub fn log(&self) -> LogReader<'_, P> {
+        LogReader::new(&self.events, self)
+    }
+
+    /// Returns the clock of a process at a step: the initial one, unless an intervention set it.
+    pub(super) fn clock(&self, p: ProcessId, step: u32) -> LocalClock {
+        let set =
+            self.plan.interventions.range(..=step).rev().find_map(|(_, action)| match action {
+                // An intervention with a larger drift was refused.
+                Action::SetClock(whose, clock) if *whose == p => {
+                    (clock.drift.abs() <= LocalClock::MAX_DRIFT).then_some(*clock)
+                }
+                _ => None,
+            });
+        set.unwrap_or_else(|| self.snapshots[&0].engine.clock(p))
+    }
+
+    /// Returns each property with its current verdict and the changes of that verdict.
+    pub fn properties(&self, language: Language) -> Vec<MonitoredProperty<'_>> {
+        let judged = self.now.monitors.iter().zip(self.verdicts(language));
+        let timelines =
+            judged.zip(&self.timelines).map(|((monitor, verdict), timeline)| MonitoredProperty {
+                name: monitor.name(),
+                title: monitor.title(),
+                verdict,
+                timeline,
+                history: monitor.history(),
+            });
+        timelines.collect()
+    }
+
+    /// Returns the verdict of each monitor at the current step.
+    pub fn verdicts(&self, language: Language) -> Vec<PropertyVerdict> {
+        let judge = |monitor: &dyn Monitor<P::Process>| {
+            let verdict = monitor.verdict(&self.now.engine, language);
+            let is_to_blame =
+                verdict.status == VerdictStatus::Violated && monitor.depends_on_algorithm();
+            let bugs = self.bugs.iter().filter(|_| is_to_blame);
+            bugs.fold(verdict, |PropertyVerdict { status, why, witness }, bug| {
+                let bug = bug.say(language);
+                let why =
+                    say!(language, "{why} Rule broken: {bug}.", "{why}故意引入的缺陷：{bug}。");
+                PropertyVerdict { status, why, witness }
+            })
+        };
+        self.now.monitors.iter().map(|monitor| judge(monitor.as_ref())).collect()
+    }
+
+    /// Returns the history of operations, if a monitor checks one. Times are steps.
+    pub fn history(&self) -> Vec<OperationView> {
+        let histories = self.now.monitors.iter().map(|monitor| monitor.history());
+        histories.into_iter().find(|history| !history.is_empty()).unwrap_or_default()
+    }
+
+    /// Returns each property's name with the changes of its verdict: (first step, status).
+    pub fn verdict_timelines(
+        &self,
+    ) -> impl Iterator<Item = (&'static str, &[(u32, VerdictStatus)])> {
+        let named = self.now.monitors.iter().map(|monitor| monitor.name());
+        named.zip(self.timelines.iter().map(Vec::as_slice))
+    }
+
+    /// The steps at which there are snapshots.
+    pub fn snapshots(&self) -> impl Iterator<Item = u32> {
+        self.snapshots.keys().copied()
+    }
+
+    pub fn step(&self) -> u32 {
+        self.now.engine.steps()
+    }
+
+    /// True if there is no next step: nothing is pending or planned, or the run has reached a limit.
+    pub fn is_over(&self) -> bool {
+        self.is_at_limit()
+            || self.now.engine.is_quiescent() && !self.plan.has_planned_from(self.step() + 1)
+    }
+
+    fn is_at_limit(&self) -> bool {
+        self.step() >= MAX_STEPS || self.now.engine.memory_overrun().is_some()
+    }
+
+    /// Returns the message to show if the memory limit ends the run at the current step.
+    pub fn memory_limit(&self, language: Language) -> Option<String> {
+        Some(limit::describe(self.now.engine.memory_overrun()?, self.step(), language))
+    }
+
+    /// Previews the next step, if there is one, by taking it on a copy of the current state.
+    pub fn preview_next(&self) -> Option<StepPreview> {
+        if self.is_over() {
+            return None;
+        }
+        let mut next = self.now.clone();
+        let step = self.step() + 1;
+        let next_number = self.events.index.first_effect(step);
+        let listener = MonitorObserver { monitors: &mut next.monitors, step, next_number };
+        let mut preview = PreviewObserver { listener, coming: None };
+        take_step(&mut next.engine, &self.plan, &mut preview);
+        let next_step = preview.coming?;
+        next.finish_step();
+        let violates = next.statuses().zip(self.now.statuses()).any(|((_, after), (_, before))| {
+            after == VerdictStatus::Violated && before != VerdictStatus::Violated
+        });
+        Some(StepPreview { violates, ..next_step })
+    }
+
+    /// Takes one step. Returns false if there is none.
+    pub fn advance(&mut self) -> bool {
+        if self.is_at_limit() {
+            return false;
+        }
+        let known = self.step() < self.events.last();
+        let moved = if known { self.replay_step() } else { self.record_step() };
+        if moved {
+            self.now.finish_step();
+            if !known {
+                self.after_new_step();
+            }
+        }
+        moved
+    }
+
+    /// Goes to `step`, and extends the run if it is not that long yet. Returns the step reached, which is earlier if
+    /// the run ends before.
+    pub fn seek(&mut self, step: u32) -> u32 {
+        let step = step.min(MAX_STEPS);
+        let nearest = self.snapshots.range(..=step).next_back();
+        if let Some((&at, snapshot)) = nearest
+            && (step < self.step() || at > self.step())
+        {
+            self.now = snapshot.clone();
+        }
+        self.events.pages.evict();
+        while self.step() < step && self.advance() {}
+        self.step()
+    }
+
+    /// Discards the steps after the current one, and plans `action` as the next step. Injected
+    /// faults stay, because they belong to the scenario.
+    pub(super) fn diverge(&mut self, action: ActionOf<P>) {
+        let step = self.step();
+        // The last page will be appended to, so it must be in memory.
+        self.log().record(step);
+        self.events.truncate(step);
+        self.replay_cursor.take();
+        self.timelines.iter_mut().for_each(|timeline| timeline.retain(|(at, _)| *at <= step));
+        self.snapshots.retain(|&at, _| at <= step);
+        self.plan.interventions.retain(|at, _| *at <= step);
+        self.plan.interventions.insert(step + 1, action);
+        self.checks.retain(|&at, _| at <= step);
+    }
+
+    /// Replays a step that is already logged. Only the monitors observe it.
+    fn replay_step(&mut self) -> bool {
+        let step = self.step();
+        let mut listener = MonitorObserver {
+            monitors: &mut self.now.monitors,
+            step: step + 1,
+            next_number: self.events.index.first_effect(step + 1),
+        };
+        take_step(&mut self.now.engine, &self.plan, &mut listener)
+    }
+
+    /// Takes a new step and logs it.
+    fn record_step(&mut self) -> bool {
+        let step = self.step() + 1;
+        let mut recorder =
+            RecordingObserver { events: &mut self.events, monitors: &mut self.now.monitors, step };
+        take_step(&mut self.now.engine, &self.plan, &mut recorder)
+    }
+
+    /// Replays the steps of a page of the log that begins with `start`.
+    pub(super) fn replay_page(&self, start: u32) -> LogPage<P::Process> {
+        let before = self.snapshots.range(..start).next_back();
+        let Some((&at, snapshot)) = before else {
+            unreachable!("the first page is never let go, and of the start there is a snapshot")
+        };
+        let nearer = |engine: &Engine<_>| (at..start).contains(&engine.steps());
+        let ended = self.replay_cursor.take().filter(nearer);
+        let mut engine = ended.unwrap_or_else(|| snapshot.engine.clone());
+        let (index, step) = (&self.events.index, engine.steps());
+        let page = LogPage::new(start, index.first_effect(start));
+        let mut reader =
+            PageObserver { page, start, step, next_number: index.first_effect(step + 1) };
+        while !reader.page.is_full() && take_step(&mut engine, &self.plan, &mut reader) {}
+        self.replay_cursor.replace(Some(engine));
+        reader.page
+    }
+
+    /// Updates verdicts, digests and snapshots after a new step.
+    fn after_new_step(&mut self) {
+        let (step, digest) = (self.step(), self.now.engine.digest());
+        self.events.index.set_digest(digest);
+        let RunState { protocol, engine, .. } = &self.now;
+        self.events
+            .index
+            .adopt_clock(|p| protocol.logical_clock(&engine.configuration().get(p)?.process));
+        for (timeline, (_, status)) in self.timelines.iter_mut().zip(self.now.statuses()) {
+            if timeline.last().is_none_or(|(_, last)| *last != status) {
+                timeline.push((step, status));
+            }
+        }
+        if let Some(&expected) = self.checks.get(&step)
+            && expected != digest as u16
+            && self.mismatch.is_none()
+        {
+            let same_until = self.checks.range(..step).next_back().map_or(0, |(&at, _)| at);
+            self.mismatch = Some(DigestMismatch { same_until, differs_at: step });
+        }
+        if step.is_multiple_of(self.stride)
+            && self.now.engine.snapshot_size() <= MAX_SNAPSHOT_BYTES / 2
+        {
+            self.snapshots.insert(step, self.now.clone());
+            self.thin_snapshots();
+        }
+    }
+
+    fn thin_snapshots(&mut self) {
+        let bytes = |snapshots: &BTreeMap<u32, RunState<P>>| -> u64 {
+            snapshots.range(1..).map(|(_, moment)| moment.engine.snapshot_size()).sum()
+        };
+        while self.snapshots.len() > MAX_SNAPSHOTS || bytes(&self.snapshots) > MAX_SNAPSHOT_BYTES {
+            self.stride *= 2;
+            let stride = self.stride;
+            self.snapshots.retain(|step, _| step.is_multiple_of(stride));
+        }
+    }
+}
+
+/// Takes one step: the planned intervention if there is one, otherwise the next scheduled event.
+fn take_step<P: Process>(
+    engine: &mut Engine<P>,
+    plan: &InterventionPlan<P>,
+    observer: &mut dyn Observer<P>,
+) -> bool {
+    let step = engine.steps() + 1;
+    if let Some(action) = plan.at(step) {
+        engine.intervene(action.clone(), observer);
+        return true;
+    }
+    if engine.step(observer) {
+        return true;
+    }
+    let waits = plan.has_planned_from(step);
+    if waits {
+        engine.idle(observer);
+    }
+    waits
+}
+
+/// Passes an effect on to the monitors.
+fn notify_effect<P: Process>(
+    monitors: &mut [Box<dyn Monitor<P>>],
+    step: u32,
+    what: &ObservedEffect<'_, P>,
+) {
+    match what {
+        ObservedEffect::Output(p, output) => {
+            monitors.iter_mut().for_each(|m| m.on_output(step, *p, output));
+        }
+        ObservedEffect::Sent { id, .. } => monitors.iter_mut().for_each(|m| m.on_send(step, *id)),
+        _ => {}
+    }
+}
+
+fn notify_event<P: Process>(monitors: &mut [Box<dyn Monitor<P>>], step: u32, event: &Event<P>) {
+    monitors.iter_mut().for_each(|m| m.on_step_start(event.process()));
+    match event {
+        Event::Deliver { id, to, .. } => {
+            monitors.iter_mut().for_each(|m| m.on_deliver(step, *id, *to));
+        }
+        Event::Intervention(action) => {
+            if let Action::SetBehaviour(group, _) = &**action {
+                monitors
+                    .iter_mut()
+                    .for_each(|m| group.iter().for_each(|p| m.on_byzantine(step, *p)));
+            }
+        }
+        _ => {}
+    }
+}
+
+struct RecordingObserver<'a, P: Process> {
+    events: &'a mut EventLog<P>,
+    monitors: &'a mut [Box<dyn Monitor<P>>],
+    step: u32,
+}
+
+impl<P: Process> Observer<P> for RecordingObserver<'_, P> {
+    fn event(&mut self, time: Time, event: &Event<P>) {
+        notify_event(self.monitors, self.step, event);
+        self.events.event(time, event);
+    }
+
+    fn effect(&mut self, what: ObservedEffect<'_, P>) -> u32 {
+        notify_effect(self.monitors, self.step, &what);
+        self.events.effect(what)
+    }
+}
+
+struct MonitorObserver<'a, P: Process> {
+    monitors: &'a mut [Box<dyn Monitor<P>>],
+    step: u32,
+    next_number: u32,
+}
+
+impl<P: Process> Observer<P> for MonitorObserver<'_, P> {
+    fn event(&mut self, _: Time, event: &Event<P>) {
+        notify_event(self.monitors, self.step, event);
+    }
+
+    fn effect(&mut self, what: ObservedEffect<'_, P>) -> u32 {
+        notify_effect(self.monitors, self.step, &what);
+        self.next_number += 1;
+        self.next_number - 1
+    }
+}
+
+/// An observer for [`TimeMachine::preview_next`] that records a preview of the next step.
+struct PreviewObserver<'a, P: Process> {
+    listener: MonitorObserver<'a, P>,
+    coming: Option<StepPreview>,
+}
+
+impl<P: Process> Observer<P> for PreviewObserver<'_, P> {
+    fn event(&mut self, time: Time, event: &Event<P>) {
+        let (message, timer) = match event {
+            Event::Deliver { id, .. } => (Some(*id), None),
+            Event::Fire { id, .. } => (None, Some(*id)),
+            _ => (None, None),
+        };
+        let (process, has_effect) =
+            (event.process(), !matches!(event, Event::Idle | Event::Refused(_)));
+        self.coming =
+            Some(StepPreview { time, message, timer, process, has_effect, violates: false });
+        self.listener.event(time, event);
+    }
+
+    fn effect(&mut self, what: ObservedEffect<'_, P>) -> u32 {
+        if let Some(next_step) = &mut self.coming {
+            match &what {
+                ObservedEffect::Ignored(..) => next_step.has_effect = false,
+                ObservedEffect::Lost { id, .. } if next_step.message == Some(*id) => {
+                    next_step.has_effect = false
+                }
+                ObservedEffect::CrashedMidStep(_) => next_step.has_effect = true,
+                _ => {}
+            }
+        }
+        self.listener.effect(what)
+    }
+}
+
+/// An observer that writes a page of replayed steps.
+struct PageObserver<P: Process> {
+    page: LogPage<P>,
+    /// The first step of the page.
+    start: u32,
+    step: u32,
+    next_number: u32,
+}
+
+impl<P: Process> Observer<P> for PageObserver<P> {
+    fn event(&mut self, time: Time, event: &Event<P>) {
+        self.step += 1;
+        if self.step >= self.start {
+            self.page.push_step(StepRecord { time, event: event.clone() });
+        }
+    }
+
+    fn effect(&mut self, what: ObservedEffect<'_, P>) -> u32 {
+        if self.step >= self.start {
+            self.page.push_effect(LoggedEffect::from(&what));
+        }
+        self.next_number += 1;
+        self.next_number - 1
+    }
+}

@@ -1,0 +1,218 @@
+//! The consistency models against which a history is checked, and the verdicts as text.
+
+use super::{ConsistencyVerdict, RecordedHistory, TypedHistory};
+
+use bivalent_consistency::{
+    Conflict, ConflictReason, Operation, RegisterAction, WeakModel, WeakVerdict,
+};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ConsistencyVerdictView, VerdictStatus};
+use bivalent_wire::{phrase, say};
+
+/// A consistency model to check a history against.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ConsistencyModel {
+    /// Linearizability: a total order that respects real time.
+    Linearizable,
+    /// Sequential consistency: a total order that respects each client's program order.
+    Sequential,
+    /// Causal consistency or a session guarantee, neither of which needs a total order.
+    Kept(WeakModel),
+}
+
+impl ConsistencyModel {
+    /// The models that require a total order.
+    pub const STRONG: [Self; 2] = [Self::Linearizable, Self::Sequential];
+    pub const WEAK: [Self; 5] = [
+        Self::Kept(WeakModel::Causal),
+        Self::Kept(WeakModel::ReadYourWrites),
+        Self::Kept(WeakModel::MonotonicReads),
+        Self::Kept(WeakModel::MonotonicWrites),
+        Self::Kept(WeakModel::WritesFollowReads),
+    ];
+
+    /// The identifier used in conditions and in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Linearizable => "linearizable",
+            Self::Sequential => "sequential",
+            Self::Kept(WeakModel::Causal) => "causal",
+            Self::Kept(WeakModel::ReadYourWrites) => "read_your_writes",
+            Self::Kept(WeakModel::MonotonicReads) => "monotonic_reads",
+            Self::Kept(WeakModel::MonotonicWrites) => "monotonic_writes",
+            Self::Kept(WeakModel::WritesFollowReads) => "writes_follow_reads",
+        }
+    }
+
+    pub fn title(self) -> Phrase {
+        match self {
+            Self::Linearizable => phrase!("linearizable", "线性一致"),
+            Self::Sequential => phrase!("sequentially consistent", "顺序一致"),
+            Self::Kept(WeakModel::Causal) => phrase!("causally consistent", "因果一致"),
+            Self::Kept(WeakModel::ReadYourWrites) => phrase!("read your writes", "读己之写"),
+            Self::Kept(WeakModel::MonotonicReads) => phrase!("monotonic reads", "单调读"),
+            Self::Kept(WeakModel::MonotonicWrites) => phrase!("monotonic writes", "单调写"),
+            Self::Kept(WeakModel::WritesFollowReads) => phrase!("writes follow reads", "写跟随读"),
+        }
+    }
+}
+
+/// Returns a one-sentence definition of a guarantee.
+fn definition(guarantee: WeakModel) -> Phrase {
+    match guarantee {
+        WeakModel::Causal => {
+            phrase!("Nobody sees an effect without its cause.", "没有人会看到结果却看不到原因。")
+        }
+        WeakModel::ReadYourWrites => {
+            phrase!("A client sees what it has written itself.", "客户端总能看到自己写入的内容。")
+        }
+        WeakModel::MonotonicReads => {
+            phrase!("What a client has seen does not disappear.", "客户端看到过的内容不会消失。")
+        }
+        WeakModel::MonotonicWrites => phrase!(
+            "The writes of a client are seen in the order in which it made them.",
+            "一个客户端的写入，会按其写入的顺序被看到。"
+        ),
+        WeakModel::WritesFollowReads => phrase!(
+            "Who sees a write also sees what its client had read before it.",
+            "看到一次写入的人，也能看到写入者此前读到的内容。"
+        ),
+    }
+}
+
+/// Returns a sentence that describes a violation of a guarantee.
+fn violation_text(guarantee: WeakModel, came_late: bool) -> Phrase {
+    match guarantee {
+        WeakModel::Causal => phrase!(
+            "No order that keeps causes before their effects explains what a client saw.",
+            "只要先因后果，就没有哪种顺序能解释某个客户端所看到的内容。"
+        ),
+        WeakModel::ReadYourWrites => phrase!(
+            "A client did not see what it had written itself.",
+            "有客户端看不到自己写入的内容。"
+        ),
+        WeakModel::MonotonicReads => {
+            phrase!("What a client had already seen was gone.", "有客户端已经看到的内容又消失了。")
+        }
+        WeakModel::MonotonicWrites => phrase!(
+            "A client saw writes in another order than they were made in.",
+            "有客户端看到的写入顺序与写入者的顺序不同。"
+        ),
+        WeakModel::WritesFollowReads if came_late => phrase!(
+            "A client saw a write first, and only later what its author had read before.",
+            "有客户端先看到了一次写入，后来才看到写入者此前读到的内容。"
+        ),
+        WeakModel::WritesFollowReads => phrase!(
+            "A client saw a write, but not what its author had read before.",
+            "有客户端看到了一次写入，却看不到写入者此前读到的内容。"
+        ),
+    }
+}
+
+/// True if two clients in the conflict read the same value, so that the client that missed it at
+/// first saw it later.
+fn was_seen_later(operations: &[Operation<RegisterAction>], conflict: &[usize]) -> bool {
+    let reads = || {
+        let all = conflict.iter().map(|index| &operations[*index]);
+        all.filter(|one| matches!(one.action, RegisterAction::Read(_)))
+    };
+    let is_like = |a: &Operation<_>, b: &Operation<_>| {
+        (a.object, &a.action) == (b.object, &b.action) && a.client != b.client
+    };
+    reads().any(|one| reads().any(|other| is_like(one, other)))
+}
+
+impl RecordedHistory {
+    /// Checks the history against a consistency model. The search visits at most `limit` states.
+    pub fn judge(
+        &self,
+        question: ConsistencyModel,
+        limit: usize,
+        language: Language,
+    ) -> ConsistencyVerdictView {
+        let (status, why, conflict) = match question {
+            ConsistencyModel::Linearizable => {
+                return self.answer(question, &self.linearizable(limit), language);
+            }
+            ConsistencyModel::Sequential => {
+                return self.answer(question, &self.sequential(limit), language);
+            }
+            ConsistencyModel::Kept(guarantee) => self.check_guarantee(guarantee, language),
+        };
+        view(question, status, why, (&[], &conflict), language)
+    }
+
+    /// Checks a guarantee. Returns the status, an explanation and the operations that violate it.
+    fn check_guarantee(
+        &self,
+        guarantee: WeakModel,
+        language: Language,
+    ) -> (VerdictStatus, String, Vec<usize>) {
+        let (kept, operations) = match &self.operations {
+            TypedHistory::Register(history) => {
+                (self.exclusions.check_weak_model(history, guarantee), &history.operations[..])
+            }
+            _ => (WeakVerdict::Unknown, &[][..]),
+        };
+        let (status, why, conflict) = match kept {
+            WeakVerdict::Yes => {
+                let why = phrase!("That was so for every client.", "所有客户端都得到了这一保证。");
+                (VerdictStatus::Holds, why.say(language).to_owned(), Vec::new())
+            }
+            WeakVerdict::NeverWritten(read) => {
+                let reason = ConflictReason::NeverWritten { read };
+                let conflict = Conflict { operations: vec![read], is_minimal: true, reason };
+                let why = self.explain(&ConsistencyVerdict::No(conflict), language);
+                return (VerdictStatus::Violated, why, vec![read]);
+            }
+            WeakVerdict::No(conflict) => {
+                let why = violation_text(guarantee, was_seen_later(operations, &conflict));
+                (VerdictStatus::Violated, why.say(language).to_owned(), conflict)
+            }
+            WeakVerdict::Unknown => {
+                let why = phrase!(
+                    "This can be told only of registers that are read and written, each time with another value.",
+                    "只有对寄存器的读写，并且每次写入的值都不同时，才能判断。"
+                );
+                (VerdictStatus::Unknown, why.say(language).to_owned(), Vec::new())
+            }
+        };
+        let meaning = definition(guarantee).say(language);
+        (status, say!(language, "{meaning} {why}", "{meaning}{why}"), conflict)
+    }
+
+    /// Converts a checker's verdict for a consistency model into its view.
+    pub fn answer(
+        &self,
+        question: ConsistencyModel,
+        verdict: &ConsistencyVerdict,
+        language: Language,
+    ) -> ConsistencyVerdictView {
+        let (status, order, conflict): (_, &[usize], &[usize]) = match verdict {
+            ConsistencyVerdict::Yes { order } => (VerdictStatus::Holds, order, &[]),
+            ConsistencyVerdict::No(conflict) => {
+                (VerdictStatus::Violated, &[], &conflict.operations)
+            }
+            ConsistencyVerdict::Unknown { .. } => (VerdictStatus::Unknown, &[], &[]),
+        };
+        view(question, status, self.explain(verdict, language), (order, conflict), language)
+    }
+}
+
+fn view(
+    question: ConsistencyModel,
+    status: VerdictStatus,
+    why: String,
+    (order, conflict): (&[usize], &[usize]),
+    language: Language,
+) -> ConsistencyVerdictView {
+    let indices = |all: &[usize]| all.iter().map(|index| *index as u32).collect();
+    ConsistencyVerdictView {
+        name: question.name().to_owned(),
+        title: question.title().say(language).to_owned(),
+        status,
+        why,
+        order: indices(order),
+        conflict: indices(conflict),
+    }
+}

@@ -1,0 +1,610 @@
+//! Describes operations and verdicts in text.
+
+use super::evidence::ValueAccess;
+use super::{ConsistencyVerdict, RecordedHistory, TimeBase, TypedHistory, with_history};
+use bivalent_consistency::{
+    Bag, Conflict, ConflictReason, DataModel, GrowOnlySet, History, Lock, LockAction, Operation,
+    OwnedLock, PutResult, Queue, QueueAction, Register, RegisterAction, SetAction, Value,
+    VersionedAction, VersionedEntry,
+};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, clip, list};
+
+/// A data model whose operations can be described in text.
+pub trait DescribeAction: DataModel {
+    /// Describes an operation, such as `wrote 3`.
+    fn describe(action: &Self::Action, language: Language) -> String;
+}
+
+/// A type-erased view of a history of any data model.
+trait AnyHistory {
+    fn client(&self, index: usize) -> u32;
+    fn object(&self, index: usize) -> u32;
+    fn has_response(&self, index: usize) -> bool;
+    fn describe_action(&self, index: usize, language: Language) -> String;
+}
+
+impl<O: DescribeAction> AnyHistory for History<O> {
+    fn client(&self, index: usize) -> u32 {
+        self.operations[index].client
+    }
+
+    fn object(&self, index: usize) -> u32 {
+        self.operations[index].object
+    }
+
+    fn has_response(&self, index: usize) -> bool {
+        self.operations[index].end.is_some()
+    }
+
+    fn describe_action(&self, index: usize, language: Language) -> String {
+        O::describe(&self.operations[index].action, language)
+    }
+}
+
+impl TypedHistory {
+    fn erased(&self) -> &dyn AnyHistory {
+        with_history!(self, history => history)
+    }
+}
+
+impl RecordedHistory {
+    /// Returns the display name of an operation's client, such as `client 3`.
+    pub fn client(&self, index: usize, language: Language) -> String {
+        self.client_title(self.client_number(index), language)
+    }
+
+    pub(super) fn client_title(&self, client: u32, language: Language) -> String {
+        let client = self.client_name(client);
+        match self.time_base {
+            TimeBase::Steps(_) => format!("p{client}"),
+            _ => say!(language, "client {client}", "客户端 {client}"),
+        }
+    }
+
+    pub fn client_number(&self, index: usize) -> u32 {
+        self.operations.erased().client(index)
+    }
+
+    /// Returns a client's name as written in the file.
+    pub fn client_name(&self, client: u32) -> String {
+        self.clients.get(client as usize).cloned().unwrap_or_else(|| client.to_string())
+    }
+
+    /// Returns the name of an operation's object, which may be empty.
+    pub fn key(&self, index: usize) -> &str {
+        let object = self.operations.erased().object(index);
+        &self.keys[object as usize]
+    }
+
+    /// Returns the line on which an operation was invoked.
+    pub fn line(&self, index: usize) -> usize {
+        self.lines[index]
+    }
+
+    /// Describes an operation without its client and key, such as `wrote 3`.
+    pub fn deed(&self, index: usize, language: Language) -> String {
+        let operations = self.operations.erased();
+        let action = operations.describe_action(index, language);
+        match operations.has_response(index) {
+            true => action,
+            false => say!(language, "{action} (outcome unknown)", "{action}（结果未知）"),
+        }
+    }
+
+    /// Describes an operation with its client and, if it has one, its key.
+    pub fn told(&self, index: usize, language: Language) -> String {
+        let (client, action) = (self.client(index, language), self.deed(index, language));
+        match self.key(index) {
+            "" => say!(language, "{client} {action}", "{client} {action}"),
+            key => say!(language, "{client} {action} at {key}", "{client} {action}（{key}）"),
+        }
+    }
+
+    /// Explains a verdict in one sentence.
+    pub fn explain(&self, verdict: &ConsistencyVerdict, language: Language) -> String {
+        match verdict {
+            ConsistencyVerdict::Yes { order } => match self.assumed_initial_values(order, language)
+            {
+                Some(firsts) => say!(
+                    language,
+                    "One order of the operations explains every answer, if {firsts}.",
+                    "存在一种操作顺序，能解释所有返回值，前提是{firsts}。"
+                ),
+                None => say!(
+                    language,
+                    "One order of the operations explains every answer.",
+                    "存在一种操作顺序，能解释所有返回值。"
+                ),
+            },
+            ConsistencyVerdict::No(conflict) => self.explain_conflict(conflict, language),
+            ConsistencyVerdict::Unknown { visited } => say!(
+                language,
+                "The search reached its limit after {visited} configurations, without an answer.",
+                "搜索了 {visited} 个配置后达到上限，仍无结论。"
+            ),
+        }
+    }
+
+    /// Describes the initial values that `order` assumes where the history gives none, such as
+    /// `it began with 0`.
+    fn assumed_initial_values(&self, order: &[usize], language: Language) -> Option<String> {
+        let TypedHistory::Register(history) = &self.operations else { return None };
+        let firsts = self.exclusions.assumed(history, order);
+        let first = |nth: usize, (object, value): &(u32, Value)| {
+            let (key, value) = (clip(&self.keys[*object as usize]), format_value(value));
+            match (key.as_str(), nth) {
+                ("", _) => say!(language, "it began with {value}", "它最初为 {value}"),
+                (key, 0) => say!(language, "{key} began with {value}", "{key} 最初为 {value}"),
+                (key, _) => say!(language, "{key} with {value}", "{key} 为 {value}"),
+            }
+        };
+        let parts = firsts.iter().enumerate().map(|(nth, one)| first(nth, one));
+        (!firsts.is_empty()).then(|| list(language, parts))
+    }
+
+    fn explain_conflict(&self, conflict: &Conflict, language: Language) -> String {
+        let value = |index: usize| self.value_text(index);
+        match conflict.reason {
+            ConflictReason::NeverWritten { read } => self.never_written(read, language),
+            ConflictReason::ReadTooEarly { read, .. } if self.is_aborted_read(read) => {
+                self.never_written(read, language)
+            }
+            // It could have been the initial value, but earlier operations rule that out.
+            ConflictReason::Stale { read, .. } if !self.value_existed(read) => {
+                self.never_written(read, language)
+            }
+            ConflictReason::ReadTooEarly { read, .. } => {
+                let observation = self.observation(read, language);
+                say!(
+                    language,
+                    "{observation} before anybody began to write it.",
+                    "{observation} 时，还没有人开始写入它。"
+                )
+            }
+            ConflictReason::Stale { read, known }
+                if let Some(text) = self.explain_stale_read([read, known], language) =>
+            {
+                text
+            }
+            ConflictReason::SumOutOfRange { read, bound, is_most } => {
+                let (client, value) = (self.client(read, language), value(read));
+                match is_most {
+                    true => say!(
+                        language,
+                        "{client} read {value}; the additions until then make at most {bound}.",
+                        "{client} 读到 {value}，但到那时为止的加法最多得到 {bound}。"
+                    ),
+                    false => say!(
+                        language,
+                        "{client} read {value}; the additions until then make at least {bound}.",
+                        "{client} 读到 {value}，但到那时为止的加法至少得到 {bound}。"
+                    ),
+                }
+            }
+            ConflictReason::MissingAppend { read, append } => {
+                let (found, added) = (self.told(read, language), self.told(append, language));
+                say!(
+                    language,
+                    "{found}, which lacks a part that was there before: {added}.",
+                    "{found}，但其中缺少此前已有的一段：{added}。"
+                )
+            }
+            ConflictReason::LastResponse => say!(
+                language,
+                "Everything before it can be explained; with this answer no order is left.",
+                "在此之前的一切都能解释；加上这个返回值，就没有任何顺序能成立。"
+            ),
+            ConflictReason::BothCurrent { values: [one, other], from, .. } => {
+                let (one, other, at) =
+                    (value(one), value(other), self.describe_time(from, language));
+                say!(
+                    language,
+                    "{one} and {other} both had to be current at {at}.",
+                    "在{at}，{one} 和 {other} 必须同时是当前值。"
+                )
+            }
+            ConflictReason::NeverCurrent { missing, current, from, to } => {
+                let (missing, current) = (value(missing), value(current));
+                let to = self.describe_time(to, language);
+                match from.map(|from| self.describe_time(from, language)) {
+                    Some(from) => say!(
+                        language,
+                        "There was no moment for {missing}: {current} was current all along from {from} to {to}.",
+                        "{missing} 没有机会成为当前值：从{from}到{to}，当前值一直是 {current}。"
+                    ),
+                    None => say!(
+                        language,
+                        "There was no moment for {missing}: {current} was current all along until {to}.",
+                        "{missing} 没有机会成为当前值：直到{to}，当前值一直是 {current}。"
+                    ),
+                }
+            }
+            ConflictReason::NoOrder
+                if let Some(text) = self.simple_explanation(&conflict.operations, language) =>
+            {
+                text
+            }
+            ConflictReason::NoOrder
+                if let [read] = conflict.operations[..]
+                    && self.is_aborted_read(read) =>
+            {
+                self.never_written(read, language)
+            }
+            ConflictReason::NoOrder if conflict.operations.len() == 1 => say!(
+                language,
+                "One operation got an answer that nothing explains.",
+                "有一个操作的返回值无法解释。"
+            ),
+            ConflictReason::NoOrder | ConflictReason::Stale { .. } => {
+                // The evidence for a file also lists the writes of the values that were read.
+                let count = match self.lines.first() {
+                    Some(1..) => self.with_sources(&conflict.operations).len(),
+                    _ => conflict.operations.len(),
+                };
+                say!(
+                    language,
+                    "There is no order of these {count} operations in which every answer is right.",
+                    "这 {count} 个操作无论如何排序，总有返回值不对。"
+                )
+            }
+        }
+    }
+
+    /// Returns a short explanation of a conflict on a lock or a queue, if there is one.
+    fn simple_explanation(&self, conflict: &[usize], language: Language) -> Option<String> {
+        let client = |index: usize| self.client(index, language);
+        match (&self.operations, conflict) {
+            (
+                TypedHistory::Lock(History { operations, .. })
+                | TypedHistory::OwnedLock(History { operations, .. }),
+                &[one, other],
+            ) if conflict.iter().all(|it| operations[*it].action == LockAction::Acquire) => {
+                let (one, other) = (client(one), client(other));
+                Some(say!(
+                    language,
+                    "{one} and {other} held the lock at the same time.",
+                    "{one} 和 {other} 同时持有这把锁。"
+                ))
+            }
+            (
+                TypedHistory::Queue(History { operations, .. })
+                | TypedHistory::Bag(History { operations, .. }),
+                _,
+            ) => {
+                let latest = conflict.iter().rev();
+                latest
+                    .copied()
+                    .find_map(|index| self.explain_impossible_dequeue(operations, index, language))
+            }
+            _ => None,
+        }
+    }
+
+    /// Explains that a dequeued value was not in the queue, if that is so.
+    fn explain_impossible_dequeue(
+        &self,
+        operations: &[Operation<QueueAction>],
+        index: usize,
+        language: Language,
+    ) -> Option<String> {
+        let taken = &operations[index];
+        let QueueAction::Dequeue(Some(Some(value))) = &taken.action else { return None };
+        let (mut added, mut gone, mut all, mut wanted) = (0, 0, 0, 0);
+        for one in operations.iter().filter(|one| one.object == taken.object) {
+            if matches!(&one.action, QueueAction::Enqueue(it) if it == value) {
+                all += 1;
+                added += usize::from(taken.end.is_none_or(|end| one.start <= end));
+            } else if one.action == taken.action {
+                wanted += 1;
+                gone += usize::from(one.end.is_some_and(|end| end < taken.start));
+            }
+        }
+        let (client, text) = (self.client(index, language), format_value(value));
+        if added == 0 {
+            return Some(say!(
+                language,
+                "{client} dequeued {text}, which nobody had added.",
+                "{client} 出队得到 {text}，但当时还没有人把它加入队列。"
+            ));
+        }
+        if gone >= added {
+            return Some(say!(
+                language,
+                "{client} dequeued {text}, which had been taken already.",
+                "{client} 出队得到 {text}，但它早已被取走。"
+            ));
+        }
+        (wanted > all).then(|| {
+            say!(
+                language,
+                "{text} was taken more often than it was added.",
+                "{text} 被取出的次数多于加入的次数。"
+            )
+        })
+    }
+
+    /// Returns the value that a register operation observed, or else the one that it stored.
+    fn observed_or_stored(&self, index: usize) -> Option<Value> {
+        let TypedHistory::Register(history) = &self.operations else { return None };
+        let action = &history.operations[index].action;
+        action.observed().or_else(|| action.stored().cloned())
+    }
+
+    fn value_text(&self, operation: usize) -> String {
+        self.observed_or_stored(operation).as_ref().map_or_else(String::new, format_value)
+    }
+
+    /// Says which value an operation observed, and how: `client 1 read 4`.
+    fn observation(&self, read: usize, language: Language) -> String {
+        let (client, value) = (self.client(read, language), self.value_text(read));
+        let TypedHistory::Register(history) = &self.operations else { return String::new() };
+        match history.operations[read].action {
+            RegisterAction::CompareAndSet { .. } => say!(
+                language,
+                "{client}'s compare-and-set found {value}",
+                "{client} 的比较并交换发现值为 {value}"
+            ),
+            RegisterAction::Append { .. } => {
+                say!(language, "{client}'s append found {value}", "{client} 的追加发现值为 {value}")
+            }
+            _ => say!(language, "{client} read {value}", "{client} 读到 {value}"),
+        }
+    }
+
+    /// Explains a read of a value that was never written successfully.
+    fn never_written(&self, read: usize, language: Language) -> String {
+        let observation = self.observation(read, language);
+        match self.is_aborted_read(read) {
+            true => say!(
+                language,
+                "{observation}, whose write had failed.",
+                "{observation}，但写入它的操作已经失败。"
+            ),
+            false => say!(
+                language,
+                "{observation}, which nobody wrote.",
+                "{observation}，但没有人写入过它。"
+            ),
+        }
+    }
+
+    /// True if the value that an operation read was ever written, or is known to be the initial
+    /// value.
+    fn value_existed(&self, read: usize) -> bool {
+        let (TypedHistory::Register(history), Some(value)) =
+            (&self.operations, self.observed_or_stored(read))
+        else {
+            return true;
+        };
+        let object = history.operations[read].object;
+        let mut all = history.operations.iter().filter(|one| one.object == object);
+        let writes = |one: &Operation<RegisterAction>| match &one.action {
+            RegisterAction::Append { .. } | RegisterAction::Add(_) => true,
+            action => action.stored() == Some(&value),
+        };
+        self.is_initial(&value) || all.any(writes)
+    }
+
+    /// Returns whether registers start with `value`. Without a known initial value they start empty.
+    fn is_initial(&self, value: &Value) -> bool {
+        let TypedHistory::Register(history) = &self.operations else { return false };
+        value == history.object.initial().unwrap_or(&Value::default())
+    }
+
+    /// Explains a stale read: `read` returned a value that `known` shows to have been replaced.
+    fn explain_stale_read(&self, [read, known]: [usize; 2], language: Language) -> Option<String> {
+        let TypedHistory::Register(history) = &self.operations else { return None };
+        let (old, observation) = (self.value_text(read), self.observation(read, language));
+        // The subject of the Chinese sentences.
+        let reader = match (self.client(read, language), &history.operations[read].action) {
+            (client, RegisterAction::CompareAndSet { .. }) => format!("{client} 的比较并交换"),
+            (client, _) => format!("{client} "),
+        };
+        let action = &history.operations[known].action;
+        if let RegisterAction::Read(Some(new)) = action {
+            let (other, new) = (self.client(known, language), format_value(new));
+            return Some(say!(
+                language,
+                "{observation} after {other} had already read {new}.",
+                "{other} 已经读到 {new}，{reader}后来读到的却还是 {old}。"
+            ));
+        }
+        let new = format_value(action.stored()?);
+        Some(match self.is_initial(&self.observed_or_stored(read)?) {
+            true => say!(
+                language,
+                "{observation} after {new} had been written.",
+                "{new} 已经写完，{reader}后来读到的却还是 {old}。"
+            ),
+            false => say!(
+                language,
+                "{observation} after {new} had replaced it.",
+                "{old} 已经被 {new} 取代，{reader}后来读到的却还是它。"
+            ),
+        })
+    }
+
+    /// Describes a timestamp: as a line, an index, a step or a time, depending on the history's
+    /// source.
+    fn describe_time(&self, time: u64, language: Language) -> String {
+        let nth = usize::try_from(time).unwrap_or(usize::MAX);
+        let line = |lines: &Vec<usize>| lines.get(nth.checked_sub(1)?).copied();
+        match &self.time_base {
+            TimeBase::Lines(lines) if let Some(line) = line(lines) => {
+                say!(language, "line {line}", "第 {line} 行")
+            }
+            TimeBase::Indices(all)
+                if let Some(index) = nth.checked_sub(1).and_then(|it| all.get(it)) =>
+            {
+                say!(language, "index {index}", "序号 {index} 处")
+            }
+            TimeBase::Steps(steps) if let Some(step) = steps.get(nth) => {
+                say!(language, "step {step}", "第 {step} 步")
+            }
+            _ => {
+                let time = self.format_time(time);
+                say!(language, "{time}", "时刻 {time}")
+            }
+        }
+    }
+}
+
+pub(super) fn format_value(value: &Value) -> String {
+    match value {
+        Value::Number(number) => number.to_string(),
+        Value::Text(text) if text.is_empty() => "nil".to_owned(),
+        Value::Text(text) => quoted(text),
+    }
+}
+
+pub(super) fn quoted(text: &str) -> String {
+    format!("\"{}\"", clip(text))
+}
+
+impl DescribeAction for Register {
+    fn describe(action: &RegisterAction, language: Language) -> String {
+        match action {
+            RegisterAction::Read(None) => say!(language, "read", "读取"),
+            RegisterAction::Read(Some(value)) => {
+                let value = format_value(value);
+                say!(language, "read {value}", "读到 {value}")
+            }
+            RegisterAction::Write(value) => {
+                let value = format_value(value);
+                say!(language, "wrote {value}", "写入 {value}")
+            }
+            RegisterAction::Append { end, before: None } => {
+                let end = quoted(end);
+                say!(language, "appended {end}", "追加 {end}")
+            }
+            RegisterAction::Append { end, before: Some(before) } => {
+                let (end, before) = (quoted(end), quoted(before));
+                say!(language, "appended {end} to {before}", "在 {before} 之后追加 {end}")
+            }
+            RegisterAction::Add(more) => say!(language, "added {more}", "加上 {more}"),
+            RegisterAction::CompareAndSet { expected, new, was_set } => {
+                let (expected, new) = (format_value(expected), format_value(new));
+                match was_set {
+                    Some(true) => {
+                        say!(language, "changed {expected} to {new}", "把 {expected} 改为 {new}")
+                    }
+                    Some(false) => say!(
+                        language,
+                        "did not find {expected}, to change it to {new}",
+                        "想把 {expected} 改为 {new}，但当前值不是 {expected}"
+                    ),
+                    None => say!(
+                        language,
+                        "tried to change {expected} to {new}",
+                        "尝试把 {expected} 改为 {new}"
+                    ),
+                }
+            }
+        }
+    }
+}
+
+fn describe_queue_action(action: &QueueAction, language: Language) -> String {
+    match action {
+        QueueAction::Enqueue(value) => {
+            let value = format_value(value);
+            say!(language, "enqueued {value}", "入队 {value}")
+        }
+        QueueAction::Dequeue(None) => say!(language, "dequeued", "出队"),
+        QueueAction::Dequeue(Some(None)) => {
+            say!(language, "found the queue empty", "发现队列为空")
+        }
+        QueueAction::Dequeue(Some(Some(value))) => {
+            let value = format_value(value);
+            say!(language, "dequeued {value}", "出队得到 {value}")
+        }
+    }
+}
+
+impl DescribeAction for Queue {
+    fn describe(action: &QueueAction, language: Language) -> String {
+        describe_queue_action(action, language)
+    }
+}
+
+impl DescribeAction for Bag {
+    fn describe(action: &QueueAction, language: Language) -> String {
+        describe_queue_action(action, language)
+    }
+}
+
+fn describe_lock_action(action: LockAction, language: Language) -> String {
+    match action {
+        LockAction::Acquire => say!(language, "acquired the lock", "获得锁"),
+        LockAction::Release => say!(language, "released the lock", "释放锁"),
+    }
+}
+
+impl DescribeAction for Lock {
+    fn describe(action: &LockAction, language: Language) -> String {
+        describe_lock_action(*action, language)
+    }
+}
+
+impl DescribeAction for OwnedLock {
+    fn describe(action: &LockAction, language: Language) -> String {
+        describe_lock_action(*action, language)
+    }
+}
+
+impl DescribeAction for GrowOnlySet {
+    fn describe(action: &SetAction, language: Language) -> String {
+        match action {
+            SetAction::Add(value) => {
+                let value = format_value(value);
+                say!(language, "added {value}", "加入 {value}")
+            }
+            SetAction::Read(None) => say!(language, "read the set", "读取集合"),
+            SetAction::Read(Some(values)) if values.is_empty() => {
+                say!(language, "found the set empty", "发现集合为空")
+            }
+            SetAction::Read(Some(values)) => {
+                let values = list(language, values.iter().map(format_value));
+                say!(language, "found {values}", "读到集合 {values}")
+            }
+        }
+    }
+}
+
+impl DescribeAction for VersionedEntry {
+    fn describe(action: &VersionedAction, language: Language) -> String {
+        match action {
+            VersionedAction::Get(None) => say!(language, "read", "读取"),
+            VersionedAction::Get(Some(None)) => say!(language, "found no such key", "没有找到该键"),
+            VersionedAction::Get(Some(Some((value, version)))) => {
+                let value = format_value(value);
+                say!(
+                    language,
+                    "read {value} of version {version}",
+                    "读到 {value}（版本 {version}）"
+                )
+            }
+            VersionedAction::Put { value, version, answer } => {
+                let value = format_value(value);
+                match answer {
+                    PutResult::Done => say!(
+                        language,
+                        "wrote {value} over version {version}",
+                        "在版本 {version} 上写入 {value}"
+                    ),
+                    PutResult::Refused => say!(
+                        language,
+                        "did not find version {version}, to write {value}",
+                        "想在版本 {version} 上写入 {value}，但当前是另一版本"
+                    ),
+                    PutResult::Maybe => say!(
+                        language,
+                        "perhaps wrote {value} over version {version}",
+                        "可能在版本 {version} 上写入了 {value}"
+                    ),
+                }
+            }
+        }
+    }
+}

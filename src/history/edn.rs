@@ -1,0 +1,395 @@
+//! A parser for EDN (Clojure's data notation, in which Jepsen writes) and JSON. One parser reads
+//! both, so that every error in a history has a line number.
+//!
+//! Files contain much that no verdict needs, such as shell output from fault injection. So the
+//! parser is lenient: unknown escapes, raw control characters and regular expressions are read as
+//! strings. It is strict only about brackets and quotes, which delimit values.
+
+use super::{HistoryError, number};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Phrase, clip};
+use std::borrow::Cow;
+
+/// The maximum nesting depth of lists and maps.
+const MAX_DEPTH: usize = 32;
+
+/// A parsed EDN or JSON value. Strings without escapes are borrowed from the input.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum EdnForm<'a> {
+    Nil,
+    Bool(bool),
+    Number(i64),
+    /// A string, or the canonical spelling of a number that is not an `i64`.
+    Text(Cow<'a, str>),
+    /// A keyword without its colon, or a symbol.
+    Symbol(&'a str),
+    List(Vec<EdnForm<'a>>),
+    Map(EdnMap<'a>),
+}
+
+/// The fields of an EDN map or JSON object, and the line on which it starts.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct EdnMap<'a> {
+    pub line: usize,
+    fields: Vec<(EdnForm<'a>, EdnForm<'a>)>,
+}
+
+impl<'a> EdnForm<'a> {
+    /// Returns the content of a string, keyword or symbol.
+    pub fn name(&self) -> Option<&str> {
+        match self {
+            Self::Text(text) => Some(text),
+            Self::Symbol(word) => Some(word),
+            _ => None,
+        }
+    }
+
+    pub fn into_name(self) -> Option<Cow<'a, str>> {
+        match self {
+            Self::Text(text) => Some(text),
+            Self::Symbol(word) => Some(word.into()),
+            _ => None,
+        }
+    }
+
+    pub fn as_bool(&self) -> Option<bool> {
+        if let Self::Bool(truth) = self { Some(*truth) } else { None }
+    }
+
+    /// The number, if it is a non-negative integer.
+    pub fn unsigned(&self) -> Option<u64> {
+        if let Self::Number(number) = self { (*number).try_into().ok() } else { None }
+    }
+
+    pub fn list(&self) -> Option<&[EdnForm<'a>]> {
+        if let Self::List(all) = self { Some(all) } else { None }
+    }
+
+    /// Formats the value as JSON or EDN. `nil` is the spelling of the null value, in which the two
+    /// differ.
+    pub fn write(&self, nil: &str) -> String {
+        match self {
+            Self::Nil => nil.to_owned(),
+            Self::Bool(truth) => truth.to_string(),
+            Self::Number(number) => number.to_string(),
+            Self::Text(text) => serde_json::Value::from(&**text).to_string(),
+            Self::Symbol(word) => serde_json::Value::from(*word).to_string(),
+            Self::List(forms) => {
+                let forms: Vec<String> = forms.iter().map(|form| form.write(nil)).collect();
+                format!("[{}]", forms.join(", "))
+            }
+            Self::Map(map) => {
+                let field = |(key, value): &(EdnForm, EdnForm)| {
+                    format!("{} {}", key.write(nil), value.write(nil))
+                };
+                format!("{{{}}}", map.fields.iter().map(field).collect::<Vec<_>>().join(", "))
+            }
+        }
+    }
+
+    /// Returns the value as an error message quotes it, shortened if long.
+    pub fn quoted(&self) -> String {
+        clip(&self.name().map_or_else(|| self.write("nil"), str::to_owned))
+    }
+}
+
+impl<'a> EdnMap<'a> {
+    pub fn get(&self, name: &str) -> Option<&EdnForm<'a>> {
+        let named = |key: &EdnForm| key.name() == Some(name);
+        self.fields.iter().find(|(key, _)| named(key)).map(|(_, value)| value)
+    }
+
+    pub fn take(&mut self, name: &str) -> Option<EdnForm<'a>> {
+        let index = self.fields.iter().position(|(key, _)| key.name() == Some(name))?;
+        Some(self.fields.swap_remove(index).1)
+    }
+}
+
+/// Calls `visit` for each operation map in `text`, which starts at line `line`. The maps may be at
+/// the top level, in a list, or in the `operations` or `history` list of an enclosing map, whose
+/// other fields are returned. The maps are streamed, so the parsed file is never held in memory as
+/// a whole.
+pub fn for_each_map<'a>(
+    text: &'a str,
+    line: usize,
+    mut visit: impl FnMut(EdnMap<'a>) -> Result<(), HistoryError>,
+) -> Result<Option<EdnMap<'a>>, HistoryError> {
+    let mut reader = EdnParser { rest: text, line };
+    let mut head = None;
+    while let Some(first) = reader.peek(0)? {
+        if let Some(end) = closing(first) {
+            reader.skip(1);
+            reader.visit_maps(end, 1, &mut visit)?;
+            continue;
+        }
+        let line = reader.line;
+        if first == '#' && !reader.rest.starts_with("#{") {
+            reader.skip_while(|c| !ends_word(c));
+            continue;
+        }
+        if first != '{' {
+            let found = reader.form(0)?;
+            return Err(not_a_map(line, &found));
+        }
+        let mut map = EdnMap { line, fields: Vec::new() };
+        let mut has_operations = false;
+        reader.fields(0, &mut |reader, key| {
+            let is_list = matches!(key.name(), Some("operations" | "history"))
+                && reader.peek(1)?.and_then(closing).is_some();
+            if is_list {
+                let end = if reader.rest.starts_with('[') { ']' } else { ')' };
+                reader.skip(1);
+                has_operations = true;
+                return reader.visit_maps(end, 2, &mut visit);
+            }
+            map.fields.push((key, reader.form(1)?));
+            Ok(())
+        })?;
+        match has_operations {
+            true => head = Some(map),
+            false => visit(map)?,
+        }
+    }
+    Ok(head)
+}
+
+const MAP: Phrase = phrase!("an operation in braces", "花括号中的一个操作");
+
+fn not_a_map(line: usize, found: &EdnForm) -> HistoryError {
+    HistoryError::Line { line, expected: MAP, found: found.quoted() }
+}
+
+fn closing(opening: char) -> Option<char> {
+    match opening {
+        '[' => Some(']'),
+        '(' => Some(')'),
+        _ => None,
+    }
+}
+
+/// Parses as many forms as possible from one line of a log.
+pub fn parse_line(text: &str, line: usize) -> Vec<EdnForm<'_>> {
+    let mut reader = EdnParser { rest: text, line };
+    let mut forms = Vec::new();
+    while let Ok(Some(_)) = reader.peek(0)
+        && let Ok(form) = reader.form(0)
+    {
+        forms.push(form);
+    }
+    forms
+}
+
+struct EdnParser<'a> {
+    rest: &'a str,
+    line: usize,
+}
+
+const DATA: Phrase = phrase!("a value", "一个值");
+
+impl<'a> EdnParser<'a> {
+    fn error<T>(&self, expected: Phrase) -> Result<T, HistoryError> {
+        let found = clip(self.rest.lines().next().unwrap_or_default());
+        Err(HistoryError::Line { line: self.line, expected, found })
+    }
+
+    fn skip(&mut self, bytes: usize) -> &'a str {
+        let (skipped, rest) = self.rest.split_at(bytes);
+        self.line += skipped.bytes().filter(|byte| *byte == b'\n').count();
+        self.rest = rest;
+        skipped
+    }
+
+    fn skip_while(&mut self, is_part: impl Fn(char) -> bool) -> &'a str {
+        self.skip(self.rest.find(|c| !is_part(c)).unwrap_or(self.rest.len()))
+    }
+
+    /// Skips whitespace and comments, and returns the next character.
+    fn peek(&mut self, depth: usize) -> Result<Option<char>, HistoryError> {
+        loop {
+            self.skip_while(|c| c.is_whitespace() || c == ',' || c == '\u{feff}');
+            // Pasted text may include Markdown code fences.
+            if self.rest.starts_with(';') || self.rest.starts_with("```") {
+                self.skip_while(|c| c != '\n');
+            } else if self.rest.starts_with("#_") {
+                self.skip(2);
+                self.form(depth + 1)?;
+            } else {
+                return Ok(self.rest.chars().next());
+            }
+        }
+    }
+
+    fn form(&mut self, depth: usize) -> Result<EdnForm<'a>, HistoryError> {
+        if depth == MAX_DEPTH {
+            return self.error(phrase!("fewer lists in one another", "更少的嵌套层数"));
+        }
+        match self.peek(depth)? {
+            None => self.error(DATA),
+            Some('"') => self.string_literal().map(|text| EdnForm::Text(unescaped(text))),
+            Some('{') => {
+                let mut map = EdnMap { line: self.line, fields: Vec::new() };
+                self.fields(depth, &mut |reader, key| {
+                    map.fields.push((key, reader.form(depth + 1)?));
+                    Ok(())
+                })?;
+                Ok(EdnForm::Map(map))
+            }
+            Some('[') => self.list(']', depth),
+            Some('(') => self.list(')', depth),
+            Some('#') => self.tagged(depth),
+            // A character literal: any character may follow the backslash.
+            Some('\\') => {
+                let after = self.rest[1..].chars().next().map_or(0, char::len_utf8);
+                let word = &self.rest[1 + after..];
+                let end = word.find(ends_word).unwrap_or(word.len());
+                Ok(EdnForm::Symbol(&self.skip(1 + after + end)[1..]))
+            }
+            Some(_) => match self.skip_while(|c| !ends_word(c)) {
+                "" => self.error(DATA),
+                "nil" | "null" => Ok(EdnForm::Nil),
+                "true" => Ok(EdnForm::Bool(true)),
+                "false" => Ok(EdnForm::Bool(false)),
+                word => Ok(number(word)
+                    .unwrap_or_else(|| EdnForm::Symbol(word.strip_prefix(':').unwrap_or(word)))),
+            },
+        }
+    }
+
+    /// Parses a form that starts with `#`: a set, a regular expression, a symbolic number such as
+    /// `##Inf`, or a tagged value.
+    fn tagged(&mut self, depth: usize) -> Result<EdnForm<'a>, HistoryError> {
+        self.skip(1);
+        match self.rest.chars().next() {
+            Some('{') => self.list('}', depth),
+            Some('"') => self.string_literal().map(|text| EdnForm::Text(text.into())),
+            Some('#') => Ok(EdnForm::Symbol(self.skip_while(|c| !ends_word(c)))),
+            _ => {
+                self.skip_while(|c| !ends_word(c));
+                self.form(depth + 1)
+            }
+        }
+    }
+
+    fn list(&mut self, end: char, depth: usize) -> Result<EdnForm<'a>, HistoryError> {
+        self.skip(1);
+        let mut forms = Vec::new();
+        while self.peek(depth)? != Some(end) {
+            forms.push(self.form(depth + 1)?);
+        }
+        self.skip(1);
+        Ok(EdnForm::List(forms))
+    }
+
+    /// Calls `visit` for each map up to the closing bracket `end` of an opened list.
+    fn visit_maps(
+        &mut self,
+        end: char,
+        depth: usize,
+        visit: &mut impl FnMut(EdnMap<'a>) -> Result<(), HistoryError>,
+    ) -> Result<(), HistoryError> {
+        while self.peek(depth)? != Some(end) {
+            let line = self.line;
+            match self.form(depth)? {
+                EdnForm::Map(map) => visit(map)?,
+                other => return Err(not_a_map(line, &other)),
+            }
+        }
+        self.skip(1);
+        Ok(())
+    }
+
+    /// Calls `visit` with the key of each field of a map. `visit` must parse the value.
+    fn fields(
+        &mut self,
+        depth: usize,
+        visit: &mut dyn FnMut(&mut Self, EdnForm<'a>) -> Result<(), HistoryError>,
+    ) -> Result<(), HistoryError> {
+        self.skip(1);
+        while self.peek(depth)? != Some('}') {
+            let key = self.form(depth + 1)?;
+            // A colon after a string key is JSON's separator.
+            if matches!(key, EdnForm::Text(_)) && self.peek(depth)? == Some(':') {
+                self.skip(1);
+            }
+            visit(self, key)?;
+        }
+        self.skip(1);
+        Ok(())
+    }
+
+    /// Parses a string literal and returns the raw text between its quotes.
+    fn string_literal(&mut self) -> Result<&'a str, HistoryError> {
+        let mut end = 1;
+        loop {
+            match self.rest[end..].find(['"', '\\']) {
+                None => return self.error(phrase!("a text that ends", "一段有结尾引号的文本")),
+                Some(at) if self.rest[end + at..].starts_with('"') => {
+                    end += at + 1;
+                    return Ok(&self.skip(end)[1..end - 1]);
+                }
+                // Skip the escaped character.
+                Some(at) => {
+                    let escaped = self.rest[end + at + 1..].chars().next();
+                    end += at + 1 + escaped.map_or(0, char::len_utf8);
+                }
+            }
+        }
+    }
+}
+
+/// Reads a number. Equal numbers give equal forms, however they are spelled.
+pub fn number(word: &str) -> Option<EdnForm<'static>> {
+    if let Ok(number) = word.parse() {
+        return Some(EdnForm::Number(number));
+    }
+    let text = number::canonical(word)?;
+    Some(text.parse().map_or_else(|_| EdnForm::Text(text.into()), EdnForm::Number))
+}
+
+fn ends_word(c: char) -> bool {
+    c.is_whitespace() || matches!(c, ',' | ';' | '"' | '(' | ')' | '[' | ']' | '{' | '}')
+}
+
+/// Resolves the escapes of JSON and EDN in a string. Unknown escapes are kept.
+fn unescaped(text: &str) -> Cow<'_, str> {
+    if !text.contains('\\') {
+        return text.into();
+    }
+    let (mut all, mut rest) = (String::with_capacity(text.len()), text);
+    while let Some((before, after)) = rest.split_once('\\') {
+        all.push_str(before);
+        let escaped = after.chars().next();
+        rest = &after[escaped.map_or(0, char::len_utf8)..];
+        match escaped {
+            Some('n') => all.push('\n'),
+            Some('t') => all.push('\t'),
+            Some('r') => all.push('\r'),
+            Some('b') => all.push('\u{8}'),
+            Some('f') => all.push('\u{c}'),
+            Some(c @ ('"' | '\\' | '/')) => all.push(c),
+            Some('u') if let Some((c, after)) = unicode(rest) => {
+                all.push(c);
+                rest = after;
+            }
+            Some(c) => all.extend(['\\', c]),
+            None => all.push('\\'),
+        }
+    }
+    all.push_str(rest);
+    all.into()
+}
+
+/// Decodes four hexadecimal digits, or a surrogate pair of two such escapes. Returns the character
+/// and the remaining text.
+fn unicode(text: &str) -> Option<(char, &str)> {
+    let unit = |text: &str| u16::from_str_radix(text.get(..4)?, 16).ok();
+    let first = unit(text)?;
+    let rest = &text[4..];
+    let second = rest.strip_prefix("\\u").and_then(unit);
+    let pair = second.and_then(|second| char::decode_utf16([first, second]).next()?.ok());
+    match (char::from_u32(first.into()), pair) {
+        (Some(one), _) => Some((one, rest)),
+        (None, Some(pair)) => Some((pair, &rest[6..])),
+        _ => Some((char::REPLACEMENT_CHARACTER, rest)),
+    }
+}

@@ -1,0 +1,243 @@
+//! Runs the consistency checkers on a drawn history.
+
+use super::DrawnHistory;
+use crate::{ConsistencyModel, ConsistencyVerdict, OrderFlaw, RecordedHistory, TypedHistory};
+use bivalent_consistency::{
+    History, Lock, LockAction, Operation, Queue, QueueAction, Register, RegisterAction, Value,
+    Zone, zones,
+};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{
+    ConsistencyVerdictView, HistoryValue, ObjectType, OperationKind, OperationView, VerdictStatus,
+    ZoneView, object_name,
+};
+use bivalent_wire::{phrase, say};
+use std::collections::BTreeSet;
+
+/// The maximum number of states searched for a verdict, so that the page keeps up with a drag.
+const MAX_STATES: usize = 200_000;
+/// The maximum number of operations for which the possible results of each read are computed.
+const MAX_OPERATIONS_FOR_HINTS: usize = 24;
+/// The maximum number of states searched for each possible result of a read.
+const MAX_STATES_PER_HINT: usize = 5000;
+
+const PROPOSED: (&str, Phrase) = ("proposed", phrase!("your order", "你的顺序"));
+
+impl DrawnHistory {
+    /// Returns the history in the form that the checkers take.
+    pub fn record(&self) -> RecordedHistory {
+        let all = &self.operations;
+        let operations = match self.object() {
+            ObjectType::Register => {
+                let object = Register::new(value(&self.initial));
+                TypedHistory::Register(History {
+                    object,
+                    operations: all.iter().map(register_operation).collect(),
+                })
+            }
+            ObjectType::Queue => {
+                let operations = all.iter().map(queue_operation).collect();
+                TypedHistory::Queue(History { object: Queue::default(), operations })
+            }
+            ObjectType::Lock => {
+                let operations = all.iter().map(lock_operation).collect();
+                TypedHistory::Lock(History { object: Lock, operations })
+            }
+        };
+        let most = all.iter().map(|one| one.of).max().unwrap_or_default();
+        let name = |of: u32| if most > 0 { object_name(of).to_string() } else { String::new() };
+        RecordedHistory::of(operations, (0..=most).map(name).collect())
+    }
+
+    pub fn verdicts(
+        &self,
+        record: &RecordedHistory,
+        language: Language,
+    ) -> Vec<ConsistencyVerdictView> {
+        if record.is_empty() {
+            return Vec::new();
+        }
+        let judge = |question| record.judge(question, MAX_STATES, language);
+        let mut verdicts: Vec<ConsistencyVerdictView> =
+            ConsistencyModel::STRONG.map(judge).to_vec();
+        if !self.order.is_empty() {
+            verdicts.push(self.check_proposed_order(record, language));
+        }
+        verdicts
+    }
+
+    /// Returns the verdicts for causal consistency and the session guarantees. They are informative
+    /// only if no total order exists.
+    pub fn weak_verdicts(
+        &self,
+        record: &RecordedHistory,
+        language: Language,
+    ) -> Vec<ConsistencyVerdictView> {
+        let is_asked = self.object() == ObjectType::Register;
+        let questions = ConsistencyModel::WEAK.into_iter().filter(|_| is_asked);
+        questions.map(|question| record.judge(question, MAX_STATES, language)).collect()
+    }
+
+    /// Returns the intervals during which each value must have been the register's current one.
+    pub fn zones(&self, record: &RecordedHistory, language: Language) -> Vec<ZoneView> {
+        let TypedHistory::Register(history) = &record.operations else { return Vec::new() };
+        let view = |zone: Zone| {
+            let value = self.operations[zone.operation].value.clone();
+            let (from, to) = (zone.from.unwrap_or_default() as u32, zone.to as u32);
+            let told = say!(
+                language,
+                "{value} had to be current from {from} to {to}.",
+                "从 {from} 到 {to}，当前值必须是 {value}。"
+            );
+            ZoneView { value, from, to, told }
+        };
+        zones(history).into_iter().map(view).collect()
+    }
+
+    /// Returns the verdict on the order that the user proposes.
+    pub fn check_proposed_order(
+        &self,
+        record: &RecordedHistory,
+        language: Language,
+    ) -> ConsistencyVerdictView {
+        let order: Vec<usize> = self.order.iter().map(|index| *index as usize).collect();
+        let returned = (0..self.operations.len()).filter(|it| self.operations[*it].end.is_some());
+        let left = returned.filter(|index| !order.contains(index)).count();
+        let describe = |index: usize| record.told(index, language);
+        let (status, why, conflict) = match record.flaw(&order) {
+            Some(OrderFlaw::Answer(index)) => {
+                let describe = describe(index);
+                let why = say!(
+                    language,
+                    "{describe}: not possible at this place of your order.",
+                    "{describe}：在你的顺序中，此处不可能得到这个结果。"
+                );
+                (VerdictStatus::Violated, why, vec![index as u32])
+            }
+            Some(OrderFlaw::Program([later, first])) => {
+                let (later, first) = (describe(later), describe(first));
+                let why = say!(
+                    language,
+                    "The same client did it the other way round: {first}, and then {later}.",
+                    "同一客户端的先后相反：{first}，然后{later}。"
+                );
+                (VerdictStatus::Violated, why, Vec::new())
+            }
+            _ if left > 0 => {
+                let why = say!(
+                    language,
+                    "So far every answer is right. Operations left: {left}.",
+                    "到目前为止，每个返回值都对。剩余操作：{left} 个。"
+                );
+                (VerdictStatus::Pending, why, Vec::new())
+            }
+            Some(OrderFlaw::RealTime([later, first])) => {
+                let (later, first) = (describe(later), describe(first));
+                let why = say!(
+                    language,
+                    "It explains every answer, so the history is sequentially consistent. But it is not the order of real time: {first}, and only later {later}.",
+                    "它能解释每个返回值，所以历史是顺序一致的；但它与真实时间不符：{first}，之后才{later}。"
+                );
+                (VerdictStatus::Holds, why, Vec::new())
+            }
+            None => {
+                let why = say!(
+                    language,
+                    "It explains every answer and respects real time. So the history is linearizable.",
+                    "它能解释每个返回值，也符合真实时间。所以历史是线性一致的。"
+                );
+                (VerdictStatus::Holds, why, Vec::new())
+            }
+        };
+        let (name, title) = (PROPOSED.0.to_owned(), PROPOSED.1.say(language).to_owned());
+        ConsistencyVerdictView { name, title, status, why, order: self.order.clone(), conflict }
+    }
+
+    /// Returns the results with which this operation would leave the history linearizable. Empty if
+    /// that is unknown.
+    pub fn may_return(&self, index: usize) -> Vec<HistoryValue> {
+        let asked = &self.operations[index];
+        let is_known = asked.end.is_some() && self.operations.len() <= MAX_OPERATIONS_FOR_HINTS;
+        if !asked.deed.asks() || !is_known {
+            return Vec::new();
+        }
+        let others = self.operations.iter().filter(|it| it.of == asked.of && !it.deed.asks());
+        let nothing = if asked.deed == OperationKind::Read {
+            self.initial.clone()
+        } else {
+            HistoryValue::Nothing
+        };
+        if others.clone().any(|it| it.deed.adds()) {
+            return Vec::new();
+        }
+        let values: BTreeSet<HistoryValue> =
+            others.map(|it| it.value.clone()).chain([nothing]).collect();
+        let mut fitting = Vec::new();
+        for value in values {
+            let mut other = self.clone();
+            other.operations[index].value = value.clone();
+            match other.record().linearizable(MAX_STATES_PER_HINT) {
+                ConsistencyVerdict::Yes { .. } => fitting.push(value),
+                ConsistencyVerdict::No(_) => {}
+                ConsistencyVerdict::Unknown { .. } => return Vec::new(),
+            }
+        }
+        fitting
+    }
+}
+
+fn value(item: &HistoryValue) -> Value {
+    match item {
+        HistoryValue::Nothing => Value::default(),
+        HistoryValue::Number(number) => i64::from(*number).into(),
+        HistoryValue::Text(text) => text.as_str().into(),
+    }
+}
+
+fn operation<A>(one: &OperationView, action: A) -> Operation<A> {
+    Operation {
+        client: one.client,
+        object: one.of,
+        start: one.start.into(),
+        end: one.end.map(u64::from),
+        action,
+    }
+}
+
+fn register_operation(one: &OperationView) -> Operation<RegisterAction> {
+    let (it, is_known) = (value(&one.value), one.end.is_some());
+    let action = match one.deed {
+        OperationKind::Write => RegisterAction::Write(it),
+        OperationKind::Append => {
+            RegisterAction::Append { end: one.value.to_string().as_str().into(), before: None }
+        }
+        OperationKind::Add => match it {
+            Value::Number(more) => RegisterAction::Add(more),
+            Value::Text(_) => RegisterAction::Add(0),
+        },
+        OperationKind::Swap | OperationKind::Miss => RegisterAction::CompareAndSet {
+            expected: value(&one.expected),
+            new: it,
+            was_set: is_known.then_some(one.deed == OperationKind::Swap),
+        },
+        _ => RegisterAction::Read(is_known.then_some(it)),
+    };
+    operation(one, action)
+}
+
+fn queue_operation(one: &OperationView) -> Operation<QueueAction> {
+    let it = value(&one.value);
+    let action = match one.deed {
+        OperationKind::Enqueue => QueueAction::Enqueue(it),
+        _ => QueueAction::Dequeue(
+            one.end.map(|_| (one.value != HistoryValue::Nothing).then_some(it)),
+        ),
+    };
+    operation(one, action)
+}
+
+fn lock_operation(one: &OperationView) -> Operation<LockAction> {
+    let action =
+        if one.deed == OperationKind::Acquire { LockAction::Acquire } else { LockAction::Release };
+    operation(one, action)
+}

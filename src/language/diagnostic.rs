@@ -1,0 +1,92 @@
+//! Diagnostics: errors and warnings with a source location, in both languages.
+
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, LocalizedError};
+use std::fmt;
+
+/// A location in the source. Lines and columns count from 1.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct SourceLocation {
+    pub line: u32,
+    pub column: u32,
+}
+
+impl SourceLocation {
+    /// Returns the location `columns` further to the right.
+    pub(crate) fn right(self, columns: usize) -> Self {
+        Self { line: self.line, column: self.column + columns as u32 }
+    }
+}
+
+/// A compile error, runtime error or warning in a program.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Diagnostic {
+    pub at: SourceLocation,
+    /// The English and Chinese messages. They are boxed because nearly every parser function
+    /// returns this type.
+    messages: Box<(String, String)>,
+}
+
+impl Diagnostic {
+    #[inline(never)]
+    pub(crate) fn new(
+        at: SourceLocation,
+        english: fmt::Arguments,
+        chinese: fmt::Arguments,
+    ) -> Self {
+        Self { at, messages: Box::new((fmt::format(english), fmt::format(chinese))) }
+    }
+
+    /// True if both have the same message, regardless of location.
+    pub(crate) fn has_same_message(&self, other: &Self) -> bool {
+        self.messages.0 == other.messages.0
+    }
+
+    /// Returns the message without the location.
+    pub fn message(&self, language: Language) -> &str {
+        match language {
+            Language::English => &self.messages.0,
+            Language::Chinese => &self.messages.1,
+        }
+    }
+}
+
+impl fmt::Display for Diagnostic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "line {}, column {}: {}", self.at.line, self.at.column, self.messages.0)
+    }
+}
+
+impl std::error::Error for Diagnostic {}
+
+impl LocalizedError for Diagnostic {
+    fn chinese(&self) -> String {
+        format!("第 {} 行第 {} 列：{}", self.at.line, self.at.column, self.messages.1)
+    }
+}
+
+/// Creates a [`Diagnostic`] with a message in both languages:
+/// `diagnostic!(at, "There is no `{name}`.", "没有 `{name}`。")`. Translated arguments follow by name:
+/// `kind = value.kind()`.
+macro_rules! diagnostic {
+    ($at:expr, $en:literal, $zh:literal $(, $name:ident = $phrase:expr)* $(,)?) => {
+        $crate::diagnostic::Diagnostic::new(
+            $at,
+            format_args!($en $(, $name = $phrase.say(bivalent_wire::words::Language::English))*),
+            format_args!($zh $(, $name = $phrase.say(bivalent_wire::words::Language::Chinese))*),
+        )
+    };
+}
+
+pub(crate) use diagnostic;
+
+/// An optional spelling suggestion that is appended to a message, such as "Did you mean `ballot`?".
+pub(crate) struct Suggestion<'a>(pub Option<&'a str>);
+
+impl Suggestion<'_> {
+    pub fn say(&self, language: Language) -> String {
+        self.0.map_or_else(String::new, |other| {
+            say!(language, " Did you mean `{other}`?", "是不是想写 `{other}`？")
+        })
+    }
+}

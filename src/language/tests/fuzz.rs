@@ -1,0 +1,232 @@
+//! Fuzz tests: compiling and running any input terminates within its budget and without a panic.
+
+use crate::harness::{body_diagnostics, format_diagnostics};
+use bivalent_language::{
+    EXAMPLES, MAX_MEMORY, Message, Process, Program, Stimulus, Value, compile,
+};
+use bivalent_wire::words::Language;
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::sample::{Index, select};
+use proptest::test_runner::RngSeed;
+use std::sync::Arc;
+
+/// Source fragments from which random programs are built.
+const PIECES: &str = "\n¦\n    ¦\n        ¦\t¦ ¦(¦)¦[¦]¦{¦}¦,¦:¦.¦=¦==¦+=¦-¦*¦//¦%¦|¦<¦\"¦'¦f\"{¦}\"¦#¦def on_x(a):¦def f():¦\
+    if ¦elif ¦else:¦for x in ¦ in ¦ if ¦ else ¦ and ¦ not ¦return ¦pass¦assert ¦x¦y¦votes¦f()¦f(x)¦me¦others¦\
+    range(¦send(others, \"x\", 1)¦set_timer(\"x\", 1)¦choice(others)¦x = [x, x]¦x = x + x¦x.append(x)¦x[0]¦\
+    x[1:]¦0¦1¦9999999999¦None¦True¦é¦：¦“¦\u{3000}¦\u{feff}¦\r\n";
+
+/// Computes a value's size independently of the interpreter's own accounting.
+fn size(value: &Value) -> u32 {
+    match value {
+        Value::Text(text) => 1 + text.len() as u32 / 16,
+        Value::Tuple(items) | Value::List(items) | Value::Set(items) => {
+            1 + items.iter().map(size).sum::<u32>()
+        }
+        Value::Dict(entries) => {
+            1 + entries.iter().map(|(key, value)| size(key) + size(value)).sum::<u32>()
+        }
+        _ => 1,
+    }
+}
+
+/// Returns one stimulus for each of the program's handlers, and a random choice.
+fn stimuli(program: &Program, value: &Value) -> Vec<Stimulus> {
+    let mut all = vec![Stimulus::Start, Stimulus::Chosen(1)];
+    for handler in &program.messages {
+        let fields = Arc::new(vec![value.clone(); handler.fields.len()]);
+        all.push(Stimulus::Receive(1, Message { kind: handler.name.clone(), fields }));
+    }
+    all.extend(program.timers.iter().map(|timer| Stimulus::Timer(timer.name.clone())));
+    all.extend(program.inputs.iter().map(|input| Stimulus::Input(input.name.clone(), Some(3))));
+    all
+}
+
+/// Compiles a program and, if it is valid, feeds a process every stimulus with three different
+/// values.
+fn assert_survives(source: &str) {
+    let program = match compile(source) {
+        Ok(program) => program,
+        Err(diagnostics) => {
+            assert!(
+                !diagnostics.is_empty() && diagnostics.len() <= 40,
+                "{source}\n{diagnostics:?}"
+            );
+            let is_chinese = |c: char| ('\u{4e00}'..='\u{9fff}').contains(&c);
+            let are_chinese =
+                diagnostics.iter().all(|one| one.message(Language::Chinese).contains(is_chinese));
+            assert!(are_chinese, "{diagnostics:?}");
+            return;
+        }
+    };
+    let values = [Value::Int(2), Value::None, Value::list(vec![Value::Int(-1); 3])];
+    for value in values {
+        let mut process = Process::new(&program, 0, 3, &[]);
+        for stimulus in stimuli(&program, &value) {
+            let reaction = process.react(stimulus);
+            assert!(reaction.effects.len() <= 20_001, "{source}");
+            process = process.recovered(&process.disk());
+        }
+        process.quorums();
+        let sizes: u32 = process.variables().iter().map(size).sum();
+        assert!(sizes <= 3 * MAX_MEMORY, "{source}: {sizes}");
+        for property in &program.properties {
+            let _ = program.holds(property, &process, vec![process.view(&property.reads); 3]);
+        }
+    }
+}
+
+/// Generates an example with a random span replaced by random fragments.
+fn damaged() -> impl Strategy<Value = String> {
+    let piece = vec(any_of(PIECES), 0..3).prop_map(|pieces| pieces.concat());
+    let example = select(&EXAMPLES[..]).prop_map(|one| one.source(Language::English));
+    (example, any::<Index>(), 0..12_usize, piece).prop_map(|(source, at, length, piece)| {
+        let letters: Vec<char> = source.chars().collect();
+        let at = at.index(letters.len());
+        let (before, rest) = letters.split_at(at);
+        let after = &rest[length.min(rest.len())..];
+        before.iter().copied().chain(piece.chars()).chain(after.iter().copied()).collect()
+    })
+}
+
+/// Generates a random sequence of parts of the examples, split at `between`.
+fn spliced(between: &'static str, most: usize) -> impl Strategy<Value = String> {
+    let all = EXAMPLES.map(|one| one.source(Language::English)).join(between);
+    let parts: Vec<String> = all.split(between).map(str::to_owned).collect();
+    vec(select(parts), 0..most).prop_map(move |parts| parts.join(between))
+}
+
+/// Leaf expressions of all types.
+const LEAVES: &str = "x¦y¦votes¦me¦others¦1¦-3¦9223372036854775807¦\"ab\"¦None¦True¦[]¦{}¦set()¦(1, 2)¦[x, y]¦range(3)¦\
+    f\"{x}\"";
+
+/// Expression templates with the operands `A` and `B`.
+const EXPRESSIONS: &str = "(A + B)¦(A - B)¦(A * B)¦(A // B)¦(A % B)¦(A | B)¦(A & B)¦(A < B)¦(A == B)¦(A in B)¦(A and B)¦(not A)¦\
+    (-A)¦(A < B <= A)¦A[B]¦A[B:]¦A[:B]¦(A, B)¦[A, B]¦{A, B}¦{A: B}¦[A for y in B if A]¦{y: A for y in B}¦\
+    (A if B else B)¦len(A)¦min(A, B)¦max(A)¦sum(A)¦any(A)¦sorted(A)¦list(A)¦set(A)¦range(A)¦choice(A)¦\
+    A.get(B)¦A.items()¦A.count(B)¦f(A)";
+
+/// Statement templates with the operands `A` and `B`.
+const STATEMENTS: &str = "x = A¦y = A¦x += A¦x *= A¦votes[A] = B¦x[A] = B¦x, y = A¦x.append(A)¦x.add(A)¦x.pop(A)¦x.remove(A)¦\
+    if A: x = B¦for y in A: x = B¦for y in A: x = [x, y]¦send(A, \"ask\", B)¦set_timer(\"look\", A, B)¦\
+    decide(A)¦stamp(A)¦log(A)¦assert A, B¦return A";
+
+fn any_of(all: &'static str) -> impl Strategy<Value = &'static str> {
+    select(all.split('¦').collect::<Vec<_>>())
+}
+
+/// Substitutes two operands into a template.
+fn fill((form, a, b): (&str, String, String)) -> String {
+    form.replace('B', "\u{1}").replace('A', &a).replace('\u{1}', &b)
+}
+
+/// Generates expressions, most of which are ill-typed.
+fn expression() -> impl Strategy<Value = String> {
+    any_of(LEAVES).prop_map(str::to_owned).prop_recursive(3, 12, 2, |inner| {
+        (any_of(EXPRESSIONS), inner.clone(), inner).prop_map(fill)
+    })
+}
+
+fn statement() -> impl Strategy<Value = String> {
+    (any_of(STATEMENTS), expression(), expression()).prop_map(fill)
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig {
+        cases: 1500,
+        rng_seed: RngSeed::Fixed(1),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    })]
+
+    #[test]
+    fn arbitrary_text_is_handled_safely(text in "\\PC{0,200}") {
+        assert_survives(&text);
+    }
+
+    #[test]
+    fn random_fragments_are_handled_safely(pieces in vec(any_of(PIECES), 0..60)) {
+        assert_survives(&format!("x = [1]\nvotes = {{}}\n{}", pieces.concat()));
+    }
+
+    #[test]
+    fn random_statements_are_handled_safely(lines in vec(statement(), 1..8)) {
+        let lines = lines.join("\n    ");
+        assert_survives(&format!(
+            "x = [1]\ny = 2\nvotes = {{}}\n\ndef f(x):\n    return [x, y]\n\ndef on_look():\n    pass\n\ndef on_ask(sender, y):\n    {lines}\n"
+        ));
+    }
+
+    #[test]
+    fn mutated_examples_are_handled_safely(text in damaged()) {
+        assert_survives(&text);
+    }
+
+    #[test]
+    fn spliced_lines_are_handled_safely(text in spliced("\n", 40)) {
+        assert_survives(&text);
+    }
+
+    #[test]
+    fn spliced_functions_are_handled_safely(text in spliced("\n\n", 6)) {
+        assert_survives(&text);
+    }
+}
+
+#[test]
+fn unbounded_growth_is_stopped() {
+    let growing = [
+        "x = [x, x]",
+        "x = [x]",
+        "x += x",
+        "x = x + x + [1]",
+        "x.append(x)",
+        "x = [x for i in range(3)]",
+        "x = x * 10",
+        "votes[len(votes)] = x",
+    ];
+    for line in growing {
+        let source = format!(
+            "x = [1]\nvotes = {{}}\n\ndef on_ask(sender, value):\n    for i in range(40000):\n        {line}\n"
+        );
+        let errors = format_diagnostics(&source);
+        let is_explained =
+            ["too large", "too long", "too deeply"].iter().any(|why| errors.contains(why));
+        assert!(is_explained, "{line}: {errors}");
+    }
+    let texts = "x = \"abc\"\nfor i in range(99):\n    x = f\"{x}{x}\"";
+    assert!(body_diagnostics(texts).contains("too large"));
+    let numbers = "x = 2\nfor i in range(99):\n    x *= x";
+    assert!(body_diagnostics(numbers).contains("This number is too large"));
+}
+
+#[test]
+fn deeply_nested_programs_fit_a_small_stack() {
+    let deepest = || {
+        let parentheses = |count| "(".repeat(count) + "1" + &")".repeat(count);
+        assert_eq!(body_diagnostics(&format!("ballot = {}", parentheses(20))), "");
+        assert!(
+            body_diagnostics(&format!("ballot = {}", parentheses(5000)))
+                .contains("nested too deeply")
+        );
+        assert!(
+            body_diagnostics(&format!("ballot = 1{}", " + 1".repeat(5000))).contains("too long")
+        );
+        assert!(
+            body_diagnostics(&format!("ballot = {}1", "not ".repeat(5000)))
+                .contains("nested too deeply")
+        );
+        assert!(
+            body_diagnostics(&format!("ballot = {}1", "- ".repeat(5000)))
+                .contains("nested too deeply")
+        );
+        let blocks: String =
+            (1..5000).map(|depth| format!("{}if me:\n", " ".repeat(depth))).take(200).collect();
+        assert!(format_diagnostics(&format!("def f():\n{blocks}")).contains("nested too deeply"));
+        let recursive = "def f(x):\n    if x:\n        return max([1 + f(x + 1)])\n\ndef on_ask(sender, value):\n    f(1)\n";
+        assert!(format_diagnostics(recursive).contains("calls itself again and again"));
+    };
+    let thread = std::thread::Builder::new().stack_size(512 << 10).spawn(deepest);
+    thread.expect("a thread").join().expect("a result");
+}

@@ -1,0 +1,166 @@
+//! The part of the model that is constant during a search: the fault model and the network
+//! topology.
+
+use super::TargetKind;
+use bivalent_engine::sim::{
+    Context, CrashRetention, CrashSemantics, Effect, Engine, FailureModel, LocalEvent, Process,
+    ProcessId, ProcessSet, ProcessState, ProcessStatus, RecoveredState, Recovery,
+};
+use bivalent_protocols::own;
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+#[derive(Clone)]
+pub(super) struct Environment {
+    pub target: TargetKind,
+    contexts: Vec<Context>,
+    /// The crash semantics of each process.
+    crashes: Vec<CrashSemantics>,
+    /// The processes that may crash permanently in a search for deadlocks.
+    pub may_stop: ProcessSet,
+    /// The processes that the search may make Byzantine.
+    pub may_be_byzantine: ProcessSet,
+    /// The number of Byzantine behaviours that the protocol defines.
+    pub behaviour_count: u8,
+    /// The links that are cut.
+    cuts: BTreeSet<(ProcessId, ProcessId)>,
+    /// True if links are FIFO.
+    pub fifo: bool,
+    /// True if links are FIFO and lossy: any message may be delivered, which drops those ahead of
+    /// it.
+    pub is_lossy_fifo: bool,
+    /// The value of [`own::operations`] at which the search gives up.
+    pub max_operations: u64,
+    /// The first line numbers of the handlers of a user's program that have been executed.
+    reached_handlers: Arc<Mutex<BTreeSet<u32>>>,
+}
+
+impl Environment {
+    pub fn of<P: Process>(engine: &Engine<P>, target: TargetKind) -> Self {
+        let configuration = engine.configuration();
+        let behaviour_count = configuration.behaviours().len() as u8;
+        Self {
+            target,
+            contexts: configuration.ids().map(|p| configuration.context(p)).collect(),
+            crashes: configuration.ids().map(|p| engine.crashes_of(p)).collect(),
+            may_stop: configuration
+                .ids()
+                .filter(|p| engine.failures(*p) != FailureModel::Correct)
+                .filter(|_| {
+                    target == TargetKind::Nontermination
+                        && engine.crashes().outbound == CrashRetention::Kept
+                })
+                .collect(),
+            may_be_byzantine: configuration
+                .ids()
+                .filter(|p| behaviour_count > 0 && engine.failures(*p) == FailureModel::Any)
+                .collect(),
+            behaviour_count,
+            cuts: engine.network().cuts.clone(),
+            fifo: engine.network().fifo,
+            is_lossy_fifo: engine.network().fifo && target != TargetKind::Nontermination,
+            max_operations: u64::MAX,
+            reached_handlers: Arc::default(),
+        }
+    }
+
+    /// True once a user's program has executed more operations than the search allows.
+    pub fn is_out_of_operations(&self) -> bool {
+        own::operations() > self.max_operations
+    }
+
+    pub fn reached_handlers(&self) -> MutexGuard<'_, BTreeSet<u32>> {
+        self.reached_handlers.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub fn processes(&self) -> ProcessSet {
+        ProcessSet::first(self.contexts.len() as u32)
+    }
+
+    pub fn context(&self, p: ProcessId) -> Context {
+        self.contexts[p.0 as usize]
+    }
+
+    /// True if a message from `from` can reach `to`.
+    pub fn is_connected(&self, from: ProcessId, to: ProcessId) -> bool {
+        (to.0 as usize) < self.contexts.len() && !self.cuts.contains(&(from, to))
+    }
+
+    /// True if the search may crash and recover this process. A permanent crash is equivalent to
+    /// delaying its messages forever. A crash that loses the process's outgoing messages cannot be
+    /// modelled.
+    pub fn can_reboot(&self, p: ProcessId) -> bool {
+        let crashes = self.crashes[p.0 as usize];
+        self.target != TargetKind::Nontermination
+            && crashes.recovery != Recovery::Never
+            && crashes.outbound == CrashRetention::Kept
+    }
+
+    /// True if no crash loses outgoing messages, so that the search models all crashes.
+    pub fn models_all_crashes(&self) -> bool {
+        self.crashes.iter().all(|crash| crash.outbound == CrashRetention::Kept)
+    }
+
+    /// Runs a process's handler for a stimulus, applies the effects to its state and returns them.
+    pub fn step<P: Process>(
+        &self,
+        p: ProcessId,
+        slot: &mut ProcessState<P>,
+        stimulus: &LocalEvent<P>,
+    ) -> Vec<Effect<P>> {
+        let effects = slot.react(self.context(p), stimulus);
+        effects.iter().for_each(|effect| slot.perform(effect));
+        if let Some(line) = slot.process.last_handler() {
+            self.reached_handlers().insert(line);
+        }
+        effects
+    }
+
+    /// Crashes and recovers a process. Returns the effects.
+    pub fn reboot<P: Process>(&self, p: ProcessId, slot: &mut ProcessState<P>) -> Vec<Effect<P>> {
+        slot.crash(ProcessStatus::Crashed, self.crashes[p.0 as usize].timers);
+        self.recover(p, slot)
+    }
+
+    pub fn recover<P: Process>(&self, p: ProcessId, slot: &mut ProcessState<P>) -> Vec<Effect<P>> {
+        let memory = match self.crashes[p.0 as usize].recovery {
+            Recovery::Amnesia => RecoveredState::Nothing,
+            Recovery::Stable | Recovery::Never => RecoveredState::Stable,
+        };
+        self.step(p, slot, &LocalEvent::Recover(memory))
+    }
+
+    /// Returns the outcomes of crashing in the middle of a step, just before each write to stable
+    /// storage. Any other crash is equivalent to one before or after the step, with some messages
+    /// delayed.
+    pub fn mid_step_crashes<P: Process>(
+        &self,
+        p: ProcessId,
+        (before, after): (&ProcessState<P>, &ProcessState<P>),
+        effects: &[Effect<P>],
+    ) -> Vec<MidStepCrash<P>> {
+        let (mut all, mut partial, mut has_visible_effect) = (Vec::new(), before.clone(), false);
+        for (done, effect) in effects.iter().enumerate() {
+            let is_change = matches!(effect, Effect::Persist(disk) if *disk != partial.stable);
+            if has_visible_effect && is_change {
+                let (mut state, mut effects) = (partial.clone(), effects[..done].to_vec());
+                state.process.interrupted(&after.process);
+                effects.extend(self.reboot(p, &mut state));
+                all.push(MidStepCrash { effects_done: done as u32, state, effects });
+            }
+            has_visible_effect |=
+                is_change || matches!(effect, Effect::Send { .. } | Effect::Output(_));
+            partial.perform(effect);
+        }
+        all
+    }
+}
+
+/// A step that was interrupted by a crash, followed by recovery.
+pub(super) struct MidStepCrash<P: Process> {
+    /// The number of effects performed before the crash.
+    pub effects_done: u32,
+    /// The state of the process after recovery. `effects` lists everything it did up to then.
+    pub state: ProcessState<P>,
+    pub effects: Vec<Effect<P>>,
+}

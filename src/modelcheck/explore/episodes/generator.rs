@@ -1,0 +1,378 @@
+//! Generates the episodes of a rollout.
+//!
+//! In an episode one process, the actor, takes an action, and the resulting messages spread in
+//! waves within a group around it. All other messages are delayed until a later episode begins with
+//! them.
+//!
+//! The processes are ordered in a lineup, and the group is its front. Reversing the lineup gives
+//! the quorum that overlaps least with the previous one. Clients are not in the lineup and belong
+//! to every group.
+
+use super::Guidance;
+use super::archive::StateArchive;
+use super::novelty::NoveltyTracker;
+use super::swarm::SwarmConfig;
+use crate::explore::FaultCounts;
+use crate::explore::requests::ClientRequests;
+use crate::explore::rollout::{Rollout, SharedMessage};
+use bivalent_engine::sim::{KeyedRng, Process, ProcessId, ProcessSet};
+
+/// A rollout ends after `MAX_STEPS` steps or `MAX_STEPS_PER_PROCESS` per process, whichever is
+/// more.
+const MAX_STEPS: usize = 250;
+const MAX_STEPS_PER_PROCESS: usize = 20;
+
+/// The cost of a crash, duplicate or forgery, in steps: the budget it uses may be needed later.
+const FAULT_COST: usize = 8;
+
+/// The number of messages that take as long to send or copy as one step.
+pub const MESSAGES_PER_STEP: u64 = 32;
+
+/// A rollout together with the state of its current episode.
+#[derive(Clone)]
+pub struct EpisodeState<'a, P: Process> {
+    pub rollout: Rollout<'a, P>,
+    pub novelty: NoveltyTracker,
+    lineup: Vec<ProcessId>,
+    /// The processes to which messages are currently delivered.
+    pub group: ProcessSet,
+    /// The process that drives the episode.
+    pub actor: ProcessId,
+    /// The messages of the next wave.
+    pub wave: Vec<SharedMessage<P>>,
+    /// True if the wave consists of messages from earlier episodes.
+    pub is_late: bool,
+    /// True if the wave includes a broadcast.
+    pub is_broadcast: bool,
+}
+
+/// The generator of rollouts: the current one, and the archive of states from earlier ones.
+pub struct EpisodeGenerator<'a, P: Process> {
+    pub requests: &'a ClientRequests<P>,
+    pub rng: KeyedRng,
+    guidance: Guidance,
+    quorum: usize,
+    clients: Vec<ProcessId>,
+    budget: FaultCounts,
+    pub swarm: SwarmConfig,
+    pub state: EpisodeState<'a, P>,
+    pub archive: StateArchive<EpisodeState<'a, P>>,
+    /// The total steps of all rollouts, and the number of messages sent or copied for them.
+    pub steps: u64,
+    pub messages_handled: u64,
+    /// The effort at which a rollout is aborted.
+    pub max_effort: u64,
+}
+
+impl<'a, P: Process> EpisodeGenerator<'a, P> {
+    pub fn new(
+        rollout: Rollout<'a, P>,
+        requests: &'a ClientRequests<P>,
+        guidance: Guidance,
+        mut rng: KeyedRng,
+    ) -> Self {
+        let group = rollout.environment.processes();
+        let (clients, peers): (Vec<_>, Vec<_>) =
+            group.iter().partition(|p| rollout.process_state(*p).process.is_client());
+        let n = peers.len();
+        // A protocol that tolerates Byzantine faults needs more than a majority.
+        let quorum =
+            if rollout.environment.behaviour_count > 0 { n - (n - 1) / 3 } else { n / 2 + 1 };
+        let lineup = random_lineup(peers, &rollout, &mut rng);
+        Self {
+            requests,
+            rng,
+            guidance,
+            quorum,
+            clients,
+            budget: rollout.remaining_budget,
+            swarm: SwarmConfig::default(),
+            state: EpisodeState {
+                rollout,
+                novelty: NoveltyTracker::new(guidance),
+                actor: lineup[0],
+                lineup,
+                group,
+                wave: Vec::new(),
+                is_late: false,
+                is_broadcast: false,
+            },
+            archive: StateArchive::default(),
+            steps: 0,
+            messages_handled: 0,
+            max_effort: u64::MAX,
+        }
+    }
+
+    /// The total cost of all rollouts, in steps.
+    pub fn effort(&self) -> u64 {
+        self.steps + self.messages_handled / MESSAGES_PER_STEP
+    }
+
+    /// Generates another rollout, from a rare archived state or from `start`.
+    pub fn run_rollout(&mut self, start: &EpisodeState<'a, P>) {
+        self.swarm = SwarmConfig::random(self.guidance, &mut self.rng);
+        let known = self.archive.pick(&mut self.rng).filter(|_| self.chance(90));
+        self.state = known.as_deref().unwrap_or(start).clone();
+        if known.is_some() && self.chance(60) {
+            self.maybe_extra_action();
+            if self.chance(50) {
+                self.regroup();
+            }
+            self.finish_episode();
+        }
+        for _ in 0..self.swarm.episodes {
+            // Every episode has a cost, even if nothing can happen in it, so that the search
+            // terminates.
+            self.messages_handled += MESSAGES_PER_STEP;
+            if self.is_over() {
+                return;
+            }
+            self.choose_participants();
+            self.start_episode();
+            self.finish_episode();
+            while !self.is_over() && self.chance(self.swarm.act_again) {
+                self.state.wave.clear();
+                self.act_spontaneously(self.state.actor, &|_, cost| {
+                    cost.crashes + cost.byzantine == 0
+                });
+                self.archive_state();
+                self.finish_episode();
+            }
+        }
+    }
+
+    pub fn chance(&mut self, percent: u16) -> bool {
+        self.rng.chance(10 * percent)
+    }
+
+    pub fn is_over(&self) -> bool {
+        let rollout = &self.state.rollout;
+        self.effort() > self.max_effort
+            || rollout.environment.is_out_of_operations()
+            || rollout.reached_target
+            || rollout.is_untimely
+            || rollout.trace.len() >= MAX_STEPS.max(MAX_STEPS_PER_PROCESS * self.state.lineup.len())
+    }
+
+    /// Picks the actor and the group of an episode. May also crash a pivotal process or make a
+    /// process Byzantine.
+    fn choose_participants(&mut self) {
+        match self.chance(self.swarm.reorder) {
+            true if self.guidance != Guidance::None || self.chance(50) => {
+                self.state.lineup.reverse()
+            }
+            true => self.rng.shuffle(&mut self.state.lineup),
+            false => {}
+        }
+        let middle = self.state.lineup[self.state.lineup.len() / 2];
+        self.state.actor = match self.chance(self.swarm.inner_actor) {
+            true if self.chance(40) => middle,
+            true => *self.rng.pick(&self.state.lineup[..self.quorum]),
+            false => self.state.lineup[0],
+        };
+        let size =
+            if self.chance(self.swarm.full_group) { self.state.lineup.len() } else { self.quorum };
+        self.form_group(size);
+        if !self.clients.is_empty() && self.chance(20) {
+            self.state.actor = *self.rng.pick(&self.clients);
+        }
+        self.state.wave.clear();
+        (self.state.is_late, self.state.is_broadcast) = (false, false);
+        if !self.state.rollout.trace.is_empty() && self.chance(20) {
+            let process = *self.rng.pick(&[self.state.actor, middle]);
+            self.act_spontaneously(process, &|_, cost| cost.crashes > 0);
+        }
+        if self.chance(self.swarm.forgery / 4) {
+            let process = *self.rng.pick(&self.state.lineup);
+            self.act_spontaneously(process, &|_, cost| cost.byzantine > 0);
+        }
+    }
+
+    /// Creates the first wave of an episode.
+    fn start_episode(&mut self) {
+        let (actor, group, trace) = (self.state.actor, self.state.group, &self.state.rollout.trace);
+        let is_first = trace.is_empty();
+        if trace.iter().all(|it| it.process != actor) && self.chance(80) {
+            self.wave_from_links(&|from, _| from == actor || is_first && group.contains(from));
+        }
+        if self.state.wave.is_empty() && self.chance(self.swarm.delayed_start) {
+            self.release_delayed();
+        }
+        if self.state.wave.is_empty() {
+            match self.act_spontaneously(actor, &|_, cost| cost.crashes + cost.byzantine == 0) {
+                Some(kind) => self.maybe_repeat_action(kind),
+                None => self.release_delayed(),
+            }
+        }
+        self.archive_state();
+        if self.chance(self.swarm.delayed_start / 2) {
+            self.release_delayed();
+        }
+    }
+
+    /// May repeat the actor's action, either at its peers in the group or at the actor itself.
+    fn maybe_repeat_action(&mut self, kind: u64) {
+        let (actor, first) = (self.state.actor, self.state.wave.len());
+        let is_same = |other, _| other == kind;
+        if self.chance(self.swarm.group_repeats) {
+            for other in self.state.group.iter().filter(|p| *p != actor) {
+                let is_alike = self.clients.contains(&other) == self.clients.contains(&actor);
+                if is_alike && self.act_spontaneously(other, &is_same).is_none() {
+                    self.act_spontaneously(other, &|_, cost| cost.timeouts > 0);
+                }
+            }
+        } else if self.chance(self.swarm.actor_repeats)
+            && self.act_spontaneously(actor, &is_same).is_some()
+        {
+            self.state.wave.drain(..first);
+        }
+    }
+
+    /// Runs an episode to its end.
+    fn finish_episode(&mut self) {
+        self.deliver_waves();
+        if self.chance(self.swarm.stale_message) && self.deliver_stale_message() {
+            self.archive_state();
+            self.deliver_waves();
+        }
+    }
+
+    /// Delivers waves of messages until none is left or the episode is aborted.
+    fn deliver_waves(&mut self) {
+        while !self.state.wave.is_empty() && !self.is_over() {
+            if self.chance(self.swarm.forgery) {
+                self.forge_message();
+            }
+            let mut wave = std::mem::take(&mut self.state.wave);
+            let is_narrow = self.state.is_broadcast && self.chance(self.swarm.partial_broadcast);
+            let audience = if is_narrow { self.pick_receivers(&wave) } else { self.state.group };
+            wave.retain(|it| audience.contains(it.to) || is_narrow && it.to == it.from);
+            self.rng.shuffle(&mut wave);
+            self.state.is_broadcast = false;
+            wave.iter().for_each(|envelope| self.deliver(envelope));
+            self.state.is_late = false;
+            self.archive_state();
+            // A broadcast starts a protocol phase, so it matters most which processes receive it.
+            if self.state.is_broadcast || self.chance(5) {
+                if self.state.is_broadcast && self.chance(self.swarm.switch_actor) {
+                    self.switch_actor();
+                }
+                self.maybe_extra_action();
+                if self.chance(self.swarm.abort) {
+                    return;
+                }
+                if self.chance(self.swarm.regroup) {
+                    self.regroup();
+                }
+            }
+        }
+    }
+
+    /// Makes another sender of the wave the actor, in a group of the processes that have heard
+    /// least.
+    fn switch_actor(&mut self) {
+        if let Some(envelope) = self.state.wave.iter().rfind(|it| it.from != self.state.actor) {
+            self.state.actor = envelope.from;
+            self.state.lineup.reverse();
+            self.form_group(self.quorum);
+        }
+    }
+
+    /// Picks one or a few receivers of a wave, from the group or from all processes.
+    fn pick_receivers(&mut self, wave: &[SharedMessage<P>]) -> ProcessSet {
+        let is_open = self.chance(70);
+        let all: ProcessSet = wave.iter().map(|it| it.to).collect();
+        let mut all: Vec<_> =
+            all.iter().filter(|p| is_open || self.state.group.contains(*p)).collect();
+        self.rng.shuffle(&mut all);
+        let more = if self.chance(50) { 0 } else { self.rng.below(all.len() as u32) };
+        all.into_iter().take(1 + more as usize).collect()
+    }
+
+    /// May make the actor or a client take a fault-free action, whose messages may be delayed.
+    fn maybe_extra_action(&mut self) {
+        let before = self.state.wave.len();
+        let who =
+            if self.clients.is_empty() { self.state.actor } else { *self.rng.pick(&self.clients) };
+        if self.chance(self.swarm.extra_action)
+            && let Some(kind) = self.act_spontaneously(who, &|_, cost| cost == FaultCounts::NONE)
+        {
+            if self.chance(20) {
+                self.act_spontaneously(who, &|other, _| other == kind);
+            }
+            if self.chance(30) {
+                self.state.wave.truncate(before);
+            }
+            self.archive_state();
+        }
+    }
+
+    /// Picks a new group, which may be smaller than a quorum.
+    fn regroup(&mut self) {
+        let usual = self.quorum;
+        let size = *self.rng.pick(&[usual, usual, usual - 1, usual.div_ceil(2)]);
+        self.form_group(size);
+    }
+
+    fn form_group(&mut self, mut size: usize) {
+        let (mut lineup, actor) = (self.state.lineup.clone(), self.state.actor);
+        if self.chance(self.swarm.random_quorum) {
+            self.rng.shuffle(&mut lineup);
+        } else if size == self.quorum && lineup.len() > size && self.chance(self.swarm.both_ends) {
+            lineup.remove(lineup.len() / 2);
+            size = lineup.len();
+        }
+        let others = size.saturating_sub(usize::from(lineup.contains(&actor)));
+        let others = lineup.into_iter().filter(|p| *p != actor).take(others);
+        self.state.group = others.chain([actor]).chain(self.clients.iter().copied()).collect();
+    }
+
+    /// Forms a wave from all or some delayed messages: those from the actor, to the actor, or from
+    /// the group.
+    fn release_delayed(&mut self) {
+        let (which, actor, group) =
+            (self.rng.below(3) as usize, self.state.actor, self.state.group);
+        self.wave_from_links(&|from, to| [from == actor, to == actor, group.contains(from)][which]);
+        if self.chance(50) {
+            self.state.wave.retain(|_| self.rng.chance(300));
+        }
+        self.state.is_late = true;
+    }
+
+    /// Forms a wave from the messages in transit on the links that `is_on` selects.
+    fn wave_from_links(&mut self, is_on: &dyn Fn(ProcessId, ProcessId) -> bool) {
+        let all = self.state.rollout.in_transit.iter();
+        self.state.wave = all.filter(|it| is_on(it.from, it.to)).cloned().collect();
+    }
+
+    /// Offers the current state to the archive.
+    fn archive_state(&mut self) {
+        if self.guidance != Guidance::None && !self.is_over() {
+            let (features, rollout) = (self.state.novelty.take_new_features(), &self.state.rollout);
+            let spent = self.budget.checked_sub(rollout.remaining_budget).unwrap_or_default();
+            let faults = [spent.crashes, spent.duplicates, spent.byzantine].map(usize::from);
+            let steps = rollout.trace.len() + FAULT_COST * faults.iter().sum::<usize>();
+            if self.archive.record(&features, &self.state, self.state.novelty.cost(steps)) {
+                self.messages_handled += rollout.in_transit.len() as u64;
+            }
+        }
+    }
+}
+
+/// Returns a random lineup. If several processes have sent messages, two of them are put at its
+/// ends; a single sender is put in the middle, where both quorums include it.
+fn random_lineup<P: Process>(
+    mut all: Vec<ProcessId>,
+    rollout: &Rollout<'_, P>,
+    rng: &mut KeyedRng,
+) -> Vec<ProcessId> {
+    let has_sent = |p: &ProcessId| rollout.in_transit.iter().any(|it| it.from == *p);
+    let n = all.len();
+    rng.shuffle(&mut all);
+    let (mut lineup, silent): (Vec<_>, Vec<_>) = all.into_iter().partition(has_sent);
+    let (from, to) = if lineup.len() > 1 { (1, n - 1) } else { (0, n / 2) };
+    lineup.extend(silent);
+    lineup.swap(from, to);
+    lineup
+}

@@ -1,0 +1,39 @@
+//! An interner: equal values get the same id.
+
+use bivalent_engine::sim::Digest;
+use bivalent_statespace::Id;
+use std::collections::BTreeMap;
+use std::hash::Hash;
+use std::sync::Arc;
+
+/// The approximate memory cost of an interned value, in bytes: a fixed overhead, plus a cost per
+/// hashed word.
+const BYTES_PER_VALUE: u64 = 400;
+const BYTES_PER_WORD: u64 = 16;
+
+pub(super) struct Interner<T> {
+    pub values: Vec<Arc<T>>,
+    ids: BTreeMap<u128, Id>,
+    /// The approximate memory use in bytes.
+    pub bytes: u64,
+}
+
+impl<T> Default for Interner<T> {
+    fn default() -> Self {
+        Self { values: Vec::new(), ids: BTreeMap::new(), bytes: 0 }
+    }
+}
+
+impl<T: Hash> Interner<T> {
+    /// Returns the id of a value. For a new value, `add` receives its hash and allocates the id.
+    pub fn intern(&mut self, value: T, add: impl FnOnce(u64) -> Id) -> Id {
+        let mut digest = Digest::default();
+        value.hash(&mut digest);
+        let (words, digest) = (digest.words(), digest.finish128());
+        *self.ids.entry(digest).or_insert_with(|| {
+            self.bytes += BYTES_PER_VALUE + BYTES_PER_WORD * words;
+            self.values.push(Arc::new(value));
+            add(digest as u64)
+        })
+    }
+}

@@ -1,0 +1,138 @@
+//! The goals offered to a task's author: typical conditions, filled in with the numbers of the open
+//! document.
+
+use crate::Document;
+use bivalent_wire::property::VALIDITY;
+use bivalent_wire::say;
+use bivalent_wire::words::Language;
+use bivalent_wire::{ProcessStatus, ProcessView, RunView, VerdictStatus};
+
+/// The maximum number of processes whose timestamps are offered as goals.
+const MAX_CLOCKS: usize = 5;
+/// The maximum number of processes for which a goal lists every process's state.
+const MAX_NAMED_PROCESSES: usize = 9;
+
+/// Returns candidate goals for the open document as (condition, description).
+pub fn candidate_goals(opened: &mut Document, language: Language) -> Vec<(String, String)> {
+    match opened {
+        Document::Run(run) => run_goals(&run.view(language), language),
+        Document::Overlay(overlay) => {
+            let view = overlay.view(language);
+            let properties = view
+                .lanes
+                .iter()
+                .map(|property| (&*property.name, &*property.title, property.status));
+            let mut goals = property_goals(properties, language);
+            let silent = view.silent();
+            goals.push((
+                format!("silent <= {silent}"),
+                say!(language, "At most {silent} nodes are down", "最多 {silent} 个节点崩溃"),
+            ));
+            if let Some(route) = view.ended() {
+                let (word, title) = match route.right {
+                    true => (
+                        "delivered",
+                        say!(language, "The lookup ended where it belongs", "查找到达了正确的节点"),
+                    ),
+                    false => (
+                        "astray",
+                        say!(
+                            language,
+                            "The lookup ended at the wrong node",
+                            "查找到达了错误的节点"
+                        ),
+                    ),
+                };
+                goals.push((format!("lookup is {word}"), title));
+            }
+            goals
+        }
+        Document::Lab(editor) => {
+            let view = editor.view(language);
+            let properties = view
+                .lanes
+                .iter()
+                .map(|property| (&*property.name, &*property.title, property.status));
+            property_goals(properties, language)
+        }
+    }
+}
+
+fn property_goals<'a>(
+    properties: impl Iterator<Item = (&'a str, &'a str, VerdictStatus)>,
+    language: Language,
+) -> Vec<(String, String)> {
+    let settled = properties
+        .filter(|(.., now)| !matches!(now, VerdictStatus::Pending | VerdictStatus::Unknown));
+    let goal = |(name, title, now): (&str, &str, VerdictStatus)| {
+        let word = now.title().say(language);
+        (format!("{name} is {now}"), say!(language, "{title}: {word}", "{title}：{word}"))
+    };
+    settled.map(goal).collect()
+}
+
+fn run_goals(view: &RunView, language: Language) -> Vec<(String, String)> {
+    let properties =
+        view.lanes.iter().map(|property| (&*property.name, &*property.title, property.verdict));
+    let mut goals = property_goals(properties, language);
+    let mut offer = |condition: String, title: String| goals.push((condition, title));
+    let count =
+        |is_so: fn(&ProcessView) -> bool| view.processes.iter().filter(|it| is_so(it)).count();
+    let decided = count(|it| it.decided.is_some());
+    if decided > 0 {
+        let title =
+            say!(language, "At least {decided} have decided", "至少 {decided} 个进程已做出决定");
+        offer(format!("decided >= {decided}"), title);
+    } else if view.lanes.iter().any(|property| property.name == VALIDITY) {
+        offer("decided = 0".to_owned(), say!(language, "Nobody has decided", "没有进程做出决定"));
+    }
+    match count(|it| it.status.is_down()) {
+        0 => offer("down = 0".to_owned(), say!(language, "Everybody is up", "所有进程都在运行")),
+        down => offer(
+            format!("down <= {down}"),
+            say!(language, "At most {down} are down", "最多 {down} 个进程崩溃"),
+        ),
+    }
+    offer("losses = 0".to_owned(), say!(language, "No message was lost", "没有丢失任何消息"));
+    if !view.conducts.is_empty() {
+        let traitors = count(|it| it.traitor);
+        let title = say!(language, "Traitors: at most {traitors}", "叛徒：最多 {traitors} 个");
+        offer(format!("traitors <= {traitors}"), title);
+    }
+    let stamped = view.processes.iter().take(MAX_CLOCKS).filter(|_| view.protocol == "lamport");
+    for ProcessView { id, name, .. } in stamped {
+        offer(
+            format!("clock(p{id}) = CLOCK"),
+            say!(
+                language,
+                "The latest event of {name} has its present number",
+                "{name} 最近的事件具有现在的编号"
+            ),
+        );
+    }
+    let step = view.step;
+    offer(format!("step <= {step}"), say!(language, "At most {step} steps", "最多 {step} 步"));
+    if view.processes.len() <= MAX_NAMED_PROCESSES {
+        let title = say!(
+            language,
+            "As it stands now: who is up, and who has decided what",
+            "与现在完全一样：谁在运行，谁决定了什么"
+        );
+        offer(current_state_condition(view), title);
+    }
+    goals
+}
+
+fn current_state_condition(view: &RunView) -> String {
+    let clause = |ProcessView { id, status, decided, .. }: &ProcessView| {
+        let decided = match decided {
+            Some(value) => format!("decision(p{id}) = {value}"),
+            None => format!("not p{id} is decided"),
+        };
+        match status {
+            ProcessStatus::Up => decided,
+            status => format!("{decided} and p{id} is {}", status.name()),
+        }
+    };
+    view.processes.iter().map(clause).collect::<Vec<_>>().join(" and ")
+}

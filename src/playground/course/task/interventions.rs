@@ -1,0 +1,127 @@
+//! The interventions in the link of a run, an overlay or a history, as text.
+
+use crate::{Link, LinkError, OpenError};
+use bivalent_engine::run::Scenario;
+use bivalent_history::lab;
+use bivalent_overlay::open::{Kind, OverlayLink};
+use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+
+/// A link's settings, and its interventions up to the step at which it opens.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LinkInterventions {
+    /// The name and the parameters of the document, in a canonical form.
+    pub settings: String,
+    /// Each intervention with its step. For overlays and histories, which have no steps, with its
+    /// position from 1.
+    pub acts: Vec<(u32, String)>,
+    /// The number of leading interventions that a task starting here must keep.
+    fixed: usize,
+}
+
+const TIMING_VERBS: [&str; 12] = [
+    "delay", "hurry", "hold", "release", "next", "fire", "slow", "pause", "resume", "schedule",
+    "clock", "move",
+];
+
+/// The categories of interventions, by their verbs.
+const KINDS: [(&[&str], Phrase); 11] = [
+    (&TIMING_VERBS, phrase!("timing", "时间")),
+    (&["crash", "crashduring", "kill", "fail"], phrase!("crashes", "崩溃")),
+    (&["recover", "revive", "repair"], phrase!("recoveries", "恢复")),
+    (&["drop", "mute", "deafen", "link"], phrase!("losses", "丢失")),
+    (&["cut", "split", "heal", "join"], phrase!("partitions", "分区")),
+    (&["dup", "replay"], phrase!("duplicates", "重复")),
+    (&["turn", "forge", "traitors"], phrase!("lies", "说谎")),
+    (&["ask"], phrase!("requests", "请求")),
+    (&["route", "hand", "pass", "lookups", "live"], phrase!("lookups", "查找")),
+    (&["choose"], phrase!("coins", "硬币")),
+    (&["crashes", "fails"], phrase!("failure models", "故障模型")),
+];
+
+fn verb(act: &str) -> &str {
+    act.split('.').next().unwrap_or_default()
+}
+
+/// True if an intervention changes only the timing of events.
+pub fn is_timing(act: &str) -> bool {
+    TIMING_VERBS.contains(&verb(act))
+}
+
+pub fn is_crash(act: &str) -> bool {
+    matches!(verb(act), "crash" | "crashduring")
+}
+
+/// Counts the interventions of each category.
+pub fn count_by_category(acts: &[(u32, String)], language: Language) -> Vec<(String, u32)> {
+    let count = |verbs: &[&str]| acts.iter().filter(|(_, act)| verbs.contains(&verb(act))).count();
+    let mut all: Vec<(String, u32)> = KINDS
+        .iter()
+        .map(|(verbs, title)| (title.say(language).to_owned(), count(verbs) as u32))
+        .filter(|(_, count)| *count > 0)
+        .collect();
+    let drawn =
+        acts.iter().filter(|(_, act)| KINDS.iter().all(|(verbs, _)| !verbs.contains(&verb(act))));
+    let drawn = drawn.count() as u32;
+    if drawn > 0 {
+        all.push((phrase!("operations", "操作").say(language).to_owned(), drawn));
+    }
+    all
+}
+
+impl LinkInterventions {
+    /// Extracts the settings and interventions of a link.
+    ///
+    /// # Errors
+    /// Returns an error if the link cannot be parsed.
+    pub fn of(link: &str) -> Result<Self, OpenError> {
+        let fragment = LinkFragment::read(link).map_err(LinkError::from)?;
+        if Kind::named(fragment.name()).is_some() {
+            let link = OverlayLink::of_fragment(&fragment)?;
+            let acts = numbered(&link.write(), "do")?;
+            let plain = OverlayLink { name: None, acts: Vec::new(), ..link };
+            return Ok(Self { settings: plain.write(), fixed: acts.len(), acts });
+        }
+        if fragment.name() == lab::NAME {
+            let acts = numbered(link, "ops")?;
+            return Ok(Self { settings: lab::NAME.to_owned(), acts, fixed: 0 });
+        }
+        let Link { scenario, .. } = Link::of_fragment(&fragment)?;
+        let done = scenario.interventions.iter().filter(|act| act.step <= scenario.at);
+        let acts: Vec<(u32, String)> = done.map(|act| (act.step, act.action.to_string())).collect();
+        let plain = Scenario {
+            name: None,
+            interventions: Vec::new(),
+            notes: std::collections::BTreeMap::new(),
+            clocks: bivalent_wire::ShownClocks::default(),
+            at: 0,
+            ..scenario
+        };
+        let settings = Link { scenario: plain, checks: Vec::new() }.write();
+        Ok(Self { settings, fixed: acts.len(), acts })
+    }
+
+    /// Returns the interventions added since `start`, or `None` if one that `start` requires is
+    /// missing.
+    pub fn since(&self, start: &Self) -> Option<Vec<(u32, String)>> {
+        let mut own = self.acts.clone();
+        for (index, act) in start.acts.iter().enumerate() {
+            match own.iter().position(|other| other == act) {
+                Some(there) => drop(own.remove(there)),
+                None if index < start.fixed => return None,
+                None => {}
+            }
+        }
+        Some(own)
+    }
+}
+
+/// Returns the entries of a link's field, numbered from 1.
+fn numbered(link: &str, field: &str) -> Result<Vec<(u32, String)>, OpenError> {
+    let fragment = LinkFragment::read(link).map_err(LinkError::from)?;
+    let texts =
+        fragment.fields().filter(|(key, _)| *key == field).flat_map(|(_, it)| it.split(';'));
+    let texts = texts.filter(|text| !text.is_empty()).map(str::to_owned);
+    Ok((1..).zip(texts).collect())
+}

@@ -1,0 +1,265 @@
+//! The gallery's search index: maps the terms used in textbooks and products to protocols,
+//! scenarios and lessons.
+//!
+//! Topics that are not covered have an entry too, which says so and points to the closest match.
+
+use bivalent_wire::SearchTopic;
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+
+struct Topic {
+    /// Lower-case names and abbreviations in both languages, separated by `|`.
+    names: &'static str,
+    /// Protocols, or scenarios as `protocol/scenario`.
+    runs: &'static [&'static str],
+    lessons: &'static [&'static str],
+    /// The message to show if the topic is not covered.
+    missing: Option<Phrase>,
+}
+
+const fn covered(
+    names: &'static str,
+    runs: &'static [&'static str],
+    lessons: &'static [&'static str],
+) -> Topic {
+    Topic { names, runs, lessons, missing: None }
+}
+
+const fn missing(
+    names: &'static str,
+    missing: Phrase,
+    runs: &'static [&'static str],
+    lessons: &'static [&'static str],
+) -> Topic {
+    Topic { names, runs, lessons, missing: Some(missing) }
+}
+
+const TOPICS: &[Topic] = &[
+    // Consensus
+    covered("consensus|agreement|共识|达成一致", &["attempts", "paxos"], &["consensus", "paxos"]),
+    covered(
+        "2pc|two-phase commit|atomic commit|atomic commitment|xa|transaction|distributed transaction|in-doubt transaction|heuristic commit|presumed abort|coordinator|两阶段提交|二阶段提交|原子提交|事务|分布式事务|悬挂事务|协调者",
+        &["commit"],
+        &["adversary"],
+    ),
+    covered(
+        "flp|fischer lynch paterson|impossibility|bivalent|asynchronous consensus|不可能性|不可能定理|二价|异步共识",
+        &["paxos/undecided", "ben-or", "chandra-toueg", "dls", "initially-dead"],
+        &["adversary"],
+    ),
+    covered(
+        "leader election|leader|election|distinguished proposer|livelock|dueling proposers|选主|选举|领导者|主节点选举|活锁",
+        &["raft/first-leader", "paxos/distinguished", "paxos/duel", "ring"],
+        &["log", "paxos"],
+    ),
+    covered(
+        "raft|etcd|consul|tikv|replicated log|log replication|state machine replication|leader completeness|log matching|日志复制|复制日志|状态机复制",
+        &["raft"],
+        &["log"],
+    ),
+    covered(
+        "multi-paxos|multipaxos|multi paxos|chubby|spanner",
+        &["multi-paxos", "raft/figure-8"],
+        &["log", "paxos"],
+    ),
+    covered(
+        "atomic broadcast|total order broadcast|total-order broadcast|total order|原子广播|全序广播|全序",
+        &["raft/clients", "multi-paxos/clients", "pbft"],
+        &["log"],
+    ),
+    covered(
+        "ring election|ring|chang roberts|chang-roberts|lelann|extrema-finding|环|环上选举|环形选举",
+        &["ring"],
+        &[],
+    ),
+    covered(
+        "failure detector|heartbeat|suspicion|timeout|故障检测|心跳|超时",
+        &["chandra-toueg", "paxos/distinguished"],
+        &["adversary"],
+    ),
+    covered(
+        "own protocol|your own|write|program|programming|code|python|editor|dsl|自己写|自己的协议|编程|程序|代码|编辑器",
+        &["own"],
+        &["own"],
+    ),
+    covered("randomized|randomised|coin|随机算法|抛硬币", &["ben-or"], &["adversary"]),
+    covered("partial synchrony|gst|部分同步", &["dls"], &["adversary"]),
+    covered("quorum|majority|nwr|法定人数|多数派", &["paxos", "register"], &["paxos", "liars"]),
+    // Failures
+    covered(
+        "byzantine|byzantine generals|bft|traitor|malicious|equivocation|拜占庭|拜占庭将军|叛徒|恶意节点",
+        &["pbft"],
+        &["liars", "failures"],
+    ),
+    covered(
+        "split brain|split-brain|network partition|partition|脑裂|网络分区|分区",
+        &["paxos/partition", "attempts/split-vote"],
+        &["failures"],
+    ),
+    covered(
+        "amnesia|lost disk|fsync|persistence|durability|stable storage|失忆|落盘|刷盘|持久化|稳定存储",
+        &["paxos/promise-amnesia", "paxos/vote-amnesia", "paxos/late-persist"],
+        &["paxos", "failures"],
+    ),
+    covered(
+        "crash|crash-stop|crash-recovery|宕机|崩溃",
+        &["paxos/crash-and-recover"],
+        &["failures"],
+    ),
+    covered(
+        "ecc|bit flip|soft error|hamming|cosmic ray|比特翻转|位翻转|纠错码",
+        &["memory"],
+        &["faults"],
+    ),
+    // Time
+    covered(
+        "happened before|happens-before|logical clock|lamport clock|timestamp|causality|逻辑时钟|时间戳|先后关系|因果",
+        &["lamport"],
+        &["clocks"],
+    ),
+    covered(
+        "mutual exclusion|mutex|distributed lock|critical section|ricart agrawala|互斥|分布式锁|临界区",
+        &["mutex"],
+        &["mutex"],
+    ),
+    covered(
+        "total order|atomic broadcast|total order broadcast|state machine|全序|全序广播|原子广播|状态机",
+        &["total-order", "raft"],
+        &["mutex", "log"],
+    ),
+    covered(
+        "physical clock|clock synchronization|clock skew|clock drift|ntp|物理时钟|时钟同步|时钟偏差|时钟漂移",
+        &["physical-clocks"],
+        &["time"],
+    ),
+    covered(
+        "vector clock|version vector|space-time diagram|向量时钟|版本向量|时空图",
+        &["diagram"],
+        &["clocks"],
+    ),
+    covered(
+        "chandy-lamport|snapshot|consistent cut|分布式快照|快照|一致割集",
+        &["own/snapshot", "own/snapshot-overtaken"],
+        &["snapshot"],
+    ),
+    // Stores
+    covered(
+        "linearizable|linearizability|linearisable|linearisability|strong consistency|jepsen|knossos|porcupine|线性一致|可线性化|强一致",
+        &["history", "register"],
+        &["registers"],
+    ),
+    covered(
+        "sequential consistency|sequentially consistent|causal consistency|session guarantees|read your writes|monotonic reads|顺序一致|因果一致|会话保证|读己之写|单调读",
+        &["history", "register"],
+        &["registers"],
+    ),
+    covered(
+        "eventual consistency|asynchronous replication|primary backup|replica lag|stale read|最终一致|异步复制|主备|主从|主从复制|复制延迟",
+        &["primary-backup", "history/stale-read"],
+        &["registers"],
+    ),
+    covered(
+        "cap|cap theorem|cap 定理|cap定理",
+        &["paxos/partition", "register", "primary-backup"],
+        &["registers"],
+    ),
+    // Overlays
+    covered(
+        "dht|distributed hash table|peer-to-peer|p2p|consistent hashing|分布式哈希表|对等网络|点对点|一致性哈希",
+        &["pastry", "chord", "kademlia", "one-hop"],
+        &["keys"],
+    ),
+    covered(
+        "neighbour|neighbor|leaf set|churn|邻居|叶集",
+        &["pastry/half-the-leaf-set", "pastry/one-fewer", "pastry/churn", "one-hop/dead-arc"],
+        &["keys"],
+    ),
+    // Topics that are not covered
+    missing(
+        "zookeeper|zab|viewstamped replication|vsr",
+        phrase!(
+            "This protocol is not here yet. Closest: Raft and Multi-Paxos, which keep one log too.",
+            "这里还没有这个协议。最接近的是同样共用一份日志的 Raft 和 Multi-Paxos。"
+        ),
+        &["raft/leader-crashes", "multi-paxos/leader-crashes"],
+        &["log"],
+    ),
+    missing(
+        "redis|sentinel|failover|mysql|mongodb|哨兵|故障转移|主从切换",
+        phrase!(
+            "The products themselves are not here, and no backup takes over. Closest: a store whose backups follow \
+             a primary.",
+            "这里没有这些产品本身，也没有备份接替主副本的过程。最接近的是备份跟随主副本的存储。"
+        ),
+        &["primary-backup"],
+        &["registers"],
+    ),
+    missing(
+        "blockchain|bitcoin|hotstuff|tendermint|proof of work|区块链|比特币|工作量证明",
+        phrase!(
+            "Blockchains are not here. Closest: PBFT, from which many of them descend.",
+            "这里没有区块链。最接近的是 PBFT，许多区块链的共识由它演变而来。"
+        ),
+        &["pbft"],
+        &["liars"],
+    ),
+    missing(
+        "3pc|three-phase commit|三阶段提交|saga",
+        phrase!(
+            "This is not here yet. Closest: two-phase commit, and where it blocks.",
+            "这里还没有它。最接近的是两阶段提交，以及它在哪里会阻塞。"
+        ),
+        &["commit/blocked", "commit/one-knows"],
+        &["adversary"],
+    ),
+    missing(
+        "crdt|gossip|流言协议|无冲突复制",
+        phrase!(
+            "This is not here yet. Closest: a store whose backups follow later.",
+            "这里还没有它。最接近的是备份稍后跟上的存储。"
+        ),
+        &["primary-backup"],
+        &["registers"],
+    ),
+];
+
+/// Returns the searchable topics with their alternative names.
+pub(super) fn subjects(language: Language) -> Vec<SearchTopic> {
+    let owned = |list: &[&str]| list.iter().map(|&one| one.to_owned()).collect();
+    let subject = |topic: &Topic| SearchTopic {
+        names: topic.names.split('|').map(str::to_owned).collect(),
+        runs: owned(topic.runs),
+        lessons: owned(topic.lessons),
+        missing: topic.missing.map(|missing| missing.say(language).to_owned()),
+    };
+    TOPICS.iter().map(subject).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::gallery;
+    use std::path::Path;
+
+    #[test]
+    fn topic_targets_exist_and_missing_topics_are_absent() {
+        let gallery = gallery(Language::English);
+        let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www/lessons");
+        for Topic { names, runs, lessons: read, missing } in TOPICS {
+            for run in *runs {
+                let (protocol, scenario) = run.split_once('/').unwrap_or((run, ""));
+                let found = gallery.all().find(|one| one.name == protocol);
+                let found = found.unwrap_or_else(|| panic!("{names}: no protocol {protocol}"));
+                let has = found.scenarios.iter().any(|one| one.name == scenario);
+                assert!(scenario.is_empty() || has, "{names}: no scenario {run}");
+            }
+            assert!(read.iter().all(|lesson| lessons.join(lesson).is_dir()), "{names}");
+            for name in names.split('|').filter(|_| missing.is_some()) {
+                let is_there =
+                    |title: &str| title.to_lowercase().split(' ').any(|word| word == name);
+                let protocol = gallery.all().find(|one| one.name == name || is_there(&one.title));
+                assert_eq!(protocol.map(|one| &one.name), None, "{name} is said to be missing");
+            }
+        }
+    }
+}

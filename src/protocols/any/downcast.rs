@@ -1,0 +1,173 @@
+//! Adapters that run a protocol's typed monitors on a type-erased run.
+
+use crate::{AnyMessage, AnyOutput, AnyProcess, AnyStable, AnyTimer};
+use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
+use bivalent_engine::sim::{
+    Envelope, GlobalState, LocalState, MessageId, Process, ProcessId, ProcessSet, SimEnvironment,
+};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{OperationView, TimeSeriesView};
+
+/// Converts between the type-erased enums and the types of process `P`.
+///
+/// # Panics
+/// The downcasts panic if the value belongs to another protocol.
+pub trait Downcast<P: Process> {
+    fn process(it: &AnyProcess) -> &P;
+    fn stable(it: &AnyStable) -> &P::Stable;
+    fn message(it: &AnyMessage) -> &P::Message;
+    fn output(it: &AnyOutput) -> &P::Output;
+    fn timer(it: P::Timer) -> AnyTimer;
+}
+
+fn downcast_state<P: Process>(state: LocalState<'_, AnyProcess>) -> LocalState<'_, P>
+where
+    AnyProcess: Downcast<P>,
+{
+    let LocalState { process, stable, status, is_byzantine, behaviour } = state;
+    let (process, stable) = (AnyProcess::process(process), AnyProcess::stable(stable));
+    LocalState { process, stable, status, is_byzantine, behaviour }
+}
+
+/// A typed view of a type-erased global state.
+pub struct TypedState<'a>(pub &'a dyn GlobalState<AnyProcess>);
+
+impl<P: Process> GlobalState<P> for TypedState<'_>
+where
+    AnyProcess: Downcast<P>,
+{
+    fn processes(&self) -> u32 {
+        self.0.processes()
+    }
+
+    fn state_of(&self, p: ProcessId) -> LocalState<'_, P> {
+        downcast_state(self.0.state_of(p))
+    }
+
+    fn surviving(&self) -> ProcessSet {
+        self.0.surviving()
+    }
+
+    fn is_timer_set(&self, p: ProcessId, timer: P::Timer) -> bool {
+        self.0.is_timer_set(p, <AnyProcess as Downcast<P>>::timer(timer))
+    }
+
+    fn message(&self, key: u32) -> Option<Envelope<&P::Message>> {
+        let Envelope { id, to, message, forged } = self.0.message(key)?;
+        Some(Envelope { id, to, message: AnyProcess::message(message), forged })
+    }
+
+    fn key_bound(&self) -> u32 {
+        self.0.key_bound()
+    }
+
+    fn environment(&self) -> &SimEnvironment {
+        self.0.environment()
+    }
+
+    fn is_quiescent(&self) -> bool {
+        self.0.is_quiescent()
+    }
+}
+
+/// Wraps a protocol's typed monitor as a monitor of type-erased runs.
+pub struct ErasedMonitor<P: Process>(pub Box<dyn Monitor<P>>);
+
+impl<P: Process> Monitor<AnyProcess> for ErasedMonitor<P>
+where
+    AnyProcess: Downcast<P>,
+{
+    fn name(&self) -> &'static str {
+        self.0.name()
+    }
+
+    fn title(&self) -> Phrase {
+        self.0.title()
+    }
+
+    fn on_step_start(&mut self, p: Option<ProcessId>) {
+        self.0.on_step_start(p);
+    }
+
+    fn on_output(&mut self, step: u32, p: ProcessId, output: &AnyOutput) {
+        self.0.on_output(step, p, AnyProcess::output(output));
+    }
+
+    fn on_send(&mut self, step: u32, id: MessageId) {
+        self.0.on_send(step, id);
+    }
+
+    fn on_deliver(&mut self, step: u32, id: MessageId, to: ProcessId) {
+        self.0.on_deliver(step, id, to);
+    }
+
+    fn on_byzantine(&mut self, step: u32, p: ProcessId) {
+        self.0.on_byzantine(step, p);
+    }
+
+    fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, AnyProcess>) {
+        self.0.on_state(step, p, downcast_state(local_state));
+    }
+
+    fn on_step_end(&mut self, engine: &dyn GlobalState<AnyProcess>) {
+        self.0.on_step_end(&TypedState(engine));
+    }
+
+    fn input_digest(
+        &self,
+        outputs: &[AnyOutput],
+        local_state: LocalState<'_, AnyProcess>,
+    ) -> Option<u128> {
+        let outputs: Vec<P::Output> =
+            outputs.iter().map(|it| AnyProcess::output(it).clone()).collect();
+        self.0.input_digest(&outputs, downcast_state(local_state))
+    }
+
+    fn is_violated(&self) -> Option<bool> {
+        self.0.is_violated()
+    }
+
+    fn is_goal_reached(&self) -> Option<bool> {
+        self.0.is_goal_reached()
+    }
+
+    fn waiting(&self) -> ProcessSet {
+        self.0.waiting()
+    }
+
+    fn violates_timing(&self) -> Option<bool> {
+        self.0.violates_timing()
+    }
+
+    fn status(&self, engine: &dyn GlobalState<AnyProcess>) -> VerdictStatus {
+        self.0.status(&TypedState(engine))
+    }
+
+    fn verdict(&self, engine: &dyn GlobalState<AnyProcess>, language: Language) -> PropertyVerdict {
+        self.0.verdict(&TypedState(engine), language)
+    }
+
+    fn depends_on_algorithm(&self) -> bool {
+        self.0.depends_on_algorithm()
+    }
+
+    fn claims(&self, engine: &dyn GlobalState<AnyProcess>) -> Vec<VerdictClaim> {
+        self.0.claims(&TypedState(engine))
+    }
+
+    fn history(&self) -> Vec<OperationView> {
+        self.0.history()
+    }
+
+    fn time_series(&self, language: Language) -> Option<TimeSeriesView> {
+        self.0.time_series(language)
+    }
+
+    fn fingerprint(&self) -> u128 {
+        self.0.fingerprint()
+    }
+
+    fn clone_box(&self) -> Box<dyn Monitor<AnyProcess>> {
+        Box::new(Self(self.0.clone_box()))
+    }
+}

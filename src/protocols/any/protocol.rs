@@ -1,0 +1,196 @@
+//! The macro that generates `AnyProtocol`, which forwards every call to the selected protocol.
+
+macro_rules! define_any_protocol {
+    ($($module:ident::$Protocol:ident,)*) => {
+        /// One of the protocols of the playground.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum AnyProtocol { $($Protocol,)* }
+
+        impl AnyProtocol {
+            /// All protocols, in the gallery's order.
+            pub const ALL: &[Self] = &[$(Self::$Protocol,)*];
+        }
+
+        impl Protocol for AnyProtocol {
+            type Process = AnyProcess;
+
+            fn info(&self) -> &ProtocolInfo {
+                match self { $(Self::$Protocol => &$module::ABOUT,)* }
+            }
+
+            fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> AnyProcess {
+                match self {
+                    $(Self::$Protocol => {
+                        AnyProcess::$Protocol(Box::new($module::$Protocol.process(p, n, settings).into()))
+                    })*
+                }
+            }
+
+            fn inputs(&self, settings: &ProtocolSettings) -> &'static [InputSpec] {
+                match self { $(Self::$Protocol => $module::$Protocol.inputs(settings),)* }
+            }
+
+            fn implied_settings(
+                &self,
+                parameter: &str,
+                value: &str,
+            ) -> &'static [(&'static str, &'static str)] {
+                match self { $(Self::$Protocol => $module::$Protocol.implied_settings(parameter, value),)* }
+            }
+
+            fn clocks(&self, n: u32, settings: &ProtocolSettings) -> BTreeMap<ProcessId, LocalClock> {
+                match self { $(Self::$Protocol => $module::$Protocol.clocks(n, settings),)* }
+            }
+
+            fn logical_clock(&self, process: &AnyProcess) -> Option<u64> {
+                match process { $(AnyProcess::$Protocol(it) => $module::$Protocol.logical_clock(&it.process),)* }
+            }
+
+            fn sends(&self, from: ProcessId, to: ProcessId, n: u32) -> bool {
+                match self { $(Self::$Protocol => $module::$Protocol.sends(from, to, n),)* }
+            }
+
+            fn kinds(&self, settings: &ProtocolSettings) -> &'static [(&'static str, Phrase)] {
+                match self { $(Self::$Protocol => $module::$Protocol.kinds(settings),)* }
+            }
+
+            fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<AnyProcess>>> {
+                match self {
+                    $(Self::$Protocol => {
+                        let all = $module::$Protocol.monitors(settings).into_iter();
+                        all.map(|one| Box::new(ErasedMonitor(one)) as Box<dyn Monitor<AnyProcess>>).collect()
+                    })*
+                }
+            }
+
+            fn parse_input(&self, text: &str) -> Result<AnyInput, InputError> {
+                match self { $(Self::$Protocol => $module::$Protocol.parse_input(text).map(AnyInput::$Protocol),)* }
+            }
+
+            fn scenarios(&self) -> Vec<BuiltInScenario> {
+                match self { $(Self::$Protocol => $module::$Protocol.scenarios(),)* }
+            }
+
+            fn default_scenario(&self) -> Scenario {
+                match self { $(Self::$Protocol => $module::$Protocol.default_scenario(),)* }
+            }
+        }
+
+        impl ProtocolText for AnyProtocol {
+            fn process_summary(&self, process: &AnyProcess, stable: &AnyStable, n: u32, language: Language) -> ProcessSummary {
+                match (process, stable) {
+                    $((AnyProcess::$Protocol(it), AnyStable::$Protocol(stable)) => {
+                        $module::$Protocol.process_summary(&it.process, stable, n, language)
+                    })*
+                    _ => unreachable!("{PROTOCOL_MISMATCH}"),
+                }
+            }
+
+            fn kind_of(&self, message: &AnyMessage) -> usize {
+                match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.kind_of(it),)* }
+            }
+
+            fn kind(&self, message: &AnyMessage) -> (&'static str, Phrase) {
+                match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.kind(it),)* }
+            }
+
+            fn describe_message(&self, message: &AnyMessage, language: Language) -> String {
+                match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.describe_message(it, language),)* }
+            }
+
+            fn proposed_value(&self, message: &AnyMessage) -> Option<Value> {
+                match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.proposed_value(it),)* }
+            }
+
+            fn timer_title(&self, timer: AnyTimer) -> Phrase {
+                match timer { $(AnyTimer::$Protocol(it) => $module::$Protocol.timer_title(it),)* }
+            }
+
+            fn describe_input(&self, p: ProcessId, input: &AnyInput, language: Language) -> String {
+                match input { $(AnyInput::$Protocol(it) => $module::$Protocol.describe_input(p, it, language),)* }
+            }
+
+            fn describe_choice(&self, p: ProcessId, option: u32, language: Language) -> String {
+                match self { $(Self::$Protocol => $module::$Protocol.describe_choice(p, option, language),)* }
+            }
+
+            fn describe_output(&self, p: ProcessId, output: &AnyOutput, language: Language) -> Option<String> {
+                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.describe_output(p, it, language),)* }
+            }
+
+            fn values(&self, output: &AnyOutput) -> (Option<Value>, Option<Value>) {
+                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.values(it),)* }
+            }
+
+            fn value_names(&self) -> &'static [Phrase] {
+                match self { $(Self::$Protocol => $module::$Protocol.value_names(),)* }
+            }
+
+            fn final_value(&self, output: &AnyOutput) -> Option<Value> {
+                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.final_value(it),)* }
+            }
+
+            fn timestamp(&self, output: &AnyOutput) -> Option<u64> {
+                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.timestamp(it),)* }
+            }
+
+            fn replicated_log(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<ReplicatedLogView> {
+                match self { $(Self::$Protocol => $module::$Protocol.replicated_log(&TypedState(all), language),)* }
+            }
+
+            fn progress_summary(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<SummaryView> {
+                match self { $(Self::$Protocol => $module::$Protocol.progress_summary(&TypedState(all), language),)* }
+            }
+
+            fn program(
+                &self,
+                settings: &ProtocolSettings,
+                all: &dyn GlobalState<AnyProcess>,
+                acted: Option<ProcessId>,
+                language: Language,
+            ) -> Option<ProgramView> {
+                match self {
+                    $(Self::$Protocol => $module::$Protocol.program(settings, &TypedState(all), acted, language),)*
+                }
+            }
+
+            fn message_complexity(&self, all: &dyn GlobalState<AnyProcess>) -> Option<MessageComplexity> {
+                match self { $(Self::$Protocol => $module::$Protocol.message_complexity(&TypedState(all)),)* }
+            }
+
+            fn starts_request(&self, output: &AnyOutput) -> bool {
+                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.starts_request(it),)* }
+            }
+
+            fn tolerated_faults(&self, all: &dyn GlobalState<AnyProcess>) -> Option<u32> {
+                match self { $(Self::$Protocol => $module::$Protocol.tolerated_faults(&TypedState(all)),)* }
+            }
+
+            fn behaviour_title(&self, name: &str) -> Option<Phrase> {
+                match self { $(Self::$Protocol => $module::$Protocol.behaviour_title(name),)* }
+            }
+
+            fn field_title(&self, name: &str) -> Option<Phrase> {
+                match self { $(Self::$Protocol => $module::$Protocol.field_title(name),)* }
+            }
+
+            fn field_options(&self, name: &str) -> &'static [Phrase] {
+                match self { $(Self::$Protocol => $module::$Protocol.field_options(name),)* }
+            }
+
+            fn warnings(&self, settings: &ProtocolSettings, n: u32, language: Language) -> Vec<String> {
+                match self { $(Self::$Protocol => $module::$Protocol.warnings(settings, n, language),)* }
+            }
+
+            fn marks_correction(&self, output: &AnyOutput) -> bool {
+                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.marks_correction(it),)* }
+            }
+
+            fn describe_reason(&self, reason: &AnyReason, language: Language) -> String {
+                match reason { $(AnyReason::$Protocol(it) => $module::$Protocol.describe_reason(it, language),)* }
+            }
+        }
+    };
+}
+
+pub(crate) use define_any_protocol;

@@ -1,0 +1,374 @@
+//! Monitors for the properties of atomic commitment (Bernstein, Hadzilacos and Goodman 1987,
+//! section 7.3) and for its assumptions.
+
+use super::messages::{AbortCause, CommitOutput, LogRecord, Outcome, TransactionState};
+use super::process::{COORDINATOR, CommitProcess, TIMEOUT};
+use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
+use bivalent_engine::sim::{
+    GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, Schedule, digest_of,
+};
+use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
+
+pub fn outcome(record: &LogRecord) -> Option<Outcome> {
+    match record.stage {
+        TransactionState::Decided(outcome) => Some(outcome),
+        TransactionState::Working | TransactionState::Prepared => None,
+    }
+}
+
+/// The step and process of the first commit or abort.
+type FirstDecision = Option<(u32, ProcessId)>;
+
+/// Agreement: no two processes reach different outcomes, heuristic decisions included.
+#[derive(Clone, Debug, Default)]
+pub struct Agreement {
+    committed: FirstDecision,
+    aborted: FirstDecision,
+    heuristic: ProcessSet,
+}
+
+impl Monitor<CommitProcess> for Agreement {
+    fn name(&self) -> &'static str {
+        AGREEMENT
+    }
+
+    fn title(&self) -> Phrase {
+        phrase!("agreement", "一致性")
+    }
+
+    fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, CommitProcess>) {
+        match outcome(local_state.stable) {
+            Some(Outcome::Commit) => self.committed.get_or_insert((step, p)),
+            Some(Outcome::Abort) => self.aborted.get_or_insert((step, p)),
+            None => return,
+        };
+        if local_state.stable.is_heuristic {
+            self.heuristic.insert(p);
+        }
+    }
+
+    fn is_violated(&self) -> Option<bool> {
+        Some(self.committed.is_some() && self.aborted.is_some())
+    }
+
+    fn verdict(
+        &self,
+        engine: &dyn GlobalState<CommitProcess>,
+        language: Language,
+    ) -> PropertyVerdict {
+        let status = self.status(engine);
+        let both = self.committed.iter().chain(&self.aborted);
+        let mut witness: Vec<u32> = both.map(|(step, _)| *step).collect();
+        witness.sort_unstable();
+        witness.dedup();
+        let why = match (self.committed, self.aborted) {
+            (Some((at, p)), Some((then, q))) => {
+                let told = say!(
+                    language,
+                    "{p} committed at step {at}, and {q} aborted at step {then}",
+                    "{p} 在第 {at} 步提交，而 {q} 在第 {then} 步中止"
+                );
+                let who = list(language, self.heuristic.iter());
+                match self.heuristic.is_empty() {
+                    true => say!(language, "{told}.", "{told}。"),
+                    false => say!(
+                        language,
+                        "{told}. By an operator's decision: {who}.",
+                        "{told}。由操作员决定的：{who}。"
+                    ),
+                }
+            }
+            (Some((at, p)), None) => say!(
+                language,
+                "{p} committed at step {at}, and nobody has aborted.",
+                "{p} 在第 {at} 步提交，没有进程中止。"
+            ),
+            (None, Some((at, p))) => say!(
+                language,
+                "{p} aborted at step {at}, and nobody has committed.",
+                "{p} 在第 {at} 步中止，没有进程提交。"
+            ),
+            (None, None) => {
+                say!(language, "Nobody has committed or aborted yet.", "还没有进程提交或中止。")
+            }
+        };
+        PropertyVerdict { status, why, witness }
+    }
+
+    fn fingerprint(&self) -> u128 {
+        digest_of(&(self.committed.is_some(), self.aborted.is_some()))
+    }
+
+    fn clone_box(&self) -> Box<dyn Monitor<CommitProcess>> {
+        Box::new(self.clone())
+    }
+}
+
+/// Unanimity: a process commits only if all voted yes, and aborts only if some process voted no or
+/// failed.
+#[derive(Clone, Debug, Default)]
+pub struct Unanimity {
+    yes: ProcessSet,
+    /// The first unilateral abort: step, process and cause.
+    cause: Option<(u32, ProcessId, AbortCause)>,
+    /// The first outcome that the votes do not justify: step, process, outcome and the missing yes
+    /// votes.
+    violation: Option<(u32, ProcessId, Outcome, ProcessSet)>,
+}
+
+impl Monitor<CommitProcess> for Unanimity {
+    fn name(&self) -> &'static str {
+        "unanimity"
+    }
+
+    fn title(&self) -> Phrase {
+        phrase!("unanimity", "全体赞成")
+    }
+
+    fn on_output(&mut self, step: u32, p: ProcessId, notice: &CommitOutput) {
+        match notice {
+            CommitOutput::VotedYes => {
+                self.yes.insert(p);
+            }
+            CommitOutput::UnilateralAbort(cause) => {
+                self.cause.get_or_insert((step, p, *cause));
+            }
+            CommitOutput::Decided(_) | CommitOutput::Contradicted(_) => {}
+        }
+    }
+
+    fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, CommitProcess>) {
+        let Some(outcome) = outcome(local_state.stable) else { return };
+        let missing = ProcessSet::first(local_state.process.config.processes).without(self.yes);
+        let is_explained = match outcome {
+            Outcome::Commit => missing.is_empty(),
+            Outcome::Abort => self.cause.is_some() || local_state.stable.is_heuristic,
+        };
+        if !is_explained && self.violation.is_none() {
+            self.violation = Some((step, p, outcome, missing));
+        }
+    }
+
+    fn is_violated(&self) -> Option<bool> {
+        Some(self.violation.is_some())
+    }
+
+    fn verdict(
+        &self,
+        engine: &dyn GlobalState<CommitProcess>,
+        language: Language,
+    ) -> PropertyVerdict {
+        let status = self.status(engine);
+        let yes = list(language, self.yes.iter());
+        let (why, witness) = match (self.violation, self.cause) {
+            (Some((at, p, Outcome::Commit, missing)), _) => {
+                let who = list(language, missing.iter());
+                let why = say!(
+                    language,
+                    "{p} committed at step {at} without a yes from {who}.",
+                    "{p} 在第 {at} 步提交，却没有 {who} 的赞成票。"
+                );
+                (why, vec![at])
+            }
+            (Some((at, p, Outcome::Abort, _)), _) => {
+                let why = say!(
+                    language,
+                    "{p} aborted at step {at}, though nobody voted no or failed.",
+                    "{p} 在第 {at} 步中止，但没有进程反对，也没有进程出故障。"
+                );
+                (why, vec![at])
+            }
+            (None, Some((at, p, cause))) => (describe_cause(at, p, cause, language), vec![at]),
+            (None, None) if self.yes.len() == engine.processes() => {
+                (say!(language, "All have voted yes.", "全体都投了赞成票。"), Vec::new())
+            }
+            (None, None) if self.yes.is_empty() => {
+                (say!(language, "Nobody has voted yet.", "还没有进程投票。"), Vec::new())
+            }
+            (None, None) => {
+                let why = say!(
+                    language,
+                    "Nobody may commit before all have voted yes; so far: {yes}.",
+                    "全体赞成之前，谁都不能提交；已投赞成票的：{yes}。"
+                );
+                (why, Vec::new())
+            }
+        };
+        PropertyVerdict { status, why, witness }
+    }
+
+    fn fingerprint(&self) -> u128 {
+        digest_of(&(self.yes, self.cause.is_some(), self.violation.is_some()))
+    }
+
+    fn clone_box(&self) -> Box<dyn Monitor<CommitProcess>> {
+        Box::new(self.clone())
+    }
+}
+
+/// Describes the event that justifies an abort.
+fn describe_cause(at: u32, p: ProcessId, cause: AbortCause, language: Language) -> String {
+    match cause {
+        AbortCause::VotedNo => say!(
+            language,
+            "{p} voted no at step {at}. That explains why somebody aborted.",
+            "{p} 在第 {at} 步投了反对票。因此有进程中止。"
+        ),
+        AbortCause::Timeout => say!(
+            language,
+            "{p} gave up waiting at step {at}. That explains why somebody aborted.",
+            "{p} 在第 {at} 步不再等待。因此有进程中止。"
+        ),
+        AbortCause::EmptyLog => say!(
+            language,
+            "{p} came back at step {at} with nothing in its log. That explains why somebody aborted.",
+            "{p} 在第 {at} 步恢复，日志中什么也没有。因此有进程中止。"
+        ),
+        AbortCause::DecisionRequested => say!(
+            language,
+            "{p} had not voted when it was asked for the outcome at step {at}. That explains why somebody aborted.",
+            "{p} 在第 {at} 步被问到结果时还没有投票。因此有进程中止。"
+        ),
+        AbortCause::Operator => say!(
+            language,
+            "{p} was told to abort at step {at} before it had promised anything.",
+            "{p} 在作出承诺之前，于第 {at} 步被要求中止。"
+        ),
+    }
+}
+
+/// Monitors the protocol's assumptions. Safety requires that no operator overrides the vote and no
+/// disk is lost. Termination also requires that all processes are up and messages arrive.
+#[derive(Clone, Debug, Default)]
+pub struct Assumptions {
+    has_bug: bool,
+    heuristic: ProcessSet,
+    steps: Vec<u32>,
+}
+
+impl Assumptions {
+    pub fn new(has_bug: bool) -> Self {
+        Self { has_bug, ..Self::default() }
+    }
+
+    /// True if all processes are up and all messages arrive in time.
+    fn is_healthy(engine: &dyn GlobalState<CommitProcess>) -> bool {
+        let is_up = |p: ProcessId| {
+            engine.state_of(p).status == ProcessStatus::Up && engine.planned_crash(p).is_none()
+        };
+        engine.schedule() == Schedule::Timed
+            && engine.ids().all(is_up)
+            && engine.untimely_links(TIMEOUT).is_empty()
+    }
+}
+
+impl Monitor<CommitProcess> for Assumptions {
+    fn name(&self) -> &'static str {
+        ASSUMPTIONS
+    }
+
+    fn title(&self) -> Phrase {
+        phrase!("assumptions", "前提")
+    }
+
+    fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, CommitProcess>) {
+        if local_state.stable.is_heuristic && self.heuristic.insert(p) {
+            self.steps.push(step);
+        }
+    }
+
+    fn status(&self, engine: &dyn GlobalState<CommitProcess>) -> VerdictStatus {
+        match () {
+            () if !self.heuristic.is_empty() || !engine.storage_losses().is_empty() => {
+                VerdictStatus::Impossible
+            }
+            () if engine.surviving().len() < engine.processes() => VerdictStatus::Impossible,
+            () if Self::is_healthy(engine) => VerdictStatus::Holds,
+            () => VerdictStatus::Pending,
+        }
+    }
+
+    fn verdict(
+        &self,
+        engine: &dyn GlobalState<CommitProcess>,
+        language: Language,
+    ) -> PropertyVerdict {
+        let status = self.status(engine);
+        let lost: ProcessSet = engine.storage_losses().iter().map(|(_, p)| *p).collect();
+        let (hands, disks) = (list(language, self.heuristic.iter()), list(language, lost.iter()));
+        let why = match (status, self.heuristic.is_empty(), lost.is_empty()) {
+            (VerdictStatus::Holds, ..) => say!(
+                language,
+                "All take part, and messages arrive in time.",
+                "所有进程都在参与，消息按时到达。"
+            ),
+            (VerdictStatus::Impossible, true, true) => {
+                let gone = ProcessSet::first(engine.processes()).without(engine.surviving());
+                let gone = list(language, gone.iter());
+                let guarantee = match self.has_bug {
+                    true => say!(
+                        language,
+                        "With the injected bug, nothing is promised",
+                        "由于引入了缺陷，没有任何保证"
+                    ),
+                    false => say!(
+                        language,
+                        "Agreement is still promised, termination is not",
+                        "仍保证一致性，但不再保证可终止性"
+                    ),
+                };
+                say!(
+                    language,
+                    "{gone} crashed for good. {guarantee}.",
+                    "{gone} 已永久停止。{guarantee}。"
+                )
+            }
+            (_, true, true) => say!(
+                language,
+                "Not everybody is reached in time: who has voted yes may have to wait.",
+                "并非所有进程都能按时联系到：投了赞成票的进程可能只好等待。"
+            ),
+            (_, false, true) => say!(
+                language,
+                "An operator decided instead of the vote. Where: {hands}. Agreement is not promised any more.",
+                "操作员代替投票做出了决定。所在进程：{hands}。不再保证一致性。"
+            ),
+            (_, true, false) => say!(
+                language,
+                "Disks were lost. Whose: {disks}. Agreement is not promised any more.",
+                "有磁盘数据丢失。所属进程：{disks}。不再保证一致性。"
+            ),
+            (_, false, false) => say!(
+                language,
+                "An operator decided instead of the vote ({hands}), and disks were lost ({disks}). Agreement is not promised any more.",
+                "操作员代替投票做出了决定（{hands}），还有磁盘数据丢失（{disks}）。不再保证一致性。"
+            ),
+        };
+        let forgotten = engine.storage_losses().iter().map(|(step, _)| *step);
+        let mut witness: Vec<u32> = self.steps.iter().copied().chain(forgotten).collect();
+        witness.sort_unstable();
+        witness.dedup();
+        PropertyVerdict { status, why, witness }
+    }
+
+    fn depends_on_algorithm(&self) -> bool {
+        false
+    }
+
+    fn fingerprint(&self) -> u128 {
+        digest_of(&self.heuristic)
+    }
+
+    fn clone_box(&self) -> Box<dyn Monitor<CommitProcess>> {
+        Box::new(self.clone())
+    }
+}
+
+/// True if `p`, once it is up, can report the outcome to others or bring it about.
+pub(super) fn can_report_outcome(p: ProcessId, local_state: LocalState<'_, CommitProcess>) -> bool {
+    let record =
+        if local_state.status.is_down() { *local_state.stable } else { local_state.process.record };
+    !record.is_heuristic && (p == COORDINATOR || record.stage != TransactionState::Prepared)
+}

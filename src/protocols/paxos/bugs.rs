@@ -1,0 +1,131 @@
+//! The seeded bugs of Paxos.
+//!
+//! [`process`](super::process) follows the paper. Wherever a bug could deviate, it consults
+//! [`BugSelection`], which gives the paper's behaviour unless that bug is selected.
+
+use super::messages::{Disk, Vote};
+use bivalent_engine::check::Ballot;
+use bivalent_engine::run::EnumOption;
+use bivalent_wire::phrase;
+
+/// A seeded bug. `BUGS` describes each one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+enum Bug {
+    PromiseAmnesia,
+    VoteAmnesia,
+    PicksOldestValue,
+    CountByValue,
+    BallotReuse,
+    AcceptKeepsPromise,
+    CountTwice,
+    StaleReplies,
+    LatePersist,
+}
+
+/// The selectable bugs, each with its name in links and a description.
+pub const BUGS: [EnumOption<BugSelection>; 10] = [
+    (BugSelection(None), "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (
+        BugSelection(Some(Bug::PromiseAmnesia)),
+        "promise-amnesia",
+        phrase!("promises are not written to disk", "承诺没有写入磁盘"),
+    ),
+    (
+        BugSelection(Some(Bug::VoteAmnesia)),
+        "vote-amnesia",
+        phrase!("accepted values are not written to disk", "已接受的值没有写入磁盘"),
+    ),
+    (
+        BugSelection(Some(Bug::PicksOldestValue)),
+        "wrong-pick",
+        phrase!(
+            "a proposer adopts the oldest accepted value, not the newest",
+            "提案者沿用最旧的已接受值，而不是最新的"
+        ),
+    ),
+    (
+        BugSelection(Some(Bug::CountByValue)),
+        "count-by-value",
+        phrase!("votes from different ballots are added up", "不同轮次的票被加在一起"),
+    ),
+    (
+        BugSelection(Some(Bug::BallotReuse)),
+        "ballot-reuse",
+        phrase!("used ballot numbers are not written to disk", "用过的编号没有写入磁盘"),
+    ),
+    (
+        BugSelection(Some(Bug::AcceptKeepsPromise)),
+        "no-raise",
+        phrase!(
+            "accepting a value does not rule out older ballots",
+            "接受一个值之后，仍会参与更早的轮次"
+        ),
+    ),
+    (
+        BugSelection(Some(Bug::CountTwice)),
+        "count-twice",
+        phrase!("duplicate messages are counted twice", "重复的消息被重复计数"),
+    ),
+    (
+        BugSelection(Some(Bug::StaleReplies)),
+        "stale-replies",
+        phrase!("promises made to earlier ballots are counted", "对更早轮次的承诺也被计入"),
+    ),
+    (
+        BugSelection(Some(Bug::LatePersist)),
+        "late-persist",
+        phrase!("replies are sent before the disk is written", "先回复，后写盘"),
+    ),
+];
+
+/// The selected seeded bug, if any. Its methods give the rules that a bug can change.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct BugSelection(Option<Bug>);
+
+impl BugSelection {
+    /// Returns the state to persist: all of it, unless a bug omits a field.
+    pub fn state_to_persist(self, disk: Disk) -> Disk {
+        match self.0 {
+            Some(Bug::PromiseAmnesia) => Disk { promised: None, ..disk },
+            Some(Bug::VoteAmnesia) => Disk { accepted: None, ..disk },
+            Some(Bug::BallotReuse) => Disk { last_tried: 0, ..disk },
+            _ => disk,
+        }
+    }
+
+    /// True if an acceptor persists its state before it replies.
+    pub fn persists_before_reply(self) -> bool {
+        self.0 != Some(Bug::LatePersist)
+    }
+
+    /// True if a promise for ballot `of` counts for the `present` ballot. Without a bug, they must
+    /// be equal.
+    pub fn counts_promise(self, present: Ballot, of: Ballot) -> bool {
+        present == of || self.0 == Some(Bug::StaleReplies)
+    }
+
+    /// True if a duplicate reply is counted again.
+    pub fn counts_duplicates(self) -> bool {
+        self.0 == Some(Bug::CountTwice)
+    }
+
+    /// Returns the vote whose value a proposer must adopt. Without a bug, that is the one with the
+    /// higher ballot.
+    pub fn vote_to_adopt(self, a: Vote, b: Vote) -> Vote {
+        let is_bound_by_first = match self.0 {
+            Some(Bug::PicksOldestValue) => a.ballot <= b.ballot,
+            _ => a.ballot >= b.ballot,
+        };
+        if is_bound_by_first { a } else { b }
+    }
+
+    /// True if voting in a ballot also promises that ballot.
+    pub fn vote_raises_promise(self) -> bool {
+        self.0 != Some(Bug::AcceptKeepsPromise)
+    }
+
+    /// True if votes for a value are added up across ballots.
+    pub fn adds_up_ballots(self) -> bool {
+        self.0 == Some(Bug::CountByValue)
+    }
+}

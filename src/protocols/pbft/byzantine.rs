@@ -1,0 +1,320 @@
+//! Scripted Byzantine behaviours of PBFT replicas and clients.
+//!
+//! A Byzantine process runs the correct protocol internally, but its outgoing messages are dropped,
+//! changed or duplicated. A Byzantine primary may also choose its proposals maliciously. It signs
+//! only with its own key, so it cannot impersonate others.
+
+use super::config::Config;
+use super::digest::Digest;
+use super::messages::{Checkpoint, Message, Phase, PreparedClaim, Reply, ReplyResult, Timer, Vote};
+use super::process::PbftProcess;
+use super::replica::ReplicaStep;
+use super::state::ServiceState;
+use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed, Time};
+use std::sync::Arc;
+
+/// A Byzantine behaviour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Behaviour {
+    /// Follows the protocol, while the user edits its messages.
+    Manual,
+    Silent,
+    /// A primary proposes different requests to two halves of the backups. A client signs two
+    /// requests with the same timestamp.
+    Equivocate,
+    /// A primary ignores the first client.
+    Starve,
+    /// A primary is just fast enough not to be replaced.
+    Slow,
+    /// Votes for fabricated digests.
+    WrongDigest,
+    /// Hides its prepared requests in a view change. With MACs, it also makes false claims.
+    FalseViewChange,
+    /// Sends checkpoints of states that never existed.
+    WrongCheckpoint,
+    /// Sends wrong results to clients.
+    WrongReply,
+    /// Keeps resending old messages.
+    Replay,
+    /// The primary equivocates, and its accomplices vote with each half.
+    Collude,
+    /// A client sends authenticators that are valid only for the primary.
+    InvalidMacs,
+    /// Sends nothing to one replica or to any client.
+    Exclude,
+}
+
+/// The names of the behaviours in links, in the order of the variants of [`Behaviour`].
+pub const NAMES: &[&str] = &[
+    "hand",
+    "silent",
+    "equivocate",
+    "starve",
+    "slow",
+    "digest",
+    "lie",
+    "checkpoint",
+    "reply",
+    "replay",
+    "collude",
+    "unreadable",
+    "exclude",
+];
+
+const ALL: [Behaviour; 13] = [
+    Behaviour::Manual,
+    Behaviour::Silent,
+    Behaviour::Equivocate,
+    Behaviour::Starve,
+    Behaviour::Slow,
+    Behaviour::WrongDigest,
+    Behaviour::FalseViewChange,
+    Behaviour::WrongCheckpoint,
+    Behaviour::WrongReply,
+    Behaviour::Replay,
+    Behaviour::Collude,
+    Behaviour::InvalidMacs,
+    Behaviour::Exclude,
+];
+
+/// The maximum number of messages stored for replay.
+const REPLAY_BUFFER_SIZE: usize = 24;
+
+impl Behaviour {
+    /// Returns the behaviour at this index of [`NAMES`].
+    pub fn from_index(index: u8) -> Option<Self> {
+        ALL.get(usize::from(index)).copied()
+    }
+
+    /// True if a client can have this behaviour.
+    pub fn applies_to_clients(self) -> bool {
+        matches!(
+            self,
+            Behaviour::Manual | Behaviour::Silent | Behaviour::Equivocate | Behaviour::InvalidMacs
+        )
+    }
+}
+
+/// A replica's Byzantine behaviour, and the state that it needs.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Misbehaviour {
+    /// The current behaviour, or `None` if the replica follows the protocol.
+    pub behaviour: Option<Behaviour>,
+    pub accomplices: ProcessSet,
+    /// True while a slow primary's delay timer is running.
+    is_delaying: bool,
+    /// The sent messages available for replay. `replayed` selects the next one.
+    replay_buffer: Vec<Message>,
+    replayed: usize,
+    colluding_proposals: Vec<Signed<Vote>>,
+}
+
+impl Misbehaviour {
+    /// True if the replica has this behaviour.
+    pub fn has(&self, behaviour: Behaviour) -> bool {
+        self.behaviour == Some(behaviour)
+    }
+
+    /// True if the replica proposes different requests to different halves.
+    pub fn equivocates(&self) -> bool {
+        self.has(Behaviour::Equivocate) || self.has(Behaviour::Collude)
+    }
+
+    /// Applies the behaviour to the messages sent from effect index `first` onwards.
+    pub(super) fn distort(
+        &mut self,
+        rules: &Config,
+        cx: Context,
+        fx: &mut Effects<PbftProcess>,
+        first: usize,
+    ) {
+        match self.behaviour {
+            Some(Behaviour::Silent) => fx.tamper(first, |_, _| None),
+            Some(Behaviour::WrongDigest) => {
+                fx.tamper(first, |_, message| Some(wrong_digest(cx, message)))
+            }
+            Some(Behaviour::FalseViewChange) => {
+                fx.tamper(first, |_, message| Some(false_view_change(rules, cx, message)))
+            }
+            Some(Behaviour::WrongCheckpoint) => {
+                fx.tamper(first, |_, message| Some(wrong_checkpoint(cx, message)));
+            }
+            Some(Behaviour::WrongReply) => {
+                fx.tamper(first, |_, message| Some(wrong_reply(cx, message)))
+            }
+            Some(Behaviour::Replay) => self.replay(rules, cx, fx, first),
+            Some(Behaviour::Exclude) => {
+                let left_out = rules.others(cx.me).last();
+                fx.tamper(first, |to, message| {
+                    (rules.is_replica(to) && Some(to) != left_out).then_some(message)
+                });
+            }
+            _ => {}
+        }
+    }
+
+    /// Stores the outgoing messages, and also resends an old one.
+    fn replay(&mut self, rules: &Config, cx: Context, fx: &mut Effects<PbftProcess>, first: usize) {
+        fx.tamper(first, |_, message| {
+            let is_worth_it = matches!(
+                message,
+                Message::PrePrepare(..) | Message::Vote(_) | Message::Checkpoint(_)
+            );
+            if is_worth_it && !self.replay_buffer.contains(&message) {
+                if self.replay_buffer.len() == REPLAY_BUFFER_SIZE {
+                    self.replay_buffer.remove(0);
+                }
+                self.replay_buffer.push(message.clone());
+            }
+            Some(message)
+        });
+        if !self.replay_buffer.is_empty() {
+            let old = self.replay_buffer[self.replayed % self.replay_buffer.len()].clone();
+            self.replayed = (self.replayed + 1) % REPLAY_BUFFER_SIZE;
+            fx.forge_all(rules.others(cx.me), &old);
+        }
+    }
+}
+
+fn wrong_digest(cx: Context, message: Message) -> Message {
+    let spoil = |vote: Signed<Vote>| {
+        let digest = Digest::fabricated(cx.me, vote.sequence);
+        cx.sign(Vote { digest, ..*vote })
+    };
+    match message {
+        Message::PrePrepare(vote, body) => Message::PrePrepare(spoil(vote), body),
+        Message::Vote(vote) => Message::Vote(spoil(vote)),
+        other => other,
+    }
+}
+
+/// Falsifies a VIEW-CHANGE. Signed certificates can only be omitted. With MACs, it also claims that
+/// the null request prepared in the latest view at the next K sequence numbers.
+fn false_view_change(rules: &Config, cx: Context, message: Message) -> Message {
+    let Message::ViewChange(change) = message else { return message };
+    let mut lie = (**change).clone();
+    lie.prepared.clear();
+    if rules.macs {
+        let view = lie.view.saturating_sub(1);
+        let digest = Digest::NULL;
+        let made_up = |sequence| Arc::new(PreparedClaim { view, sequence, digest, proof: None });
+        let places = lie.stable + 1..=lie.stable.saturating_add(rules.checkpoint_interval);
+        lie.prepared = places.map(made_up).collect();
+        lie.pre_prepared = lie.prepared.clone();
+    }
+    Message::ViewChange(Arc::new(cx.sign(lie)))
+}
+
+fn wrong_checkpoint(cx: Context, message: Message) -> Message {
+    match message {
+        Message::Checkpoint(vote) => {
+            let digest = Digest::fabricated(cx.me, vote.sequence);
+            Message::Checkpoint(cx.sign(Checkpoint { digest, ..*vote }))
+        }
+        Message::State(sequence, state) => Message::State(sequence, corrupt(&state, 0, 666)),
+        other => other,
+    }
+}
+
+pub(super) fn corrupt(state: &ServiceState, key: usize, value: u32) -> Arc<ServiceState> {
+    let mut corrupt = state.clone();
+    corrupt.store.0[key] = value;
+    Arc::new(corrupt)
+}
+
+fn wrong_reply(cx: Context, message: Message) -> Message {
+    let Message::Reply(reply) = message else { return message };
+    let outcome = match reply.outcome {
+        ReplyResult::Full(result) => ReplyResult::Full(result.wrapping_add(1)),
+        ReplyResult::Digest(_) => ReplyResult::Digest(Digest::fabricated(cx.me, reply.timestamp)),
+    };
+    Message::Reply(cx.sign(Reply { outcome, ..*reply }))
+}
+
+impl ReplicaStep<'_> {
+    /// Sets the replica's Byzantine behaviour. `None` makes it follow the protocol again.
+    pub fn set_behaviour(&mut self, behaviour: Option<Behaviour>, accomplices: ProcessSet) {
+        *self.byzantine = Misbehaviour { behaviour, accomplices, ..Misbehaviour::default() };
+        self.fx.cancel_timer(Timer::DelayedProposal);
+        self.propose_waiting();
+    }
+
+    /// At a slow primary: delays the next proposal until it is barely in time.
+    pub fn delay_proposal(&mut self) {
+        if !self.byzantine.is_delaying {
+            self.byzantine.is_delaying = true;
+            let wait = Time::millis(u64::from(self.config.timeout) * 6 / 10);
+            self.fx.set_timer(Timer::DelayedProposal, wait, wait);
+        }
+    }
+
+    /// At a slow primary: proposes one request after the delay.
+    pub fn propose_after_delay(&mut self) {
+        self.byzantine.is_delaying = false;
+        if !self.state.active || !self.is_primary() {
+            return;
+        }
+        if let Some(digest) = self.next_to_propose() {
+            self.propose(digest);
+        }
+        if self.next_to_propose().is_some() {
+            self.delay_proposal();
+        }
+    }
+
+    /// Splits the other replicas, except accomplices, into two halves.
+    fn halves(&self) -> (Vec<ProcessId>, Vec<ProcessId>) {
+        let accomplices = self.byzantine.accomplices;
+        let victims = self.config.others(self.cx.me).filter(|p| !accomplices.contains(*p));
+        let mut first: Vec<ProcessId> = victims.collect();
+        let second = first.split_off(first.len().div_ceil(2));
+        (first, second)
+    }
+
+    /// At an equivocating primary: proposes a different request to each half, and sends each a
+    /// COMMIT at once. Without a second request, the second half gets nothing.
+    pub fn equivocate(&mut self, vote: Signed<Vote>) {
+        let bodies = self.state.bodies.keys();
+        let other = bodies.copied().find(|digest| *digest != vote.digest);
+        let other = other.map(|digest| self.cx.sign(Vote { digest, ..*vote }));
+        let mut both: Vec<Signed<Vote>> = [vote].into_iter().chain(other).collect();
+        both.sort_by_key(|vote| vote.digest);
+        let (first, second) = self.halves();
+        for (proposal, half) in both.into_iter().zip([first, second]) {
+            let body = self.state.bodies.get(&proposal.digest).cloned();
+            let message = Message::PrePrepare(proposal, body);
+            self.fx.forge_all(half.iter().copied(), &message);
+            self.fx.forge_all(self.byzantine.accomplices.iter(), &message);
+            let commit = self.cx.sign(Vote { phase: Phase::Commit, ..*proposal });
+            self.fx.forge_all(half, &Message::Vote(commit));
+        }
+    }
+
+    /// At an accomplice of an equivocating primary: sends each half votes for the proposal that it
+    /// received, instead of handling the PRE-PREPARE. Returns false if this replica is no
+    /// accomplice of the signer.
+    pub fn collude(&mut self, vote: Signed<Vote>) -> bool {
+        let accomplices = self.byzantine.accomplices;
+        if !self.byzantine.has(Behaviour::Collude) || !accomplices.contains(vote.by()) {
+            return false;
+        }
+        let plots = &mut self.byzantine.colluding_proposals;
+        plots.retain(|plot| {
+            plot.view == vote.view && plot.sequence == vote.sequence && *plot != vote
+        });
+        plots.push(vote);
+        if plots.len() < 2 {
+            return true;
+        }
+        let mut both = std::mem::take(plots);
+        both.sort_by_key(|vote| vote.digest);
+        let (first, second) = self.halves();
+        for (proposal, half) in both.into_iter().zip([first, second]) {
+            for phase in [Phase::Prepare, Phase::Commit] {
+                let vote = self.cx.sign(Vote { phase, ..*proposal });
+                self.fx.forge_all(half.iter().copied(), &Message::Vote(vote));
+            }
+        }
+        true
+    }
+}

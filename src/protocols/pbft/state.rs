@@ -1,0 +1,168 @@
+//! The state of a PBFT replica: its message log, the replicated service state and its timer flags.
+
+use super::config::Config;
+use super::digest::Digest;
+use super::messages::{Checkpoint, NewView, PreparedClaim, SignedRequest, View, ViewChange, Vote};
+use bivalent_engine::check::{KeyValueStore, RequestId, SequenceNumber};
+use bivalent_engine::sim::{ProcessId, Signed};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The last reply to a client.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct LastReply {
+    /// The timestamp of the request, or 0 if there was none.
+    pub timestamp: u32,
+    pub result: u32,
+}
+
+/// The replicated service state: the store, and the last reply to each client, which ensures
+/// exactly-once execution.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct ServiceState {
+    pub store: KeyValueStore,
+    /// The last reply to each client, indexed from the first client.
+    pub replies: Vec<LastReply>,
+}
+
+/// The messages that a replica has logged for one sequence number.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct LogEntry {
+    /// The PRE-PREPARE accepted in the current view.
+    pub pre_prepare: Option<Signed<Vote>>,
+    /// The PREPAREs of the current view, at most one per backup, including the replica's own.
+    pub prepares: Vec<Signed<Vote>>,
+    /// The COMMITs of the current view, at most one per replica, including its own.
+    pub commits: Vec<Signed<Vote>>,
+    /// True if the replica cannot prepare yet, because it lacks the request body.
+    pub awaits_body: bool,
+    /// The request most recently prepared here, in any view. It goes into the set P of a
+    /// VIEW-CHANGE.
+    pub prepared: Option<Arc<PreparedClaim>>,
+    /// With MACs: each digest ever pre-prepared here, with its latest view (the set Q of TOCS'02).
+    pub pre_prepared: Vec<Arc<PreparedClaim>>,
+    pub committed: Option<Digest>,
+}
+
+/// The result of tentatively executing the request prepared at the next sequence number.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct TentativeState {
+    pub digest: Digest,
+    /// The service state after the request.
+    pub state: Arc<ServiceState>,
+}
+
+/// The entire state of a replica. It is persisted before any message that depends on it is sent, so
+/// a crash makes a replica slow but never Byzantine.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct ReplicaState {
+    /// The current view, or the one requested during a view change.
+    pub view: View,
+    /// True if the view is active. False while the replica waits for NEW-VIEW.
+    pub active: bool,
+    /// The last view that was active at this replica.
+    pub last_active: View,
+    /// h, the low water mark: the last stable checkpoint.
+    pub low_water_mark: SequenceNumber,
+    /// The sequence number after which the current view began. With MACs, this can be a checkpoint
+    /// that is not stable yet, because only f+1 replicas vouch for it.
+    pub view_start: SequenceNumber,
+    /// The CHECKPOINTs that prove the low water mark.
+    pub proof: Vec<Signed<Checkpoint>>,
+    /// The log between the water marks.
+    pub log: BTreeMap<SequenceNumber, Arc<LogEntry>>,
+    /// The last sequence number assigned as primary.
+    pub last_assigned: SequenceNumber,
+    /// The last sequence number executed after it committed.
+    pub last_executed: SequenceNumber,
+    /// The service state after executing it.
+    pub service: Arc<ServiceState>,
+    /// The tentative execution of the next request, if any.
+    pub tentative: Option<TentativeState>,
+    /// The replica's own checkpoints from the last stable one onwards, with their states.
+    pub checkpoints: BTreeMap<SequenceNumber, (Digest, Arc<ServiceState>)>,
+    /// The CHECKPOINTs of all replicas after the last stable one.
+    pub checkpoint_votes: BTreeMap<SequenceNumber, Vec<Signed<Checkpoint>>>,
+    /// The checkpoint from which a new view starts, if this replica still has to fetch it.
+    pub fetch_target: Option<Checkpoint>,
+    /// The known requests, by digest.
+    pub bodies: BTreeMap<Digest, SignedRequest>,
+    /// The requests awaiting execution, in arrival order.
+    pub waiting: Vec<(RequestId, Digest)>,
+    /// Read-only requests, each with the sequence number that must execute before it is answered.
+    pub reads: Vec<(SignedRequest, SequenceNumber)>,
+    /// The last VIEW-CHANGE of each replica.
+    pub view_changes: BTreeMap<ProcessId, Arc<Signed<ViewChange>>>,
+    /// The NEW-VIEW of the current view.
+    pub new_view: Option<Arc<Signed<NewView>>>,
+    /// The number of view changes since the last execution. Each one doubles the timeouts.
+    pub view_change_attempts: u32,
+    /// The number of status messages sent without progress.
+    pub status_attempts: u32,
+    /// The request that the request timer is waiting for.
+    pub timed_request: Option<RequestId>,
+    /// True while the view change timer is running.
+    pub is_view_change_timer_set: bool,
+    /// True while the status timer is running.
+    pub is_status_timer_set: bool,
+    /// Buffered votes for a view that the replica has not entered yet.
+    pub future_votes: Vec<Signed<Vote>>,
+}
+
+impl ReplicaState {
+    pub(super) fn new(rules: &Config) -> Self {
+        let replies = vec![LastReply::default(); rules.clients as usize];
+        let service = Arc::new(ServiceState { store: KeyValueStore::default(), replies });
+        let first = (Digest::of_state(&service), Arc::clone(&service));
+        Self {
+            view: 0,
+            active: true,
+            last_active: 0,
+            low_water_mark: 0,
+            view_start: 0,
+            proof: Vec::new(),
+            log: BTreeMap::new(),
+            last_assigned: 0,
+            last_executed: 0,
+            service,
+            tentative: None,
+            checkpoints: BTreeMap::from([(0, first)]),
+            checkpoint_votes: BTreeMap::new(),
+            fetch_target: None,
+            bodies: BTreeMap::new(),
+            waiting: Vec::new(),
+            reads: Vec::new(),
+            view_changes: BTreeMap::new(),
+            new_view: None,
+            view_change_attempts: 0,
+            status_attempts: 0,
+            timed_request: None,
+            is_view_change_timer_set: false,
+            is_status_timer_set: false,
+            future_votes: Vec::new(),
+        }
+    }
+
+    /// Returns the sequence number above which votes are accepted: the low water mark, or the start
+    /// of the view if that is higher.
+    pub(super) fn settled(&self) -> SequenceNumber {
+        self.low_water_mark.max(self.view_start)
+    }
+
+    /// Returns H, the high water mark. Only a stable checkpoint truncates the log, so H is capped
+    /// by the log's capacity if the view began at a checkpoint that is not stable yet.
+    pub(super) fn high_water_mark(&self, rules: &Config) -> SequenceNumber {
+        let most = self.low_water_mark.saturating_add(rules.log_capacity());
+        self.settled().saturating_add(rules.window).min(most)
+    }
+
+    /// Returns the log entry for a sequence number, creating it if necessary.
+    pub(super) fn entry_mut(&mut self, sequence: SequenceNumber) -> &mut LogEntry {
+        Arc::make_mut(self.log.entry(sequence).or_default())
+    }
+
+    /// True if the request with this digest is known. The null request always is.
+    pub fn knows(&self, digest: Digest) -> bool {
+        digest == Digest::NULL || self.bodies.contains_key(&digest)
+    }
+}

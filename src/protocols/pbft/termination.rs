@@ -1,0 +1,178 @@
+//! Termination analysis for PBFT: whether a request can still complete after permanent crashes.
+//!
+//! Each process's state is read from its disk, because that is what it resumes from after a
+//! restart.
+
+use super::config::Config;
+use super::messages::{Message, Phase, Vote};
+use super::process::{Disk, PbftProcess};
+use super::replica::signers;
+use super::state::{ReplicaState, ServiceState};
+use bivalent_engine::check::{RequestId, SequenceNumber};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, ProcessStatus, Signed};
+
+/// Returns the replicas that have not crashed permanently.
+pub fn surviving_replicas(
+    configuration: &dyn GlobalState<PbftProcess>,
+    rules: &Config,
+) -> ProcessSet {
+    let stays = |p: &ProcessId| configuration.state_of(*p).status != ProcessStatus::Stopped;
+    rules.replica_ids().filter(stays).collect()
+}
+
+/// Returns the persistent state of `p`, if it is a replica.
+pub fn persisted_state(
+    configuration: &dyn GlobalState<PbftProcess>,
+    p: ProcessId,
+) -> Option<&ReplicaState> {
+    match configuration.state_of(p).stable {
+        Disk::Replica(replica) => Some(replica),
+        _ => None,
+    }
+}
+
+/// True if a replica can still execute all requests up to `sequence`. A surviving quorum suffices.
+/// Otherwise it needs votes that were already cast, or a state transfer that enough replicas vouch
+/// for.
+pub fn can_reach(
+    configuration: &dyn GlobalState<PbftProcess>,
+    p: ProcessId,
+    sequence: SequenceNumber,
+) -> bool {
+    let rules = configuration.state_of(p).process.config();
+    let senders = configuration.messages().map(|(_, envelope)| envelope.id.from);
+    let senders: ProcessSet = senders.filter(|q| rules.is_replica(*q)).collect();
+    let able = senders.or(surviving_replicas(configuration, rules));
+    let Some(own) = persisted_state(configuration, p) else { return true };
+    let others = able.iter().filter(|q| *q != p);
+    let others: Vec<(ProcessId, &ReplicaState)> =
+        others.filter_map(|q| Some((q, persisted_state(configuration, q)?))).collect();
+    let commits =
+        |replica: &ReplicaState, at| may_commit(rules, replica, at, &replica.future_votes, able);
+    let changes =
+        others.iter().flat_map(|(_, it)| it.view_changes.keys()).chain(own.view_changes.keys());
+    if able.or(changes.copied().collect()).len() >= rules.quorum
+        || others.iter().any(|(_, it)| commits(it, it.last_executed + 1))
+    {
+        return true;
+    }
+    let latest = |it: &ReplicaState| it.checkpoints.keys().next_back().copied().unwrap_or_default();
+    let vouch = |(_, it): &&(ProcessId, &ReplicaState)| {
+        latest(it) > own.last_executed || !it.checkpoint_votes.is_empty()
+    };
+    let vouchers = others.iter().filter(vouch).map(|(q, _)| *q);
+    let signers = own.checkpoint_votes.values().flatten().map(Signed::by);
+    // A replica that enters a view trusts the starting checkpoint in NEW-VIEW.
+    let is_proven = own.fetch_target.is_some() || others.iter().any(|(_, it)| it.view > own.view);
+    let is_vouched = vouchers.chain(signers).collect::<ProcessSet>().len() >= rules.weak_quorum();
+    let state = others.iter().map(|(_, it)| latest(it)).max().filter(|_| is_proven || is_vouched);
+    let from = own.last_executed.max(state.unwrap_or_default());
+    (from + 1..=sequence).all(|at| commits(own, at))
+}
+
+/// True if a request can still be answered. A surviving quorum suffices. Without one, nothing new
+/// commits, but committed requests may still execute, and replies may be in flight.
+pub fn can_answer(configuration: &dyn GlobalState<PbftProcess>, request: RequestId) -> bool {
+    let local_state = configuration.state_of(request.client);
+    let (rules, Disk::Client(notebook)) = (local_state.process.config(), &local_state.stable)
+    else {
+        return true;
+    };
+    let left = surviving_replicas(configuration, rules);
+    let Some(pending) = notebook.pending.as_ref().filter(|_| left.len() < rules.quorum) else {
+        return true;
+    };
+    let is_byzantine = |p: ProcessId| configuration.state_of(p).is_byzantine;
+    let messages = || configuration.messages().map(|(_, envelope)| envelope);
+    let replies = messages().filter_map(|envelope| match &envelope.message {
+        Message::Reply(reply) if envelope.to == request.client => {
+            // A Byzantine replica can still edit its reply to match this request.
+            let fits = reply.timestamp == request.timestamp || is_byzantine(reply.by());
+            fits.then(|| reply.by())
+        }
+        _ => None,
+    });
+    let replica = |p: ProcessId| persisted_state(configuration, p);
+    let has_reply = |state: &ServiceState, since: u32| {
+        let client_index = (request.client.0 - rules.replicas) as usize;
+        state.replies.get(client_index).is_some_and(|last| last.timestamp >= since)
+    };
+    let has_result = |state: &ServiceState| has_reply(state, request.timestamp);
+    let is_kept =
+        |replica: &ReplicaState| replica.checkpoints.values().any(|(_, it)| has_result(it));
+    // A state that one survivor holds can be fetched by the others.
+    let is_shared = left.iter().filter_map(replica).any(is_kept)
+        || messages().any(|envelope| match &envelope.message {
+            Message::State(_, state) => has_result(state),
+            _ => false,
+        });
+    let is_asked_again = messages().any(|envelope| match &envelope.message {
+        Message::Request(old) => {
+            let is_old = old.by() == request.client && old.timestamp < request.timestamp;
+            is_old && left.contains(envelope.to)
+        }
+        _ => false,
+    });
+    let answers = |p: &ProcessId| {
+        let votes = messages().filter(|envelope| envelope.to == *p);
+        let votes = votes.filter_map(|envelope| match envelope.message {
+            Message::Vote(vote) | Message::PrePrepare(vote, _) => Some(*vote),
+            _ => None,
+        });
+        let votes: Vec<Signed<Vote>> = votes.collect();
+        let may_execute = |replica: &ReplicaState| {
+            let votes = [&votes[..], &replica.future_votes[..]].concat();
+            // Requests execute in sequence number order.
+            let places = replica.last_executed + 1..=replica.high_water_mark(rules);
+            let mut able = places.take_while(|at| may_commit(rules, replica, *at, &votes, left));
+            able.any(|at| is_byzantine(*p) || may_occupy(replica, at, request))
+        };
+        // A Byzantine replica can pass off an old reply as a new one, if an old request still
+        // reaches it.
+        let since = if is_byzantine(*p) && is_asked_again { 1 } else { request.timestamp };
+        // A read-only request needs no agreement.
+        let is_free = pending.request.read_only;
+        is_free
+            || is_shared
+            || replica(*p).is_some_and(|it| has_reply(&it.service, since) || may_execute(it))
+    };
+    let able: ProcessSet = left.iter().filter(answers).collect();
+    let all = able.or(signers(&pending.replies)).or(replies.collect());
+    let need = if rules.accepts_first_reply() { 1 } else { rules.reply_quorum() };
+    all.len() >= need
+}
+
+/// True if a request can still commit at `sequence`, given the logged votes, those in `to_come` and
+/// those of the `left` replicas.
+fn may_commit(
+    rules: &Config,
+    replica: &ReplicaState,
+    sequence: SequenceNumber,
+    to_come: &[Signed<Vote>],
+    left: ProcessSet,
+) -> bool {
+    let entry = replica.log.get(&sequence);
+    if entry.is_some_and(|entry| entry.committed.is_some()) {
+        return true;
+    }
+    // A replica in a view change accepts no more votes of the old view.
+    let logged = entry.filter(|_| replica.active || rules.stays_in_old_view());
+    let is_commit = |vote: &&Signed<Vote>| vote.phase == Phase::Commit;
+    let to_come = || to_come.iter().filter(|vote| vote.sequence == sequence);
+    let commits = logged.iter().flat_map(|it| &it.commits).chain(to_come().filter(is_commit));
+    let prepares = logged.iter().flat_map(|it| it.prepares.iter().chain(&it.pre_prepare));
+    let prepares = prepares.chain(to_come().filter(|vote| !is_commit(vote)));
+    let is_enough = |voters: ProcessSet| left.or(voters).len() >= rules.quorum;
+    let is_prepared = entry.is_some_and(|entry| entry.prepared.is_some());
+    (is_prepared || is_enough(prepares.map(Signed::by).collect()))
+        && (rules.skips_commits() || is_enough(commits.map(Signed::by).collect()))
+}
+
+/// True if `request` may be the one executed at `sequence`, because no other is known to be
+/// proposed there.
+fn may_occupy(replica: &ReplicaState, sequence: SequenceNumber, request: RequestId) -> bool {
+    let entry = replica.log.get(&sequence);
+    let digest = entry.and_then(|it| it.committed.or(it.pre_prepare.map(|vote| vote.digest)));
+    let known = digest.and_then(|digest| replica.bodies.get(&digest));
+    known.is_none_or(|it| it.by() == request.client && it.timestamp >= request.timestamp)
+}

@@ -1,0 +1,608 @@
+//! The display texts for PBFT's processes, messages and outputs.
+
+use super::Pbft;
+use super::client::Client;
+use super::digest::Digest;
+use super::messages::{
+    FetchTarget, Input, Message, Output, Phase, Reason, ReplyResult, SignedRequest, Timer, Vote,
+};
+use super::process::{Disk, PbftProcess};
+use super::replica::Replica;
+use super::state::{LogEntry as Logged, ReplicaState};
+use super::views::{self, STAGES};
+use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, ReplicationEvent, RequestId, Value};
+use bivalent_engine::run::{self, MessageComplexity, ProcessSummary, ProtocolText, StateEntry};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
+use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
+use bivalent_wire::{QuorumProgress, ReplicatedLogView, SummaryView};
+use bivalent_wire::{phrase, say};
+
+pub(super) fn mark(digest: Digest) -> Option<Value> {
+    (digest != Digest::NULL).then(|| Value(digest.mark()))
+}
+
+fn request_id(request: &SignedRequest) -> RequestId {
+    RequestId { client: request.by(), timestamp: request.timestamp }
+}
+
+fn format_request(request: &SignedRequest) -> String {
+    format!("{} {}", request_id(request), request.operation)
+}
+
+/// Returns the ID of the request with this digest, or the digest itself if the request is unknown.
+fn request_label(replica_state: &ReplicaState, digest: Digest) -> String {
+    match replica_state.bodies.get(&digest) {
+        Some(request) => request_id(request).to_string(),
+        None => digest.to_string(),
+    }
+}
+
+/// Describes a log entry and its stage.
+fn describe_entry(
+    replica_state: &ReplicaState,
+    sequence: u32,
+    entry: &Logged,
+    language: Language,
+) -> String {
+    let word = match views::stage(replica_state, sequence).checked_sub(1) {
+        Some(stage) => STAGES[stage as usize],
+        None => phrase!("unknown", "未知"),
+    };
+    let proposal = entry.pre_prepare.map(|vote| vote.digest);
+    let digest = entry.committed.or(proposal);
+    let what = digest.map_or_else(|| "?".to_owned(), |digest| request_label(replica_state, digest));
+    format!("{sequence}: {what} {}", word.say(language))
+}
+
+fn describe_log(replica_state: &ReplicaState, language: Language) -> String {
+    let places = replica_state.log.iter();
+    join_or_dash(
+        places.map(|(sequence, entry)| describe_entry(replica_state, *sequence, entry, language)),
+        "; ",
+    )
+}
+
+/// Returns the progress of the next certificate: that of a view change, or of the first unexecuted
+/// sequence number.
+fn quorum_progress(replica: &Replica, language: Language) -> Option<QuorumProgress> {
+    let (replica_state, need) = (&replica.state, replica.config.quorum);
+    if !replica_state.active {
+        let changes = replica_state
+            .view_changes
+            .iter()
+            .filter(|(_, change)| change.view == replica_state.view);
+        let have = changes.map(|(p, _)| *p);
+        let title = phrase!("view-changes", "视图切换");
+        return Some(run::quorum_progress(title, have, need, None, language));
+    }
+    let entry = replica_state.log.get(&(replica_state.last_executed + 1))?;
+    let proposal = entry.pre_prepare?;
+    let agree = |votes: &[Signed<Vote>]| -> ProcessSet {
+        votes.iter().filter(|vote| vote.digest == proposal.digest).map(Signed::by).collect()
+    };
+    let is_prepared = entry.prepared.as_ref().is_some_and(|one| one.view == replica_state.view);
+    let (title, have) = match is_prepared {
+        true => (phrase!("commits", "提交"), agree(&entry.commits)),
+        false => {
+            let mut have = agree(&entry.prepares);
+            have.insert(proposal.by());
+            (phrase!("prepares", "准备"), have)
+        }
+    };
+    Some(run::quorum_progress(title, have.iter(), need, mark(proposal.digest), language))
+}
+
+/// Returns the display entry for the sequence number in progress, or for the last one executed.
+fn current_entry(replica_state: &ReplicaState, language: Language) -> StateEntry {
+    let sequence = replica_state.last_executed + 1;
+    let digest = replica_state
+        .log
+        .get(&sequence)
+        .and_then(|entry| entry.committed.or(entry.pre_prepare.map(|vote| vote.digest)));
+    let Some(digest) = digest else {
+        return StateEntry::new(phrase!("executed", "执行到"), replica_state.last_executed);
+    };
+    let stage = views::stage(replica_state, sequence).checked_sub(1);
+    let stage = stage.and_then(|stage| STAGES.get(stage as usize));
+    let stage = stage.map_or("", |stage| stage.say(language));
+    let what = request_label(replica_state, digest);
+    StateEntry::new(
+        phrase!("number", "序号"),
+        say!(language, "{sequence}: {what} {stage}", "{sequence}：{what} {stage}"),
+    )
+    .with_proposed_value(mark(digest))
+}
+
+/// Describes the view without naming its primary, which the diagram already marks.
+fn describe_view(&ReplicaState { view, active, .. }: &ReplicaState, language: Language) -> String {
+    match active {
+        true => view.to_string(),
+        false => say!(language, "{view}, asked for", "{view}，已要求"),
+    }
+}
+
+fn role(replica: &Replica, language: Language) -> String {
+    let replica_state = &replica.state;
+    let (view, primary) = (replica_state.view, replica.config.primary(replica_state.view));
+    match replica_state.active {
+        true => say!(language, "{view}, primary {primary}", "{view}，主节点 {primary}"),
+        false => say!(language, "asks for {view} ({primary})", "要求 {view}（{primary}）"),
+    }
+}
+
+fn replica_summary(replica: &Replica, language: Language) -> ProcessSummary {
+    let replica_state = &replica.state;
+    let (low, high) = replica.water_marks();
+    let waiting = join_or_dash(replica_state.waiting.iter().map(|(id, _)| id.to_string()), " ");
+    let state =
+        replica_state.tentative.as_ref().map_or(&replica_state.service, |ahead| &ahead.state);
+    let asked: Vec<String> = replica_state
+        .view_changes
+        .iter()
+        .map(|(p, change)| format!("{p}: {}", change.view))
+        .collect();
+    let held: Vec<String> = replica_state
+        .checkpoints
+        .iter()
+        .map(|(sequence, (digest, _))| format!("{sequence}: {digest}"))
+        .collect();
+    let mut entries = vec![
+        StateEntry::new(phrase!("view", "视图"), role(replica, language)),
+        StateEntry::new(phrase!("executed", "已执行到"), replica_state.last_executed),
+        StateEntry::new(phrase!("store", "存储"), state.store),
+        StateEntry::new(phrase!("state digest", "状态摘要"), Digest::of_state(state)),
+        StateEntry::new(phrase!("water marks", "水位"), format!("{low} – {high}")),
+        StateEntry::new(phrase!("log", "日志"), describe_log(replica_state, language)),
+        StateEntry::new(phrase!("waiting", "等待执行"), waiting),
+        StateEntry::new(phrase!("checkpoints", "检查点"), held.join("; ")),
+    ];
+    if !asked.is_empty() {
+        entries.push(StateEntry::new(phrase!("asked for views", "要求的视图"), asked.join("; ")));
+    }
+    ProcessSummary {
+        highlights: vec![
+            StateEntry::new(phrase!("view", "视图"), describe_view(replica_state, language)),
+            current_entry(replica_state, language),
+            StateEntry::new(phrase!("store", "存储"), state.store),
+        ],
+        state: entries,
+        quorum: quorum_progress(replica, language),
+        ..ProcessSummary::default()
+    }
+}
+
+fn client_summary(client: &Client, language: Language) -> ProcessSummary {
+    let client_state = &client.state;
+    let pending = client_state.pending.as_ref();
+    let asks = or_dash(pending.map(|pending| format_request(&pending.request)));
+    let result = or_dash(client_state.accepted.map(|(id, result)| format!("{id}: {result}")));
+    let replies = or_dash(pending.map(|pending| {
+        let one = |reply: &Signed<super::messages::Reply>| match reply.outcome {
+            ReplyResult::Full(result) => format!("{}: {result}", reply.by()),
+            ReplyResult::Digest(digest) => format!("{}: {digest}", reply.by()),
+        };
+        pending.replies.iter().map(one).collect::<Vec<_>>().join(" ")
+    }));
+    let quorum = pending.map(|pending| {
+        let need = if pending.request.read_only {
+            client.config.quorum
+        } else {
+            client.config.reply_quorum()
+        };
+        let have = pending.replies.iter().map(Signed::by);
+        let mark = mark(Digest::of_request(&pending.request));
+        run::quorum_progress(phrase!("replies", "应答"), have, need, mark, language)
+    });
+    let request = pending.and_then(|pending| mark(Digest::of_request(&pending.request)));
+    let highlights = vec![
+        StateEntry::new(phrase!("asks", "请求"), asks).with_proposed_value(request),
+        StateEntry::new(phrase!("result", "结果"), result),
+    ];
+    let mut state = highlights.clone();
+    state.push(StateEntry::new(phrase!("replies", "应答"), replies));
+    state.push(StateEntry::new(phrase!("view", "视图"), client_state.view));
+    ProcessSummary { highlights, state, quorum, ..ProcessSummary::default() }
+}
+
+fn disk_entries(disk: &Disk) -> Vec<StateEntry> {
+    match disk {
+        Disk::Blank => Vec::new(),
+        Disk::Replica(replica_state) => vec![
+            StateEntry::new(phrase!("view", "视图"), replica_state.view),
+            StateEntry::new(phrase!("executed", "已执行到"), replica_state.last_executed),
+            StateEntry::new(phrase!("log entries", "日志条目数"), replica_state.log.len()),
+        ],
+        Disk::Client(client_state) => {
+            vec![StateEntry::new(phrase!("timestamp", "时间戳"), client_state.timestamp)]
+        }
+    }
+}
+
+fn describe_vote(vote: &Vote, language: Language) -> String {
+    let Vote { view, sequence, digest, .. } = vote;
+    say!(
+        language,
+        "view {view}, number {sequence}: {digest}",
+        "视图 {view}，序号 {sequence}：{digest}"
+    )
+}
+
+/// The kinds of messages, as (identifier, title).
+pub const KINDS: &[(&str, Phrase)] = &[
+    ("request", phrase!("request", "请求")),
+    ("pre-prepare", phrase!("pre-prepare", "预准备")),
+    ("prepare", phrase!("prepare", "准备")),
+    ("commit", phrase!("commit", "提交")),
+    ("reply", phrase!("reply", "应答")),
+    ("checkpoint", phrase!("checkpoint", "检查点")),
+    ("view-change", phrase!("view-change", "视图切换")),
+    ("new-view", phrase!("new-view", "新视图")),
+    ("status", phrase!("status", "进度")),
+    ("fetch", phrase!("fetch", "索取")),
+    ("body", phrase!("fetched request", "补发的请求")),
+    ("state", phrase!("fetched state", "补发的状态")),
+];
+
+impl ProtocolText for Pbft {
+    fn process_summary(
+        &self,
+        node: &PbftProcess,
+        stable: &Disk,
+        _: u32,
+        language: Language,
+    ) -> ProcessSummary {
+        let summary = match node {
+            PbftProcess::Replica(replica) => replica_summary(replica, language),
+            PbftProcess::Client(client) => client_summary(client, language),
+        };
+        ProcessSummary { stable: disk_entries(stable), ..summary }
+    }
+
+    fn kind_of(&self, message: &Message) -> usize {
+        match message {
+            Message::Request(_) => 0,
+            Message::PrePrepare(..) => 1,
+            Message::Vote(vote) if vote.phase == Phase::Prepare => 2,
+            Message::Vote(_) => 3,
+            Message::Reply(_) => 4,
+            Message::Checkpoint(_) => 5,
+            Message::ViewChange(_) => 6,
+            Message::NewView(_) => 7,
+            Message::ProcessStatus(_) => 8,
+            Message::Fetch(_) => 9,
+            Message::Body(_) => 10,
+            Message::State(..) => 11,
+        }
+    }
+
+    fn describe_message(&self, message: &Message, language: Language) -> String {
+        match message {
+            Message::Request(request) | Message::Body(request) => format_request(request),
+            Message::PrePrepare(proposal, body) => {
+                let said = describe_vote(proposal, language);
+                match body {
+                    Some(request) => format!("{said}, {}", format_request(request)),
+                    None => said,
+                }
+            }
+            Message::Vote(one) => describe_vote(one, language),
+            Message::Reply(reply) => {
+                let request = RequestId { client: reply.client, timestamp: reply.timestamp };
+                let result = match reply.outcome {
+                    ReplyResult::Full(result) => result.to_string(),
+                    ReplyResult::Digest(digest) => digest.to_string(),
+                };
+                match reply.tentative {
+                    true => say!(
+                        language,
+                        "{request}: {result}, tentative",
+                        "{request}：{result}，试探",
+                    ),
+                    false => format!("{request}: {result}"),
+                }
+            }
+            Message::Checkpoint(vote) => format!("{}: {}", vote.sequence, vote.digest),
+            Message::ViewChange(change) => {
+                let (view, stable) = (change.view, change.stable);
+                let prepared = change.prepared.iter();
+                let prepared = join_or_dash(
+                    prepared.map(|one| format!("{}: {} ({})", one.sequence, one.digest, one.view)),
+                    "; ",
+                );
+                say!(
+                    language,
+                    "view {view}, stable {stable}, prepared {prepared}",
+                    "视图 {view}，稳定检查点 {stable}，已准备 {prepared}",
+                )
+            }
+            Message::NewView(new_view) => {
+                let view = new_view.view;
+                let from = list(language, new_view.view_changes.iter().map(|change| change.by()));
+                let order = new_view.pre_prepares.iter();
+                let order = join_or_dash(
+                    order.map(|vote| format!("{}: {}", vote.sequence, vote.digest)),
+                    "; ",
+                );
+                say!(
+                    language,
+                    "view {view}, from {from}: {order}",
+                    "视图 {view}，依据 {from}：{order}",
+                )
+            }
+            Message::ProcessStatus(status) => {
+                let (view, executed) = (status.view, status.executed);
+                say!(language, "view {view}, executed {executed}", "视图 {view}，执行到 {executed}",)
+            }
+            Message::Fetch(missing) => match **missing {
+                FetchTarget::Request(digest) => say!(language, "request {digest}", "请求 {digest}"),
+                FetchTarget::State(sequence) => {
+                    say!(language, "state at {sequence}", "序号 {sequence} 的状态")
+                }
+            },
+            Message::State(sequence, state) => format!("{sequence}: {}", state.store),
+        }
+    }
+
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
+        match message {
+            Message::Request(request) | Message::Body(request) => mark(Digest::of_request(request)),
+            Message::PrePrepare(vote, _) | Message::Vote(vote) => mark(vote.digest),
+            _ => None,
+        }
+    }
+
+    fn timer_title(&self, timer: Timer) -> Phrase {
+        match timer {
+            Timer::Request => phrase!("suspect the primary", "怀疑主节点"),
+            Timer::ViewChange => phrase!("give up this view change", "放弃这次视图切换"),
+            Timer::ProcessStatus => phrase!("report progress", "报告进度"),
+            Timer::Retry => phrase!("ask all replicas", "询问所有副本"),
+            Timer::DelayedProposal => phrase!("propose, at last", "拖到现在才提议"),
+        }
+    }
+
+    fn describe_input(&self, p: ProcessId, Input(operation): &Input, language: Language) -> String {
+        say!(language, "{p} is asked for {operation}", "要求 {p} 执行 {operation}")
+    }
+
+    fn describe_output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
+        Some(match output {
+            Output::Event(event) => return describe_event(event, language),
+            Output::Prepared(_, sequence, digest) => {
+                say!(
+                    language,
+                    "{digest} is prepared at {sequence}",
+                    "序号 {sequence} 的 {digest} 已准备"
+                )
+            }
+            Output::Tentative(sequence) => {
+                say!(language, "executes {sequence} tentatively", "试探执行序号 {sequence}")
+            }
+            Output::RolledBack(sequence) => {
+                say!(language, "undoes {sequence}", "撤销序号 {sequence} 的试探执行")
+            }
+            Output::StartedViewChange(view) => {
+                say!(language, "asks for view {view}", "要求切换到视图 {view}")
+            }
+            Output::EnteredView(view) => say!(language, "enters view {view}", "进入视图 {view}"),
+            Output::CheckpointStable(sequence) => {
+                say!(language, "checkpoint {sequence} is stable", "检查点 {sequence} 已稳定")
+            }
+        })
+    }
+
+    fn values(&self, output: &Output) -> (Option<Value>, Option<Value>) {
+        match output {
+            Output::Event(ReplicationEvent::Executed { sequence, .. }) => {
+                (Some(Value(*sequence)), None)
+            }
+            _ => (None, None),
+        }
+    }
+
+    fn final_value(&self, output: &Output) -> Option<Value> {
+        match output {
+            Output::Event(ReplicationEvent::Accepted { result, .. }) => Some(Value(*result)),
+            _ => None,
+        }
+    }
+
+    fn replicated_log(
+        &self,
+        configuration: &dyn GlobalState<PbftProcess>,
+        language: Language,
+    ) -> Option<ReplicatedLogView> {
+        views::log_table(configuration, language)
+    }
+
+    fn progress_summary(
+        &self,
+        configuration: &dyn GlobalState<PbftProcess>,
+        language: Language,
+    ) -> Option<SummaryView> {
+        views::explain_view_change(configuration, language)
+    }
+
+    fn message_complexity(
+        &self,
+        configuration: &dyn GlobalState<PbftProcess>,
+    ) -> Option<MessageComplexity> {
+        views::message_complexity(configuration)
+    }
+
+    fn starts_request(&self, output: &Output) -> bool {
+        matches!(output, Output::Event(ReplicationEvent::Issued { read: false, .. }))
+    }
+
+    fn tolerated_faults(&self, configuration: &dyn GlobalState<PbftProcess>) -> Option<u32> {
+        views::max_faults(configuration)
+    }
+
+    fn behaviour_title(&self, name: &str) -> Option<Phrase> {
+        Some(match name {
+            "hand" => phrase!("forged by hand", "由你手动篡改"),
+            "silent" => phrase!("silent", "沉默"),
+            "equivocate" => {
+                phrase!("equivocates", "对不同的副本说不同的话")
+            }
+            "starve" => phrase!("starves the first client", "冷落第一个客户端"),
+            "slow" => phrase!("stays just below the timeout", "刚好不超时"),
+            "digest" => phrase!("wrong digests", "错误的摘要"),
+            "lie" => phrase!("lies in view changes", "在视图切换中说谎"),
+            "checkpoint" => phrase!("corrupt checkpoints", "损坏的检查点"),
+            "reply" => phrase!("wrong replies", "错误的应答"),
+            "replay" => phrase!("replays old messages", "重放旧消息"),
+            "collude" => phrase!("colludes", "合谋"),
+            "unreadable" => phrase!("MACs that backups cannot check", "备份节点无法验证的 MAC"),
+            "exclude" => phrase!("ignores a replica and all clients", "无视一个副本和所有客户端"),
+            _ => return None,
+        })
+    }
+
+    fn field_title(&self, name: &str) -> Option<Phrase> {
+        Some(match name {
+            "view" => phrase!("view", "视图"),
+            "place" => phrase!("sequence number", "序号"),
+            "digest" => phrase!("digest", "摘要"),
+            "request" => phrase!("request of client", "改用客户端的请求"),
+            "timestamp" => phrase!("timestamp", "时间戳"),
+            "key" => phrase!("key", "键"),
+            "value" => phrase!("value", "值"),
+            "result" => phrase!("result", "结果"),
+            "stable" => phrase!("stable checkpoint", "稳定检查点"),
+            "omit" => phrase!("hide what prepared at", "隐瞒已准备的序号"),
+            "body" => phrase!("request sent along, of client", "随附客户端的请求"),
+            "claim" => phrase!("claim that null prepared at", "谎称空请求已准备的序号"),
+            "null" => phrase!("null request at", "改为空请求的序号"),
+            "changes" => phrase!("view-changes shown", "出示的视图切换消息"),
+            "operation" => phrase!("operation", "操作"),
+            "read" => phrase!("read-only", "只读"),
+            "phase" => phrase!("phase", "阶段"),
+            "tentative" => phrase!("tentative", "试探"),
+            "vouch" => phrase!("claim that null was proposed at", "谎称提议过空请求的序号"),
+            "checkpoint" => phrase!("made-up checkpoint at", "捏造检查点的序号"),
+            "invent" => phrase!("made-up request at", "捏造请求的序号"),
+            "leave-out" => phrase!("leave out the view-change of", "略去其视图切换消息的副本"),
+            "b" => phrase!("value of b", "b 的值"),
+            "c" => phrase!("value of c", "c 的值"),
+            _ => return None,
+        })
+    }
+
+    fn field_options(&self, name: &str) -> &'static [Phrase] {
+        const NAMES: [Phrase; KEY_COUNT] =
+            [phrase!("a", "a"), phrase!("b", "b"), phrase!("c", "c")];
+        match name {
+            "digest" => &[
+                phrase!("null request", "空请求"),
+                phrase!("made up 1", "捏造 1"),
+                phrase!("made up 2", "捏造 2"),
+                phrase!("made up 3", "捏造 3"),
+            ],
+            "key" => &NAMES,
+            "operation" => &[phrase!("put", "写入"), phrase!("add", "加"), phrase!("read", "读取")],
+            "phase" => &[phrase!("prepare", "准备"), phrase!("commit", "提交")],
+            "read" | "tentative" => &[phrase!("no", "否"), phrase!("yes", "是")],
+            _ => &[],
+        }
+    }
+
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
+        let fixed = match reason {
+            Reason::OtherView(view) => {
+                return say!(language, "it is in view {view}", "它处于视图 {view}");
+            }
+            Reason::ChangingView(view) => {
+                return say!(language, "it waits for view {view}", "它在等待视图 {view}");
+            }
+            Reason::OutsideWaterMarks(low, high) => {
+                return say!(
+                    language,
+                    "the sequence number is not between its water marks {low} and {high}",
+                    "序号不在水位 {low} 与 {high} 之间",
+                );
+            }
+            Reason::WrongRole => {
+                phrase!("its sender has no right to say this", "发送者无权这样说")
+            }
+            Reason::ConflictingProposal => phrase!(
+                "something else was proposed for this view and sequence number",
+                "在这个视图中，这个序号已有别的提议",
+            ),
+            Reason::WrongDigest => phrase!("the digest does not match", "摘要不符"),
+            Reason::AlreadyCounted => phrase!("it has already been counted", "它已经计入"),
+            Reason::AlreadyKnown => phrase!("it says nothing new", "它早已知道"),
+            Reason::StaleRequest => phrase!("the request is an old one", "这是旧请求"),
+            Reason::Invalid => phrase!("it does not prove what it says", "它没有证明自己所说的"),
+            Reason::Undecided => {
+                phrase!("not enough is known yet to begin the view", "已知信息还不足以开始新视图",)
+            }
+            Reason::InvalidMac => phrase!("its MAC is invalid", "它的 MAC 无效"),
+            Reason::WrongRecipient => {
+                phrase!("it is not meant for this process", "这条消息与它无关")
+            }
+            Reason::NotAvailable => {
+                phrase!("it does not have what was asked for", "它没有对方要的内容")
+            }
+            Reason::UnexpectedReply => phrase!("it already has its answer", "它已经得到应答"),
+        };
+        fixed.say(language).to_owned()
+    }
+}
+
+/// Describes an event, or returns `None` if it is not worth showing.
+fn describe_event(event: &ReplicationEvent, language: Language) -> Option<String> {
+    Some(match event {
+        ReplicationEvent::Issued { request, .. } => {
+            say!(language, "requests {request}", "发出请求 {request}")
+        }
+        ReplicationEvent::Assigned { .. } => return None,
+        ReplicationEvent::Committed { sequence, .. } => {
+            say!(language, "{sequence} is committed", "序号 {sequence} 已提交")
+        }
+        ReplicationEvent::Executed { sequence, request: None, .. } => {
+            say!(language, "executes {sequence}: null", "执行序号 {sequence}：空请求")
+        }
+        ReplicationEvent::Executed {
+            sequence,
+            request: Some(request),
+            operation: Some(operation),
+            ..
+        } => {
+            say!(
+                language,
+                "executes {sequence}: {request} {operation}",
+                "执行序号 {sequence}：{request} {operation}",
+            )
+        }
+        ReplicationEvent::Executed {
+            sequence, request: Some(request), operation: None, ..
+        } => {
+            say!(
+                language,
+                "{sequence}: {request} again, not executed twice",
+                "序号 {sequence}：{request} 重复，不再执行",
+            )
+        }
+        ReplicationEvent::Restored { sequence } => {
+            say!(language, "adopts the state at {sequence}", "采用序号 {sequence} 的状态")
+        }
+        ReplicationEvent::Accepted { request, operation, result, .. } => {
+            describe_accepted(*request, *operation, *result, language)
+        }
+        ReplicationEvent::LostStorage => say!(language, "has forgotten everything", "忘记了一切"),
+    })
+}
+
+fn describe_accepted(
+    request: RequestId,
+    operation: KeyValueOperation,
+    result: u32,
+    language: Language,
+) -> String {
+    say!(
+        language,
+        "accepts {result} for {request} {operation}",
+        "接受 {request} {operation} 的结果 {result}",
+    )
+}

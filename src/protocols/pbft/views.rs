@@ -1,0 +1,508 @@
+//! Cluster-wide views of PBFT: the table of all logs, and the explanation of a view change.
+
+use super::config::Config;
+use super::digest::Digest;
+use super::messages::{NewView, PreparedCertificate, PreparedClaim, ViewChange, Vote};
+use super::process::PbftProcess;
+use super::replica::{Replica, signers};
+use super::state::{LogEntry, ReplicaState};
+use super::text::mark;
+use super::view_change::{Justification, compute_view_start, justify};
+use bivalent_engine::check::{RequestId, SequenceNumber};
+use bivalent_engine::run::{MessageComplexity, MessageCount, quorum_progress};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
+use bivalent_wire::words::{Language, Phrase, concat_spaced, list};
+use bivalent_wire::{
+    LogEntryView, LogRowView, QuorumProgress, ReplicaView, ReplicatedLogView, SummaryLineView,
+    SummarySectionView, SummaryView,
+};
+use bivalent_wire::{phrase, say};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The maximum number of sequence numbers shown at once.
+const MAX_ROWS: u32 = 16;
+
+/// The stages of a request at a replica, in order.
+pub const STAGES: &[Phrase] = &[
+    phrase!("pre-prepared", "已预准备"),
+    phrase!("prepared", "已准备"),
+    phrase!("committed", "已提交"),
+    phrase!("executed", "已执行"),
+];
+
+/// Returns the number of [`STAGES`] that `sequence` has completed at a replica.
+pub fn stage(state: &ReplicaState, sequence: SequenceNumber) -> u32 {
+    let entry = state.log.get(&sequence);
+    let has = |reached: fn(&LogEntry) -> bool| entry.is_some_and(|entry| reached(entry));
+    if sequence <= state.last_executed {
+        4
+    } else if has(|entry| entry.committed.is_some()) {
+        3
+    } else if has(|entry| {
+        entry.prepared.as_ref().map(|one| one.view) == entry.pre_prepare.map(|vote| vote.view)
+            && entry.prepared.is_some()
+    }) {
+        2
+    } else {
+        u32::from(has(|entry| entry.pre_prepare.is_some()))
+    }
+}
+
+/// Returns the replicas of a run.
+fn replicas(configuration: &dyn GlobalState<PbftProcess>) -> Vec<(ProcessId, &Replica)> {
+    let all = configuration.ids();
+    all.filter_map(|p| Some((p, configuration.state_of(p).process.replica()?))).collect()
+}
+
+fn is_down(configuration: &dyn GlobalState<PbftProcess>, p: ProcessId) -> bool {
+    configuration.state_of(p).status.is_down()
+}
+
+/// Resolves a digest to a request ID, if any replica knows the request.
+struct RequestNames<'a>(Vec<(ProcessId, &'a Replica)>);
+
+impl RequestNames<'_> {
+    fn name(&self, digest: Digest, language: Language) -> String {
+        if digest == Digest::NULL {
+            return say!(language, "null", "空请求");
+        }
+        let known = self.0.iter().find_map(|(_, replica)| replica.state.bodies.get(&digest));
+        known.map_or_else(
+            || digest.to_string(),
+            |request| RequestId { client: request.by(), timestamp: request.timestamp }.to_string(),
+        )
+    }
+}
+
+/// Returns the table of all replicas' logs between the water marks.
+pub fn log_table(
+    configuration: &dyn GlobalState<PbftProcess>,
+    language: Language,
+) -> Option<ReplicatedLogView> {
+    let all = replicas(configuration);
+    let names = RequestNames(all.clone());
+    let memories = || all.iter().map(|(_, replica)| &replica.state);
+    let first = memories().map(|state| state.low_water_mark).min()? + 1;
+    let logged = memories().filter_map(|state| state.log.keys().next_back().copied());
+    let last = logged.chain(memories().map(|state| state.last_executed)).max()?;
+    let started = |sequence: &SequenceNumber| {
+        memories().any(|state| stage(state, *sequence) > 0)
+            && memories().any(|state| stage(state, *sequence) < 4)
+    };
+    let focus = (first..=last).find(started).or((last >= first).then_some(last));
+    let from = first.max(focus.unwrap_or(last).saturating_sub(MAX_ROWS / 2));
+    let to = last.min(from + MAX_ROWS - 1);
+    let row = |sequence| LogRowView {
+        place: sequence,
+        cells: all
+            .iter()
+            .map(|(_, replica)| log_cell(replica, sequence, &names, language))
+            .collect(),
+    };
+    Some(ReplicatedLogView {
+        title: phrase!("Log", "日志").say(language).to_owned(),
+        stages: STAGES.iter().map(|stage| stage.say(language).to_owned()).collect(),
+        holders: all
+            .iter()
+            .map(|(p, replica)| replica_header(configuration, *p, replica, language))
+            .collect(),
+        rows: (from..=to).map(row).collect(),
+        focus,
+        ..ReplicatedLogView::default()
+    })
+}
+
+fn replica_header(
+    configuration: &dyn GlobalState<PbftProcess>,
+    process: ProcessId,
+    replica: &Replica,
+    language: Language,
+) -> ReplicaView {
+    let (state, rules) = (&replica.state, &replica.config);
+    let view = state.view;
+    let leads = rules.primary(view) == process;
+    let part = match (state.active, leads) {
+        _ if is_down(configuration, process) => say!(language, "down", "已崩溃"),
+        (true, true) => say!(language, "view {view}, primary", "视图 {view}，主节点"),
+        (true, false) => say!(language, "view {view}", "视图 {view}"),
+        (false, _) => say!(language, "asks for view {view}", "要求视图 {view}"),
+    };
+    ReplicaView {
+        process: process.0,
+        part,
+        leads: leads && state.active,
+        room: replica.water_marks(),
+    }
+}
+
+fn log_cell(
+    replica: &Replica,
+    sequence: SequenceNumber,
+    names: &RequestNames<'_>,
+    language: Language,
+) -> LogEntryView {
+    let state = &replica.state;
+    let stage = stage(state, sequence);
+    if sequence <= state.low_water_mark {
+        let low = state.low_water_mark;
+        let note = say!(
+            language,
+            "discarded: covered by the stable checkpoint at {low}",
+            "已丢弃：已包含在序号 {low} 的稳定检查点中",
+        );
+        return LogEntryView { stage, note: Some(note), ..LogEntryView::default() };
+    }
+    let Some(entry) = state.log.get(&sequence) else {
+        return LogEntryView {
+            stage,
+            note: checkpoint_note(state, sequence, language),
+            ..LogEntryView::default()
+        };
+    };
+    let proposed = entry.pre_prepare.map(|vote| vote.digest);
+    let digest = entry.committed.or(proposed).or(entry.prepared.as_ref().map(|one| one.digest));
+    let lacks = digest.is_some_and(|digest| !state.knows(digest) && sequence > state.last_executed);
+    let note = lacks.then(|| say!(language, "the request itself is missing", "缺少请求内容"));
+    LogEntryView {
+        what: digest.map(|digest| names.name(digest, language)),
+        mark: digest.and_then(mark).map(|value| value.0),
+        term: None,
+        stage,
+        votes: votes(replica, entry, language),
+        note: note
+            .or_else(|| checkpoint_note(state, sequence, language))
+            .or_else(|| committed_before(replica, entry, language)),
+    }
+}
+
+/// Returns the progress of the current view's prepared and committed certificates. The PRE-PREPARE
+/// stands in for the primary's PREPARE.
+fn votes(replica: &Replica, entry: &LogEntry, language: Language) -> Vec<(u32, QuorumProgress)> {
+    let Some(proposal) = entry.pre_prepare else { return Vec::new() };
+    let agree = |votes: &[Signed<Vote>]| -> ProcessSet {
+        votes.iter().filter(|vote| vote.digest == proposal.digest).map(Signed::by).collect()
+    };
+    let mut prepares = agree(&entry.prepares);
+    prepares.insert(proposal.by());
+    let votes = |title, have: ProcessSet| {
+        quorum_progress(title, have.iter(), replica.config.quorum, mark(proposal.digest), language)
+    };
+    vec![
+        (1, votes(phrase!("prepares", "准备"), prepares)),
+        (2, votes(phrase!("commits", "提交"), agree(&entry.commits))),
+    ]
+}
+
+/// Returns a note for a request that committed in an earlier view and lacks a quorum of votes in
+/// the current one.
+fn committed_before(replica: &Replica, entry: &LogEntry, language: Language) -> Option<String> {
+    let (proposal, rules) = (entry.pre_prepare?, &replica.config);
+    entry.committed?;
+    let here = entry.prepared.as_ref().is_some_and(|one| one.view == proposal.view);
+    let commits = entry.commits.iter().filter(|vote| vote.digest == proposal.digest).count() as u32;
+    let suffice = commits >= rules.quorum || rules.skips_commits();
+    let view = proposal.view;
+    (!here || !suffice).then(|| {
+        say!(
+            language,
+            "committed in an earlier view; the votes of view {view} are counted anew",
+            "已在更早的视图中提交；视图 {view} 的票重新计数",
+        )
+    })
+}
+
+/// Returns a note for a checkpoint at `sequence` that is not stable yet.
+fn checkpoint_note(
+    state: &ReplicaState,
+    sequence: SequenceNumber,
+    language: Language,
+) -> Option<String> {
+    let (digest, _) = state.checkpoints.get(&sequence)?;
+    let votes = state.checkpoint_votes.get(&sequence).map_or(&[][..], Vec::as_slice);
+    let count = votes.iter().filter(|vote| vote.digest == *digest).count();
+    Some(say!(
+        language,
+        "checkpoint {digest}, signed by {count}",
+        "检查点 {digest}，已有 {count} 个签名",
+    ))
+}
+
+/// Explains the latest view change: the replicas that requested it, the VIEW-CHANGEs at the new
+/// primary, and the reason for each sequence number's request.
+pub fn explain_view_change(
+    configuration: &dyn GlobalState<PbftProcess>,
+    language: Language,
+) -> Option<SummaryView> {
+    let all = replicas(configuration);
+    let names = RequestNames(all.clone());
+    let rules = all.first()?.1.config;
+    let is_up = |(p, _): &&(ProcessId, &Replica)| !is_down(configuration, *p);
+    let view = all.iter().filter(is_up).map(|(_, replica)| replica.state.view).max()?;
+    if view == 0 {
+        return None;
+    }
+    let primary = rules.primary(view);
+    let begun = all.iter().find_map(|(_, replica)| {
+        replica.state.new_view.as_ref().filter(|new_view| new_view.view == view)
+    });
+    let held = match begun {
+        Some(new_view) => new_view.view_changes.clone(),
+        None => received_view_changes(&all, primary, view),
+    };
+    let mut parts = vec![
+        SummarySectionView {
+            title: say!(language, "Who asks for it", "谁要求切换"),
+            lines: describe_replica_views(configuration, &all, view, language),
+        },
+        SummarySectionView {
+            title: say!(
+                language,
+                "What the new primary, {primary}, was shown",
+                "新主节点 {primary} 收到的证明"
+            ),
+            lines: describe_view_changes(&rules, &held, begun.is_some(), &names, language),
+        },
+    ];
+    if let Some(new_view) = begun {
+        parts.push(SummarySectionView {
+            title: say!(
+                language,
+                "Why each sequence number has its request",
+                "每个序号为什么是这个请求"
+            ),
+            lines: explain_new_view(&rules, new_view, &names, language),
+        });
+    }
+    let title = say!(language, "How view {view} came about", "怎样进入视图 {view}");
+    Some(SummaryView { title, parts })
+}
+
+/// Returns the VIEW-CHANGEs for `view` that have reached its primary.
+fn received_view_changes(
+    all: &[(ProcessId, &Replica)],
+    primary: ProcessId,
+    view: u32,
+) -> Vec<Arc<Signed<ViewChange>>> {
+    let state = all.iter().find(|(p, _)| *p == primary).map(|(_, replica)| &replica.state);
+    let changes = state.into_iter().flat_map(|state| state.view_changes.values());
+    changes.filter(|change| change.view == view).cloned().collect()
+}
+
+fn describe_replica_views(
+    configuration: &dyn GlobalState<PbftProcess>,
+    all: &[(ProcessId, &Replica)],
+    view: u32,
+    language: Language,
+) -> Vec<SummaryLineView> {
+    let line = |(p, replica): &(ProcessId, &Replica)| {
+        let state = &replica.state;
+        let (own, last) = (state.view, replica.config.primary(state.last_active));
+        let text = match (state.active, own == view) {
+            _ if is_down(configuration, *p) => say!(language, "is down", "已崩溃"),
+            (true, true) => say!(language, "has entered view {own}", "已进入视图 {own}"),
+            (true, false) => {
+                say!(language, "still takes part in view {own}", "仍处于视图 {own}")
+            }
+            (false, _) => say!(
+                language,
+                "has given up {last} and asks for view {own}",
+                "已放弃 {last}，要求视图 {own}",
+            ),
+        };
+        SummaryLineView { who: Some(p.0), text, mark: None }
+    };
+    all.iter().map(line).collect()
+}
+
+/// Describes the VIEW-CHANGEs and, before the view has begun, whether they suffice.
+fn describe_view_changes(
+    rules: &Config,
+    held: &[Arc<Signed<ViewChange>>],
+    begun: bool,
+    names: &RequestNames<'_>,
+    language: Language,
+) -> Vec<SummaryLineView> {
+    let mut lines: Vec<SummaryLineView> = Vec::new();
+    for change in held {
+        let stable = change.stable;
+        let says = match change.prepared.is_empty() {
+            true => say!(
+                language,
+                "stable checkpoint {stable}; nothing prepared after it",
+                "稳定检查点 {stable}；此后没有已准备的请求",
+            ),
+            false => say!(language, "stable checkpoint {stable}", "稳定检查点 {stable}"),
+        };
+        lines.push(SummaryLineView { who: Some(change.by().0), text: says, mark: None });
+        lines.extend(change.prepared.iter().map(|one| describe_claim(one, names, language)));
+    }
+    let (have, need) = (held.len() as u32, rules.quorum);
+    if !begun {
+        let text = match have < need {
+            true => say!(
+                language,
+                "{have} of {need} VIEW-CHANGEs: the view cannot begin yet",
+                "需要 {need} 条视图切换消息，已有 {have} 条：新视图还不能开始",
+            ),
+            false => match compute_view_start(rules, held) {
+                Some(_) => say!(
+                    language,
+                    "{have} of {need} VIEW-CHANGEs: enough to begin the view",
+                    "需要 {need} 条视图切换消息，已有 {have} 条：足以开始新视图",
+                ),
+                None => say!(
+                    language,
+                    "{have} VIEW-CHANGEs, but still undecided: it waits for another one",
+                    "已有 {have} 条视图切换消息，但仍无法决定：还要再等一条",
+                ),
+            },
+        };
+        lines.push(SummaryLineView { who: None, text, mark: None });
+    }
+    lines
+}
+
+/// Describes one prepared claim in a VIEW-CHANGE, and its proof.
+fn describe_claim(
+    one: &PreparedClaim,
+    names: &RequestNames<'_>,
+    language: Language,
+) -> SummaryLineView {
+    let PreparedClaim { view, sequence, digest, proof } = one;
+    let what = names.name(*digest, language);
+    let there = concat_spaced(&what, "在视图");
+    let text = match proof {
+        Some(PreparedCertificate { pre_prepare, prepares }) => {
+            let (by, backups) = (pre_prepare.by(), list(language, signers(prepares).iter()));
+            let backups = match backups.is_empty() {
+                true => String::new(),
+                false => say!(language, ", {backups} (PREPARE)", "，{backups}（准备）"),
+            };
+            say!(
+                language,
+                "{sequence}: {what} prepared in view {view}; signed by {by} (PRE-PREPARE){backups}",
+                "{sequence}：{there} {view} 中已准备；签名：{by}（预准备）{backups}",
+            )
+        }
+        None => say!(
+            language,
+            "{sequence}: claims that {what} prepared in view {view}; nothing proves it",
+            "{sequence}：{there} {view} 中已准备，只是它的声称；没有证明",
+        ),
+    };
+    SummaryLineView { who: None, text, mark: mark(*digest).map(|value| value.0) }
+}
+
+/// Explains the request that a NEW-VIEW assigns to each sequence number.
+fn explain_new_view(
+    rules: &Config,
+    new_view: &Signed<NewView>,
+    names: &RequestNames<'_>,
+    language: Language,
+) -> Vec<SummaryLineView> {
+    let changes = &new_view.view_changes;
+    let Some(begins) = compute_view_start(rules, changes) else { return Vec::new() };
+    let stable = begins.stable;
+    let vouches = |change: &ViewChange| {
+        let mut held = change.checkpoints.iter();
+        change.stable == stable
+            || held.any(|one| one.sequence == stable && Some(one.digest) == begins.state)
+    };
+    let from = changes.iter().filter(|change| vouches(change));
+    let who = list(language, from.map(|change| change.by()).collect::<ProcessSet>().iter());
+    let start = say!(
+        language,
+        "It starts after checkpoint {stable}, the latest one that is vouched for ({who}).",
+        "从检查点 {stable} 之后开始：这是有人担保的最新检查点（{who}）。",
+    );
+    let mut lines = vec![SummaryLineView { who: None, text: start, mark: None }];
+    let planned: BTreeSet<SequenceNumber> =
+        begins.order.iter().map(|(sequence, _)| *sequence).collect();
+    for vote in &new_view.pre_prepares {
+        let (sequence, digest) = (vote.sequence, vote.digest);
+        let what = names.name(digest, language);
+        let expected =
+            begins.order.iter().find(|(at, _)| *at == sequence).map(|(_, digest)| *digest);
+        let why = match expected == Some(digest) {
+            true => describe_justification(&justify(rules, changes, sequence, digest), language),
+            false => say!(
+                language,
+                "this does not follow from the VIEW-CHANGEs shown",
+                "从出示的视图切换消息推不出这一点",
+            ),
+        };
+        let text = say!(language, "{sequence}: {what}, {why}", "{sequence}：{what}，{why}");
+        lines.push(SummaryLineView { who: None, text, mark: mark(digest).map(|value| value.0) });
+    }
+    if planned.is_empty() {
+        let text = say!(
+            language,
+            "Nothing is known to have prepared after it, so the order starts afresh.",
+            "此后没有已知的已准备请求，所以顺序重新开始。",
+        );
+        lines.push(SummaryLineView { who: None, text, mark: None });
+    }
+    lines
+}
+
+fn describe_justification(justification: &Justification, language: Language) -> String {
+    match justification {
+        Justification::Certificate { view, by, passed_over: None } => {
+            let by = list(language, by.iter());
+            say!(
+                language,
+                "whose certificate of view {view} is shown by {by}",
+                "{by} 出示了它在视图 {view} 中的证书",
+            )
+        }
+        Justification::Certificate { view, by, passed_over: Some(older) } => {
+            let by = list(language, by.iter());
+            say!(
+                language,
+                "whose certificate of view {view}, shown by {by}, is later than that of another request of view {older}",
+                "{by} 出示的视图 {view} 的证书，晚于另一请求在视图 {older} 的证书",
+            )
+        }
+        Justification::Gap => say!(
+            language,
+            "since nobody shows a certificate here and the sequence must not have a gap",
+            "因为这里没有副本出示证书，而序列不能有空缺",
+        ),
+        Justification::Vouched { view, consistent, vouchers } => {
+            let (consistent, vouchers) =
+                (list(language, consistent.iter()), list(language, vouchers.iter()));
+            say!(
+                language,
+                "of view {view}: A1, not contradicted by {consistent}; A2, vouched for by {vouchers}",
+                "来自视图 {view}：A1，{consistent} 与之不矛盾；A2，{vouchers} 为它担保",
+            )
+        }
+        Justification::Unclaimed { by } => {
+            let by = list(language, by.iter());
+            say!(language, "by B: {by} claim nothing here", "按条件 B：{by} 在此处没有声称")
+        }
+    }
+}
+
+/// Returns the message complexity of a request without faults: 2n² - n + 1.
+pub fn message_complexity(
+    configuration: &dyn GlobalState<PbftProcess>,
+) -> Option<MessageComplexity> {
+    let n = replicas(configuration).first()?.1.config.replicas;
+    let price = |kind, formula, count| MessageCount { kind, formula, count };
+    Some(MessageComplexity {
+        counts: vec![
+            price(0, "1", 1),
+            price(1, "n − 1", n - 1),
+            price(2, "(n − 1)²", (n - 1) * (n - 1)),
+            price(3, "n(n − 1)", n * (n - 1)),
+            price(4, "n", n),
+        ],
+        formula: "2n² − n + 1",
+    })
+}
+
+pub fn max_faults(configuration: &dyn GlobalState<PbftProcess>) -> Option<u32> {
+    replicas(configuration).first().map(|(_, replica)| replica.config.faults)
+}

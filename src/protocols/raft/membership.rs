@@ -1,0 +1,157 @@
+//! Cluster membership changes: chapter 4 of the dissertation and section 6 of the paper.
+//!
+//! A change is a log entry, and takes effect on a server as soon as it is in that server's log,
+//! committed or not. Single-server changes add or remove one server at a time, so the old and new
+//! majorities always overlap. Replacing a server uses joint consensus, with two entries. From the
+//! first (C_old,new), decisions need a majority of the old *and* of the new servers. From the
+//! second (C_new), the new servers decide alone.
+
+use super::messages::{Entry, EntryPayload, Reason, ServerOutput};
+use super::process::{Bug, Server};
+use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum MembershipChange {
+    Add(ProcessId),
+    Remove(ProcessId),
+    /// Replaces the second server with the first. Starts joint consensus, which lasts until
+    /// `LeaveJoint`.
+    Replace(ProcessId, ProcessId),
+    LeaveJoint,
+}
+
+/// A cluster configuration, as one server knows it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Membership {
+    pub current: ProcessSet,
+    /// The old configuration, during joint consensus.
+    pub old: Option<ProcessSet>,
+}
+
+fn has_majority(of: ProcessSet, have: ProcessSet) -> bool {
+    of.and(have).len() > of.len() / 2
+}
+
+impl Membership {
+    pub fn initial(n: u32) -> Self {
+        Self { current: ProcessSet::first(n), old: None }
+    }
+
+    /// Returns all voting servers, old and new.
+    pub fn all(&self) -> ProcessSet {
+        self.current.or(self.old.unwrap_or_default())
+    }
+
+    /// True if `have` is a quorum: a majority of the current configuration and, during joint
+    /// consensus, of the old one.
+    pub fn is_quorum(&self, have: ProcessSet) -> bool {
+        has_majority(self.current, have) && self.old.is_none_or(|before| has_majority(before, have))
+    }
+
+    pub fn after(self, change: MembershipChange) -> Self {
+        let one = |p| ProcessSet::from_iter([p]);
+        match change {
+            MembershipChange::Add(p) => Self { current: self.current.or(one(p)), ..self },
+            MembershipChange::Remove(p) => Self { current: self.current.without(one(p)), ..self },
+            MembershipChange::Replace(new, old) => Self {
+                current: self.current.without(one(old)).or(one(new)),
+                old: Some(self.current),
+            },
+            MembershipChange::LeaveJoint => Self { old: None, ..self },
+        }
+    }
+}
+
+impl Server {
+    /// Returns the latest configuration in the server's log.
+    pub fn members(&self, n: u32) -> Membership {
+        self.members_at(
+            n,
+            if self.has_bug(Bug::MembersWhenApplied) { self.commit_index } else { u32::MAX },
+        )
+    }
+
+    /// Returns the configuration in effect at a log index.
+    pub fn members_at(&self, n: u32, index: u32) -> Membership {
+        let first = self
+            .disk
+            .snapshot
+            .members
+            .unwrap_or(Membership::initial(self.config.initial_members.min(n)));
+        let changes = self.disk.log.changes().iter().filter(|(at, _)| *at <= index);
+        changes.fold(first, |members, (_, change)| members.after(*change))
+    }
+
+    /// Returns the voting servers other than this one.
+    pub fn others(&self, cx: Context) -> ProcessSet {
+        self.members(cx.processes).all().without(ProcessSet::from_iter([cx.me]))
+    }
+
+    /// Returns the first server that is not a member.
+    pub fn first_non_member(&self, cx: Context) -> Option<ProcessId> {
+        let members = self.members(cx.processes).all();
+        cx.everyone().find(|p| !members.contains(*p))
+    }
+
+    /// True if the server may start an election. A removed server may until its removal is
+    /// committed.
+    pub fn may_start_election(&self, cx: Context) -> bool {
+        let is_settled =
+            self.disk.log.changes().last().is_none_or(|(at, _)| *at <= self.commit_index);
+        self.members(cx.processes).all().contains(cx.me) || !is_settled
+    }
+
+    /// At the leader: appends a membership change, if it is valid and no other is pending.
+    pub fn propose_membership_change(
+        &mut self,
+        cx: Context,
+        change: MembershipChange,
+        fx: &mut Effects<Self>,
+    ) {
+        let members = self.members(cx.processes);
+        let is_one = |p: ProcessId| members.all().contains(p);
+        let is_new = |p: ProcessId| p.0 < cx.processes && !is_one(p);
+        let is_change = match change {
+            MembershipChange::Add(p) => is_new(p),
+            MembershipChange::Remove(p) => is_one(p) && members.all().len() > 1,
+            MembershipChange::Replace(new, old) => is_new(new) && is_one(old),
+            MembershipChange::LeaveJoint => false,
+        };
+        if !is_change {
+            return fx.ignored(Reason::NoChange);
+        }
+        let is_pending = !self.has_bug(Bug::MembersWhenApplied)
+            && self.disk.log.changes().last().is_some_and(|(at, _)| *at > self.commit_index);
+        let has_own = self.has_committed_in_term() || self.has_bug(Bug::MembersTooSoon);
+        if is_pending || members.old.is_some() || !has_own {
+            return fx.ignored(Reason::ChangeNotAllowedYet);
+        }
+        self.disk
+            .log
+            .push(Entry { term: self.disk.current_term, content: EntryPayload::Change(change) });
+        self.replicate(cx, fx);
+    }
+
+    /// At the leader, once the last change is committed: leaves joint consensus, or steps down if
+    /// it is no longer a member.
+    pub fn finish_membership_change(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        let last = self.disk.log.changes().last().copied();
+        if last.is_some_and(|(at, _)| at > self.commit_index) || !self.is_leader() {
+            return;
+        }
+        // The change itself may be in the snapshot.
+        let members = self.members(cx.processes);
+        if members.old.is_some() {
+            if !matches!(last, Some((_, MembershipChange::Replace(..)))) {
+                fx.output(ServerOutput::Corrected);
+            }
+            self.disk.log.push(Entry {
+                term: self.disk.current_term,
+                content: EntryPayload::Change(MembershipChange::LeaveJoint),
+            });
+            self.replicate(cx, fx);
+        } else if !members.all().contains(cx.me) {
+            self.step_down_after_removal(fx);
+        }
+    }
+}

@@ -1,0 +1,493 @@
+//! The display texts and views of Raft.
+
+use super::Raft;
+use super::durability::{Durability, EntryRange, durability_ranges};
+use super::initial_logs::impossible_election;
+use super::log;
+use super::membership::MembershipChange;
+use super::messages::{
+    AppendResult, Disk, Entry, EntryPayload, Input, LogPosition, Message, Reason, ServerOutput,
+    Timer,
+};
+use super::process::{Role, Server, possible_voters};
+use super::settings::{LOGS, config};
+use crate::access;
+use crate::initial_logs;
+use crate::logs::{self, LogCell, LogRow};
+use crate::service;
+use bivalent_engine::check::Value;
+use bivalent_engine::run::{self, ProcessSummary, ProtocolSettings, ProtocolText, StateEntry};
+use bivalent_engine::sim::{GlobalState, ProcessId};
+use bivalent_wire::words::{Language, Phrase, concat_spaced, join_or_dash, list, or_dash};
+use bivalent_wire::{ReplicatedLogView, SummaryLineView, SummaryView};
+use bivalent_wire::{phrase, say};
+
+/// Formats the terms of a log's last entries, such as `1 1 2`.
+fn terms(log: &log::Log) -> String {
+    logs::format_terms(log.start().index, log.length(), |index| Some(log.get(index)?.term))
+}
+
+fn describe_role(server: &Server, language: Language) -> String {
+    match server.role {
+        Role::Follower => say!(language, "follower", "跟随者"),
+        Role::PreCandidate { .. } => say!(language, "asks for support", "预投票"),
+        Role::Candidate { .. } => say!(language, "candidate", "候选人"),
+        Role::Leader { .. } => say!(language, "leader", "领导者"),
+    }
+}
+
+fn disk_fields(disk: &Disk) -> Vec<StateEntry> {
+    vec![
+        StateEntry::new(phrase!("term", "任期"), disk.current_term),
+        StateEntry::new(phrase!("voted for", "投给"), or_dash(disk.voted_for)),
+        StateEntry::new(phrase!("terms in the log", "日志中的任期"), terms(&disk.log)),
+    ]
+}
+
+fn describe_entry(entry: Entry, language: Language) -> String {
+    match entry.content {
+        EntryPayload::Command(value) => value.to_string(),
+        EntryPayload::NoOp => say!(language, "empty", "空"),
+        EntryPayload::Request(request) => service::describe_entry(request, language),
+        EntryPayload::Change(MembershipChange::Add(p)) => say!(language, "with {p}", "加入 {p}"),
+        EntryPayload::Change(MembershipChange::Remove(p)) => {
+            say!(language, "without {p}", "移除 {p}")
+        }
+        EntryPayload::Change(MembershipChange::Replace(new, old)) => {
+            say!(language, "{new} for {old}", "{new} 换下 {old}")
+        }
+        EntryPayload::Change(MembershipChange::LeaveJoint) => {
+            say!(language, "new servers only", "只由新成员决定")
+        }
+    }
+}
+
+fn describe_position(LogPosition { term, index }: LogPosition, language: Language) -> String {
+    match index {
+        0 => say!(language, "the beginning", "开头"),
+        _ => say!(language, "entry {index} of term {term}", "任期 {term} 的条目 {index}"),
+    }
+}
+
+const DIFFERS: Phrase =
+    phrase!("not the entry of the server with the latest term", "与任期最新的服务器不同");
+
+fn who_could_win(
+    all: &dyn GlobalState<Server>,
+    language: Language,
+) -> (Phrase, Vec<SummaryLineView>) {
+    let line = |p: ProcessId| {
+        let (votes, members) =
+            (possible_voters(all, p), all.state_of(p).process.members(all.processes()));
+        let who = list(language, votes.iter());
+        let text = match members.is_quorum(votes) {
+            true => say!(language, "yes, with the votes of {who}", "能，得到 {who} 的票"),
+            false if votes.is_empty() => say!(language, "no", "不能"),
+            false => {
+                let need = members.current.len() / 2 + 1;
+                say!(
+                    language,
+                    "no: only {who} would vote for it, and {need} votes are needed",
+                    "不能：只有 {who} 会投给它，而需要 {need} 票"
+                )
+            }
+        };
+        SummaryLineView { who: Some(p.0), text, mark: None }
+    };
+    let title = phrase!(
+        "Who could win an election, if all who are up hear each other?",
+        "如果没有崩溃的服务器都能互相通信，谁能当选？"
+    );
+    let is_up = |p: &ProcessId| !all.state_of(*p).status.is_down();
+    (title, all.ids().filter(is_up).map(line).collect())
+}
+
+fn what_could_be_lost(
+    all: &dyn GlobalState<Server>,
+    language: Language,
+) -> (Phrase, Vec<SummaryLineView>) {
+    let line = |EntryRange { first, last, term, durability }: EntryRange| {
+        let which = match first == last {
+            true => say!(language, "entry {last} of term {term}", "任期 {term} 的条目 {last}"),
+            false => say!(
+                language,
+                "entries {first} to {last}, the last of term {term}",
+                "条目 {first} 至 {last}（末条任期 {term}）"
+            ),
+        };
+        let text = match durability {
+            Durability::Safe => say!(
+                language,
+                "{which}: no, whoever can still be elected has it",
+                "{which}：不会，还能当选的服务器都有它"
+            ),
+            Durability::CanBeLost(p, votes) => {
+                let who = list(language, votes.iter());
+                say!(
+                    language,
+                    "{which}: yes, {p} could be elected without it, by {who}",
+                    "{which}：会，{p} 没有它也能当选，得到 {who} 的票"
+                )
+            }
+            Durability::Undetermined => say!(
+                language,
+                "{which}: only if a message helps that is still under way",
+                "{which}：只有还在途中的消息才可能使它丢失"
+            ),
+        };
+        SummaryLineView { who: None, text, mark: None }
+    };
+    let title = phrase!(
+        "Which entries can still be lost, if all keep the rules and their disks?",
+        "如果大家都遵守规则且磁盘完好，哪些条目还会丢失？"
+    );
+    (
+        title,
+        durability_ranges(all, logs::MAX_SHOWN_ENTRIES).into_iter().flatten().map(line).collect(),
+    )
+}
+
+impl ProtocolText for Raft {
+    fn process_summary(
+        &self,
+        server: &Server,
+        stable: &Disk,
+        n: u32,
+        language: Language,
+    ) -> ProcessSummary {
+        let term = server.disk.current_term;
+        let part = describe_role(server, language);
+        let now = say!(language, "{part}, term {term}", "{part}，任期 {term}");
+        let now = StateEntry::new(phrase!("role", "角色"), now);
+        // Only candidates are labelled: the diagram already marks the leader, and the rest are
+        // followers.
+        let standing = match server.role {
+            Role::Candidate { .. } => say!(language, "{term}, candidate", "{term}，候选人"),
+            _ => term.to_string(),
+        };
+        let standing = StateEntry::new(phrase!("term", "任期"), standing);
+        let log = StateEntry::new(phrase!("log", "日志"), terms(&server.disk.log));
+        let commit = StateEntry::new(phrase!("committed to", "已提交到"), server.commit_index);
+        let mut state = vec![now, commit.clone()];
+        state
+            .push(StateEntry::new(phrase!("known leader", "已知的领导者"), or_dash(server.leader)));
+        state.extend(disk_fields(&server.disk).into_iter().skip(1));
+        if let (Role::Leader { next_index, match_index }, Some(me)) = (&server.role, server.leader)
+        {
+            let followers = || server.members(n).all().iter().filter(move |p| *p != me);
+            let by_follower = |indexes: &[u32]| {
+                join_or_dash(followers().map(|p| format!("{p}: {}", indexes[p.0 as usize])), ", ")
+            };
+            state.push(StateEntry::new(
+                phrase!("nextIndex", "下一个索引 nextIndex"),
+                by_follower(next_index),
+            ));
+            state.push(StateEntry::new(
+                phrase!("matchIndex", "已匹配索引 matchIndex"),
+                by_follower(match_index),
+            ));
+        }
+        if server.config.read_mode.is_some() {
+            state.extend(server.client.summary(&server.store, language));
+        }
+        let votes = match &server.role {
+            Role::Candidate { votes, .. } | Role::PreCandidate { votes } => Some(*votes),
+            _ => None,
+        };
+        let title = phrase!("votes", "得票");
+        ProcessSummary {
+            highlights: vec![standing, log, commit],
+            state,
+            stable: disk_fields(stable),
+            quorum: votes.map(|votes| {
+                run::quorum_progress(
+                    title,
+                    votes.iter(),
+                    server.members(n).current.len() / 2 + 1,
+                    None,
+                    language,
+                )
+            }),
+            decided: None,
+            clock: None,
+        }
+    }
+
+    fn kind_of(&self, message: &Message) -> usize {
+        match message {
+            Message::RequestVote { .. } => 0,
+            Message::RequestVoteReply { .. } => 1,
+            Message::AppendEntries { entries, .. } if !entries.is_empty() => 2,
+            Message::AppendEntries { .. } => 3,
+            Message::AppendEntriesReply { .. } => 4,
+            Message::PreVote { .. } => 5,
+            Message::PreVoteReply { .. } => 6,
+            Message::TimeoutNow { .. } => 7,
+            Message::RequestTransferVote { .. } => 0,
+            Message::ConfirmLeader { .. } => 8,
+            Message::ConfirmLeaderReply { .. } => 9,
+            Message::InstallSnapshot { .. } => 10,
+            Message::ClientRequest(_) => 11,
+            Message::ClientReply { .. } => 12,
+            Message::NotLeader { .. } => 13,
+        }
+    }
+
+    fn describe_message(&self, message: &Message, language: Language) -> String {
+        let term = message.term().unwrap_or_default();
+        match message {
+            Message::RequestVote { last_log, .. }
+            | Message::RequestTransferVote { last_log, .. } => {
+                let last_log = describe_position(*last_log, language);
+                say!(language, "term {term}, log up to {last_log}", "任期 {term}，日志到{last_log}")
+            }
+            Message::RequestVoteReply { granted: true, .. } => {
+                say!(language, "yes, term {term}", "同意，任期 {term}")
+            }
+            Message::RequestVoteReply { .. } => {
+                say!(language, "no, term {term}", "拒绝，任期 {term}")
+            }
+            Message::AppendEntries { prev_log, entries, .. } => {
+                let after = describe_position(*prev_log, language);
+                match entries.len() {
+                    0 => {
+                        say!(language, "term {term}, after {after}", "任期 {term}，接在{after}之后")
+                    }
+                    1 if entries[0].content == EntryPayload::NoOp => say!(
+                        language,
+                        "term {term}, an empty entry after {after}",
+                        "任期 {term}，把空条目接在{after}之后"
+                    ),
+                    1 => {
+                        let what = describe_entry(entries[0], language);
+                        let put = concat_spaced(&concat_spaced("把", &what), "接在");
+                        say!(
+                            language,
+                            "term {term}, {what} after {after}",
+                            "任期 {term}，{put}{after}之后"
+                        )
+                    }
+                    count => say!(
+                        language,
+                        "term {term}, {count} entries after {after}",
+                        "任期 {term}，把 {count} 个条目接在{after}之后"
+                    ),
+                }
+            }
+            Message::AppendEntriesReply { result: AppendResult::Success(index), .. } => {
+                say!(
+                    language,
+                    "same up to {index}, term {term}",
+                    "到 {index} 为止一致，任期 {term}"
+                )
+            }
+            Message::AppendEntriesReply { .. } => {
+                say!(language, "no, term {term}", "拒绝，任期 {term}")
+            }
+            Message::PreVote { term, last_log } => {
+                let last_log = describe_position(*last_log, language);
+                say!(
+                    language,
+                    "would you vote in term {term}? log up to {last_log}",
+                    "任期 {term} 会投给我吗？日志到{last_log}"
+                )
+            }
+            Message::PreVoteReply { term, granted: true } => {
+                say!(language, "would vote in term {term}", "任期 {term} 会投给你")
+            }
+            Message::PreVoteReply { .. } => {
+                say!(language, "would not, term {term}", "不会，任期 {term}")
+            }
+            Message::TimeoutNow { .. } => {
+                say!(language, "stand for election now, term {term}", "现在就参选，任期 {term}")
+            }
+            Message::ConfirmLeader { round, .. } => {
+                say!(language, "term {term}, round {round}", "任期 {term}，第 {round} 轮")
+            }
+            Message::ConfirmLeaderReply { round, .. } => {
+                say!(language, "round {round}, term {term}", "第 {round} 轮，任期 {term}")
+            }
+            Message::InstallSnapshot { last_included: last_log, .. } => {
+                let last_log = describe_position(*last_log, language);
+                say!(language, "all up to {last_log}", "到{last_log}为止的全部状态")
+            }
+            Message::ClientRequest(request) => service::describe_request(*request, language),
+            Message::ClientReply { number, value } => {
+                service::describe_reply(*number, *value, language)
+            }
+            Message::NotLeader { leader, .. } => service::describe_redirect(*leader, language),
+        }
+    }
+
+    fn proposed_value(&self, message: &Message) -> Option<Value> {
+        match message {
+            Message::AppendEntries { entries, .. } => entries.iter().rev().find_map(Entry::command),
+            Message::ClientRequest(request) => request.writes,
+            _ => None,
+        }
+    }
+
+    fn timer_title(&self, timer: Timer) -> Phrase {
+        match timer {
+            Timer::Election => phrase!("stand for election", "参选"),
+            Timer::Heartbeat => phrase!("heartbeat", "心跳"),
+            Timer::LeaderContact => phrase!("hears no leader", "听不到领导者"),
+            Timer::CheckQuorum => phrase!("count who answers", "清点应答者"),
+            Timer::Lease => phrase!("end of the lease", "租约到期"),
+            Timer::Transfer => phrase!("give up handing over", "放弃移交"),
+            Timer::NextOperation => phrase!("next operation", "下一次操作"),
+            Timer::ClientRetry => phrase!("asking again", "再次询问"),
+        }
+    }
+
+    fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
+        match input {
+            Input::Command(value) => service::describe_command(p, *value, language),
+            Input::Transfer(to) => {
+                say!(language, "{p} is to hand over to {to}", "要求 {p} 移交给 {to}")
+            }
+            Input::Add(new) => say!(language, "{p} is to add {new}", "要求 {p} 加入 {new}"),
+            Input::Remove(old) => say!(language, "{p} is to remove {old}", "要求 {p} 移除 {old}"),
+            Input::Replace(old) => {
+                say!(language, "{p} is to replace {old}", "要求 {p} 换下 {old}")
+            }
+            Input::Client(input) => access::describe_input(p, *input, language),
+        }
+    }
+
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        notice: &ServerOutput,
+        language: Language,
+    ) -> Option<String> {
+        notice.describe(language)
+    }
+
+    fn marks_correction(&self, notice: &ServerOutput) -> bool {
+        *notice == ServerOutput::Corrected
+    }
+
+    fn warnings(&self, settings: &ProtocolSettings, n: u32, language: Language) -> Vec<String> {
+        let logs = initial_logs::read(settings.text(&LOGS));
+        let members = config(settings).initial_members.min(n);
+        let warning = initial_logs::extra_logs_warning(&logs, n, language);
+        Vec::from_iter(warning.or_else(|| impossible_election(&logs, members, language)))
+    }
+
+    fn final_value(&self, notice: &ServerOutput) -> Option<Value> {
+        notice.result_value()
+    }
+
+    fn replicated_log(
+        &self,
+        all: &dyn GlobalState<Server>,
+        language: Language,
+    ) -> Option<ReplicatedLogView> {
+        let servers: Vec<(ProcessId, &Server)> =
+            all.ids().map(|p| (p, all.state_of(p).process)).collect();
+        let newest =
+            &servers.iter().max_by_key(|(_, it)| (it.is_leader(), it.disk.current_term))?.1.disk;
+        let cell = |server: &Server, index: u32| {
+            let entry = server.disk.log.get(index)?;
+            let differs = newest.log.get(index).is_some_and(|other| other != entry);
+            Some(LogCell {
+                number: entry.term,
+                label: describe_entry(entry, language),
+                mark: entry.command(),
+                is_committed: index <= server.commit_index,
+                note: differs.then_some(DIFFERS),
+            })
+        };
+        let logs = servers.iter().map(|(p, server)| {
+            let (part, term) = (describe_role(server, language), server.disk.current_term);
+            LogRow {
+                p: *p,
+                role: say!(language, "{part}, term {term}", "{part}，任期 {term}"),
+                is_leader: server.is_leader(),
+                length: server.disk.log.length(),
+                cell: Box::new(|index| cell(server, index)),
+            }
+        });
+        Some(logs::side_by_side(phrase!("term", "任期"), &logs.collect::<Vec<_>>(), language))
+    }
+
+    fn progress_summary(
+        &self,
+        all: &dyn GlobalState<Server>,
+        language: Language,
+    ) -> Option<SummaryView> {
+        let questions = [who_could_win(all, language), what_could_be_lost(all, language)];
+        Some(logs::analysis_view(questions, language))
+    }
+
+    fn describe_reason(&self, reason: &Reason, language: Language) -> String {
+        match reason {
+            Reason::StaleTerm(term) => {
+                say!(
+                    language,
+                    "this is an answer of term {term}, which is over",
+                    "这是任期 {term} 的应答，那个任期已经过去"
+                )
+            }
+            Reason::NotCandidate => say!(language, "it asks for no votes any more", "它已不再拉票"),
+            Reason::LeaderStickiness => say!(
+                language,
+                "it leads or hears a leader, and listens to nobody else",
+                "它是领导者或听得到领导者，不理会别人拉票"
+            ),
+            Reason::TransferInProgress(to) => {
+                say!(language, "it is handing over to {to}", "它正在移交给 {to}")
+            }
+            Reason::ChangeNotAllowedYet => say!(
+                language,
+                "it has to commit the last change, and an entry of its own term, first",
+                "它必须先提交上一次变更和一个自己任期的条目"
+            ),
+            Reason::NoChange => {
+                say!(language, "that would change nothing", "这不会改变什么")
+            }
+            Reason::WrongPreVoteTerm(term) => say!(
+                language,
+                "this pre-vote is for term {term}, and it now asks about another",
+                "这是对任期 {term} 的预投票，而它现在询问的是另一个任期"
+            ),
+            Reason::TermTooLow(term) => {
+                say!(language, "it is already in term {term}", "它已处于任期 {term}")
+            }
+            Reason::AlreadyVoted(p) => {
+                say!(language, "it has voted for {p} in this term", "它在本任期已投票给 {p}")
+            }
+            Reason::NewerLog(last) => {
+                let last = describe_position(*last, language);
+                say!(
+                    language,
+                    "its log is more up to date (it ends with {last})",
+                    "它的日志更新（最后是{last}）"
+                )
+            }
+            Reason::HasRecentLeader => say!(
+                language,
+                "it leads or has recently heard from a leader",
+                "它是领导者，或刚收到过领导者的消息"
+            ),
+            Reason::LogMismatch(entry, found) => {
+                let entry = describe_position(*entry, language);
+                match found {
+                    Some(term) => say!(
+                        language,
+                        "it lacks {entry} (its entry at that index is of term {term})",
+                        "它没有{entry}（它在该索引处的条目属于任期 {term}）"
+                    ),
+                    None => say!(
+                        language,
+                        "it lacks {entry} (its log is shorter)",
+                        "它没有{entry}（它的日志更短）"
+                    ),
+                }
+            }
+            Reason::Client(why) => why.describe(language),
+            Reason::NotLeader(leader) => service::describe_not_leader(*leader, language),
+        }
+    }
+}

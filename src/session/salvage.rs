@@ -1,0 +1,97 @@
+//! Salvages links that were truncated or altered.
+//!
+//! The part before the damage still describes a prefix of the intended run, which is more useful
+//! than an error.
+
+use crate::link::{Link, LinkError, default_link, read_intervention, set_field};
+use crate::{LoadError, OpenRun, open_link};
+use bivalent_engine::run::{MAX_INTERVENTIONS, MAX_STEPS};
+use bivalent_wire::fragment::{FragmentError, LinkEncoding, LinkFragment, without_last_part};
+
+/// Opens the readable part of a link, at its own step or at the last step before the damage. The
+/// session warns about the damage.
+///
+/// # Errors
+/// Returns the link's error if no part of it can be opened.
+pub fn salvage(text: &str) -> Result<Box<OpenRun>, LoadError> {
+    let error = match Link::read(text) {
+        Ok(link) => match open_link(link.clone(), None) {
+            Ok(mut session) => {
+                session.seek(link.scenario.at);
+                return Ok(session);
+            }
+            Err(error) => error,
+        },
+        Err(_) if Link::read(without_last_part(text)).is_ok() => {
+            LinkError::from(FragmentError::CutOff).into()
+        }
+        Err(error) => error.into(),
+    };
+    let Some(link) = parse_damaged(text) else { return Err(error) };
+    // Inputs are parsed only when the run is opened, so search for the longest prefix that opens.
+    let opens = |acts: &usize| open_link(with_prefix(&link, *acts), None).is_ok();
+    let all: Vec<usize> = (0..=link.scenario.interventions.len()).collect();
+    let Some(good) = all.partition_point(opens).checked_sub(1) else { return Err(error) };
+    let link = with_prefix(&link, good);
+    let at = link.scenario.at;
+    let mut session = open_link(link, Some(error))?;
+    session.seek(at);
+    Ok(session)
+}
+
+/// Returns the link with only its first `count` interventions. If any are dropped, its step is
+/// limited to the last one kept.
+fn with_prefix(link: &Link, count: usize) -> Link {
+    let mut link = link.clone();
+    if count < link.scenario.interventions.len() {
+        link.scenario.interventions.truncate(count);
+        link.scenario.at = link.scenario.at.min(last_intervention_step(&link));
+    }
+    link
+}
+
+fn last_intervention_step(link: &Link) -> u32 {
+    link.scenario.interventions.last().map_or(0, |intervention| intervention.step)
+}
+
+/// Parses the readable fields of a damaged link, and its interventions up to the first unreadable
+/// one.
+fn parse_damaged(text: &str) -> Option<Link> {
+    let fragment = LinkFragment::mend(text)?;
+    let mut link = default_link(fragment.name()).ok()?;
+    let form = fragment.form;
+    let mut is_cut = false;
+    for (key, value) in fragment.fields() {
+        // Unreadable fields are skipped. The digests are meaningless without them.
+        if set_field(&mut link, key, value, form).is_err() && key == "do" {
+            read_valid_interventions(&mut link, value, form);
+            is_cut = true;
+        }
+    }
+    link.checks.clear();
+    let last = last_intervention_step(&link);
+    let scenario = &mut link.scenario;
+    scenario.at = match scenario.at {
+        0 => last,
+        at if is_cut => at.min(last),
+        at => at,
+    };
+    Some(link)
+}
+
+/// Parses interventions up to the first invalid one.
+fn read_valid_interventions(link: &mut Link, value: &str, form: LinkEncoding) {
+    let acts = &mut link.scenario.interventions;
+    for text in value.split(';').take(MAX_INTERVENTIONS) {
+        let before = acts.last().map(|intervention| intervention.step);
+        match read_intervention(before.unwrap_or(0), text, form) {
+            Ok(intervention)
+                if before.is_none_or(|before| intervention.step > before)
+                    && intervention.step <= MAX_STEPS =>
+            {
+                acts.push(intervention);
+            }
+            _ => return,
+        }
+    }
+}

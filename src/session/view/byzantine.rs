@@ -1,0 +1,75 @@
+//! Views of Byzantine processes: their behaviours, the messages they can replay and the fields they
+//! can forge.
+
+use bivalent_engine::run::ProtocolText;
+use bivalent_engine::sim::{Configuration, Envelope, HONEST, MessageField, Process, ProcessState};
+use bivalent_protocols::{AnyMessage, AnyProcess, AnyProtocol};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ForgeableField, ReplayableMessage};
+
+/// The maximum number of replayable messages shown for a Byzantine process.
+const MAX_REPLAYABLE: usize = 40;
+
+/// Returns (name, title) for each Byzantine behaviour of the protocol, followed by the honest
+/// behaviour.
+pub fn behaviours(
+    protocol: &AnyProtocol,
+    known: &'static [&'static str],
+    language: Language,
+) -> Vec<(String, String)> {
+    let title = |name: &&str| ((*name).to_owned(), behaviour_title(protocol, name, language));
+    let honest = phrase!("keeps to the protocol", "遵守协议").say(language).to_owned();
+    let honest = (!known.is_empty()).then(|| (HONEST.to_owned(), honest));
+    known.iter().map(title).chain(honest).collect()
+}
+
+/// Returns the display name of a Byzantine behaviour.
+pub fn behaviour_title(protocol: &AnyProtocol, name: &str, language: Language) -> String {
+    protocol.behaviour_title(name).map_or(name, |behaviour| behaviour.say(language)).to_owned()
+}
+
+/// Returns the latest messages that a Byzantine process can replay.
+pub fn replayable_messages(
+    protocol: &AnyProtocol,
+    slot: &ProcessState<AnyProcess>,
+    language: Language,
+) -> Vec<ReplayableMessage> {
+    let Some(byzantine) = &slot.byzantine else { return Vec::new() };
+    let seen = byzantine.seen().skip(byzantine.seen().count().saturating_sub(MAX_REPLAYABLE));
+    let show = |envelope: &Envelope<AnyMessage>| ReplayableMessage {
+        id: envelope.id.to_string(),
+        from: envelope.id.from.0,
+        to: envelope.to.0,
+        title: protocol.kind(&envelope.message).1.say(language).to_owned(),
+        text: protocol.describe_message(&envelope.message, language),
+    };
+    seen.map(show).collect()
+}
+
+/// Returns the fields of a message that the user can forge. Empty unless its sender is Byzantine.
+pub fn forgeable_fields(
+    protocol: &AnyProtocol,
+    configuration: &Configuration<AnyProcess>,
+    envelope: &Envelope<AnyMessage>,
+    language: Language,
+) -> Vec<ForgeableField> {
+    if configuration.state_of(envelope.id.from).behaviour().is_none() {
+        return Vec::new();
+    }
+    let option = |words: &Phrase| words.say(language).to_owned();
+    let show = |part: MessageField| ForgeableField {
+        options: protocol.field_options(part.name).iter().map(option).collect(),
+        name: part.name.to_owned(),
+        title: protocol
+            .field_title(part.name)
+            .map_or(part.name, |field| field.say(language))
+            .to_owned(),
+        value: part.value,
+        sealed: part.signer.map(|signer| signer.0),
+    };
+    AnyProcess::forgeable_fields(envelope.id.from, &envelope.message)
+        .into_iter()
+        .map(show)
+        .collect()
+}

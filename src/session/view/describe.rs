@@ -1,0 +1,351 @@
+//! Describes the events of a run in text, for the event log.
+
+use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText, describe_action};
+use bivalent_engine::sim::{Action, Event, HONEST, LossReason, MessageId, ProcessId};
+use bivalent_protocols::{AnyInput, AnyMessage, AnyProcess, AnyProtocol};
+use bivalent_wire::phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
+use bivalent_wire::{EventKind, EventMessage, EventView, StatusChange};
+
+/// Describes why a message was lost.
+pub fn loss(why: LossReason, language: Language) -> String {
+    let words = match why {
+        LossReason::Link => phrase!("the link lost it", "被链路丢失"),
+        LossReason::Cut => phrase!("the link is cut", "链路已切断"),
+        LossReason::Dropped => phrase!("dropped by hand", "被手动丢弃"),
+        LossReason::ReceiverDown => phrase!("the receiver is down", "接收者已崩溃"),
+        LossReason::SenderCrashed => phrase!("its sender crashed", "发送者已崩溃"),
+        LossReason::Forged => phrase!("forged by a traitor", "被叛徒篡改"),
+    };
+    words.say(language).to_owned()
+}
+
+/// Describes a message by its kind and, if it has any, its content.
+fn message_text(
+    protocol: &AnyProtocol,
+    message: &AnyMessage,
+    is_forged: bool,
+    language: Language,
+) -> String {
+    let (title, text) =
+        (protocol.kind(message).1.say(language), protocol.describe_message(message, language));
+    let is_word = match language {
+        Language::English => !text.contains(' '),
+        Language::Chinese => text.is_ascii(),
+    };
+    let named = match (text.is_empty(), is_word) {
+        (true, _) => title.to_owned(),
+        (false, true) => format!("{title} {text}"),
+        (false, false) => say!(language, "{title} ({text})", "{title}（{text}）"),
+    };
+    match is_forged {
+        true => say!(language, "forged {named}", "伪造的{named}"),
+        false => named,
+    }
+}
+
+/// Describes the message with this id that was sent before step `end`, such as
+/// `p0's prepare 1.0 to p2`.
+pub fn message(
+    log: LogReader<'_, AnyProtocol>,
+    id: MessageId,
+    end: u32,
+    language: Language,
+) -> String {
+    let Some((to, sent)) = log.last_send(id, end) else { return message_by_id(id, language) };
+    let (from, named) =
+        (id.from, message_text(log.protocol(), sent.message, sent.forged, language));
+    say!(language, "{from}'s {named} to {to}", "{from} 发给 {to} 的“{named}”")
+}
+
+/// Describes a message of which only the id is known.
+pub fn message_by_id(id: MessageId, language: Language) -> String {
+    let from = id.from;
+    say!(language, "a message from {from}", "{from} 的一条消息")
+}
+
+/// Returns the view of one step of the event log, or `None` if the step is not in the log.
+pub fn event(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> Option<EventView> {
+    let record = log.record(step)?;
+    let done = log.effects(step);
+    let mut view = EventView {
+        step,
+        time: record.time.0,
+        kind: EventKind::Idle,
+        process: record.event.process().map(|p| p.0),
+        text: String::new(),
+        received: None,
+        sends: sends(log, step, language),
+        decided: None,
+        proposed: None,
+        ignored: None,
+        causes: causes(log, step, &record.event),
+        lamport: log.lamport(step),
+        clock: None,
+        reading: log.clock_reading(step).filter(|reading| *reading != record.time).map(|it| it.0),
+        turn: None,
+        cut_off: None,
+        turned: Vec::new(),
+    };
+    let (kind, what) = describe_trigger(log, &record.event, &mut view, language);
+    view.kind = kind;
+    let description = describe_effects(log.protocol(), done, &mut view, language);
+    view.text = match description.is_empty() {
+        true => say!(language, "{what}.", "{what}。"),
+        false => say!(language, "{what}: {description}.", "{what}：{description}。"),
+    };
+    Some(view)
+}
+
+/// Returns the direct causal predecessors of a step: the previous step of its process, and the step
+/// that sent the message that it delivers or affects.
+fn causes(log: LogReader<'_, AnyProtocol>, step: u32, event: &Event<AnyProcess>) -> Vec<u32> {
+    let sent = match event {
+        Event::Deliver { origin, .. } => Some(log.step_of(*origin)),
+        Event::Intervention(action) => action.message().and_then(|id| log.sent_before(id, step)),
+        _ => None,
+    };
+    let mut causes: Vec<u32> = log.previous(step).into_iter().chain(sent).collect();
+    causes.sort_unstable();
+    causes.dedup();
+    causes.retain(|cause| *cause < step);
+    causes
+}
+
+/// Describes the event of a step, without its effects.
+fn describe_trigger(
+    log: LogReader<'_, AnyProtocol>,
+    event: &Event<AnyProcess>,
+    view: &mut EventView,
+    language: Language,
+) -> (EventKind, String) {
+    match event {
+        Event::Start => (EventKind::Start, say!(language, "All processes start", "所有进程启动")),
+        Event::Idle => (EventKind::Idle, say!(language, "Nothing is pending", "没有待处理的事件")),
+        Event::Deliver { id, to, origin } => {
+            let Some(sent) = log.sent_message(*origin) else {
+                return (EventKind::Deliver, String::new());
+            };
+            let named = message_text(log.protocol(), sent.message, sent.forged, language);
+            let lost = log.effects(view.step).iter().find_map(|done| match done {
+                LoggedEffect::Lost { id: lost, why, .. } if lost == id => {
+                    Some(loss(*why, language))
+                }
+                _ => None,
+            });
+            let from = id.from;
+            let description = match &lost {
+                None if from == *to => {
+                    say!(language, "{to} receives its own {named}", "{to} 收到自己的“{named}”")
+                }
+                None => say!(
+                    language,
+                    "{to} receives {named} from {from}",
+                    "{to} 收到 {from} 的“{named}”",
+                ),
+                Some(why) => say!(
+                    language,
+                    "{from}'s {named} does not reach {to}: {why}",
+                    "{from} 发给 {to} 的“{named}”没有送达：{why}",
+                ),
+            };
+            let arrived = lost.is_none();
+            view.received = Some(EventMessage {
+                id: id.to_string(),
+                from: from.0,
+                to: to.0,
+                kind: log.protocol().kind(sent.message).0.to_owned(),
+                text: log.protocol().describe_message(sent.message, language),
+                mark: log.protocol().proposed_value(sent.message).map(|v| v.0),
+                sent_step: sent.step,
+                lost,
+                forged: sent.forged,
+            });
+            (if arrived { EventKind::Deliver } else { EventKind::Lost }, description)
+        }
+        Event::Fire { id, timer, .. } => {
+            let (p, title) = (id.process, log.protocol().timer_title(*timer).say(language));
+            (
+                EventKind::Timer,
+                say!(language, "{p}'s timer fires ({title})", "{p} 的定时器触发（{title}）"),
+            )
+        }
+        Event::Choose { process, option } => {
+            (EventKind::Choose, log.protocol().describe_choice(*process, *option, language))
+        }
+        Event::Intervention(intervention) => {
+            view.turn = status_change(intervention);
+            view.cut_off = match &**intervention {
+                Action::Partition(group) => Some(group.iter().map(|p| p.0).collect()),
+                Action::HealAll => Some(Vec::new()),
+                _ => None,
+            };
+            if let Action::SetBehaviour(group, behaviour) = &**intervention
+                && behaviour != HONEST
+            {
+                view.turned = group.iter().map(|p| p.0).collect();
+            }
+            (EventKind::Act, describe_intervention(log, intervention, view.step, language))
+        }
+        Event::Refused(refused) => {
+            let (intervention, why) = &**refused;
+            let intervention = describe_intervention(log, intervention, view.step, language);
+            let why = why.explain(language);
+            (
+                EventKind::Refused,
+                say!(
+                    language,
+                    "not possible: {intervention} ({why})",
+                    "无法执行：{intervention}（{why}）"
+                ),
+            )
+        }
+    }
+}
+
+/// Describes the intervention that was applied or attempted in a step.
+pub fn describe_intervention(
+    log: LogReader<'_, AnyProtocol>,
+    intervention: &Action<AnyInput>,
+    step: u32,
+    language: Language,
+) -> String {
+    describe_action(log.protocol(), intervention, &|id| message(log, id, step, language), language)
+}
+
+/// Returns the change of a process's status that an intervention causes, if any.
+fn status_change<I>(action: &Action<I>) -> Option<StatusChange> {
+    match action {
+        Action::Crash(_) => Some(StatusChange::Crash),
+        Action::Recover(..) => Some(StatusChange::Recover),
+        Action::Pause(_) => Some(StatusChange::Pause),
+        Action::Resume(_) => Some(StatusChange::Resume),
+        _ => None,
+    }
+}
+
+/// Returns the messages sent in a step, lost or not, and those that an intervention removed from
+/// the network. A message lost on arrival is reported as the event itself.
+fn sends(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> Vec<EventMessage> {
+    let on_arrival = |why: &LossReason| *why == LossReason::ReceiverDown;
+    let is_arrival = log.record(step).is_some_and(|r| matches!(r.event, Event::Deliver { .. }));
+    let passage = |happening: &LoggedEffect<AnyProcess>| {
+        let (id, to, message, sent_step, lost, forged) = match happening {
+            LoggedEffect::Sent { id, to, message, forged } => {
+                (id, to, message, step, None, *forged)
+            }
+            LoggedEffect::Lost { why, origin, .. }
+                if on_arrival(why)
+                    || (is_arrival && origin.is_some() && *why == LossReason::Cut) =>
+            {
+                return None;
+            }
+            LoggedEffect::Lost { id, to, message, why, origin } => {
+                let sent = origin.and_then(|origin| log.sent_message(origin));
+                let (sent, forged) = sent.map_or((step, false), |sent| (sent.step, sent.forged));
+                (id, to, message, sent, Some(loss(*why, language)), forged)
+            }
+            _ => return None,
+        };
+        Some(EventMessage {
+            id: id.to_string(),
+            from: id.from.0,
+            to: to.0,
+            kind: log.protocol().kind(message).0.to_owned(),
+            text: log.protocol().describe_message(message, language),
+            mark: log.protocol().proposed_value(message).map(|v| v.0),
+            sent_step,
+            lost,
+            forged,
+        })
+    };
+    log.effects(step).iter().filter_map(passage).collect()
+}
+
+/// Describes the effects of a step, and records them in `view`.
+fn describe_effects(
+    protocol: &AnyProtocol,
+    done: &[LoggedEffect<AnyProcess>],
+    view: &mut EventView,
+    language: Language,
+) -> String {
+    let mut description = Vec::new();
+    for happening in done {
+        match happening {
+            LoggedEffect::Output(p, output) => {
+                let (decided, proposed) = protocol.values(output);
+                view.decided = decided.map(|v| v.0).or(view.decided);
+                view.proposed = proposed.map(|v| v.0).or(view.proposed);
+                view.clock = protocol.timestamp(output).or(view.clock);
+                let elsewhere = view.process != Some(p.0);
+                description.extend(protocol.describe_output(*p, output, language).map(|text| {
+                    match elsewhere {
+                        true => format!("{p} {text}"),
+                        false => text,
+                    }
+                }));
+            }
+            LoggedEffect::Ignored(_, reason) => {
+                let why = protocol.describe_reason(reason, language);
+                description.push(say!(language, "ignored, because {why}", "已忽略，因为{why}"));
+                view.ignored = Some(why);
+            }
+            LoggedEffect::Rejected(_, reason) => {
+                let why = protocol.describe_reason(reason, language);
+                description.push(say!(language, "refuses, because {why}", "拒绝，因为{why}"));
+            }
+            LoggedEffect::CrashedMidStep(p) => {
+                view.turn = Some(StatusChange::Crash);
+                description.push(say!(
+                    language,
+                    "{p} crashes in the middle of it",
+                    "{p} 在此过程中崩溃"
+                ));
+            }
+            _ => {}
+        }
+    }
+    description.extend(describe_sends(protocol, done, view.process, language));
+    description.join(&say!(language, "; ", "；"))
+}
+
+/// Describes the sent messages by kind. Names their senders if the step belongs to no single
+/// process.
+fn describe_sends(
+    protocol: &AnyProtocol,
+    done: &[LoggedEffect<AnyProcess>],
+    process: Option<u32>,
+    language: Language,
+) -> Vec<String> {
+    let mut kinds: Vec<(&'static str, Phrase, Vec<ProcessId>)> = Vec::new();
+    for happening in done {
+        if let LoggedEffect::Sent { id, message, .. } = happening {
+            let (name, title) = protocol.kind(message);
+            match kinds.iter_mut().find(|(kind, ..)| *kind == name) {
+                Some((.., senders)) => senders.push(id.from),
+                None => kinds.push((name, title, vec![id.from])),
+            }
+        }
+    }
+    let description = kinds.into_iter().map(|(_, title, mut senders)| {
+        let (title, count) = (title.say(language), senders.len());
+        senders.dedup();
+        let what = match count {
+            1 => say!(language, "{title}", "“{title}”"),
+            _ => say!(language, "{count} × {title}", " {count} 条“{title}”"),
+        };
+        match (process, senders.len()) {
+            (Some(_), _) => say!(language, "sends {what}", "发送{what}"),
+            (None, 1) => {
+                let who = senders[0];
+                say!(language, "{who} sends {what}", "{who} 发送{what}")
+            }
+            (None, _) => {
+                let who = list(language, senders);
+                say!(language, "{who} send {what}", "{who} 发送{what}")
+            }
+        }
+    });
+    description.collect()
+}

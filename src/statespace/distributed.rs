@@ -1,0 +1,42 @@
+//! Distributed search: each worker expands the states whose fingerprints are assigned to it.
+
+use crate::exhaustive::{Explorer, StateVector};
+use crate::tables::{Model, TransitionTables};
+
+/// A state sent to the worker that owns it: its fingerprint, the move indices that lead to it, and
+/// its vector.
+pub type WorkItem = (u64, Vec<u32>, Vec<u32>);
+
+impl Explorer {
+    /// Returns the initial state.
+    pub fn initial_item(&self, tables: &TransitionTables) -> WorkItem {
+        (
+            StateVector::of(&self.start, self.processes).fingerprint(tables),
+            Vec::new(),
+            self.start.clone(),
+        )
+    }
+
+    /// True if a property is violated in this state.
+    pub fn is_violation(&self, tables: &TransitionTables, (_, _, row): &WorkItem) -> bool {
+        tables.is_violation(StateVector::of(row, self.processes).monitor_state)
+    }
+
+    /// Passes every successor state to `emit`.
+    pub fn expand(
+        &self,
+        model: &mut dyn Model,
+        tables: &mut TransitionTables,
+        (fingerprint, moves, here): &WorkItem,
+        emit: &mut dyn FnMut(WorkItem),
+    ) {
+        let (row, mut enabled) = (StateVector::of(here, self.processes), Vec::new());
+        row.enabled_moves(model, tables, false, &mut enabled);
+        for (nth, one) in enabled.iter().enumerate() {
+            let mut next = Vec::new();
+            row.write_successor(one, tables, &mut next);
+            let trace = moves.iter().copied().chain([nth as u32]).collect();
+            emit((fingerprint.wrapping_add(one.fingerprint_delta), trace, next.split_off(1)));
+        }
+    }
+}

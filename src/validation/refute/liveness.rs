@@ -1,0 +1,471 @@
+//! Checks liveness verdicts by trying many continuations of a run.
+
+use super::interventions::Inputs;
+use super::{CheckAborted, FalseClaim, StopSignal, interventions};
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{Protocol, ProtocolText, RunState, TimeMachine};
+use bivalent_engine::sim::{
+    Action, Event, KeyedRng, LinkQuality, LocalClock, ProcessId, ProcessStatus, RecoveredState,
+    Recovery, RngStream, Schedule, Time,
+};
+use bivalent_modelcheck::explore::{FaultCounts, ModelChecker, SearchStatus};
+use bivalent_wire::property::{ASSUMPTIONS, TERMINATION};
+use bivalent_wire::words::Language;
+use std::collections::BTreeMap;
+
+/// The number of continuations tried for a pending property. One that satisfies it is enough, but
+/// sometimes few do.
+const PENDING_CONTINUATIONS: u32 = 2000;
+/// For an impossible property, every third of this many continuations is tried: checking more runs
+/// finds more than trying more continuations.
+const IMPOSSIBLE_CONTINUATIONS: u32 = 34;
+/// The number of initial continuations that have no random interventions.
+const GUIDED_CONTINUATIONS: u32 = 16;
+/// The maximum number of random interventions in a continuation, and of steps after each.
+const MAX_INTERVENTIONS: u32 = 12;
+const MAX_STEPS_BETWEEN: u32 = 5;
+/// After all faults are healed, a continuation runs `ROUNDS` rounds of `STEPS_PER_ROUND` steps.
+/// Between rounds every process gets a client request.
+const STEPS_PER_ROUND: u32 = 500;
+const ROUNDS: u32 = 3;
+/// The interval, in steps, at which some continuations reboot all processes.
+const REBOOT_INTERVAL: u32 = 50;
+/// Some continuations send the same request to most processes for a multiple of this many steps.
+const REPEATED_REQUEST_STEPS: u32 = 40;
+/// The number of steps without intervention within which guaranteed progress must occur.
+const MAX_STEPS_TO_PROGRESS: u32 = 30_000;
+
+/// The number of states model-checked for an impossible property, which is exhaustive for small
+/// runs.
+const MAX_STATES: usize = 3000;
+const STATES_PER_BATCH: usize = 100;
+const FAULTS: FaultCounts = FaultCounts { crashes: 1, timeouts: 1, duplicates: 1, byzantine: 0 };
+
+/// The oracle for liveness verdicts. It remembers each property's previous status.
+pub struct LivenessOracle<'a> {
+    /// True if the algorithm is as published, without a seeded bug.
+    is_correct: bool,
+    inputs: Inputs,
+    stop: StopSignal<'a>,
+    previous: BTreeMap<&'static str, VerdictStatus>,
+}
+
+impl<'a> LivenessOracle<'a> {
+    pub fn new(is_correct: bool, inputs: Inputs, stop: StopSignal<'a>) -> Self {
+        Self { is_correct, inputs, stop, previous: BTreeMap::new() }
+    }
+
+    /// Tries to refute the liveness verdicts of the current step.
+    pub fn check_step<P: Protocol + ProtocolText>(
+        &mut self,
+        machine: &TimeMachine<P>,
+    ) -> Result<(), CheckAborted> {
+        for (property, status) in machine.state().statuses() {
+            let before = self.previous.insert(property, status);
+            let asked = matches!(
+                machine.log().record(machine.step()).map(|record| &record.event),
+                Some(Event::Intervention(action)) if matches!(**action, Action::Input(..))
+            );
+            if property == TERMINATION
+                && before == Some(VerdictStatus::Holds)
+                && status != VerdictStatus::Holds
+                && !asked
+            {
+                let description =
+                    format!("{property} held one step before, and is {}", status.name());
+                return Err(FalseClaim { claim: "what held for good", description }.into());
+            }
+            if status == VerdictStatus::Impossible && before != Some(VerdictStatus::Impossible) {
+                self.check_impossible(machine, property)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Tries to refute the liveness verdicts of the last step.
+    pub fn check_last_step<P: Protocol + ProtocolText>(
+        &self,
+        machine: &TimeMachine<P>,
+    ) -> Result<(), CheckAborted> {
+        for (property, status) in machine.state().statuses() {
+            if status == VerdictStatus::Impossible {
+                self.check_impossible(machine, property)?;
+            }
+        }
+        if !self.is_correct {
+            return Ok(());
+        }
+        let now = machine.state();
+        let is = |property, wanted| status(now, property) == Some(wanted);
+        if is(ASSUMPTIONS, VerdictStatus::Holds) && !is(TERMINATION, VerdictStatus::Holds) {
+            let Some(mut run_state) = with_single_monitor(now, TERMINATION) else { return Ok(()) };
+            let mut steps = 0;
+            while steps < MAX_STEPS_TO_PROGRESS && !is_satisfied(&run_state) && run_state.step() {
+                self.stop.check()?;
+                steps += 1;
+            }
+            if !is_satisfied(&run_state) {
+                let description =
+                    format!("progress is promised, and {steps} steps later nothing has come");
+                return Err(FalseClaim { claim: "a promise", description }.into());
+            }
+        }
+        // A process that will crash during its next event does not count as failed yet.
+        let engine = machine.engine();
+        let is_doomed = engine.configuration().ids().any(|p| engine.planned_crash(p).is_some());
+        if is_doomed || is(ASSUMPTIONS, VerdictStatus::Impossible) {
+            return Ok(());
+        }
+        self.check_pending(now, PENDING_CONTINUATIONS)
+    }
+
+    /// Checks that each pending property holds in at least one of `count` continuations.
+    pub fn check_pending<P: Protocol>(
+        &self,
+        now: &RunState<P>,
+        count: u32,
+    ) -> Result<(), CheckAborted> {
+        // Timeliness can depend on the distances between processes, which no continuation here changes.
+        let is_pending =
+            |(property, status): &_| *status == VerdictStatus::Pending && *property != ASSUMPTIONS;
+        for (property, _) in now.statuses().filter(is_pending) {
+            if self.find_continuation(now, property, 0..count, VerdictStatus::Pending)?.is_none() {
+                let description =
+                    format!("{property} is pending, and holds in none of {count} continuations");
+                return Err(FalseClaim { claim: "pending", description }.into());
+            }
+        }
+        Ok(())
+    }
+
+    fn check_impossible<P: Protocol + ProtocolText>(
+        &self,
+        machine: &TimeMachine<P>,
+        property: &'static str,
+    ) -> Result<(), CheckAborted> {
+        if property == TERMINATION
+            && let Some(mut search) =
+                ModelChecker::for_liveness_goal(machine.state(), FAULTS, false)
+        {
+            for _ in 0..MAX_STATES / STATES_PER_BATCH {
+                self.stop.check()?;
+                if let SearchStatus::Violation(_) = search.advance(STATES_PER_BATCH) {
+                    let description =
+                        format!("{property} is called impossible, and a search found how it comes");
+                    return Err(FalseClaim { claim: "impossible", description }.into());
+                }
+            }
+        }
+        // The model checker issues no client requests, and some runs are too large for it.
+        let continuations = (0..IMPOSSIBLE_CONTINUATIONS).step_by(3);
+        let Some(continuation) = self.find_continuation(
+            machine.state(),
+            property,
+            continuations,
+            VerdictStatus::Impossible,
+        )?
+        else {
+            return Ok(());
+        };
+        let properties = machine.properties(Language::English);
+        let why = properties.into_iter().find(|it| it.name == property).map(|it| it.verdict.why);
+        let description =
+            format!("{property} is called impossible, and comes on way {continuation}: {why:?}");
+        Err(FalseClaim { claim: "impossible", description }.into())
+    }
+
+    /// Returns the first of these continuations in which the property holds at some step.
+    fn find_continuation<P: Protocol>(
+        &self,
+        now: &RunState<P>,
+        property: &str,
+        continuations: impl Iterator<Item = u32>,
+        verdict: VerdictStatus,
+    ) -> Result<Option<u32>, CheckAborted> {
+        let Some(now) = with_single_monitor(now, property) else { return Ok(None) };
+        for continuation in continuations {
+            self.stop.check()?;
+            if try_continuation(&now, self.inputs, continuation, verdict) {
+                return Ok(Some(continuation));
+            }
+        }
+        Ok(None)
+    }
+}
+
+fn status<P: Protocol>(run_state: &RunState<P>, property: &str) -> Option<VerdictStatus> {
+    let monitor = run_state.monitors().iter().find(|monitor| monitor.name() == property)?;
+    Some(monitor.status(run_state.engine()))
+}
+
+/// Returns the same state with only one property monitored, which makes steps faster.
+pub fn with_single_monitor<P: Protocol>(
+    run_state: &RunState<P>,
+    property: &str,
+) -> Option<RunState<P>> {
+    let monitor = run_state.monitors().iter().find(|monitor| monitor.name() == property)?;
+    Some(run_state.with_only_monitor(monitor.clone()))
+}
+
+/// True if the only monitored property is satisfied.
+fn is_satisfied<P: Protocol>(run_state: &RunState<P>) -> bool {
+    run_state.monitors().first().is_some_and(|monitor| {
+        let is_awaited = monitor.is_goal_reached();
+        is_awaited.unwrap_or_else(|| monitor.status(run_state.engine()) == VerdictStatus::Holds)
+    })
+}
+
+pub fn try_intervene<P: Protocol>(run_state: &mut RunState<P>, intervention: &Action) {
+    if let Some(action) = interventions::parse(run_state.protocol(), intervention)
+        && run_state.engine().check_action(&action).is_ok()
+    {
+        run_state.intervene(action);
+    }
+}
+
+/// Runs one continuation that the failure model allows. Returns true if the only monitored property
+/// holds at some step.
+///
+/// For a pending `verdict` it is enough that each process that is waiting now is served, even if
+/// others are waiting by then.
+///
+/// No process fails permanently in the continuation, since liveness would then hold for it
+/// vacuously. If a protocol has Byzantine faults, losing the disk counts as one.
+fn try_continuation<P: Protocol>(
+    now: &RunState<P>,
+    inputs: Inputs,
+    continuation: u32,
+    verdict: VerdictStatus,
+) -> bool {
+    let mut run_state = now.clone();
+    let mut rng = KeyedRng::keyed(
+        u64::from(continuation),
+        RngStream::Workload,
+        8,
+        u64::from(now.engine().steps()),
+    );
+    let before = stopped_count(now);
+    let waiting = |run_state: &RunState<P>| run_state.monitors()[0].waiting();
+    let mut unserved =
+        Some(waiting(now)).filter(|it| verdict == VerdictStatus::Pending && !it.is_empty());
+    let mut goal_reached = |run_state: &RunState<P>| {
+        unserved = unserved.map(|it| it.and(waiting(run_state)));
+        (is_satisfied(run_state) || unserved.is_some_and(|it| it.is_empty()))
+            && stopped_count(run_state) == before
+    };
+    if continuation / 8 % 2 == 1 {
+        drop_messages_of_stopped(&mut run_state);
+    }
+    let interventions =
+        if continuation < GUIDED_CONTINUATIONS { 0 } else { rng.below(MAX_INTERVENTIONS) };
+    for _ in 0..interventions {
+        let intervention = interventions::random_possible(&run_state, inputs, &mut rng);
+        let engine = run_state.engine();
+        let mut all = engine.configuration().ids();
+        let is_amnesia = all.any(|p| engine.crashes_of(p).recovery == Recovery::Amnesia);
+        let forgets = |intervention: &Action| match intervention {
+            Action::Recover(_, memory) => is_amnesia || *memory == Some(RecoveredState::Nothing),
+            _ => false,
+        };
+        let has_byzantine_faults = !run_state.engine().configuration().behaviours().is_empty();
+        let is_allowed = |intervention: &Action| {
+            let is_of_the_model = matches!(
+                intervention,
+                Action::SetCrashSemantics(_) | Action::SetFailures(..) | Action::SetBehaviour(..)
+            );
+            !(is_of_the_model || has_byzantine_faults && forgets(intervention))
+        };
+        if let Some(intervention) = intervention.filter(is_allowed) {
+            try_intervene(&mut run_state, &intervention);
+        }
+        for _ in 0..rng.below(MAX_STEPS_BETWEEN) {
+            run_state.step();
+        }
+        if goal_reached(&run_state) {
+            return true;
+        }
+    }
+    let has_byzantine_faults = !run_state.engine().configuration().behaviours().is_empty();
+    if continuation % 8 == 7 && !has_byzantine_faults {
+        restart_with_empty_disks(&mut run_state, &mut rng, continuation / 8);
+    }
+    heal_all(&mut run_state);
+    // In every second continuation messages arrive before any timer fires, and in half of them all
+    // coins show the same side.
+    let (is_prompt, coin) =
+        (continuation % 2 == 1, Some(continuation / 4 % 2).filter(|_| continuation / 2 % 2 == 1));
+    // Without client requests, further rounds seldom satisfy a property that is reported as
+    // impossible.
+    let rounds = if verdict == VerdictStatus::Impossible && inputs.is_empty() { 1 } else { ROUNDS };
+    for round in 0..rounds {
+        if stopped_count(&run_state) > before {
+            return false;
+        }
+        for step in 0..STEPS_PER_ROUND {
+            if goal_reached(&run_state) {
+                return true;
+            }
+            // A process that crashes abandons its current operation.
+            if continuation % 8 == 3 && step % REBOOT_INTERVAL == 0 {
+                reboot(&mut run_state);
+            }
+            // A process that keeps getting a simple request has no time for its own workload.
+            if [4, 9].contains(&(continuation % 16))
+                && step < REPEATED_REQUEST_STEPS * (1 + continuation / 16 % 8)
+            {
+                request_at_most_processes(&mut run_state, inputs, continuation / 16, &mut rng);
+            }
+            coin.iter().for_each(|side| force_coins(&mut run_state, *side));
+            let moved = is_prompt && deliver_oldest(&mut run_state) || run_state.step();
+            if !moved {
+                break;
+            }
+        }
+        if round + 1 < rounds {
+            for p in run_state.engine().configuration().ids() {
+                if let Some(request) = interventions::random_request(inputs, p.0, &mut rng) {
+                    try_intervene(&mut run_state, &request);
+                }
+            }
+        }
+    }
+    goal_reached(&run_state)
+}
+
+/// Sends the same request to almost all processes.
+fn request_at_most_processes<P: Protocol>(
+    run_state: &mut RunState<P>,
+    inputs: Inputs,
+    nth: u32,
+    rng: &mut KeyedRng,
+) {
+    let Some(form) = inputs.get(nth as usize % inputs.len().max(1)) else { return };
+    let number = form.number.map(|_| ".0").unwrap_or_default();
+    for p in run_state.engine().configuration().ids().filter(|_| rng.below(8) > 0) {
+        try_intervene(run_state, &Action::Input(p, format!("{}{number}", form.name)));
+    }
+}
+
+/// Crashes and recovers every process that can recover, keeping its disk.
+fn reboot<P: Protocol>(run_state: &mut RunState<P>) {
+    for p in run_state.engine().configuration().ids() {
+        try_intervene(run_state, &Action::Resume(p));
+        if run_state.engine().crashes_of(p).recovery != Recovery::Never {
+            try_intervene(run_state, &Action::Crash(p));
+        }
+        try_intervene(run_state, &Action::Recover(p, Some(RecoveredState::Stable)));
+    }
+}
+
+/// Restarts processes with an empty disk: either all that can recover, dropping all messages in
+/// transit, or a random subset, keeping the oldest messages.
+fn restart_with_empty_disks<P: Protocol>(
+    run_state: &mut RunState<P>,
+    rng: &mut KeyedRng,
+    nth: u32,
+) {
+    let all = || run_state.engine().configuration().ids();
+    let can_return = |p: &ProcessId| {
+        let is_down =
+            run_state.engine().configuration().state_of(*p).status == ProcessStatus::Crashed;
+        is_down || run_state.engine().crashes_of(*p).recovery != Recovery::Never
+    };
+    let mut who: Vec<ProcessId> = all().filter(can_return).collect();
+    let mut kept = 0;
+    if nth.is_multiple_of(2) {
+        who.retain(|_| rng.chance(500));
+        kept = rng.below(run_state.engine().configuration().buffer.iter().count() as u32 + 1);
+    }
+    for &p in &who {
+        try_intervene(run_state, &Action::Resume(p));
+        try_intervene(run_state, &Action::Crash(p));
+    }
+    let engine = run_state.engine();
+    let messages = engine.configuration().buffer.iter();
+    let mut messages: Vec<_> =
+        messages.map(|(key, envelope)| (engine.delivery(key).sent, envelope.id)).collect();
+    messages.sort_unstable();
+    let newer = messages.into_iter().skip(kept as usize);
+    newer.for_each(|(_, id)| try_intervene(run_state, &Action::Drop(id)));
+    who.iter().for_each(|&p| {
+        try_intervene(run_state, &Action::Recover(p, Some(RecoveredState::Nothing)))
+    });
+}
+
+/// Drops the messages of permanently crashed processes, since their receivers might wait for more
+/// from them.
+fn drop_messages_of_stopped<P: Protocol>(run_state: &mut RunState<P>) {
+    let configuration = run_state.engine().configuration();
+    let is_dead = |p: ProcessId| configuration.state_of(p).status == ProcessStatus::Stopped;
+    let messages = configuration.buffer.iter().map(|(_, envelope)| envelope.id);
+    let lost: Vec<_> = messages.filter(|id| is_dead(id.from)).collect();
+    lost.into_iter().for_each(|id| try_intervene(run_state, &Action::Drop(id)));
+}
+
+/// Resolves all pending coin flips to this side.
+fn force_coins<P: Protocol>(run_state: &mut RunState<P>, side: u32) {
+    for p in run_state.engine().configuration().ids() {
+        let action = Action::Choose(p, side);
+        if run_state.engine().check_action(&action).is_ok() {
+            run_state.intervene(action);
+        }
+    }
+}
+
+/// Returns the number of permanently crashed processes.
+fn stopped_count<P: Protocol>(run_state: &RunState<P>) -> usize {
+    let configuration = run_state.engine().configuration();
+    configuration
+        .ids()
+        .filter(|p| configuration.state_of(*p).status == ProcessStatus::Stopped)
+        .count()
+}
+
+/// Delivers the oldest message in transit. Returns false if that is not possible.
+fn deliver_oldest<P: Protocol>(run_state: &mut RunState<P>) -> bool {
+    let engine = run_state.engine();
+    let in_transit = engine.configuration().buffer.iter();
+    let first = in_transit.min_by_key(|(key, envelope)| (engine.delivery(*key).sent, envelope.id));
+    let Some(action) = first.map(|(_, envelope)| Action::Deliver(envelope.id)) else {
+        return false;
+    };
+    let is_possible = engine.check_action(&action).is_ok();
+    if is_possible {
+        run_state.intervene(action);
+    }
+    is_possible
+}
+
+/// Heals all faults: makes the network reliable and timely, stops clock drift and brings back the
+/// processes.
+pub fn heal_all<P: Protocol>(run_state: &mut RunState<P>) {
+    let (engine, mut interventions) = (run_state.engine(), Vec::new());
+    let network = engine.network();
+    let reliable = LinkQuality::default();
+    interventions.extend([
+        Action::HealAll,
+        Action::SetLink(None, reliable),
+        Action::Slow(None, Time(0)),
+        Action::SetSchedule(Schedule::Timed),
+    ]);
+    interventions.extend(network.links.keys().map(|link| Action::SetLink(Some(*link), reliable)));
+    interventions
+        .extend(network.link_extra_latency.keys().map(|link| Action::Slow(Some(*link), Time(0))));
+    let drifting = engine.configuration().ids().filter(|p| engine.clock(*p).drift != 0);
+    interventions.extend(drifting.map(|p| Action::SetClock(p, LocalClock::default())));
+    let in_transit = engine.configuration().buffer.iter();
+    let held = in_transit.filter(|(key, _)| engine.delivery(*key).held);
+    interventions.extend(held.map(|(_, envelope)| Action::Release(envelope.id)));
+    interventions.iter().for_each(|intervention| try_intervene(run_state, intervention));
+    recover_all(run_state);
+}
+
+/// Resumes or recovers every process that can come back.
+pub fn recover_all<P: Protocol>(run_state: &mut RunState<P>) {
+    for p in run_state.engine().configuration().ids() {
+        if run_state.engine().configuration().state_of(p).status != ProcessStatus::Up {
+            try_intervene(run_state, &Action::Resume(p));
+            try_intervene(run_state, &Action::Recover(p, Some(RecoveredState::Stable)));
+        }
+    }
+}

@@ -1,0 +1,245 @@
+//! An independent oracle for safety properties. It uses only the processes' states, inputs and
+//! outputs, never the monitors' state.
+
+use super::FalseClaim;
+use bivalent_engine::check::{Value, VerdictStatus};
+use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText, TimeMachine};
+use bivalent_engine::sim::{
+    Action, CrashSemantics, Event, MessageId, Process, ProcessId, RecoveredState, Recovery,
+};
+use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS, TERMINATION, VALIDITY};
+use bivalent_wire::words::Language;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The properties that are not safety guarantees of an algorithm: liveness, assumptions, the
+/// consequences of a flipped bit, and ordering through an out-of-band channel.
+const NON_SAFETY_PROPERTIES: [&str; 6] =
+    [TERMINATION, ASSUMPTIONS, "no-fault", "no-error", "no-failure", "telephone"];
+
+/// The oracle's record of a run so far.
+pub struct SafetyOracle {
+    /// True if the algorithm is as published, without a seeded bug.
+    is_correct: bool,
+    /// True if the algorithm's assumptions have held throughout the run.
+    assumptions_held: bool,
+    proposed: BTreeSet<Value>,
+    /// True if a value was decided before it was proposed.
+    has_unproposed_decision: bool,
+    decided: BTreeSet<(ProcessId, Value)>,
+    /// For each log index, the entries that correct processes have committed there.
+    committed: BTreeMap<u32, BTreeSet<String>>,
+    lost_disk: BTreeSet<ProcessId>,
+    /// The last message delivered on each link.
+    last_delivered: BTreeMap<(ProcessId, ProcessId), MessageId>,
+}
+
+impl SafetyOracle {
+    pub fn new(is_correct: bool) -> Self {
+        Self {
+            is_correct,
+            assumptions_held: true,
+            proposed: BTreeSet::new(),
+            has_unproposed_decision: false,
+            decided: BTreeSet::new(),
+            committed: BTreeMap::new(),
+            lost_disk: BTreeSet::new(),
+            last_delivered: BTreeMap::new(),
+        }
+    }
+
+    /// Records the current step and compares the oracle's verdicts with the monitors'.
+    pub fn check_step<P: Protocol + ProtocolText>(
+        &mut self,
+        machine: &TimeMachine<P>,
+    ) -> Result<(), FalseClaim> {
+        self.record_event(machine)?;
+        self.record_states(machine);
+        let status = |wanted: &str| {
+            let mut all = machine.state().statuses();
+            all.find(|(name, _)| *name == wanted).map(|(_, status)| status)
+        };
+        // If only liveness is lost, `statements` still checks the guarantee that the explanation
+        // gives.
+        if status(ASSUMPTIONS) == Some(VerdictStatus::Impossible) {
+            self.assumptions_held = false;
+        }
+        let values: BTreeSet<Value> = self.decided.iter().map(|(_, value)| *value).collect();
+        self.has_unproposed_decision |= !values.is_subset(&self.proposed);
+        let by: BTreeSet<ProcessId> = self.decided.iter().map(|(p, _)| *p).collect();
+        let diverged = self.committed.iter().find(|(_, held)| held.len() > 1);
+        // For a log, `agreement` may mean that all replicas get the entries. Their equality is then
+        // a property of its own.
+        let has_own_name =
+            ["one-value", "state-machine-safety"].iter().any(|property| status(property).is_some());
+        let has_diverged = diverged.is_some();
+        let facts = [
+            (AGREEMENT, values.len() > 1 || has_diverged && !has_own_name, !values.is_empty()),
+            ("one-value", has_diverged, false),
+            ("integrity", self.decided.len() > by.len(), !values.is_empty()),
+            (VALIDITY, self.has_unproposed_decision, !values.is_empty()),
+        ];
+        for (property, is_broken, is_known) in facts {
+            let Some(status) = status(property) else { continue };
+            let is_reported = status == VerdictStatus::Violated;
+            if is_broken && !is_reported || is_known && is_reported && !is_broken {
+                let (decided, proposed) = (&self.decided, &self.proposed);
+                return Err(FalseClaim {
+                    claim: property,
+                    description: format!(
+                        "{property} {}; but decided are {decided:?}, proposed {proposed:?}, and settled \
+                        differently {diverged:?}",
+                        status.name()
+                    ),
+                });
+            }
+        }
+        match (self.is_correct && self.assumptions_held).then(|| violated_safety(machine)).flatten()
+        {
+            Some(property) => Err(FalseClaim {
+                claim: "the algorithm of the paper",
+                description: format!("{property} is violated, though no rule is broken"),
+            }),
+            None => Ok(()),
+        }
+    }
+
+    /// Records the event and the outputs of the current step.
+    fn record_event<P: Protocol + ProtocolText>(
+        &mut self,
+        machine: &TimeMachine<P>,
+    ) -> Result<(), FalseClaim> {
+        let (log, step) = (machine.log(), machine.step());
+        let outputs = log.effects(step).iter().filter_map(|done| match done {
+            LoggedEffect::Output(_, output) => machine.protocol().values(output).1,
+            _ => None,
+        });
+        self.proposed.extend(outputs);
+        // A process that crashes in the middle of a step no longer shows the decision that it made
+        // in that step.
+        let configuration = machine.engine().configuration();
+        let lost = log.effects(step).iter().filter_map(|done| match done {
+            LoggedEffect::Output(p, output) if configuration.state_of(*p).status.is_down() => {
+                machine.protocol().values(output).0.map(|value| (*p, value))
+            }
+            _ => None,
+        });
+        let mut lost = lost.peekable();
+        // A committed log entry does not count as a decision of a process.
+        let has_log =
+            || machine.protocol().replicated_log(machine.engine(), Language::English).is_some();
+        if lost.peek().is_some() && !has_log() {
+            self.decided.extend(lost);
+        }
+        if step == 0 {
+            self.record_crash_semantics(machine, machine.engine().crashes());
+        }
+        let Some(record) = log.record(step) else { return Ok(()) };
+        match &record.event {
+            Event::Deliver { id, to, .. } if machine.engine().network().fifo => {
+                let last = self.last_delivered.insert((id.from, *to), *id);
+                if let Some(last) = last.filter(|last| (last.nth, last.copy) > (id.nth, id.copy)) {
+                    let description =
+                        format!("{id} arrives after {last}, over a link that keeps the order");
+                    return Err(FalseClaim { claim: "fifo", description });
+                }
+            }
+            Event::Intervention(action) => match &**action {
+                // An ignored input is not a proposal.
+                Action::Input(_, input) if !is_ignored(log.effects(step)) => {
+                    let said =
+                        machine.protocol().describe_input(ProcessId(0), input, Language::English);
+                    let number = said.rsplit(' ').next().and_then(|word| word.parse().ok());
+                    self.proposed.extend(number.map(Value));
+                }
+                Action::SetCrashSemantics(semantics) => {
+                    self.record_crash_semantics(machine, *semantics)
+                }
+                Action::Recover(p, monitor_state) => {
+                    let usual = machine.engine().crashes_of(*p).recovery == Recovery::Amnesia;
+                    if monitor_state
+                        .map_or(usual, |monitor_state| monitor_state == RecoveredState::Nothing)
+                    {
+                        self.lost_disk.insert(*p);
+                        self.record_lost_disk(machine);
+                    }
+                }
+                _ => {}
+            },
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn record_crash_semantics<P: Protocol>(
+        &mut self,
+        machine: &TimeMachine<P>,
+        semantics: CrashSemantics,
+    ) {
+        if semantics.recovery == Recovery::Amnesia {
+            self.record_lost_disk(machine);
+        }
+    }
+
+    /// Records a lost disk. This voids the guarantees, unless the protocol monitors its assumptions
+    /// itself.
+    fn record_lost_disk<P: Protocol>(&mut self, machine: &TimeMachine<P>) {
+        let mut properties = machine.state().statuses();
+        self.assumptions_held &= properties.any(|(name, _)| name == ASSUMPTIONS);
+    }
+
+    fn record_states<P: Protocol + ProtocolText>(&mut self, machine: &TimeMachine<P>) {
+        let configuration = machine.engine().configuration();
+        let n = configuration.processes();
+        for p in configuration.ids() {
+            let slot = configuration.state_of(p);
+            let shown = machine
+                .protocol()
+                .process_summary(&slot.process, &slot.stable, n, Language::English)
+                .decided;
+            self.decided.extend(shown.map(|value| (p, value)));
+        }
+        let Some(ledger) = machine.protocol().replicated_log(machine.engine(), Language::English)
+        else {
+            return;
+        };
+        let last = ledger.stages.len() as u32;
+        for row in &ledger.rows {
+            for (holder, cell) in ledger.holders.iter().zip(&row.cells) {
+                let p = ProcessId(holder.process);
+                let is_byzantine = configuration.state_of(p).byzantine.is_some();
+                let is_sound = !is_byzantine && !self.lost_disk.contains(&p);
+                if let Some(what) = cell.what.clone().filter(|_| is_sound && cell.stage == last) {
+                    self.committed.entry(row.place).or_default().insert(what);
+                }
+            }
+        }
+    }
+}
+
+/// The first violated safety property, unless a lost disk explains the violation.
+pub fn violated_safety<P: Protocol + ProtocolText>(
+    machine: &TimeMachine<P>,
+) -> Option<&'static str> {
+    let mut properties = machine.state().statuses();
+    let (property, _) = properties.find(|(name, status)| {
+        *status == VerdictStatus::Violated && !NON_SAFETY_PROPERTIES.contains(name)
+    })?;
+    (!is_due_to_lost_disk(machine, property)).then_some(property)
+}
+
+/// True if the witness of a violation includes a step at which a process lost its disk.
+fn is_due_to_lost_disk<P: Protocol + ProtocolText>(
+    machine: &TimeMachine<P>,
+    property: &str,
+) -> bool {
+    let forgotten = machine.engine().storage_losses();
+    let mut properties =
+        machine.properties(Language::English).into_iter().filter(|one| one.name == property);
+    !forgotten.is_empty()
+        && properties
+            .any(|one| forgotten.iter().any(|(step, _)| one.verdict.witness.contains(step)))
+}
+
+fn is_ignored<P: Process>(done: &[LoggedEffect<P>]) -> bool {
+    done.iter().any(|one| matches!(one, LoggedEffect::Ignored(..)))
+}

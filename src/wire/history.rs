@@ -1,0 +1,288 @@
+//! Views for the history editor: clients' operations on shared objects, and the consistency
+//! verdicts on them.
+
+use super::VerdictStatus;
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// The maximum number of clients in the history editor.
+pub const MAX_CLIENTS: u32 = 24;
+
+/// The maximum number of objects in the history editor. They are named a, b, c and so on.
+pub const MAX_OBJECTS: u32 = 10;
+
+/// The open history of operations, with its verdicts.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LabView"))]
+pub struct HistoryView {
+    pub title: String,
+    pub about: String,
+    /// The name of the built-in history, until it is edited.
+    pub scenario: Option<String>,
+    /// The link to exactly this state: the URL fragment, including `#`.
+    pub link: String,
+    pub object: ObjectType,
+    /// The initial value of each register.
+    pub initial: HistoryValue,
+    pub operations: Vec<OperationView>,
+    /// The names of the clients that have one.
+    pub clients: Vec<String>,
+    /// False for imported files that are too large to draw or use other data types. Only their
+    /// verdicts are shown.
+    pub is_drawn: bool,
+    /// Descriptions of the conflicting operations, if `is_drawn` is false.
+    pub listed: Vec<String>,
+    /// The interval in which each value had to be current, if there is one register and all values
+    /// are distinct.
+    pub zones: Vec<ZoneView>,
+    /// A prefix of the linearization that the user proposes, as indexes into `operations`.
+    pub proposed: Vec<u32>,
+    /// The verdicts. The last one is on the proposed order.
+    pub lanes: Vec<ConsistencyVerdictView>,
+    /// Verdicts on weaker consistency models, for registers.
+    pub weaker: Vec<ConsistencyVerdictView>,
+    pub can_undo: bool,
+    pub can_redo: bool,
+}
+
+/// An interval during which a value had to be current.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ZoneView {
+    pub value: HistoryValue,
+    pub from: u32,
+    pub to: u32,
+    /// A description of the interval.
+    pub told: String,
+}
+
+/// The data type of the shared objects in a history.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HistoryObject"))]
+#[serde(rename_all = "snake_case")]
+pub enum ObjectType {
+    #[default]
+    Register,
+    Queue,
+    Lock,
+}
+
+impl ObjectType {
+    pub const ALL: [Self; 3] = [Self::Register, Self::Queue, Self::Lock];
+
+    /// Returns the kinds of operation on this type, starting with one that modifies it.
+    pub fn deeds(self) -> &'static [OperationKind] {
+        match self {
+            Self::Register => {
+                use OperationKind::{Add, Append, Miss, Read, Swap, Write};
+                &[Write, Read, Add, Swap, Miss, Append]
+            }
+            Self::Queue => &[OperationKind::Enqueue, OperationKind::Dequeue],
+            Self::Lock => &[OperationKind::Acquire, OperationKind::Release],
+        }
+    }
+}
+
+/// The kind of an operation.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Deed"))]
+#[serde(rename_all = "snake_case")]
+pub enum OperationKind {
+    #[default]
+    Read,
+    Write,
+    /// Appends to a text.
+    Append,
+    /// Adds to a number.
+    Add,
+    /// A compare-and-set that succeeded.
+    Swap,
+    /// A compare-and-set that failed.
+    Miss,
+    Enqueue,
+    Dequeue,
+    Acquire,
+    Release,
+}
+
+impl OperationKind {
+    const LETTERS: [(char, Self); 10] = [
+        ('r', Self::Read),
+        ('w', Self::Write),
+        ('a', Self::Append),
+        ('p', Self::Add),
+        ('c', Self::Swap),
+        ('x', Self::Miss),
+        ('e', Self::Enqueue),
+        ('d', Self::Dequeue),
+        ('l', Self::Acquire),
+        ('u', Self::Release),
+    ];
+
+    /// Returns the letter that encodes this kind in links.
+    pub fn letter(self) -> char {
+        Self::LETTERS.iter().find(|(_, kind)| *kind == self).map_or('r', |(letter, _)| *letter)
+    }
+
+    pub fn of_letter(letter: char) -> Option<Self> {
+        Self::LETTERS.iter().find(|(known, _)| *known == letter).map(|(_, kind)| *kind)
+    }
+
+    /// Returns the data type that this kind of operation applies to.
+    pub fn object(self) -> ObjectType {
+        let mut all = ObjectType::ALL.into_iter();
+        all.find(|object| object.deeds().contains(&self)).unwrap_or_default()
+    }
+
+    /// True if the operation has a value. Lock operations have none.
+    pub fn has_value(self) -> bool {
+        self.object() != ObjectType::Lock
+    }
+
+    /// True if the operation has an expected value (compare-and-set).
+    pub fn has_expected(self) -> bool {
+        matches!(self, Self::Swap | Self::Miss)
+    }
+
+    /// True if the operation's value is added to the object's state instead of replacing it.
+    pub fn adds(self) -> bool {
+        matches!(self, Self::Append | Self::Add)
+    }
+
+    /// True if the operation's value is a result and not an argument.
+    pub fn asks(self) -> bool {
+        matches!(self, Self::Read | Self::Dequeue)
+    }
+}
+
+/// A value in a history.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Item"))]
+#[serde(rename_all = "snake_case")]
+pub enum HistoryValue {
+    /// An empty queue, or a register that was never written.
+    #[default]
+    Nothing,
+    Number(u32),
+    /// Lower-case letters.
+    Text(String),
+}
+
+impl HistoryValue {
+    const MAX_NUMBER: u32 = 999;
+    const MAX_TEXT_LENGTH: usize = 24;
+
+    /// Parses the output of [`fmt::Display`].
+    pub fn read(text: &str) -> Option<Self> {
+        if text.is_empty() {
+            return Some(Self::Nothing);
+        }
+        if text.len() <= Self::MAX_TEXT_LENGTH && text.bytes().all(|byte| byte.is_ascii_lowercase())
+        {
+            return Some(Self::Text(text.to_owned()));
+        }
+        let is_number = text.bytes().all(|byte| byte.is_ascii_digit());
+        let number = text.parse().ok().filter(|number| is_number && *number <= Self::MAX_NUMBER);
+        number.map(Self::Number)
+    }
+
+    /// Returns the value if it is a number.
+    pub fn number(&self) -> Option<u32> {
+        if let Self::Number(number) = self { Some(*number) } else { None }
+    }
+}
+
+impl fmt::Display for HistoryValue {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Nothing => Ok(()),
+            Self::Number(number) => write!(f, "{number}"),
+            Self::Text(text) => f.write_str(text),
+        }
+    }
+}
+
+/// An operation of a client. In text form, `1.w5.10-25` means that client 1 wrote 5 between times
+/// 10 and 25.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct OperationView {
+    pub client: u32,
+    pub start: u32,
+    /// The time at which it returned; null if its outcome is unknown.
+    pub end: Option<u32>,
+    /// The index of its object.
+    pub of: u32,
+    pub deed: OperationKind,
+    /// The value that it wrote or returned.
+    pub value: HistoryValue,
+    /// The expected value of a compare-and-set.
+    pub expected: HistoryValue,
+    /// A description of the operation.
+    pub told: String,
+    /// The results with which the history stays linearizable, in increasing order.
+    pub may_return: Vec<HistoryValue>,
+}
+
+impl OperationView {
+    /// Returns the text form, which [`Command::Act`](super::Command::Act) accepts.
+    pub fn text(&self) -> String {
+        let Self { client, start, end, of, deed: kind, value, expected, .. } = self;
+        let expected = if kind.has_expected() { format!("{expected}-") } else { String::new() };
+        let value = if kind.has_value() { value.to_string() } else { String::new() };
+        let of = if *of > 0 { format!("_{}", object_name(*of)) } else { String::new() };
+        let end = end.map_or_else(String::new, |end| end.to_string());
+        format!("{client}.{}{expected}{value}{of}.{start}-{end}", kind.letter())
+    }
+
+    /// Parses the text form. Returns `None` if it is malformed or a number is out of range.
+    pub fn read(text: &str) -> Option<Self> {
+        const MAX_TIME: u32 = 9999;
+        let mut parts = text.split('.');
+        let (client, does, times) = (parts.next()?, parts.next()?, parts.next()?);
+        let number = |text: &str, most: u32| text.parse().ok().filter(|number| *number <= most);
+        let kind = OperationKind::of_letter(does.chars().next()?)?;
+        let (values, of) = does[1..].split_once('_').unwrap_or((&does[1..], "a"));
+        let (expected, value) = match kind.has_expected() {
+            true => values.split_once('-')?,
+            false => ("", values),
+        };
+        let (start, end) = times.split_once('-')?;
+        let operation = Self {
+            client: number(client, MAX_CLIENTS - 1)?,
+            start: number(start, MAX_TIME)?,
+            end: if end.is_empty() { None } else { Some(number(end, MAX_TIME)?) },
+            of: (0..MAX_OBJECTS).find(|it| of == object_name(*it).to_string())?,
+            deed: kind,
+            value: HistoryValue::read(value)
+                .filter(|value| kind.has_value() || *value == HistoryValue::Nothing)?,
+            expected: HistoryValue::read(expected)?,
+            ..Self::default()
+        };
+        // Only a read or dequeue can have the empty value.
+        let has_value =
+            operation.value != HistoryValue::Nothing || kind.asks() || !kind.has_value();
+        let is_forward = operation.end.is_none_or(|end| end >= operation.start);
+        (parts.next().is_none() && has_value && is_forward).then_some(operation)
+    }
+}
+
+/// Returns the letter that names an object in a history with several objects.
+pub fn object_name(object: u32) -> char {
+    char::from(b'a' + (object % MAX_OBJECTS) as u8)
+}
+
+/// A verdict on a history under one consistency model.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "OrderView"))]
+pub struct ConsistencyVerdictView {
+    /// The model's name in conditions.
+    pub name: String,
+    pub title: String,
+    pub status: VerdictStatus,
+    pub why: String,
+    /// A legal order of the operations, as indexes of the history; empty if there is none.
+    pub order: Vec<u32>,
+    /// Operations that no legal order explains.
+    pub conflict: Vec<u32>,
+}

@@ -1,0 +1,129 @@
+//! Views that span all processes: the replicated log of each replica, and a text summary of the
+//! protocol's progress.
+
+use serde::{Deserialize, Serialize};
+
+/// A replicated log as each replica holds it. Every entry advances through the same stages.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LedgerView"))]
+pub struct ReplicatedLogView {
+    /// The display name of the log.
+    pub title: String,
+    /// The display names of the stages, in order.
+    pub stages: Vec<String>,
+    /// The replicas.
+    pub holders: Vec<ReplicaView>,
+    /// The entries in order.
+    pub rows: Vec<LogRowView>,
+    /// The index of the entry in progress.
+    pub focus: Option<u32>,
+    /// True if the logs can diverge. They are compared by the terms of their entries.
+    pub parts: bool,
+    /// The protocol's word for a term; empty if logs cannot diverge.
+    pub number: String,
+}
+
+/// A replica of the log.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HolderView"))]
+pub struct ReplicaView {
+    /// The process.
+    pub process: u32,
+    /// The display name of its role.
+    pub part: String,
+    /// True for the leader.
+    pub leads: bool,
+    /// Its low and high water marks: it accepts entries above the first and up to the second.
+    pub room: (u32, u32),
+}
+
+/// One log index, across all replicas.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RowView"))]
+pub struct LogRowView {
+    /// The log index.
+    pub place: u32,
+    /// Each replica's entry at this index, in the order of `holders`.
+    pub cells: Vec<LogEntryView>,
+}
+
+/// One replica's entry at one log index.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HoldingView"))]
+pub struct LogEntryView {
+    /// A description of the entry; null if the replica has none.
+    pub what: Option<String>,
+    /// The proposed value in the entry, which determines its colour and shape.
+    pub mark: Option<u32>,
+    /// The term of the entry, if logs can diverge.
+    pub term: Option<u32>,
+    /// The number of stages that the entry has passed.
+    pub stage: u32,
+    /// The quorums being gathered: (index of the stage, votes).
+    pub votes: Vec<(u32, QuorumProgress)>,
+    /// An optional remark for display.
+    pub note: Option<String>,
+}
+
+/// A short text summary of the protocol's progress across all processes.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AccountView"))]
+pub struct SummaryView {
+    pub title: String,
+    /// The sections.
+    pub parts: Vec<SummarySectionView>,
+}
+
+/// A section of a progress summary.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ChapterView"))]
+pub struct SummarySectionView {
+    pub title: String,
+    pub lines: Vec<SummaryLineView>,
+}
+
+/// A line of a progress summary.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LineView"))]
+pub struct SummaryLineView {
+    /// The process that the line is about.
+    pub who: Option<u32>,
+    pub text: String,
+    /// The proposed value in the line, which determines its colour and shape.
+    pub mark: Option<u32>,
+}
+
+/// The progress of a process towards a quorum.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Gathering"))]
+pub struct QuorumProgress {
+    /// The display name of the kind of reply.
+    pub title: String,
+    /// The processes that have replied.
+    pub have: Vec<u32>,
+    /// The size of the quorum.
+    pub need: u32,
+    /// The proposed value that they support.
+    pub mark: Option<u32>,
+}
+
+/// One protocol's column in a side-by-side comparison of the same scenario.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Telling"))]
+pub struct SideBySideRun {
+    /// The protocol's display name.
+    pub title: String,
+    /// The scenes. Every run of a comparison has the same number.
+    pub scenes: Vec<SceneView>,
+}
+
+/// One point in a side-by-side comparison.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SceneView {
+    /// The caption.
+    pub about: String,
+    /// The link to the run at this point.
+    pub link: String,
+    pub ledger: ReplicatedLogView,
+}
