@@ -3,24 +3,97 @@
 use crate::harness::{body_diagnostics, diagnostics, format_diagnostics};
 use bivalent_wire::words::{Language, LocalizedError};
 
-/// Function bodies with their expected diagnostics. Each starts at line 2, column 5.
-const LINES: &[(&str, &str)] = &[];
+/// Source text, the `line:column` of its only error, and a fragment of the advice.
+type Case = (&'static str, &'static str, &'static str);
 
-/// Whole programs with their expected diagnostics.
-const PROGRAMS: &[(&str, &str)] = &[];
+/// Function bodies. Each starts at line 2, column 5.
+const LINES: &[Case] = &[
+    ("if ballot = value:\n    pass", "2:15", "`==`"),
+    ("if ballot == value\n    pass", "2:23", "colon"),
+    ("if ballot == value:\npass", "3:5", "`pass`"),
+    ("ballot += 1\n  votes = 0", "3:7", "indented"),
+    ("balot += 1", "2:5", "`ballot`?"),
+    ("count += 1", "2:5", "`count = 0`"),
+    ("send(sender, \"aks\", 1)", "2:5", "`ask`?"),
+    ("send(sender, \"ask\")", "2:5", "`def on_ask(sender, value):`"),
+    ("heard = heard.add(sender)", "2:19", "`=`"),
+    ("send(sender, \"ask\", max(1, 2)", "2:9", "`(`"),
+    ("ballot++", "2:11", "`+= 1`"),
+    ("if ballot > 1 && value > 1:\n    pass", "2:19", "`and`"),
+    ("import random", "2:5", "imported"),
+    ("broadcast(\"ask\", 1)", "2:5", "`send(everyone, ...)`"),
+    ("ballot = true", "2:14", "`True`"),
+    ("balot = 1", "2:5", "`ballot`?"),
+    ("if value == 1 or 2:\n    pass", "2:22", "`x in [1, 2]`"),
+    ("if value:\n    pass\nelseif ballot:\n    pass", "4:5", "`elif`"),
+    ("let count = 0", "2:5", "`count = 0`"),
+    ("ballot == 1", "2:5", "`=`"),
+    ("ballot + 1", "2:5", "`x = ...`"),
+    ("ballot: int = 1", "2:11", "`count = 0`"),
+    ("ballot + 1 = 2", "2:5", "left of `=`"),
+    ("ballot = value = 1", "2:20", "`==`"),
+    ("me = 1", "2:5", "`me`"),
+    ("decided = 1", "2:5", "`decide(value)`"),
+    ("ballot = len(votes, heard)", "2:14", "`len` takes 1"),
+    ("ballot = value ? 1 : 2", "2:20", "`a if condition else b`"),
+    ("if value {\n    pass\n}", "2:14", "braces"),
+    ("ballot =\u{3000} 1", "2:12", "space"),
+    ("ballot = sender.ballot", "2:21", "a number"),
+    // Runtime errors.
+    ("ballot = votes[sender]", "2:19", "`votes.get(key, 0)`"),
+    ("votes.add(sender)", "2:11", "`set()`"),
+    ("if decided > value:\n    pass", "2:8", "`if x is not None:`"),
+    ("log(\"ballot \" + ballot)", "2:9", "f-string"),
+    ("for i in range(10):\n    for j in range(99999):\n        ballot += 1", "3:18", "loop"),
+    ("send(7, \"ask\", 1)", "2:5", "from 0"),
+    ("ballot = log[0]", "2:17", "nothing is in it"),
+    ("ballot = [1, 2][2]", "2:20", "last one is 1"),
+];
+
+/// Whole programs.
+const PROGRAMS: &[Case] = &[
+    ("def on_strat():\n    pass", "1:1", "`on_start`?"),
+    ("function on_start():\n    pass", "1:1", "`def`"),
+    ("send(others, \"ask\")", "1:1", "in a function"),
+    (
+        "def twice(x):\n    return 2 * x\n\ndef on_start():\n    log(twice(1, 2))",
+        "5:9",
+        "`twice(x)`",
+    ),
+    (
+        "def on_start():\n    send(others, \"ask\", 1)\n\ndef on_ask(who, value):\n    log(value)",
+        "2:5",
+        "`def on_ask(sender, value):`",
+    ),
+    ("def on_start（）：\n    pass", "1:13", "`(`"),
+];
+
+fn assert_diagnostic(found: &str, (source, position, advice): Case) {
+    assert_eq!(found.lines().count(), 1, "{source}\n{found}");
+    let (at, message) = found.split_once(' ').expect("a position and a message");
+    assert_eq!(at, position, "{source}\n{found}");
+    assert!(message.contains(advice), "{source}\n{found}\nexpected: {advice}");
+}
 
 #[test]
 fn invalid_statements_get_the_expected_diagnostics() {
-    for (lines, expected) in LINES {
-        assert_eq!(body_diagnostics(lines), *expected, "{lines}");
+    for case in LINES {
+        assert_diagnostic(&body_diagnostics(case.0), *case);
     }
 }
 
 #[test]
 fn invalid_programs_get_the_expected_diagnostics() {
-    for (program, expected) in PROGRAMS {
-        assert_eq!(format_diagnostics(program), *expected, "{program}");
+    for case in PROGRAMS {
+        assert_diagnostic(&format_diagnostics(case.0), *case);
     }
+}
+
+#[test]
+fn several_errors_are_reported_at_once() {
+    let all = diagnostics("x = 0\n\ndef on_start():\n    x++\n    x = true\n    x == 1");
+    let positions: Vec<_> = all.iter().map(|it| (it.at.line, it.at.column)).collect();
+    assert_eq!(positions, [(4, 6), (5, 9), (6, 5)]);
 }
 
 #[test]

@@ -28,9 +28,15 @@ fn expressions_evaluate_as_in_python() {
         "[1, 2][3:] == [] and [1, 2][:] == [1, 2] and (1, 2, 3)[:1] == (1,)",
         "[0] * 3 == [0, 0, 0] and [1, 2] < [1, 3] and (2, 1) > (1, 9)",
         "True == 1 and True + 1 == 2 and [1, 1, 2].count(1) == 2",
-        "1 | 2 == 3 or True",
+        "{1} | {2} == {1, 2}",
     ] {
         let errors = body_diagnostics(&format!("assert {line}"));
-        assert!(errors.is_empty() || line.starts_with("1 |"), "{line}: {errors}");
+        assert_eq!(errors, "", "{line}");
     }
+}
+
+#[test]
+fn union_of_numbers_is_an_error_unlike_in_python() {
+    let errors = body_diagnostics("assert 1 | 2 == 3 or True");
+    assert!(errors.starts_with("2:12 ") && errors.contains("`or`"), "{errors}");
 }
