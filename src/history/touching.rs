@@ -11,20 +11,32 @@ pub fn check<O: DataModel>(
     history: &History<O>,
     linearizable: impl Fn(&History<O>) -> ConsistencyVerdict,
 ) -> ConsistencyVerdict {
-    let Some((apart, is_exact)) = separate_touching(history) else { return linearizable(history) };
-    match linearizable(&apart) {
+    let Some(Separated { history: separated, times, is_exact }) = separate_touching(history) else {
+        return linearizable(history);
+    };
+    match linearizable(&separated) {
         ConsistencyVerdict::Yes { order } => ConsistencyVerdict::Yes { order },
         ConsistencyVerdict::No(conflict) if is_exact => {
-            ConsistencyVerdict::No(with_original_times(conflict))
+            ConsistencyVerdict::No(with_original_times(conflict, &times))
         }
         _ => linearizable(history),
     }
 }
 
-/// Returns the history with doubled timestamps, in which no two operations of a client touch, or
-/// `None` if none do. The flag is true if all other operations stay as concurrent as before, which
-/// fails if two clients have touching operations at the same time.
-fn separate_touching<O: DataModel>(history: &History<O>) -> Option<(History<O>, bool)> {
+/// A history in which no two operations of a client touch.
+struct Separated<O: DataModel> {
+    /// The timestamp `times[i]` has become `2 * i` or `2 * i + 1`. Doubling the timestamps
+    /// themselves could overflow.
+    history: History<O>,
+    /// The original timestamps and 0, in increasing order.
+    times: Vec<u64>,
+    /// True if all other operations stay as concurrent as before, which fails if two clients have
+    /// touching operations at the same time.
+    is_exact: bool,
+}
+
+/// Separates the touching operations of each client. Returns `None` if there are none.
+fn separate_touching<O: DataModel>(history: &History<O>) -> Option<Separated<O>> {
     let mut ends: BTreeMap<u32, BTreeSet<u64>> = BTreeMap::new();
     for one in &history.operations {
         ends.entry(one.client).or_default().extend(one.end);
@@ -40,24 +52,81 @@ fn separate_touching<O: DataModel>(history: &History<O>) -> Option<(History<O>, 
     }
     let touches =
         |time: u64, client: u32| touching.get(&time).is_some_and(|all| all.contains(&client));
-    let mut apart = history.clone();
-    for one in &mut apart.operations {
+    let times = history.operations.iter().flat_map(|one| [Some(one.start), one.end]).flatten();
+    let times = Vec::from_iter(BTreeSet::from_iter(times.chain([0])));
+    let rank = |time: u64| times.partition_point(|it| *it < time) as u64;
+    let mut history = history.clone();
+    for one in &mut history.operations {
         let is_instantaneous = one.end == Some(one.start);
         let starts_later = !is_instantaneous && touches(one.start, one.client);
         let ends_later = one.end.is_some_and(|end| !touches(end, one.client));
-        one.start = 2 * one.start + u64::from(starts_later);
-        one.end = one.end.map(|end| 2 * end + u64::from(ends_later));
+        one.start = 2 * rank(one.start) + u64::from(starts_later);
+        one.end = one.end.map(|end| 2 * rank(end) + u64::from(ends_later));
     }
-    Some((apart, touching.values().all(|clients| clients.len() == 1)))
+    let is_exact = touching.values().all(|clients| clients.len() == 1);
+    Some(Separated { history, times, is_exact })
 }
 
-fn with_original_times(mut conflict: Conflict) -> Conflict {
+fn with_original_times(mut conflict: Conflict, times: &[u64]) -> Conflict {
+    let original = |time: u64| times.get((time / 2) as usize).copied().unwrap_or(u64::MAX);
     match &mut conflict.reason {
-        ConflictReason::BothCurrent { from, to, .. } => (*from, *to) = (*from / 2, *to / 2),
+        ConflictReason::BothCurrent { from, to, .. } => {
+            (*from, *to) = (original(*from), original(*to))
+        }
         ConflictReason::NeverCurrent { from, to, .. } => {
-            (*from, *to) = (from.map(|it| it / 2), *to / 2)
+            (*from, *to) = (from.map(original), original(*to))
         }
         _ => {}
     }
     conflict
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use bivalent_consistency::RegisterAction::{Read, Write};
+    use bivalent_consistency::Value::Number;
+    use bivalent_consistency::{DEFAULT_LIMIT, Operation, Register, RegisterAction, linearizable};
+
+    /// Offsets at which doubled timestamps would not overflow, partly overflow, and all overflow.
+    const OFFSETS: [u64; 3] = [0, u64::MAX / 2 - 15, u64::MAX - 100];
+
+    /// Checks operations given as (client, start, end, action), with `offset` added to all times.
+    fn verdict(offset: u64, operations: &[(u32, u64, u64, RegisterAction)]) -> ConsistencyVerdict {
+        let operations = operations.iter().cloned().map(|(client, start, end, action)| Operation {
+            client,
+            object: 0,
+            start: offset + start,
+            end: Some(offset + end),
+            action,
+        });
+        let history =
+            History { object: Register::new(Number(0)), operations: operations.collect() };
+        check(&history, |it| linearizable(it, DEFAULT_LIMIT))
+    }
+
+    #[test]
+    fn touching_operations_keep_their_program_order_at_any_timestamp() {
+        for offset in OFFSETS {
+            let reading = |value| {
+                verdict(
+                    offset,
+                    &[(0, 10, 20, Write(Number(1))), (0, 20, 30, Read(Some(Number(value))))],
+                )
+            };
+            assert!(matches!(reading(1), ConsistencyVerdict::Yes { .. }), "{offset}");
+            assert!(matches!(reading(0), ConsistencyVerdict::No(_)), "{offset}");
+        }
+    }
+
+    #[test]
+    fn conflicts_report_the_original_timestamps() {
+        for offset in OFFSETS {
+            let times = [0, offset + 10, offset + 20];
+            let reason = |from, to| ConflictReason::BothCurrent { values: [0, 1], from, to };
+            let conflict =
+                Conflict { operations: vec![0, 1], is_minimal: true, reason: reason(3, 4) };
+            assert_eq!(with_original_times(conflict, &times).reason, reason(times[1], times[2]));
+        }
+    }
 }

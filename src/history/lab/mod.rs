@@ -4,7 +4,7 @@
 //! ```text
 //! link       = "#v1/history?ops=" operation *( ";" operation ) [ "&initial=" [ value ] ] [ "&order=" indices ]
 //! operation  = client "." action "." start "-" [ end ]
-//! action     = ( "w" / "r" / "a" / "e" / "d" ) [ value ] / ( "c" / "x" ) value "-" value / "l" / "u"  [ "_" object ]
+//! action     = ( "w" / "r" / "a" / "p" / "e" / "d" ) [ value ] / ( "c" / "x" ) value "-" value / "l" / "u"  [ "_" object ]
 //! edit       = [ "~" ] ( "add." operation / "set." index "." operation / "remove." index / "share." object /
 //!                        "order." indices )
 //! indices    = index *( "-" index )
