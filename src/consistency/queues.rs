@@ -61,7 +61,9 @@ pub(crate) fn check(
     let items = match sorted(&items, span) {
         Ok(order) => order.into_iter().map(|at| &items[at]).collect::<Vec<_>>(),
         Err(at) => {
-            return Some(Err(ConflictHint::suspect(items[at].dequeue.unwrap_or(items[at].enqueue))));
+            return Some(Err(ConflictHint::suspect(
+                items[at].dequeue.unwrap_or(items[at].enqueue),
+            )));
         }
     };
     Some(merged(&items, found_empty, unknown, span).map_err(ConflictHint::suspect))

@@ -1,7 +1,17 @@
 //! The inputs of the protocols that only order events: an internal event and a send.
 
-use bivalent_engine::run::{InputSpec, MAX_PROCESSES};
+use bivalent_engine::run::{InputError, InputSpec, MAX_PROCESSES};
+use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;
+
+/// A user's request to a process.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Input {
+    /// An internal event.
+    Event,
+    /// A message to this process.
+    Send(ProcessId),
+}
 
 pub const INPUTS: [InputSpec; 2] = [
     InputSpec {
@@ -19,3 +29,11 @@ pub const INPUTS: [InputSpec; 2] = [
         is_process: true,
     },
 ];
+
+/// Parses one of [`INPUTS`].
+pub(crate) fn parse(text: &str) -> Result<Input, InputError> {
+    Ok(match InputSpec::parse(&INPUTS, text)? {
+        ("send", to) => Input::Send(ProcessId(to)),
+        _ => Input::Event,
+    })
+}

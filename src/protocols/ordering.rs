@@ -7,7 +7,7 @@
 
 use bivalent_engine::sim::{Effects, GlobalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Language, Phrase};
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -130,6 +130,28 @@ pub trait FifoProcess: Process<Message = Message<Self::Body>> {
     type Body: Clone;
 
     fn peer(&self) -> &Peer<Self::Body>;
+}
+
+/// The reason why a message, timer or input was ignored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Reason {
+    /// The process's previous request is not finished.
+    Busy,
+    /// The message was already received.
+    Duplicate,
+    LostState,
+}
+
+impl Reason {
+    /// Describes the reason. `busy` is the protocol's own text for [`Self::Busy`].
+    pub fn describe(self, busy: Phrase, language: Language) -> String {
+        let text = match self {
+            Self::Busy => busy,
+            Self::Duplicate => phrase!("it has this message already", "这条消息已经收到过"),
+            Self::LostState => LOST_STATE,
+        };
+        text.say(language).to_owned()
+    }
 }
 
 pub const LOST_STATE: Phrase = phrase!(

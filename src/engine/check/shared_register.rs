@@ -277,15 +277,7 @@ fn obstacles<P: SharedRegister>(
     all: ProcessSet,
     language: Language,
 ) -> Vec<(String, ProgressObstacle)> {
-    let mut reasons: Vec<(Vec<ProcessId>, ProgressObstacle)> = Vec::new();
-    for p in all.iter() {
-        let why = P::obstacle(engine, p, language);
-        match reasons.iter_mut().find(|(_, known)| *known == why) {
-            Some((who, _)) => who.push(p),
-            None => reasons.push((vec![p], why)),
-        }
-    }
-    reasons.into_iter().map(|(who, why)| (list(language, who), why)).collect()
+    ProgressObstacle::group(all.iter().map(|p| (p, P::obstacle(engine, p, language))), language)
 }
 
 impl<P: SharedRegister> Monitor<P> for RegisterTermination {

@@ -57,8 +57,6 @@ pub struct ProcessSummary {
     /// Its progress towards a quorum.
     pub quorum: Option<QuorumProgress>,
     pub decided: Option<Value>,
-    /// The reading of its logical clock.
-    pub clock: Option<u64>,
 }
 
 /// The expected number of messages of one kind per request.

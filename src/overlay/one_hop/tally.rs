@@ -103,13 +103,6 @@ impl Tally {
         let empty = presence * u128::from(keep_alive_rate(settings)) / 1_000_000_000;
         [carried + empty as u64, lookups]
     }
-
-    /// The same of one kind alone.
-    pub fn rate_of(&self, role: Role, up: bool, kind: Kind) -> u64 {
-        let presence = self.presence[role as usize].max(1);
-        let bytes = if up { &self.up } else { &self.down };
-        (u128::from(bytes[role as usize][kind as usize]) * 1_000_000_000 / presence) as u64
-    }
 }
 
 /// Thousandths of a byte a second for empty keep-alives to both neighbours.

@@ -50,8 +50,10 @@ mod termination;
 #[cfg(test)]
 mod tests;
 
+use crate::consensus_text::consensus_output_text;
 use crate::proposals::{self, DISTINCT, Proposal, SAME};
-use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
+use crate::reasons;
+use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -298,7 +300,6 @@ impl ProtocolText for Attempts {
             stable: state_entries(rule, stable, language),
             quorum: quorum_progress(process, n, language),
             decided: stable.decided,
-            clock: None,
         }
     }
 
@@ -335,27 +336,14 @@ impl ProtocolText for Attempts {
         }
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        notice: &ConsensusEvent,
-        language: Language,
-    ) -> Option<String> {
-        Some(notice.describe(language))
-    }
-
-    fn values(&self, notice: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
-        notice.values()
-    }
+    consensus_output_text!();
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
             Reason::AlreadyProposed(value) => {
                 say!(language, "it has proposed {value}", "它已提出 {value}")
             }
-            Reason::AlreadyDecided(value) => {
-                say!(language, "it has decided {value}", "它已决定 {value}")
-            }
+            Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
             Reason::AlreadyReceived(p) => {
                 say!(language, "it has already heard from {p}", "它已收到过 {p} 的值")
             }

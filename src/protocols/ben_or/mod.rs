@@ -28,8 +28,11 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
+use crate::consensus_text::consensus_output_text;
+use crate::labels;
 use crate::proposals::{self, MIXED, Proposal, SAME};
-use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
+use crate::reasons;
+use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -44,7 +47,7 @@ use process::{BenOrProcess, Bug, Config, quorum};
 pub struct BenOr;
 
 const BUGS: [EnumOption<Bug>; 5] = [
-    (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (Bug::None, "none", labels::NO_BUG),
     (
         Bug::NoCoin,
         "no-coin",
@@ -186,7 +189,6 @@ impl ProtocolText for BenOr {
             stable: state_entries(disk, language),
             quorum: gathering,
             decided: disk.decided,
-            clock: None,
         }
     }
 
@@ -225,25 +227,14 @@ impl ProtocolText for BenOr {
     }
 
     fn timer_title(&self, _: RetryTimer) -> Phrase {
-        phrase!("asking again", "再次询问")
+        labels::RETRY
     }
 
     fn describe_choice(&self, p: ProcessId, side: u32, language: Language) -> String {
         say!(language, "{p}'s coin shows {side}", "{p} 抛出的硬币是 {side}")
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        notice: &ConsensusEvent,
-        language: Language,
-    ) -> Option<String> {
-        Some(notice.describe(language))
-    }
-
-    fn values(&self, notice: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
-        notice.values()
-    }
+    consensus_output_text!();
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
@@ -252,15 +243,9 @@ impl ProtocolText for BenOr {
                 "it has enough reports of round {round}",
                 "第 {round} 轮的报告它已收够"
             ),
-            Reason::Stale(RoundPhase { round, .. }) => {
-                say!(language, "round {round} is over for it", "第 {round} 轮对它来说已经结束")
-            }
-            Reason::AlreadyReceived(p) => {
-                say!(language, "it has already heard this from {p}", "它已从 {p} 听到过这句话")
-            }
-            Reason::AlreadyDecided(value) => {
-                say!(language, "it has decided {value}", "它已决定 {value}")
-            }
+            Reason::Stale(RoundPhase { round, .. }) => reasons::round_is_over(*round, language),
+            Reason::AlreadyReceived(p) => reasons::already_received(*p, language),
+            Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
             Reason::NotReached(RoundPhase { round, .. }) => say!(
                 language,
                 "it has not said anything yet at that point of round {round}",

@@ -29,8 +29,11 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
+use crate::consensus_text::consensus_output_text;
+use crate::labels;
 use crate::proposals::{self, DISTINCT, Proposal, SAME};
-use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
+use crate::reasons;
+use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -46,7 +49,7 @@ use process::{Bug, ChandraTouegProcess, Config, coordinator, majority};
 pub struct ChandraToueg;
 
 const BUGS: [EnumOption<Bug>; 4] = [
-    (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (Bug::None, "none", labels::NO_BUG),
     (
         Bug::OldestEstimate,
         "oldest-estimate",
@@ -219,7 +222,6 @@ impl ProtocolText for ChandraToueg {
             stable: state_entries(disk, language),
             quorum: quorum_progress(memory, n, language),
             decided: disk.decided,
-            clock: None,
         }
     }
 
@@ -273,27 +275,12 @@ impl ProtocolText for ChandraToueg {
         say!(language, "{p} is to suspect {who}", "让 {p} 怀疑 {who}")
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        notice: &ConsensusEvent,
-        language: Language,
-    ) -> Option<String> {
-        Some(notice.describe(language))
-    }
-
-    fn values(&self, notice: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
-        notice.values()
-    }
+    consensus_output_text!();
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::StaleRound(round) => {
-                say!(language, "round {round} is over for it", "第 {round} 轮对它来说已经结束")
-            }
-            Reason::AlreadyDecided(value) => {
-                say!(language, "it has decided {value}", "它已决定 {value}")
-            }
+            Reason::StaleRound(round) => reasons::round_is_over(*round, language),
+            Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
             Reason::Redundant => {
                 say!(language, "it does not need this any more", "它已不需要这条消息")
             }

@@ -1,13 +1,13 @@
 //! Built-in scenarios for Chandra-Toueg: correct and false suspicions, and one run per seeded bug.
 
 use super::ChandraToueg;
+use crate::labels::RULES;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const SUSPICIONS: Phrase = phrase!("Right and wrong suspicions", "怀疑对了，怀疑错了");
-const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     ChandraToueg.scripted_scenario(&[&[("n", "3")], set].concat(), interventions, at)

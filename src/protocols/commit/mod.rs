@@ -225,7 +225,6 @@ impl ProtocolText for TwoPhaseCommit {
             quorum: is_collecting
                 .then(|| run::quorum_progress(votes, member.votes.iter(), n, None, language)),
             decided: outcome(disk).map(Outcome::value),
-            clock: None,
         }
     }
 

@@ -2,6 +2,7 @@
 //! seeded bugs.
 
 use super::TwoPhaseCommit;
+use crate::labels::RULES;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -9,7 +10,6 @@ use bivalent_wire::words::Phrase;
 
 const VOTES: Phrase = phrase!("All or nothing", "要么全部，要么全不");
 const SILENCE: Phrase = phrase!("The coordinator crashes", "协调者崩溃");
-const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     let set = [&[("n", "3")], set].concat();

@@ -21,16 +21,16 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::events::INPUTS;
+use crate::events::{self, INPUTS, Input};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    BuiltInScenario, InputError, InputSpec, ProcessSummary, Protocol, ProtocolInfo,
-    ProtocolSettings, ProtocolText,
+    BuiltInScenario, InputError, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
+    ProtocolText,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
-use messages::{Input, InvalidReceiver, Message};
+use messages::{InvalidReceiver, Message};
 pub use process::DiagramProcess;
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -69,10 +69,7 @@ impl Protocol for Diagram {
     }
 
     fn parse_input(&self, text: &str) -> Result<Input, InputError> {
-        Ok(match InputSpec::parse(ABOUT.inputs, text)? {
-            ("send", to) => Input::Send(ProcessId(to)),
-            _ => Input::Event,
-        })
+        events::parse(text)
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {

@@ -1,6 +1,7 @@
 //! A process that only executes the user's requests.
 
-use super::messages::{Input, InvalidReceiver, Message};
+use super::messages::{InvalidReceiver, Message};
+use crate::events::Input;
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId};
 
 /// A process, drawn as one line of the diagram.

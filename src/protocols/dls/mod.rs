@@ -25,7 +25,9 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
+use crate::labels;
 use crate::proposals::{self, DISTINCT, MIXED, Proposal, SAME};
+use crate::reasons;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
@@ -43,7 +45,7 @@ use process::{Bug, Config, DlsProcess, RoundKind, coordinator, max_faults, round
 pub struct Dls;
 
 const BUGS: [EnumOption<Bug>; 5] = [
-    (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (Bug::None, "none", labels::NO_BUG),
     (
         Bug::OneListSuffices,
         "one-is-enough",
@@ -198,7 +200,6 @@ impl ProtocolText for Dls {
             stable: state_entries(disk, language),
             quorum: if leads { quorum_progress(memory, n, language) } else { None },
             decided: disk.decided,
-            clock: None,
         }
     }
 
@@ -259,15 +260,9 @@ impl ProtocolText for Dls {
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Late(round) => {
-                say!(language, "round {round} is over for it", "第 {round} 轮对它来说已经结束")
-            }
-            Reason::AlreadyReceived(p) => {
-                say!(language, "it has already heard this from {p}", "它已从 {p} 听到过这句话")
-            }
-            Reason::AlreadyDecided(value) => {
-                say!(language, "it has decided {value}", "它已决定 {value}")
-            }
+            Reason::Late(round) => reasons::round_is_over(*round, language),
+            Reason::AlreadyReceived(p) => reasons::already_received(*p, language),
+            Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
         }
     }
 }

@@ -2,13 +2,13 @@
 //! seeded bug.
 
 use super::Dls;
+use crate::labels::RULES;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const TIMES: Phrase = phrase!("Before and after messages are in time", "消息按时送达之前和之后");
-const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     Dls.scripted_scenario(&[&[("n", "3")], set].concat(), interventions, at)

@@ -22,8 +22,11 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
+use crate::consensus_text::consensus_output_text;
+use crate::labels;
 use crate::proposals::{self, MIXED, Proposal, SAME};
-use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
+use crate::reasons;
+use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -38,7 +41,7 @@ use process::{Bug, Config, InitiallyDeadProcess, majority};
 pub struct InitiallyDead;
 
 const BUGS: [EnumOption<Bug>; 3] = [
-    (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (Bug::None, "none", labels::NO_BUG),
     (
         Bug::DecidesEarly,
         "hasty",
@@ -170,7 +173,6 @@ impl ProtocolText for InitiallyDead {
                 run::quorum_progress(title, state.heard.iter(), majority(n) - 1, None, language)
             }),
             decided: disk.decided,
-            clock: None,
         }
     }
 
@@ -200,30 +202,17 @@ impl ProtocolText for InitiallyDead {
     }
 
     fn timer_title(&self, _: RetryTimer) -> Phrase {
-        phrase!("asking again", "再次询问")
+        labels::RETRY
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        notice: &ConsensusEvent,
-        language: Language,
-    ) -> Option<String> {
-        Some(notice.describe(language))
-    }
-
-    fn values(&self, notice: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
-        notice.values()
-    }
+    consensus_output_text!();
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
             Reason::Redundant => {
                 say!(language, "it has heard enough of this already", "这方面它已经听够了")
             }
-            Reason::AlreadyDecided(value) => {
-                say!(language, "it has decided {value}", "它已决定 {value}")
-            }
+            Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
         }
     }
 }

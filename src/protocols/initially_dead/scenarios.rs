@@ -2,13 +2,13 @@
 //! seeded bugs.
 
 use super::InitiallyDead;
+use crate::labels::RULES;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const DEATHS: Phrase = phrase!("Dead from the beginning, or not", "从未启动，或中途崩溃");
-const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
 /// A crash also discards the process's in-flight messages, as if it had never started.
 const DEAD: (&str, &str) = ("crashes", "stop.lost.lost.lost");

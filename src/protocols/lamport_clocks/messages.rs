@@ -1,4 +1,4 @@
-//! The messages, timers, inputs and outputs of Lamport clocks.
+//! The messages, timers and outputs of Lamport clocks.
 
 use bivalent_engine::check::StampedEvent;
 use bivalent_engine::sim::ProcessId;
@@ -13,14 +13,6 @@ pub struct Message {
 /// The timer that triggers the next event of the random workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tick;
-
-/// A user's request to a process: an internal event or a send.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Input {
-    Event,
-    /// A message to this process.
-    Send(ProcessId),
-}
 
 /// The output that reports an event and its timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

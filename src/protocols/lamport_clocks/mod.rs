@@ -25,24 +25,25 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::events::INPUTS;
+use crate::events::{self, INPUTS, Input};
+use crate::labels;
 use bivalent_engine::check::{ClockCondition, LogicalClock, Monitor};
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
+    BuiltInScenario, EnumOption, InputError, Milestone, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
-use messages::{Input, Tick, TimestampedEvent};
+use messages::{Tick, TimestampedEvent};
 use process::{Bug, LamportProcess, Workload};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct LamportClocks;
 
 const BUGS: [EnumOption<Option<Bug>>; 3] = [
-    (None, "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (None, "none", labels::NO_BUG),
     (
         Some(Bug::NoJump),
         "no-jump",
@@ -131,10 +132,7 @@ impl Protocol for LamportClocks {
     }
 
     fn parse_input(&self, text: &str) -> Result<Input, InputError> {
-        Ok(match InputSpec::parse(ABOUT.inputs, text)? {
-            ("send", to) => Input::Send(ProcessId(to)),
-            _ => Input::Event,
-        })
+        events::parse(text)
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
@@ -155,7 +153,6 @@ impl ProtocolText for LamportClocks {
             highlights: vec![clock()],
             state: vec![clock(), StateEntry::new(phrase!("events", "事件数"), process.events)],
             stable: vec![StateEntry::new(phrase!("C", "C"), stable)],
-            clock: Some(process.clock()),
             ..ProcessSummary::default()
         }
     }

@@ -1,6 +1,7 @@
 //! A process with a logical clock.
 
-use super::messages::{Input, Message, Reason, Tick, TimestampedEvent};
+use super::messages::{Message, Reason, Tick, TimestampedEvent};
+use crate::events::Input;
 use bivalent_engine::check::{ClockEventKind, LogicalClock, StampedEvent};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 

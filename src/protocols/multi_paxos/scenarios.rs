@@ -1,6 +1,7 @@
 //! Built-in scenarios for Multi-Paxos: leaders, slots, clients, and one run per seeded bug.
 
 use super::MultiPaxos;
+use crate::labels::RULES;
 use bivalent_engine::check::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -10,7 +11,6 @@ const LEADERS: Phrase = phrase!("Who leads", "谁来领导");
 const SLOTS: Phrase = phrase!("Place by place", "逐处达成一致");
 const BROADCAST: Phrase = phrase!("Atomic broadcast", "原子广播");
 const CLIENTS: Phrase = phrase!("What clients read", "客户端读到什么");
-const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
 /// The property names, in the order of the monitors. Runs without clients have only the first
 /// `WITHOUT_CLIENTS`.

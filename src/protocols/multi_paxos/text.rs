@@ -7,6 +7,7 @@ use super::process::{Role, Server, majority};
 use super::settings::LOGS;
 use crate::access;
 use crate::initial_logs;
+use crate::labels;
 use crate::logs::{self, LogCell};
 use crate::service;
 use bivalent_engine::check::Value;
@@ -204,7 +205,6 @@ impl ProtocolText for MultiPaxos {
             stable: disk_fields(stable),
             quorum,
             decided: None,
-            clock: None,
         }
     }
 
@@ -315,8 +315,8 @@ impl ProtocolText for MultiPaxos {
         match timer {
             Timer::Election => phrase!("take the lead", "开始领导"),
             Timer::Heartbeat => phrase!("heartbeat", "心跳"),
-            Timer::NextOperation => phrase!("next operation", "下一次操作"),
-            Timer::ClientRetry => phrase!("asking again", "再次询问"),
+            Timer::NextOperation => labels::NEXT_OPERATION,
+            Timer::ClientRetry => labels::RETRY,
         }
     }
 

@@ -1,5 +1,6 @@
 //! The messages, timers, input and outputs of Lamport's mutual exclusion.
 
+pub use crate::ordering::Reason;
 use crate::ordering::{self, Timestamp};
 use std::sync::Arc;
 
@@ -47,14 +48,4 @@ pub enum MutexOutput {
     GivesUp,
     /// A message arrived out of order and was buffered.
     Buffered,
-}
-
-/// The reason why a message, timer or input was ignored.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Reason {
-    /// The process is already waiting for the resource, or holds it.
-    Busy,
-    /// The message was already received.
-    Duplicate,
-    LostState,
 }

@@ -34,7 +34,7 @@ mod scenarios;
 mod tests;
 
 use crate::access::Workload;
-use crate::ordering::LOST_STATE;
+use crate::labels;
 use bivalent_engine::check::{Monitor, always, always_eventually_together, at_most_one, invariant};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, MessageComplexity, MessageCount, Parameter,
@@ -53,7 +53,7 @@ use properties::GrantOrder;
 pub struct MutualExclusion;
 
 const BUGS: [EnumOption<Bug>; 6] = [
-    (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (Bug::None, "none", labels::NO_BUG),
     (
         Bug::NonFifo,
         "overtaking",
@@ -248,13 +248,7 @@ impl ProtocolText for MutualExclusion {
                 let have = others.filter(|q| it.peer.is_past(*q, request.stamp));
                 quorum_progress(later, have, n - 1, None, language)
             });
-        ProcessSummary {
-            highlights: state.clone(),
-            state,
-            quorum,
-            clock: Some(it.peer.clock),
-            ..ProcessSummary::default()
-        }
+        ProcessSummary { highlights: state.clone(), state, quorum, ..ProcessSummary::default() }
     }
 
     fn kind_of(&self, message: &Message) -> usize {
@@ -320,16 +314,8 @@ impl ProtocolText for MutualExclusion {
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
-        match reason {
-            Reason::Busy => say!(
-                language,
-                "it waits for the resource already, or has it",
-                "它已经在等待或使用资源"
-            ),
-            Reason::Duplicate => {
-                say!(language, "it has this message already", "这条消息已经收到过")
-            }
-            Reason::LostState => LOST_STATE.say(language).to_owned(),
-        }
+        let busy =
+            phrase!("it waits for the resource already, or has it", "它已经在等待或使用资源");
+        reason.describe(busy, language)
     }
 }

@@ -1,13 +1,13 @@
 //! Built-in scenarios for mutual exclusion: normal runs, faults, and one run per seeded bug.
 
 use super::MutualExclusion;
+use crate::labels::RULES;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const TURNS: Phrase = phrase!("One at a time", "一次一个");
-const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     MutualExclusion.scripted_scenario(set, interventions, at)

@@ -250,10 +250,6 @@ impl ProtocolText for Own {
             stable: stable.collect(),
             quorum,
             decided: script.inner.decision().map(Value),
-            clock: script
-                .program()
-                .stamps
-                .then(|| bivalent_engine::check::LogicalClock::clock(script)),
         }
     }
 

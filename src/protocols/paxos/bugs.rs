@@ -4,6 +4,7 @@
 //! [`BugSelection`], which gives the paper's behaviour unless that bug is selected.
 
 use super::messages::{Disk, Vote};
+use crate::labels;
 use bivalent_engine::check::Ballot;
 use bivalent_engine::run::EnumOption;
 use bivalent_wire::phrase;
@@ -24,7 +25,7 @@ enum Bug {
 
 /// The selectable bugs, each with its name in links and a description.
 pub const BUGS: [EnumOption<BugSelection>; 10] = [
-    (BugSelection(None), "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (BugSelection(None), "none", labels::NO_BUG),
     (
         BugSelection(Some(Bug::PromiseAmnesia)),
         "promise-amnesia",

@@ -44,8 +44,9 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
+use crate::consensus_text::consensus_output_text;
 use crate::proposals::{self, DISTINCT, Proposal, SAME};
-use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
+use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -321,7 +322,6 @@ impl ProtocolText for Paxos {
             stable: disk_entries(stable),
             quorum: quorum_progress(&process.proposer, n, language),
             decided: stable.outcome,
-            clock: None,
         }
     }
 
@@ -388,18 +388,7 @@ impl ProtocolText for Paxos {
         }
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        notice: &ConsensusEvent,
-        language: Language,
-    ) -> Option<String> {
-        Some(notice.describe(language))
-    }
-
-    fn values(&self, notice: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
-        notice.values()
-    }
+    consensus_output_text!();
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {

@@ -95,6 +95,7 @@ mod totality;
 pub mod view_change;
 mod views;
 
+use crate::labels;
 use bivalent_engine::check::{
     AssumptionMonitor, BoundedLog, CommitAgreement, ExactlyOnce, KeyValueOperation, Monitor,
     ReplyConsistency, RequestTermination, RequestValidity, RuleMonitor, StoreKey, TotalOrder,
@@ -118,7 +119,7 @@ use totality::Totality;
 pub struct Pbft;
 
 const BUGS: [EnumOption<Option<Bug>>; 16] = [
-    (None, "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (None, "none", labels::NO_BUG),
     (
         Some(Bug::CommitOnPrepared),
         "commit-on-prepared",

@@ -23,6 +23,7 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
+use crate::labels;
 use bivalent_engine::check::{Monitor, invariant};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Parameter, ProcessSummary, Protocol, ProtocolInfo,
@@ -41,7 +42,7 @@ use std::collections::BTreeMap;
 pub struct PhysicalClocks;
 
 const BUGS: [EnumOption<Bug>; 3] = [
-    (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (Bug::None, "none", labels::NO_BUG),
     (Bug::Silent, "silent", phrase!("nobody tells the time", "谁也不告诉别人时间")),
     (Bug::SetBack, "set-back", phrase!("clocks are also set back", "时钟也会往回拨")),
 ];

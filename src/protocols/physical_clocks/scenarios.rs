@@ -1,13 +1,13 @@
 //! Built-in scenarios: the skew bound, when it starts to apply, and the seeded bugs.
 
 use super::PhysicalClocks;
+use crate::labels::RULES;
 use bivalent_engine::check::VerdictStatus::{Holds, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const TOGETHER: Phrase = phrase!("Who is right about now", "现在几点，谁说了算");
-const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
 fn scenario(set: &[(&str, &str)], at: u32) -> Scenario {
     PhysicalClocks.scripted_scenario(set, "", at)

@@ -26,6 +26,8 @@ mod scenarios;
 mod tests;
 
 use super::access::{self, INPUTS, Input, Output, Workload, mark};
+use crate::labels;
+use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, Milestone, Parameter, ProcessSummary, Protocol,
@@ -195,8 +197,8 @@ impl ProtocolText for PrimaryBackup {
 
     fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
-            Timer::NextOperation => phrase!("next operation", "下一次操作"),
-            Timer::Retry => phrase!("asking again", "再次询问"),
+            Timer::NextOperation => labels::NEXT_OPERATION,
+            Timer::Retry => labels::RETRY,
             Timer::Replicate => phrase!("sending copies again", "重发副本"),
         }
     }
@@ -215,10 +217,8 @@ impl ProtocolText for PrimaryBackup {
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Busy => say!(language, "it is at another operation", "它正在进行另一个操作"),
-            Reason::StaleReply => {
-                say!(language, "it does not need this answer any more", "它已不需要这个应答")
-            }
+            Reason::Busy => reasons::operation_pending(language),
+            Reason::StaleReply => reasons::stale_reply(language),
             Reason::Outdated => {
                 say!(language, "its own copy is as new", "它自己的副本同样新或更新")
             }

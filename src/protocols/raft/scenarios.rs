@@ -2,6 +2,7 @@
 //! one run per seeded bug.
 
 use super::Raft;
+use crate::labels::RULES;
 use bivalent_engine::check::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -15,7 +16,6 @@ const CHANGES: Phrase = phrase!("Short logs, and other servers", "更短的日�
 const EXAMS: Phrase = phrase!("Exam questions", "考试题");
 const LAB: Phrase =
     phrase!("What a course tests: MIT 6.5840, lab 3", "课程的测试：MIT 6.5840 实验 3");
-const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
 /// The property names, in the order of the monitors. Those from linearizability onwards require
 /// clients.

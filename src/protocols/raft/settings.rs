@@ -4,12 +4,13 @@ use super::clients::ReadMode;
 use super::initial_logs;
 use super::process::{Bug, Config};
 use crate::access::Workload;
+use crate::labels;
 use bivalent_engine::run::{EnumOption, Parameter, ProtocolSettings, option_names};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 
 pub const BUGS: [EnumOption<Bug>; 28] = [
-    (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (Bug::None, "none", labels::NO_BUG),
     (
         Bug::CountOldTerms,
         "count-old-terms",

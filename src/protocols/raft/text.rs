@@ -13,6 +13,7 @@ use super::process::{Role, Server, possible_voters};
 use super::settings::{LOGS, config};
 use crate::access;
 use crate::initial_logs;
+use crate::labels;
 use crate::logs::{self, LogCell, LogRow};
 use crate::service;
 use bivalent_engine::check::Value;
@@ -209,7 +210,6 @@ impl ProtocolText for Raft {
                 )
             }),
             decided: None,
-            clock: None,
         }
     }
 
@@ -335,8 +335,8 @@ impl ProtocolText for Raft {
             Timer::CheckQuorum => phrase!("count who answers", "清点应答者"),
             Timer::Lease => phrase!("end of the lease", "租约到期"),
             Timer::Transfer => phrase!("give up handing over", "放弃移交"),
-            Timer::NextOperation => phrase!("next operation", "下一次操作"),
-            Timer::ClientRetry => phrase!("asking again", "再次询问"),
+            Timer::NextOperation => labels::NEXT_OPERATION,
+            Timer::ClientRetry => labels::RETRY,
         }
     }
 

@@ -23,6 +23,7 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
+use crate::labels;
 use bivalent_engine::check::{Monitor, Value, always, at_most_one, eventually};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
@@ -40,7 +41,7 @@ use process::{Bug, Config, RingProcess, obstacle, successor};
 pub struct Ring;
 
 const BUGS: [EnumOption<Bug>; 3] = [
-    (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (Bug::None, "none", labels::NO_BUG),
     (
         Bug::ForwardsAll,
         "passes-all",

@@ -1,13 +1,13 @@
 //! Built-in scenarios for the ring election: normal runs, a crash, and the seeded bugs.
 
 use super::Ring;
+use crate::labels::RULES;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const ROUNDS: Phrase = phrase!("Once round the ring", "绕环一周");
-const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     Ring.scripted_scenario(set, interventions, at)

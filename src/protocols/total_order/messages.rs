@@ -1,6 +1,7 @@
 //! The messages, timer, inputs and outputs of totally ordered multicast.
 
 use crate::access::{Input, Output};
+pub use crate::ordering::Reason;
 use crate::ordering::{self, Timestamp};
 use bivalent_engine::check::Value;
 
@@ -47,14 +48,4 @@ pub enum ReplicaOutput {
     },
     /// A message arrived out of order and was buffered.
     Buffered,
-}
-
-/// The reason why a message, timer or input was ignored.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Reason {
-    /// The process's previous command has not been executed yet.
-    Busy,
-    /// The message was already received.
-    Duplicate,
-    LostState,
 }

@@ -26,7 +26,7 @@ mod scenarios;
 mod tests;
 
 use crate::access::{self, INPUTS, Workload, mark};
-use crate::ordering::LOST_STATE;
+use crate::labels;
 use bivalent_engine::check::{
     Monitor, Value, always_eventually_together, consistency_monitors, invariant,
 };
@@ -49,7 +49,7 @@ use properties::{ExternalOrder, SameOrder};
 pub struct TotalOrder;
 
 const BUGS: [EnumOption<Bug>; 4] = [
-    (Bug::None, "none", phrase!("none, as in the paper", "无，与论文一致")),
+    (Bug::None, "none", labels::NO_BUG),
     (
         Bug::ExecutesEarly,
         "hasty",
@@ -201,14 +201,7 @@ impl ProtocolText for TotalOrder {
             let have = others.filter(|q| it.peer.is_past(*q, stamp));
             quorum_progress(later, have, n - 1, None, language)
         });
-        let clock = Some(it.peer.clock);
-        ProcessSummary {
-            highlights: state.clone(),
-            state,
-            quorum,
-            clock,
-            ..ProcessSummary::default()
-        }
+        ProcessSummary { highlights: state.clone(), state, quorum, ..ProcessSummary::default() }
     }
 
     fn kind_of(&self, message: &Message) -> usize {
@@ -234,7 +227,7 @@ impl ProtocolText for TotalOrder {
     }
 
     fn timer_title(&self, _: NextOperationTimer) -> Phrase {
-        phrase!("next operation", "下一次操作")
+        labels::NEXT_OPERATION
     }
 
     fn describe_input(&self, p: ProcessId, request: &ClientInput, language: Language) -> String {
@@ -336,16 +329,8 @@ impl ProtocolText for TotalOrder {
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
-        match reason {
-            Reason::Busy => say!(
-                language,
-                "its last command has not been executed yet",
-                "它的上一条命令还没有执行"
-            ),
-            Reason::Duplicate => {
-                say!(language, "it has this message already", "这条消息已经收到过")
-            }
-            Reason::LostState => LOST_STATE.say(language).to_owned(),
-        }
+        let busy =
+            phrase!("its last command has not been executed yet", "它的上一条命令还没有执行");
+        reason.describe(busy, language)
     }
 }

@@ -2,6 +2,7 @@
 //! seeded bugs.
 
 use super::TotalOrder;
+use crate::labels::RULES;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -9,7 +10,6 @@ use bivalent_wire::words::Phrase;
 
 const ORDER: Phrase = phrase!("One order for everybody", "所有进程，同一个次序");
 const TELEPHONE: Phrase = phrase!("The telephone call", "一通电话");
-const RULES: Phrase = phrase!("What each rule is for", "每条规则有什么用");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     TotalOrder.scripted_scenario(set, interventions, at)

@@ -155,15 +155,7 @@ fn blocked<P: Consensus>(
     all: &[ProcessId],
     language: Language,
 ) -> Vec<(String, ProgressObstacle)> {
-    let mut reasons: Vec<(Vec<ProcessId>, ProgressObstacle)> = Vec::new();
-    for p in all {
-        let why = P::obstacle(engine, *p, language);
-        match reasons.iter_mut().find(|(_, known)| *known == why) {
-            Some((who, _)) => who.push(*p),
-            None => reasons.push((vec![*p], why)),
-        }
-    }
-    reasons.into_iter().map(|(who, why)| (list(language, who), why)).collect()
+    ProgressObstacle::group(all.iter().map(|p| (*p, P::obstacle(engine, *p, language))), language)
 }
 
 /// True if `p` can currently reach a quorum.
