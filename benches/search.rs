@@ -111,7 +111,7 @@ fn find_bug_on_two_cores(protocol: &str, bug: &str) -> usize {
 /// Prints the time to find each seeded bug, and how many are found within one and five seconds.
 fn find_all_bugs() {
     println!(
-        "Broken variants, convicted from a fresh start without being told how, on one core and on two"
+        "Seeded bugs, found from the initial state without hints, on one core and on two"
     );
     let mut times = Vec::new();
     for (protocol, bug) in variants::searchable_bugs() {

@@ -62,7 +62,7 @@ fn lease_reads_get_no_false_positive_from_untimely_timers() {
 #[test]
 fn lease_after_transfer_bug_is_found_by_a_leadership_transfer() {
     let search = run_portfolio(&open_with_bug("raft", "lease-after-transfer"), u64::MAX);
-    let found = search.counterexample().expect("it is convicted");
+    let found = search.counterexample().expect("there is a counterexample");
     assert!(found.way.contains("transfer") && !found.why.contains("clocks"), "{found:?}");
 }
 

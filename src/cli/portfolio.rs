@@ -2,7 +2,7 @@
 //! counterexample or time runs out.
 #![allow(
     clippy::disallowed_types,
-    reason = "it stops after so many seconds; what a round finds knows nothing of that"
+    reason = "the time limit does not affect the result of a round"
 )]
 
 use super::print_notice;

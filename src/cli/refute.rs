@@ -1,7 +1,7 @@
 //! `refute`: fuzzes the verdicts that the page reports.
 #![allow(
     clippy::disallowed_types,
-    reason = "it stops after so many minutes; the runs know nothing of that"
+    reason = "the time limit does not affect a run"
 )]
 
 use super::seeds::{install_seed_panic_hook, interrupt_flag, with_seed};

@@ -1,5 +1,5 @@
-//! The page: draws a run from its [`View`](bivalent_wire::View), and sends gestures as
-//! [`Command`](bivalent_wire::Command)s. It knows no protocol.
+//! The Yew front end: renders a run from its [`RunView`](bivalent_wire::RunView), and sends user input
+//! to the engine as [`Command`](bivalent_wire::Command)s. It contains no protocol logic.
 //!
 //! Data flows one way: `session` sends commands to the engine's worker and reduces the responses into `state`, from
 //! which every component renders.

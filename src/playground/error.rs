@@ -15,7 +15,7 @@ pub enum OpenError {
     /// The link contains an input that the protocol does not accept.
     #[error(transparent)]
     Input(#[from] InputError),
-    /// What was kept cannot be read.
+    /// The saved branches are malformed.
     #[error(transparent)]
     Kept(#[from] SavedTreeError),
     /// A file cannot be imported.

@@ -270,7 +270,7 @@ fn list(items: impl Iterator<Item = String>) -> String {
     if items.is_empty() { "[]".to_owned() } else { format!("[\n{}\n  ]", items.join(",\n")) }
 }
 
-/// Serializes a value as JSON on one line. This cannot fail, since all maps here have string keys.
+/// Serializes a value as JSON on one line.
 fn to_json<T: Serialize + ?Sized>(value: &T) -> String {
-    serde_json::to_string(value).unwrap_or_default()
+    serde_json::to_string(value).expect("all maps here have string keys")
 }

@@ -103,7 +103,7 @@ pub enum Command {
         acts: Vec<String>,
     },
     /// Evaluates conditions at the current step: `agreement is violated`, `decided >= 3`, ... The
-    /// grammar is documented in `src/session/condition.rs`.
+    /// grammar is documented in `docs/conditions.md`.
     Judge { conditions: Vec<String> },
     /// Grades the open session against the task in a link.
     Attempt {

@@ -1,23 +1,11 @@
-//! Model checking: searches for a run that violates a property, from any configuration of a run.
+//! Presents a protocol as a transition system, and searches it for a counterexample.
 //!
-//! Every message may be next, or late for ever, so that losses and slow links need no transitions of their own.
-//! On a FIFO link, a message that arrives early drops those before it.
-//! Within a [`FaultCounts`], processes also crash and recover, even in the middle of a step, timers fire, messages are
-//! duplicated, and one process lies. 'Nothing found' counts only together with what was covered.
+//! Any message in flight may be delivered next or delayed forever, so losses and slow links need no
+//! transitions of their own. On a FIFO link, delivering a message drops those before it.
 //!
-//! | file | what it holds |
-//! |---|---|
-//! | `setting` | what stays the same throughout a search: how processes may fail, and which links there are |
-//! | `lies`, `requests` | what a search has processes forge, and what it asks of them |
-//! | `world` | the transition system that [`bivalent_statespace`] explores: each process reacts by its own code, once to each stimulus |
-//! | `numbered` | gives equal states and messages the same id |
-//! | `blocs` | lets many processes behave like three, for beams and walks |
-//! | `trial` | a run without tables, in which moves are tried quickly |
-//! | `outline` | what messages and outputs that look alike have in common |
-//! | `episodes` | the search at random that finds the deepest violations |
-//! | `moves` | what any of them has found |
-//! | `shortening` | leaves out what it does not need |
-//! | `counterexample` | turns that into interventions that an ordinary run can replay |
+//! Within a fault budget ([`FaultCounts`]), processes also crash and recover, even in the middle of
+//! a step, timers fire, messages are duplicated, and one process is Byzantine. A search without a
+//! counterexample proves nothing beyond the budget that it covered.
 #![deny(clippy::float_arithmetic)]
 
 mod counterexample;
@@ -221,8 +209,8 @@ impl<P: Protocol> ModelChecker<P> {
         }
     }
 
-    /// Stops searching, or computing reductions, once its states and messages take about so many bytes, or once a
-    /// user's program has executed `MAX_PROGRAM_OPERATIONS` more.
+    /// Limits the search and its reductions to about `max_bytes` of states and messages, and a user's
+    /// program to `MAX_PROGRAM_OPERATIONS` more operations.
     pub fn with_memory_limit(mut self, max_bytes: u64) -> Self {
         self.model.max_bytes = max_bytes;
         self.model.environment.max_operations = own::operations() + MAX_PROGRAM_OPERATIONS;

@@ -20,7 +20,7 @@ pub struct NarratorProps {
     pub view: IdentityRc<RunView>,
     /// True during playback.
     pub playing: bool,
-    /// How fast: a place in [`SPEEDS`](crate::state::pacing::SPEEDS).
+    /// The playback speed, as an index into [`SPEEDS`](crate::state::pacing::SPEEDS).
     pub speed: usize,
 }
 

@@ -1,8 +1,7 @@
 //! Drives the long computations of an overlay.
 //!
-//! The worker does nothing unless it is asked, so work that takes long is asked for piece by piece:
-//! each piece as large as is done between two pictures, so that one sees how far it is, and can
-//! break it off.
+//! The worker computes only on request, so long work is requested in batches that take about one
+//! frame. The user sees the progress and can cancel.
 
 use super::{SHOWN_EVENT, SessionHandle};
 use crate::platform::browser;

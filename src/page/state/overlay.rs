@@ -1,4 +1,4 @@
-//! What the page knows of an overlay.
+//! The page's state of an overlay network.
 
 use bivalent_wire::IdentityRc;
 use bivalent_wire::overlay::{

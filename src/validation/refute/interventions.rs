@@ -12,7 +12,7 @@ const MAX_TRIES: u32 = 8;
 /// The requests that processes accept under the settings of a run: for a program, its buttons.
 pub type Inputs = &'static [InputSpec];
 
-/// Something that is possible now.
+/// Returns a random intervention that is possible now.
 pub fn random_possible<P: Protocol>(
     run_state: &RunState<P>,
     inputs: Inputs,
