@@ -110,9 +110,7 @@ fn find_bug_on_two_cores(protocol: &str, bug: &str) -> usize {
 
 /// Prints the time to find each seeded bug, and how many are found within one and five seconds.
 fn find_all_bugs() {
-    println!(
-        "Seeded bugs, found from the initial state without hints, on one core and on two"
-    );
+    println!("Seeded bugs, found from the initial state without hints, on one core and on two");
     let mut times = Vec::new();
     for (protocol, bug) in variants::searchable_bugs() {
         let mut samples = 0;

@@ -1,8 +1,7 @@
 //! `explore`: model-checks a run, searching for a counterexample to a property.
 
-use super::merge::ShardResult;
 use super::portfolio::{DEFAULT_SECONDS, run_portfolio};
-use super::seeds::{SeedRange, Shard};
+use super::seeds::{SeedRange, Shard, ShardResult};
 use super::{CommandResult, OutputFormat, Report, VIOLATED, print_notice, text};
 use bivalent_playground::{Link, Reductions, SearchStrategy, Session, open_at_link_step};
 use bivalent_wire::say;

@@ -1,7 +1,7 @@
 //! `merge`: combines results that were computed on several machines.
 
 use super::explore::RandomSearchResult;
-use super::seeds::SeedRange;
+use super::seeds::ShardResult;
 use super::sweep::SweepResult;
 use super::{CommandResult, OutputFormat};
 use bivalent_wire::words::Language;
@@ -16,18 +16,6 @@ pub struct Arguments {
     files: Vec<PathBuf>,
     #[command(flatten)]
     format: OutputFormat,
-}
-
-/// The result for a range of seeds. Merging all shards gives the same result as one run over all
-/// seeds.
-pub trait ShardResult: Sized {
-    fn seeds(&self) -> SeedRange;
-
-    /// Merges with the result for the next range. Returns `None` if the ranges are not adjacent, or
-    /// the links or options differ.
-    fn merge(self, next: Self) -> Option<Self>;
-
-    fn report(&self, format: &OutputFormat, language: Language) -> CommandResult;
 }
 
 /// The contents of an input file: the JSON output of one of these commands.

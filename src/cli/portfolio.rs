@@ -1,9 +1,6 @@
 //! `explore` without options: runs the portfolio search on all cores until it finds a
 //! counterexample or time runs out.
-#![allow(
-    clippy::disallowed_types,
-    reason = "the time limit does not affect the result of a round"
-)]
+#![allow(clippy::disallowed_types, reason = "the time limit does not affect the result of a round")]
 
 use super::print_notice;
 use super::seeds::interrupt_flag;

@@ -1,8 +1,5 @@
 //! `refute`: fuzzes the verdicts that the page reports.
-#![allow(
-    clippy::disallowed_types,
-    reason = "the time limit does not affect a run"
-)]
+#![allow(clippy::disallowed_types, reason = "the time limit does not affect a run")]
 
 use super::seeds::{install_seed_panic_hook, interrupt_flag, with_seed};
 use super::{CommandResult, OutputFormat, Report, VIOLATED, print_notice, text};

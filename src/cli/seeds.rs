@@ -1,6 +1,6 @@
 //! Seed ranges: parsing, sharding across machines, and parallel execution on all cores.
 
-use super::print_notice;
+use super::{CommandResult, OutputFormat, print_notice};
 use bivalent_wire::words::{Language, group_digits};
 use bivalent_wire::{phrase, say};
 use indicatif::{ProgressBar, ProgressStyle};
@@ -205,6 +205,18 @@ fn progress_bar(seeds: SeedRange, language: Language) -> ProgressBar {
     let style = ProgressStyle::with_template(template.say(language));
     let style = style.unwrap_or_else(|_| ProgressStyle::default_bar());
     ProgressBar::new(seeds.count().try_into().unwrap_or(u64::MAX)).with_style(style)
+}
+
+/// The result for a range of seeds. Merging all shards gives the same result as one run over all
+/// seeds.
+pub trait ShardResult: Sized {
+    fn seeds(&self) -> SeedRange;
+
+    /// Merges with the result for the next range. Returns `None` if the ranges are not adjacent, or
+    /// the links or options differ.
+    fn merge(self, next: Self) -> Option<Self>;
+
+    fn report(&self, format: &OutputFormat, language: Language) -> CommandResult;
 }
 
 #[cfg(test)]

@@ -4,8 +4,7 @@
 //! smallest seed are kept, so memory does not grow with the number of seeds and the result does not
 //! depend on thread timing. The violation is then replayed from its seed.
 
-use super::merge::ShardResult;
-use super::seeds::{SeedRange, Shard};
+use super::seeds::{SeedRange, Shard, ShardResult};
 use super::{CommandResult, OutputFormat, Report, VIOLATED, text};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_playground::{Link, MAX_STEPS, OpenError, open_at_start};

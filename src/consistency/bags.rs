@@ -1,7 +1,7 @@
 //! Linearizability of unordered queues (bags) without search: each value is enqueued as late and
 //! dequeued as early as possible.
 
-use crate::conflict::ConflictHint;
+use crate::hint::ConflictHint;
 use crate::history::{History, Operation};
 use crate::object::{Bag, QueueAction, Value};
 use std::cmp::Reverse;

@@ -1,6 +1,7 @@
 //! Entry points: checks of linearizability, sequential consistency and proposed orders.
 
-use crate::conflict::{self, ConflictHint};
+use crate::conflict;
+use crate::hint::ConflictHint;
 use crate::history::{History, Operation, Subproblem};
 use crate::object::DataModel;
 use crate::search::{OrderConstraint, OrderSearch, SearchOutcome, WorkBudget};

@@ -17,6 +17,7 @@ mod bags;
 mod check;
 mod conflict;
 mod greedy;
+mod hint;
 mod history;
 mod incremental;
 mod initial;

@@ -1,6 +1,6 @@
 //! Linearizability of locks without search.
 
-use crate::conflict::ConflictHint;
+use crate::hint::ConflictHint;
 use crate::history::History;
 use crate::object::{Lock, LockAction, OwnedLock};
 use crate::zones::{Block, in_order};

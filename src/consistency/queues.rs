@@ -5,7 +5,7 @@
 //! they are enqueued as late and dequeued as early as possible. Equal values are matched by the
 //! order of their operations. That finds most linearizations; otherwise the general search decides.
 
-use crate::conflict::ConflictHint;
+use crate::hint::ConflictHint;
 use crate::history::History;
 use crate::object::{Queue, QueueAction, Value};
 use std::cmp::Reverse;

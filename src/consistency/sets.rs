@@ -1,7 +1,7 @@
 //! Linearizability of grow-only sets without search: reads are ordered by inclusion, and each value
 //! is added between two reads.
 
-use crate::conflict::ConflictHint;
+use crate::hint::ConflictHint;
 use crate::history::History;
 use crate::object::{GrowOnlySet, SetAction, Value};
 use std::collections::BTreeSet;

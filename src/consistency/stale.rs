@@ -1,7 +1,7 @@
 //! Quick checks for registers: results that are impossible on their own, and simple explanations of
 //! conflicts.
 
-use crate::conflict::ConflictHint;
+use crate::hint::ConflictHint;
 use crate::history::{History, Operation};
 use crate::object::{Register, RegisterAction, Value};
 use crate::verdict::ConflictReason;

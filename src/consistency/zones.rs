@@ -5,7 +5,7 @@
 //! zone. Otherwise it needs to be current for only an instant. A linearization exists if no two
 //! zones overlap and no value must have its instant inside another's zone.
 
-use crate::conflict::ConflictHint;
+use crate::hint::ConflictHint;
 use crate::history::History;
 use crate::object::{Register, RegisterAction, Value};
 use crate::verdict::ConflictReason;

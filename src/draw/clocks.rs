@@ -4,8 +4,8 @@
 //! past of an event, including the event itself. A hybrid logical clock (Kulkarni, Demirbas,
 //! Madeppa, Avva, Leone 2014) stays as close to the physical clocks as they are to each other.
 
-use super::diagram::SMALL_FONT_SIZE;
 use super::event_cache::{CausalRelation, EventCache};
+use super::style::SMALL_FONT_SIZE;
 use super::wrap::width;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{EventView, HybridTimestamp, ShownClocks};

@@ -1,6 +1,6 @@
 //! Cuts of a run: a prefix of each process's events, and whether it is consistent.
 
-use super::layout::{DiagramInput, DiagramLayout};
+use super::layout::{CutReordering, DiagramInput, DiagramLayout};
 use super::shape::Point;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -12,24 +12,6 @@ const MIN_OFFSET: f64 = 5.0;
 /// A cut, given by the last included step of each process.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cut(Vec<u32>);
-
-/// A reordering of a run's events in which all events inside a consistent cut come first. The proof
-/// of Theorem 1 of Chandy and Lamport (1985) reaches it by swapping adjacent events. No process can
-/// distinguish it from the real order.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct CutReordering {
-    /// The new position of each step.
-    positions: Vec<u32>,
-    /// The position of the last event inside the cut.
-    boundary: u32,
-}
-
-impl CutReordering {
-    /// Returns the position of a step in this order.
-    pub fn position(&self, step: u32) -> f64 {
-        f64::from(self.positions.get(step as usize).copied().unwrap_or(step))
-    }
-}
 
 /// The messages that cross a cut.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -11,16 +11,13 @@ use super::shape::{
     Point, Primitive, Shape, TextAnchor, bar, baseline_offset, cross, diamond, direction, head,
     jagged, lerp, parallel_line, short_of, square, triangle, value_shape, zigzag,
 };
-use super::style::{ShapeRole, ShapeTone};
+use super::style::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
 use super::wrap::width;
 use bivalent_wire::{DiagramAxis, EventKind, EventView, StatusChange};
 use std::collections::BTreeMap;
 
 /// The font size of process names.
 const NAME_FONT_SIZE: f64 = 13.0;
-
-/// The font size of small labels.
-pub const SMALL_FONT_SIZE: f64 = 11.0;
 
 /// The amplitude of the zigzag that marks Byzantine processes and forged messages.
 const ZIGZAG_SIZE: f64 = 2.4;

@@ -1,7 +1,6 @@
 //! Positions of a run's events and arrows, shared by drawing and hit testing.
 
 use super::camera::{Camera, RunExtent};
-use super::cut::CutReordering;
 use super::event_cache::{EventCache, EventChunk};
 use super::shape::{Point, lerp};
 use bivalent_wire::{DiagramAxis, EventMessage, EventView, MessageView, RunView};
@@ -53,6 +52,24 @@ fn undelivered_messages(view: &RunView, events: &EventCache) -> Vec<usize> {
         message.from != message.to && open.contains(&*message.id)
     };
     view.messages.iter().enumerate().filter(is_open).map(|(index, _)| index).collect()
+}
+
+/// A reordering of a run's events in which all events inside a consistent cut come first. The proof
+/// of Theorem 1 of Chandy and Lamport (1985) reaches it by swapping adjacent events. No process can
+/// distinguish it from the real order.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct CutReordering {
+    /// The new position of each step.
+    pub(crate) positions: Vec<u32>,
+    /// The position of the last event inside the cut.
+    pub(crate) boundary: u32,
+}
+
+impl CutReordering {
+    /// Returns the position of a step in this order.
+    pub fn position(&self, step: u32) -> f64 {
+        f64::from(self.positions.get(step as usize).copied().unwrap_or(step))
+    }
 }
 
 /// The data from which a space-time diagram is drawn.

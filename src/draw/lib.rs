@@ -27,14 +27,14 @@ mod wrap;
 
 pub use camera::{Camera, MAX_VISIBLE_STEPS, Margins, RunExtent};
 pub use clocks::{Timestamps, hybrid_timestamps};
-pub use cut::{CrossingMessages, Cut, CutReordering};
+pub use cut::{CrossingMessages, Cut};
 pub use delivery::{DeliveryObstacle, MovableDelivery};
 pub use diagram::{DiagramHighlights, DragPreview, diagram};
 pub use event_cache::{CHUNK_STEPS, CausalCone, CausalRelation, EventCache};
 pub use figure::run_svg;
 pub use history::history_svg;
 pub use hit::{DiagramHit, NavigationDirection, hit_test, neighbour};
-pub use layout::{DiagramInput, DiagramLayout, LayoutCache};
+pub use layout::{CutReordering, DiagramInput, DiagramLayout, LayoutCache};
 pub use outline::{placeholder_svg, visible_range};
 pub use ring::ring_svg;
 pub use shape::{Point, Primitive, Shape, TextAnchor, value_shape};

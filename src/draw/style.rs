@@ -2,6 +2,9 @@
 
 use bivalent_wire::ColourTheme;
 
+/// The font size of small labels.
+pub const SMALL_FONT_SIZE: f64 = 11.0;
+
 /// A semantic colour, as in `www/style/base.css`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PaletteColour {

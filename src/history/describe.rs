@@ -1,6 +1,7 @@
 //! Describes operations and verdicts in text.
 
 use super::evidence::ValueAccess;
+use super::value_text::{format_value, quoted};
 use super::{ConsistencyVerdict, RecordedHistory, TimeBase, TypedHistory, with_history};
 use bivalent_consistency::{
     Bag, Conflict, ConflictReason, DataModel, GrowOnlySet, History, Lock, LockAction, Operation,
@@ -448,18 +449,6 @@ impl RecordedHistory {
             }
         }
     }
-}
-
-pub(super) fn format_value(value: &Value) -> String {
-    match value {
-        Value::Number(number) => number.to_string(),
-        Value::Text(text) if text.is_empty() => "nil".to_owned(),
-        Value::Text(text) => quoted(text),
-    }
-}
-
-pub(super) fn quoted(text: &str) -> String {
-    format!("\"{}\"", clip(text))
 }
 
 impl DescribeAction for Register {

@@ -1,8 +1,8 @@
 //! The evidence listed for a violation: the conflicting operations, and the writes of the values
 //! that they observed.
 
-use super::describe::{format_value, quoted};
 use super::failure::{FailedOperation, FailureKind};
+use super::value_text::{format_value, quoted};
 use super::{RecordedHistory, TypedHistory};
 use bivalent_consistency::{Operation, QueueAction, RegisterAction, Value};
 use bivalent_wire::say;

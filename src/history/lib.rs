@@ -17,6 +17,7 @@ mod number;
 mod read;
 mod source;
 mod touching;
+mod value_text;
 mod write;
 
 pub use bivalent_consistency::{ConsistencyVerdict, DEFAULT_LIMIT, OrderFlaw};

@@ -1,6 +1,7 @@
 //! `mark`: grades submitted solutions by replaying each one.
 
 mod duplicates;
+mod folding;
 mod judge;
 mod links;
 mod names;

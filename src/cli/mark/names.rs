@@ -1,9 +1,8 @@
 //! Matches the signature on a solution to a row of the class roster.
 
+use super::folding::fold;
 use super::table::Entry;
 use std::collections::BTreeMap;
-use unicode_normalization::UnicodeNormalization;
-use unicode_normalization::char::is_combining_mark;
 
 /// The row that a signature belongs to.
 #[derive(Debug, PartialEq, Eq)]
@@ -55,25 +54,6 @@ impl<'a> Roster<'a> {
             None => Signer::Unknown,
         }
     }
-}
-
-/// Converts text to lower case, removes accents and normalizes full-width characters.
-pub fn fold(text: &str) -> String {
-    let mut folded = String::new();
-    for c in text.nfkd().filter(|c| !is_combining_mark(*c)).flat_map(char::to_lowercase) {
-        // Unicode does not decompose these letters.
-        match c {
-            'ß' => folded += "ss",
-            'æ' => folded += "ae",
-            'œ' => folded += "oe",
-            'ø' => folded.push('o'),
-            'ł' => folded.push('l'),
-            'đ' => folded.push('d'),
-            'ı' => folded.push('i'),
-            _ => folded.push(c),
-        }
-    }
-    folded
 }
 
 /// Returns a canonical form that is equal for all spellings of one name.

@@ -1,7 +1,7 @@
 //! Parses files of submissions: one link per line, or a table exported by a learning platform.
 
+use super::folding::fold;
 use super::links::{self, FoundLink, LinkKind};
-use super::names::fold;
 use super::titles::{ColumnRole, name_columns};
 use crate::encoding::decode;
 use std::collections::BTreeMap;

@@ -1,6 +1,6 @@
 //! The meaning of column titles, as forms and learning platforms write them.
 
-use super::names::fold;
+use super::folding::fold;
 
 /// The role of a column, inferred from its title.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

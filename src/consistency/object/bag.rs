@@ -1,7 +1,7 @@
 //! An unordered queue (multiset).
 
 use super::{DataModel, QueueAction, Value};
-use crate::conflict::ConflictHint;
+use crate::hint::ConflictHint;
 use crate::{History, bags};
 use std::collections::BTreeMap;
 

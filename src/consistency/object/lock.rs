@@ -1,7 +1,7 @@
 //! Locks.
 
 use super::DataModel;
-use crate::conflict::ConflictHint;
+use crate::hint::ConflictHint;
 use crate::{History, locks};
 
 /// An operation on a lock.

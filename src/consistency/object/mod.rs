@@ -16,7 +16,7 @@ pub use set::{GrowOnlySet, SetAction};
 pub use versioned::{PutResult, VersionedAction, VersionedEntry};
 
 use crate::History;
-use crate::conflict::ConflictHint;
+use crate::hint::ConflictHint;
 use crate::verdict::ConflictReason;
 
 /// The sequential specification of a data type: its operations and their legal results.

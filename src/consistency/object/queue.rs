@@ -1,7 +1,7 @@
 //! A first-in, first-out queue.
 
 use super::{DataModel, Value};
-use crate::conflict::ConflictHint;
+use crate::hint::ConflictHint;
 use crate::{History, queues};
 
 /// An operation on a queue.

@@ -1,7 +1,7 @@
 //! A register, which also models one key of a key-value store.
 
 use super::DataModel;
-use crate::conflict::ConflictHint;
+use crate::hint::ConflictHint;
 use crate::verdict::ConflictReason;
 use crate::{History, InitialValueExclusions, greedy, stale, zones};
 use std::collections::BTreeMap;

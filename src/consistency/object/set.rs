@@ -1,7 +1,7 @@
 //! A grow-only set.
 
 use super::{DataModel, Value};
-use crate::conflict::ConflictHint;
+use crate::hint::ConflictHint;
 use crate::{History, sets};
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -1,6 +1,6 @@
 //! The state of Byzantine processes, and the forging of messages.
 
-use super::configuration::Envelope;
+use super::envelope::Envelope;
 use super::{MessageId, ProcessId};
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};

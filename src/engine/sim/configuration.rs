@@ -1,29 +1,11 @@
 //! A configuration: the states of all processes, their stable storage, and the message buffer.
 
 use super::digest::digest_of;
+use super::envelope::Envelope;
 use super::process::{Context, Effects, Process, ProcessSet};
 use super::process_state::{PendingTimer, ProcessState};
 use super::{MessageId, ProcessId, RecoveredState};
 use std::sync::Arc;
-
-/// A message in transit. Its ID is simulator metadata and is ignored when configurations are
-/// compared.
-#[derive(Clone, Debug)]
-pub struct Envelope<M> {
-    pub id: MessageId,
-    pub to: ProcessId,
-    pub message: M,
-    /// True if a Byzantine process forged it or sent it outside the protocol. Processes cannot
-    /// observe this, so it is not compared either.
-    pub forged: bool,
-}
-
-impl<M> Envelope<M> {
-    pub fn as_ref(&self) -> Envelope<&M> {
-        let Self { id, to, ref message, forged } = *self;
-        Envelope { id, to, message, forged }
-    }
-}
 
 /// The messages in transit: a slab whose keys stay valid until the message is removed.
 #[derive(Clone, Debug)]

@@ -1,7 +1,7 @@
 //! Read access to the state of a run, for monitors and protocols.
 
-use super::configuration::Envelope;
 use super::engine::{Engine, SimEnvironment};
+use super::envelope::Envelope;
 use super::process::{Process, ProcessSet};
 use super::process_state::ProcessState;
 use super::{ProcessId, Recovery, Time};

@@ -1,8 +1,8 @@
 //! The resumable exhaustive search: when it reduces the state space, restarts and gives up.
 
 use super::Driver;
+use super::errors::REPLAY_FAILED;
 use super::query::Query;
-use super::report::REPLAY_FAILED;
 #[cfg(feature = "cli")]
 use crate::explore::SearchStrategy;
 use crate::explore::{CounterexampleTrace, FaultCounts, ModelChecker, Reductions, SearchStatus};
@@ -264,7 +264,7 @@ impl Driver<'_> {
         let mut search = standalone(self, self.query(SearchTarget::Violation, faults), false)?;
         search.reduce(Reductions::MERGING, MAX_REDUCTION_CALLS);
         if !search.reductions().merging {
-            return Err(super::report::TOO_MANY_LOCAL_STATES);
+            return Err(super::errors::TOO_MANY_LOCAL_STATES);
         }
         Ok(Box::new(search))
     }

@@ -12,7 +12,9 @@
 //! | `random` | beam search, random walks and episodes |
 //! | `liveness` | the check for deadlocks and livelocks after an exhaustive search |
 //! | `report` | results as text |
+//! | `errors` | why a search cannot start or continue |
 
+mod errors;
 mod exhaustive;
 mod liveness;
 mod query;

@@ -1,7 +1,7 @@
 //! The start, target and fault budget of a search.
 
 use super::Driver;
-use super::report::{NO_PROPERTY, TOO_MANY_MESSAGES};
+use super::errors::{NO_PROPERTY, TOO_MANY_MESSAGES};
 use crate::explore::{FaultCounts, ModelChecker};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::run::{ProtocolText, RunState};

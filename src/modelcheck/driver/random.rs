@@ -1,8 +1,9 @@
 //! Random search. A *sample* is one short search whose fault budget and options are drawn from its seed.
 
 use super::Driver;
+use super::errors::REPLAY_FAILED;
 use super::query::Query;
-use super::report::{REPLAY_FAILED, property_list};
+use super::report::property_list;
 use crate::explore::{BeamConfig, EpisodeConfig, Guidance, ModelChecker, RandomSearchResult};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::KeyedRng;
@@ -166,7 +167,7 @@ impl Driver<'_> {
     ) -> Result<ExplorationStatus, Phrase> {
         let budget = self.query(SearchTarget::Violation, faults).budget();
         let search = ModelChecker::randomized(self.searchable_start()?, budget, seed);
-        let search = self.apply_assumptions(search.ok_or(super::report::NO_PROPERTY)?);
+        let search = self.apply_assumptions(search.ok_or(super::errors::NO_PROPERTY)?);
         let mut search = search.with_button_presses(self.buttons(), MAX_REQUESTS_PER_PROCESS);
         let result = search.random_walk(MAX_STANDALONE_WALK_STEPS);
         let mut explored =

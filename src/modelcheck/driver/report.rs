@@ -1,6 +1,7 @@
 //! The results of a search as text. [`bivalent_wire::widening`] adds the summary of a whole portfolio.
 
 use super::Driver;
+use super::errors::REPLAY_FAILED;
 use super::exhaustive::{ExhaustiveSearch, Outcome, Snapshot};
 use super::liveness::Liveness;
 use crate::explore::{CounterexampleTrace, ModelChecker, Reductions};
@@ -10,29 +11,11 @@ use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_session::{Link, OpenRun, describe};
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::widening::{describe_unchecked, describe_unreached, scope_notes};
-use bivalent_wire::words::{Language, Phrase, group_digits, list};
+use bivalent_wire::words::{Language, group_digits, list};
 use bivalent_wire::{Counterexample, SearchTarget, phrase, say};
 
 /// The faults of a counterexample that are described one by one.
 const MAX_DESCRIBED_FAULTS: usize = 3;
-
-pub(super) const TOO_MANY_MESSAGES: Phrase = phrase!(
-    "There are too many messages under way for a search. Try it with fewer processes.",
-    "在途的消息太多，无法搜索。请减少进程数再试。",
-);
-pub(super) const NO_PROPERTY: Phrase = phrase!(
-    "There is no property here that a search could find violated.",
-    "这里没有可以通过搜索来破坏的性质。",
-);
-pub(super) const REPLAY_FAILED: Phrase = phrase!(
-    "The search found something that an ordinary run does not repeat. That is a mistake of ours: please report it, with the link of this run.",
-    "搜索发现的问题在普通运行中无法重现。这是我们的错误：请连同此运行的链接一起报告。",
-);
-#[cfg(feature = "cluster")]
-pub(super) const TOO_MANY_LOCAL_STATES: Phrase = phrase!(
-    "This protocol has too many local states for a shared search. Random searches can be distributed: --random N --shard I/N.",
-    "此协议的局部状态太多，无法分工搜索。随机搜索可以分布运行：--random N --shard I/N。"
-);
 
 impl Driver<'_> {
     /// Names the properties that are already violated here, with the reasons. A search ignores them.

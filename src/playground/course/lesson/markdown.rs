@@ -1,6 +1,6 @@
 //! Converts a lesson's Markdown to HTML. Raw HTML in the input is rejected.
 
-use super::read::LessonError;
+use super::error::LessonError;
 use pulldown_cmark::{CowStr, Event, LinkType, Options, Parser, Tag, TagEnd, html};
 use pulldown_latex::config::DisplayMode;
 use pulldown_latex::{Parser as Formula, RenderConfig, Storage, push_mathml};

@@ -63,8 +63,10 @@
 //! should.
 
 mod check;
+mod error;
 mod markdown;
 mod read;
 
 pub use check::check;
-pub use read::{LessonError, ParsedLesson, read};
+pub use error::LessonError;
+pub use read::{ParsedLesson, read};

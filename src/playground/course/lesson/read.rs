@@ -1,27 +1,12 @@
 //! Parses a lesson file.
 
+use super::error::LessonError;
 use super::markdown::{html, inline_html};
 use bivalent_wire::{AnswerOption, Lesson, LessonSection, LessonTask, Prediction, TaskGoal};
 
 /// The maximum line width in columns (a Chinese character takes two). Lines with a run's link are
 /// exempt.
 const MAX_COLUMNS: usize = 100;
-
-/// An error in a lesson file, with its line.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("line {line}: {what}")]
-pub struct LessonError {
-    /// The line number, from 1.
-    pub line: usize,
-    pub what: String,
-}
-
-impl LessonError {
-    /// Creates an error at a line.
-    pub fn at(line: usize, what: impl Into<String>) -> Self {
-        Self { line, what: what.into() }
-    }
-}
 
 /// A parsed lesson, with the data that only the build needs.
 #[derive(Clone, Debug, PartialEq)]
