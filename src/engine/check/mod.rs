@@ -13,6 +13,7 @@ mod hybrid;
 mod register_history;
 mod replication;
 mod shared_register;
+mod value;
 mod verdict;
 mod waits;
 
@@ -20,7 +21,7 @@ pub use bivalent_wire::VerdictStatus;
 pub use clock_condition::{ClockCondition, ClockEventKind, LogicalClock, StampedEvent};
 pub use consensus::{
     Agreement, Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect,
-    Integrity, ProgressObstacle, Termination, Validity, Value, WaitingFor, consensus_monitors,
+    Integrity, ProgressObstacle, Termination, Validity, WaitingFor, consensus_monitors,
     senders_in_transit, too_few_survivors, waiting_for_crashed_senders,
 };
 pub use dependability::{BalanceEvent, BalanceReading, ReplicatedBalance, dependability_monitors};
@@ -39,5 +40,6 @@ pub use replication::{
 pub use shared_register::{
     ReadWriteEvent, RegisterProtocol, SharedRegister, consistency_monitors, register_monitors,
 };
+pub use value::Value;
 pub use verdict::{Monitor, PropertyVerdict, VerdictClaim};
 pub use waits::MessageWait;

@@ -1,8 +1,9 @@
 //! Consistency of shared registers.
 
-use super::consensus::{ProgressObstacle, Value};
+use super::consensus::ProgressObstacle;
 use super::register_history::{RegisterEvent, RegisterHistory, model_names, number};
 use super::replication::StoreKey;
+use super::value::Value;
 use super::verdict::{Monitor, PropertyVerdict, VerdictClaim, lost_disks};
 use super::waits::MessageWait;
 use crate::sim::{

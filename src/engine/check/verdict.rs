@@ -1,6 +1,6 @@
 //! Verdicts and monitors.
 
-use super::consensus::Value;
+use super::value::Value;
 use crate::sim::{GlobalState, LocalState, MessageId, Process, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list};

@@ -2,7 +2,7 @@
 
 use super::messages::Request;
 use super::state::ServiceState;
-use bivalent_engine::check::KeyValueOperation;
+use bivalent_engine::check::{KeyValueOperation, Value};
 use bivalent_engine::sim::{ProcessId, Signed};
 use sha2::{Digest as _, Sha256};
 use std::fmt;
@@ -79,4 +79,8 @@ impl fmt::Display for Digest {
             Self([a, b, ..]) => write!(f, "{a:02x}{b:02x}"),
         }
     }
+}
+
+pub(super) fn mark(digest: Digest) -> Option<Value> {
+    (digest != Digest::NULL).then(|| Value(digest.mark()))
 }

@@ -2,7 +2,7 @@
 
 use super::Pbft;
 use super::client::Client;
-use super::digest::Digest;
+use super::digest::{Digest, mark};
 use super::messages::{
     FetchTarget, Input, Message, Output, Phase, Reason, ReplyResult, SignedRequest, Timer, Vote,
 };
@@ -16,10 +16,6 @@ use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
 use bivalent_wire::{QuorumProgress, ReplicatedLogView, SummaryView};
 use bivalent_wire::{phrase, say};
-
-pub(super) fn mark(digest: Digest) -> Option<Value> {
-    (digest != Digest::NULL).then(|| Value(digest.mark()))
-}
 
 fn request_id(request: &SignedRequest) -> RequestId {
     RequestId { client: request.by(), timestamp: request.timestamp }

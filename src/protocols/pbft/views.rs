@@ -1,12 +1,11 @@
 //! Cluster-wide views of PBFT: the table of all logs, and the explanation of a view change.
 
 use super::config::Config;
-use super::digest::Digest;
+use super::digest::{Digest, mark};
 use super::messages::{NewView, PreparedCertificate, PreparedClaim, ViewChange, Vote};
 use super::process::PbftProcess;
 use super::replica::{Replica, signers};
 use super::state::{LogEntry, ReplicaState};
-use super::text::mark;
 use super::view_change::{Justification, compute_view_start, justify};
 use bivalent_engine::check::{RequestId, SequenceNumber};
 use bivalent_engine::run::{MessageComplexity, MessageCount, quorum_progress};

@@ -14,20 +14,12 @@ pub use integrity::Integrity;
 pub use termination::Termination;
 pub use validity::Validity;
 
+use crate::check::value::Value;
 use crate::check::{MessageWait, Monitor};
 use crate::sim::{GlobalState, LocalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::fmt;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Value(pub u32);
-
-impl fmt::Display for Value {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", self.0)
-    }
-}
 
 /// A ballot, view or round number: (integer, process), ordered lexicographically. Shown as `3.1`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
